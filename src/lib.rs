@@ -12,6 +12,7 @@
 mod table;
 
 mod compare;
+mod format;
 mod groups;
 mod lens;
 mod queues;
@@ -21,6 +22,7 @@ mod stage;
 mod timeline;
 mod ui;
 mod walk;
+mod why;
 
 #[cfg(target_arch = "wasm32")]
 mod app;

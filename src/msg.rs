@@ -1,13 +1,11 @@
 //! What can happen to the page. Rooms and panels send these messages, and `app` handles them.
 
-use crate::compare::Side;
-use crate::groups::{Reading, Window};
 use crate::lens::events_view::Listed;
 use crate::lens::ledger::Trial;
 use crate::lens::menus::{Does, Sub};
-use crate::retries::RecordName;
 use crate::session::intent::Intent;
-use crate::session::room::Room;
+use crate::session::room::{Reading, Room, Window};
+use crate::session::{RecordName, Side};
 use crate::stage::Target;
 use crate::ui::theme::Theme;
 use crate::ui::turns::Due;

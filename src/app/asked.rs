@@ -1,18 +1,17 @@
 //! Questions to the run: why something happened, what became of the records, and what another setting would change.
 
 use super::{App, files, tab};
-use crate::compare::Side;
 use crate::lens::events_view::Listed;
 use crate::lens::ledger::{self, Kept, Trial};
-use crate::lens::why::{Link, Why, chain};
 use crate::lens::why_view::Asked;
-use crate::session::Session;
 use crate::session::desk::Desk;
 use crate::session::intent::Intent;
+use crate::session::{Session, Side};
 use crate::stage::{FlightHandle, Target};
 use crate::ui::browser::focus;
 use crate::ui::tabs;
 use crate::ui::turns::Due;
+use crate::why::{Link, Why, chain};
 use partitura_engine::base::EventId;
 use partitura_engine::scenario::Setting;
 use partitura_engine::trace::Event;

@@ -4,15 +4,14 @@ use super::shown::OnStage;
 use super::{App, Msg, address, is_narrower, tab};
 use crate::compare::differs::{Difference, differences, titles};
 use crate::compare::table::Table;
-use crate::compare::view::{TablePart, choice};
-use crate::compare::{On, Side, Sides};
+use crate::compare::view::TablePart;
 use crate::lens::ledger::Trial;
 use crate::msg::Pane;
-use crate::session::Session;
 use crate::session::desk::Desk;
 use crate::session::intent::Intent;
 use crate::session::room::Room;
-use crate::ui::button::button;
+use crate::session::{On, Session, Side, Sides};
+use crate::ui::button::{button, choice};
 use std::rc::Rc;
 use yew::{Context, Html, html};
 

@@ -2,11 +2,11 @@
 //!
 //! Yew has no part in a frame. It draws one part of the page at a time, as [`Due`] says.
 
+use crate::format::clock;
 use crate::session::desk::Desk;
 use crate::stage::FlightHandle;
 use crate::timeline::move_playhead;
 use crate::ui::browser::now_ms;
-use crate::ui::format::clock;
 use crate::ui::turns::{Due, FrameTimes, Turns};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use partitura_engine::base::Micros;

@@ -1,18 +1,18 @@
 //! Where everything is on the page.
 
 use super::{App, Msg, files, tab};
-use crate::compare::Side;
+use crate::format::moment;
 use crate::lens::about::words;
 use crate::lens::settings_view::SettingsPanel;
 use crate::lens::why_view::WhyPanel;
 use crate::lens::{events_view, ledger_view, reading_view};
 use crate::msg::MenuOf;
+use crate::session::Side;
 use crate::session::desk::{Desk, Seek};
 use crate::session::intent::Intent;
 use crate::stage::{Counts, Stage};
 use crate::timeline::Timeline;
 use crate::ui::button::button;
-use crate::ui::format::moment;
 use crate::ui::icon::{Icon, sign};
 use crate::ui::notices::{banner, toast};
 use crate::ui::tabs::{self, tabs};

@@ -1,10 +1,9 @@
 //! The rooms: which one is open, and what it shows of each run.
 
 use super::{App, Msg};
-use crate::compare::{On, Side};
-use crate::retries::RecordName;
 use crate::session::intent::Intent;
 use crate::session::room::{Place, Room};
+use crate::session::{On, RecordName, Side};
 use crate::stage::Target;
 use crate::ui::turns::Due;
 use crate::{groups, queues, retries};

@@ -1,23 +1,22 @@
 //! What the page shows of the desk: plain data, made a few times a second, and compared by Yew.
 
-use crate::compare::Side;
+use crate::format::clock;
 use crate::lens::about::concerns;
 use crate::lens::captions::captions;
 use crate::lens::events_view::{EventRow, Listed};
-use crate::lens::milestones::command_words;
-use crate::lens::reading::Reading;
 use crate::lens::reading_view::ReadRow;
-use crate::lens::why::{Words, sentence, subject};
-use crate::retries::{self, RecordName};
-use crate::session::Session;
+use crate::retries;
+use crate::session::account::milestones::command_words;
+use crate::session::account::reading::Reading;
 use crate::session::desk::Desk;
 use crate::session::history::Mark;
+use crate::session::{RecordName, Session, Side};
 use crate::stage::aside::{Aside, spoken_of};
 use crate::stage::consumers::show_group;
 use crate::stage::{Captions, Palette, Tagged, Target};
 use crate::timeline::{Shown, layout};
-use crate::ui::format::clock;
 use crate::walk::points::{Pointed, pointed};
+use crate::why::{Words, sentence, subject};
 use partitura_engine::base::{KeyId, Micros, NodeId, sort_short_by_key};
 use partitura_engine::scenario::Scenario;
 use partitura_engine::trace::{Event, Fact, MarkKind};
@@ -154,7 +153,7 @@ fn last_moment(session: &Session) -> Micros {
 /// In the order of reading.
 pub(super) fn read_rows(session: &Session, palette: &Palette, about: Option<KeyId>) -> Rc<[ReadRow]> {
     let (world, texts) = (session.world(), session.world().dictionary());
-    let row = |read: &crate::lens::reading::ReadRecord| {
+    let row = |read: &crate::session::account::reading::ReadRecord| {
         let record = world.record_at(read.partition, read.offset);
         let value = record
             .and_then(|record| record.value)

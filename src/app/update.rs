@@ -2,14 +2,13 @@
 
 use super::shown::{self, OnStage};
 use super::{App, Msg, address, tab};
-use crate::compare::Side;
-use crate::lens::reading::Reading;
 use crate::lens::settings::Values;
 use crate::msg::Key;
+use crate::session::account::reading::Reading;
 use crate::session::desk::{Answer, Desk};
 use crate::session::intent::Intent;
 use crate::session::room::Room;
-use crate::session::speed;
+use crate::session::{Side, speed};
 use crate::stage::Target;
 use crate::ui::browser::announce;
 use crate::ui::notices::Problems;

@@ -1,9 +1,8 @@
 //! Finds the settings that differ between two runs, and derives the titles of the runs from them.
 
-use super::{Side, Sides};
-use crate::lens::settings::SEED;
-use crate::session::Session;
-use crate::ui::format::{counted, shortened};
+use crate::format::{counted, shortened};
+use crate::session::plan::SEED;
+use crate::session::{Session, Side, Sides};
 use partitura_engine::scenario::Setting;
 
 /// A setting whose values differ between the two runs.

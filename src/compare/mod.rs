@@ -7,11 +7,7 @@
 
 pub mod differs;
 pub mod moved;
-pub mod pair;
-pub mod side;
 pub mod table;
 
 #[cfg(target_arch = "wasm32")]
 pub mod view;
-
-pub use side::{On, Side, Sides};

@@ -1,9 +1,8 @@
 //! The comparison table: one row per measure with both values, and the better side where that is clear.
 
-use super::Side;
 use super::moved::{Moved, moved};
-use crate::session::Session;
-use crate::ui::format::{capitalised, grouped, with_unit};
+use crate::format::{capitalised, grouped, with_unit};
+use crate::session::{Session, Side};
 use partitura_engine::base::KeyId;
 use partitura_engine::scenario::{Better, Measure, Readings, Unit};
 use partitura_engine::trace::SubjectCounters;

@@ -1,10 +1,10 @@
-//! Renders the comparison table, and groups of buttons with one pressed button.
+//! Renders the comparison table.
 
-use super::Side;
 use super::table::{Cell, Group, Row, Table};
+use crate::session::Side;
 use crate::ui::icon::{Icon, sign};
 use std::rc::Rc;
-use yew::{Callback, Html, MouseEvent, Properties, component, html};
+use yew::{Html, Properties, component, html};
 
 /// Properties of the table.
 #[derive(PartialEq, Properties)]
@@ -61,22 +61,4 @@ fn cell(row: &Row, side: Side, cell: &Cell) -> Html {
             { cell.text.clone() }
         </td>
     }
-}
-
-/// Renders a group of buttons. Each choice has a label, whether it is selected, and a click handler.
-pub fn choice(label: &'static str, id: &str, choices: &[(&'static str, bool, Callback<MouseEvent>)]) -> Html {
-    let button = |(name, on, onclick): &(&'static str, bool, Callback<MouseEvent>)| {
-        html! {
-            <button
-                type="button"
-                class="choice"
-                aria-pressed={on.to_string()}
-                data-testid={format!("{id}-{name}")}
-                {onclick}
-            >
-                { *name }
-            </button>
-        }
-    };
-    html! { <div class="choices" role="group" aria-label={label}>{ for choices.iter().map(button) }</div> }
 }

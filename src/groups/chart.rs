@@ -2,7 +2,8 @@
 
 use super::lanes::{Lane, of_members, of_partitions};
 use super::scene::{Past, Told};
-use crate::ui::format::{lasted, short_moment};
+use crate::format::{lasted, short_moment};
+use crate::session::room::Reading;
 use partitura_engine::base::{EventId, Micros};
 
 #[derive(Debug, Clone, PartialEq)]
@@ -59,47 +60,6 @@ impl Chart {
         }
     }
 }
-
-/// What the lanes of the chart are.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Reading {
-    /// Members, and their partitions.
-    #[default]
-    Members,
-    /// Partitions, and their owners.
-    Partitions,
-}
-
-/// How far back the chart goes.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Window {
-    /// 20 seconds.
-    Short,
-    #[default]
-    Minute,
-    /// From the start of the run.
-    All,
-}
-
-impl Window {
-    pub const ALL: [(Window, &'static str); 3] =
-        [(Window::Short, "20 s"), (Window::Minute, "60 s"), (Window::All, "all")];
-
-    /// First and last moment of the chart. A young run leaves room at the right, so that not everything moves at its
-    /// start; but never half of the chart for long.
-    pub fn at(self, now: Micros) -> (Micros, Micros) {
-        let long = match self {
-            Window::Short => 20_000_000,
-            Window::Minute => YOUNG.into_iter().find(|long| now < *long).unwrap_or(60_000_000),
-            Window::All => return (0, now.max(20_000_000)),
-        };
-        let from = now.saturating_sub(long);
-        (from, from + long)
-    }
-}
-
-/// Lengths of the axis of a minute while the run is younger.
-const YOUNG: [Micros; 3] = [20_000_000, 30_000_000, 40_000_000];
 
 /// Converts moments to places.
 #[derive(Debug, Clone, Copy, PartialEq)]

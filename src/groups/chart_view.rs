@@ -156,7 +156,7 @@ fn in_lane(lane: &Lane, chart: &Chart) -> Html {
 }
 
 fn in_strip(one: &Piece, y: f64) -> Html {
-    let title = format!("{} {}", state(one.does).0, crate::ui::format::lasted(one.long_us));
+    let title = format!("{} {}", state(one.does).0, crate::format::lasted(one.long_us));
     html! {
         <g class={state(one.does).0} data-does={state(one.does).0}>
             { piece(one.x, y, one.w, one.does) }

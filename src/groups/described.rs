@@ -2,7 +2,7 @@
 //! widths are those of `ConsumerGroupCommand`; an assignment is written as in KIP-1099. The simulation has no
 //! addresses, so the name of a host is that of its process.
 
-use crate::ui::format::lasted;
+use crate::format::lasted;
 use partitura_engine::world::{GroupPartitionView, GroupView, MemberView};
 
 /// Stands for a missing value.

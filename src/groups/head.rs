@@ -1,9 +1,8 @@
 //! The figures at the head of the room.
 
+use crate::format::{counted, grouped, lasted};
 use crate::lens::ledger::Trial;
 use crate::session::plan::Plan;
-use crate::ui::format::lasted;
-use crate::ui::format::{counted, grouped};
 use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::scenario::Setting;
 use partitura_engine::trace::GroupHistory;

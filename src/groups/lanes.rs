@@ -2,7 +2,7 @@
 
 use super::chart::Axis;
 use super::scene::{Past, Person};
-use crate::ui::format::lasted;
+use crate::format::lasted;
 use partitura_engine::base::{Micros, PartitionId, sort_short_by_key};
 use partitura_engine::trace::{MemberDoes, Span, SpanEnd};
 

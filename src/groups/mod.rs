@@ -8,7 +8,6 @@ pub mod chart;
 pub mod described;
 pub mod head;
 pub mod lanes;
-pub mod reason;
 pub mod scene;
 
 #[cfg(target_arch = "wasm32")]
@@ -16,5 +15,4 @@ mod chart_view;
 #[cfg(target_arch = "wasm32")]
 pub mod view;
 
-pub use chart::{Reading, Window};
 pub use scene::Scene;

@@ -1,14 +1,14 @@
 //! The data of the room at one moment.
 
-use super::chart::{Reading, Window};
 use super::described::{self, Printed};
 use super::head::{self, Figure, Rival, rivals};
 use super::lanes::state;
-use super::reason::Reasons;
-use crate::lens::why::Words;
 use crate::session::Session;
+use crate::session::account::reason::Reasons;
+use crate::session::room::{Reading, Window};
 use crate::stage::consumer_box::number;
 use crate::stage::member::Member;
+use crate::why::Words;
 use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::trace::{GroupHistory, MemberDoes, Rebalance, Span, SpanEnd, Spell, Style};
 use partitura_engine::world::{ConsumerView, GroupView, View};

@@ -1,17 +1,16 @@
 //! The room on the page. Its size is bounded by the pixels of the chart.
 
-use super::chart::{Reading, Window};
 use super::chart_view::ChartPart;
 use super::described::{Printed, command};
 use super::head::{Figure, Rival};
 use super::lanes::{ENDS, SPELLS, ending, state};
 use super::scene::Scene;
-use crate::compare::view::choice;
 use crate::lens::menus::Does;
 use crate::msg::{MenuOf, Msg};
+use crate::session::room::{Reading, Window};
 use crate::stage::Target;
 use crate::ui::browser::under;
-use crate::ui::button::button;
+use crate::ui::button::{button, choice};
 use crate::ui::icon::{Icon, sign};
 use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, html};

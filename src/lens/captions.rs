@@ -2,8 +2,8 @@
 //! and how the lags develop.
 
 use super::computation::lines;
+use crate::format::{counted, grouped};
 use crate::stage::Captions;
-use crate::ui::format::{counted, grouped};
 use partitura_engine::base::KeyId;
 use partitura_engine::world::{View, World};
 

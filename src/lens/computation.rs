@@ -1,7 +1,7 @@
 //! Explains in two lines how the partitioner found the partition of the last record.
 
+use crate::format::{grouped, shortened};
 use crate::lens::captions::signed;
-use crate::ui::format::{grouped, shortened};
 use partitura_engine::base::{Dictionary, KeyId, NodeId};
 use partitura_engine::producer::key_hash::{Algorithm, KeyHash, Sign};
 use partitura_engine::producer::keyless::Keyless;

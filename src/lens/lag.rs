@@ -1,7 +1,7 @@
 //! The group's lag by partition: records in, records out, and the expected time until the lag is gone.
 
+use crate::format::{grouped, rate};
 use crate::stage::drains;
-use crate::ui::format::{grouped, rate};
 use partitura_engine::world::{Drain, Drains, NeverWhy};
 
 /// A row of the lag table.

@@ -1,7 +1,7 @@
 //! Renders the ledger: counts, the records behind them, and trials with one changed setting.
 
 use super::ledger::{Figures, Kept, LINES, LISTED, LedgerRow, Line, MergedRow, Trial};
-use crate::ui::format::{counted, grouped, moment};
+use crate::format::{counted, grouped, moment};
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::trace::LedgerColumn;

@@ -2,9 +2,9 @@
 //! `group_menus` has the menus of consumers and groups.
 
 use super::group_menus;
+use crate::format::shortened;
 use crate::stage::Target;
 use crate::stage::standing::{Standing, is_cut_off};
-use crate::ui::format::shortened;
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
 use partitura_engine::scenario::{BUILT_IN, SUBJECTS, question_of};
 use partitura_engine::trace::ProcessFault;
@@ -189,7 +189,7 @@ fn broker_menu(id: BrokerId, view: &View, slow: u64) -> Option<Menu> {
             "Slow the disk",
             format!(
                 "To {} bytes/s: a quarter of what arrives.",
-                crate::ui::format::grouped(slow)
+                crate::format::grouped(slow)
             ),
             Does::Act(disk(Some(slow))),
         ),

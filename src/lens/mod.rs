@@ -10,14 +10,10 @@ pub mod keys;
 pub mod lag;
 pub mod ledger;
 pub mod menus;
-pub mod milestones;
-pub mod reading;
 pub mod scale;
 pub mod setting_forms;
 pub mod setting_sections;
 pub mod settings;
-pub mod spells;
-pub mod why;
 
 #[cfg(target_arch = "wasm32")]
 pub mod events_view;

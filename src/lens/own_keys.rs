@@ -1,6 +1,6 @@
 //! The field in which the user types or pastes keys for the records.
 
-use crate::ui::format::counted;
+use crate::format::counted;
 use partitura_engine::scenario::Setting;
 use partitura_engine::world::Command;
 use web_sys::HtmlTextAreaElement;

@@ -1,7 +1,7 @@
 //! The tab *Read*: the records that the consumers have processed.
 
 use super::lag_view::lag_table;
-use crate::ui::format::grouped;
+use crate::format::grouped;
 use partitura_engine::base::KeyId;
 use partitura_engine::world::Drain;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! The form that sends one record, and shows the partition of its key.
 
+use crate::format::grouped;
 use crate::lens::captions::signed;
-use crate::ui::format::grouped;
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_engine::world::Command;
 use web_sys::{HtmlInputElement, HtmlSelectElement, SubmitEvent};

@@ -3,9 +3,9 @@
 use super::scale::{Scale, WAY};
 use super::setting_forms::{Forms, example_of, forms_of, place_of};
 use super::settings::Values;
-use crate::compare::Side;
 use crate::compare::differs::Difference;
-use crate::ui::format::shortened;
+use crate::format::shortened;
+use crate::session::Side;
 use crate::ui::icon::{Icon, sign};
 use crate::ui::term::Term;
 use partitura_engine::base::Micros;

@@ -4,10 +4,6 @@ use crate::session::Session;
 use partitura_engine::base::ShortMap;
 use partitura_engine::scenario::{Setting, notes};
 
-/// The name of the seed in this panel. The settings catalogue does not contain the seed, because scenarios and
-/// links store it separately.
-pub const SEED: &str = "seed";
-
 /// The settings of a run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Values {

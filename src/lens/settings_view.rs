@@ -4,9 +4,10 @@ use super::own_keys::OwnKeys;
 use super::send_view::SendForm;
 use super::setting_row::{SettingRow, sides};
 use super::setting_sections::{self as sections, Below, OWN_KEYS, Section, WEIGHTS};
-use super::settings::{SEED, Values};
+use super::settings::Values;
 use crate::compare::differs::Difference;
 use crate::session::intent::Intent;
+use crate::session::plan::SEED;
 use crate::session::room::Room;
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::base::ShortMap;
@@ -181,7 +182,7 @@ fn bring_near() -> bool {
 }
 
 fn yours(props: &Props) -> Html {
-    let changes = crate::ui::format::counted(props.values.changes as u64, "change");
+    let changes = crate::format::counted(props.values.changes as u64, "change");
     html! {
         <p class="yours">
             <span>{ changes }</span>

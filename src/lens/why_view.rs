@@ -1,7 +1,7 @@
 //! *Why did this happen?*: shows the event and, below it, its chain of causes.
 
-use super::why::{Cause, End, Link, Why};
-use crate::ui::format::{clock, counted, moment};
+use crate::format::{clock, counted, moment};
+use crate::why::{Cause, End, Link, Why};
 use partitura_engine::base::Micros;
 use std::rc::Rc;
 use web_sys::HtmlElement;

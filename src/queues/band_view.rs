@@ -1,9 +1,9 @@
 //! Parts that the bands share: the frame, record cells, workers, and the message of an empty band.
 
 use super::hand::{HANDS, Hand};
-use crate::lens::why::node;
-use crate::retries::name::Tile;
 use crate::session::intent::Intent;
+use crate::stage::Tile;
+use crate::why::node;
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::world::Command;
 use web_sys::Element;
@@ -59,7 +59,7 @@ pub(super) fn lane(id: &'static str, name: &'static str, count: u64, words: Stri
         <div class="q-lane">
             <span class="q-name">
                 { name }
-                <b class="tabular" data-testid={["queue-", id].concat()} data-value={count.to_string()}>{ crate::ui::format::grouped(count) }</b>
+                <b class="tabular" data-testid={["queue-", id].concat()} data-value={count.to_string()}>{ crate::format::grouped(count) }</b>
             </span>
             <span class="visually-hidden">{ words }</span>
             <span class="q-cells" aria-hidden="true">{ cells }</span>

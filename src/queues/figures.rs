@@ -4,9 +4,8 @@ use super::hand::running;
 use super::sharing::ShareBand;
 use super::topic::TopicBand;
 use super::work::WorkBand;
-use crate::retries::name::seconds;
+use crate::format::{counted, grouped, seconds};
 use crate::session::Session;
-use crate::ui::format::{counted, grouped};
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::Readings;
 

@@ -1,6 +1,6 @@
 //! A worker of the queue, a consumer of the group, or a member of a share group.
 
-use crate::retries::name::Tile;
+use crate::stage::Tile;
 use partitura_engine::base::NodeId;
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::world::ProcessState;

@@ -2,8 +2,8 @@
 
 use super::band_view::{Here, band, cell, hands, times, without};
 use super::sharing::{ShareBand, ShareCell, ShareDoes, ShareRow};
+use crate::format::grouped;
 use crate::session::intent::Intent;
-use crate::ui::format::grouped;
 use yew::{Callback, Html, html};
 
 const ABOUT: &str = "KIP-932: members share partitions, and acknowledge record by record.";

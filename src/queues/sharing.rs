@@ -1,9 +1,8 @@
 //! The band of a share group (KIP-932), with the state of each record.
 
 use super::hand::{Hand, Stands};
-use crate::retries::name::{Tile, seconds};
-use crate::stage::Palette;
-use crate::ui::format::counted;
+use crate::format::{counted, seconds};
+use crate::stage::{Palette, Tile};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::share::RecordState;
 use partitura_engine::world::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView, World};

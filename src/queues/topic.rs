@@ -1,10 +1,9 @@
 //! The band of the topic: the last records of each partition and the progress of each group.
 
 use super::hand::{Hand, Stands};
-use crate::retries::name::Tile;
+use crate::format::{counted, grouped};
 use crate::session::Session;
-use crate::stage::Palette;
-use crate::ui::format::{counted, grouped};
+use crate::stage::{Palette, Tile};
 use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::world::{ConsumerView, GroupPartitionView, GroupView, PartitionView, View, World};
 

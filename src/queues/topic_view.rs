@@ -3,8 +3,8 @@
 use super::band_view::{band, cell, hands, without};
 use super::scene::Scene;
 use super::topic::{PartitionRow, Reach, TopicBand};
+use crate::format::grouped;
 use crate::session::intent::Intent;
-use crate::ui::format::grouped;
 use partitura_engine::world::Command;
 use yew::{Callback, Html, html};
 

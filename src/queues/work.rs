@@ -1,9 +1,8 @@
 //! The band of the plain work queue.
 
 use super::hand::{Hand, Stands};
-use crate::retries::name::{Tile, seconds};
-use crate::stage::Palette;
-use crate::ui::format::counted;
+use crate::format::{counted, seconds};
+use crate::stage::{Palette, Tile};
 use partitura_engine::base::Micros;
 use partitura_engine::wire::WorkItem;
 use partitura_engine::work_queue::WorkerState;

@@ -2,9 +2,8 @@
 
 use super::band_view::{band, cell, hands, lane, times, without};
 use super::work::{Held, Queued, WorkBand};
-use crate::retries::name::seconds;
+use crate::format::{grouped, seconds};
 use crate::session::intent::Intent;
-use crate::ui::format::grouped;
 use yew::{Callback, Html, html};
 
 pub(super) fn work(queue: Option<&WorkBand>, on: &Callback<Intent>) -> Html {

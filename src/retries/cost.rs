@@ -1,10 +1,9 @@
 //! What the policy has cost in this run, in figures, and the runs that it can be compared with.
 
-use super::name::seconds;
 use super::standing::StandRow;
+use crate::format::{grouped, seconds};
 use crate::lens::ledger::Trial;
 use crate::session::Session;
-use crate::ui::format::grouped;
 use partitura_engine::application::FailurePolicy;
 use partitura_engine::base::TopicId;
 use partitura_engine::scenario::{Readings, Setting};

@@ -1,11 +1,10 @@
 //! The flow of records: a column for each topic, and arrows between them.
 
-use super::name::{Tile, delay, seconds};
 use super::standing::unread;
-use super::tally::{Tally, Ways};
+use crate::format::{counted, delay, grouped, seconds};
 use crate::session::Session;
-use crate::stage::Palette;
-use crate::ui::format::{counted, grouped};
+use crate::session::account::tally::{Tally, Ways};
+use crate::stage::{Palette, Tile};
 use partitura_engine::base::{Micros, PartitionId, TopicId, sort_short_by_key};
 use partitura_engine::world::{FailedView, RetriesView, View};
 

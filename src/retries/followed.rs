@@ -1,11 +1,10 @@
 //! One record through all its topics.
 
-use super::name::{RecordName, Tile, delay, seconds};
 use super::standing::failure_words;
-use crate::session::Session;
+use crate::format::{delay, moment, seconds};
 use crate::session::history::Mark;
-use crate::stage::Palette;
-use crate::ui::format::moment;
+use crate::session::{RecordName, Session};
+use crate::stage::{Palette, Tile};
 use partitura_engine::application::Destination;
 use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::log::RetryHeaders;

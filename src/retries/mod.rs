@@ -1,19 +1,16 @@
 //! The room of the records that cannot be processed: retry topics, dead letters, blocked partitions, the journey of one
 //! record, and the cost of the policy.
 //!
-//! [`tally`] counts while the run goes on. [`Scene`] is the data of the room at one moment, and the views show it.
+//! The session counts while the run goes on. [`Scene`] is the data of the room at one moment, and the views show it.
 
 pub mod cost;
 pub mod flow;
 pub mod followed;
-pub mod name;
 pub mod scene;
 pub mod standing;
 pub mod switches;
-pub mod tally;
 
 #[cfg(target_arch = "wasm32")]
 pub mod view;
 
-pub use name::RecordName;
 pub use scene::Scene;

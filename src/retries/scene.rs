@@ -3,11 +3,10 @@
 use super::cost::{Cost, costs, trials};
 use super::flow::{Column, columns};
 use super::followed::{Followed, followed};
-use super::name::RecordName;
 use super::standing::{LetterRow, SkippedRow, StandRow, letters, skipped, stands};
 use super::switches::Switches;
 use crate::lens::ledger::Trial;
-use crate::session::Session;
+use crate::session::{RecordName, Session};
 use crate::stage::Palette;
 use partitura_engine::world::View;
 

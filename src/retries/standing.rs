@@ -1,10 +1,10 @@
 //! Blocked partitions and skipped records, which are the result of policies without retry topics.
 
-use super::name::{Tile, seconds};
-use crate::lens::why::node;
+use crate::format::{counted, moment, seconds};
 use crate::session::Session;
-use crate::stage::Palette;
-use crate::ui::format::{counted, moment};
+use crate::session::account::tally::{BlockingRecord, PassedOver};
+use crate::stage::{Palette, Tile};
+use crate::why::node;
 use partitura_engine::application::FailurePolicy;
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::log::FailureWhy;
@@ -51,7 +51,7 @@ pub(super) fn unread(view: &View, index: u16) -> u64 {
 pub fn stands(session: &Session, view: &View, palette: &Palette) -> Vec<StandRow> {
     let application = &session.world().setup().consumer.application;
     let now = session.now();
-    let row = |stands: &super::tally::BlockingRecord| {
+    let row = |stands: &BlockingRecord| {
         // After the partition has another owner, the record blocks nothing any more.
         let owner = view.consumers.iter().find(|consumer| {
             consumer.node == stands.node
@@ -101,7 +101,7 @@ pub fn stands(session: &Session, view: &View, palette: &Palette) -> Vec<StandRow
 /// The newest first.
 pub fn skipped(session: &Session, palette: &Palette) -> Vec<SkippedRow> {
     let names = session.world().names();
-    let row = |passed: &super::tally::PassedOver| SkippedRow {
+    let row = |passed: &PassedOver| SkippedRow {
         tile: Tile::of(palette, passed.subject, passed.sequence),
         place: format!("{} @ {}", names.partition(passed.partition), passed.offset),
         at_us: passed.at_us,

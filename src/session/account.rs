@@ -1,20 +1,25 @@
 //! What is kept of a run for the timeline, the panel and the rooms.
 
+pub mod milestones;
+pub mod reading;
+pub mod reason;
+mod spells;
+pub mod tally;
+
 use super::headline::Headline;
-use super::history::History;
+use super::history::{History, Mark};
 use super::lag::Lag;
-use crate::groups::reason::Reasons;
-use crate::lens::milestones::{Milestones, mark_of};
-use crate::lens::reading::Reading;
-use crate::lens::spells::Spells;
-use crate::lens::why::Words;
-use crate::retries::tally::Tally;
-use crate::session::history::Mark;
-use crate::ui::format::counted;
+use crate::format::counted;
+use crate::why::Words;
+use milestones::{Milestones, mark_of};
 use partitura_engine::base::{BrokerId, EventId, ShortMap};
 use partitura_engine::scenario::ShownEvent;
 use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_engine::world::World;
+use reading::Reading;
+use reason::Reasons;
+use spells::Spells;
+use tally::Tally;
 
 /// Everything in it is bounded.
 #[derive(Debug, Clone, Default)]

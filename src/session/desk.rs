@@ -11,8 +11,7 @@ use super::intent::Intent;
 use super::link::Link;
 use super::outlook::Outlook;
 use super::player::Player;
-use super::{Change, Session};
-use crate::compare::{On, Sides, pair};
+use super::{Change, On, Session, Sides, pair};
 use partitura_engine::base::{Micros, ShortMap};
 use partitura_engine::scenario::{Speed, Step};
 

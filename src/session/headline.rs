@@ -1,8 +1,8 @@
 //! What is happening, in one line above the picture: `Broker 3 crashed`.
 
-use crate::lens::milestones::command_words_of;
-use crate::lens::why::{Words, node, sentence, subject};
-use crate::ui::format::{capitalised, counted, shortened};
+use super::account::milestones::command_words_of;
+use crate::format::{capitalised, counted, shortened};
+use crate::why::{Words, node, sentence, subject};
 use partitura_engine::base::{Micros, NodeId, TopicId};
 use partitura_engine::scenario::ShownEvent;
 use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName};

@@ -1,8 +1,7 @@
 //! What a person can do with the run on the screen.
 
-use super::Plan;
 use super::guess::Given;
-use crate::compare::{On, Side};
+use super::{On, Plan, Side};
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::Speed;
 use partitura_engine::world::Command;

@@ -12,13 +12,18 @@ pub mod intent;
 pub mod lag;
 pub mod link;
 pub mod outlook;
+pub mod pair;
 pub mod plan;
 pub mod player;
+mod record_name;
 pub mod room;
+mod side;
 pub mod speed;
 
 use partitura_engine::base::sort_short_by_key;
 pub use plan::{Action, Plan};
+pub use record_name::RecordName;
+pub use side::{On, Side, Sides};
 
 use account::Account;
 use partitura_engine::base::Micros;

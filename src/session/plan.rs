@@ -5,6 +5,10 @@ use partitura_engine::scenario::{Scenario, Setting, apply_all, check_nodes, vali
 use partitura_engine::world::{Command, Setup};
 use std::rc::Rc;
 
+/// The name of the seed as a setting. The settings catalogue does not contain the seed, because scenarios and
+/// links store it separately.
+pub const SEED: &str = "seed";
+
 /// An action of the person.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Action {

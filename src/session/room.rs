@@ -1,5 +1,6 @@
 //! The rooms of the page, which are its tabs.
 
+use partitura_engine::base::Micros;
 use partitura_keys::KeyEncoding;
 
 table! {
@@ -57,3 +58,44 @@ impl Room {
         self != Room::Keys
     }
 }
+
+/// What the lanes are in the chart of the groups.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Reading {
+    /// Members, and their partitions.
+    #[default]
+    Members,
+    /// Partitions, and their owners.
+    Partitions,
+}
+
+/// How far back the chart of the groups goes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Window {
+    /// 20 seconds.
+    Short,
+    #[default]
+    Minute,
+    /// From the start of the run.
+    All,
+}
+
+impl Window {
+    pub const ALL: [(Window, &'static str); 3] =
+        [(Window::Short, "20 s"), (Window::Minute, "60 s"), (Window::All, "all")];
+
+    /// First and last moment of the chart. A young run leaves room at the right, so that not everything moves at its
+    /// start; but never half of the chart for long.
+    pub fn at(self, now: Micros) -> (Micros, Micros) {
+        let long = match self {
+            Window::Short => 20_000_000,
+            Window::Minute => YOUNG.into_iter().find(|long| now < *long).unwrap_or(60_000_000),
+            Window::All => return (0, now.max(20_000_000)),
+        };
+        let from = now.saturating_sub(long);
+        (from, from + long)
+    }
+}
+
+/// Lengths of the axis of a minute while the run is younger.
+const YOUNG: [Micros; 3] = [20_000_000, 30_000_000, 40_000_000];

@@ -3,7 +3,7 @@
 use super::desk::{Answer, Desk};
 use super::intent::Intent;
 use super::{Plan, Session};
-use crate::compare::{On, Side};
+use crate::session::{On, Side};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::scenario::{Scenario, Setting, Speed};
 use partitura_engine::trace::ProcessFault;

@@ -6,7 +6,7 @@ use super::grid::Grid;
 use super::label::{Badge, Kind, Label, Tone, seconds};
 use super::standing::{Standing, controller_title, offices, place_badges};
 use super::warmth::{HeatBar, load};
-use crate::ui::format::counted;
+use crate::format::counted;
 use partitura_engine::base::{BrokerId, Micros, sort_short_by_key};
 use partitura_engine::world::{BrokerView, ControllerView, ProcessState, View};
 

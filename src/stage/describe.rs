@@ -8,7 +8,7 @@ use super::standing::Standing;
 use super::strip::producers;
 use super::warmth::{Warmth, load};
 use super::{consumer_box as consumers, drains};
-use crate::ui::format::counted;
+use crate::format::counted;
 use partitura_engine::world::{BrokerView, Drains, PartitionView, View};
 
 /// Up to this many rows, all are described; beyond, only the unusual ones.

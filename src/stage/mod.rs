@@ -46,7 +46,7 @@ mod view;
 pub use focus::Target;
 pub use grid::Counts;
 pub use layout::Captions;
-pub use palette::{Colour, Palette};
+pub use palette::{Colour, Palette, Tile};
 pub use tags::Tagged;
 
 #[cfg(target_arch = "wasm32")]

@@ -1,5 +1,6 @@
 //! A key has one colour and one letter, everywhere on the page.
 
+use crate::session::RecordName;
 use partitura_engine::base::{Dictionary, KeyId};
 use partitura_engine::world::RecordView;
 
@@ -153,6 +154,27 @@ pub fn said(records: &[RecordView], palette: &Palette) -> String {
         }
     }
     named.join(", ")
+}
+
+/// A record in a list, with letter and colour of its subject.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Tile {
+    pub letter: String,
+    pub colour: &'static str,
+    pub name: RecordName,
+}
+
+impl Tile {
+    pub fn of(palette: &Palette, subject: KeyId, sequence: u32) -> Self {
+        Self {
+            letter: palette.label(subject).to_owned(),
+            colour: palette.colour(subject).class(),
+            name: RecordName {
+                subject: palette.text(subject).to_owned(),
+                sequence,
+            },
+        }
+    }
 }
 
 #[cfg(test)]

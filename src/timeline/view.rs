@@ -1,10 +1,10 @@
 //! The timeline on the page.
 
 use super::layout::{Curves, PlacedMark, place, place_marks, ticks};
+use crate::format::{counted, grouped, moment, rate, short_moment};
 use crate::session::history::Mark;
 use crate::session::intent::Intent;
 use crate::ui::browser::{clear, context_of, theme_values};
-use crate::ui::format::{counted, grouped, moment, rate, short_moment};
 use crate::ui::icon::{Icon, sign};
 use crate::ui::transport::play;
 use gloo::events::EventListener;

@@ -97,3 +97,21 @@ impl Button {
         }
     }
 }
+
+/// Renders a group of buttons. Each choice has a label, whether it is selected, and a click handler.
+pub fn choice(label: &'static str, id: &str, choices: &[(&'static str, bool, Callback<MouseEvent>)]) -> Html {
+    let button = |(name, on, onclick): &(&'static str, bool, Callback<MouseEvent>)| {
+        html! {
+            <button
+                type="button"
+                class="choice"
+                aria-pressed={on.to_string()}
+                data-testid={format!("{id}-{name}")}
+                {onclick}
+            >
+                { *name }
+            </button>
+        }
+    };
+    html! { <div class="choices" role="group" aria-label={label}>{ for choices.iter().map(button) }</div> }
+}

@@ -1,6 +1,5 @@
-//! What all parts of the page share: numbers and times, icons, buttons, tabs, explained terms, the theme.
+//! What all parts of the page share: icons, buttons, tabs, explained terms, the theme.
 
-pub mod format;
 pub mod turns;
 
 #[cfg(target_arch = "wasm32")]

@@ -1,7 +1,7 @@
 //! Decides which part of the page is drawn again in a frame. The parts take turns, so that no frame draws the whole
 //! page.
 
-use crate::compare::Side;
+use crate::session::Side;
 use partitura_engine::base::sort_short_by;
 
 /// A part of the page that Yew draws again.

@@ -1,10 +1,10 @@
 //! The line above the picture: what is happening, the figure of the step, and what a change will lead to.
 
+use crate::format::short_moment;
 use crate::session::desk::{Desk, Later};
 use crate::session::headline::{Headline, Tone};
 use crate::session::intent::Intent;
 use crate::ui::button::button;
-use crate::ui::format::short_moment;
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::base::Micros;
 use yew::{Callback, Html, html};

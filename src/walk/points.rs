@@ -1,6 +1,6 @@
 //! Finds on the page what a step points at.
 
-use crate::retries::RecordName;
+use crate::session::RecordName;
 use crate::stage::{Tagged, Target};
 use partitura_engine::base::{BrokerId, Dictionary, KeyId};
 use partitura_engine::scenario::{self, Pointer};

@@ -151,6 +151,19 @@ mod tests {
         assert_eq!(modules.upward(ENGINE), Vec::<String>::new());
     }
 
+    /// The modules of the app, in the same way. Those up to `session` draw nothing.
+    const APP: &[&str] = &[
+        "table", "format", "why", "session", "ui", "stage", "timeline", "compare", "lens", "msg", "groups", "retries",
+        "queues", "walk", "app",
+    ];
+
+    #[test]
+    fn no_module_of_the_app_uses_a_higher_layer() {
+        crate::run::enter_project().unwrap();
+        let modules = Modules::read("src").unwrap();
+        assert_eq!(modules.upward(APP), Vec::<String>::new());
+    }
+
     fn modules(files: &[(&str, &str)]) -> Modules {
         let sources: Vec<Source> = files.iter().map(|(path, text)| Source::new(path, text)).collect();
         Modules::of(sources.iter().map(|source| (source.path.as_str(), source)))

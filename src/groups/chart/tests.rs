@@ -2,10 +2,10 @@
 
 use super::super::lanes::{Bar, Lane};
 use super::super::scene::{Past, Scene};
-use super::super::{Reading, Window};
 use super::*;
 use crate::session::Session;
 use crate::session::plan::{Action, Plan};
+use crate::session::room::{Reading, Window};
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::{Scenario, Setting, parse_action};
 use partitura_engine::trace::{MemberDoes, SpanEnd};

@@ -2,7 +2,7 @@
 
 use super::figures::Tile;
 use super::words::{part, percent};
-use crate::ui::format::{counted, grouped};
+use crate::format::{counted, grouped};
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_keys::{KeyAt, Keys, moved};
 

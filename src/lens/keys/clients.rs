@@ -1,7 +1,7 @@
 //! The partition of a key in every client, and whether two services would separate its records.
 
 use super::words::percent;
-use crate::ui::format::grouped;
+use crate::format::grouped;
 use partitura_engine::base::sort_short_by_key;
 use partitura_keys::{Client, ClientHash, Keys, Place, disagreement, places, told_apart};
 

@@ -1,8 +1,8 @@
 //! The load of each partition as bars, and the heaviest keys.
 
 use super::words::{self, percent, ratio};
+use crate::format::counted;
 use crate::stage::Palette;
-use crate::ui::format::counted;
 use partitura_engine::base::KeyId;
 use partitura_keys::{KeyAt, Keys, Skew, shares};
 

@@ -3,8 +3,8 @@
 use super::own_view::encoding_names;
 use super::room::{KeysRoom, Msg};
 use super::steps::{self, byte_glyphs, glyphs, word};
+use crate::format::{counted, grouped};
 use crate::lens::captions::signed;
-use crate::ui::format::{counted, grouped};
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_keys::{KeyEncoding, about_schema_id, schema_id};

@@ -5,8 +5,8 @@ use super::change::{self, MoveRow};
 use super::figures::{Figures, Row, Tile, TopKey};
 use super::room::{KeysRoom, Msg};
 use super::words::both_ends;
+use crate::format::{counted, grouped};
 use crate::ui::button::button;
-use crate::ui::format::{counted, grouped};
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::scenario::{Kind, Setting};
 use web_sys::HtmlInputElement;
@@ -271,7 +271,7 @@ impl KeysRoom {
                 if !change.rows.is_empty() {
                     <ol class="keys-moves" data-testid="keys-moves" aria-label="Keys that move, the busiest first">
                         { for change.rows.iter().map(moving) }
-                        if change.more > 0 { <li class="keys-more">{ format!("and {} more", crate::ui::format::grouped(change.more)) }</li> }
+                        if change.more > 0 { <li class="keys-more">{ format!("and {} more", crate::format::grouped(change.more)) }</li> }
                     </ol>
                 }
                 { self.play(ctx, m) }

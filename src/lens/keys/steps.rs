@@ -1,7 +1,7 @@
 //! murmur2 step by step.
 
+use crate::format::grouped;
 use crate::lens::captions::signed;
-use crate::ui::format::grouped;
 use partitura_engine::producer::murmur2_steps::Murmur2Steps;
 
 /// A step of the computation.

@@ -1,7 +1,7 @@
 //! The person's own keys as the workload of a run, and messages about a file.
 
 use super::words::percent;
-use crate::ui::format::{capitalised, counted, grouped};
+use crate::format::{capitalised, counted, grouped};
 use partitura_engine::scenario::{Kind, Setting};
 use partitura_keys::{
     Doubt, Field, Format, Guess, Import, Layout, Placed, Workload, about_schema_id, schema_ids, workload,

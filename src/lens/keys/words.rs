@@ -1,6 +1,6 @@
 //! Numbers and sentences of the room.
 
-use crate::ui::format::{counted, grouped};
+use crate::format::{counted, grouped};
 use partitura_keys::Hottest;
 
 /// Thousandths as percent: `142` → `14.2 %`.

@@ -1,12 +1,11 @@
 //! A lesson on the desk: each step asks, plays its clip, and pauses.
 
 use super::{Answer, Desk, Seek};
-use crate::compare::On;
-use crate::session::Session;
+use crate::format::in_words;
 use crate::session::guess::{Given, Guess};
 use crate::session::headline::Headline;
 use crate::session::outlook::Outlook;
-use crate::ui::format::in_words;
+use crate::session::{On, Session};
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::{Speed, Step};
 use partitura_engine::world::Command;

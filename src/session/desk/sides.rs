@@ -1,9 +1,8 @@
 //! What a change applies to: one of two runs, or both.
 
 use super::{Answer, Desk};
-use crate::compare::{On, Side};
-use crate::lens::settings::SEED;
-use crate::session::{Change, Plan, Session};
+use crate::session::plan::SEED;
+use crate::session::{Change, On, Plan, Session, Side};
 use partitura_engine::scenario::Setting;
 
 impl Desk {

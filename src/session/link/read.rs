@@ -1,9 +1,8 @@
 //! Reads a link. Parts that cannot be read are reported and left out.
 
 use super::{Link, LinkProblem, Versus, agree, packing, versus};
-use crate::retries::RecordName;
 use crate::session::room::Room;
-use crate::session::{Action, Plan};
+use crate::session::{Action, Plan, RecordName};
 use partitura_engine::base::{Micros, sort_short_by_key};
 use partitura_engine::scenario::{
     BUILT_IN, Scenario, Setting, check_command, check_nodes, did_you_mean, parse_action, parse_seconds,

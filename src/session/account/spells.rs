@@ -1,7 +1,7 @@
 //! Marks the start of a lasting condition on the timeline, instead of each of its events: throttling by a quota, a
 //! blocked `send()`, or records dropped at the source.
 
-use super::why::node;
+use crate::why::node;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::trace::{Event, Fact, MarkKind};
 

@@ -1,7 +1,7 @@
 //! Keeps the important events apart, so that thousands of fetches do not displace them.
 
-use super::why::Words;
 use crate::session::history::Mark;
+use crate::why::Words;
 use partitura_engine::base::{Dictionary, TopicId};
 use partitura_engine::trace::{CommandFact, Event, Fact, MarkKind, Names, Value, fill};
 use partitura_engine::world::Command;

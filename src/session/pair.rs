@@ -1,6 +1,6 @@
 //! Plays two runs in step. Callers always find both at the same virtual time.
 
-use crate::session::Session;
+use super::Session;
 use partitura_engine::base::Micros;
 
 /// The longest stretch of virtual time by which one run leads before the other follows. A quiet run can skip a long

@@ -120,6 +120,27 @@ pub fn shortened(text: &str, most: usize) -> String {
     text.chars().take(most.saturating_sub(1)).chain(['…']).collect()
 }
 
+/// `1.2 s`, from a hundred seconds on without a fraction.
+pub fn seconds(us: Micros) -> String {
+    let tenths = us / 100_000;
+    if tenths < 1_000 {
+        format!("{}.{} s", tenths / 10, tenths % 10)
+    } else {
+        format!("{} s", tenths / 10)
+    }
+}
+
+/// A configured delay: `2 s`, `1.5 s`, `250 ms`.
+pub fn delay(us: Micros) -> String {
+    if us.is_multiple_of(1_000_000) {
+        format!("{} s", us / 1_000_000)
+    } else if us >= 1_000_000 {
+        seconds(us)
+    } else {
+        format!("{} ms", us / 1_000)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -176,5 +197,15 @@ mod tests {
         assert_eq!(rate(1_250_000), "1.2 M");
         assert_eq!(shortened("match-7", 5), "matc…");
         assert_eq!(shortened("goal", 5), "goal");
+    }
+
+    #[test]
+    fn spans_keep_their_width_while_they_change() {
+        assert_eq!([seconds(1_250_000), seconds(40_000)], ["1.2 s", "0.0 s"]);
+        assert_eq!(seconds(125_900_000), "125 s");
+        assert_eq!(
+            [delay(2_000_000), delay(1_500_000), delay(250_000)],
+            ["2 s", "1.5 s", "250 ms"]
+        );
     }
 }

@@ -1,6 +1,6 @@
 //! Why a group rebalanced, in a few words for the label of its band. The panel shows all causes.
 
-use crate::lens::why::node;
+use crate::why::node;
 use partitura_engine::base::{EventId, NodeId};
 use partitura_engine::trace::{EpochWhy, Event, Fact, GroupStateName, Trace};
 use partitura_engine::wire::Api;

@@ -1,7 +1,7 @@
 //! The chain of causes. Repeated events are folded, and the end tells where the chain stops.
 
 use super::{Words, sentence, subject};
-use crate::ui::format::capitalised;
+use crate::format::capitalised;
 use partitura_engine::base::{EventId, Micros, NodeId};
 use partitura_engine::trace::{Event, Fact};
 use std::mem::{Discriminant, discriminant};

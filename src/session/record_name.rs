@@ -1,0 +1,50 @@
+//! The name of a record, in links and in sentences.
+
+/// The identity of a record, which it keeps through all topics.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct RecordName {
+    pub subject: String,
+    /// Number within the subject, from 1.
+    pub sequence: u32,
+}
+
+impl RecordName {
+    /// Reads the form of links: `match-7:12`.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let read = || {
+            let (subject, sequence) = text.rsplit_once(':')?;
+            Some(Self {
+                subject: subject.to_owned(),
+                sequence: sequence.parse().ok()?,
+            })
+        };
+        read().ok_or_else(|| "a record is subject:number, such as match-7:12".to_owned())
+    }
+
+    /// The form of links, which [`RecordName::parse`] reads.
+    pub fn to_link(&self) -> String {
+        format!("{}:{}", self.subject, self.sequence)
+    }
+
+    /// `match-7 #12`
+    pub fn words(&self) -> String {
+        format!("{} #{}", self.subject, self.sequence)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_record_is_found_again_by_its_name_in_the_link() {
+        let name = RecordName {
+            subject: "order:7".to_owned(),
+            sequence: 12,
+        };
+        assert_eq!(RecordName::parse(&name.to_link()), Ok(name.clone()));
+        assert_eq!(name.words(), "order:7 #12");
+        assert!(RecordName::parse("order-7").unwrap_err().contains("match-7:12"));
+        assert!(RecordName::parse("order-7:x").is_err());
+    }
+}
