@@ -188,7 +188,7 @@ impl Component for App {
         );
         let key_in = |room| if place.room == room { place.key.as_str() } else { "" };
         let mut app = Self {
-            on_stage: OnStage::of(&desk.borrow(), Side::Left, &OnStage::showing(key_in(Room::Groups))),
+            on_stage: OnStage::of(&desk.borrow(), Side::Left, &OnStage::default()),
             beside: None,
             on_timeline: shown::timeline(&desk.borrow(), None),
             on_panel: OnPanel {

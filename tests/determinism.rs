@@ -18,14 +18,14 @@ fn run(seed: u64) -> World {
     setup.controller.min_insync_replicas = 2;
     setup.controller.broker_session_timeout_us = 2_000_000;
     setup.broker.heartbeat_interval_us = 500_000;
-    setup.topic.partitions = 7;
-    setup.workload.keys = (0..100).map(|number| format!("ключ-{number}")).collect();
-    setup.workload.distribution = KeyDistribution::Zipf(ZipfExponent::OneAndHalf);
-    setup.workload.rate = Rate {
+    setup.topics[0].partitions = 7;
+    setup.topics[0].workload.keys = (0..100).map(|number| format!("ключ-{number}")).collect();
+    setup.topics[0].workload.distribution = KeyDistribution::Zipf(ZipfExponent::OneAndHalf);
+    setup.topics[0].workload.rate = Rate {
         per_second: 2_000,
         bursts: Vec::new(),
     };
-    setup.consumer.processing_us = 700;
+    setup.groups[0].consumer.processing_us = 700;
     setup.commands = vec![
         (2_000_000, Command::Key(KeyRule::None)),
         (3_000_000, Command::Consumers(5)),
@@ -77,7 +77,7 @@ fn faults() -> [(u64, Command); 9] {
 /// groups, a work queue, and consumers that crash and hang.
 fn run_of_groups(seed: u64) -> World {
     let mut setup = Setup::new(seed, "orders");
-    setup.workload.keys = (0..50).map(|number| format!("order-{number}")).collect();
+    setup.topics[0].workload.keys = (0..50).map(|number| format!("order-{number}")).collect();
     for (name, value) in [
         ("rate", "400"),
         ("processing.ms", "0.5"),
@@ -118,7 +118,7 @@ fn assert_digest(seed: u64, expected: &str) {
 
 fn is_digest_of(world: &World, seed: u64, expected: &str) {
     assert!(
-        world.trace().counters().processed > 1_000,
+        world.first().reads().processed > 1_000,
         "the run must be about something"
     );
     assert_eq!(format!("{:016x}", world.trace().digest()), expected, "seed {seed}");

@@ -23,7 +23,7 @@ fn play(text: &str) -> String {
     let mut session = Session::open(link.plan(scenario)).expect("a run that can be played");
     assert!(session.run(link.at_us.expect("a moment"), || true));
     assert!(
-        session.world().trace().counters().processed > 1_000,
+        session.world().first().reads().processed > 1_000,
         "{text}: little happens"
     );
     format!("{:016x}", session.world().trace().digest())

@@ -84,7 +84,7 @@ fn with_acks_1_replacing_a_killed_leader_takes_as_long() {
 #[test]
 fn a_produce_request_in_purgatory_delays_the_requests_behind_it() {
     let mut cluster = Cluster::new(2, Acks::All);
-    cluster.setup.producer.retries = 0;
+    cluster.setup.topics[0].producer.retries = 0;
     let follower = cluster.follower();
     cluster.at(3.0, follower, ProcessFault::Pause);
     cluster.at(23.0, follower, ProcessFault::Resume);
@@ -100,9 +100,9 @@ fn a_produce_request_in_purgatory_delays_the_requests_behind_it() {
 #[test]
 fn below_the_minimum_isr_one_request_times_out_and_the_others_are_rejected() {
     let mut cluster = Cluster::new(2, Acks::All);
-    cluster.setup.producer.retries = 0;
-    cluster.setup.producer.max_in_flight = 1;
-    cluster.setup.producer.linger_us = 0;
+    cluster.setup.topics[0].producer.retries = 0;
+    cluster.setup.topics[0].producer.max_in_flight = 1;
+    cluster.setup.topics[0].producer.linger_us = 0;
     let follower = cluster.follower();
     cluster.at(10.0, follower, ProcessFault::Crash);
     cluster.at(60.0, follower, ProcessFault::Start);
@@ -130,7 +130,7 @@ fn is_near_value(seen_us: u64, expected_s: f64, within_s: f64) {
 #[test]
 fn records_acknowledged_by_the_leader_alone_are_invisible_until_the_follower_returns() {
     let mut cluster = Cluster::new(2, Acks::Leader);
-    cluster.setup.workload.rate.per_second = 0;
+    cluster.setup.topics[0].workload.rate.per_second = 0;
     let follower = cluster.follower();
     let mut run = cluster.start();
     run.until(4.0);
@@ -146,10 +146,10 @@ fn records_acknowledged_by_the_leader_alone_are_invisible_until_the_follower_ret
         (5, 10),
         "acknowledged at 5 to 9, and nobody sees them"
     );
-    assert_eq!(run.world.ledger().acknowledged, 10);
-    assert_eq!(run.world.trace().counters().processed, 5, "the consumer reads five");
+    assert_eq!(run.world.first().ledger().acknowledged, 10);
+    assert_eq!(run.world.first().reads().processed, 5, "the consumer reads five");
     run.fault(follower, ProcessFault::Start);
     run.until(60.0);
     assert_eq!(run.watermarks(), (10, 10), "then it jumps");
-    assert_eq!(run.world.trace().counters().processed, 10);
+    assert_eq!(run.world.first().reads().processed, 10);
 }

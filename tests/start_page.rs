@@ -41,8 +41,8 @@ fn questions() -> String {
 fn live() -> String {
     let mut world = World::new(&Scenario::built_in("broker-dies").unwrap().setup);
     world.run_until(14_650_000);
-    let palette = Palette::new(world.dictionary(), world.known_keys());
-    let picture = Picture::of(&world.view(), &palette);
+    let palette = Palette::new(world.dictionary(), world.first().known_keys());
+    let picture = Picture::of(&world.first().view(), &palette);
     let mut html = format!(
         "          <div class=\"live-grid\" style=\"--brokers: {}\" role=\"img\" aria-label=\"Partitions by brokers: the outlined copy leads\">\n            <span></span>",
         picture.brokers.len()

@@ -13,19 +13,19 @@ pub(crate) const RECORDS: u64 = 1_000_000;
 pub(crate) fn setup() -> Setup {
     let mut setup = Setup::new(42, "events");
     setup.brokers = 3;
-    setup.topic.partitions = 12;
-    setup.topic.replication_factor = 3;
-    setup.producers = 4;
-    setup.producer.acks = Acks::All;
+    setup.topics[0].partitions = 12;
+    setup.topics[0].replication_factor = 3;
+    setup.topics[0].producers = 4;
+    setup.topics[0].producer.acks = Acks::All;
     setup.broker.min_insync_replicas = 2;
     setup.broker.groups.initial_rebalance_delay_us = 0;
-    setup.producers_start_us = 1_000_000;
-    setup.workload.keys = (1..=1000).map(|number| format!("key-{number}")).collect();
-    setup.workload.rate = Rate {
+    setup.topics[0].producers_start_us = 1_000_000;
+    setup.topics[0].workload.keys = (1..=1000).map(|number| format!("key-{number}")).collect();
+    setup.topics[0].workload.rate = Rate {
         per_second: 200_000,
         bursts: Vec::new(),
     };
-    setup.workload.value_bytes = 100;
+    setup.topics[0].workload.value_bytes = 100;
     setup.limits.records = RECORDS;
     setup.limits.trace_events = 10_000;
     setup
@@ -38,11 +38,12 @@ pub(crate) fn setup() -> Setup {
 /// be comparable.
 pub(crate) fn run() -> World {
     let mut world = World::new(&setup());
-    while world.trace().counters().processed < RECORDS {
+    while world.first().reads().processed < RECORDS {
         assert!(world.now() < 60_000_000, "a million records take less than a minute");
         world.run_until(world.now() + 10_000);
     }
-    let counters = world.trace().counters();
-    assert_eq!((counters.acknowledged, counters.out_of_order), (RECORDS, 0));
+    let writes = world.first().writes();
+    let reads = world.first().reads();
+    assert_eq!((writes.acknowledged, reads.out_of_order), (RECORDS, 0));
     world
 }

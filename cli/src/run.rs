@@ -8,7 +8,7 @@ use crate::end::Failure;
 use crate::input::read_scenario;
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::{
-    Scenario, Setting, apply_all, check_command, check_nodes, parse_action, parse_duration, problems, validate,
+    Scenario, ScopedSetting, apply_all, check_command, check_nodes, parse_action, parse_duration, problems, validate,
 };
 use partitura_engine::trace::event_json;
 use partitura_engine::world::{Command, World};
@@ -35,10 +35,10 @@ pub(crate) struct Args {
     /// How long the run is, in virtual time: 60s, 1500ms, 2m; the file's length, if not given
     #[arg(long, value_name = "TIME", value_parser = parse_until)]
     until: Option<Micros>,
-    /// Change a setting, by its name in the file; can be given more than once
+    /// Change a setting, by its name in the file: acks=1, or payments/acks=1 for one topic or group; can be given more than once
     #[arg(long, value_name = "NAME=VALUE")]
     set: Vec<String>,
-    /// Do something at a time, in seconds: 12.5=crash:b3, 20=heal, 3=rate:500; can be given more than once
+    /// Do something at a time, in seconds: 12.5=crash:b3, 20=heal, 3=payments/rate:500; can be given more than once
     #[arg(long = "do", value_name = "TIME=ACTION")]
     actions: Vec<String>,
     /// Write every event of the run to this file, one JSON object a line
@@ -90,8 +90,8 @@ fn change_settings(scenario: &mut Scenario, changes: &[String]) -> Result<(), Fa
         let (name, value) = change
             .split_once('=')
             .ok_or_else(|| bad("write it as NAME=VALUE".to_owned()))?;
-        let setting = Setting::named(name.trim()).map_err(bad)?;
-        setting.canonical(value).map_err(bad)?;
+        let setting = ScopedSetting::named(name.trim()).map_err(bad)?;
+        setting.setting.canonical(value).map_err(bad)?;
         Ok((setting, value.to_owned()))
     };
     let settings = all(changes.iter().map(read))?;

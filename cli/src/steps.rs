@@ -5,8 +5,7 @@ use crate::input::read_scenario;
 use crate::table;
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::{Scenario, format_seconds};
-use partitura_engine::trace::Counters;
-use partitura_engine::world::{BrokerView, GroupView, PartitionView, ProcessState, View, World};
+use partitura_engine::world::{BrokerView, Focus, GroupView, PartitionView, ProcessState, View, World};
 use serde::Serialize;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -38,7 +37,7 @@ fn played(scenario: &Scenario) -> Vec<Step> {
     let mut world = World::new(&scenario.setup);
     let state_at = |(place, step): (usize, &partitura_engine::scenario::Step)| {
         world.run_until(step.at_us);
-        Step::of(place + 1, step.title.clone(), &world)
+        Step::of(place + 1, step.title.clone(), world.focus(&step.selection))
     };
     scenario.steps.iter().enumerate().map(state_at).collect()
 }
@@ -51,6 +50,8 @@ struct Step {
     title: String,
     /// The virtual time.
     at_us: Micros,
+    /// The topic that the step shows.
+    topic: String,
     records: Records,
     brokers: Vec<Broker>,
     partitions: Vec<Partition>,
@@ -64,7 +65,7 @@ struct Records {
     produced: u64,
     acknowledged: u64,
     failed: u64,
-    /// Records that the main group has processed.
+    /// Records that the step's group has processed.
     processed: u64,
 }
 
@@ -75,7 +76,7 @@ struct Broker {
     /// Whether the controller has fenced the broker.
     fenced: bool,
     leads: u32,
-    /// Whether this broker has the main group's coordinator.
+    /// Whether this broker has the step's group's coordinator.
     coordinates: bool,
 }
 
@@ -125,13 +126,14 @@ struct Offsets {
 }
 
 impl Step {
-    fn of(step: usize, title: String, world: &World) -> Self {
-        let (view, counters) = (world.view(), world.trace().counters());
+    fn of(step: usize, title: String, world: Focus) -> Self {
+        let view = world.view();
         Self {
             step,
             title,
             at_us: view.now_us,
-            records: Records::of(counters),
+            topic: world.topic().name.clone(),
+            records: Records::of(world),
             brokers: view.brokers.iter().map(Broker::of).collect(),
             partitions: view.partitions.iter().map(|row| Partition::of(row, &view)).collect(),
             groups: view.groups.iter().map(Group::of).collect(),
@@ -146,10 +148,11 @@ impl Step {
             processed,
         } = self.records;
         let head = format!(
-            "{}. {}, at {} s\n{produced} records produced, {acknowledged} acknowledged, {failed} failed, {processed} processed\n",
+            "{}. {}, at {} s\n{produced} records produced for {}, {acknowledged} acknowledged, {failed} failed, {processed} processed\n",
             self.step,
             self.title,
-            format_seconds(self.at_us)
+            format_seconds(self.at_us),
+            self.topic
         );
         let groups: String = self.groups.iter().map(Group::text).collect();
         format!("{head}\n{}\n{}\n{groups}", self.broker_table(), self.partition_table())
@@ -196,12 +199,12 @@ impl Step {
 }
 
 impl Records {
-    fn of(counters: &Counters) -> Self {
+    fn of(world: Focus) -> Self {
         Self {
-            produced: counters.sent,
-            acknowledged: counters.acknowledged,
-            failed: counters.failed,
-            processed: counters.processed,
+            produced: world.writes().sent,
+            acknowledged: world.writes().acknowledged,
+            failed: world.writes().failed,
+            processed: world.reads().processed,
         }
     }
 }

@@ -313,7 +313,7 @@ fn run_refuses_bad_input_with_status_2() {
     assert!(refused(&["run", WORLD_CUP, "--until", "99h"]).contains("within 24h"));
     assert!(refused(&["run", WORLD_CUP, "--seed", "x"]).contains("a seed is a whole number"));
     let set = |change| refused(&["run", WORLD_CUP, "--set", change]);
-    assert!(set("partitions=0").contains("partitions must be 1 to 64, not 0"));
+    assert!(set("partitions=0").contains("partitions must be 1 to 128, not 0"));
     assert!(set("partitons=8").contains("did you mean partitions?"));
     assert!(set("partitions").contains("NAME=VALUE"));
     assert!(set("brokers=2").contains("replication.factor is 3, but there are only 2 brokers"));
@@ -327,7 +327,7 @@ fn a_mistake_in_a_file_is_reported_with_line_and_column() {
         .replace("\npartitions = 4", "\npartitions = 0");
     let line = wrong.lines().position(|line| line == "partitions = 0").unwrap() + 1;
     let file = Temporary::new("wrong.toml", wrong.as_bytes());
-    let message = format!("{}:{line}:14: partitions must be 1 to 64, not 0\n", file.path());
+    let message = format!("{}:{line}:14: partitions must be 1 to 128, not 0\n", file.path());
     assert_eq!(refused(&["check", file.path()]), format!("partitura: {message}"));
     assert_eq!(refused(&["run", file.path()]), format!("partitura: {message}"));
 
@@ -350,7 +350,7 @@ fn all_mistakes_in_all_files_are_listed() {
     for expected in [
         format!("{} has 2 mistakes:\n", first.path()),
         format!(
-            "{}:{}:14: partitions must be 1 to 64, not 0\n",
+            "{}:{}:14: partitions must be 1 to 128, not 0\n",
             first.path(),
             place("partitions = 4")
         ),

@@ -14,7 +14,9 @@
 ///
 /// - `live(n => Command::Rate(n))`: the command that changes the setting during a run;
 /// - `then(function)`: runs after a change of the field, for what depends on it;
-/// - `via(read, write)`: for a field that does not have the value itself.
+/// - `via(read, write)`: for a field that does not have the value itself;
+/// - `inherited(false)`: without a name in front, it sets only the first topic or group, and not the others;
+/// - `per_topic(field)`: a default of the cluster, which a topic overrides with that field of its own.
 ///
 /// Only `scenario::setting::catalogue` reads the attribute, so names in it are those of that module. It gets the lines from the
 /// macro that is named after `as`. A field without the attribute cannot be set.
@@ -53,3 +55,26 @@ macro_rules! config {
     };
 }
 pub(crate) use config;
+
+/// The part of a run that a setting or a command applies to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Scope {
+    /// The run as a whole.
+    Run,
+    /// One topic, with its producers.
+    Topic,
+    /// One consumer group, with its application.
+    Group,
+}
+
+impl Scope {
+    /// Its name in files and messages.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Run => "run",
+            Self::Topic => "topic",
+            Self::Group => "group",
+        }
+    }
+}

@@ -19,15 +19,19 @@ impl Limits {
     /// The most controllers of a run.
     pub const MAX_CONTROLLERS: u8 = 5;
     /// The most brokers of a run.
-    pub const MAX_BROKERS: u8 = 9;
-    /// The most partitions of the topic.
-    pub const MAX_PARTITIONS: u16 = 64;
-    /// The most consumers of a group.
-    pub const MAX_CONSUMERS: u8 = 12;
-    /// The most groups beside the main one.
-    pub const MAX_MORE_GROUPS: usize = 4;
-    /// The most producers.
+    pub const MAX_BROKERS: u8 = 12;
+    /// The most topics. Retry topics, dead-letter topics and Kafka's own topics do not count.
+    pub const MAX_TOPICS: usize = 12;
+    /// The most partitions of these topics together.
+    pub const MAX_PARTITIONS: u16 = 128;
+    /// The most consumer groups. Those of retry topics and dead-letter topics do not count.
+    pub const MAX_GROUPS: usize = 24;
+    /// The most consumers of these groups together.
+    pub const MAX_CONSUMERS: u8 = 64;
+    /// The most producers of a topic.
     pub const MAX_PRODUCERS: u8 = 12;
+    /// The most producers of all topics together.
+    pub const MAX_ALL_PRODUCERS: u8 = 24;
     /// The most consumers of all share groups together.
     pub const MAX_SHARE_CONSUMERS: u8 = 16;
     /// The highest rate, in records a second over all producers.

@@ -19,6 +19,7 @@ mod scenario_readme;
 mod share_groups;
 mod side_by_side;
 mod storm;
+mod topics;
 mod traces;
 mod twenty_moments;
 mod under_pressure;

@@ -12,16 +12,16 @@ fn setup(per_second: u32, hot_percent: u8) -> Setup {
     let mut setup = Setup::new(3, "clicks");
     setup.brokers = 1;
     setup.broker.groups.offsets_topic_replication_factor = 1;
-    setup.topic.partitions = 2;
-    setup.topic.replication_factor = 1;
-    setup.producers = 2;
-    setup.consumers = 2;
-    setup.producer.acks = Acks::Leader;
-    setup.producers_start_us = 8_000_000;
+    setup.topics[0].partitions = 2;
+    setup.topics[0].replication_factor = 1;
+    setup.topics[0].producers = 2;
+    setup.groups[0].consumers = 2;
+    setup.topics[0].producer.acks = Acks::Leader;
+    setup.topics[0].producers_start_us = 8_000_000;
     setup.limits.trace_events = 2_000_000;
-    setup.workload.keys = two_keys();
-    setup.workload.distribution = KeyDistribution::Hot { percent: hot_percent };
-    setup.workload.rate = Rate {
+    setup.topics[0].workload.keys = two_keys();
+    setup.topics[0].workload.distribution = KeyDistribution::Hot { percent: hot_percent };
+    setup.topics[0].workload.rate = Rate {
         per_second,
         bursts: Vec::new(),
     };
@@ -73,7 +73,7 @@ fn a_hot_partition_delays_the_others_on_its_broker() {
         after > 10 * before,
         "the cold one took {before} µs, and takes {after} µs"
     );
-    let view = limited.view();
+    let view = limited.first().view();
     assert!(view.brokers[0].queue_us > 100_000, "{}", view.brokers[0].queue_us);
     let heat = |partition: usize| view.partitions[partition].heat_permille.unwrap();
     assert!(heat(0) > 1_000 && heat(1) < 200, "{} and {}", heat(0), heat(1));
@@ -81,21 +81,29 @@ fn a_hot_partition_delays_the_others_on_its_broker() {
         (1_200..1_450).contains(&view.brokers[0].heat_permille.unwrap()),
         "400 of 300"
     );
-    assert_eq!(free.view().brokers[0].heat_permille, None, "nothing to measure it by");
+    assert_eq!(
+        free.first().view().brokers[0].heat_permille,
+        None,
+        "nothing to measure it by"
+    );
 }
 
 #[test]
 fn a_broker_over_its_capacity_fills_the_buffer_until_send_blocks_and_times_out() {
     let mut setup = setup(1_000, 50);
     setup.broker.bytes_per_s = 5_000;
-    setup.producer.buffer_memory = 65_536;
-    setup.producer.max_block_us = 50_000;
+    setup.topics[0].producer.buffer_memory = 65_536;
+    setup.topics[0].producer.max_block_us = 50_000;
     let world = run(&setup, 20);
-    let view = world.view();
+    let view = world.first().view();
     assert!(view.producers.iter().all(|producer| producer.buffered_bytes > 40_000));
     assert!(events(&world, |event| event.fact == Fact::SendBlocked) > 0);
     assert!(events(&world, |event| event.fact == Fact::SendTimedOut) > 0);
-    assert!(world.blocked_us() > 5_000_000, "{} µs", world.blocked_us());
+    assert!(
+        world.first().blocked_us() > 5_000_000,
+        "{} µs",
+        world.first().blocked_us()
+    );
     let records = u64::from(view.partitions[0].in_per_s + view.partitions[1].in_per_s);
     assert!(records < 300, "what blocks is not sent: {records} a second");
 }
@@ -104,9 +112,9 @@ fn a_broker_over_its_capacity_fills_the_buffer_until_send_blocks_and_times_out()
 fn replication_uses_the_followers_capacity_too() {
     let mut setup = setup(300, 50);
     setup.brokers = 3;
-    setup.topic.replication_factor = 3;
+    setup.topics[0].replication_factor = 3;
     setup.broker.records_per_s = 600;
-    let view = run(&setup, 16).view();
+    let view = run(&setup, 16).first().view();
     for broker in &view.brokers {
         let heat = broker.heat_permille.unwrap();
         assert!((450..550).contains(&heat), "{}: {heat}, whoever leads", broker.id);
@@ -119,7 +127,7 @@ fn of_the_limits_on_records_and_bytes_the_stricter_one_applies() {
         let mut setup = setup(2_000, 50);
         setup.broker.records_per_s = records_per_s;
         setup.broker.bytes_per_s = bytes_per_s;
-        run(&setup, 18).trace().counters().acknowledged
+        run(&setup, 18).first().writes().acknowledged
     };
     let by_records = sent_in_10_s(500, 0);
     assert!((4_000..=5_000).contains(&by_records), "{by_records}");
@@ -134,7 +142,7 @@ fn a_slow_disk_replaces_the_capacity_in_bytes_until_it_is_fast_again() {
     setup.broker.bytes_per_s = 1_000_000;
     setup.broker.records_per_s = 1_000;
     let mut world = run(&setup, 16);
-    let heat = |world: &World| world.view().brokers[0].heat_permille.unwrap();
+    let heat = |world: &World| world.first().view().brokers[0].heat_permille.unwrap();
     assert!(
         (280..320).contains(&heat(&world)),
         "300 records of 1 000: {}",
@@ -147,21 +155,21 @@ fn a_slow_disk_replaces_the_capacity_in_bytes_until_it_is_fast_again() {
     world.command(&slow(Some(10_000)));
     world.run_until(24_000_000);
     assert!(heat(&world) > 3_000, "some 40 000 bytes of 10 000: {}", heat(&world));
-    assert!(world.view().brokers[0].queue_us > 1_000_000);
+    assert!(world.first().view().brokers[0].queue_us > 1_000_000);
     world.command(&slow(None));
     world.run_until(60_000_000);
     assert!((280..320).contains(&heat(&world)), "as before: {}", heat(&world));
-    assert_eq!(world.trace().counters().failed, 0);
-    let behind = world.trace().counters().sent - world.trace().counters().acknowledged;
+    assert_eq!(world.first().writes().failed, 0);
+    let behind = world.trace().counters().sent - world.first().writes().acknowledged;
     assert!(behind < 50, "what had waited is written: {behind}");
 }
 
 #[test]
 fn a_consumer_slower_than_its_partition_is_hot_and_its_lag_never_drains() {
     let mut setup = setup(400, 90);
-    setup.consumer.processing_us = 5_000;
+    setup.groups[0].consumer.processing_us = 5_000;
     let mut world = run(&setup, 20);
-    let view = world.view();
+    let view = world.first().view();
     let hottest = view
         .consumers
         .iter()
@@ -171,26 +179,26 @@ fn a_consumer_slower_than_its_partition_is_hot_and_its_lag_never_drains() {
         (1_600..2_000).contains(&hottest.unwrap()),
         "360 a second at 5 ms: {hottest:?}"
     );
-    let drain = world.drain();
+    let drain = world.first().drain();
     assert_eq!(drain[0].when, Drains::Never(NeverWhy::NotFaster), "{:?}", drain[0]);
     assert_eq!(drain[1].when, Drains::Empty, "{:?}", drain[1]);
 
     // No new records arrive. The consumer drains the lag at 200 records per second.
     world.command(&Command::Rate(0));
     world.run_until(27_000_000);
-    let drain = world.drain()[0];
+    let drain = world.first().drain()[0];
     let Drains::In(us) = drain.when else {
         panic!("{drain:?}")
     };
     world.run_until(27_000_000 + us - us / 10);
-    assert!(world.view().partitions[0].lag > 0);
+    assert!(world.first().view().partitions[0].lag > 0);
     world.run_until(27_000_000 + us + us / 10 + 3_000_000);
-    assert_eq!(world.view().partitions[0].lag, 0, "as it was said");
+    assert_eq!(world.first().view().partitions[0].lag, 0, "as it was said");
 
     world.command(&Command::Rate(400));
     world.command(&Command::Consumers(0));
     world.run_until(world.now() + 10_000_000);
-    assert_eq!(world.drain()[0].when, Drains::Never(NeverWhy::NoOwner));
+    assert_eq!(world.first().drain()[0].when, Drains::Never(NeverWhy::NoOwner));
 }
 
 #[test]
@@ -209,21 +217,22 @@ fn a_producer_over_its_quota_gets_an_immediate_response_and_is_then_throttled() 
         )
     };
     assert!(events(&world, throttled) > 0);
-    let acknowledged = world.trace().counters().acknowledged;
+    let acknowledged = world.first().writes().acknowledged;
     world.run_until(60_000_000);
     // Each of the two producers may send 20 000 bytes per second. A record takes about 110 bytes in a batch.
-    let per_s = (world.trace().counters().acknowledged - acknowledged) / 30;
+    let per_s = (world.first().writes().acknowledged - acknowledged) / 30;
     assert!((250..400).contains(&per_s), "{per_s} records a second");
     assert!(
         world
+            .first()
             .view()
             .producers
             .iter()
             .any(|producer| producer.throttled_until_us.is_some())
     );
-    assert_eq!(world.trace().counters().failed, 0, "nothing is refused");
+    assert_eq!(world.first().writes().failed, 0, "nothing is refused");
     assert!(
-        world.view().producers[0].buffered_bytes > 0,
+        world.first().view().producers[0].buffered_bytes > 0,
         "it piles up at the source"
     );
     // The broker accepts one batch over the quota. The first event contains the time for which it then reads nothing.
@@ -250,7 +259,7 @@ fn a_producer_over_its_quota_gets_an_immediate_response_and_is_then_throttled() 
 fn fetched_per_s(max_partition_fetch_bytes: u32) -> (World, u64) {
     let mut setup = setup(1_000, 50);
     setup.broker.consumer_byte_rate = 20_000;
-    setup.consumer.max_partition_fetch_bytes = max_partition_fetch_bytes;
+    setup.groups[0].consumer.max_partition_fetch_bytes = max_partition_fetch_bytes;
     let world = run(&setup, 190);
     let late = world.trace().since(0).filter(|event| event.at >= 90_000_000);
     let fetched = late.map(|event| match event.fact {
@@ -272,8 +281,8 @@ fn a_consumer_over_its_quota_is_throttled_and_its_lag_grows() {
         matches!(client, NodeId::Consumer(_))
     };
     assert!(events(&world, throttled) > 0);
-    assert!(world.view().partitions[0].lag > 5_000);
-    assert_eq!(world.trace().counters().failed, 0, "the producers are not concerned");
+    assert!(world.first().view().partitions[0].lag > 5_000);
+    assert_eq!(world.first().writes().failed, 0, "the producers are not concerned");
 }
 
 /// A consequence of `getMaxValueInQuotaWindow` and `unrecordQuotaSensor`: the second of two such fetches exceeds the
@@ -288,7 +297,7 @@ fn a_consumer_whose_fetches_fill_the_quota_window_gets_half_of_its_quota() {
 fn a_changed_quota_applies_on_every_broker_during_the_run() {
     let mut setup = setup(1_000, 50);
     setup.brokers = 3;
-    setup.topic.replication_factor = 3;
+    setup.topics[0].replication_factor = 3;
     let mut world = World::new(&setup);
     world.run_until(10_000_000);
     world.command(&Command::ClientQuota(QuotaType::Produce, 5_000));
@@ -303,7 +312,7 @@ fn a_changed_quota_applies_on_every_broker_during_the_run() {
         throttled,
         "there is none any more"
     );
-    assert_eq!(world.view().producers[0].throttled_until_us, None);
+    assert_eq!(world.first().view().producers[0].throttled_until_us, None);
     let followers = |event: &Event| {
         matches!(
             event.fact,
@@ -319,9 +328,9 @@ fn a_changed_quota_applies_on_every_broker_during_the_run() {
 #[test]
 fn percentiles_cover_all_processed_records() {
     let world = run(&setup(400, 50), 16);
-    let read = |name| Measure::named(name).unwrap().read(&world, None, None);
+    let read = |name| Measure::named(name).unwrap().read(world.first(), None, None);
     let (mean, half, most) = (read("latency_us"), read("p50_us"), read("p99_us"));
-    assert_eq!(world.trace().counters().latency.count(), read("processed"));
+    assert_eq!(world.first().reads().latency.count(), read("processed"));
     assert!(half <= most && half > 0);
     assert!(half < 4 * mean && mean < 4 * half, "{mean} and {half}");
 }

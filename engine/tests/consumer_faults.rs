@@ -13,15 +13,15 @@ const C2: NodeId = NodeId::Consumer(2);
 /// Two consumers on four partitions. Each has a few unprocessed records at any moment.
 fn setup(seed: u64) -> Setup {
     let mut setup = Setup::new(seed, "orders");
-    setup.consumers = 2;
+    setup.groups[0].consumers = 2;
     setup.broker.groups.initial_rebalance_delay_us = 0;
     setup.broker.groups.min_session_timeout_us = 1_000_000;
-    setup.consumer.session_timeout_us = 2_000_000;
-    setup.consumer.heartbeat_interval_us = 500_000;
-    setup.consumer.processing_us = 4_000;
-    setup.producers_start_us = 1_000_000;
-    setup.workload.keys = (1..=20).map(|number| format!("key-{number}")).collect();
-    setup.workload.rate = Rate {
+    setup.groups[0].consumer.session_timeout_us = 2_000_000;
+    setup.groups[0].consumer.heartbeat_interval_us = 500_000;
+    setup.groups[0].consumer.processing_us = 4_000;
+    setup.topics[0].producers_start_us = 1_000_000;
+    setup.topics[0].workload.keys = (1..=20).map(|number| format!("key-{number}")).collect();
+    setup.topics[0].workload.rate = Rate {
         per_second: 100,
         bursts: Vec::new(),
     };
@@ -42,7 +42,7 @@ fn first(world: &World, is: impl Fn(&Event) -> bool) -> Event {
 }
 
 fn consumer(world: &World, node: NodeId) -> ConsumerView {
-    let views = world.view().consumers;
+    let views = world.first().view().consumers;
     views.into_iter().find(|view| view.node == node).expect("it is shown")
 }
 
@@ -82,7 +82,7 @@ fn the_remaining_consumers_take_over_after_a_dead_consumers_session_timeout() {
 #[test]
 fn processed_but_uncommitted_records_are_processed_again() {
     let mut setup = setup(1);
-    setup.consumer.processing_us = 15_000;
+    setup.groups[0].consumer.processing_us = 15_000;
     let world = play(&setup, &[(4_000_500, "crash:c1")], 9_000_000);
     let times = times_processed(&world);
     let again = times.values().filter(|times| **times > 1).count();
@@ -102,7 +102,7 @@ fn a_restarted_consumer_joins_as_a_new_member_with_its_old_number() {
         9_000_000,
     );
     assert_eq!(
-        world.view().group.members,
+        world.first().view().group.members,
         2,
         "the session of its former life has ended"
     );
@@ -149,29 +149,35 @@ fn a_paused_consumer_loses_its_partitions_and_rejoins_when_it_resumes() {
 fn a_closed_consumer_is_hidden_until_it_is_started_again() {
     let actions = [(4_000_000, "consumers:1"), (6_000_000, "start:c2")];
     let mut world = play(&setup(5), &actions, 5_000_000);
-    assert_eq!(world.view().consumers.len(), 1);
+    assert_eq!(world.first().view().consumers.len(), 1);
     world.run_until(9_000_000);
     assert_eq!(consumer(&world, C2).owned.len(), 2);
     world.command(&parse_action("consumers:3").unwrap());
     world.run_until(12_000_000);
-    let owned: Vec<usize> = world.view().consumers.iter().map(|view| view.owned.len()).collect();
+    let owned: Vec<usize> = world
+        .first()
+        .view()
+        .consumers
+        .iter()
+        .map(|view| view.owned.len())
+        .collect();
     assert_eq!(owned, [2, 1, 1], "c2 counts again, and one more has come");
 }
 
 #[test]
 fn a_consumer_killed_before_its_start_time_does_not_start() {
     let mut setup = setup(6);
-    setup.consumers_start_us = 2_000_000;
+    setup.groups[0].consumers_start_us = 2_000_000;
     let mut world = play(&setup, &[(1_000_000, "crash:c1"), (5_000_000, "start:c1")], 4_900_000);
-    assert_eq!(world.view().group.members, 1);
+    assert_eq!(world.first().view().group.members, 1);
     world.run_until(8_000_000);
-    assert_eq!(world.view().group.members, 2);
+    assert_eq!(world.first().view().group.members, 2);
 }
 
 /// The same consumers as static members (`group.instance.id`).
 fn workers(seed: u64) -> Setup {
     let mut setup = setup(seed);
-    setup.consumer.instance_id = "worker".into();
+    setup.groups[0].consumer.instance_id = "worker".into();
     setup
 }
 
@@ -209,7 +215,7 @@ fn a_static_member_that_returns_within_its_session_keeps_its_partitions_without_
                 .count(),
             0
         );
-        assert_eq!(world.view().group.members, 2);
+        assert_eq!(world.first().view().group.members, 2);
         let processed = first(&world, |event| {
             event.node == C1 && event.at > 4_700_000 && matches!(event.fact, Fact::RecordProcessed { .. })
         });
@@ -241,7 +247,7 @@ fn a_static_member_that_does_not_return_in_time_is_removed() {
 #[test]
 fn under_kip_848_a_crashed_static_member_cannot_rejoin_before_its_session_timeout() {
     let mut setup = workers(8);
-    setup.workload.rate.per_second = 10;
+    setup.topics[0].workload.rate.per_second = 10;
     for (name, value) in [
         ("group.protocol", "consumer"),
         ("group.consumer.session.timeout.ms", "45000"),

@@ -10,9 +10,9 @@ use proptest::prelude::*;
 fn setup(seed: u64) -> Setup {
     let mut setup = Setup::new(seed, "orders");
     setup.broker.groups.initial_rebalance_delay_us = 0;
-    setup.producers_start_us = 300_000;
-    setup.workload.keys = (1..=10).map(|number| format!("key-{number}")).collect();
-    setup.workload.rate = Rate {
+    setup.topics[0].producers_start_us = 300_000;
+    setup.topics[0].workload.keys = (1..=10).map(|number| format!("key-{number}")).collect();
+    setup.topics[0].workload.rate = Rate {
         per_second: 200,
         bursts: Vec::new(),
     };
@@ -48,7 +48,7 @@ fn a_crash_is_caused_by_the_command_and_silences_the_broker() {
     assert!(matches!(cause.fact, Fact::Commanded(_)) && cause.node == NodeId::User);
     let later = world.trace().since(crash.id).filter(|event| event.node == B3);
     assert_eq!(later.count(), 0, "who is dead does nothing");
-    let view = world.view();
+    let view = world.first().view();
     let b3 = &view.brokers[2];
     assert_eq!((b3.process, b3.process_since_us), (ProcessState::Crashed, 1_000_000));
     let mut on_b3 = view.replicas.iter().filter(|replica| replica.broker.0 == 3);
@@ -62,26 +62,27 @@ fn a_crash_is_caused_by_the_command_and_silences_the_broker() {
 fn a_paused_process_handles_its_messages_in_order_after_it_resumes() {
     let actions = [(1_000_000, "pause:b3"), (1_500_000, "resume:b3")];
     let world = play(&setup(1), &actions, 1_499_999);
-    assert_eq!(world.view().brokers[2].process, ProcessState::Paused);
+    assert_eq!(world.first().view().brokers[2].process, ProcessState::Paused);
     let world = play(&setup(1), &actions, 6_000_000);
     let during = world.trace().since(0).filter(|event| event.node == B3);
     let during = during.filter(|event| (1_000_001..1_500_000).contains(&event.at));
     assert_eq!(during.count(), 0);
     assert_eq!(count(&world, B3, |fact| *fact == Fact::ProcessResumed), 1);
-    let view = world.view();
+    let view = world.first().view();
     assert_eq!(view.brokers[2].process, ProcessState::Running);
     let mut world = world;
     world.command(&Command::Rate(0));
     world.run_until(20_000_000);
-    let counters = world.trace().counters();
-    assert_eq!(counters.processed, counters.sent, "a pause loses nothing");
+    let writes = world.first().writes();
+    let reads = world.first().reads();
+    assert_eq!(reads.processed, writes.sent, "a pause loses nothing");
 }
 
 #[test]
 fn messages_across_a_network_cut_wait_until_it_is_healed() {
     let actions = [(1_000_000, "cut:b3:all"), (2_000_000, "heal")];
     let world = play(&setup(1), &actions, 1_500_000);
-    let view = world.view();
+    let view = world.first().view();
     assert_eq!(view.cuts.len(), 2, "both ways");
     let arrived = |node| {
         let events = world.trace().since(0).filter(move |event| event.node == node);
@@ -90,11 +91,12 @@ fn messages_across_a_network_cut_wait_until_it_is_healed() {
     };
     assert!(arrived(B3) < 1_001_000, "{}", arrived(B3));
     let mut world = play(&setup(1), &actions, 2_500_000);
-    assert!(world.view().cuts.is_empty());
+    assert!(world.first().view().cuts.is_empty());
     world.command(&Command::Rate(0));
     world.run_until(20_000_000);
-    let counters = world.trace().counters();
-    assert_eq!(counters.processed, counters.sent, "a cut of a second loses nothing");
+    let writes = world.first().writes();
+    let reads = world.first().reads();
+    assert_eq!(reads.processed, writes.sent, "a cut of a second loses nothing");
 }
 
 #[test]
@@ -102,9 +104,10 @@ fn an_impaired_link_is_slow_and_loses_nothing() {
     let mut world = play(&setup(1), &[(1_000_000, "impair:b:b:20:200")], 4_000_000);
     world.command(&Command::Rate(0));
     world.run_until(20_000_000);
-    let counters = world.trace().counters();
-    assert_eq!((counters.processed, counters.failed), (counters.sent, 0));
-    assert_eq!(counters.out_of_order, 0);
+    let writes = world.first().writes();
+    let reads = world.first().reads();
+    assert_eq!((reads.processed, writes.failed), (writes.sent, 0));
+    assert_eq!(reads.out_of_order, 0);
 }
 
 #[test]
@@ -118,7 +121,7 @@ fn a_controller_in_a_combined_process_dies_with_its_broker() {
         count(&world, NodeId::Broker(1), |fact| *fact == Fact::ProcessCrashed),
         1
     );
-    let view = world.view();
+    let view = world.first().view();
     assert_eq!((view.brokers[0].controller, view.active_controller), (Some(1), None));
     assert_eq!(view.controllers[0].process, ProcessState::Crashed);
     assert_eq!(view.partitions.len(), 4, "what it knew last is still to be seen");
@@ -141,15 +144,15 @@ fn a_partition_is_unavailable_from_the_moment_its_leader_crashes() {
         &[(1_000_000, "pause:b1"), (1_400_000, "resume:b1")],
         2_000_000,
     );
-    let view = world.view();
+    let view = world.first().view();
     for row in &view.partitions {
         let is_led_by_b1 = row.leader.is_some_and(|leader| leader.0 == 1);
-        let longest = world.longest_unavailable_us(row.index);
+        let longest = world.first().longest_unavailable_us(row.index);
         assert_eq!(longest, if is_led_by_b1 { 400_000 } else { 0 }, "{row:?}");
         assert_eq!(row.unavailable_since_us, None);
     }
     let down = play(&setup(1), &[(1_000_000, "crash:b1")], 1_100_000);
-    let mut rows = down.view().partitions.into_iter();
+    let mut rows = down.first().view().partitions.into_iter();
     assert!(rows.any(|row| row.unavailable_since_us == Some(1_000_000)));
 }
 
@@ -171,7 +174,7 @@ fn commands_that_make_no_sense_have_no_effect() {
     let commanded = count(&world, NodeId::User, |fact| matches!(fact, Fact::Commanded(_)));
     let before = count(&plain, NodeId::User, |fact| matches!(fact, Fact::Commanded(_)));
     assert_eq!(commanded, before + senseless.len());
-    assert_eq!(world.trace().counters().processed, plain.trace().counters().processed);
+    assert_eq!(world.first().reads().processed, plain.first().reads().processed);
 }
 
 /// The longest time in milliseconds for which any partition is not writable, after `deed` happens to broker 1 at 5 s.
@@ -179,8 +182,8 @@ fn gap(deed: &str, afterwards: Option<(Micros, &str)>) -> u64 {
     let mut actions = vec![(5_000_000, deed)];
     actions.extend(afterwards);
     let world = play(&setup(1), &actions, 40_000_000);
-    let rows = world.view().partitions.into_iter();
-    rows.map(|row| world.longest_unavailable_us(row.index) / 1_000)
+    let rows = world.first().view().partitions.into_iter();
+    rows.map(|row| world.first().longest_unavailable_us(row.index) / 1_000)
         .max()
         .unwrap()
 }
@@ -207,7 +210,7 @@ fn a_stopped_or_killed_broker_returns_and_no_acknowledged_record_is_lost() {
         let mut world = play(&setup(4), &[(3_000_000, deed), (16_000_000, "start:b2")], 60_000_000);
         world.command(&Command::Rate(0));
         world.run_until(100_000_000);
-        let view = world.view();
+        let view = world.first().view();
         assert!(view.brokers.iter().all(|broker| broker.unfenced), "{deed}");
         assert!(
             view.partitions
@@ -215,9 +218,10 @@ fn a_stopped_or_killed_broker_returns_and_no_acknowledged_record_is_lost() {
                 .all(|row| row.isr.len() == 3 && !row.under_replicated),
             "{deed}"
         );
-        let counters = world.trace().counters();
-        assert_eq!((counters.failed, counters.acknowledged), (0, counters.sent), "{deed}");
-        assert_eq!(counters.processed, counters.sent, "{deed}");
+        let writes = world.first().writes();
+        let reads = world.first().reads();
+        assert_eq!((writes.failed, writes.acknowledged), (0, writes.sent), "{deed}");
+        assert_eq!(reads.processed, writes.sent, "{deed}");
     }
 }
 
@@ -235,7 +239,7 @@ fn three_controllers_tolerate_one_failure_but_not_two() {
     world.run_until(30_000_000);
     assert_eq!(world.active_controller(), None, "no majority");
     assert_eq!(
-        world.view().partitions.len(),
+        world.first().view().partitions.len(),
         4,
         "what was known last is still to be seen"
     );
@@ -294,7 +298,7 @@ proptest! {
         }
         for moment in 1..=20 {
             world.run_until(moment * 500_000);
-            let view = world.view();
+            let view = world.first().view();
             prop_assert!(view.replicas.iter().all(|replica| replica.last.len() <= 8));
         }
         let again = play(&setup, &actions, 10_000_000);

@@ -9,16 +9,16 @@ use partitura_engine::world::{GroupView, Setup, World};
 /// Two consumers on four partitions. One record is sent every ten milliseconds.
 fn setup(seed: u64) -> Setup {
     let mut setup = Setup::new(seed, "orders");
-    setup.consumers = 2;
+    setup.groups[0].consumers = 2;
     setup.broker.groups.initial_rebalance_delay_us = 0;
     setup.broker.groups.min_session_timeout_us = 1_000_000;
-    setup.consumer.session_timeout_us = 2_000_000;
-    setup.consumer.heartbeat_interval_us = 500_000;
-    setup.consumer.max_poll_interval_us = 3_000_000;
-    setup.consumer.processing_us = 4_000;
-    setup.producers_start_us = 1_000_000;
-    setup.workload.keys = (1..=20).map(|number| format!("key-{number}")).collect();
-    setup.workload.rate = Rate {
+    setup.groups[0].consumer.session_timeout_us = 2_000_000;
+    setup.groups[0].consumer.heartbeat_interval_us = 500_000;
+    setup.groups[0].consumer.max_poll_interval_us = 3_000_000;
+    setup.groups[0].consumer.processing_us = 4_000;
+    setup.topics[0].producers_start_us = 1_000_000;
+    setup.topics[0].workload.keys = (1..=20).map(|number| format!("key-{number}")).collect();
+    setup.topics[0].workload.rate = Rate {
         per_second: 100,
         bursts: Vec::new(),
     };
@@ -38,7 +38,7 @@ fn play(setup: &Setup, actions: &[(Micros, &str)], until: Micros) -> World {
 }
 
 fn group(world: &World, name: &str) -> GroupView {
-    let groups = world.view().groups;
+    let groups = world.first().view().groups;
     groups
         .into_iter()
         .find(|group| group.id == name)
@@ -65,12 +65,13 @@ fn every_group_reads_all_records_and_only_the_main_one_is_counted() {
         .apply("billing:3,audit:1:0.5", &mut setup)
         .unwrap();
     let world = play(&setup, &[(4_000_000, "rate:0")], 8_000_000);
-    let counters = world.trace().counters();
-    assert!(counters.sent > 200);
-    assert_eq!(counters.processed, counters.sent);
+    let writes = world.first().writes();
+    let reads = world.first().reads();
+    assert!(writes.sent > 200);
+    assert_eq!(reads.processed, writes.sent);
     for name in ["billing", "audit"] {
         let further = group(&world, name);
-        assert_eq!((further.processed, further.state), (counters.sent, "Stable"), "{name}");
+        assert_eq!((further.processed, further.state), (writes.sent, "Stable"), "{name}");
         assert!(
             further
                 .partitions
@@ -79,9 +80,9 @@ fn every_group_reads_all_records_and_only_the_main_one_is_counted() {
         );
     }
     assert_eq!(group(&world, "billing").member_list.len(), 3);
-    assert_eq!(world.view().group.id, "readers");
-    assert_eq!(world.view().groups.len(), 3);
-    assert!(world.view().partitions.iter().all(|row| row.unprocessed == 0));
+    assert_eq!(world.first().view().group.id, "readers");
+    assert_eq!(world.first().view().groups.len(), 3);
+    assert!(world.first().view().partitions.iter().all(|row| row.unprocessed == 0));
 }
 
 #[test]
@@ -94,8 +95,12 @@ fn a_further_group_does_not_affect_the_figures_of_the_main_group() {
         .unwrap();
     let beside = play(&setup, &[(4_000_000, "rate:0")], 8_000_000);
     let figures = |world: &World| {
-        let counters = world.trace().counters();
-        (counters.processed, counters.out_of_order, counters.group.generations)
+        let reads = world.first().reads();
+        (
+            reads.processed,
+            reads.out_of_order,
+            world.first().view().group.generation,
+        )
     };
     assert_eq!(figures(&alone), figures(&beside));
 }
@@ -124,19 +129,20 @@ fn a_stalled_consumer_stays_a_member_until_max_poll_interval_is_over() {
         &[(3_000_000, "stall:c1"), (12_000_000, "go-on:c1")],
         5_500_000,
     );
-    assert_eq!(world.view().group.members, 2, "its heartbeats go on");
-    assert!(world.view().consumers[0].stalled);
+    assert_eq!(world.first().view().group.members, 2, "its heartbeats go on");
+    assert!(world.first().view().consumers[0].stalled);
     world.run_until(11_000_000);
-    assert_eq!(world.view().group.members, 1, "max.poll.interval.ms is over");
+    assert_eq!(world.first().view().group.members, 1, "max.poll.interval.ms is over");
     world.run_until(16_000_000);
     let owned: Vec<usize> = world
+        .first()
         .view()
         .consumers
         .iter()
         .map(|consumer| consumer.owned.len())
         .collect();
     assert_eq!(owned, [2, 2], "it is back");
-    let history = world.trace().groups().main().unwrap();
+    let history = world.first().history().unwrap();
     assert!(
         history
             .past_spells()
@@ -147,7 +153,7 @@ fn a_stalled_consumer_stays_a_member_until_max_poll_interval_is_over() {
 #[test]
 fn a_slow_consumer_builds_up_lag_and_a_fast_one_does_not() {
     let world = play(&setup(4), &[(2_000_000, "slow:c1:200")], 6_000_000);
-    let consumers = world.view().consumers;
+    let consumers = world.first().view().consumers;
     assert!(
         consumers[0].lag > 50 && consumers[1].lag < 20,
         "{} {}",
@@ -173,10 +179,17 @@ fn after_a_seek_committed_records_are_read_again() {
         (6_000_000, "seek:c2:3:2"),
     ];
     let world = play(&setup(5), &actions, 10_000_000);
-    let counters = world.trace().counters();
-    assert!(counters.processed > counters.sent, "some are processed again");
+    let writes = world.first().writes();
+    let reads = world.first().reads();
+    assert!(reads.processed > writes.sent, "some are processed again");
     assert!(
-        world.view().group.partitions.iter().all(|partition| partition.lag == 0),
+        world
+            .first()
+            .view()
+            .group
+            .partitions
+            .iter()
+            .all(|partition| partition.lag == 0),
         "and committed again"
     );
     assert!(!happened(&world, |fact| matches!(fact, Fact::SeekRefused { .. })));
@@ -238,8 +251,9 @@ fn a_group_reset_to_the_beginning_reads_everything_again() {
         (9_000_000, "consumers:1"),
     ];
     let world = play(&setup(8), &actions, 16_000_000);
-    let counters = world.trace().counters();
-    assert_eq!(counters.processed, 2 * counters.sent);
+    let writes = world.first().writes();
+    let reads = world.first().reads();
+    assert_eq!(reads.processed, 2 * writes.sent);
 }
 
 #[test]
@@ -260,12 +274,9 @@ fn a_deleted_group_is_dead_and_later_starts_from_scratch() {
     let mut again = empty.to_vec();
     again.push((9_000_000, "consumers:1"));
     let again = play(&setup(8), &again, 16_000_000);
-    let counters = again.trace().counters();
-    assert_eq!(
-        counters.processed,
-        2 * counters.sent,
-        "auto.offset.reset is earliest here"
-    );
+    let writes = again.first().writes();
+    let reads = again.first().reads();
+    assert_eq!(reads.processed, 2 * writes.sent, "auto.offset.reset is earliest here");
     let view = group(&again, "readers");
     assert_eq!((view.state, view.generation), ("Stable", 1));
 }
@@ -286,7 +297,7 @@ fn a_group_with_members_or_an_unknown_group_cannot_be_deleted() {
 #[test]
 fn a_rebalance_is_recorded_with_its_reason_and_cost() {
     let world = play(&setup(9), &[(4_000_000, "crash:c1")], 9_000_000);
-    let history = world.trace().groups().main().unwrap();
+    let history = world.first().history().unwrap();
     let last = history.rebalances().last().unwrap();
     let reason = world.trace().get(last.reason).unwrap();
     let removed = Fact::MemberRemoved {
@@ -294,7 +305,7 @@ fn a_rebalance_is_recorded_with_its_reason_and_cost() {
     };
     assert_eq!(reason.fact, removed);
     assert_eq!((last.members, last.moved), (1, 2));
-    let unowned = Measure::named("unowned_ms").unwrap().read(&world, None, None);
+    let unowned = Measure::named("unowned_ms").unwrap().read(world.first(), None, None);
     assert!(
         (1_400..2_600).contains(&unowned),
         "from the crash to the new owner: {unowned}"

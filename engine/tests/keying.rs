@@ -24,7 +24,7 @@ fn live(name: &str, value: &str) -> Command {
 }
 
 fn observe(world: &World, name: &str, key: Option<&str>) -> u64 {
-    Measure::named(name).unwrap().read(world, None, key)
+    Measure::named(name).unwrap().read(world.first(), None, key)
 }
 
 /// Stops the traffic, and waits until all records are processed.
@@ -41,10 +41,10 @@ fn key_of(world: &World, name: &str) -> KeyId {
 /// For each subject: the records sent, the records processed, and the total merged from the partial counts.
 fn totals(world: &World) -> Vec<[u64; 3]> {
     let total = |subject: &KeyId| {
-        let merged = world.merged_subject(*subject);
+        let merged = world.first().merged_subject(*subject);
         merged.map_or([0; 3], |merged| [merged.sent, merged.processed, merged.aggregate])
     };
-    world.known_keys().iter().map(total).collect()
+    world.first().known_keys().iter().map(total).collect()
 }
 
 fn sent_keys(world: &World) -> BTreeMap<String, u64> {
@@ -71,9 +71,16 @@ fn a_salted_subject_is_spread_over_partitions_and_its_total_is_complete() {
     }
     assert_eq!(observe(&world, "partials", Some("ad-1")), 4, "four reads for one total");
     assert_eq!(observe(&world, "partials", Some("ad-2")), 1);
-    let merged = world.merged_subject(key_of(&world, "ad-1")).unwrap();
+    let merged = world.first().merged_subject(key_of(&world, "ad-1")).unwrap();
     assert!(merged.partitions > 1 && merged.out_of_order > 0, "{merged:?}");
-    assert_eq!(world.merged_subject(key_of(&world, "ad-2")).unwrap().out_of_order, 0);
+    assert_eq!(
+        world
+            .first()
+            .merged_subject(key_of(&world, "ad-2"))
+            .unwrap()
+            .out_of_order,
+        0
+    );
 }
 
 #[test]
@@ -118,7 +125,7 @@ fn a_key_rule_with_too_many_keys_is_refused_with_an_event() {
     world.command(&live("key", "compound:user:100000"));
     let refused = |event: &partitura_engine::trace::Event| event.fact == Fact::KeyRuleRefused { keys: 300_000 };
     assert!(world.trace().since(0).any(refused));
-    assert_eq!(*world.key_rule(), partitura_engine::workload::KeyRule::Subject);
+    assert_eq!(*world.first().key_rule(), partitura_engine::workload::KeyRule::Subject);
     world.run_until(2 * SECOND);
 }
 
@@ -246,7 +253,7 @@ fn a_queueing_source_continues_while_send_blocks_and_a_waiting_one_does_not() {
     for [sent, processed, _] in totals(&queues) {
         assert_eq!(processed, sent);
     }
-    assert_eq!(queues.trace().counters().out_of_order, 0, "in order all the same");
+    assert_eq!(queues.first().reads().out_of_order, 0, "in order all the same");
 }
 
 #[test]
@@ -260,13 +267,13 @@ fn the_merge_step_puts_salted_records_back_in_order() {
     let mut world = World::new(&setup(4, &settings));
     world.run_until(5 * SECOND);
     finish(&mut world);
-    assert!(world.trace().counters().out_of_order > 0, "salting breaks the order");
-    let merge = world.trace().merge_figures(world.now()).unwrap();
+    assert!(world.first().reads().out_of_order > 0, "salting breaks the order");
+    let merge = world.first().reads().merge_figures(world.now()).unwrap();
     assert!(merge.most_held > 0 && merge.longest_delay_us > 0);
-    assert_eq!(merge.released, world.trace().counters().processed);
+    assert_eq!(merge.released, world.first().reads().processed);
     assert_eq!((merge.held, merge.out_of_order, merge.given_up), (0, 0, 0));
     assert_eq!(
-        world.merged_subjects()[0].subject,
+        world.first().merged_subjects()[0].subject,
         key_of(&world, "ad-1"),
         "the most frequent first"
     );
@@ -293,11 +300,8 @@ fn the_merge_step_does_not_wait_for_records_that_send_rejected() {
     world.command(&partitura_engine::scenario::parse_action("resume:b1").unwrap());
     world.run_until(15 * SECOND);
     finish(&mut world);
-    let figures = world.trace().merge_figures(world.now()).unwrap();
-    assert!(
-        world.trace().counters().failed > 0 && figures.given_up > 0,
-        "{figures:?}"
-    );
+    let figures = world.first().reads().merge_figures(world.now()).unwrap();
+    assert!(world.first().writes().failed > 0 && figures.given_up > 0, "{figures:?}");
     assert_eq!(figures.held, 0, "it knows what will never come: {figures:?}");
 }
 
@@ -342,7 +346,7 @@ proptest! {
         world.run_until(2 * SECOND);
         finish(&mut world);
         let mut sum = 0;
-        for (total, subject) in totals(&world).into_iter().zip(world.known_keys()) {
+        for (total, subject) in totals(&world).into_iter().zip(world.first().known_keys()) {
             let [sent, processed, aggregate] = total;
             prop_assert_eq!([processed, aggregate], [sent, sent], "{}", world.dictionary().key_text(*subject));
             sum += sent;
@@ -353,7 +357,7 @@ proptest! {
                 prop_assert!(shard.parse::<u32>().unwrap() < shards, "{}", key);
             }
         }
-        let figures = world.trace().merge_figures(world.now()).unwrap();
+        let figures = world.first().reads().merge_figures(world.now()).unwrap();
         prop_assert_eq!([figures.held, figures.out_of_order, figures.released], [0, 0, sum]);
     }
 }

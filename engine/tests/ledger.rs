@@ -8,23 +8,23 @@ use partitura_engine::world::{Command, Setup, World};
 
 fn setup(acks: Acks) -> Setup {
     let mut setup = Setup::new(11, "orders");
-    setup.topic.partitions = 1;
-    setup.producers = 1;
-    setup.consumers = 0;
-    setup.producer.acks = acks;
-    setup.workload.keys = vec!["a".to_owned(), "b".to_owned()];
-    setup.workload.rate = Rate {
+    setup.topics[0].partitions = 1;
+    setup.topics[0].producers = 1;
+    setup.groups[0].consumers = 0;
+    setup.topics[0].producer.acks = acks;
+    setup.topics[0].workload.keys = vec!["a".to_owned(), "b".to_owned()];
+    setup.topics[0].workload.rate = Rate {
         per_second: 200,
         bursts: Vec::new(),
     };
-    setup.producers_start_us = 1_000_000;
+    setup.topics[0].producers_start_us = 1_000_000;
     setup
 }
 
 fn leader(setup: &Setup) -> NodeId {
     let mut world = World::new(setup);
     world.run_until(3_000_000);
-    NodeId::from(world.view().partitions[0].leader.expect("it has one"))
+    NodeId::from(world.first().view().partitions[0].leader.expect("it has one"))
 }
 
 fn process(at: Micros, node: NodeId, fault: ProcessFault) -> (Micros, Command) {
@@ -36,11 +36,11 @@ fn without_faults_every_record_is_acknowledged_and_none_is_lost_or_duplicated() 
     for acks in [Acks::None, Acks::Leader, Acks::All] {
         let mut world = World::new(&setup(acks));
         world.run_until(4_000_000);
-        let under_way = world.ledger();
+        let under_way = world.first().ledger();
         assert_eq!((under_way.lost, under_way.duplicated), (0, 0), "{acks:?}");
         world.command(&Command::Rate(0));
         world.run_until(6_000_000);
-        let figures = world.ledger();
+        let figures = world.first().ledger();
         assert!(figures.sent > 500);
         assert_eq!(figures.acknowledged, figures.sent, "{acks:?}");
         let rest = (figures.refused, figures.retried, figures.duplicated, figures.lost);
@@ -52,10 +52,11 @@ fn without_faults_every_record_is_acknowledged_and_none_is_lost_or_duplicated() 
 fn a_ledger_line_names_its_record_its_place_and_its_cause() {
     let mut world = World::new(&setup(Acks::All));
     world.run_until(4_000_000);
-    let lines = world.ledger_lines(LedgerColumn::Acknowledged, 20);
+    let lines = world.first().ledger_lines(LedgerColumn::Acknowledged, 20);
     assert_eq!(lines.len(), 20);
     for line in lines {
         let record = world
+            .first()
             .record_at(line.partition, line.offset.expect("it is stored"))
             .expect("there");
         assert_eq!((record.subject, record.sequence), (line.subject, line.sequence));
@@ -64,7 +65,7 @@ fn a_ledger_line_names_its_record_its_place_and_its_cause() {
         let event = world.trace().get(line.event).expect("it is kept");
         assert!(matches!(event.fact, Fact::BatchAcknowledged { .. }));
     }
-    assert_eq!(world.ledger_lines(LedgerColumn::Lost, 20), []);
+    assert_eq!(world.first().ledger_lines(LedgerColumn::Lost, 20), []);
 }
 
 #[test]
@@ -81,11 +82,11 @@ fn acks_1_loses_records_that_only_the_dead_leader_had_and_the_election_is_the_ca
     setup.commands = vec![(4_000_000, cut), process(4_300_000, leader, ProcessFault::Crash)];
     let mut world = World::new(&setup);
     world.run_until(4_400_000);
-    assert_eq!(world.ledger().lost, 0, "nobody else leads yet");
+    assert_eq!(world.first().ledger().lost, 0, "nobody else leads yet");
     world.run_until(30_000_000);
-    let figures = world.ledger();
+    let figures = world.first().ledger();
     assert!(figures.lost > 20, "{figures:?}");
-    let lost = world.ledger_lines(LedgerColumn::Lost, 1_000);
+    let lost = world.first().ledger_lines(LedgerColumn::Lost, 1_000);
     assert_eq!(lost.len() as u64, figures.lost);
     for line in lost {
         assert_eq!(line.offset, None);
@@ -98,8 +99,8 @@ fn acks_1_loses_records_that_only_the_dead_leader_had_and_the_election_is_the_ca
 fn a_lost_response_causes_a_duplicate_only_without_idempotence() {
     for (idempotent, duplicates) in [(false, true), (true, false)] {
         let mut setup = setup(Acks::All);
-        setup.producer.enable_idempotence = idempotent;
-        setup.producer.request_timeout_us = 1_000_000;
+        setup.topics[0].producer.enable_idempotence = idempotent;
+        setup.topics[0].producer.request_timeout_us = 1_000_000;
         let leader = leader(&setup);
         let cut = Command::Cut {
             from: NodeSet::only(leader),
@@ -114,10 +115,10 @@ fn a_lost_response_causes_a_duplicate_only_without_idempotence() {
         setup.commands[1].0 = 6_000_000;
         let mut world = World::new(&setup);
         world.run_until(20_000_000);
-        let figures = world.ledger();
+        let figures = world.first().ledger();
         assert!(figures.retried > 0, "{figures:?}");
         assert_eq!(figures.duplicated > 0, duplicates, "{figures:?}");
-        let lines = world.ledger_lines(LedgerColumn::Duplicated, 10_000);
+        let lines = world.first().ledger_lines(LedgerColumn::Duplicated, 10_000);
         assert_eq!(lines.len() as u64, figures.duplicated);
         assert_eq!((figures.lost, figures.acknowledged), (0, figures.sent));
     }

@@ -41,7 +41,7 @@ fn play(setup: &Setup, actions: &[(Micros, &str)], until: Micros) -> World {
 /// The leader of partition 0 after 3 s.
 fn leader(setup: &Setup) -> u8 {
     let world = play(setup, &[], 3 * SECOND);
-    world.view().partitions[0].leader.expect("it has one").0
+    world.first().view().partitions[0].leader.expect("it has one").0
 }
 
 /// The slowest acknowledgement, computed from the events of each record.
@@ -67,7 +67,7 @@ fn the_slowest_acknowledgement_covers_all_records() {
     let few = setup(&[("rate", "50"), ("partitions", "3"), ("producers", "2")]);
     let crash = format!("crash:b{}", leader(&few));
     let world = play(&few, &[(4 * SECOND, &crash)], 18 * SECOND);
-    let slowest = world.trace().ledger().slowest_ack().expect("there are some");
+    let slowest = world.first().writes().ledger.slowest_ack().expect("there are some");
     assert!(world.trace().get(1).is_some(), "all events are kept");
     assert_eq!(slowest.waited_us(), slowest_by_events(&world));
     assert!(slowest.waited_us() > 6 * SECOND);
@@ -75,8 +75,8 @@ fn the_slowest_acknowledgement_covers_all_records() {
     let many = setup(&[("rate", "8000"), ("consumers", "0")]);
     let crash = format!("crash:b{}", leader(&many));
     let world = play(&many, &[(6 * SECOND, &crash)], 18 * SECOND);
-    assert!(world.view().partitions[0].sent > 60_000);
-    let slowest = world.trace().ledger().slowest_ack().expect("there are some");
+    assert!(world.first().view().partitions[0].sent > 60_000);
+    let slowest = world.first().writes().ledger.slowest_ack().expect("there are some");
     assert!(slowest.waited_us() > 6 * SECOND, "{slowest:?}");
     assert!((5_900_000..6_100_000).contains(&slowest.sent_us), "{slowest:?}");
 }
@@ -86,38 +86,44 @@ fn an_outage_lasts_from_the_crash_of_the_leader_until_the_next_leader_accepts_wr
     let setup = setup(&[]);
     let crash = format!("crash:b{}", leader(&setup));
     let world = play(&setup, &[(5 * SECOND, &crash)], 20 * SECOND);
-    let leads =
-        |fact: &Fact| matches!(fact, Fact::BecameLeader { partition, .. } if Some(partition.topic) == world.topic_id());
+    let leads = |fact: &Fact| matches!(fact, Fact::BecameLeader { partition, .. } if Some(partition.topic) == world.first().topic_id());
     let next = world
         .trace()
         .since(0)
         .filter(|event| event.at > 5 * SECOND && leads(&event.fact));
-    let outage = world.longest_outage(0).expect("there was one");
+    let outage = world.first().longest_outage(0).expect("there was one");
     assert_eq!(
         (outage.from_us, outage.until_us),
         (5 * SECOND, next.map(|event| event.at).next())
     );
     let lasts = play(&setup, &[(5 * SECOND, &crash)], 8 * SECOND)
+        .first()
         .longest_outage(0)
         .expect("it lasts");
     assert_eq!((lasts.lasted_us, lasts.until_us), (3 * SECOND, None));
-    assert_eq!(play(&setup, &[], 8 * SECOND).longest_outage(0), None);
+    assert_eq!(play(&setup, &[], 8 * SECOND).first().longest_outage(0), None);
 }
 
 #[test]
 fn with_acks_all_a_partition_is_available_only_with_enough_running_replicas() {
     let two = [("replication.factor", "2"), ("min.insync.replicas", "2")];
     let all = setup(&two);
-    let replicas = play(&all, &[], 3 * SECOND).view().partitions[0].replicas.clone();
+    let replicas = play(&all, &[], 3 * SECOND).first().view().partitions[0]
+        .replicas
+        .clone();
     let (crash, start) = (format!("crash:b{}", replicas[1].0), format!("start:b{}", replicas[1].0));
     let actions = [(5 * SECOND, &*crash), (20 * SECOND, &*start)];
     let outage = play(&all, &actions, 40 * SECOND)
+        .first()
         .longest_outage(0)
         .expect("there was one");
     assert_eq!(outage.from_us, 5 * SECOND, "not only when it is fenced");
     assert!(outage.until_us.is_some_and(|until| until > 20 * SECOND), "{outage:?}");
     let leader_alone = setup(&[two[0], two[1], ("acks", "1")]);
-    assert_eq!(play(&leader_alone, &actions, 40 * SECOND).longest_outage(0), None);
+    assert_eq!(
+        play(&leader_alone, &actions, 40 * SECOND).first().longest_outage(0),
+        None
+    );
 }
 
 #[test]
@@ -131,7 +137,7 @@ fn records_skipped_by_auto_offset_reset_in_added_partitions_are_never_read() {
     ]);
     let actions = [(13 * SECOND, "add-partitions:4"), (40 * SECOND, "rate:0")];
     let world = play(&latest, &actions, 60 * SECOND);
-    for group in world.group_reads() {
+    for group in world.first().group_reads() {
         let never = group.never_read;
         assert!(
             never.records > 0 && never.skipped_by_reset == never.records,
@@ -147,17 +153,17 @@ fn records_skipped_by_auto_offset_reset_in_added_partitions_are_never_read() {
             "{group:?}"
         );
     }
-    let effects = world.effects();
-    assert_eq!(effects.lost, world.group_reads()[0].never_read.records);
+    let effects = world.first().effects();
+    assert_eq!(effects.lost, world.first().group_reads()[0].never_read.records);
     let earliest = setup(&[("metadata.max.age.ms", "8000")]);
-    assert_eq!(play(&earliest, &actions, 60 * SECOND).effects().lost, 0);
+    assert_eq!(play(&earliest, &actions, 60 * SECOND).first().effects().lost, 0);
 }
 
 #[test]
 fn a_share_group_does_not_read_records_from_before_its_start() {
     let late = setup(&[("share.groups", "pick:1"), ("start.consumers.ms", "6000")]);
     let world = play(&late, &[(20 * SECOND, "rate:0")], 40 * SECOND);
-    let groups = world.group_reads();
+    let groups = world.first().group_reads();
     let share = groups.iter().find(|group| group.is_share).expect("there is one");
     assert!(share.never_read.skipped_by_reset > 0, "{share:?}");
     assert_eq!(
@@ -201,18 +207,28 @@ fn commands_without_effect_are_listed_with_their_reason() {
 /// Checks that every acknowledged record has exactly one fate: processed, dead letter, skipped, never
 /// read, still unread, or lost.
 fn fates_add_up(story: &str, world: &World) -> [u64; 6] {
-    let (ledger, effects, counters) = (world.ledger(), world.effects(), world.trace().counters());
-    let waiting = world.view().partitions.iter().map(|row| row.unprocessed).sum::<u64>();
-    let retries = world.retries();
+    let (ledger, effects, counters) = (
+        world.first().ledger(),
+        world.first().effects(),
+        world.trace().counters(),
+    );
+    let waiting = world
+        .first()
+        .view()
+        .partitions
+        .iter()
+        .map(|row| row.unprocessed)
+        .sum::<u64>();
+    let retries = world.first().retries();
     let fates = [
         effects.applied,
         retries.dead + retries.in_retry(),
-        counters.retries.skipped,
+        world.first().reads().retries.skipped,
         effects.lost,
         waiting,
         ledger.lost,
     ];
-    let counted = (counters.sent, counters.acknowledged);
+    let counted = (counters.sent, world.first().writes().acknowledged);
     assert_eq!(counted, (ledger.sent, ledger.acknowledged), "{story}");
     assert_eq!(ledger.refused, 0, "{story}: what is refused may be stored");
     assert_eq!(fates.iter().sum::<u64>(), ledger.acknowledged, "{story}: {fates:?}");
@@ -245,20 +261,20 @@ fn every_acknowledged_record_has_one_fate() {
     assert!(fates[5] > 0);
 
     let mut failing = setup(&[]);
-    failing.consumer.application.delays = RetryDelays::Listed(vec![200_000]);
-    failing.downstream.poison = vec![Poison {
+    failing.groups[0].consumer.application.delays = RetryDelays::Listed(vec![200_000]);
+    failing.groups[0].downstream.poison = vec![Poison {
         what: PoisonWhat::Key("a".to_owned()),
         crash: false,
     }];
-    failing.consumer.application.policy = FailurePolicy::RetryTopics;
+    failing.groups[0].consumer.application.policy = FailurePolicy::RetryTopics;
     let fates = fates_add_up("dead letters", &play(&failing, &[stop], 30 * SECOND));
     assert!(fates[1] > 0);
-    failing.consumer.application.policy = FailurePolicy::Skip;
+    failing.groups[0].consumer.application.policy = FailurePolicy::Skip;
     let fates = fates_add_up("records passed over", &play(&failing, &[stop], 30 * SECOND));
     assert!(fates[2] > 0);
 
     let mut early = setup(&[("processing.ms", "4"), ("session.timeout.ms", "6000")]);
-    early.consumer.application.commit = CommitStrategy::BeforeProcessing;
+    early.groups[0].consumer.application.commit = CommitStrategy::BeforeProcessing;
     let actions = [(5 * SECOND, "crash:c1"), (6 * SECOND, "start:c1"), stop];
     let fates = fates_add_up("commits before the work", &play(&early, &actions, 40 * SECOND));
     assert!(fates[3] > 0);

@@ -8,12 +8,12 @@ use partitura_engine::world::{Setup, World};
 fn setup(seed: u64) -> Setup {
     let mut setup = Setup::new(seed, "orders");
     setup.controllers = 3;
-    setup.workload.rate = Rate {
+    setup.topics[0].workload.rate = Rate {
         per_second: 100,
         bursts: Vec::new(),
     };
-    setup.workload.keys = ["a", "b", "c"].map(str::to_owned).to_vec();
-    setup.workload.distribution = KeyDistribution::Uniform;
+    setup.topics[0].workload.keys = ["a", "b", "c"].map(str::to_owned).to_vec();
+    setup.topics[0].workload.distribution = KeyDistribution::Uniform;
     setup
 }
 
@@ -35,8 +35,8 @@ fn three_controllers_elect_one_leader_and_create_the_topic_once() {
         assert_eq!(count(leads), 1, "seed {seed}");
         let created = |fact: &Fact| matches!(fact, Fact::TopicCreated { topic, .. } if topic.0 == 0);
         assert_eq!(count(created), 1);
-        assert_eq!(world.view().partitions.len(), 4);
-        assert!(world.view().brokers.iter().all(|broker| broker.unfenced));
+        assert_eq!(world.first().view().partitions.len(), 4);
+        assert!(world.first().view().brokers.iter().all(|broker| broker.unfenced));
         assert!(count(|fact| matches!(fact, Fact::RecordProcessed { .. })) > 500);
     }
 }

@@ -11,9 +11,9 @@ use std::collections::BTreeMap;
 fn setup(seed: u64, rate: u32) -> Setup {
     let mut setup = Setup::new(seed, "orders");
     setup.broker.groups.initial_rebalance_delay_us = 0;
-    setup.producers_start_us = 500_000;
-    setup.workload.keys = (1..=40).map(|number| format!("key-{number}")).collect();
-    setup.workload.rate = Rate {
+    setup.topics[0].producers_start_us = 500_000;
+    setup.topics[0].workload.keys = (1..=40).map(|number| format!("key-{number}")).collect();
+    setup.topics[0].workload.rate = Rate {
         per_second: rate,
         bursts: Vec::new(),
     };
@@ -33,16 +33,17 @@ fn run_to_the_end(setup: &Setup) -> World {
 fn every_record_is_acknowledged_and_processed_once() {
     for acks in [Acks::None, Acks::Leader, Acks::All] {
         let mut setup = setup(3, 500);
-        setup.producer.acks = acks;
+        setup.topics[0].producer.acks = acks;
         let world = run_to_the_end(&setup);
-        let counters = world.trace().counters();
-        assert!(counters.sent > 1_500, "{acks:?}");
+        let writes = world.first().writes();
+        let reads = world.first().reads();
+        assert!(writes.sent > 1_500, "{acks:?}");
         assert_eq!(
-            (counters.acknowledged, counters.processed),
-            (counters.sent, counters.sent),
+            (writes.acknowledged, reads.processed),
+            (writes.sent, writes.sent),
             "{acks:?}"
         );
-        let view = world.view();
+        let view = world.first().view();
         assert!(
             view.partitions.iter().all(|p| p.lag == 0 && p.unprocessed == 0),
             "{acks:?}"
@@ -54,13 +55,13 @@ fn every_record_is_acknowledged_and_processed_once() {
 #[test]
 fn records_with_the_same_key_stay_in_order_and_in_one_partition() {
     let mut setup = setup(5, 3_000);
-    setup.consumer.processing_us = 600;
+    setup.groups[0].consumer.processing_us = 600;
     let world = run_to_the_end(&setup);
-    assert_eq!(world.trace().counters().out_of_order, 0);
+    assert_eq!(world.first().reads().out_of_order, 0);
     assert!(
         world
-            .trace()
-            .counters()
+            .first()
+            .writes()
             .subjects
             .iter()
             .all(|subject| subject.partitions() <= 1)
@@ -70,14 +71,14 @@ fn records_with_the_same_key_stay_in_order_and_in_one_partition() {
 #[test]
 fn without_keys_records_of_a_subject_lose_their_order() {
     let mut setup = setup(5, 3_000);
-    setup.consumer.processing_us = 600;
-    setup.workload.key = KeyRule::None;
+    setup.groups[0].consumer.processing_us = 600;
+    setup.topics[0].workload.key = KeyRule::None;
     let world = run_to_the_end(&setup);
-    assert!(world.trace().counters().out_of_order > 0);
+    assert!(world.first().reads().out_of_order > 0);
     assert!(
         world
-            .trace()
-            .counters()
+            .first()
+            .writes()
             .subjects
             .iter()
             .any(|subject| subject.partitions() > 1)
@@ -90,8 +91,9 @@ fn at_the_record_limit_the_producers_stop_and_the_trace_has_an_event() {
     setup.limits.records = 2_000;
     let mut world = World::new(&setup);
     world.run_until(10_000_000);
-    let counters = world.trace().counters();
-    assert_eq!((counters.sent, counters.processed), (2_000, 2_000));
+    let writes = world.first().writes();
+    let reads = world.first().reads();
+    assert_eq!((writes.sent, reads.processed), (2_000, 2_000));
     let said = world
         .trace()
         .since(0)
@@ -110,17 +112,17 @@ fn at_the_record_limit_the_producers_stop_and_the_trace_has_an_event() {
 #[test]
 fn a_blocked_producer_gives_up_after_max_block_ms() {
     let mut setup = setup(1, 0);
-    setup.producer.max_block_us = 50_000;
-    setup.producer.retry_backoff_us = 1_000_000;
-    setup.producers_start_us = 0;
-    setup.workload.listed = vec![ListedEvent {
+    setup.topics[0].producer.max_block_us = 50_000;
+    setup.topics[0].producer.retry_backoff_us = 1_000_000;
+    setup.topics[0].producers_start_us = 0;
+    setup.topics[0].workload.listed = vec![ListedEvent {
         at_us: 0,
         key: "k".to_owned(),
         value: "v".to_owned(),
     }];
     let mut world = World::new(&setup);
     world.run_until(5_000_000);
-    assert_eq!((world.trace().counters().sent, world.trace().counters().failed), (0, 1));
+    assert_eq!((world.trace().counters().sent, world.first().writes().failed), (0, 1));
 }
 
 #[test]
@@ -140,8 +142,8 @@ fn the_number_of_pending_timers_and_messages_stays_bounded() {
 fn another_producer_does_not_change_the_random_numbers_of_the_first() {
     let moments = |producers: u8| {
         let mut setup = setup(11, 200);
-        setup.producers = producers;
-        setup.workload.distribution = KeyDistribution::Hot { percent: 100 }; // all from the second producer
+        setup.topics[0].producers = producers;
+        setup.topics[0].workload.distribution = KeyDistribution::Hot { percent: 100 }; // all from the second producer
         let mut world = World::new(&setup);
         world.run_until(2_000_000);
         let sends = world
@@ -160,7 +162,7 @@ fn another_producer_does_not_change_the_random_numbers_of_the_first() {
 #[test]
 fn bursts_start_and_end_on_time() {
     let mut setup = setup(2, 100);
-    setup.workload.rate.bursts = vec![partitura_engine::workload::Burst {
+    setup.topics[0].workload.rate.bursts = vec![partitura_engine::workload::Burst {
         from_us: 2_000_000,
         until_us: 3_000_000,
         per_second: 2_000,
@@ -253,14 +255,14 @@ prop_compose! {
     ) -> Setup {
         let mut setup = setup(seed, rate);
         setup.brokers = brokers;
-        setup.topic.partitions = partitions;
-        setup.topic.replication_factor = factor;
-        (setup.producers, setup.consumers) = (producers, consumers);
-        (setup.workload.key, setup.workload.distribution) = (key, distribution);
-        setup.producer.acks = acks;
-        (setup.producer.linger_us, setup.producer.batch_size) = (linger_us, batch_size);
-        setup.producer.max_in_flight = max_in_flight;
-        setup.consumer.processing_us = processing_us;
+        setup.topics[0].partitions = partitions;
+        setup.topics[0].replication_factor = factor;
+        (setup.topics[0].producers, setup.groups[0].consumers) = (producers, consumers);
+        (setup.topics[0].workload.key, setup.topics[0].workload.distribution) = (key, distribution);
+        setup.topics[0].producer.acks = acks;
+        (setup.topics[0].producer.linger_us, setup.topics[0].producer.batch_size) = (linger_us, batch_size);
+        setup.topics[0].producer.max_in_flight = max_in_flight;
+        setup.groups[0].consumer.processing_us = processing_us;
         setup
     }
 }
@@ -273,11 +275,11 @@ proptest! {
         let mut world = World::new(&setup);
         for moment in 1..=20 {
             world.run_until(moment * 150_000);
-            assert_consistent(&world.view());
+            assert_consistent(&world.first().view());
         }
-        prop_assert_eq!(world.trace().counters().failed, 0);
+        prop_assert_eq!(world.first().writes().failed, 0);
         world.command(&Command::Consumers(3));
         world.run_until(8_000_000);
-        assert_consistent(&world.view());
+        assert_consistent(&world.first().view());
     }
 }

@@ -88,7 +88,7 @@ fn processed_at(scenario: &Scenario) -> BTreeMap<String, u64> {
     let mut seen = 0;
     while world.now() < scenario.until_us {
         world.run_until(world.now() + 10_000);
-        for replica in &world.view().replicas {
+        for replica in &world.first().view().replicas {
             for record in &replica.last {
                 if let Some(value) = record.value {
                     let text = world.dictionary().value_text(value).to_string();
@@ -117,7 +117,11 @@ fn without_keys_the_goal_is_read_before_the_kick_off_and_with_keys_order_is_kept
     assert!(at("Kick-off") < scenario.steps[1].at_us, "the second step shows both");
 
     let keyed = |at_us: u64| at_us >= 2_800_000;
-    let listed = scenario.setup.workload.listed.iter().filter(|event| keyed(event.at_us));
+    let listed = scenario.setup.topics[0]
+        .workload
+        .listed
+        .iter()
+        .filter(|event| keyed(event.at_us));
     let times: Vec<u64> = listed.map(|event| processed[&event.value]).collect();
     assert_eq!(times.len(), 21);
     assert!(times.is_sorted(), "with keys: {times:?}");

@@ -39,8 +39,8 @@ expect = [{ observe = "sent", at_least = 1 }]
 fn a_small_file_is_read() {
     let scenario = Scenario::parse(SMALL).unwrap();
     assert_eq!(scenario.until_us, 2_500_000);
-    assert_eq!(scenario.setup.producer.linger_us, 500);
-    assert_eq!(scenario.setup.workload.keys, ["a", "b"]);
+    assert_eq!(scenario.setup.topics[0].producer.linger_us, 500);
+    assert_eq!(scenario.setup.topics[0].workload.keys, ["a", "b"]);
     assert_eq!(scenario.setup.commands.len(), 1);
     assert_eq!(scenario.steps[0].paragraphs.len(), 2);
     assert_eq!(scenario.steps[0].highlight[0].target.to_string(), "leader of c");
@@ -96,7 +96,7 @@ fn every_error_is_reported_with_line_and_column() {
         (
             "partitions = 1",
             "partitions = 0",
-            "9:14: partitions must be 1 to 64, not 0",
+            "9:14: partitions must be 1 to 128, not 0",
         ),
         (
             "partitions = 1",
@@ -266,9 +266,9 @@ fn all_errors_of_a_file_are_reported_at_once_without_consequential_errors() {
         "2:6: id must be at most 40 small letters, digits and hyphens: it becomes part of links",
         "4:16: \"leadr\" is explained nowhere; did you mean leader?",
         "4:29: \"folowers\" is explained nowhere; did you mean follower?",
-        "8:14: partitions must be 1 to 64, not many",
+        "8:14: partitions must be 1 to 128, not many",
         "9:1: replication_factor: no such setting; did you mean replication.factor?",
-        "10:23: min.insync.replicas must be 1 to 9, not 20",
+        "10:23: min.insync.replicas must be 1 to 12, not 20",
         "11:8: acks must be 0, 1 or all, not most",
         "14:22: session.timeout.ms is 1000, but the brokers allow 6000 to 1800000 (group.min.session.timeout.ms, \
          group.max.session.timeout.ms)",

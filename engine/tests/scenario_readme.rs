@@ -4,6 +4,7 @@ use partitura_engine::producer::clients::Client;
 use partitura_engine::producer::partitioner_class::NamedPartitioner;
 use partitura_engine::scenario::{ActionForm, Measure, Of, Setting, Unit};
 use partitura_engine::trace::EventKind;
+use partitura_engine::world::Scope;
 use std::fmt::Write as _;
 use std::fs;
 
@@ -41,10 +42,19 @@ fn settings() -> String {
         } else {
             format!("`{default}`")
         };
-        let live = if setting.is_live() { "live" } else { "" };
+        let marks = [
+            (setting.scope() != Scope::Run, setting.scope().name()),
+            (!setting.is_inherited(), "not inherited"),
+            (setting.is_live(), "live"),
+        ];
+        let marks: Vec<&str> = marks
+            .into_iter()
+            .filter_map(|(has, mark)| has.then_some(mark))
+            .collect();
+        let marks = marks.join(", ");
         let _ = writeln!(
             table,
-            "| `{}` | {default} | {} | {live} | {} |",
+            "| `{}` | {default} | {} | {marks} | {} |",
             setting.name,
             in_a_cell(&setting.kind.allowed()),
             in_a_cell(setting.about)

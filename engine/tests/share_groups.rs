@@ -31,7 +31,7 @@ fn world(settings: &[(&str, &str)]) -> World {
 }
 
 fn observe(world: &World, name: &str) -> u64 {
-    Measure::named(name).unwrap().read(world, None, None)
+    Measure::named(name).unwrap().read(world.first(), None, None)
 }
 
 fn act(world: &mut World, action: &str) {
@@ -72,7 +72,7 @@ fn three_consumers_share_one_partition_and_each_record_is_processed_once() {
         assert_eq!(observe(&world, name), 0, "{name}");
     }
     assert_eq!(workers(&world).len(), 3, "more consumers than partitions are of use");
-    let group = &world.share_groups()[0];
+    let group = &world.first().share_groups()[0];
     assert!(group.members.iter().all(|member| member.partitions == [0]), "{group:?}");
     assert_eq!((group.partitions[0].start, group.partitions[0].end), (sent, sent));
 }
@@ -82,7 +82,7 @@ fn three_consumers_share_one_partition_and_each_record_is_processed_once() {
 fn a_share_group_starts_at_the_end_unless_configured_otherwise() {
     let processed = |reset: &str| {
         let mut setup = setup(&[("share.auto.offset.reset", reset)]);
-        setup.consumers_start_us = 5 * SECOND;
+        setup.groups[0].consumers_start_us = 5 * SECOND;
         let mut world = World::new(&setup);
         world.run_until(20 * SECOND); // The group starts with its second heartbeat, at 10 s.
         finish(&mut world);
@@ -102,7 +102,7 @@ fn two_share_groups_each_receive_all_records() {
     let sent = observe(&world, "sent");
     assert_eq!(observe(&world, "share_accepted"), 2 * sent);
     assert_eq!(observe(&world, "share_processed_again"), 0);
-    let names: Vec<String> = world.share_groups().into_iter().map(|group| group.id).collect();
+    let names: Vec<String> = world.first().share_groups().into_iter().map(|group| group.id).collect();
     assert_eq!(names, ["workers", "audit"]);
 }
 
@@ -132,7 +132,7 @@ fn an_acquisition_lock_that_is_too_short_causes_repeated_work() {
 fn a_disconnected_member_loses_its_records_when_the_lock_expires() {
     let mut world = world(&[("processing.ms", "200"), ("rate", "6"), ("partitions", "1")]);
     world.run_until(5 * SECOND);
-    while !world.share_groups()[0].members[0].busy {
+    while !world.first().share_groups()[0].members[0].busy {
         assert!(world.step());
     }
     act(&mut world, "cut:s1:b");
@@ -161,7 +161,10 @@ fn reading_the_state_of_a_run_does_not_change_it() {
         for second in 1..=10 {
             world.run_until(second * SECOND);
             if looks {
-                let _ = (world.share_groups(), world.work_queue().map(|queue| queue.ready));
+                let _ = (
+                    world.first().share_groups(),
+                    world.work_queue().map(|queue| queue.ready),
+                );
             }
         }
         world.trace().digest()
@@ -174,7 +177,7 @@ fn reading_the_state_of_a_run_does_not_change_it() {
 fn the_records_of_a_killed_member_are_released_at_once() {
     let mut world = world(&[("processing.ms", "200"), ("rate", "20")]);
     world.run_until(5 * SECOND);
-    while !world.share_groups()[0].members[0].busy {
+    while !world.first().share_groups()[0].members[0].busy {
         assert!(world.step());
     }
     act(&mut world, "crash:s1");
@@ -183,7 +186,7 @@ fn the_records_of_a_killed_member_are_released_at_once() {
     assert!(observe(&world, "share_session_ended") > 0);
     act(&mut world, "start:s1");
     world.run_until(crashed + 5 * SECOND);
-    let members = &world.share_groups()[0].members;
+    let members = &world.first().share_groups()[0].members;
     assert!(members[0].is_member && members[0].busy, "{members:?}");
     finish(&mut world);
     assert_eq!(observe(&world, "share_lag"), 0);
@@ -244,7 +247,7 @@ fn a_new_leader_knows_which_records_are_finished() {
     let mut world = world(&[("processing.ms", "20"), ("rate", "40"), ("partitions", "2")]);
     // The first polls return the records from before the start of the group. These are finished by now.
     world.run_until(24 * SECOND);
-    let busiest = world.share_groups()[0]
+    let busiest = world.first().share_groups()[0]
         .partitions
         .iter()
         .max_by_key(|shared| shared.start)
@@ -252,14 +255,15 @@ fn a_new_leader_knows_which_records_are_finished() {
         .unwrap();
     assert!(busiest.start > 50, "{busiest:?}");
     let place = usize::from(busiest.partition);
-    let leader = world.view().partitions[place].leader.unwrap();
+    let leader = world.first().view().partitions[place].leader.unwrap();
     act(&mut world, &format!("crash:{leader}"));
     world.run_until(46 * SECOND);
-    assert_ne!(world.view().partitions[place].leader, Some(leader));
+    assert_ne!(world.first().view().partitions[place].leader, Some(leader));
     finish(&mut world);
     let again = observe(&world, "share_processed_again");
     assert!(again < 20, "only what was out: {again}");
     let stored: u64 = world
+        .first()
         .view()
         .replicas
         .iter()

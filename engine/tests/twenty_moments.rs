@@ -14,8 +14,11 @@ fn loses(scenario: &Scenario, acks: &str, crash_us: Micros) -> bool {
     setup.commands[0].0 = crash_us;
     let mut world = World::new(&setup);
     world.run_until(23_000_000);
-    assert_eq!(Measure::named("live_brokers").unwrap().read(&world, None, None), 2);
-    Measure::named("lost").unwrap().read(&world, None, None) > 0
+    assert_eq!(
+        Measure::named("live_brokers").unwrap().read(world.first(), None, None),
+        2
+    );
+    Measure::named("lost").unwrap().read(world.first(), None, None) > 0
 }
 
 #[test]

@@ -8,10 +8,10 @@ use partitura_engine::world::{Command, Setup, World};
 
 fn setup(rate: u32) -> Setup {
     let mut setup = Setup::new(7, "orders");
-    setup.consumers = 0;
-    setup.producers_start_us = 500_000;
-    setup.workload.keys = (1..=40).map(|number| format!("key-{number}")).collect();
-    setup.workload.rate = Rate {
+    setup.groups[0].consumers = 0;
+    setup.topics[0].producers_start_us = 500_000;
+    setup.topics[0].workload.keys = (1..=40).map(|number| format!("key-{number}")).collect();
+    setup.topics[0].workload.rate = Rate {
         per_second: rate,
         bursts: Vec::new(),
     };
@@ -31,29 +31,29 @@ fn chain_has(world: &World, event: &Event, wanted: impl Fn(&Event) -> bool) -> b
 #[test]
 fn with_a_full_buffer_batches_are_sent_before_linger_ms() {
     let mut setup = setup(2_000);
-    setup.producer.buffer_memory = 2 * 16_384;
-    setup.producer.linger_us = 20_000_000;
+    setup.topics[0].producer.buffer_memory = 2 * 16_384;
+    setup.topics[0].producer.linger_us = 20_000_000;
     let world = run(&setup, 15);
     assert!(
-        world.trace().counters().acknowledged > 10_000,
+        world.first().writes().acknowledged > 10_000,
         "{:?}",
-        world.trace().counters().acknowledged
+        world.first().writes().acknowledged
     );
-    assert_eq!(world.trace().counters().failed, 0);
+    assert_eq!(world.first().writes().failed, 0);
 }
 
 #[test]
 fn with_acks_0_a_blocked_send_gets_memory_back() {
     let mut setup = setup(2_000);
-    setup.producer.acks = Acks::None;
-    setup.producer.buffer_memory = 2 * 16_384;
+    setup.topics[0].producer.acks = Acks::None;
+    setup.topics[0].producer.buffer_memory = 2 * 16_384;
     let world = run(&setup, 15);
     assert!(
         world.trace().counters().sent > 15_000,
         "{}",
         world.trace().counters().sent
     );
-    assert_eq!(world.trace().counters().failed, 0);
+    assert_eq!(world.first().writes().failed, 0);
 }
 
 #[test]
@@ -61,33 +61,33 @@ fn each_blocked_send_has_its_own_max_block_ms_timeout() {
     let mut setup = setup(0);
     setup.brokers = 1;
     setup.broker.groups.offsets_topic_replication_factor = 1;
-    setup.topic.replication_factor = 1;
-    setup.producers_start_us = 0;
-    setup.producer.max_block_us = 60_000; // metadata comes after 101 ms
+    setup.topics[0].replication_factor = 1;
+    setup.topics[0].producers_start_us = 0;
+    setup.topics[0].producer.max_block_us = 60_000; // metadata comes after 101 ms
     let listed = |at_us, value: &str| ListedEvent {
         at_us,
         key: "k".to_owned(),
         value: value.to_owned(),
     };
-    setup.workload.listed = vec![listed(0, "too early"), listed(50_000, "in time")];
+    setup.topics[0].workload.listed = vec![listed(0, "too early"), listed(50_000, "in time")];
     let world = run(&setup, 1);
-    assert_eq!((world.trace().counters().failed, world.trace().counters().sent), (1, 1));
+    assert_eq!((world.first().writes().failed, world.trace().counters().sent), (1, 1));
 }
 
 #[test]
 fn records_that_are_too_large_fail_at_once() {
     let mut setup = setup(100);
-    setup.producer.max_request_size = 100;
+    setup.topics[0].producer.max_request_size = 100;
     let world = run(&setup, 2);
     assert_eq!(world.trace().counters().sent, 0);
-    assert!(world.trace().counters().failed > 100);
+    assert!(world.first().writes().failed > 100);
 }
 
 #[test]
 fn the_record_limit_applies_to_listed_records_too() {
     let mut setup = setup(0);
     setup.limits.records = 10;
-    setup.workload.listed = (0..50)
+    setup.topics[0].workload.listed = (0..50)
         .map(|n| ListedEvent {
             at_us: 0,
             key: "k".to_owned(),
@@ -101,12 +101,12 @@ fn the_record_limit_applies_to_listed_records_too() {
 fn after_a_request_timeout_the_client_disconnects_and_the_broker_drops_its_requests() {
     let mut setup = setup(100);
     setup.limits.records = 200;
-    setup.producer.request_timeout_us = 5_000;
-    setup.producer.retry_backoff_us = 1_000;
-    setup.producer.delivery_timeout_us = 2_000_000;
+    setup.topics[0].producer.request_timeout_us = 5_000;
+    setup.topics[0].producer.retry_backoff_us = 1_000;
+    setup.topics[0].producer.delivery_timeout_us = 2_000_000;
     setup.network.broker.latency_us = 60_000_000; // acks=all waits for followers that are far away
     let world = run(&setup, 30);
-    let view = world.view();
+    let view = world.first().view();
     assert!(
         view.brokers
             .iter()
@@ -117,9 +117,9 @@ fn after_a_request_timeout_the_client_disconnects_and_the_broker_drops_its_reque
             .iter()
             .all(|producer| producer.in_flight == 0 && producer.waiting == 0)
     );
-    let counters = world.trace().counters();
+    let writes = world.first().writes();
     assert_eq!(
-        (counters.failed, counters.sent),
+        (writes.failed, writes.sent),
         (200, 200),
         "nothing is ever answered in time"
     );
@@ -134,14 +134,14 @@ fn after_a_request_timeout_the_client_disconnects_and_the_broker_drops_its_reque
 #[test]
 fn delivery_timeout_ms_applies_to_sent_and_queued_records() {
     let mut setup = setup(0);
-    setup.workload.listed = vec![ListedEvent {
+    setup.topics[0].workload.listed = vec![ListedEvent {
         at_us: 2_000_000,
         key: "k".to_owned(),
         value: "v".to_owned(),
     }];
     setup.network.broker.latency_us = 400_000;
-    setup.producer.delivery_timeout_us = 100_000;
-    setup.producer.request_timeout_us = 90_000;
+    setup.topics[0].producer.delivery_timeout_us = 100_000;
+    setup.topics[0].producer.request_timeout_us = 90_000;
     let world = run(&setup, 5);
     let failed = world
         .trace()
@@ -159,16 +159,16 @@ fn one_fetch_response_contains_records_of_several_partitions() {
     let mut setup = setup(0);
     setup.brokers = 1;
     setup.broker.groups.offsets_topic_replication_factor = 1;
-    setup.topic.replication_factor = 1;
-    setup.consumers = 1;
+    setup.topics[0].replication_factor = 1;
+    setup.groups[0].consumers = 1;
     setup.broker.groups.initial_rebalance_delay_us = 0;
-    setup.producers = 1;
+    setup.topics[0].producers = 1;
     let texts = (0..40).map(|n| ListedEvent {
         at_us: 3_000_000,
         key: format!("k{n}"),
         value: "v".to_owned(),
     });
-    setup.workload.listed = texts.collect();
+    setup.topics[0].workload.listed = texts.collect();
     let world = run(&setup, 4);
     let carries = |e: &&Event| matches!(e.fact, Fact::Sent(s) if s.api == Api::Fetch && s.response && s.records > 0);
     let answers: Vec<u32> = world
@@ -195,7 +195,7 @@ fn bursts_can_overlap_and_other_commands_do_not_end_them() {
         until_us: until * 1_000_000,
         per_second,
     };
-    setup.workload.rate.bursts = vec![burst(2, 6, 1_000), burst(3, 4, 3_000)];
+    setup.topics[0].workload.rate.bursts = vec![burst(2, 6, 1_000), burst(3, 4, 3_000)];
     setup.commands = vec![(2_500_000, Command::Distribution(KeyDistribution::Hot { percent: 50 }))];
     let mut world = World::new(&setup);
     let mut sent = Vec::new();
@@ -212,9 +212,9 @@ fn bursts_can_overlap_and_other_commands_do_not_end_them() {
 #[test]
 fn commands_before_the_start_time_take_effect_at_the_start() {
     let mut setup = setup(100);
-    setup.producers_start_us = 3_000_000;
-    setup.consumers_start_us = 3_000_000;
-    setup.consumers = 1;
+    setup.topics[0].producers_start_us = 3_000_000;
+    setup.groups[0].consumers_start_us = 3_000_000;
+    setup.groups[0].consumers = 1;
     setup.commands = vec![
         (1_000_000, Command::Distribution(KeyDistribution::Hot { percent: 50 })),
         (1_000_000, Command::Consumers(2)),
@@ -223,15 +223,15 @@ fn commands_before_the_start_time_take_effect_at_the_start() {
     let acted = |e: &&Event| matches!(e.node, NodeId::Producer(_) | NodeId::Consumer(_));
     assert_eq!(early.trace().since(0).filter(acted).count(), 0);
     let later = run(&setup, 8);
-    assert!(later.trace().counters().sent > 300 && later.view().consumers.len() == 2);
+    assert!(later.trace().counters().sent > 300 && later.first().view().consumers.len() == 2);
 }
 
 #[test]
 fn keys_keep_their_producer_when_the_list_of_keys_changes() {
     let mut setup = setup(2_000);
-    setup.consumers = 2;
+    setup.groups[0].consumers = 2;
     setup.broker.groups.initial_rebalance_delay_us = 0;
-    let keys: Vec<String> = setup.workload.keys.clone();
+    let keys: Vec<String> = setup.topics[0].workload.keys.clone();
     setup.commands = (1..40)
         .map(|n| {
             let mut keys = keys.clone();
@@ -240,14 +240,14 @@ fn keys_keep_their_producer_when_the_list_of_keys_changes() {
         })
         .collect();
     let world = run(&setup, 8);
-    assert!(world.trace().counters().processed > 8_000);
-    assert_eq!(world.trace().counters().out_of_order, 0);
+    assert!(world.first().reads().processed > 8_000);
+    assert_eq!(world.first().reads().out_of_order, 0);
 }
 
 #[test]
 fn many_rate_changes_leave_no_timers_behind() {
     let mut setup = setup(10);
-    setup.workload.listed = vec![ListedEvent {
+    setup.topics[0].workload.listed = vec![ListedEvent {
         at_us: 50_000_000,
         key: "k".to_owned(),
         value: "v".to_owned(),
@@ -264,20 +264,20 @@ fn many_rate_changes_leave_no_timers_behind() {
 #[test]
 fn consumers_can_be_added_and_removed_any_number_of_times() {
     let mut setup = setup(0);
-    setup.consumers = 0;
+    setup.groups[0].consumers = 0;
     let mut world = run(&setup, 1);
     for round in 1..=30u64 {
         world.command(&Command::Consumers(12));
         world.run_until(1_000_000 + round * 20_000);
         world.command(&Command::Consumers(0));
     }
-    assert!(world.view().consumers.len() <= 255);
+    assert!(world.first().view().consumers.len() <= 255);
 }
 
 #[test]
 fn causes_lead_back_to_the_triggering_event() {
     let mut setup = setup(200);
-    setup.consumers = 1;
+    setup.groups[0].consumers = 1;
     setup.broker.groups.initial_rebalance_delay_us = 0;
     setup.commands = vec![(4_000_000, Command::Consumers(2))];
     let world = run(&setup, 9);

@@ -85,7 +85,7 @@ fn tell(scenario: &Scenario) -> String {
             let _ = writeln!(story.text, "# {}. {}", step + 1, scenario.steps[step].title);
             step += 1;
         }
-        let topic = world.topic_id();
+        let topic = world.first().topic_id();
         for event in world.trace().since(seen) {
             seen = event.id;
             let tells = OF_THE_STORY.split(' ').any(|name| name == event.fact.name());
@@ -100,7 +100,7 @@ fn tell(scenario: &Scenario) -> String {
         }
     }
     story.close();
-    let ledger = world.ledger();
+    let ledger = world.first().ledger();
     let _ = writeln!(story.text, "----\n{ledger:#?}");
     story.text
 }

@@ -29,7 +29,7 @@ fn world(settings: &[(&str, &str)]) -> World {
 }
 
 fn observe(world: &World, name: &str) -> u64 {
-    Measure::named(name).unwrap().read(world, None, None)
+    Measure::named(name).unwrap().read(world.first(), None, None)
 }
 
 fn act(world: &mut World, action: &str) {
@@ -103,7 +103,7 @@ fn the_queue_does_not_affect_the_topic() {
         finish(&mut world);
         assert_eq!(world.work_queue().is_some(), workers != "0");
         let names = ["sent", "processed", "messages", "out_of_order", "lag", "latency_p99_us"];
-        names.map(|name| Measure::named(name).map_or(0, |of| of.read(&world, None, None)))
+        names.map(|name| Measure::named(name).map_or(0, |of| of.read(world.first(), None, None)))
     };
     assert_eq!(figures("0"), figures("4"));
 }
@@ -211,6 +211,7 @@ fn acknowledged_messages_are_deleted() {
     let view = world.work_queue().unwrap();
     assert_eq!((view.ready, view.in_flight), (0, 0));
     let kept: u64 = world
+        .first()
         .view()
         .replicas
         .iter()
@@ -264,7 +265,7 @@ fn failed_messages_return_and_unprocessable_ones_become_dead_letters() {
     ]);
     world.run_until(10 * SECOND);
     finish(&mut world);
-    let about_ben = Measure::named("sent").unwrap().read(&world, None, Some("ben"));
+    let about_ben = Measure::named("sent").unwrap().read(world.first(), None, Some("ben"));
     assert!(about_ben > 10);
     assert_eq!(observe(&world, "queue_dead"), about_ben);
     assert_eq!(observe(&world, "queue_failed"), 3 * about_ben);

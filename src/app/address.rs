@@ -6,6 +6,7 @@ use crate::session::room::Place;
 use crate::session::{Plan, Session};
 use crate::ui::notices::Problems;
 use partitura_engine::scenario::{BUILT_IN, Scenario};
+use partitura_engine::world::Selection;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -95,7 +96,10 @@ pub(super) fn open(is_first: bool) -> Opened {
 
 /// The run of a link, with the one beside it.
 fn desk_of(link: &Link, scenario: Rc<Scenario>) -> Result<Desk, String> {
-    let desk = Desk::at(Session::open(link.plan(scenario.clone()))?, link.step, link.at_us);
+    let mut desk = Desk::at(Session::open(link.plan(scenario.clone()))?, link.step, link.at_us);
+    if link.selection != Selection::default() {
+        desk.show(&link.selection);
+    }
     match link.right_plan(scenario) {
         Some(right) => desk.with_right(right),
         None => Ok(desk),

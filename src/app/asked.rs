@@ -20,7 +20,7 @@ use yew::Context;
 
 /// The causes of an event, as far as the trace still has them.
 fn asked(session: &Session, event: &Event) -> Asked {
-    let world = session.world();
+    let world = session.focus();
     let words = super::shown::words(world);
     let why = Why::new(&chain(world.trace(), event), &words, |event| {
         super::shown::is_yours(event, session)
@@ -115,8 +115,11 @@ impl App {
     pub(super) fn refresh_ledger(&mut self) {
         let desk = self.desk.borrow();
         let session = self.looked(&desk);
-        self.on_panel.figures = ledger::figures(session.world());
-        let trials = ledger::trials(self.kept.as_ref().map_or(session.plan(), |(kept, _)| &kept.plan));
+        self.on_panel.figures = ledger::figures(session.focus());
+        let trials = ledger::trials(
+            self.kept.as_ref().map_or(session.plan(), |(kept, _)| &kept.plan),
+            session,
+        );
         if *self.on_panel.trials != *trials {
             self.on_panel.trials = trials.into();
         }

@@ -140,7 +140,7 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
 
 /// Draws what moves in every frame.
 fn draw(refs: &Refs, desk: &Desk, drawn: &mut Drawn) {
-    let world = desk.session().world();
+    let world = desk.session().focus();
     let now = world.now();
     if drawn.runs != desk.runs() {
         drawn.runs = desk.runs();
@@ -150,7 +150,7 @@ fn draw(refs: &Refs, desk: &Desk, drawn: &mut Drawn) {
     let wanted = wanted_flow(desk.speed(), latency_us);
     drawn.flow += (wanted - drawn.flow).clamp(-0.06, 0.06);
     for ((_, session), flights) in desk.sessions().iter().zip(&refs.flights) {
-        session.world().flights(&mut drawn.flights);
+        session.focus().flights(&mut drawn.flights);
         flights.draw(&drawn.flights, now as f64, drawn.flow);
     }
     if drawn.now != Some(now) {

@@ -1,6 +1,7 @@
 //! The room of the keys.
 
 use super::{App, Msg};
+use crate::Session;
 use crate::lens::keys::room::KeysRoom;
 use crate::lens::keys::run_load::{MadeFor, RunLoad};
 use crate::session::Plan;
@@ -24,9 +25,9 @@ pub(super) struct OnKeys {
 impl OnKeys {
     /// With that key, or else the hottest key of the run.
     pub(super) fn of(desk: &Desk, key: &str, encoding: KeyEncoding) -> Self {
-        let world = desk.session().world();
+        let world = desk.session().focus();
         let palette = Palette::new(world.dictionary(), world.known_keys());
-        let made_for = MadeFor::of(desk.session(), desk.runs(), u32::from(world.setup().topic.partitions));
+        let made_for = MadeFor::of(desk.session(), desk.runs(), u32::from(world.topic().partitions));
         let run = Rc::new(RunLoad::of(&palette, made_for));
         let given = (!key.is_empty()).then(|| key.to_owned());
         let encoding = if given.is_some() { encoding } else { KeyEncoding::Text };
@@ -76,7 +77,7 @@ impl App {
             let desk = self.desk.borrow();
             desk.sessions()
                 .iter()
-                .map(|(_, session)| with_load(session.plan(), settings))
+                .map(|(_, session)| with_load(session, settings))
                 .collect()
         };
         let mut plans = match plans {
@@ -127,14 +128,13 @@ impl App {
 }
 
 /// The plan with other settings, and without the actions that would change them again. Returns which value is refused.
-fn with_load(plan: &Plan, settings: &[(&'static str, String)]) -> Result<Plan, String> {
-    let mut plan = plan.clone();
-    plan.actions.retain(|action| {
-        let changed = Setting::of_command(&action.command);
-        changed.is_none_or(|(changed, _)| !settings.iter().any(|(name, _)| *name == changed.name))
-    });
+fn with_load(session: &Session, settings: &[(&'static str, String)]) -> Result<Plan, String> {
+    let mut plan = session.plan().clone();
     for (name, value) in settings {
-        let set = Setting::named(name).and_then(|setting| plan.set(setting, value));
+        let setting = session.scoped(Setting::named(name)?);
+        plan.actions
+            .retain(|action| setting.value_of(&action.command, session.world().setup()).is_none());
+        let set = plan.set(setting, value);
         set.map_err(|problem| format!("{name}: {problem}."))?;
     }
     Ok(plan)

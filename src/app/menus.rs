@@ -32,7 +32,7 @@ impl App {
         match of {
             MenuOf::Thing(target) => {
                 let side = self.look.side;
-                menu_of(target, &self.stage_of(side).view, self.looked(&desk).world())
+                menu_of(target, &self.stage_of(side).view, self.looked(&desk).focus())
             }
             MenuOf::More(sub) => more(sub, &self.stage_of(self.look.side).view),
             MenuOf::Walkthroughs => {
@@ -77,15 +77,6 @@ impl App {
         }
     }
 
-    /// Shows that group on both stages.
-    pub(super) fn show_group(&mut self, group: String) {
-        if let Some(beside) = &mut self.beside {
-            beside.on_stage.group.clone_from(&group);
-        }
-        self.on_stage.group = group;
-        self.refresh(Due::All);
-    }
-
     pub(super) fn does(&mut self, ctx: &Context<Self>, does: Does) {
         let at = self.menu.take().map(|menu| menu.at).unwrap_or_default();
         match does {
@@ -96,9 +87,8 @@ impl App {
                 Timeout::new(0, open).forget();
             }
             Does::ShowGroup(group) => {
-                self.show_group(group);
-                self.touched = true;
-                self.write_soon(ctx);
+                let selection = self.desk.borrow().session().with_group(group);
+                self.want(ctx, Intent::Show(selection));
             }
             Does::Act(command) => self.want(ctx, Intent::Act(command)),
             Does::Events(target) => self.show_events_of(target),

@@ -5,7 +5,7 @@ use crate::format::moment;
 use crate::lens::about::words;
 use crate::lens::settings_view::SettingsPanel;
 use crate::lens::why_view::WhyPanel;
-use crate::lens::{events_view, ledger_view, reading_view};
+use crate::lens::{events_view, ledger_view, reading_view, topics_view};
 use crate::msg::MenuOf;
 use crate::session::Side;
 use crate::session::desk::{Desk, Seek};
@@ -110,6 +110,7 @@ impl App {
             <>
                 { self.reader(ctx, desk) }
                 <main class="place-stage">
+                    { topics_view::bar(desk.session(), &ctx.link().callback(Msg::Intent)) }
                     if let Some(beside) = &self.beside {
                         { self.both_stages(ctx, beside) }
                     } else {

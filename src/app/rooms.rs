@@ -22,10 +22,10 @@ impl App {
     pub(super) fn refresh_scene(&mut self, side: Side) {
         let desk = self.desk.borrow();
         let stage = self.stage_of(side);
-        // The stage may show another group than the main one.
-        let main_view = |session: &crate::session::Session| match stage.group.is_empty() {
+        // The stage may show the group of a retry topic.
+        let own_view = |session: &crate::session::Session| match stage.view.group.id == session.focus().group().name() {
             true => stage.view.clone(),
-            false => Rc::new(session.world().view()),
+            false => Rc::new(session.focus().view()),
         };
         let scene = desk.sessions().get(side).and_then(|session| match self.look.room {
             Room::Score | Room::Keys => None,
@@ -40,7 +40,7 @@ impl App {
                 Some(Scene::Groups(Rc::new(groups::Scene { pointed, ..scene })))
             }
             Room::Retries => {
-                let (view, record) = (main_view(session), self.look.record.as_ref());
+                let (view, record) = (own_view(session), self.look.record.as_ref());
                 Some(Scene::Retries(retries::Scene::of(
                     session,
                     &view,
@@ -49,7 +49,7 @@ impl App {
                 )))
             }
             Room::Queue => {
-                let view = main_view(session);
+                let view = own_view(session);
                 Some(Scene::Queue(queues::Scene::of(session, &view, &stage.palette)))
             }
         });
@@ -82,16 +82,7 @@ impl App {
     pub(super) fn place(&self) -> Place {
         let (room, (key, encoding)) = (self.look.room, self.on_keys.key());
         let key = match room {
-            Room::Score | Room::Queue => String::new(),
-            Room::Groups => {
-                let desk = self.desk.borrow();
-                let (shown, main) = (&self.on_stage.group, &desk.session().world().setup().consumer.group);
-                if **shown == **main {
-                    String::new()
-                } else {
-                    shown.clone()
-                }
-            }
+            Room::Score | Room::Queue | Room::Groups => String::new(),
             Room::Keys => key.to_owned(),
             Room::Retries => self.look.record.as_ref().map(RecordName::to_link).unwrap_or_default(),
         };
@@ -110,7 +101,7 @@ impl App {
         self.look.room = place.room;
         match place.room {
             Room::Retries => self.look.record = RecordName::parse(&place.key).ok(),
-            Room::Groups => self.show_group(place.key),
+
             _ if !place.key.is_empty() => self.on_keys.ask(place.key, place.encoding),
             _ => {}
         }

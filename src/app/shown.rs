@@ -20,7 +20,7 @@ use crate::why::{Words, sentence, subject};
 use partitura_engine::base::{KeyId, Micros, NodeId, sort_short_by_key};
 use partitura_engine::scenario::Scenario;
 use partitura_engine::trace::{Event, Fact, MarkKind};
-use partitura_engine::world::{View, World};
+use partitura_engine::world::{Focus, View, World};
 use std::rc::Rc;
 use yew::AttrValue;
 
@@ -28,8 +28,7 @@ use yew::AttrValue;
 pub(super) struct OnStage {
     pub(super) view: Rc<View>,
     pub(super) palette: Rc<Palette>,
-    /// The group beside the rows; empty for the main one.
-    pub(super) group: String,
+
     /// Texts and figures that the view does not hold.
     pub(super) captions: Rc<Captions>,
     /// What the open step points at.
@@ -42,21 +41,16 @@ pub(super) struct OnStage {
 }
 
 impl OnStage {
-    pub(super) fn showing(group: &str) -> Self {
-        Self {
-            group: group.to_owned(),
-            ..Self::default()
-        }
-    }
-
     /// Keeps the palette if it still holds.
     pub(super) fn of(desk: &Desk, side: Side, before: &OnStage) -> Self {
-        let world = desk.sessions().or_left(side).world();
+        let world = desk.sessions().or_left(side).focus();
         let mut view = world.view();
-        let group = before.group.clone();
-        show_group(&mut view, &group);
+        let selection = desk.session().selection();
+        show_group(&mut view, selection.group.as_deref().unwrap_or_default());
         // Before a question is answered, nothing gives the answer away.
         let step = desk.step().filter(|_| !desk.is_asking() && !desk.is_off_the_story());
+        // What a step points at is in its own topic.
+        let step = step.filter(|step| world.focus(&step.selection).topic().name == world.topic().name);
         let targets = step.map_or(&[][..], |step| &step.highlight);
         let partition_of = |subject, sequence| world.partition_of_record(subject, sequence);
         let pointed = pointed(targets, &view, world.dictionary(), partition_of);
@@ -90,7 +84,6 @@ impl OnStage {
         Self {
             palette,
             made_for,
-            group,
             captions: kept_or_new(&before.captions, captions),
             pointed: kept_or_new(&before.pointed, pointed),
             view: Rc::new(view),
@@ -107,7 +100,7 @@ fn kept_or_new<T: PartialEq>(before: &Rc<T>, now: T) -> Rc<T> {
 /// What the timeline shows, with the journey of a record.
 pub(super) fn timeline(desk: &Desk, followed: Option<&RecordName>) -> Shown {
     let session = desk.session();
-    let (world, history, now) = (session.world(), &session.account().history, session.now());
+    let (world, history, now) = (session.focus(), &session.account().history, session.now());
     let planned = last_moment(session);
     let span_us = layout::span(now, planned);
     let last_event = world.trace().get(world.trace().count());
@@ -152,7 +145,7 @@ fn last_moment(session: &Session) -> Micros {
 
 /// In the order of reading.
 pub(super) fn read_rows(session: &Session, palette: &Palette, about: Option<KeyId>) -> Rc<[ReadRow]> {
-    let (world, texts) = (session.world(), session.world().dictionary());
+    let (world, texts) = (session.focus(), session.world().dictionary());
     let row = |read: &crate::session::account::reading::ReadRecord| {
         let record = world.record_at(read.partition, read.offset);
         let value = record
@@ -176,7 +169,7 @@ pub(super) fn read_rows(session: &Session, palette: &Palette, about: Option<KeyI
 /// Subjects to which the reader's page can be narrowed: the first keys of the workload, and the chosen one even if the
 /// workload has other keys now.
 pub(super) fn subjects(session: &Session, palette: &Palette, about: Option<KeyId>) -> Rc<[(KeyId, String)]> {
-    let keys = session.world().keys();
+    let keys = session.focus().keys();
     let known = keys.iter().filter(|key| key.index() < Reading::SUBJECTS);
     let gone = about.iter().filter(|key| !keys.contains(key));
     known
@@ -192,8 +185,9 @@ const SEARCHED: usize = 20_000;
 
 /// The newest first.
 pub(super) fn event_rows(session: &Session, listed: Listed, about: Option<Target>) -> Rc<[EventRow]> {
-    let topic = session.world().topic_id();
-    let wanted = |event: &&Event| about.is_none_or(|target| concerns(event, target, topic));
+    let focus = session.focus();
+    let topic = focus.topic_id();
+    let wanted = |event: &&Event| focus.concerns(event) && about.is_none_or(|target| concerns(event, target, topic));
     let row = |event: &Event| row(event, session);
     match listed {
         Listed::Milestones => {
@@ -219,7 +213,7 @@ fn row(event: &Event, session: &Session) -> EventRow {
         id: event.id,
         moment: format!("{moment}{micros}"),
         who: subject(event, is_yours(event, session)),
-        what: sentence(&event.fact, &words(session.world())),
+        what: sentence(&event.fact, &words(session.focus())),
     }
 }
 
@@ -228,9 +222,9 @@ fn said(event: &Event, session: &Session) -> String {
     format!("{} {}", row.who, row.what)
 }
 
-pub(super) fn words(world: &World) -> Words<'_> {
+pub(super) fn words(world: Focus<'_>) -> Words<'_> {
     Words {
-        names: world.names(),
+        names: world.world().names(),
         topic: world.topic_id(),
     }
 }

@@ -186,7 +186,13 @@ impl App {
         ) {
             self.open_lab();
         }
+        let topic = |desk: &Desk| desk.session().focus().topic().name.clone();
+        let topic_before = topic(&self.desk.borrow());
         let answer = self.desk.borrow_mut().execute(intent);
+        if topic(&self.desk.borrow()) != topic_before {
+            // They name partitions, keys and records of the other topic.
+            (self.look.about, self.look.read_about, self.look.record, self.kept) = (None, None, None, None);
+        }
         match answer {
             Answer::Said(text) => self.say(ctx, text),
             Answer::Refused(text) if !is_setting => self.say(ctx, text),

@@ -3,13 +3,16 @@
 use crate::format::{counted, shortened};
 use crate::session::plan::SEED;
 use crate::session::{Session, Side, Sides};
-use partitura_engine::scenario::Setting;
+use partitura_engine::base::sort_short_by_key;
+use partitura_engine::scenario::{ScopedSetting, Setting};
 
 /// A setting whose values differ between the two runs.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Difference {
     /// The setting's name.
     pub name: &'static str,
+    /// The topic or group that it differs for, if that one is not shown.
+    pub elsewhere: Option<String>,
     /// The current value on the left.
     pub left: String,
     /// The current value on the right.
@@ -28,26 +31,40 @@ pub fn differences(left: &Session, right: &Session) -> Vec<Difference> {
     let set = plans
         .iter()
         .flat_map(|plan| &plan.settings)
-        .map(|(setting, _)| *setting);
-    let mut changed: Vec<&'static Setting> = set.collect();
+        .map(|(setting, _)| setting.clone());
+    let mut changed: Vec<ScopedSetting> = set.collect();
     // Equal actions on both sides make no difference.
     if plans[0].actions != plans[1].actions {
         let done = plans.iter().flat_map(|plan| &plan.actions);
-        changed.extend(done.filter_map(|action| Some(Setting::of_command(&action.command)?.0)));
+        changed.extend(done.filter_map(|action| {
+            let (of, command) = action.command.split();
+            Some(ScopedSetting {
+                setting: Setting::of_command(command)?.0,
+                of: of.map(str::to_owned),
+            })
+        }));
     }
     let seeds = (left.plan().seed, right.plan().seed);
     let seed = (seeds.0 != seeds.1).then(|| Difference {
         name: SEED,
+        elsewhere: None,
         left: seeds.0.to_string(),
         right: seeds.1.to_string(),
     });
-    let settings = Setting::all()
-        .filter(|setting| changed.contains(setting))
-        .map(|setting| Difference {
-            name: setting.name,
-            left: left.value(setting),
-            right: right.value(setting),
-        });
+    for scoped in changed
+        .iter_mut()
+        .filter(|scoped| scoped.of.is_none() && scoped.setting.is_inherited())
+    {
+        *scoped = left.scoped(scoped.setting);
+    }
+    sort_short_by_key(&mut changed, ScopedSetting::order);
+    changed.dedup();
+    let settings = changed.iter().map(|scoped| Difference {
+        name: scoped.setting.name,
+        elsewhere: scoped.of.clone().filter(|_| *scoped != left.scoped(scoped.setting)),
+        left: left.value_of(scoped),
+        right: right.value_of(scoped),
+    });
     seed.into_iter()
         .chain(settings.filter(|difference| difference.left != difference.right))
         .collect()
@@ -58,7 +75,7 @@ fn chosen(session: &Session) -> String {
     let settings = &session.plan().settings;
     let named = settings.iter().take(NAMED);
     let named: Vec<String> = named
-        .map(|(setting, value)| [setting.name, " = ", &shortened(value, SHOWN), ", from the start"].concat())
+        .map(|(setting, value)| format!("{setting} = {}, from the start", shortened(value, SHOWN)))
         .collect();
     if named.is_empty() {
         "unchanged".to_owned()
@@ -101,6 +118,7 @@ pub fn titles(left: &Session, right: &Session, differences: &[Difference]) -> Si
             if !title.is_empty() {
                 title.push_str(", ");
             }
+            title.extend(difference.elsewhere.iter().flat_map(|of| [of.as_str(), "/"]));
             title.push_str(difference.name);
             title.push_str(" = ");
             title.push_str(&shortened(value, SHOWN));

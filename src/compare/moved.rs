@@ -1,8 +1,8 @@
 //! Finds the keys whose partition differs between two runs.
 
 use partitura_engine::base::KeyId;
-use partitura_engine::trace::PartitionCounters;
-use partitura_engine::world::World;
+use partitura_engine::trace::PartitionWrites;
+use partitura_engine::world::{Focus, World};
 
 /// Counts of keys and records whose partition differs between two runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -16,12 +16,12 @@ pub struct Moved {
 }
 
 /// Compares the partitions of each subject in two runs. Only the first
-/// [`COUNTED_SUBJECTS`](partitura_engine::trace::Counters::COUNTED_SUBJECTS) subjects are counted by partition.
+/// [`COUNTED_SUBJECTS`](partitura_engine::trace::Writes::COUNTED_SUBJECTS) subjects are counted by partition.
 #[must_use]
-pub fn moved(first: &World, second: &World) -> Moved {
-    let before = &first.trace().counters().partitions;
-    let after = second.trace().counters();
-    let has = |partitions: &[PartitionCounters], key| partitions.iter().any(|partition| partition.about(key) > 0);
+pub fn moved(first: Focus, second: Focus) -> Moved {
+    let before = &first.writes().partitions;
+    let after = second.writes();
+    let has = |partitions: &[PartitionWrites], key| partitions.iter().any(|partition| partition.about(key) > 0);
     let mut moved = Moved::default();
     for (index, _) in after.subjects.iter().enumerate().filter(|(_, about)| about.sent > 0) {
         let Some(key) = second.dictionary().key_at(index) else {
@@ -30,7 +30,7 @@ pub fn moved(first: &World, second: &World) -> Moved {
         let Some(there) = same_key(first, second, key).filter(|there| has(before, *there)) else {
             continue;
         };
-        let elsewhere = |(partition, counters): (usize, &PartitionCounters)| {
+        let elsewhere = |(partition, counters): (usize, &PartitionWrites)| {
             let was = before.get(partition).is_some_and(|before| before.about(there) > 0);
             if was { 0 } else { counters.about(key) }
         };
@@ -43,7 +43,7 @@ pub fn moved(first: &World, second: &World) -> Moved {
 }
 
 /// Finds a key of the second world in the first one by its text. Usually both have the same id.
-fn same_key(first: &World, second: &World, key: KeyId) -> Option<KeyId> {
+fn same_key(first: Focus, second: Focus, key: KeyId) -> Option<KeyId> {
     let text = second.dictionary().key_text(key);
     let texts = first.dictionary();
     let same = key.index() < texts.key_count() && texts.key_text(key) == text;
@@ -80,8 +80,8 @@ settings = { rate = 100, key = "subject", "own.keys" = ["a", "b", "c", "d", "e",
     #[test]
     fn no_key_moves_if_the_partition_count_is_the_same() {
         let moved = moved(
-            &world(&[("partitions", "6")]),
-            &world(&[("partitions", "6"), ("acks", "1")]),
+            world(&[("partitions", "6")]).first(),
+            world(&[("partitions", "6"), ("acks", "1")]).first(),
         );
         assert_eq!(
             moved,
@@ -95,7 +95,10 @@ settings = { rate = 100, key = "subject", "own.keys" = ["a", "b", "c", "d", "e",
 
     #[test]
     fn with_more_partitions_only_keys_with_another_hash_remainder_move() {
-        let moved = moved(&world(&[("partitions", "6")]), &world(&[("partitions", "12")]));
+        let moved = moved(
+            world(&[("partitions", "6")]).first(),
+            world(&[("partitions", "12")]).first(),
+        );
         let moves = |key: &u8| {
             let hash = to_positive(murmur2(&[*key]));
             hash % 6 != hash % 12

@@ -5,8 +5,8 @@ use crate::format::{capitalised, grouped, with_unit};
 use crate::session::{Session, Side};
 use partitura_engine::base::KeyId;
 use partitura_engine::scenario::{Better, Measure, Readings, Unit};
-use partitura_engine::trace::SubjectCounters;
-use partitura_engine::world::World;
+
+use partitura_engine::world::{Focus, World};
 
 /// The comparison in sections.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -56,7 +56,7 @@ impl Table {
     /// Compares the current figures of two runs.
     #[must_use]
     pub fn of(left: &Session, right: &Session) -> Self {
-        let worlds = [left.world(), right.world()];
+        let worlds = [left.focus(), right.focus()];
         let mut readings = worlds.map(Readings::of);
         let mut groups: Vec<Group> = Vec::new();
         for (measure, compared) in Measure::all().filter_map(|measure| Some((measure, measure.compared?))) {
@@ -104,9 +104,9 @@ fn cell(value: Option<u64>, unit: Unit) -> Cell {
 }
 
 /// The key with the most records out of order in each run.
-fn worst(worlds: [&World; 2]) -> Row {
+fn worst(worlds: [Focus; 2]) -> Row {
     let cells = worlds.map(|world| {
-        let worst = most(world, |about| about.out_of_order);
+        let worst = most(world, |world, key| world.reads().about(key).out_of_order);
         Cell {
             of: worst.map(|(key, _)| world.dictionary().key_text(key).to_string()),
             ..cell(Some(worst.map_or(0, |(_, count)| count)), Unit::Count)
@@ -119,9 +119,9 @@ fn worst(worlds: [&World; 2]) -> Row {
 }
 
 /// Number of partitions that a total for the left run's busiest key must read.
-fn reads(worlds: [&World; 2]) -> Row {
+fn reads(worlds: [Focus; 2]) -> Row {
     const ABOUT: &str = "Partitions with records about the busiest key. To add them up, all of these must be read.";
-    let busiest = most(worlds[0], |about| about.sent);
+    let busiest = most(worlds[0], |world, key| world.writes().about(key).sent);
     let key = busiest.map(|(key, _)| &**worlds[0].dictionary().key_text(key));
     let measure = Measure::named("partitions_of_key").ok();
     let cells = worlds.map(|world| {
@@ -158,10 +158,14 @@ fn moves(moved: Moved) -> [Row; 2] {
 }
 
 /// The key with the highest count, and that count. The earlier key wins a tie. `None` if all counts are zero.
-fn most(world: &World, count: fn(&SubjectCounters) -> u64) -> Option<(KeyId, u64)> {
-    let subjects = world.trace().counters().subjects.iter().map(count).enumerate();
-    let (index, most) = subjects.max_by_key(|(index, count)| (*count, std::cmp::Reverse(*index)))?;
-    Some((world.dictionary().key_at(index)?, most)).filter(|(_, most)| *most > 0)
+fn most(world: Focus, count: fn(Focus, KeyId) -> u64) -> Option<(KeyId, u64)> {
+    let subjects = (0..world.writes().subjects.len())
+        .rev()
+        .filter_map(|index| world.dictionary().key_at(index));
+    let most = subjects
+        .map(|key| (key, count(world, key)))
+        .max_by_key(|(_, count)| *count);
+    most.filter(|(_, most)| *most > 0)
 }
 
 /// The side with the better value. Differences of less than 2 % count as chance.
@@ -250,7 +254,7 @@ mod tests {
             session.act(parse_action(action).unwrap()).unwrap();
             session.run(session.now() + 500_000, || true);
         }
-        let lag = session.world().view().partitions.iter().map(|row| row.lag).sum();
+        let lag = session.focus().view().partitions.iter().map(|row| row.lag).sum();
         let table = Table::of(&session, &session);
         assert_eq!(find(&table, "lag").left.value, Some(lag));
     }

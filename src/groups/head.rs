@@ -1,5 +1,6 @@
 //! The figures at the head of the room.
 
+use crate::Session;
 use crate::format::{counted, grouped, lasted};
 use crate::lens::ledger::Trial;
 use crate::session::plan::Plan;
@@ -35,7 +36,7 @@ const UNKNOWN: &str = "–";
 pub fn figures(
     group: &GroupView,
     history: Option<&GroupHistory>,
-    setup: &Setup,
+    session: &Session,
     places: &[(PartitionId, String)],
     now: Micros,
 ) -> Vec<Figure> {
@@ -46,10 +47,10 @@ pub fn figures(
     standing.is_bad = !matches!(group.state, "Stable" | "");
     let assignor = if is_modern {
         Setting::find("group.remote.assignor")
-            .map(|setting| setting.read(setup))
+            .map(|setting| session.value(setting))
             .unwrap_or_default()
     } else {
-        assignor_of(setup)
+        assignor_of(session)
     };
     let protocol = if group.protocol.is_empty() {
         UNKNOWN
@@ -163,20 +164,22 @@ const ALL: [(&str, &str); 5] = [
 ];
 const KIP_848: &str = "KIP-848";
 
-pub fn rivals(plan: &Plan) -> Vec<Rival> {
-    let (Ok(setup), Some(protocol), Some(strategy)) = (plan.setup(), Setting::find(PROTOCOL), Setting::find(STRATEGY))
-    else {
+pub fn rivals(session: &Session) -> Vec<Rival> {
+    let (Some(protocol), Some(strategy)) = (Setting::find(PROTOCOL), Setting::find(STRATEGY)) else {
         return Vec::new();
     };
-    let now = if protocol.read(&setup) == "consumer" {
+    let now = if session.value(protocol) == "consumer" {
         KIP_848.to_owned()
     } else {
-        assignor_of(&setup)
+        assignor_of(session)
     };
     let rival = |(name, about): (&'static str, &'static str)| {
         let settings = match name {
-            KIP_848 => vec![(protocol, "consumer".to_owned())],
-            _ => vec![(protocol, "classic".to_owned()), (strategy, name.to_owned())],
+            KIP_848 => vec![(session.scoped(protocol), "consumer".to_owned())],
+            _ => vec![
+                (session.scoped(protocol), "classic".to_owned()),
+                (session.scoped(strategy), name.to_owned()),
+            ],
         };
         Rival {
             name,
@@ -189,9 +192,9 @@ pub fn rivals(plan: &Plan) -> Vec<Rival> {
 }
 
 /// The first assignor in the list. All members have the same list.
-pub fn assignor_of(setup: &Setup) -> String {
+pub fn assignor_of(session: &Session) -> String {
     let listed = Setting::find(STRATEGY)
-        .map(|setting| setting.read(setup))
+        .map(|setting| session.value(setting))
         .unwrap_or_default();
     listed.split(',').next().unwrap_or_default().to_owned()
 }
@@ -205,7 +208,7 @@ mod tests {
     #[test]
     fn range_is_the_default_and_each_other_assignor_is_a_trial() {
         let plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
-        let all = rivals(&plan);
+        let all = rivals(&Session::open(plan.clone()).unwrap());
         let now = |all: &[Rival]| -> Vec<&str> {
             let now = all.iter().filter(|rival| rival.is_now);
             now.map(|rival| rival.name).collect()
@@ -213,7 +216,7 @@ mod tests {
         assert_eq!((all.len(), now(&all).len()), (5, 1));
         for rival in &all {
             let other = rival.trial.plan(&plan).unwrap();
-            assert_eq!(now(&rivals(&other)), [rival.name]);
+            assert_eq!(now(&rivals(&Session::open(other.clone()).unwrap())), [rival.name]);
         }
     }
 }

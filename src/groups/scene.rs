@@ -34,11 +34,11 @@ pub struct Scene {
 impl Scene {
     /// `view` is that of the shown group.
     pub fn of(session: &Session, view: &View, reading: Reading, window: Window) -> Self {
-        let (world, group) = (session.world(), &view.group);
-        let (topic, trace) = (&world.setup().topic.name, world.trace());
+        let (world, group) = (session.focus(), &view.group);
+        let (topic, trace) = (&world.topic().name, world.trace());
         let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));
         let words = Words {
-            names: world.names(),
+            names: world.world().names(),
             topic: world.topic_id(),
         };
         let mut past = history.map_or_else(Past::default, |history| {
@@ -56,13 +56,10 @@ impl Scene {
         (past.now_us, past.window) = (view.now_us, window);
         past.is_modern = group.protocol == "consumer";
         past.forget_the_gone();
-        let is_of_topic = past
-            .places
-            .iter()
-            .all(|(place, _)| Some(place.topic) == world.topic_id());
+        let is_of_topic = group.id == world.group().name();
         Self {
             groups: view.groups.iter().map(|one| (one.id.clone(), one.state)).collect(),
-            figures: head::figures(group, history, world.setup(), &past.places, view.now_us),
+            figures: head::figures(group, history, session, &past.places, view.now_us),
             reading,
             offsets: is_of_topic.then(|| described::offsets(group, topic)),
             lags: described::lags(group),
@@ -72,7 +69,7 @@ impl Scene {
                 members_elsewhere(group, &past, &words)
             },
             pointed: Vec::new(),
-            rivals: rivals(session.plan()),
+            rivals: rivals(session),
             group: group.id.clone(),
             past,
         }

@@ -5,11 +5,11 @@ use super::computation::lines;
 use crate::format::{counted, grouped};
 use crate::stage::Captions;
 use partitura_engine::base::KeyId;
-use partitura_engine::world::{View, World};
+use partitura_engine::world::{Focus, View, World};
 
 /// The captions at one moment. They explain the partition of `about`, or of the last key if `about` is `None`.
 #[must_use]
-pub fn captions(world: &World, view: &View, about: Option<KeyId>) -> Captions {
+pub fn captions(world: Focus, view: &View, about: Option<KeyId>) -> Captions {
     let producers = counted(view.producers.len() as u64, "producer");
     let limit = world.setup().limits.records;
     Captions {
@@ -20,12 +20,12 @@ pub fn captions(world: &World, view: &View, about: Option<KeyId>) -> Captions {
         },
         computation: lines(world, view, about),
         no_computation: false,
-        assignor: match (view.group.protocol, world.setup().consumer.strategies.first()) {
+        assignor: match (view.group.protocol, world.group().consumer.strategies.first()) {
             ("consumer", _) => "consumer protocol".to_owned(),
             (_, strategy) => strategy.map_or("", |strategy| strategy.name()).to_owned(),
         },
         drains: world.drain(),
-        buffer_memory: world.setup().producer.buffer_memory,
+        buffer_memory: world.topic().producer.buffer_memory,
     }
 }
 

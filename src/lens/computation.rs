@@ -6,7 +6,7 @@ use partitura_engine::base::{Dictionary, KeyId, NodeId};
 use partitura_engine::producer::key_hash::{Algorithm, KeyHash, Sign};
 use partitura_engine::producer::keyless::Keyless;
 use partitura_engine::producer::partitioner_class::PartitionerClass;
-use partitura_engine::world::{LastSent, View, World};
+use partitura_engine::world::{Focus, LastSent, View, World};
 
 /// Longer keys are shortened, in characters.
 const MOST_LETTERS: usize = 24;
@@ -14,7 +14,7 @@ const MOST_LETTERS: usize = 24;
 /// The lines for the last record of all producers; empty before the first one. If that record has a key,
 /// `about` replaces that key.
 #[must_use]
-pub fn lines(world: &World, view: &View, about: Option<KeyId>) -> Vec<String> {
+pub fn lines(world: Focus, view: &View, about: Option<KeyId>) -> Vec<String> {
     let sent = view
         .producers
         .iter()
@@ -22,9 +22,9 @@ pub fn lines(world: &World, view: &View, about: Option<KeyId>) -> Vec<String> {
     let Some((node, last)) = sent.max_by_key(|(_, last)| last.at_us) else {
         return Vec::new();
     };
-    let setup = &world.setup().producer;
+    let setup = &world.topic().producer;
     let class = match node {
-        NodeId::Producer(number) => setup.partitioner_of(number),
+        NodeId::Producer(number) => world.partitioner_of(number),
         _ => PartitionerClass::default(),
     };
     let ignores = class.is_built_in() && setup.partitioner_ignore_keys;

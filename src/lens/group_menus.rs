@@ -8,7 +8,9 @@ use crate::stage::member::Member;
 use partitura_engine::base::NodeId;
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
-use partitura_engine::world::{Command, ConsumerView, GroupView, Limits, PartitionView, ProcessState, View, World};
+use partitura_engine::world::{
+    Command, ConsumerView, Focus, GroupView, Limits, PartitionView, ProcessState, Setup, View, World,
+};
 
 const NOT_RUNNING: &str = "It is not running.";
 const PAUSED: &str = "It is paused. Resume it first.";
@@ -19,7 +21,7 @@ const HAS_MEMBERS_TOO: &str = "The group has members.";
 const NOT_EMPTY: &str = "Only an empty group can be deleted.";
 
 /// The menu of a consumer. An action and its opposite share one place.
-pub(super) fn consumer_menu(wanted: u8, view: &View, world: &World) -> Option<Menu> {
+pub(super) fn consumer_menu(wanted: u8, view: &View, world: Focus) -> Option<Menu> {
     let consumer = view.consumers.iter().find(|consumer| number(consumer) == wanted)?;
     let node = NodeId::Consumer(wanted);
     let (gone, paused) = (Member::of(consumer).is_gone(), consumer.process == ProcessState::Paused);
@@ -76,8 +78,8 @@ fn instance(consumer: &ConsumerView, view: &View) -> Option<String> {
 }
 
 /// Makes processing ten times slower, at least 200 ms per record, or restores the usual speed.
-fn slow(consumer: u8, slow_us: Option<u64>, world: &World) -> Entry {
-    let usual_us = world.setup().consumer.processing_us;
+fn slow(consumer: u8, slow_us: Option<u64>, world: Focus) -> Entry {
+    let usual_us = world.group().consumer.processing_us;
     let processing_us = match slow_us {
         Some(_) => None,
         None => Some((usual_us * 10).clamp(200_000, 60_000_000)),
@@ -111,7 +113,7 @@ pub(super) fn seek_menu(consumer: u8, view: &View) -> Option<Menu> {
 const MOST_ROWS: usize = 6;
 
 /// The menu of the group on the screen.
-pub(super) fn group_menu(view: &View, world: &World) -> Menu {
+pub(super) fn group_menu(view: &View, world: Focus) -> Menu {
     let group = &view.group;
     let leaving = |consumer: &&ConsumerView| consumer.process != ProcessState::ShuttingDown;
     let count = u8::try_from(view.consumers.iter().filter(leaving).count()).unwrap_or(u8::MAX);
@@ -124,7 +126,7 @@ pub(super) fn group_menu(view: &View, world: &World) -> Menu {
             Does::ShowGroup(other.id.clone()),
         )
     }));
-    let members = |consumers| match *group.id == *world.setup().consumer.group {
+    let members = |consumers| match *group.id == *world.group().consumer.group {
         true => Does::Act(Command::Consumers(consumers)),
         false => Does::Act(Command::Group {
             group: group.id.clone(),
@@ -150,7 +152,7 @@ pub(super) fn group_menu(view: &View, world: &World) -> Menu {
             members(0),
         )
         .unless(count == 0, "It has no consumers."),
-        new_group(view),
+        new_group(world.setup()),
         entry(
             "Reset offsets…",
             "kafka-consumer-groups --reset-offsets: earliest, latest, a time or an offset.",
@@ -184,16 +186,16 @@ fn standing(group: &GroupView) -> String {
 }
 
 /// Adds a group, which reads all records independently of the others.
-fn new_group(view: &View) -> Entry {
+fn new_group(setup: &Setup) -> Entry {
     const NAMES: [&str; 6] = ["billing", "audit", "search", "alerts", "reports", "archive"];
-    let free = |name: &&str| view.groups.iter().all(|group| group.id != *name);
+    let free = |name: &&str| setup.find_group(name).is_none();
     let name = NAMES.into_iter().find(free).unwrap_or("billing");
     let act = Does::Act(Command::Group {
         group: name.to_owned(),
         consumers: 1,
     });
     let note = "One consumer. It reads the same records, with its own offsets.";
-    let full = view.groups.len() > Limits::MAX_MORE_GROUPS;
+    let full = !free(&name) || setup.groups.len() >= Limits::MAX_GROUPS;
     entry(format!("Add group {name}"), note, act).unless(full, "No more groups are possible.")
 }
 
@@ -259,8 +261,8 @@ mod tests {
     #[test]
     fn a_consumer_fault_and_its_opposite_share_one_menu_entry() {
         let world = world();
-        let mut view = world.view();
-        let menu = |view: &View| menu_of(Target::Consumer(1), view, &world).expect("a menu");
+        let mut view = world.first().view();
+        let menu = |view: &View| menu_of(Target::Consumer(1), view, world.first()).expect("a menu");
         let names = |view: &View| -> Vec<String> { menu(view).entries.into_iter().map(|entry| entry.label).collect() };
         assert_eq!(
             names(&view),
@@ -293,7 +295,7 @@ mod tests {
     #[test]
     fn offsets_can_be_reset_only_while_the_group_is_empty() {
         let world = world();
-        let mut view = world.view();
+        let mut view = world.first().view();
         let menu = more(Sub::Reset, &view).expect("a menu");
         assert_eq!(menu.entries[0].refused, Some(HAS_MEMBERS));
         assert!(menu.entries.iter().all(|entry| entry.refused.is_some()));
@@ -312,8 +314,8 @@ mod tests {
     #[test]
     fn the_group_menu_adds_and_removes_a_consumer_and_adds_a_group() {
         let world = world();
-        let view = world.view();
-        let menu = menu_of(Target::Group, &view, &world).expect("a menu");
+        let view = world.first().view();
+        let menu = menu_of(Target::Group, &view, world.first()).expect("a menu");
         let acts: Vec<&Does> = menu.entries.iter().map(|entry| &entry.does).collect();
         assert_eq!(*acts[0], Does::Act(Command::Consumers(4)));
         assert_eq!(*acts[1], Does::Act(Command::Consumers(2)));

@@ -4,9 +4,9 @@ use crate::session::Session;
 use crate::session::plan::{Action, Plan};
 use crate::stage::Palette;
 use partitura_engine::base::{EventId, Micros};
-use partitura_engine::scenario::{Readings, Setting, Span, Text};
+use partitura_engine::scenario::{Readings, ScopedSetting, Setting, Span, Text};
 use partitura_engine::trace::LedgerColumn;
-use partitura_engine::world::{MergedSubject, World};
+use partitura_engine::world::{Focus, MergedSubject, World};
 use std::rc::Rc;
 
 /// A line of the ledger: a measure and its texts in this panel.
@@ -25,7 +25,7 @@ pub struct Line {
 
 macro_rules! lines {
     ($($id:ident $name:literal $about:literal $column:expr, $is_bad:literal;)*) => {
-        /// The lines in display order: the outcome of the records, then records that the main group
+        /// The lines in display order: the outcome of the records, then records that the shown group
         /// processed twice or never.
         pub const LINES: &[Line] = &[$(Line {
             id: stringify!($id),
@@ -56,7 +56,7 @@ pub type Figures = [u64; LINES.len()];
 
 /// The current ledger of a run.
 #[must_use]
-pub fn figures(world: &World) -> Figures {
+pub fn figures(world: Focus) -> Figures {
     let mut readings = Readings::of(world);
     std::array::from_fn(|place| readings.named(LINES[place].id, None))
 }
@@ -106,7 +106,7 @@ const MERGED: usize = 5;
 /// The totals of the most frequent subjects. Empty while the records of each subject are in one partition and in order.
 #[must_use]
 pub fn merged(session: &Session, palette: &Palette) -> Rc<[MergedRow]> {
-    let subjects = session.world().merged_subjects();
+    let subjects = session.focus().merged_subjects();
     if !subjects
         .iter()
         .any(|s| s.partials > 1 || s.partitions > 1 || s.out_of_order > 0)
@@ -130,7 +130,7 @@ pub fn merged(session: &Session, palette: &Palette) -> Rc<[MergedRow]> {
 /// The first records of a column, at most [`LISTED`].
 #[must_use]
 pub fn rows(session: &Session, column: LedgerColumn, palette: &Palette) -> Rc<[LedgerRow]> {
-    let world = session.world();
+    let world = session.focus();
     let texts = world.dictionary();
     let lines = world.ledger_lines(column, LISTED);
     let row = |line: &partitura_engine::trace::LedgerLine| {
@@ -171,7 +171,7 @@ impl Kept {
         Self {
             plan: session.plan().clone(),
             at_us: session.now(),
-            figures: figures(session.world()),
+            figures: figures(session.focus()),
         }
     }
 }
@@ -183,7 +183,7 @@ pub struct Trial {
     pub title: String,
     /// The value in the first run, such as `acks=all`.
     pub before: String,
-    settings: Vec<(&'static Setting, String)>,
+    settings: Vec<(ScopedSetting, String)>,
     actions: Vec<Action>,
     /// The explanation of the scenario's author; may be empty.
     pub about: String,
@@ -192,7 +192,7 @@ pub struct Trial {
 impl Trial {
     /// A trial with the given settings.
     #[must_use]
-    pub fn of(title: &str, before: &str, settings: Vec<(&'static Setting, String)>) -> Self {
+    pub fn of(title: &str, before: &str, settings: Vec<(ScopedSetting, String)>) -> Self {
         Self {
             title: title.to_owned(),
             before: before.to_owned(),
@@ -210,7 +210,7 @@ impl Trial {
     pub fn plan(&self, first: &Plan) -> Result<Plan, String> {
         let mut plan = first.clone();
         for (setting, value) in &self.settings {
-            plan.set(setting, value)?;
+            plan.set(setting.clone(), value)?;
         }
         for action in &self.actions {
             let before = plan.actions.partition_point(|other| other.at_us <= action.at_us);
@@ -238,9 +238,9 @@ const TRIED: [(&str, &[&str]); 4] = [
     ("enable.idempotence", &["false", "true"]),
 ];
 
-/// The trials for a run: the variants of its scenario, then single settings.
+/// The trials for a run: the variants of its scenario, then single settings of the topic that is shown.
 #[must_use]
-pub fn trials(first: &Plan) -> Vec<Trial> {
+pub fn trials(first: &Plan, shown: &Session) -> Vec<Trial> {
     let Ok(setup) = first.setup() else {
         return Vec::new();
     };
@@ -261,12 +261,13 @@ pub fn trials(first: &Plan) -> Vec<Trial> {
     let mut trials: Vec<Trial> = variants.collect();
     for (name, values) in TRIED {
         let Some(setting) = Setting::find(name) else { continue };
-        let now = setting.read(&setup);
+        let scoped = shown.scoped(setting);
+        let now = scoped.read(&setup);
         let fits = |value: &&&str| **value != now && setting.canonical(value).is_ok();
         trials.extend(values.iter().filter(fits).map(|value| Trial {
             title: format!("{name}={value}"),
             before: format!("{name}={now}"),
-            settings: vec![(setting, (*value).to_owned())],
+            settings: vec![(scoped.clone(), (*value).to_owned())],
             actions: Vec::new(),
             about: String::new(),
         }));
@@ -294,7 +295,7 @@ mod tests {
 
     #[test]
     fn the_current_value_is_not_offered_as_a_trial() {
-        let trials = trials(session().plan());
+        let trials = trials(session().plan(), &session());
         let acks = named(&trials, "acks=1").before;
         assert!(trials.iter().all(|trial| trial.title != acks), "{trials:?}");
     }
@@ -303,7 +304,7 @@ mod tests {
     fn a_second_trial_is_compared_with_the_first_run() {
         let mut session = session();
         let first = Kept::of(&session);
-        let trials = trials(&first.plan);
+        let trials = trials(&first.plan, &session);
         session
             .play(named(&trials, "acks=1").plan(&first.plan).unwrap())
             .unwrap();

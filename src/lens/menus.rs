@@ -8,7 +8,7 @@ use crate::stage::standing::{Standing, is_cut_off};
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
 use partitura_engine::scenario::{BUILT_IN, SUBJECTS, question_of};
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::world::{Command, PartitionView, ProcessState, View, World};
+use partitura_engine::world::{Command, Focus, PartitionView, ProcessState, View, World};
 
 /// A menu.
 #[derive(Debug, Clone, PartialEq)]
@@ -101,7 +101,7 @@ impl Entry {
 
 /// The menu of an element of the stage. `None` if it has no actions.
 #[must_use]
-pub fn menu_of(target: Target, view: &View, world: &World) -> Option<Menu> {
+pub fn menu_of(target: Target, view: &View, world: Focus) -> Option<Menu> {
     match target {
         Target::Broker(id) => broker_menu(id, view, slow_disk(world)),
         Target::Controller(number) => controller_menu(number, view),
@@ -122,12 +122,12 @@ pub fn more(sub: Sub, view: &View) -> Option<Menu> {
 }
 
 /// A quarter of the average write load of a broker's disk, in bytes per second.
-fn slow_disk(world: &World) -> u64 {
+fn slow_disk(world: Focus) -> u64 {
     /// Approximate overhead of a record beside its value, in bytes.
     const AROUND: u64 = 40;
     let setup = world.setup();
-    let copies = u64::from(setup.topic.replication_factor);
-    let all = u64::from(world.rate()) * (u64::from(setup.workload.value_bytes) + AROUND) * copies;
+    let copies = u64::from(world.topic().replication_factor);
+    let all = u64::from(world.rate()) * (u64::from(world.topic().workload.value_bytes) + AROUND) * copies;
     (all / u64::from(setup.brokers.max(1)) / 4).clamp(1_000, 10_000_000)
 }
 
@@ -236,7 +236,7 @@ fn controller_menu(number: u8, view: &View) -> Option<Menu> {
     })
 }
 
-fn partition_menu(index: u16, view: &View, world: &World) -> Option<Menu> {
+fn partition_menu(index: u16, view: &View, world: Focus) -> Option<Menu> {
     let partition = view.partitions.iter().find(|partition| partition.index == index)?;
     let preferred = view.partitions.iter().all(|p| p.leader == p.replicas.first().copied());
     let offline = view.partitions.iter().any(|p| p.leader.is_none());
@@ -339,8 +339,8 @@ mod tests {
     #[test]
     fn a_broker_fault_and_its_opposite_share_one_menu_entry() {
         let world = world();
-        let mut view = world.view();
-        let menu = |view: &View| menu_of(Target::Broker(BrokerId(3)), view, &world).unwrap();
+        let mut view = world.first().view();
+        let menu = |view: &View| menu_of(Target::Broker(BrokerId(3)), view, world.first()).unwrap();
         let names = [
             "Crash",
             "Stop cleanly",
@@ -372,10 +372,10 @@ mod tests {
     #[test]
     fn a_partition_can_be_moved_off_a_dead_broker() {
         let world = world();
-        let mut view = world.view();
+        let mut view = world.first().view();
         let dead = view.partitions[0].replicas[1];
         view.brokers[usize::from(dead.0) - 1].process = ProcessState::Crashed;
-        let menu = menu_of(Target::Partition(0), &view, &world).unwrap();
+        let menu = menu_of(Target::Partition(0), &view, world.first()).unwrap();
         let moved = menu.entries.iter().find_map(|entry| match &entry.does {
             Does::Act(Command::Reassign { replicas, .. }) => Some(replicas.clone()),
             _ => None,

@@ -34,4 +34,6 @@ pub mod setting_row;
 #[cfg(target_arch = "wasm32")]
 pub mod settings_view;
 #[cfg(target_arch = "wasm32")]
+pub mod topics_view;
+#[cfg(target_arch = "wasm32")]
 pub mod why_view;

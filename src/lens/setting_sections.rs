@@ -19,6 +19,8 @@ pub struct Section {
 pub enum Below {
     /// No extra content.
     Nothing,
+    /// The buttons that add and remove a topic.
+    Topics,
     /// The field for the user's own keys.
     OwnKeys,
     /// The form that sends one record.
@@ -42,10 +44,11 @@ const fn section(title: &'static str, names: &'static [&'static str]) -> Section
 
 /// The most important settings, shown in every room.
 const ALWAYS: [Section; 8] = [
-    section(
-        "Cluster and topic",
-        &["brokers", "partitions", "replication.factor", "min.insync.replicas"],
-    ),
+    Section {
+        title: "Cluster and topic",
+        names: &["brokers", "partitions", "replication.factor", "min.insync.replicas"],
+        below: Below::Topics,
+    },
     Section {
         title: "Traffic",
         names: &["rate", "key", "keys"],
@@ -121,6 +124,7 @@ const GROUPS: [Section; 2] = [
             "heartbeat.interval.ms",
             "max.poll.interval.ms",
             "max.poll.records",
+            "group.topics",
             "more.groups",
         ],
     ),

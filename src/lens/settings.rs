@@ -3,6 +3,7 @@
 use crate::session::Session;
 use partitura_engine::base::ShortMap;
 use partitura_engine::scenario::{Setting, notes};
+use partitura_engine::world::Scope;
 
 /// The settings of a run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -19,6 +20,10 @@ pub struct Values {
     pub changes: usize,
     /// Settings that Kafka accepts but does not apply as written. One sentence each, without a full stop.
     pub notes: Vec<String>,
+    /// The topic whose values these are, if there are several.
+    pub topic: Option<String>,
+    /// The group whose values these are, unless they are those of all groups.
+    pub group: Option<String>,
 }
 
 impl Values {
@@ -35,6 +40,8 @@ impl Values {
             seed: session.plan().seed,
             original_seed: session.scenario().setup.seed,
             changes: session.plan().changes(),
+            topic: session.name_in_front(Scope::Topic).map(str::to_owned),
+            group: session.name_in_front(Scope::Group).map(str::to_owned),
             notes: notes(session.world().setup()),
         }
     }

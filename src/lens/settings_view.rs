@@ -5,6 +5,7 @@ use super::send_view::SendForm;
 use super::setting_row::{SettingRow, sides};
 use super::setting_sections::{self as sections, Below, OWN_KEYS, Section, WEIGHTS};
 use super::settings::Values;
+use super::topics_view;
 use crate::compare::differs::Difference;
 use crate::session::intent::Intent;
 use crate::session::plan::SEED;
@@ -88,6 +89,7 @@ pub fn SettingsPanel(props: &Props) -> Html {
     html! {
         <div class="lens settings" data-testid="settings">
             if props.values.changes > 0 { { yours(props) } }
+            { topics_view::owners(&props.values) }
             { for props.values.notes.iter().map(|note| html! {
                 <p class="setting-note" role="note" data-testid="setting-note">{ note }{ "." }</p>
             }) }
@@ -145,6 +147,7 @@ fn below(props: &Props, below: Below, row: &dyn Fn(&'static Setting) -> Html) ->
             let hashes = now("partitioner.class") == "default" && now("partitioner.ignore.keys") != "true";
             html! { <SendForm {partitions} {hashes} on_act={props.on_intent.reform(Intent::Act)} /> }
         }
+        Below::Topics => topics_view::buttons(&props.values, &props.on_intent),
         Below::Seed => seed(props),
     }
 }
@@ -243,5 +246,5 @@ fn difference<'a>(props: &'a Props, name: &str) -> Option<&'a Difference> {
         .differences
         .as_ref()?
         .iter()
-        .find(|difference| difference.name == name)
+        .find(|difference| difference.name == name && difference.elsewhere.is_none())
 }

@@ -18,7 +18,7 @@ pub struct Row {
     pub name: &'static str,
     /// The reason why the three figures differ.
     pub why: &'static str,
-    /// The figures of the work queue, the topic with its main group, and the share groups. `None` for each one
+    /// The figures of the work queue, the topic with its group, and the share groups. `None` for each one
     /// that the run does not have.
     pub figures: [Option<Figure>; 3],
 }
@@ -62,7 +62,7 @@ fn until(left_us: Micros, otherwise: String) -> String {
 /// The rows of the comparison.
 #[must_use]
 pub fn rows(session: &Session, work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> Vec<Row> {
-    let mut readings = Readings::of(session.world());
+    let mut readings = Readings::of(session.focus());
     let mut read = |name| readings.named(name, None);
     let row = |id, name, why, figures: [Figure; 3]| {
         let [queue, stream, share] = figures;
@@ -173,7 +173,7 @@ fn who(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> [Fig
     .map(|((up, all), name, note)| plain(&[&up.to_string(), " of ", &all.to_string(), name].concat(), note))
 }
 
-/// Counts the records that wait because of a dead process. `topic` has the count for the main group and the
+/// Counts the records that wait because of a dead process. `topic` has the count for the shown group and the
 /// longest time without an owner.
 fn held(session: &Session, work: Option<&WorkBand>, topic: (u64, Micros), shares: &[ShareBand]) -> [Figure; 3] {
     let at_most = |us: Micros| ["at most ", &seconds(us), " each"].concat();

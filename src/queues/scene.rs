@@ -6,7 +6,7 @@ use super::topic::TopicBand;
 use super::work::WorkBand;
 use crate::session::Session;
 use crate::stage::Palette;
-use partitura_engine::world::{Limits, View};
+use partitura_engine::world::{Limits, Setup, View};
 
 /// The content of the room.
 #[derive(Debug, Clone, PartialEq)]
@@ -26,17 +26,17 @@ pub struct Scene {
 }
 
 impl Scene {
-    /// The current data of the room. `view` must be the view of the main group.
+    /// The current data of the room. `view` must be the view of the shown group.
     #[must_use]
     pub fn of(session: &Session, view: &View, palette: &Palette) -> Self {
-        let world = session.world();
+        let world = session.focus();
         let work = WorkBand::of(world, palette);
         let topic = TopicBand::of(session, view, palette);
         let shares = bands(world, palette);
         Self {
             rows: rows(session, work.as_ref(), &topic, &shares),
             summary: summary(work.as_ref(), &topic, &shares),
-            next_group: next_group(view),
+            next_group: next_group(world.setup()),
             work,
             topic,
             shares,
@@ -45,13 +45,13 @@ impl Scene {
 }
 
 /// The first suggested name that no group has.
-fn next_group(view: &View) -> Option<&'static str> {
+fn next_group(setup: &Setup) -> Option<&'static str> {
     const NAMES: [&str; 4] = ["billing", "audit", "search", "reports"];
-    let is_free = |name: &&str| view.groups.iter().all(|group| group.id != *name);
+    let is_free = |name: &&str| setup.find_group(name).is_none();
     NAMES
         .into_iter()
         .find(is_free)
-        .filter(|_| view.groups.len() <= Limits::MAX_MORE_GROUPS)
+        .filter(|_| setup.groups.len() < Limits::MAX_GROUPS)
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use crate::format::{counted, seconds};
 use crate::stage::{Palette, Tile};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::share::RecordState;
-use partitura_engine::world::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView, World};
+use partitura_engine::world::{Focus, ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView, World};
 
 /// A share group at one moment.
 #[derive(Debug, Clone, PartialEq)]
@@ -80,7 +80,7 @@ pub const GROUPS: usize = 3;
 
 /// The bands of the run's share groups, at most [`GROUPS`].
 #[must_use]
-pub fn bands(world: &World, palette: &Palette) -> Vec<ShareBand> {
+pub fn bands(world: Focus, palette: &Palette) -> Vec<ShareBand> {
     let groups = world.share_groups();
     groups
         .iter()
@@ -89,7 +89,7 @@ pub fn bands(world: &World, palette: &Palette) -> Vec<ShareBand> {
         .collect()
 }
 
-fn band(world: &World, palette: &Palette, group: &ShareGroupView) -> ShareBand {
+fn band(world: Focus, palette: &Palette, group: &ShareGroupView) -> ShareBand {
     let row = |partition: &SharePartitionView| row(world, palette, partition);
     let records = || group.partitions.iter().flat_map(|partition| &partition.records);
     let is_gone = |node: NodeId| {
@@ -126,7 +126,7 @@ fn band(world: &World, palette: &Palette, group: &ShareGroupView) -> ShareBand {
     }
 }
 
-fn row(world: &World, palette: &Palette, shared: &SharePartitionView) -> ShareRow {
+fn row(world: Focus, palette: &Palette, shared: &SharePartitionView) -> ShareRow {
     let first = shared.start.saturating_sub(PASSED);
     let cell = |offset: Offset| {
         let record = world.record_at(shared.partition, offset)?;

@@ -5,7 +5,7 @@ use crate::format::{counted, grouped};
 use crate::session::Session;
 use crate::stage::{Palette, Tile};
 use partitura_engine::base::{NodeId, Offset};
-use partitura_engine::world::{ConsumerView, GroupPartitionView, GroupView, PartitionView, View, World};
+use partitura_engine::world::{ConsumerView, Focus, GroupPartitionView, GroupView, PartitionView, Setup, View, World};
 
 /// The topic at one moment.
 #[derive(Debug, Clone, PartialEq)]
@@ -18,13 +18,13 @@ pub struct TopicBand {
     pub rows: Vec<PartitionRow>,
     /// Number of partitions of the topic.
     pub partitions: usize,
-    /// The groups and their numbers of processed records. The main group comes first.
+    /// The groups and their numbers of processed records. The shown group comes first.
     pub groups: Vec<(String, u64)>,
-    /// The consumers of the main group.
+    /// The consumers of the shown group.
     pub hands: Vec<Hand>,
-    /// Lag of the main group in partitions without a running owner.
+    /// Lag of the shown group in partitions without a running owner.
     pub held: u64,
-    /// Number of consumers in the main group that own a partition.
+    /// Number of consumers in the shown group that own a partition.
     pub owners: usize,
 }
 
@@ -68,13 +68,13 @@ pub const ROWS: usize = 6;
 pub const GROUPS: usize = 4;
 
 impl TopicBand {
-    /// The current state of the topic. `view` must be the view of the main group.
+    /// The current state of the topic. `view` must be the view of the shown group.
     #[must_use]
     pub fn of(session: &Session, view: &View, palette: &Palette) -> Self {
-        let world = session.world();
-        let main = &*world.setup().consumer.group;
-        let groups: Vec<&GroupView> = groups(view, main);
-        let consumers = || view.consumers.iter().filter(|consumer| *consumer.group == *main);
+        let world = session.focus();
+        let shown = &*world.group().consumer.group;
+        let groups: Vec<&GroupView> = groups(view, world.setup());
+        let consumers = || view.consumers.iter().filter(|consumer| *consumer.group == *shown);
         let ends = |index: u16| {
             let leader = view.replicas.iter().find(|r| r.partition == index && r.is_leader);
             leader.map_or((0, 0), |replica| (replica.log_start, replica.log_end))
@@ -82,35 +82,28 @@ impl TopicBand {
         let row =
             |partition: &PartitionView| row(world, view, palette, partition.index, &groups, ends(partition.index));
         let kept = view.partitions.iter().map(|partition| ends(partition.index));
-        let of_main = groups.first().into_iter().flat_map(|group| &group.partitions);
-        let processed = |group: &GroupView| match group.id == *main {
-            true => world.trace().counters().processed,
-            false => group.processed,
-        };
+        let of_shown = groups.first().into_iter().flat_map(|group| &group.partitions);
+
         Self {
-            topic: world.setup().topic.name.clone(),
+            topic: world.topic().name.clone(),
             kept: kept.map(|(start, end)| end.saturating_sub(start)).sum(),
             rows: view.partitions.iter().take(ROWS).map(row).collect(),
             partitions: view.partitions.len(),
-            groups: groups
-                .iter()
-                .map(|group| (group.id.clone(), processed(group)))
-                .collect(),
+            groups: groups.iter().map(|group| (group.id.clone(), group.processed)).collect(),
             hands: consumers().map(hand).collect(),
-            held: of_main.filter(|part| !is_read(part, view)).map(|part| part.lag).sum(),
+            held: of_shown.filter(|part| !is_read(part, view)).map(|part| part.lag).sum(),
             owners: consumers().filter(|consumer| !consumer.owned.is_empty()).count(),
         }
     }
 }
 
 /// The groups that read the topic. Groups of retry topics and of the dead-letter topic are left out.
-fn groups<'v>(view: &'v View, main: &str) -> Vec<&'v GroupView> {
-    let of_retries = |group: &&GroupView| {
-        let rest = group.id.strip_prefix(main);
-        rest.is_some_and(|rest| rest.starts_with("-retry-") || rest == "-dlq")
-    };
-    let groups = view.groups.iter().filter(|group| !of_retries(group));
-    groups.take(GROUPS).collect()
+fn groups<'v>(view: &'v View, setup: &Setup) -> Vec<&'v GroupView> {
+    let others = view
+        .groups
+        .iter()
+        .filter(|group| group.id != view.group.id && setup.find_group(&group.id).is_some());
+    [&view.group].into_iter().chain(others).take(GROUPS).collect()
 }
 
 /// Returns whether the partition's owner runs and is not stalled.
@@ -123,7 +116,7 @@ fn is_read(part: &GroupPartitionView, view: &View) -> bool {
 }
 
 fn row(
-    world: &World,
+    world: Focus,
     view: &View,
     palette: &Palette,
     index: u16,

@@ -19,7 +19,7 @@ pub(super) fn topic(scene: &Scene, on: &Callback<Intent>) -> Html {
             if topic.partitions > topic.rows.len() {
                 <p class="q-note">{ "and " }{ topic.partitions - topic.rows.len() }{ " more partitions" }</p>
             }
-            { hands("Consumers of the main group", &topic.hands, on) }
+            { hands("Consumers of the shown group", &topic.hands, on) }
             { groups(scene, on) }
         </>
     };

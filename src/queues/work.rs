@@ -6,7 +6,7 @@ use crate::stage::{Palette, Tile};
 use partitura_engine::base::Micros;
 use partitura_engine::wire::WorkItem;
 use partitura_engine::work_queue::WorkerState;
-use partitura_engine::world::{QueueView, QueuedView, World};
+use partitura_engine::world::{Focus, QueueView, QueuedView, World};
 
 /// The queue at one moment. Messages are listed up to [`CELLS`] of each kind.
 #[derive(Debug, Clone, PartialEq)]
@@ -67,7 +67,7 @@ pub const CELLS: usize = 24;
 impl WorkBand {
     /// The current state of the queue. `None` if the run has no work queue.
     #[must_use]
-    pub fn of(world: &World, palette: &Palette) -> Option<Self> {
+    pub fn of(world: Focus, palette: &Palette) -> Option<Self> {
         let queue = world.work_queue()?;
         let config = &world.setup().work_queue;
         let queued = |message: &QueuedView| Queued {

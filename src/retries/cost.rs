@@ -25,7 +25,7 @@ pub struct Cost {
 /// The figures of that run so far.
 #[must_use]
 pub fn costs(session: &Session, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost> {
-    let (world, tally, failed) = (session.world(), &session.account().retries, &retries.counters);
+    let (world, tally, failed) = (session.focus(), &session.account().retries, &retries.counters);
     let mut readings = Readings::of(world);
     let [out_of_order, repeated, ignored, skipped] =
         ["out_of_order", "effects_repeated", "effects_ignored", "skipped"].map(|name| readings.named(name, None));
@@ -38,7 +38,7 @@ pub fn costs(session: &Session, retries: &RetriesView, stands: &[StandRow]) -> V
         let topics = (0..).zip(world.names().topics);
         topics.map(|(id, _)| tally.ways(TopicId(id)).followed).sum()
     };
-    let in_order = world.setup().consumer.application.keep_order.then(|| {
+    let in_order = world.group().consumer.application.keep_order.then(|| {
         let about = "to retry, after an earlier record that failed".to_owned();
         ("followed", "followed their key", about, followed())
     });
@@ -82,7 +82,7 @@ fn again_words(repeated: u64, ignored: u64) -> String {
 /// The same run with the other policies.
 #[must_use]
 pub fn trials(session: &Session) -> Vec<Trial> {
-    let application = &session.world().setup().consumer.application;
+    let application = &session.focus().group().consumer.application;
     let (Some(policy), Some(order)) = (Setting::find("failure.policy"), Setting::find("retry.keep.order")) else {
         return Vec::new();
     };
@@ -93,7 +93,9 @@ pub fn trials(session: &Session) -> Vec<Trial> {
     let others = super::switches::POLICIES
         .iter()
         .filter(|(_, policy, _)| *policy != application.policy);
-    let trial = |(name, ..): &(&str, FailurePolicy, &str)| Trial::of(name, before, vec![(policy, (*name).to_owned())]);
+    let trial = |(name, ..): &(&str, FailurePolicy, &str)| {
+        Trial::of(name, before, vec![(session.scoped(policy), (*name).to_owned())])
+    };
     let mut trials: Vec<Trial> = others.map(trial).collect();
     if application.policy == FailurePolicy::RetryTopics {
         let (title, value) = if application.keep_order {
@@ -101,7 +103,11 @@ pub fn trials(session: &Session) -> Vec<Trial> {
         } else {
             ("order kept", "on")
         };
-        trials.push(Trial::of(title, before, vec![(order, value.to_owned())]));
+        trials.push(Trial::of(
+            title,
+            before,
+            vec![(session.scoped(order), value.to_owned())],
+        ));
     }
     trials
 }

@@ -6,6 +6,7 @@ use crate::session::Session;
 use crate::session::account::tally::{Tally, Ways};
 use crate::stage::{Palette, Tile};
 use partitura_engine::base::{Micros, PartitionId, TopicId, sort_short_by_key};
+use partitura_engine::consumer::Role;
 use partitura_engine::world::{FailedView, RetriesView, View};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -88,7 +89,7 @@ pub fn columns(session: &Session, view: &View, palette: &Palette, retries: &Retr
     for place in 0..retries.tiers.len() {
         columns.push(look.tier(place));
     }
-    if session.world().setup().consumer.application.has_dead_letters() {
+    if session.focus().group().consumer.application.has_dead_letters() {
         columns.push(look.dead_letters());
     }
     columns
@@ -109,16 +110,16 @@ impl Look<'_> {
         topic_named(self.session, topic).map_or_else(Ways::default, |topic| self.tally.ways(topic))
     }
 
-    fn main_topic(&self) -> &str {
-        &self.session.world().setup().topic.name
+    fn original_topic(&self) -> &str {
+        &self.session.focus().topic().name
     }
 
     fn main(&self) -> Column {
-        let ways = self.ways(self.main_topic());
+        let ways = self.ways(self.original_topic());
         let partitions = self.view.partitions.iter();
         let lag = partitions.map(|partition| unread(self.view, partition.index)).sum();
         Column {
-            topic: self.main_topic().to_owned(),
+            topic: self.original_topic().to_owned(),
             about: "the first attempt".to_owned(),
             waiting: lag,
             facts: self.main_facts(&ways, lag),
@@ -128,7 +129,7 @@ impl Look<'_> {
     }
 
     fn main_facts(&self, ways: &Ways, waiting: u64) -> Vec<(String, String)> {
-        let group = &self.session.world().setup().consumer.group;
+        let group = &self.session.focus().group().consumer.group;
         let parts = self.view.groups.iter().find(|view| *view.id == **group);
         let parts = parts.iter().flat_map(|view| &view.partitions);
         let oldest = match parts.map(|part| part.lag_us).max().filter(|_| waiting > 0) {
@@ -150,7 +151,7 @@ impl Look<'_> {
     fn tier(&self, place: usize) -> Column {
         let tier = &self.retries.tiers[place];
         let before = match place.checked_sub(1) {
-            None => self.ways(self.main_topic()),
+            None => self.ways(self.original_topic()),
             Some(before) => self.ways(&self.retries.tiers[before].topic),
         };
         let arrow = Arrow {
@@ -180,8 +181,8 @@ impl Look<'_> {
 
     fn dead_letters(&self) -> Column {
         let columns = self.retries.tiers.iter().map(|tier| self.ways(&tier.topic).dead);
-        let dead = self.ways(self.main_topic()).dead + columns.sum::<u64>();
-        let topic = format!("{}-dlq", self.main_topic());
+        let dead = self.ways(self.original_topic()).dead + columns.sum::<u64>();
+        let topic = self.session.focus().topic_for(Role::DeadLetter);
         let back = self.ways(&topic).redriven;
         let letters: Vec<&FailedView> = self.retries.dead_letters.iter().collect();
         Column {

@@ -48,10 +48,10 @@ pub struct Line {
 
 /// The events of that record; `None` if the run does not know it.
 pub fn journey(session: &Session, name: &RecordName) -> Option<(KeyId, Vec<JourneyStep>)> {
-    let world = session.world();
+    let world = session.focus();
     let subject = world.dictionary().find_key(&name.subject)?;
-    let steps = world.journey(subject, name.sequence);
-    (!steps.is_empty()).then_some((subject, steps))
+    let steps = world.reads().journey(subject, name.sequence);
+    (!steps.is_empty()).then(|| (subject, steps.to_vec()))
 }
 
 /// `None` before the first failure, and if the record is forgotten.

@@ -31,7 +31,7 @@ pub struct Scene {
 
 impl Scene {
     pub fn of(session: &Session, view: &View, palette: &Palette, chosen: Option<&RecordName>) -> Self {
-        let retries = session.world().retries();
+        let retries = session.focus().retries();
         let stands = stands(session, view, palette);
         let chosen = chosen.map(|name| (name.clone(), followed(session, palette, &retries, name)));
         Self {

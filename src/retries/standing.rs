@@ -49,13 +49,13 @@ pub(super) fn unread(view: &View, index: u16) -> u64 {
 }
 
 pub fn stands(session: &Session, view: &View, palette: &Palette) -> Vec<StandRow> {
-    let application = &session.world().setup().consumer.application;
+    let application = &session.focus().group().consumer.application;
     let now = session.now();
     let row = |stands: &BlockingRecord| {
         // After the partition has another owner, the record blocks nothing any more.
         let owner = view.consumers.iter().find(|consumer| {
             consumer.node == stands.node
-                && *consumer.group == *session.world().setup().consumer.group
+                && *consumer.group == *session.focus().group().consumer.group
                 && consumer
                     .owned
                     .iter()

@@ -56,7 +56,7 @@ impl Switches {
                 .map(|setting| session.value(setting))
                 .unwrap_or_default()
         };
-        let application = &session.world().setup().consumer.application;
+        let application = &session.focus().group().consumer.application;
         let policy = POLICIES.iter().find(|(_, policy, _)| *policy == application.policy);
         let poison = value("poison");
         Self {

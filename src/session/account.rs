@@ -12,10 +12,10 @@ use super::lag::Lag;
 use crate::format::counted;
 use crate::why::Words;
 use milestones::{Milestones, mark_of};
-use partitura_engine::base::{BrokerId, EventId, ShortMap};
+use partitura_engine::base::{BrokerId, EventId, GroupId, NodeId, ShortMap};
 use partitura_engine::scenario::ShownEvent;
 use partitura_engine::trace::{Event, Fact, MarkKind};
-use partitura_engine::world::World;
+use partitura_engine::world::{Focus, World};
 use reading::Reading;
 use reason::Reasons;
 use spells::Spells;
@@ -38,6 +38,8 @@ pub struct Account {
     spells: Spells,
     headline: Option<Headline>,
     absorbed: EventId,
+    /// The group that `reading`, `retries` and `lag` are about.
+    group: GroupId,
 }
 
 impl Account {
@@ -52,16 +54,22 @@ impl Account {
 
     /// Processes the events since the last call. `yours` says whether the person caused them, `shown` what the open
     /// step is about.
-    pub fn absorb(&mut self, world: &World, yours: bool, shown: &[ShownEvent]) {
+    pub fn absorb(&mut self, world: Focus, yours: bool, shown: &[ShownEvent]) {
         let topic = world.topic_id();
         let words = Words {
-            names: world.names(),
+            names: world.world().names(),
             topic,
         };
+        // A group that is created during the run is shown from then on.
+        if self.group != world.group().consumer.group {
+            self.group = world.group().consumer.group.clone();
+            (self.reading, self.retries) = Default::default();
+            self.lag.forget_commits();
+        }
         let mut may_lose = None;
-        for event in world.trace().since(self.absorbed) {
-            // Further groups process the same records for themselves.
-            if world.is_for_main_group(event.node) {
+        for event in world.trace().since(self.absorbed).filter(|event| world.concerns(event)) {
+            // Other groups process the same records for themselves.
+            if !matches!(event.node, NodeId::Consumer(_)) || world.is_of_group(event) {
                 self.reading.absorb(event);
                 self.retries.absorb(event, topic);
             }
@@ -78,9 +86,8 @@ impl Account {
                 self.history.acknowledged(event.at, records);
             }
             if topic.is_some_and(|topic| {
-                self.lag.absorb(event, topic, |partition, told| {
-                    world.committed_by_main_group(partition, told)
-                })
+                self.lag
+                    .absorb(event, topic, |partition, told| world.committed(partition, told))
             }) {
                 self.history.lag(event.at, self.lag.total());
             }
@@ -121,7 +128,7 @@ impl Account {
         }
     }
 
-    fn count_lost(&mut self, world: &World, event: &Event) {
+    fn count_lost(&mut self, world: Focus, event: &Event) {
         let lost = world.ledger().lost;
         if lost > self.lost {
             self.mark(

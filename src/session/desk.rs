@@ -2,6 +2,7 @@
 
 mod lesson;
 mod sides;
+mod topics;
 
 pub use lesson::Later;
 
@@ -232,6 +233,9 @@ impl Desk {
                 }
                 return answer;
             }
+            Intent::Show(selection) => self.show(&selection),
+            Intent::AddTopic => return self.add_topic(),
+            Intent::RemoveTopic => return self.remove_topic(),
             Intent::GoTo(at_us) => {
                 self.pause_at = None;
                 self.go_to(at_us, false);
@@ -257,12 +261,16 @@ impl Desk {
     /// Opens a step: goes to its moment, and plays its clip. Does nothing beyond the last step.
     fn go_to_step(&mut self, step: usize) {
         let Some(Step {
-            at_us, run_us, speed, ..
+            at_us,
+            run_us,
+            speed,
+            selection,
+            ..
         }) = self.session().scenario().steps.get(step)
         else {
             return;
         };
-        let (at, run, speed) = (*at_us, *run_us, *speed);
+        let (at, run, speed, selection) = (*at_us, *run_us, *speed, selection.clone());
         self.open_step(step);
         if let Some(speed) = speed {
             self.player.set_speed(speed);
@@ -271,6 +279,7 @@ impl Desk {
         let plays = run.is_some() && !self.is_asking();
         self.pause_at = run.filter(|_| plays).map(|run| at + run);
         self.tell_of_waiting(at);
+        self.show(&selection);
         self.go_to(at, plays);
     }
 
@@ -330,7 +339,8 @@ impl Desk {
     /// The link to the run, or to both, at this step and moment.
     pub fn link(&self) -> Link {
         let at_us = self.seek.map_or(self.now(), |seek| seek.to);
-        let link = Link::of_plan(self.session().plan(), self.step().map(|_| self.step), Some(at_us));
+        let mut link = Link::of_plan(self.session().plan(), self.step().map(|_| self.step), Some(at_us));
+        link.selection.clone_from(self.session().selection());
         match &self.sessions.right {
             Some(right) => link.beside(right.plan()),
             None => link,

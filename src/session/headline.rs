@@ -7,7 +7,7 @@ use partitura_engine::base::{Micros, NodeId, TopicId};
 use partitura_engine::scenario::ShownEvent;
 use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName};
 use partitura_engine::wire::QuorumRole;
-use partitura_engine::world::World;
+use partitura_engine::world::{Focus, World};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Tone {
@@ -44,7 +44,7 @@ const LONGEST: usize = 64;
 
 impl Headline {
     /// The line of an event, if it is worth one. `shown` is what the open step is about.
-    pub fn of(event: &Event, world: &World, topic: Option<TopicId>, shown: &[ShownEvent]) -> Option<Self> {
+    pub fn of(event: &Event, world: Focus, topic: Option<TopicId>, shown: &[ShownEvent]) -> Option<Self> {
         let told = told(event, topic);
         let is_shown = shown.iter().find(|shown| shown.is(event, world));
         let (rank, tone, text) = match (is_shown, told) {
@@ -77,9 +77,9 @@ impl Headline {
 }
 
 /// Any event as a sentence: `Consumer 2 processed …`.
-fn in_words(event: &Event, world: &World) -> String {
+fn in_words(event: &Event, world: Focus) -> String {
     let words = Words {
-        names: world.names(),
+        names: world.world().names(),
         topic: world.topic_id(),
     };
     let text = format!("{} {}", subject(event, false), sentence(&event.fact, &words));
@@ -160,7 +160,9 @@ fn told(event: &Event, topic: Option<TopicId>) -> Option<(u8, Tone, String)> {
             (6, Tone::Plain, format!("The topic has {partitions} partitions now"))
         }
         // The change of the process is an event of its own.
-        Fact::Commanded(CommandFact::Process { .. } | CommandFact::HoldScript) => return None,
+        Fact::Commanded(CommandFact::Process { .. } | CommandFact::HoldScript | CommandFact::For { .. }) => {
+            return None;
+        }
         Fact::Commanded(command) => (5, Tone::Plain, capitalised(&command_words_of(command))),
         _ => return None,
     })

@@ -4,7 +4,7 @@ use super::guess::Given;
 use super::{On, Plan, Side};
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::Speed;
-use partitura_engine::world::Command;
+use partitura_engine::world::{Command, Selection};
 
 /// An action on the run. Clicks and keys create it, and the desk carries it out or says why not.
 #[derive(Debug, Clone, PartialEq)]
@@ -28,6 +28,12 @@ pub enum Intent {
     GoToOutlook,
     Set(&'static str, String),
     Act(Command),
+    /// Shows another topic or group.
+    Show(Selection),
+    /// Adds a topic with a group, and shows it.
+    AddTopic,
+    /// Removes the topic that is shown.
+    RemoveTopic,
     GoTo(Micros),
     /// Plays another run up to this moment. The text says what is different in it.
     Play(Box<Plan>, String),

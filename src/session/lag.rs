@@ -1,4 +1,4 @@
-//! The lag of the main group, updated event by event: records below the high watermark that
+//! The lag of the shown group, updated event by event: records below the high watermark that
 //! the group has not committed.
 
 use partitura_engine::base::{Offset, PartitionId, TopicId};
@@ -20,8 +20,8 @@ impl Lag {
 
     /// Applies an event. Returns whether the lag may have changed.
     ///
-    /// `of_main` returns the main group's committed offset after a commit, because the event does not name its group.
-    /// `None` if the main group's offset is unknown.
+    /// `of_main` returns the shown group's committed offset after a commit, because the event does not name its group.
+    /// `None` if the shown group's offset is unknown.
     pub fn absorb(
         &mut self,
         event: &Event,
@@ -43,6 +43,13 @@ impl Lag {
                 true
             }
             _ => false,
+        }
+    }
+
+    /// Starts over for a group that has committed nothing.
+    pub fn forget_commits(&mut self) {
+        for index in 0..self.partitions.len() {
+            self.change(index as u16, |(_, committed)| *committed = 0);
         }
     }
 

@@ -18,7 +18,8 @@ pub use versus::Versus;
 use super::room::Room;
 use super::{Action, Plan};
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{Scenario, Setting};
+use partitura_engine::scenario::{Scenario, ScopedSetting, Setting};
+use partitura_engine::world::Selection;
 use partitura_keys::KeyEncoding;
 use std::rc::Rc;
 
@@ -30,7 +31,7 @@ pub struct Link {
     /// All chance comes from it.
     pub seed: u64,
     /// Settings with another value than in the scenario, by the catalogue's order.
-    pub settings: Vec<(&'static Setting, String)>,
+    pub settings: Vec<(ScopedSetting, String)>,
     /// What the person did, by its time.
     pub actions: Vec<Action>,
     /// The open step, from 0. In the text it counts from 1.
@@ -39,10 +40,12 @@ pub struct Link {
     pub at_us: Option<Micros>,
     /// What is different in the run to its right, if two are compared.
     pub versus: Option<Versus>,
+    /// The topic and the group that are shown.
+    pub selection: Selection,
     /// The room that is looked at.
     pub room: Room,
     /// The key that is typed in the room of the keys, empty for the hottest; the record that is followed in that of the
-    /// retries, empty for none; the group that is shown in that of the groups, empty for the main one.
+    /// retries, empty for none.
     pub room_key: String,
     /// How the key in the room of the keys is written.
     pub room_as: KeyEncoding,
@@ -67,6 +70,7 @@ impl Link {
             step: None,
             at_us: None,
             versus: None,
+            selection: Selection::default(),
             room: Room::Score,
             room_key: String::new(),
             room_as: KeyEncoding::Text,
@@ -85,6 +89,7 @@ impl Link {
             step,
             at_us,
             versus: None,
+            selection: Selection::default(),
             room: Room::Score,
             room_key: String::new(),
             room_as: KeyEncoding::Text,

@@ -19,6 +19,7 @@ mod record_name;
 pub mod room;
 mod side;
 pub mod speed;
+mod topics;
 
 use partitura_engine::base::sort_short_by_key;
 pub use plan::{Action, Plan};
@@ -27,8 +28,8 @@ pub use side::{On, Side, Sides};
 
 use account::Account;
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{Scenario, Setting, check_command, check_nodes};
-use partitura_engine::world::{Command, Setup, World};
+use partitura_engine::scenario::{Scenario, ScopedSetting, Setting, check_command, check_nodes};
+use partitura_engine::world::{Command, Selection, Setup, World};
 use std::rc::Rc;
 
 /// A run: its plan, and the world that the plan has led to.
@@ -40,6 +41,8 @@ pub struct Session {
     done: usize,
     /// From 0.
     step: usize,
+    /// The topic and the group that are shown. The account is kept for them.
+    selection: Selection,
     account: Account,
 }
 
@@ -57,6 +60,7 @@ impl Session {
             world,
             done: 0,
             step: 0,
+            selection: Selection::default(),
             account: Account::default(),
         })
     }
@@ -69,7 +73,7 @@ impl Session {
     fn absorb(&mut self, yours: bool) {
         let step = self.plan.scenario.steps.get(self.step);
         let shown = step.map_or(&[][..], |step| &step.shows);
-        self.account.absorb(&self.world, yours, shown);
+        self.account.absorb(self.world.focus(&self.selection), yours, shown);
     }
 
     /// The scenario, the changes and the actions that the run is made from.
@@ -140,8 +144,13 @@ impl Session {
         true
     }
 
-    /// Executes a command now, and adds it to the run. On an error, nothing has changed.
+    /// Executes a command now, and adds it to the run. It is for the topic or the group that is shown.
+    /// On an error, nothing has changed.
     pub fn act(&mut self, command: Command) -> Result<(), String> {
+        let command = match self.name_in_front(command.fact().scope()) {
+            Some(name) => command.given_to(name),
+            None => command,
+        };
         check_command(&command).map_err(|problem| problem.message)?;
         check_nodes(&command, &self.setup).map_err(|problem| problem.message)?;
         // An action comes after everything else in its microsecond, so that a replay finds the same place.
@@ -176,7 +185,7 @@ impl Session {
             return Ok(Change::Live);
         }
         let mut plan = self.plan.clone();
-        plan.set(setting, value)?;
+        self.set_in(&mut plan, setting, value)?;
         plan.hold_script(self.done, self.now())?;
         self.replace(plan)
     }
@@ -216,19 +225,30 @@ impl Session {
 
     /// The value of a setting at this moment, after all commands.
     pub fn value(&self, setting: &'static Setting) -> String {
+        self.value_of(&self.scoped(setting))
+    }
+
+    /// The same for any topic or group.
+    pub fn value_of(&self, setting: &ScopedSetting) -> String {
         let yours = self.plan.actions[..self.done]
             .iter()
             .map(|action| (action.at_us, &action.command));
         let mut commands: Vec<(Micros, &Command)> = scripted(&self.setup, self.now()).chain(yours).collect();
         sort_short_by_key(&mut commands, |(at, _)| *at);
-        last_value(setting, &commands).unwrap_or_else(|| setting.read(&self.setup))
+        // Only the world has the groups that were created during the run.
+        let setup = if setting.of.is_some() {
+            self.world.setup()
+        } else {
+            &self.setup
+        };
+        last_value(setting, &commands, setup)
     }
 
     /// The value of a setting at this moment without the actions of the person.
     pub fn original_value(&self, setting: &'static Setting) -> String {
         let own = &self.plan.scenario.setup;
         let commands: Vec<(Micros, &Command)> = scripted(own, self.now()).collect();
-        last_value(setting, &commands).unwrap_or_else(|| setting.read(own))
+        last_value(&self.scoped(setting), &commands, own)
     }
 
     /// The time of the next event or action; `None` at the end of the run.
@@ -273,9 +293,10 @@ fn scripted(setup: &Setup, now: Micros) -> impl Iterator<Item = (Micros, &Comman
     done.map(|(at, command)| (*at, command))
 }
 
-fn last_value(setting: &'static Setting, commands: &[(Micros, &Command)]) -> Option<String> {
+fn last_value(setting: &ScopedSetting, commands: &[(Micros, &Command)], setup: &Setup) -> String {
     let mut latest_first = commands.iter().rev();
-    latest_first.find_map(|(_, command)| setting.value_of(command))
+    let commanded = latest_first.find_map(|(_, command)| setting.value_of(command, setup));
+    commanded.unwrap_or_else(|| setting.read(setup))
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

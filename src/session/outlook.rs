@@ -58,12 +58,15 @@ impl Outlook {
     const HORIZON_US: Micros = 120_000_000;
     /// An earlier result is not reported.
     const SOON_US: Micros = 500_000;
-    /// `None` if the change has no late result. `plan` includes the change.
-    pub fn new(plan: &Plan, now: Micros, command: &Command) -> Option<Self> {
+    /// `None` if the change has no late result. The plan of `shown` includes the change.
+    pub fn new(shown: &Session, command: &Command) -> Option<Self> {
+        let awaited = Awaited::of(command)?;
+        let mut session = Session::open(shown.plan().clone()).ok()?;
+        session.select(shown.selection());
         Some(Self {
-            awaited: Awaited::of(command)?,
-            session: Session::open(plan.clone()).ok()?,
-            since_us: now,
+            awaited,
+            session,
+            since_us: shown.now(),
             seen: None,
             found: None,
         })
@@ -91,9 +94,9 @@ impl Outlook {
             if !self.session.run(slice_end, &mut may_go_on) {
                 return true;
             }
-            let (world, topic) = (self.session.world(), self.session.world().topic_id());
+            let (world, topic) = (self.session.focus(), self.session.focus().topic_id());
             let mut news = world.trace().since(self.seen.unwrap_or_default());
-            if let Some(event) = news.find(|event| self.awaited.is(event, topic)) {
+            if let Some(event) = news.find(|event| self.awaited.is(event, topic) && world.concerns(event)) {
                 // An earlier result is visible without help.
                 if event.at >= self.since_us + Self::SOON_US {
                     self.found = Headline::of(event, world, topic, &[]);
@@ -121,7 +124,7 @@ mod tests {
         session.run(at_us, || true);
         let command = parse_action(action).unwrap();
         session.act(command.clone()).unwrap();
-        let mut outlook = Outlook::new(session.plan(), session.now(), &command)?;
+        let mut outlook = Outlook::new(&session, &command)?;
         while outlook.play(|| false) {}
         let found = outlook.found()?;
         session.run(found.at_us, || true);

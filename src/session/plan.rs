@@ -1,7 +1,7 @@
 //! What a run is made from. It fits in a link, and always gives the same run.
 
 use partitura_engine::base::{Micros, sort_short_by_key};
-use partitura_engine::scenario::{Scenario, Setting, apply_all, check_nodes, validate};
+use partitura_engine::scenario::{Scenario, ScopedSetting, Setting, apply_all, check_nodes, validate};
 use partitura_engine::world::{Command, Setup};
 use std::rc::Rc;
 
@@ -22,7 +22,7 @@ pub struct Plan {
     pub scenario: Rc<Scenario>,
     pub seed: u64,
     /// Settings with another value than in the scenario, in the order of the catalogue.
-    pub settings: Vec<(&'static Setting, String)>,
+    pub settings: Vec<(ScopedSetting, String)>,
     /// The actions of the person, by time.
     pub actions: Vec<Action>,
 }
@@ -41,11 +41,17 @@ impl Plan {
         }
     }
 
-    /// The initial state of the world, or why the plan cannot be played.
-    pub fn setup(&self) -> Result<Setup, String> {
+    /// The scenario's setup with the plan's settings, which may contradict each other.
+    pub(super) fn configured(&self) -> Result<Setup, String> {
         let mut setup = self.scenario.setup.clone();
         setup.seed = self.seed;
         apply_all(&self.settings, &mut setup).map_err(|(_, message)| message)?;
+        Ok(setup)
+    }
+
+    /// The initial state of the world, or why the plan cannot be played.
+    pub fn setup(&self) -> Result<Setup, String> {
+        let setup = self.configured()?;
         validate(&setup).map_err(|problem| problem.message)?;
         for action in &self.actions {
             check_nodes(&action.command, &setup).map_err(|problem| problem.message)?;
@@ -54,26 +60,52 @@ impl Plan {
     }
 
     /// Sets a value. The scenario's own value counts as no change, unless the script would change it.
-    pub fn set(&mut self, setting: &'static Setting, value: &str) -> Result<(), String> {
-        let value = setting.canonical(value)?;
-        self.settings.retain(|(changed, _)| *changed != setting);
-        if value != setting.read(&self.scenario.setup) || setting.is_scripted(&self.scenario.setup) {
-            self.settings.push((setting, value));
-            let place = |(changed, _): &(&'static Setting, String)| Setting::all().position(|s| s == *changed);
-            sort_short_by_key(&mut self.settings, place);
+    pub fn set(&mut self, setting: impl Into<ScopedSetting>, value: &str) -> Result<(), String> {
+        self.set_scoped(&setting.into(), value)
+    }
+
+    fn set_scoped(&mut self, scoped: &ScopedSetting, value: &str) -> Result<(), String> {
+        let value = scoped.setting.canonical(value)?;
+        let before = unscoped(&self.settings, &self.scenario);
+        self.settings.retain(|(changed, _)| changed != scoped);
+        let usual = if scoped.of.is_some() {
+            &before
+        } else {
+            &self.scenario.setup
+        };
+        if value != scoped.read(usual) || scoped.is_scripted(&self.scenario.setup) {
+            self.settings.push((scoped.clone(), value));
+            sort_short_by_key(&mut self.settings, |(changed, _)| changed.order());
         }
-        if setting.name == "group.protocol" {
-            self.leave_other_protocol();
+        match scoped.setting.name {
+            "group.protocol" => self.leave_other_protocol(scoped),
+            "more.topics" | "more.groups" => self.forget_removed(&before),
+            _ => {}
         }
         Ok(())
     }
 
+    /// Drops the settings and actions of the topics and groups that `before` has, and the plan does not.
+    fn forget_removed(&mut self, before: &Setup) {
+        let now = unscoped(&self.settings, &self.scenario);
+        self.settings.retain(|(changed, _)| changed.index(&now).is_ok());
+        self.actions.retain(|action| {
+            let (Some(name), command) = action.command.split() else {
+                return true;
+            };
+            let has = |setup: &Setup| setup.names(command.fact().scope()).contains(&name);
+            has(&now) || !has(before)
+        });
+    }
+
     /// Each group protocol refuses the settings of the other one.
-    fn leave_other_protocol(&mut self) {
-        let mut setup = self.scenario.setup.clone();
-        if apply_all(&self.settings, &mut setup).is_ok() {
-            let protocol = setup.consumer.protocol;
-            self.settings.retain(|(setting, _)| !setting.is_refused_with(protocol));
+    fn leave_other_protocol(&mut self, chosen: &ScopedSetting) {
+        if let Ok(setup) = self.configured()
+            && let Ok(group) = chosen.index(&setup)
+        {
+            let protocol = setup.groups[group.unwrap_or(0)].consumer.protocol;
+            self.settings
+                .retain(|(other, _)| other.of != chosen.of || !other.setting.is_refused_with(protocol));
         }
     }
 
@@ -93,7 +125,11 @@ impl Plan {
     pub fn has_more_script(&self, now: Micros) -> bool {
         let setup = &self.scenario.setup;
         let is_held = self.actions.iter().any(|action| action.command == Command::HoldScript);
-        let bursts = setup.workload.rate.bursts.iter().map(|burst| burst.from_us);
+        let bursts = setup
+            .topics
+            .iter()
+            .flat_map(|topic| &topic.workload.rate.bursts)
+            .map(|burst| burst.from_us);
         let mut script = setup.commands.iter().map(|(at, _)| *at).chain(bursts);
         !is_held && script.any(|at| at > now)
     }
@@ -121,4 +157,15 @@ impl Plan {
             .filter(|action| action.command != Command::HoldScript);
         usize::from(self.seed != self.scenario.setup.seed) + self.settings.len() + actions.count()
     }
+}
+
+/// The scenario's setup with only the settings that have no name in front. They decide which topics and groups there
+/// are, and what those inherit.
+pub(super) fn unscoped(settings: &[(ScopedSetting, String)], scenario: &Scenario) -> Setup {
+    let mut setup = scenario.setup.clone();
+    for (setting, value) in settings.iter().filter(|(setting, _)| setting.of.is_none()) {
+        // The value was checked when it was chosen.
+        let _ = setting.apply(value, &mut setup);
+    }
+    setup
 }

@@ -81,7 +81,7 @@ fn a_replay_repeats_the_run_exactly() {
     first.act(Command::Consumers(1)).unwrap();
     run_to(&mut first, 9 * SECOND);
     let expected = digest(&first);
-    assert!(first.world().trace().counters().processed > 0);
+    assert!(first.world().first().reads().processed > 0);
 
     let mut second = Session::open(first.plan().clone()).unwrap();
     run_to(&mut second, 9 * SECOND);
@@ -108,7 +108,7 @@ fn a_setting_restarts_the_run_and_keeps_the_actions() {
     session.set(partitions, "6").unwrap();
     assert_eq!(session.now(), 0);
     run_to(&mut session, 6 * SECOND);
-    assert_eq!(session.world().view().partitions.len(), 6);
+    assert_eq!(session.focus().view().partitions.len(), 6);
     assert_eq!(session.value(Setting::find("consumers").unwrap()), "2");
     assert_eq!(session.plan().changes(), 2);
     session.set(partitions, "2").unwrap();
@@ -124,7 +124,7 @@ fn an_invalid_change_is_refused_and_changes_nothing() {
     let set = |session: &mut Session, name, value| session.set(Setting::find(name).unwrap(), value);
     assert_eq!(
         refused(set(&mut session, "partitions", "0")),
-        "partitions must be 1 to 64, not 0"
+        "partitions must be 1 to 128, not 0"
     );
     assert!(refused(set(&mut session, "replication.factor", "5")).contains("only 3 brokers"));
     assert!(refused(set(&mut session, "rate", "many")).contains("rate must be"));
@@ -159,14 +159,14 @@ fn after_a_restart_the_desk_goes_back_to_the_same_moment() {
     assert_eq!(answer, Answer::Said("Replayed from 00:00 with partitions 5.".into()));
     watch(&mut desk);
     assert_eq!(desk.session().now(), 5 * SECOND);
-    assert_eq!(desk.session().world().view().partitions.len(), 5);
+    assert_eq!(desk.session().focus().view().partitions.len(), 5);
     let answer = desk.execute(Intent::Set("brokers", "2".into()));
     assert!(matches!(answer, Answer::Refused(_)), "{answer:?}");
     assert!(desk.problems()["brokers"].contains("replication.factor"));
     assert_eq!(desk.session().now(), 5 * SECOND);
     desk.execute(Intent::Forget);
     watch(&mut desk);
-    assert_eq!(desk.session().world().view().partitions.len(), 2);
+    assert_eq!(desk.session().focus().view().partitions.len(), 2);
 }
 
 #[test]
@@ -184,15 +184,16 @@ fn each_single_step_adds_an_event() {
 fn the_account_of_a_run_agrees_with_its_counters() {
     let mut session = session();
     run_to(&mut session, 10 * SECOND);
-    let counters = session.world().trace().counters();
+    let writes = session.world().first().writes();
+    let reads = session.world().first().reads();
     let account = session.account();
-    assert_eq!(account.reading.processed(), counters.processed);
-    assert_eq!(account.reading.late(), counters.out_of_order);
+    assert_eq!(account.reading.processed(), reads.processed);
+    assert_eq!(account.reading.late(), reads.out_of_order);
     assert_eq!(
         account.history.buckets().iter().map(|b| b.records).sum::<u64>(),
-        counters.acknowledged
+        writes.acknowledged
     );
-    let lag: u64 = session.world().view().partitions.iter().map(|p| p.lag).sum();
+    let lag: u64 = session.focus().view().partitions.iter().map(|p| p.lag).sum();
     assert_eq!(account.history.buckets().last().map(|b| b.lag >= lag), Some(true));
     assert!(
         account.history.marks().iter().any(|mark| mark.label.contains("stable")),
@@ -252,8 +253,8 @@ fn a_comparison_begins_with_equal_runs_and_settings_change_the_right_one() {
     );
     watch(&mut desk);
     assert_eq!((desk.session().now(), on_right(&desk).now()), (now, now));
-    assert_eq!(desk.session().world().view().partitions.len(), 2);
-    assert_eq!(on_right(&desk).world().view().partitions.len(), 6);
+    assert_eq!(desk.session().focus().view().partitions.len(), 2);
+    assert_eq!(on_right(&desk).focus().view().partitions.len(), 6);
 }
 
 #[test]

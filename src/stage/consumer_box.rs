@@ -43,7 +43,7 @@ impl ConsumerBox {
     ) -> Self {
         let (number, member) = (number(view), Member::of(view));
         let gone = member.is_gone();
-        let idle = view.owned.is_empty() && !gone;
+        let idle = view.owned.is_empty() && view.owned_elsewhere == 0 && !gone;
         let behind = view.lag >= LAG_TO_WATCH && !gone;
         let pad = if rect.w >= 90.0 { 12.0 } else { 6.0 };
         let (left, right, room) = (rect.x + pad, rect.right() - pad, rect.w - 2.0 * pad);
@@ -237,6 +237,7 @@ pub fn number(view: &ConsumerView) -> u8 {
 pub(super) fn owns(view: &ConsumerView) -> String {
     let rows = own_rows(view);
     match rows.as_slice() {
+        [] if view.owned_elsewhere > 0 => format!("owns {} elsewhere", view.owned_elsewhere),
         [] => "owns nothing".to_owned(),
         [first, .., last] if rows.len() > 3 && last - first + 1 == rows.len() => format!("owns P{first}–P{last}"),
         rows => rows

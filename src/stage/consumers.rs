@@ -246,7 +246,7 @@ pub fn seats(rows: usize, owned: &[Vec<usize>]) -> Vec<Seat> {
     seats.into_iter().flatten().collect()
 }
 
-/// Reduces the view to that group: its consumers, its lag and its cursors. Keeps the main group if there is none of
+/// Reduces the view to that group: its consumers, its lag and its cursors. Keeps the shown group if there is none of
 /// that name.
 pub fn show_group(view: &mut View, group: &str) {
     let wanted = view

@@ -155,6 +155,7 @@ pub(super) fn view(partitions: u16, brokers: u8, consumers: u8, factor: u8) -> V
             .collect();
         next += count;
         view.consumers.push(ConsumerView {
+            owned_elsewhere: 0,
             node: NodeId::Consumer(c + 1),
             group: "payouts".into(),
             process: ProcessState::Running,
@@ -209,6 +210,7 @@ pub(super) fn two_groups(mut view: View) -> View {
         ..GroupView::default()
     };
     let consumer = ConsumerView {
+        owned_elsewhere: 0,
         node: NodeId::Consumer(40),
         group: "billing".into(),
         process: ProcessState::Running,

@@ -26,7 +26,7 @@ pub struct Shown {
     pub digest: u64,
     /// Records per second, lately.
     pub per_second: u64,
-    /// Of the main group.
+    /// Of the shown group.
     pub lag: u64,
     /// In words.
     pub last_event: String,

@@ -69,8 +69,8 @@ mod tests {
         let mut world = World::new(&Scenario::built_in("broker-dies").unwrap().setup);
         let mut leaders = |at_us| {
             world.run_until(at_us);
-            let palette = Palette::new(world.dictionary(), world.known_keys());
-            let picture = Picture::of(&world.view(), &palette);
+            let palette = Palette::new(world.dictionary(), world.first().known_keys());
+            let picture = Picture::of(&world.first().view(), &palette);
             picture
                 .partitions
                 .iter()

@@ -198,7 +198,7 @@ fn every_event_of_a_run_has_a_non_empty_sentence() {
     world.run_until(20_000_000);
     let words = Words {
         names: world.names(),
-        topic: world.topic_id(),
+        topic: world.first().topic_id(),
     };
     for event in world.trace().since(0) {
         let text = sentence(&event.fact, &words);

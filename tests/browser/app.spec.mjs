@@ -120,7 +120,7 @@ test("an invalid value is refused in its field, and the run does not change", as
   const before = await digest(page);
   await set(page, "partitions", 0);
   await expect(id(page, "setting-partitions")).toHaveAttribute("aria-invalid", "true");
-  await expect(page.locator("#setting-partitions-problem")).toContainText("1 to 64");
+  await expect(page.locator("#setting-partitions-problem")).toContainText("1 to 128");
   expect(await digest(page)).toBe(before);
 });
 

@@ -47,16 +47,16 @@ impl Cluster {
         let mut setup = Setup::new(11, "t");
         setup.controllers = 3;
         setup.combined = true;
-        setup.topic.partitions = 1;
-        setup.topic.replication_factor = replicas;
+        setup.topics[0].partitions = 1;
+        setup.topics[0].replication_factor = replicas;
         setup.broker.min_insync_replicas = 2;
         setup.controller.min_insync_replicas = 2;
-        setup.producer.acks = acks;
-        setup.producers = 1;
-        setup.consumers = 1;
-        setup.producers_start_us = START_US;
-        setup.workload.rate.per_second = 20;
-        setup.workload.keys = vec!["k".to_owned()];
+        setup.topics[0].producer.acks = acks;
+        setup.topics[0].producers = 1;
+        setup.groups[0].consumers = 1;
+        setup.topics[0].producers_start_us = START_US;
+        setup.topics[0].workload.rate.per_second = 20;
+        setup.topics[0].workload.keys = vec!["k".to_owned()];
         setup.limits.trace_events = 3_000_000;
         Self {
             setup,
@@ -68,7 +68,7 @@ impl Cluster {
     /// active controller dies, too, another one has to be elected first, and gives every broker a fresh session.
     pub(crate) fn apart(mut self) -> Self {
         let together = |cluster: &Self| {
-            let view = cluster.before().view();
+            let view = cluster.before().first().view();
             view.active_controller == view.partitions[0].leader.map(|broker| broker.0)
         };
         while together(&self) {
@@ -86,7 +86,7 @@ impl Cluster {
 
     /// The partition's replicas, the leader first, before anything fails.
     fn replicas(&self) -> Vec<NodeId> {
-        let view = self.before().view();
+        let view = self.before().first().view();
         let row = &view.partitions[0];
         let mut replicas: Vec<NodeId> = row.replicas.iter().map(|broker| NodeId::from(*broker)).collect();
         let leader = row.leader.expect("a partition of a healthy cluster has a leader");
@@ -158,7 +158,7 @@ impl Run {
 
     /// High watermark and log end of the leader.
     pub(crate) fn watermarks(&self) -> (u64, u64) {
-        let view = self.world.view();
+        let view = self.world.first().view();
         let leader = view.replicas.iter().find(|replica| replica.is_leader);
         leader.map_or((0, 0), |replica| (replica.high_watermark, replica.log_end))
     }
@@ -188,9 +188,9 @@ impl Run {
                 _ => {}
             }
         }
-        let refused = self.world.ledger_lines(LedgerColumn::Refused, usize::MAX);
+        let refused = self.world.first().ledger_lines(LedgerColumn::Refused, usize::MAX);
         Told {
-            ledger: self.world.ledger(),
+            ledger: self.world.first().ledger(),
             longest_ack_us,
             longest_wait_us,
             errors,

@@ -98,10 +98,10 @@ impl Measured {
         let mut setup = Setup::new(11, "t");
         setup.controllers = 3;
         setup.combined = true;
-        setup.topic.partitions = self.partitions;
-        setup.producers = 1;
-        setup.consumers = 0;
-        setup.consumer.processing_us = 1_000;
+        setup.topics[0].partitions = self.partitions;
+        setup.topics[0].producers = 1;
+        setup.groups[0].consumers = 0;
+        setup.groups[0].consumer.processing_us = 1_000;
         // It names classes where settings have short names.
         for (name, value) in &self.consumer_config {
             let value = match value.rsplit('.').next().unwrap_or(value) {
@@ -110,7 +110,9 @@ impl Measured {
                 value => value,
             };
             match name.as_str() {
-                "metadata.max.age.ms" => setup.consumer.metadata_max_age_us = value.parse::<u64>().unwrap() * 1_000,
+                "metadata.max.age.ms" => {
+                    setup.groups[0].consumer.metadata_max_age_us = value.parse::<u64>().unwrap() * 1_000
+                }
                 name => partitura_engine::scenario::Setting::named(name)
                     .unwrap()
                     .apply(value, &mut setup)

@@ -16,8 +16,8 @@ pub(crate) const SECOND: Micros = 1_000_000;
 pub(crate) fn setup_of(story: &Value) -> Result<Setup, String> {
     let mut setup = Setup::new(1, "topic");
     setup.limits.trace_events = 4_000_000;
-    (setup.producers, setup.consumers) = (1, 0);
-    setup.workload.keys = (1..=8).map(|n| format!("key-{n}")).collect();
+    (setup.topics[0].producers, setup.groups[0].consumers) = (1, 0);
+    setup.topics[0].workload.keys = (1..=8).map(|n| format!("key-{n}")).collect();
     let cluster = &story["cluster"];
     for (name, field) in [
         ("brokers", "brokers"),
@@ -88,7 +88,7 @@ impl Cluster {
     }
 
     pub(crate) fn view(&self) -> View {
-        self.world.view()
+        self.world.first().view()
     }
 
     pub(crate) fn partition(&self) -> PartitionView {
@@ -104,7 +104,7 @@ impl Cluster {
         self.partition().leader
     }
 
-    /// The coordinator of the main group.
+    /// The coordinator of the group.
     pub(crate) fn coordinator(&self) -> Option<BrokerId> {
         self.view().group.coordinator
     }
@@ -112,7 +112,7 @@ impl Cluster {
     /// A measure of the run, by its name in checkpoints.
     pub(crate) fn count(&self, name: &str) -> u64 {
         let measure = Measure::named(name).expect("the story's reader must know its figures");
-        measure.read(&self.world, None, None)
+        measure.read(self.world.first(), None, None)
     }
 
     /// The events from a moment on.
@@ -139,7 +139,7 @@ impl Cluster {
         longest.max(to.saturating_sub(last))
     }
 
-    /// Number of records that the main group has processed more than once.
+    /// Number of records that the group has processed more than once.
     pub(crate) fn processed_again(&self) -> usize {
         let mut seen: Vec<(PartitionId, u64)> = self.since(0).filter_map(processed).collect();
         let all = seen.len();

@@ -89,8 +89,8 @@ fn setup(story: &Value, steps: &[Value], names: &[String]) -> Result<Setup, Stri
     let mut setup = setup_of(story)?;
     // The story determines when preferred leaders are elected, not the setting; see `play`.
     setup.controller.auto_leader_rebalance = false;
-    setup.producers = 2;
-    setup.workload.keys.clear();
+    setup.topics[0].producers = 2;
+    setup.topics[0].workload.keys.clear();
     let producer = ProducerConfig {
         linger_us: 0,
         enable_idempotence: false,
@@ -98,14 +98,14 @@ fn setup(story: &Value, steps: &[Value], names: &[String]) -> Result<Setup, Stri
         request_timeout_us: PATIENCE - SECOND,
         max_block_us: PATIENCE,
         metadata_max_age_us: SECOND,
-        ..setup.producer.clone()
+        ..setup.topics[0].producer.clone()
     };
     let with = |acks| ProducerConfig {
         acks,
         ..producer.clone()
     };
     // Each producer sends the records of every second subject. The first subject id belongs to the group's name.
-    setup.own_producers = vec![(2, with(Acks::Leader)), (1, with(Acks::All))];
+    setup.topics[0].own_producers = vec![(2, with(Acks::Leader)), (1, with(Acks::All))];
     // An id may name a condition before its steps, such as a disabled feature. The condition applies from the start.
     let before_steps = std::iter::repeat_n(HEALTHY_AT, names.len() - steps.len());
     let times = before_steps.chain(
@@ -115,7 +115,7 @@ fn setup(story: &Value, steps: &[Value], names: &[String]) -> Result<Setup, Stri
     );
     for (name, at_us) in names.iter().zip(times) {
         for acks in ["1", "all"] {
-            setup.workload.listed.push(ListedEvent {
+            setup.topics[0].workload.listed.push(ListedEvent {
                 at_us,
                 key: format!("{name}/{acks}"),
                 value: acks.to_owned(),
@@ -174,7 +174,7 @@ fn changes(event: &Event) -> bool {
 /// Compares the acknowledged records, and the ones of them that were lost.
 fn compare_records(story: &Value, cluster: &Cluster, steps: &[Value], names: &[String], differences: &mut Vec<String>) {
     let in_column = |column| -> BTreeSet<String> {
-        let lines = cluster.world.ledger_lines(column, usize::MAX);
+        let lines = cluster.world.first().ledger_lines(column, usize::MAX);
         let texts = cluster.world.dictionary();
         lines
             .iter()

@@ -61,11 +61,11 @@ impl<'a> Player<'a> {
             _ => return Err("more than one topic".to_owned()),
         };
         let mut setup = Setup::new(1, name);
-        setup.topic.partitions = u16::try_from(partitions).map_err(|_| "so many partitions")?;
+        setup.topics[0].partitions = u16::try_from(partitions).map_err(|_| "so many partitions")?;
         (setup.controllers, setup.combined) = (3, true);
-        (setup.producers, setup.consumers) = (1, 0);
-        setup.topic.replication_factor = 1;
-        (setup.producers_start_us, setup.consumers_start_us) = (1_000 * MS, 1_000 * MS);
+        (setup.topics[0].producers, setup.groups[0].consumers) = (1, 0);
+        setup.topics[0].replication_factor = 1;
+        (setup.topics[0].producers_start_us, setup.groups[0].consumers_start_us) = (1_000 * MS, 1_000 * MS);
         if let Some(brokers) = story["cluster"]["brokers"].as_u64() {
             setup.brokers = u8::try_from(brokers).map_err(|_| "so many brokers")?;
         }

@@ -4,7 +4,7 @@
 use partitura_engine::application::NeverRead;
 use partitura_engine::base::{ErrorCode, Micros};
 use partitura_engine::scenario::{Readings, write_action};
-use partitura_engine::world::{GroupReads, NotDone, World};
+use partitura_engine::world::{Command, Focus, GroupReads, NotDone, Scope, Selection, World};
 use serde::Serialize;
 
 /// The results, in the order of the output. `docs/run.md` explains each of them.
@@ -104,7 +104,7 @@ pub(super) struct GroupPartition {
 }
 
 impl Outcome {
-    pub(super) fn of(world: &World) -> Self {
+    pub(super) fn of(world: Focus) -> Self {
         let mut readings = Readings::of(world);
         let mut read = |name| readings.named(name, None);
         let groups: Vec<Group> = world.group_reads().iter().map(Group::of).collect();
@@ -119,6 +119,15 @@ impl Outcome {
                 longest
             }
         });
+        let is_first = world.address(Scope::Topic).is_none();
+        let not_done = || {
+            world
+                .not_done()
+                .iter()
+                .filter(|one| topic_of(&one.command, &world) == world.topic().name)
+        };
+        let refused = |all: &mut dyn Iterator<Item = &NotDone>| all.filter_map(Request::of).count() as u64;
+        let unlisted = world.refused_requests() - refused(&mut world.not_done().iter());
         Self {
             lost: read("lost"),
             stored_twice: read("duplicated"),
@@ -128,15 +137,15 @@ impl Outcome {
             skipped_by_reset: sum(|group| group.skipped_by_reset),
             processed_again: sum(|group| group.processed_again),
             longest_unwritable: longest,
-            slowest_acknowledgement: world.trace().ledger().slowest_ack().map(|ack| Slowest {
+            slowest_acknowledgement: world.writes().ledger.slowest_ack().map(|ack| Slowest {
                 partition: ack.partition,
                 waited_us: ack.waited_us(),
                 sent_us: ack.sent_us,
             }),
             dead_letters: read("dead_letters"),
-            all_refused_requests: read("refused_requests"),
-            refused_requests: world.not_done().iter().filter_map(Request::of).collect(),
-            actions_without_effect: world.not_done().iter().filter_map(Action::of).collect(),
+            all_refused_requests: refused(&mut not_done()) + if is_first { unlisted } else { 0 },
+            refused_requests: not_done().filter_map(Request::of).collect(),
+            actions_without_effect: not_done().filter_map(Action::of).collect(),
             dropped_before_send: read("dropped"),
             given_up_by_share_groups: read("share_rejected") + read("share_archived"),
             record_limit_reached: world.is_record_limit_reached(),
@@ -145,8 +154,19 @@ impl Outcome {
     }
 }
 
-fn refused_because(world: &World) -> Vec<Refused> {
-    let counters = world.trace().counters();
+/// The topic under which a command is listed: its own, that of its group, or else the first.
+fn topic_of<'w>(command: &Command, world: &'w World) -> &'w str {
+    let (name, action) = command.split();
+    let named = |scope| name.filter(|_| action.fact().scope() == scope).map(str::to_owned);
+    let selection = Selection {
+        topic: named(Scope::Topic),
+        group: named(Scope::Group),
+    };
+    &world.focus(&selection).topic().name
+}
+
+fn refused_because(world: Focus) -> Vec<Refused> {
+    let counters = world.writes();
     let answered = counters.failed_by_error.iter().map(|(error, records)| Refused {
         reason: error.name(),
         by: match error {
@@ -171,7 +191,7 @@ fn refused_because(world: &World) -> Vec<Refused> {
 }
 
 impl Unwritable {
-    pub(super) fn of(world: &World, partition: u16) -> Option<Self> {
+    pub(super) fn of(world: Focus, partition: u16) -> Option<Self> {
         let outage = world.longest_outage(partition)?;
         Some(Self {
             partition,

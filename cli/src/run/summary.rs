@@ -3,7 +3,7 @@
 use super::outcome::{Outcome, Unwritable};
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::{Measure, Readings, Scenario, notes};
-use partitura_engine::world::World;
+use partitura_engine::world::{Focus, World};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -16,6 +16,18 @@ pub(super) struct Summary {
     pub(super) until_us: Micros,
     /// Effects of the settings that are not obvious.
     pub(super) notes: Vec<String>,
+    pub(super) events: u64,
+    /// In hexadecimal, because JavaScript would round such a large number.
+    pub(super) digest: String,
+    #[serde(flatten)]
+    pub(super) first: Topic,
+    pub(super) more_topics: Vec<Topic>,
+}
+
+/// The summary of a topic and its first group.
+#[derive(Debug, Serialize)]
+pub(super) struct Topic {
+    pub(super) topic: String,
     /// Records that `send()` accepted.
     pub(super) produced: u64,
     pub(super) acknowledged: u64,
@@ -29,9 +41,7 @@ pub(super) struct Summary {
     /// Records between the committed offsets and the high watermarks.
     pub(super) lag: u64,
     pub(super) partitions: Vec<Partition>,
-    pub(super) events: u64,
-    /// In hexadecimal, because JavaScript would round such a large number.
-    pub(super) digest: String,
+
     #[serde(flatten)]
     pub(super) outcome: Outcome,
     /// All measures that a checkpoint can use, with the names from `scenarios/README.md`.
@@ -58,6 +68,21 @@ pub(super) struct Partition {
 
 impl Summary {
     pub(super) fn of(scenario: &Scenario, world: &World) -> Self {
+        Self {
+            scenario: scenario.id.clone(),
+            seed: scenario.setup.seed,
+            until_us: world.now(),
+            notes: notes(&scenario.setup),
+            events: world.trace().count(),
+            digest: format!("{:016x}", world.trace().digest()),
+            first: Topic::of(world.first()),
+            more_topics: world.topics().skip(1).map(Topic::of).collect(),
+        }
+    }
+}
+
+impl Topic {
+    fn of(world: Focus) -> Self {
         let mut readings = Readings::of(world);
         let partitions = world.view().partitions.into_iter().map(|row| {
             let mut read = |name| readings.named(name, Some(row.index));
@@ -79,10 +104,7 @@ impl Summary {
         let partitions = partitions.collect();
         let mut read = |name| readings.named(name, None);
         Self {
-            scenario: scenario.id.clone(),
-            seed: scenario.setup.seed,
-            until_us: world.now(),
-            notes: notes(&scenario.setup),
+            topic: world.topic().name.clone(),
             produced: read("sent"),
             acknowledged: read("acknowledged"),
             failed: read("failed"),
@@ -91,8 +113,7 @@ impl Summary {
             out_of_order: read("out_of_order"),
             lag: read("lag"),
             partitions,
-            events: world.trace().count(),
-            digest: format!("{:016x}", world.trace().digest()),
+
             outcome: Outcome::of(world),
             observables: Measure::of_run(world).into_iter().collect(),
         }

@@ -1,7 +1,7 @@
 //! The summary of a run, as text: sums, partitions, and the main results.
 
 use super::outcome::{Group, Outcome, Refused};
-use super::summary::{Partition, Summary};
+use super::summary::{Partition, Summary, Topic};
 use crate::table;
 use anstyle::{AnsiColor, Style};
 use partitura_engine::base::Micros;
@@ -23,16 +23,25 @@ pub(super) fn of(summary: &Summary) -> String {
     for note in &summary.notes {
         text.push_str(&format!("note: {note}\n"));
     }
-    let answers = answers(&summary.outcome, &summary.partitions);
-    format!(
-        "{text}\n{}\n{}\n{}",
-        sums(summary),
-        partitions(summary),
-        listed(&answers)
-    )
+    let of_run = aligned(&[
+        ("events", summary.events.to_string()),
+        ("trace digest", summary.digest.clone()),
+    ]);
+    let section = |topic: &Topic, more: &str| {
+        let answers = listed(&answers(&topic.outcome, &topic.partitions));
+        format!("\n{}{more}\n{}\n{answers}", sums(topic), partitions(topic))
+    };
+    if summary.more_topics.is_empty() {
+        return text + &section(&summary.first, &of_run);
+    }
+    text += &format!("\n{of_run}");
+    for topic in [&summary.first].into_iter().chain(&summary.more_topics) {
+        text += &format!("\n== topic {} ==\n{}", topic.topic, section(topic, ""));
+    }
+    text
 }
 
-fn sums(summary: &Summary) -> String {
+fn sums(summary: &Topic) -> String {
     let slowest = summary.outcome.slowest_acknowledgement.as_ref();
     let sums = [
         ("records produced", summary.produced.to_string()),
@@ -46,15 +55,17 @@ fn sums(summary: &Summary) -> String {
             "slowest ack",
             slowest.map_or_else(|| "none".to_owned(), |ack| millis(ack.waited_us)),
         ),
-        ("events", summary.events.to_string()),
-        ("trace digest", summary.digest.clone()),
     ];
+    aligned(&sums)
+}
+
+fn aligned(sums: &[(&str, String)]) -> String {
     sums.iter()
         .map(|(name, value)| format!("{name:<18}  {value:>16}\n"))
         .collect()
 }
 
-fn partitions(summary: &Summary) -> String {
+fn partitions(summary: &Topic) -> String {
     let head = [
         "partition",
         "leader",

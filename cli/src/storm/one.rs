@@ -63,11 +63,11 @@ fn describe(storm: &Storm, bug: Option<Bug>) -> String {
         setup.brokers,
         setup.controllers,
         if setup.combined { " in them" } else { "" },
-        setup.topic.partitions,
-        setup.topic.replication_factor,
+        setup.topics[0].partitions,
+        setup.topics[0].replication_factor,
         setup.broker.min_insync_replicas,
-        setup.producer.acks.as_str(),
-        if setup.producer.is_idempotent() {
+        setup.topics[0].producer.acks.as_str(),
+        if setup.topics[0].producer.is_idempotent() {
             ", idempotent"
         } else {
             ""
@@ -80,11 +80,12 @@ fn describe(storm: &Storm, bug: Option<Bug>) -> String {
     };
     let _ = writeln!(
         text,
-        "{} consumers, group.protocol={}, commit={}, failure.policy={}, more.groups={}, share.groups={}, queue.workers={}",
-        setup.consumers,
+        "{} consumers, group.protocol={}, commit={}, failure.policy={}, more.topics={}, more.groups={}, share.groups={}, queue.workers={}",
+        setup.groups[0].consumers,
         written("group.protocol"),
         written("commit"),
         written("failure.policy"),
+        written("more.topics"),
         written("more.groups"),
         written("share.groups"),
         written("queue.workers"),

@@ -54,7 +54,10 @@ config! {
         /// skip: the record is skipped, and lost. in-place: it tries again after each delay, while later records wait
         /// and max.poll.interval.ms runs. retry-topics: the record goes to a retry topic for each delay, and later
         /// records overtake it.
-        #[setting(940, "failure.policy", Consumers, Choice(&["stop", "skip", "in-place", "retry-topics"]))]
+        #[setting(
+            940, "failure.policy", Consumers, Choice(&["stop", "skip", "in-place", "retry-topics"]),
+            inherited(false)
+        )]
         pub policy: FailurePolicy = FailurePolicy::Stop,
         /// The waits before the second attempt, the third, and so on: 1000,5000,30000. exponential:1000:3:4 means four
         /// waits from 1 000 ms on, each three times the one before. With retry-topics, each wait has its own topic.

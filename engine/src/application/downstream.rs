@@ -1,8 +1,8 @@
-//! The systems behind all consumers that are not Kafka: the service that processing calls, the sink that it writes to,
+//! The systems behind a group that are not Kafka: the service that processing calls, the sink that it writes to,
 //! and the store of keys in retry.
 
-use super::{Handled, KeysInRetry, Poison, Sink};
-use crate::base::{KeyId, Offset, PartitionId, Random};
+use super::{Handled, KeysInRetry, Poison, Sink, SinkFigures};
+use crate::base::{KeyId, Offset, PartitionId, Random, grown};
 use crate::config::config;
 use crate::log::{FailureWhy, Record};
 
@@ -24,13 +24,22 @@ config! {
         /// Records that always fail: key:goal-42 for all about goal-42, offset:1:17 for the one at offset 17 of
         /// partition 1. Several have commas between them; none is for none. With crash: in front, such a record kills
         /// the process.
-        #[setting(910, "poison", Consumers, form::<Vec<Poison>>(), live(rules => Command::Poison(rules)))]
+        #[setting(
+            910, "poison", Consumers, form::<Vec<Poison>>(),
+            live(rules => Command::Poison(rules)), inherited(false)
+        )]
         pub poison: Vec<Poison> = Vec::new(),
         /// Percentage of processing attempts that fail at random. Another attempt may succeed.
-        #[setting(920, "failure.percent", Consumers, number(0, 100), live(n => Command::FailurePercent(n)))]
+        #[setting(
+            920, "failure.percent", Consumers, number(0, 100),
+            live(n => Command::FailurePercent(n)), inherited(false)
+        )]
         pub failure_percent: u8 = 0,
         /// The service that the application calls. While it is down, every attempt fails.
-        #[setting(930, "downstream", Consumers, Choice(&["up", "down"]), live(down => Command::Downstream { down }))]
+        #[setting(
+            930, "downstream", Consumers, Choice(&["up", "down"]),
+            live(down => Command::Downstream { down }), inherited(false)
+        )]
         pub down: bool = false,
         /// Whether the sink behind the application recognises repeated records, so that they have no second effect.
         /// That needs a lookup for each record, and memory for all of them.
@@ -49,8 +58,10 @@ pub struct Downstream {
     poison_places: Vec<(u16, Offset, bool)>,
     /// Keys with records in retry topics.
     pub keys: KeysInRetry,
-    /// Sink and progress by application. The main group's is the first.
-    groups: Vec<(Sink, Handled)>,
+    /// The progress of the application, in all partitions that it reads.
+    pub handled: Handled,
+    /// One for each topic of `group.topics`, because each topic numbers its records for itself.
+    sinks: Vec<Sink>,
 }
 
 impl Downstream {
@@ -119,32 +130,19 @@ impl Downstream {
         }
     }
 
-    /// Applies the effects of records to the sink. `forgets` is a built-in mistake
+    /// Applies the effects of records to the sink of a subscribed topic. `forgets` is a built-in mistake
     /// ([`crate::node::Bug::DedupForgets`]).
     #[inline]
-    pub fn apply(&mut self, application: u8, records: &[Record], forgets: bool) {
+    pub fn apply(&mut self, subscription: usize, records: &[Record], forgets: bool) {
         let dedup = self.dedup && !forgets;
-        let (sink, _) = self.group_mut(application);
+        let sink = grown(&mut self.sinks, subscription);
         for record in records {
             sink.apply(record.subject, record.sequence, dedup);
         }
     }
 
-    /// The progress of an application.
-    pub fn handled(&mut self, application: u8) -> &mut Handled {
-        &mut self.group_mut(application).1
-    }
-
-    /// Sink and progress of an application; `None` before its first record.
-    pub fn group(&self, application: u8) -> Option<&(Sink, Handled)> {
-        self.groups.get(usize::from(application))
-    }
-
-    fn group_mut(&mut self, application: u8) -> &mut (Sink, Handled) {
-        let index = usize::from(application);
-        if index >= self.groups.len() {
-            self.groups.resize_with(index + 1, Default::default);
-        }
-        &mut self.groups[index]
+    /// The counters of the sink of a subscribed topic, by its index in `group.topics`.
+    pub fn figures(&self, subscription: usize) -> SinkFigures {
+        self.sinks.get(subscription).map(Sink::figures).unwrap_or_default()
     }
 }

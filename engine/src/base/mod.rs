@@ -6,6 +6,7 @@ mod chunked;
 mod dictionary;
 mod error;
 mod group;
+mod grown;
 mod id;
 mod intervals;
 pub mod murmur2;
@@ -20,6 +21,7 @@ pub(crate) use chunked::Chunked;
 pub use dictionary::{Dictionary, KeyId, ValueId};
 pub use error::ErrorCode;
 pub use group::{InstanceId, MemberId, MemberState, ServerAssignor, Subscription};
+pub(crate) use grown::grown;
 pub use id::{
     BrokerEpoch, BrokerId, BrokerList, BrokerSet, EventId, GroupId, LeaderEpoch, Micros, NodeId, Offset, PartitionId,
     ProducerEpoch, ProducerId, QuorumEpoch, Sequence, TopicId,

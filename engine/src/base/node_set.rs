@@ -4,68 +4,78 @@ use crate::base::NodeId;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
+/// A kind of node that a set can hold.
+pub(crate) struct NodeKind {
+    /// The letters before a node's number.
+    pub(crate) prefix: &'static str,
+    pub(crate) node: fn(u8) -> NodeId,
+    /// The highest number with a bit of its own.
+    pub(crate) most: u8,
+}
+
 /// A set of nodes, such as `b1,b3`, or `p` for all producers. Consumers from number 64 on share one bit. A consumer's
 /// relay always belongs to the same sets.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct NodeSet {
-    controllers: u8,
-    brokers: u16,
-    producers: u16,
-    consumers: u64,
-    share_consumers: u16,
-}
+pub struct NodeSet([u64; 2]);
 
 impl NodeSet {
     /// All nodes.
-    pub const ALL: Self = Self {
-        controllers: u8::MAX,
-        brokers: u16::MAX,
-        producers: u16::MAX,
-        consumers: u64::MAX,
-        share_consumers: u16::MAX,
-    };
+    pub const ALL: Self = Self([u64::MAX; 2]);
 
-    /// A set with one node.
+    /// If one prefix begins with another, the longer one comes first: `ctrl` before `c`.
+#[rustfmt::skip]
+    pub(crate) const KINDS: &[NodeKind] = &[
+        NodeKind { prefix: "ctrl", node: NodeId::Controller, most: 8 },
+        NodeKind { prefix: "b", node: NodeId::Broker, most: 16 },
+        NodeKind { prefix: "p", node: NodeId::Producer, most: 24 },
+        NodeKind { prefix: "c", node: NodeId::Consumer, most: 64 },
+        NodeKind { prefix: "s", node: NodeId::ShareConsumer, most: 16 },
+    ];
+
+    /// A set with one node. Empty for the user, the work queue and its workers, which cannot be cut off.
+    #[inline]
     pub fn only(node: NodeId) -> Self {
-        [node].into_iter().collect()
+        let bit = |number: u8, most: u8| 1u64 << (number.clamp(1, most) - 1);
+        Self(match node {
+            NodeId::User | NodeId::Queue | NodeId::Worker(_) => [0, 0],
+            NodeId::Controller(n) => [bit(n, 8), 0],
+            NodeId::Broker(n) => [bit(n, 16) << 8, 0],
+            NodeId::Producer(n) => [bit(n, 24) << 24, 0],
+            NodeId::ShareConsumer(n) => [bit(n, 16) << 48, 0],
+            NodeId::Consumer(n) | NodeId::Relay(n) => [0, bit(n, 64)],
+        })
     }
 
-    /// Whether the set contains the node. Never true for the user, the work queue and its workers.
+    /// Whether the set contains the node.
     pub fn contains(self, node: NodeId) -> bool {
-        let has = |bits: u64, number: u8, most: u8| bits & (1 << number.saturating_sub(1).min(most)) != 0;
-        match node {
-            NodeId::User | NodeId::Queue | NodeId::Worker(_) => false,
-            NodeId::Controller(n) => has(self.controllers.into(), n, 7),
-            NodeId::Broker(n) => has(self.brokers.into(), n, 15),
-            NodeId::Producer(n) => has(self.producers.into(), n, 15),
-            NodeId::Consumer(n) | NodeId::Relay(n) => has(self.consumers, n, 63),
-            NodeId::ShareConsumer(n) => has(self.share_consumers.into(), n, 15),
-        }
+        let node = Self::only(node);
+        self.0[0] & node.0[0] != 0 || self.0[1] & node.0[1] != 0
     }
 
     /// All nodes of both sets.
+    #[inline]
     pub fn union(self, other: Self) -> Self {
-        Self {
-            controllers: self.controllers | other.controllers,
-            brokers: self.brokers | other.brokers,
-            producers: self.producers | other.producers,
-            consumers: self.consumers | other.consumers,
-            share_consumers: self.share_consumers | other.share_consumers,
-        }
+        Self([self.0[0] | other.0[0], self.0[1] | other.0[1]])
     }
 
     /// Adds a node.
     #[inline]
     pub fn add(&mut self, node: NodeId) {
-        let bit = |number: u8, most: u8| 1u64 << number.saturating_sub(1).min(most);
-        match node {
-            NodeId::User | NodeId::Queue | NodeId::Worker(_) => {}
-            NodeId::Controller(n) => self.controllers |= bit(n, 7) as u8,
-            NodeId::Broker(n) => self.brokers |= bit(n, 15) as u16,
-            NodeId::Producer(n) => self.producers |= bit(n, 15) as u16,
-            NodeId::Consumer(n) | NodeId::Relay(n) => self.consumers |= bit(n, 63),
-            NodeId::ShareConsumer(n) => self.share_consumers |= bit(n, 15) as u16,
+        *self = self.union(Self::only(node));
+    }
+
+    /// The nodes, kind after kind. The number 0 stands for all nodes of its kind.
+    pub fn parts(self) -> Vec<NodeId> {
+        let mut parts = Vec::new();
+        for kind in Self::KINDS {
+            let nodes = (1..=kind.most).map(kind.node).filter(|node| self.contains(*node));
+            if nodes.clone().count() == usize::from(kind.most) {
+                parts.push((kind.node)(0));
+            } else {
+                parts.extend(nodes);
+            }
         }
+        parts
     }
 }
 
@@ -73,13 +83,9 @@ impl NodeSet {
 /// digests stay the same.
 impl Hash for NodeSet {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        let Self {
-            controllers,
-            brokers,
-            producers,
-            consumers,
-            share_consumers,
-        } = *self;
+        let [others, consumers] = self.0;
+        let (controllers, brokers) = (others as u8, (others >> 8) as u16);
+        let (producers, share_consumers) = ((others >> 24) as u16, (others >> 48) as u16);
         controllers.hash(state);
         brokers.hash(state);
         producers.hash(state);
@@ -104,31 +110,11 @@ impl fmt::Display for NodeSet {
         if *self == Self::ALL {
             return f.write_str("all");
         }
-        let kinds = [
-            ("ctrl", u64::from(self.controllers), u64::from(u8::MAX), 8u8),
-            ("b", u64::from(self.brokers), u64::from(u16::MAX), 16),
-            ("p", u64::from(self.producers), u64::from(u16::MAX), 16),
-            ("c", self.consumers, u64::MAX, 64),
-            ("s", u64::from(self.share_consumers), u64::from(u16::MAX), 16),
-        ];
-        let mut first = true;
-        for (prefix, bits, all, most) in kinds {
-            let numbers = (1..=most).filter(|n| bits & (1 << (n - 1)) != 0).map(Some);
-            let whole = (bits == all).then_some(None);
-            let shown: Vec<Option<u8>> = if bits == all {
-                whole.into_iter().collect()
-            } else {
-                numbers.collect()
-            };
-            for number in shown {
-                let comma = if first { "" } else { "," };
-                first = false;
-                write!(f, "{comma}{prefix}")?;
-                if let Some(number) = number {
-                    write!(f, "{number}")?;
-                }
-            }
-        }
-        Ok(())
+        let name = |node: NodeId| match node.number() {
+            0 => node.to_string().replace('0', ""),
+            _ => node.to_string(),
+        };
+        let names: Vec<String> = self.parts().into_iter().map(name).collect();
+        f.write_str(&names.join(","))
     }
 }

@@ -14,7 +14,8 @@ config! {
         #[setting(
             60, "min.insync.replicas", Topic, number(1, Limits::MAX_BROKERS as u64),
             live(n => Command::MinInsyncReplicas(n)),
-            then(|setup| setup.controller.min_insync_replicas = setup.broker.min_insync_replicas)
+            then(|setup| setup.controller.min_insync_replicas = setup.broker.min_insync_replicas),
+            per_topic(min_insync_replicas)
         )]
         pub min_insync_replicas: u8 = 1,
         /// Largest batch that a broker accepts, in bytes. Larger batches need more memory on brokers and consumers.

@@ -6,8 +6,9 @@ use super::snapshot::Change;
 use super::violation::{Broken, Violation};
 use crate::base::{BrokerId, EventId, NodeId, NodeSet, PartitionId};
 use crate::broker::{Broker, Replica};
+use crate::producer::ProducerConfig;
 use crate::trace::Event;
-use crate::world::World;
+use crate::world::{Focus, World};
 
 /// A condition that must always hold.
 pub(super) trait Invariant {
@@ -22,6 +23,33 @@ pub(super) trait Invariant {
 impl<F: FnMut(&Moment) -> Result<(), Broken>> Invariant for F {
     fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
         self(moment)
+    }
+}
+
+/// A condition that must hold for one group's work on one topic.
+pub(super) trait GroupInvariant {
+    /// As [`Invariant::check`].
+    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken>;
+}
+
+/// Checks a rule for each topic and group whose settings promise it, with a memory for each.
+pub(super) struct EachGroup<T>(Vec<((usize, usize), T)>);
+
+impl<T: GroupInvariant + Default> EachGroup<T> {
+    pub(super) fn new(world: &World, holds: fn(Focus) -> bool) -> Box<Self> {
+        let holding = world.topics().flat_map(Focus::groups).filter(|focus| holds(*focus));
+        Box::new(Self(
+            holding
+                .map(|focus| ((focus.topic, focus.group), T::default()))
+                .collect(),
+        ))
+    }
+}
+
+impl<T: GroupInvariant> Invariant for EachGroup<T> {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        let mut rules = self.0.iter_mut();
+        rules.try_for_each(|((topic, group), rule)| rule.check(moment, moment.world.on(*topic, *group)))
     }
 }
 
@@ -41,9 +69,13 @@ impl Moment<'_> {
         self.world.names().partition(partition)
     }
 
-    /// Whether the event belongs to the main group's application, including its retry topics.
-    pub(super) fn is_main(&self, event: &Event) -> bool {
-        self.world.account_of(event.node) == Some(0)
+    /// The settings of a producer, or those of the producers that a relay is a copy of.
+    pub(super) fn producer(&self, node: NodeId) -> &ProducerConfig {
+        let (world, setup) = (self.world, self.world.setup());
+        let topic = world
+            .topic_of(node)
+            .or_else(|| Some(setup.topics_of(world.application_of(node)?)[0]));
+        &setup.topics[topic.unwrap_or(0)].producer
     }
 
     /// The events of the step.
@@ -80,7 +112,7 @@ impl Checker {
     pub(super) fn new(world: &World) -> Self {
         Self {
             history: History::new(world.setup()),
-            invariants: invariant::all(world.setup()),
+            invariants: invariant::all(world),
             seen: 0,
         }
     }

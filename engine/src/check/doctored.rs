@@ -1,6 +1,6 @@
 //! Worlds with deliberate errors, to test that the invariants notice them.
 
-use super::{Checker, Invariant, Moment};
+use super::{Checker, GroupInvariant, Invariant, Moment};
 use crate::base::{BrokerId, EventId, KeyId, NodeId, NodeSet, Offset, PartitionId};
 use crate::broker::Replica;
 use crate::log::{Batch, LogEntry, Record};
@@ -36,13 +36,13 @@ impl Patient {
 
     fn setup() -> Setup {
         let mut setup = Setup::new(7, "patient");
-        setup.topic.partitions = 1;
+        setup.topics[0].partitions = 1;
         setup.broker.min_insync_replicas = 2;
         setup.controller.min_insync_replicas = 2;
         setup.broker.groups.offsets_topic_partitions = 1;
         setup.broker.groups.initial_rebalance_delay_us = 0;
-        setup.workload.keys = vec!["a".to_owned(), "b".to_owned()];
-        setup.workload.rate = Rate {
+        setup.topics[0].workload.keys = vec!["a".to_owned(), "b".to_owned()];
+        setup.topics[0].workload.rate = Rate {
             per_second: 50,
             bursts: Vec::new(),
         };
@@ -59,12 +59,12 @@ impl Patient {
                 panic!("a healthy cluster: {violation}");
             }
         }
-        assert!(world.trace().counters().acknowledged > 20, "it does something");
+        assert!(world.first().writes().acknowledged > 20, "it does something");
         Self { world, checker }
     }
 
     pub(crate) fn partition(&self) -> PartitionId {
-        self.world.topic_id().unwrap().partition_at(0)
+        self.world.first().topic_id().unwrap().partition_at(0)
     }
 
     pub(crate) fn leader(&self) -> BrokerId {
@@ -122,7 +122,7 @@ impl Patient {
     /// A consumer that owns the partition, and the next offset that it will process.
     pub(crate) fn reader(&self) -> (NodeId, Offset) {
         let partition = self.partition();
-        let group = self.world.setup().consumer.group.clone();
+        let group = self.world.setup().groups[0].consumer.group.clone();
         let mut readers = self.world.consumers_of(&group).filter_map(|(number, consumer)| {
             let owned = consumer.owned().find(|owned| owned.partition == partition)?;
             Some((NodeId::Consumer(number), owned.processed))
@@ -144,7 +144,7 @@ impl Patient {
     /// Records a committed offset of the group.
     pub(crate) fn committed(&mut self, offset: Offset) {
         let partition = self.partition();
-        let group = self.world.setup().consumer.group.clone();
+        let group = self.world.setup().groups[0].consumer.group.clone();
         for broker in (1..=3).map(BrokerId) {
             if self
                 .world
@@ -165,6 +165,11 @@ impl Patient {
             touched: NodeSet::ALL,
         };
         invariant.check(&moment).err().map(|broken| broken.message)
+    }
+
+    /// The same for a rule about the group.
+    pub(super) fn finding_of_group(&self, rule: &mut dyn GroupInvariant) -> Option<String> {
+        self.finding(&mut |moment: &Moment| rule.check(moment, moment.world.first()))
     }
 
     /// Records an event that has not happened.

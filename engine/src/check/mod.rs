@@ -14,7 +14,7 @@ mod snapshot;
 pub mod storm;
 mod violation;
 
-use checker::{Checker, Invariant, Moment};
+use checker::{Checker, GroupInvariant, Invariant, Moment};
 use history::PartitionHistory;
 pub use storm::Storm;
 use violation::Broken;

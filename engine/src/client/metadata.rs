@@ -134,13 +134,13 @@ impl Metadata {
     /// Stores the metadata of a response, unless they are older than the stored ones. In KRaft all partitions of an
     /// image are as old as its offset, so no leader epoch goes back (KIP-320, `Metadata.updateLatestMetadata`).
     ///
-    /// A response counts as new if leader epochs of `topic` have changed or, without a topic, if the image is newer.
-    pub(crate) fn update(&mut self, image: Arc<MetadataImage>, topic: Option<&str>) {
+    /// A response counts as new if leader epochs of `topics` have changed or, without topics, if the image is newer.
+    pub(crate) fn update(&mut self, image: Arc<MetadataImage>, topics: Option<&[Arc<str>]>) {
         self.refresh.is_requested = false;
         let known = self.image();
-        let is_news = match topic {
+        let is_news = match topics {
             None => known.is_none_or(|known| image.offset > known.offset),
-            Some(topic) => image.topic(topic).is_some_and(|(topic, _)| {
+            Some(names) => names.iter().filter_map(|name| image.topic(name)).any(|(topic, _)| {
                 let known_epoch = |id| Some(known?.partitions.get(&id)?.leader_epoch);
                 let mut partitions = image.partitions_of(topic);
                 partitions.any(|(id, state)| known_epoch(id) != Some(state.leader_epoch))
@@ -162,9 +162,31 @@ impl Metadata {
     }
 
     /// The topic's id and number of partitions. A topic without partitions is about to be created.
-    pub(crate) fn topic(&self, name: &str) -> Option<(TopicId, u16)> {
+    fn topic(&self, name: &str) -> Option<(TopicId, u16)> {
         let (id, state) = self.image()?.topic(name)?;
         (state.partitions > 0).then_some((id, state.partitions))
+    }
+
+    /// Returns whether all these topics exist.
+    pub(crate) fn knows(&self, names: &[Arc<str>]) -> bool {
+        names.iter().all(|name| self.topic(name).is_some())
+    }
+
+    /// The ids of these topics, ascending, and the number of all their partitions. `None` until all topics exist.
+    pub(crate) fn subscribed(&self, names: &[Arc<str>]) -> Option<(Arc<[TopicId]>, u16)> {
+        let (mut topics, mut all) = (Vec::new(), 0);
+        for name in names {
+            let (topic, partitions) = self.topic(name)?;
+            topics.insert(topics.partition_point(|before| *before < topic), topic);
+            all += partitions;
+        }
+        Some((topics.into(), all))
+    }
+
+    /// The index of a subscribed topic in `names`.
+    pub(crate) fn place_of(&self, topic: TopicId, names: &[Arc<str>]) -> usize {
+        let is_it = |place: &usize| self.topic(&names[*place]).is_some_and(|(id, _)| id == topic);
+        (1..names.len()).find(is_it).unwrap_or(0)
     }
 
     /// Chooses a broker for a request that any broker can answer. If no live broker can be reached, the result is one

@@ -14,10 +14,15 @@ config! {
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct ConsumerConfig as consumer_settings {
         /// Name of the group. Its hash picks a partition of __consumer_offsets, whose leader coordinates the group.
-        #[setting(140, "group.id", Group, Name)]
+        #[setting(140, "group.id", Group, Name, inherited(false))]
         pub group: GroupId = "readers".into(),
-        /// Topic that it subscribes to.
-        pub topic: Arc<str> = "".into(),
+        /// The topics that the group reads. Empty is for the first topic. The group shares out the partitions of all of
+        /// them together, so one rebalance concerns them all.
+        #[setting(
+            145, "group.topics", Group, form::<Vec<Arc<str>>>(),
+            then(Setup::share_client_settings), inherited(false)
+        )]
+        pub topics: Vec<Arc<str>> = Vec::new(),
         /// How members share the partitions. classic: all join again, and one of them assigns the partitions. consumer
         /// (KIP-848): the coordinator assigns them, and only partitions that move stop. Such a partition has no owner
         /// for up to two heartbeats.
@@ -95,10 +100,8 @@ config! {
         pub role: Role = Role::Main,
         /// The application's own settings.
         pub application: ApplicationConfig = ApplicationConfig::default(),
-        /// Number of the application that its side effects are counted for; 0 is that of the main group.
-        pub account: u8 = 0,
-        /// Topic that the application reads, or that its retry topics belong to.
-        pub main_topic: Arc<str> = "".into(),
+        /// Topic that the records in its retry topics come from.
+        pub original_topic: Arc<str> = "".into(),
     }
 }
 
@@ -130,8 +133,8 @@ impl ConsumerConfig {
     #[must_use]
     pub fn new(topic: &str) -> Self {
         Self {
-            topic: topic.into(),
-            main_topic: topic.into(),
+            topics: vec![topic.into()],
+            original_topic: topic.into(),
             ..Self::default()
         }
     }

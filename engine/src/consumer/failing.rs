@@ -99,8 +99,9 @@ impl Consumer {
                 .keys
                 .leave(key, (hand.record.subject, hand.record.sequence));
         }
-        let handled = ctx.downstream.handled(self.config.account);
-        handled.done(hand.partition, hand.offset..hand.offset + 1);
+        ctx.downstream
+            .handled
+            .done(hand.partition, hand.offset..hand.offset + 1);
         self.pass(hand);
     }
 

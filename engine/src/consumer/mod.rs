@@ -127,7 +127,7 @@ impl Consumer {
             Input::Command(NodeCommand::Redrive(only)) => self.redrive(only, ctx),
             Input::Command(NodeCommand::Stall(stalled)) => self.stall(stalled, ctx),
             Input::Command(NodeCommand::Slow(processing_us)) => self.application.pace.processing_us = processing_us,
-            Input::Command(NodeCommand::Seek(seek)) => self.seek(seek),
+            Input::Command(NodeCommand::Seek(to, topic)) => self.seek(to, topic),
             Input::Handover(Handover::Sent { ticket, stored }) => self.on_sent_on(ticket, stored, ctx),
             Input::Message { .. } | Input::Command(_) | Input::Handover(Handover::Send(_)) => return,
         }
@@ -158,12 +158,12 @@ impl Consumer {
     }
 
     fn on_metadata(&mut self, image: Arc<MetadataImage>, ctx: &mut Ctx) {
-        self.metadata.update(image, Some(&self.config.topic));
+        self.metadata.update(image, Some(&self.config.topics));
         self.metadata.expire_after(self.config.metadata_max_age_us, ctx);
         if let Some(image) = self.metadata.image() {
             self.fetcher.follow_leaders(image);
         }
-        match self.metadata.topic(&self.config.topic) {
+        match self.metadata.subscribed(&self.config.topics) {
             Some((_, partitions)) => self.membership.notice_partitions(partitions, ctx.cause()),
             None => self.metadata.request_update(),
         }
@@ -195,7 +195,7 @@ impl Consumer {
             return self.end(ctx);
         }
         self.metadata.refresh(&mut self.requests, ctx);
-        if self.metadata.topic(&self.config.topic).is_some() {
+        if self.metadata.knows(&self.config.topics) {
             self.coordinator
                 .find(&self.config.group, &self.metadata, &mut self.requests, ctx);
             self.send_heartbeat(ctx);

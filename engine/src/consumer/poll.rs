@@ -9,7 +9,7 @@ use super::sending_on::SendingOn;
 use super::state::Life;
 use super::stopped::Stopped;
 use crate::application::CommitStrategy;
-use crate::base::{Micros, Offset, PartitionId};
+use crate::base::{Micros, Offset, PartitionId, TopicId};
 use crate::log::LogEntry;
 use crate::node::Ctx;
 use crate::trace::Fact;
@@ -64,7 +64,7 @@ pub(super) struct Application {
     pub(super) auto: AutoCommit,
     pub(super) pace: Pace,
     /// Seeks to carry out in the next `poll()`.
-    pub(super) seeks: Vec<SeekTo>,
+    pub(super) seeks: Vec<(SeekTo, Option<TopicId>)>,
 }
 
 impl Application {

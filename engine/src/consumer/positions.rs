@@ -123,9 +123,7 @@ impl Consumer {
                 let offset = listed.base_offset;
                 // Otherwise the application has requested the reset (`seekToEnd`).
                 if owned.reset.is_none() {
-                    ctx.downstream
-                        .handled(self.config.account)
-                        .reset(listed.partition, offset);
+                    ctx.downstream.handled.reset(listed.partition, offset);
                 }
                 owned.seek(offset);
                 ctx.record(Fact::PositionSet {

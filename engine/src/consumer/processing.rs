@@ -52,10 +52,9 @@ impl Consumer {
         }
     }
 
-    /// Whether the record in hand is certain to be processed. Processing in the additional groups does not fail.
+    /// Whether the record in hand is certain to be processed.
     fn is_plain(&self, ctx: &Ctx) -> bool {
-        let can_fail = self.config.account == 0 && !ctx.downstream.is_calm();
-        self.config.role == Role::Main && self.application.failed.is_none() && !can_fail
+        self.config.role == Role::Main && self.application.failed.is_none() && ctx.downstream.is_calm()
     }
 
     fn start_record(&mut self, ctx: &mut Ctx) {
@@ -188,16 +187,15 @@ impl Consumer {
                 latency_us,
             });
             if counts {
-                ctx.count_partial(record.key, record.subject);
+                ctx.count_partial(owned.id, record.key, record.subject);
             }
             offset += 1;
         }
         owned.processed = offset;
+        let subscription = self.metadata.place_of(owned.id.topic, &self.config.topics);
         let forgets = ctx.has_bug(Bug::DedupForgets);
-        ctx.downstream.apply(self.config.account, records, forgets);
-        ctx.downstream
-            .handled(self.config.account)
-            .done(owned.id, first..offset);
+        ctx.downstream.apply(subscription, records, forgets);
+        ctx.downstream.handled.done(owned.id, first..offset);
     }
 
     /// Kills the process. It sends no requests and finishes nothing.

@@ -20,7 +20,7 @@ use std::sync::Arc;
 impl Consumer {
     /// Sends JoinGroup, once the coordinator is ready and the last automatic commit is done.
     pub(super) fn join(&mut self, ctx: &mut Ctx) {
-        let Some((topic, _)) = self.metadata.topic(&self.config.topic) else {
+        let Some((topics, _)) = self.metadata.subscribed(&self.config.topics) else {
             return;
         };
         if self.ready_coordinator(ctx.now()).is_none() || self.requests.is_waiting(Api::LeaveGroup) {
@@ -42,7 +42,7 @@ impl Consumer {
             session_timeout_us: self.config.session_timeout_us,
             rebalance_timeout_us: self.config.max_poll_interval_us,
             instance: self.membership.instance.clone(),
-            protocols: self.protocols(topic),
+            protocols: self.protocols(&topics),
             client_id: self.client_id.clone(),
         };
         self.ask_coordinator(RequestBody::JoinGroup(Box::new(join)), ctx);
@@ -59,12 +59,12 @@ impl Consumer {
 
     /// The member's assignors, each with the data for the group's leader: the partitions that the member owns, and
     /// their generation.
-    fn protocols(&self, topic: TopicId) -> Arc<[GroupProtocol]> {
+    fn protocols(&self, topics: &Arc<[TopicId]>) -> Arc<[GroupProtocol]> {
         let owned = || self.fetcher.owned.iter().map(|owned| owned.id).collect();
         let protocol = |strategy: &Strategy| GroupProtocol {
             name: strategy.name().into(),
             metadata: Subscription {
-                topics: [topic].into(),
+                topics: topics.clone(),
                 // Sticky is eager, so the member has revoked all partitions. It sends its last assignment instead.
                 owned: match strategy {
                     Strategy::Sticky => self.membership.assigned.clone(),
@@ -120,7 +120,7 @@ impl Consumer {
                 };
                 self.membership.shared_partitions = self
                     .metadata
-                    .topic(&self.config.topic)
+                    .subscribed(&self.config.topics)
                     .filter(|_| leads)
                     .map(|(_, partitions)| partitions);
                 self.sync(joined.generation, assignments, ctx);

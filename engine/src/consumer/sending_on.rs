@@ -82,7 +82,7 @@ impl Consumer {
             to,
             partition: headers.original_partition.index,
             record: hand.record,
-            headers: headers.sized(&self.config.main_topic),
+            headers: headers.sized(&self.config.original_topic),
         };
         sending.under_way.push(UnderWay {
             from: hand.partition,
@@ -145,9 +145,7 @@ impl Consumer {
         if done.relayed.to == Destination::Main {
             self.redriven(from, offset, ctx.now());
         }
-        ctx.downstream
-            .handled(self.config.account)
-            .done(from, offset..offset + 1);
+        ctx.downstream.handled.done(from, offset..offset + 1);
         if self.application.phase == Phase::Flushing && self.application.sending.is_empty() {
             self.settle();
             self.work(ctx);

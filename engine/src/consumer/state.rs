@@ -73,19 +73,13 @@ impl Consumer {
         &self.config.group
     }
 
-    /// The account that the application's side effects are booked to; 0 for the main group.
-    #[must_use]
-    pub fn account(&self) -> u8 {
-        self.config.account
-    }
-
     /// The current state.
     #[must_use]
     pub fn state(&self) -> ConsumerState {
         match (self.life, self.membership.state) {
             (Life::Closed, _) => ConsumerState::Closed,
             (Life::Stopping | Life::Closing { .. }, _) => ConsumerState::Closing,
-            (Life::Open, _) if self.metadata.topic(&self.config.topic).is_none() => ConsumerState::Starting,
+            (Life::Open, _) if !self.metadata.knows(&self.config.topics) => ConsumerState::Starting,
             (Life::Open, MemberState::Stable) => ConsumerState::Stable,
             (Life::Open, MemberState::Syncing) => ConsumerState::Syncing,
             (Life::Open, _) if self.coordinator.broker().is_none() => ConsumerState::FindingCoordinator,

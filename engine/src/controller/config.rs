@@ -42,7 +42,10 @@ config! {
         pub leader_imbalance_check_interval_us: Micros = 300_000_000,
         /// Whether a copy outside the ISR may lead when no copy in it is alive. The partition is back sooner, but the
         /// records that this copy lacks are lost.
-        #[setting(240, "unclean.leader.election.enable", Topic, Switch, live(on => Command::Unclean(on)))]
+        #[setting(
+            240, "unclean.leader.election.enable", Topic, Switch,
+            live(on => Command::Unclean(on)), per_topic(unclean_leader_election)
+        )]
         pub unclean_leader_election: bool = false,
         /// How often the controller looks for partitions that need an unclean election. More often ends their outage
         /// sooner.

@@ -23,14 +23,13 @@ pub use config::ControllerConfig;
 pub(crate) use config::controller_settings;
 
 use crate::base::{NodeId, Offset, QuorumEpoch, Random};
-use crate::node::{Ctx, Input, NodeCommand, ReplyTo, Timer};
+use crate::node::{Ctx, Input, NewTopic, NodeCommand, ReplyTo, Timer};
 use crate::quorum::{Quorum, QuorumConfig};
 use crate::wire::{Message, MetadataEntry, MetadataImage, QuorumRole, Request, RequestBody, ResponseBody};
 use active::Duties;
 use java_random::JavaRandom;
 use metadata_log::{Held, not_controller};
 use std::sync::Arc;
-use topics::WantedTopic;
 
 /// A controller of a KRaft cluster (`QuorumController`).
 #[derive(Debug, Clone)]
@@ -44,7 +43,7 @@ pub struct Controller {
     held: Vec<Held>,
     placement: JavaRandom,
     /// Topics to create once enough brokers are unfenced. Every controller has the list; the active one creates them.
-    wanted: Vec<WantedTopic>,
+    wanted: Vec<NewTopic>,
     duties: Duties,
     number: u8,
     config: Arc<ControllerConfig>,
@@ -116,18 +115,8 @@ impl Controller {
     fn on_command(&mut self, command: NodeCommand, ctx: &mut Ctx) {
         match command {
             NodeCommand::Admin(request) if self.is_active() => self.admin(&request, ctx),
-            NodeCommand::CreateTopic {
-                name,
-                partitions,
-                replication_factor,
-                when_brokers,
-            } => {
-                self.wanted.push(WantedTopic {
-                    name,
-                    partitions,
-                    replication_factor,
-                    when_brokers,
-                });
+            NodeCommand::CreateTopic(topic) => {
+                self.wanted.push(topic);
                 if self.is_active() {
                     self.create_wanted(ctx);
                 }
@@ -169,7 +158,13 @@ impl Controller {
                 partitions,
                 replication_factor,
             } => {
-                let error = self.create_topic(&name, partitions, replication_factor, ctx);
+                let topic = NewTopic {
+                    name,
+                    partitions,
+                    replication_factor,
+                    ..NewTopic::default()
+                };
+                let error = self.create_topic(&topic, ctx);
                 self.answer_when_committed(to, ResponseBody::CreateTopics(error), ctx);
             }
             _ => {}

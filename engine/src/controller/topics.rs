@@ -3,22 +3,12 @@
 use super::Controller;
 use super::striped_replica_placer::{PlacementError, UsableBroker, place};
 use crate::base::{BrokerId, ErrorCode, Micros, TopicId};
-use crate::node::{Ctx, Timer};
+use crate::node::{Ctx, NewTopic, Timer};
 use crate::trace::{Election, Fact};
 use crate::wire::{MetadataRecord, PartitionState};
-use std::sync::Arc;
 
 /// Delay between the cluster being ready and the administrator's request.
 const ADMINISTRATOR_US: Micros = 30_000;
-
-/// A topic to create once the cluster has enough brokers.
-#[derive(Debug, Clone)]
-pub(super) struct WantedTopic {
-    pub(super) name: Arc<str>,
-    pub(super) partitions: u16,
-    pub(super) replication_factor: u8,
-    pub(super) when_brokers: u8,
-}
 
 impl Controller {
     /// Schedules the creation of topics for which enough brokers are active. The delay stands for the administrator's
@@ -32,27 +22,29 @@ impl Controller {
     /// Creates the topics that are due.
     pub(super) fn on_administrator(&mut self, ctx: &mut Ctx) {
         for topic in self.ready_topics() {
-            self.create_topic(&topic.name, topic.partitions, topic.replication_factor, ctx);
+            self.create_topic(&topic, ctx);
         }
     }
 
     /// The topics to create now. They stay in the list afterwards, because a change of leadership
     /// may undo their creation.
-    fn ready_topics(&self) -> Vec<WantedTopic> {
+    fn ready_topics(&self) -> Vec<NewTopic> {
         let active = self.image.brokers.values().filter(|broker| broker.is_active()).count();
         let is_ready =
-            |topic: &&WantedTopic| usize::from(topic.when_brokers) <= active && self.image.topic(&topic.name).is_none();
+            |topic: &&NewTopic| usize::from(topic.when_brokers) <= active && self.image.topic(&topic.name).is_none();
         self.wanted.iter().filter(is_ready).cloned().collect()
     }
 
-    /// Writes the topic and all of its partitions to the metadata log, or nothing.
-    pub(super) fn create_topic(
-        &mut self,
-        name: &Arc<str>,
-        partitions: u16,
-        replication_factor: u8,
-        ctx: &mut Ctx,
-    ) -> ErrorCode {
+    /// Writes the topic, its settings and all of its partitions to the metadata log, or nothing.
+    pub(super) fn create_topic(&mut self, new: &NewTopic, ctx: &mut Ctx) -> ErrorCode {
+        let NewTopic {
+            ref name,
+            partitions,
+            replication_factor,
+            min_insync_replicas,
+            unclean,
+            ..
+        } = *new;
         if self.image.topic(name).is_some() {
             return ErrorCode::TopicAlreadyExists;
         }
@@ -74,6 +66,14 @@ impl Controller {
             },
             created,
         );
+        if unclean.is_some() || min_insync_replicas.is_some() {
+            let config = MetadataRecord::TopicConfig {
+                topic,
+                unclean,
+                min_insync_replicas,
+            };
+            self.write(config, created);
+        }
         self.add_partitions(topic, 0, assignments, ctx);
         ctx.set_cause(cause);
         ErrorCode::None

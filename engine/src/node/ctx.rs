@@ -127,25 +127,25 @@ impl<'w> Ctx<'w> {
 
     /// Reports that a numbered record will never be sent, so that the merge step does not wait for it.
     pub fn never_sent(&mut self, subject: KeyId, sequence: u32) {
-        self.trace.never_sent(subject, sequence, self.now);
+        self.trace.accounts.never_sent(self.me, subject, sequence, self.now);
     }
 
     /// Reports acknowledged records of a partition, the first of them sent at `sent_us`. Only counted for
     /// producers, not for relays.
     pub fn acknowledged(&mut self, partition: PartitionId, sent_us: Micros) {
-        if let NodeId::Producer(_) = self.me {
-            self.trace.acknowledged(partition.index, sent_us, self.now);
-        }
+        self.trace
+            .accounts
+            .acknowledged(self.me, partition.index, sent_us, self.now);
     }
 
     /// Whether consumers' applications count records by key.
     pub fn counts_partials(&self) -> bool {
-        self.trace.counts_partials()
+        self.trace.accounts.counts_partials()
     }
 
     /// Counts a processed record under its key, or under its subject if it has none.
-    pub fn count_partial(&mut self, key: Option<KeyId>, subject: KeyId) {
-        self.trace.count_partial(self.me, key, subject);
+    pub fn count_partial(&mut self, partition: PartitionId, key: Option<KeyId>, subject: KeyId) {
+        self.trace.accounts.count_partial(self.me, partition, key, subject);
     }
 
     /// Records an event, which becomes the cause of everything that follows in this handler.

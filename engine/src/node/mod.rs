@@ -16,7 +16,7 @@ pub use bug::Bug;
 pub use ctx::{Ctx, Outbox, ReplyTo, Subjects};
 
 use crate::application::Handover;
-use crate::base::{KeyId, Micros, NodeId, Offset, ValueId};
+use crate::base::{KeyId, Micros, NodeId, Offset, TopicId, ValueId};
 use crate::share::ShareCall;
 use crate::wire::{AdminRequest, Message, SeekTo};
 use crate::workload::{Interval, KeySampler, Keying};
@@ -184,8 +184,8 @@ pub enum NodeCommand {
     Stall(bool),
     /// Consumer: change the processing time per record; `None` restores the setting.
     Slow(Option<Micros>),
-    /// Consumer: its application calls `seek()` before its next `poll()`.
-    Seek(SeekTo),
+    /// Consumer: its application calls `seek()` before its next `poll()`. The topic matters only if it reads several.
+    Seek(SeekTo, Option<TopicId>),
     /// Broker and controller: shut down cleanly (SIGTERM). The node calls [`Ctx::exit`] when it is done.
     ShutDown,
     /// Broker: limit the disk to that many bytes per second; `None` means no limit.
@@ -193,14 +193,22 @@ pub enum NodeCommand {
     /// Controller: an administrator's request. Ignored by controllers that are not active.
     Admin(AdminRequest),
     /// Controller: create a topic once enough brokers are active, like an administrator who waits for the cluster.
-    CreateTopic {
-        /// Number of brokers to wait for.
-        when_brokers: u8,
-        /// The topic's name.
-        name: Arc<str>,
-        /// Number of partitions.
-        partitions: u16,
-        /// Number of replicas of each partition.
-        replication_factor: u8,
-    },
+    CreateTopic(NewTopic),
+}
+
+/// A topic to create (`NewTopic` of Kafka's admin client).
+#[derive(Debug, Clone, Default)]
+pub struct NewTopic {
+    /// The topic's name.
+    pub name: Arc<str>,
+    /// Number of partitions.
+    pub partitions: u16,
+    /// Number of replicas of each partition.
+    pub replication_factor: u8,
+    /// Its own `min.insync.replicas`.
+    pub min_insync_replicas: Option<u8>,
+    /// Its own `unclean.leader.election.enable`.
+    pub unclean: Option<bool>,
+    /// Number of brokers to wait for.
+    pub when_brokers: u8,
 }

@@ -22,6 +22,12 @@ pub fn parse_action(text: &str) -> Result<Command, String> {
     // A trailing line end distinguishes one key with a comma from two keys.
     let text = text.trim_start().trim_end_matches(' ');
     let (name, rest) = text.split_once(':').unwrap_or((text, ""));
+    if let Some((of, action)) = name.split_once('/') {
+        if action.contains('/') {
+            return Err("an action has at most one name in front, as in payments/rate:500".to_owned());
+        }
+        return Ok(parse_action(&text[of.len() + 1..])?.given_to(of));
+    }
     let forms: Vec<&ActionForm> = ActionForm::named(name).collect();
     if let Some(example) = forms.first().map(|form| form.example) {
         let read = forms.iter().find_map(|form| Some((form.read)(&parts(form, rest)?)));
@@ -91,7 +97,7 @@ fn misfit(forms: &[&ActionForm], rest: &str) -> String {
 
 /// Name of the action that a misspelled text most likely stands for.
 pub(super) fn meant(text: &str) -> Option<&'static str> {
-    let name = text.trim().split(':').next()?;
+    let name = text.trim().split(':').next()?.rsplit('/').next()?;
     let live = Setting::all().filter(|setting| setting.is_live());
     let forms = ActionForm::all().map(ActionForm::name);
     nearest(name, forms.chain(live.map(|setting| setting.name)).chain(["send"]))
@@ -102,6 +108,7 @@ pub(super) fn meant(text: &str) -> Option<&'static str> {
 #[must_use]
 pub fn write_action(command: &Command) -> Option<String> {
     match command {
+        Command::For { name, command } => Some(format!("{name}/{}", write_action(command)?)),
         Command::Send { key, value, .. } if key.as_ref().unwrap_or(value).contains(':') => None,
         _ => command.written().or_else(|| {
             let (setting, value) = Setting::of_command(command)?;

@@ -5,7 +5,7 @@ use super::faults::{Faults, Told};
 use super::measure::{Measure, Of};
 use super::reader::Table;
 use super::target::Known;
-use crate::world::World;
+use crate::world::{Selection, World};
 use std::fmt;
 
 /// A condition on the run at one moment. Scenario files contain them, and a test checks them.
@@ -13,6 +13,8 @@ use std::fmt;
 pub struct Checkpoint {
     /// The measure that is compared.
     pub observe: &'static Measure,
+    /// The topic and the group to measure: those that it names, or else those of its step.
+    pub selection: Selection,
     /// Partition to measure, if the measure is per partition.
     pub partition: Option<u16>,
     /// Key to measure, or whose partition to measure.
@@ -29,7 +31,7 @@ pub struct Checkpoint {
 
 impl Checkpoint {
     const BOUNDS: [&str; 3] = ["equals", "at_least", "at_most"];
-    const MEASURE: [&str; 4] = ["observe", "partition", "key", "since"];
+    const MEASURE: [&str; 6] = ["observe", "topic", "group", "partition", "key", "since"];
 
     /// Reads a checkpoint. `step` is the number of its step, from 1.
     pub(super) fn read(table: &mut Table, step: usize, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
@@ -58,6 +60,7 @@ impl Checkpoint {
 
     pub(super) fn read_fields(table: &Table, step: usize, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
         let place = table.get("observe").map_or_else(|| table.place(), |name| name.place());
+        let known = known.within(table, faults);
         let observe = table.read("observe", faults, |name| {
             Measure::named(name.text()?).map_err(|message| name.error(message))
         });
@@ -83,6 +86,7 @@ impl Checkpoint {
         }
         Ok(Self {
             observe: observe?,
+            selection: known.selection,
             partition: partition?,
             key: key?,
             since: since?,
@@ -115,7 +119,8 @@ impl Checkpoint {
     /// Current value of the measure, over the whole run.
     #[must_use]
     pub fn observe(&self, world: &World) -> u64 {
-        self.observe.read(world, self.partition, self.key.as_deref())
+        self.observe
+            .read(world.focus(&self.selection), self.partition, self.key.as_deref())
     }
 
     /// Returns whether the value is within the bounds.
@@ -145,6 +150,9 @@ impl fmt::Display for Checkpoint {
         }
         if let Some(key) = &self.key {
             write!(f, " of {key}")?;
+        }
+        for name in self.selection.group.iter().chain(&self.selection.topic) {
+            write!(f, " in {name}")?;
         }
         if let Some(since) = self.since {
             write!(f, " since step {since}")?;

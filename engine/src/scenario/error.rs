@@ -4,7 +4,7 @@ use crate::base::sort_short_by_key;
 use std::fmt;
 use std::ops::Range;
 
-/// A mistake in a scenario or glossary file. Displays as `12:8: partitions must be 1 to 64, not 0`.
+/// A mistake in a scenario or glossary file. Displays as `12:8: partitions must be 1 to 128, not 0`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ScenarioError {
     /// Line number, from 1.

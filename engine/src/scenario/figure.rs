@@ -26,7 +26,10 @@ impl Figure {
             text if text.chars().count() <= LONGEST_NAME => Ok(text.to_owned()),
             _ => Err(name.error(format!("the name of a figure has at most {LONGEST_NAME} characters"))),
         });
-        table.only(&["name", "observe", "partition", "key", "since"], faults);
+        table.only(
+            &["name", "observe", "topic", "group", "partition", "key", "since"],
+            faults,
+        );
         let observe = Checkpoint::read_fields(table, step + 1, known, faults);
         let observe = observe.and_then(|observe| own(observe, step, faults));
         Ok(Self {

@@ -10,7 +10,7 @@ pub use readings::Readings;
 
 use super::error::did_you_mean;
 use super::reference::only_in_reference;
-use crate::world::World;
+use crate::world::Focus;
 
 /// A number that can be read from a run.
 pub struct Measure {
@@ -132,7 +132,7 @@ impl Measure {
 
     /// All measures that exist for the run as a whole, with their current values.
     #[must_use]
-    pub fn of_run(world: &World) -> Vec<(&'static str, u64)> {
+    pub fn of_run(world: Focus) -> Vec<(&'static str, u64)> {
         let mut readings = Readings::of(world);
         let of_run = Self::all().filter(|measure| measure.allows(false, false));
         let read = |measure: &'static Measure| (measure.name, measure.in_file(readings.get(measure, None, None)));
@@ -149,7 +149,7 @@ impl Measure {
 
     /// A line of that file: the current time, then the value of each measure for the run as a whole.
     #[must_use]
-    pub fn csv_line(measures: &[&Measure], world: &World) -> String {
+    pub fn csv_line(measures: &[&Measure], world: Focus) -> String {
         let mut readings = Readings::of(world);
         let values = measures
             .iter()
@@ -163,7 +163,7 @@ impl Measure {
 
     /// Current value in the measure's [unit](Self::unit), for the run, a partition, or a key (or the key's partition).
     #[must_use]
-    pub fn read(&self, world: &World, partition: Option<u16>, key: Option<&str>) -> u64 {
+    pub fn read(&self, world: Focus, partition: Option<u16>, key: Option<&str>) -> u64 {
         self.in_file(Readings::of(world).get(self, partition, key))
     }
 
@@ -207,13 +207,16 @@ impl Eq for Measure {}
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::world::Setup;
+    use crate::world::{GroupSetup, Setup, World};
     use std::collections::BTreeSet;
 
     #[test]
     fn every_measure_is_0_before_the_run_begins() {
         let world = World::new(&Setup {
-            consumers: 0,
+            groups: vec![GroupSetup {
+                consumers: 0,
+                ..GroupSetup::default()
+            }],
             ..Setup::new(1, "topic")
         });
         let mut names = BTreeSet::new();
@@ -222,7 +225,7 @@ mod tests {
         for measure in Measure::all().filter(|measure| !is_at_work(measure.name)) {
             assert!(names.insert(measure.name));
             for (partition, key) in [(None, None), (Some(63), None), (None, Some("nobody"))] {
-                assert_eq!(measure.read(&world, partition, key), 0, "{measure:?}");
+                assert_eq!(measure.read(world.first(), partition, key), 0, "{measure:?}");
             }
         }
     }
@@ -234,8 +237,8 @@ mod tests {
         let measures = ["partitions", "live_brokers", "lost"].map(|name| Measure::named(name).unwrap());
         assert_eq!(Measure::csv_head(&measures), "now_us,partitions,live_brokers,lost\n");
         let brokers = world.setup().brokers;
-        let expected = format!("2000000,{},{brokers},0\n", world.setup().topic.partitions);
-        assert_eq!(Measure::csv_line(&measures, &world), expected);
+        let expected = format!("2000000,{},{brokers},0\n", world.setup().topics[0].partitions);
+        assert_eq!(Measure::csv_line(&measures, world.first()), expected);
     }
 
     #[test]

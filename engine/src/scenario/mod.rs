@@ -19,6 +19,7 @@ mod glossary;
 mod measure;
 mod nodes;
 mod parse;
+mod parse_lists;
 mod parse_script;
 mod parse_settings;
 mod parse_step;
@@ -46,7 +47,7 @@ pub use figure::Figure;
 pub use glossary::Glossary;
 pub use measure::{Better, Compared, Measure, Of, Readings, Unit};
 pub(crate) use setting::OF_CLASSIC_GROUPS;
-pub use setting::{Area, Form, Kind, MAX_KEY_BYTES, MAX_KEYS, Setting, apply_all};
+pub use setting::{Area, Form, Kind, MAX_KEY_BYTES, MAX_KEYS, ScopedSetting, Setting, apply_all};
 pub use shown_event::ShownEvent;
 pub use speed::Speed;
 pub use target::{Row, Target, partition_of};
@@ -56,7 +57,7 @@ pub use variant::Variant;
 pub use verify::{Failure, Report, Wrong};
 
 use crate::base::Micros;
-use crate::world::Setup;
+use crate::world::{Selection, Setup};
 use std::ops::Range;
 
 /// A scenario, as read from its file.
@@ -91,6 +92,8 @@ pub struct Step {
     pub at_us: Micros,
     /// Heading of the step.
     pub title: String,
+    /// The topic and the group that the step shows.
+    pub selection: Selection,
     /// Question that is asked before the rest of the step is shown.
     pub ask: Option<Ask>,
     /// Explanation, as paragraphs.

@@ -4,28 +4,15 @@ use super::decimal;
 use crate::base::{NodeId, NodeSet};
 use crate::work_queue::WorkQueueConfig;
 
-/// Prefix of a kind of node, its constructor, and the highest number that a set supports.
-type Kind = (&'static str, fn(u8) -> NodeId, u8);
-
-/// If one prefix begins with another, the longer one comes first: `ctrl` before `c`.
-const KINDS: [Kind; 5] = [
-    ("ctrl", NodeId::Controller, 8),
-    ("b", NodeId::Broker, 16),
-    ("p", NodeId::Producer, 16),
-    ("c", NodeId::Consumer, 64),
-    ("s", NodeId::ShareConsumer, 16),
-];
-
-/// Nodes that cannot be in a set, because the work queue cannot be cut off.
-const APART: [Kind; 1] = [("w", NodeId::Worker, WorkQueueConfig::MAX_WORKERS)];
-
 /// Reads one node.
 pub(super) fn parse_node(text: &str) -> Option<NodeId> {
-    KINDS.iter().chain(&APART).find_map(|(prefix, node, most)| {
+    let kinds = NodeSet::KINDS.iter().map(|kind| (kind.prefix, kind.node, kind.most));
+    let workers = ("w", NodeId::Worker as fn(u8) -> NodeId, WorkQueueConfig::MAX_WORKERS);
+    kinds.chain([workers]).find_map(|(prefix, node, most)| {
         let number = text.strip_prefix(prefix)?;
         let is_plain = number.bytes().all(|b| b.is_ascii_digit()) && !number.starts_with('0');
         let number: u8 = number.parse().ok()?;
-        (is_plain && number <= *most).then(|| node(number))
+        (is_plain && number <= most).then(|| node(number))
     })
 }
 
@@ -41,8 +28,8 @@ pub(super) fn parse_node_set(text: &str) -> Result<NodeSet, String> {
             .map(NodeSet::only)
             .filter(|set| *set != NodeSet::default());
         let whole = || {
-            let kind = KINDS.iter().find(|(prefix, ..)| *prefix == part)?;
-            Some((1..=kind.2).map(kind.1).collect())
+            let kind = NodeSet::KINDS.iter().find(|kind| kind.prefix == part)?;
+            Some((1..=kind.most).map(kind.node).collect())
         };
         let all = (part == "all").then_some(NodeSet::ALL);
         let Some(nodes) = one.or(all).or_else(whole) else {
@@ -59,12 +46,7 @@ pub(super) fn parse_node_set(text: &str) -> Result<NodeSet, String> {
 /// Returns the first node in the set whose number is higher than `have(node)`. A kind as a whole, such as `b`, is
 /// always valid.
 pub(super) fn too_high(set: NodeSet, have: impl Fn(NodeId) -> u8) -> Option<NodeId> {
-    KINDS.iter().find_map(|(_, node, most)| {
-        let is_whole = (1..=*most).all(|n| set.contains(node(n)));
-        let first = have(node(1)).saturating_add(1);
-        let mut others = (first..=*most).map(node);
-        others.find(|node| !is_whole && set.contains(*node))
-    })
+    set.parts().into_iter().find(|node| node.number() > have(*node))
 }
 
 #[cfg(test)]

@@ -8,16 +8,16 @@ use super::reader::{Table, Value, read_file};
 use super::target::Known;
 use super::text::Text;
 use super::validate::{SetupProblem, groups_made};
-use super::{Scenario, parse_script, parse_settings, parse_step, variant};
+use super::{Scenario, parse_lists, parse_script, parse_settings, parse_step, variant};
 use crate::base::Micros;
-use crate::world::Setup;
+use crate::world::{Scope, Setup};
 
 /// The supported version of the file format.
 const FORMAT: u64 = 1;
 /// Top-level fields of the file.
-pub(super) const FIELDS: [&str; 13] = [
-    "format", "id", "title", "question", "summary", "remember", "seed", "until", "settings", "script", "step",
-    "variant", "terms",
+pub(super) const FIELDS: [&str; 15] = [
+    "format", "id", "title", "question", "summary", "remember", "seed", "until", "settings", "topic", "group",
+    "script", "step", "variant", "terms",
 ];
 /// Fields of `[script]`.
 pub(super) const SCRIPT: [&str; 3] = ["events", "actions", "bursts"];
@@ -42,15 +42,27 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
     }
     root.only(&FIELDS, faults);
     let mut doubts = Doubts::default();
-    let settings = read_settings(&mut root, &mut doubts, faults);
+    let all = read_settings(&mut root, &mut doubts, faults).into_iter();
+    let (mut own, mut settings): (Vec<Value>, Vec<Value>) = all.partition(|value| value.name().contains('/'));
     let mut setup = Setup::new(0, "events");
     let seed = root.read_if_there("seed", faults, |seed| seed.integer(0..=u64::MAX));
     setup.seed = seed.ok().flatten().unwrap_or(42);
     parse_settings::apply(&settings, &mut setup, &mut doubts, faults);
+    for scope in [Scope::Topic, Scope::Group] {
+        own.extend(parse_lists::read(
+            &root,
+            scope,
+            &settings,
+            &mut setup,
+            (&mut doubts, faults),
+        ));
+    }
+    parse_settings::apply(&own, &mut setup, &mut doubts, faults);
+    settings.extend(own);
     let script = parse_script::open(&root, &mut doubts, faults);
     if let Some(script) = &script {
-        setup.workload.rate.bursts = parse_script::read_bursts(script, faults);
-        setup.workload.listed = parse_script::read_events(script, &mut doubts, faults);
+        parse_script::read_bursts(script, &mut setup, &doubts, faults);
+        parse_script::read_events(script, &mut setup, &mut doubts, faults);
     }
     let place = |problem: &SetupProblem| parse_settings::place_problem(&root, &settings, problem);
     parse_settings::tell_problems(&setup, &mut doubts, faults, place);

@@ -5,13 +5,14 @@ use super::doubts::Doubts;
 use super::error::Reading;
 use super::faults::{Faults, Told};
 use super::parse::SCRIPT;
+use super::parse_lists::read_name;
 use super::parse_settings::{named, text_of};
 use super::reader::{Table, Value};
 use super::setting::check_key;
-use super::validate::{check_command, check_nodes};
+use super::validate::{check_command, check_group, check_nodes};
 use crate::base::{Micros, sort_short_by_key};
-use crate::workload::{Burst, ListedEvent};
-use crate::world::{Command, Limits, Setup};
+use crate::workload::{Burst, ListedEvent, Workload};
+use crate::world::{Command, Limits, Scope, Setup};
 
 const MAX_EVENTS: usize = 10_000;
 const MAX_ACTIONS: usize = 1_000;
@@ -48,10 +49,13 @@ fn tables<'a>(
     Ok(tables)
 }
 
-pub(super) fn read_bursts(script: &Table, faults: &mut Faults) -> Vec<Burst> {
-    let mut bursts: Vec<Burst> = Vec::new();
+pub(super) fn read_bursts(script: &Table, setup: &mut Setup, doubts: &Doubts, faults: &mut Faults) {
     for mut table in tables(script, "bursts", ("a burst", MAX_BURSTS), faults).unwrap_or_default() {
-        table.only(&["from", "until", "rate"], faults);
+        table.only(&["from", "until", "rate", "topic"], faults);
+        let Some(workload) = workload_of(&table, setup, doubts, faults) else {
+            continue;
+        };
+        let bursts = &mut workload.rate.bursts;
         let from_us = table.read("from", faults, Value::seconds);
         let until_us = table.read("until", faults, Value::seconds);
         let rate = table.read("rate", faults, |rate| rate.integer(0..=u64::from(Limits::MAX_RATE)));
@@ -76,26 +80,28 @@ pub(super) fn read_bursts(script: &Table, faults: &mut Faults) -> Vec<Burst> {
             }),
         }
     }
-    bursts
 }
 
-pub(super) fn read_events(script: &Table, doubts: &mut Doubts, faults: &mut Faults) -> Vec<ListedEvent> {
-    let mut events = Vec::new();
+pub(super) fn read_events(script: &Table, setup: &mut Setup, doubts: &mut Doubts, faults: &mut Faults) {
     let Ok(tables) = tables(script, "events", ("an event", MAX_EVENTS), faults) else {
         doubts.add_script();
-        return events;
+        return;
     };
     for mut table in tables {
         if faults.is_full() {
             break;
         }
-        table.only(&["at", "key", "value"], faults);
+        table.only(&["at", "key", "value", "topic"], faults);
+        let Some(workload) = workload_of(&table, setup, doubts, faults) else {
+            doubts.add_script();
+            continue;
+        };
         let at_us = table.read("at", faults, Value::seconds);
         let key = table.read("key", faults, read_key);
         let text = table.read("value", faults, read_text);
         match key {
             // The event is kept despite other mistakes, so that steps can refer to its key.
-            Ok(key) => events.push(ListedEvent {
+            Ok(key) => workload.listed.push(ListedEvent {
                 at_us: at_us.unwrap_or_default(),
                 key,
                 value: text.unwrap_or_default(),
@@ -103,8 +109,21 @@ pub(super) fn read_events(script: &Table, doubts: &mut Doubts, faults: &mut Faul
             Err(_) => doubts.add_script(),
         }
     }
-    sort_short_by_key(&mut events, |event| event.at_us);
-    events
+    for topic in &mut setup.topics {
+        sort_short_by_key(&mut topic.workload.listed, |event| event.at_us);
+    }
+}
+
+/// The workload of the topic that a burst or an event names, or else that of the first topic.
+fn workload_of<'s>(
+    table: &Table,
+    setup: &'s mut Setup,
+    doubts: &Doubts,
+    faults: &mut Faults,
+) -> Option<&'s mut Workload> {
+    let name = read_name(table, Scope::Topic, &setup.names(Scope::Topic), doubts, faults).ok()?;
+    let topic = name.map_or(Some(0), |name| setup.find_topic(&name))?;
+    Some(&mut setup.topics[topic].workload)
 }
 
 fn read_key(key: &Value) -> Reading<String> {
@@ -127,7 +146,7 @@ pub(super) fn read_actions(
     doubts: &mut Doubts,
     faults: &mut Faults,
 ) -> Vec<(Micros, Command)> {
-    let mut commands = Vec::new();
+    let (mut commands, mut values) = (Vec::new(), Vec::new());
     let Ok(tables) = tables(script, "actions", ("an action", MAX_ACTIONS), faults) else {
         doubts.add_script();
         return commands;
@@ -146,7 +165,7 @@ pub(super) fn read_actions(
         for (value, command) in action.map(read_action).into_iter().chain(read_set(set, doubts, faults)) {
             match faults.take(command) {
                 Ok(command) => {
-                    check(&command, &value, (setup, &*doubts), faults);
+                    values.push(value);
                     commands.push((at_us, command));
                 }
                 Err(_) => doubts.add_action(match value.name() {
@@ -155,6 +174,12 @@ pub(super) fn read_actions(
                 }),
             }
         }
+    }
+    // An action may be for a group that another one creates.
+    let mut scripted = setup.clone();
+    scripted.commands.extend(commands.iter().cloned());
+    for ((_, command), value) in commands.iter().zip(&values) {
+        check(command, value, (&scripted, &*doubts), faults);
     }
     sort_short_by_key(&mut commands, |(at, _)| *at);
     commands
@@ -180,7 +205,7 @@ fn read_set<'a>(set: Option<Value<'a>>, doubts: &mut Doubts, faults: &mut Faults
     };
     let read = |value: Value<'a>| {
         let command = named(&value).and_then(|setting| {
-            let text = text_of(setting, &value)?;
+            let text = text_of(setting.setting, &value)?;
             setting.command(&text).map_err(|message| value.error(message))
         });
         (value, command)
@@ -192,7 +217,7 @@ fn read_set<'a>(set: Option<Value<'a>>, doubts: &mut Doubts, faults: &mut Faults
 /// Reports a command that is impossible in that setup.
 fn check(command: &Command, value: &Value, (setup, doubts): (&Setup, &Doubts), faults: &mut Faults) {
     let checked = check_command(command).and_then(|()| check_nodes(command, setup));
-    if let Err(problem) = checked
+    if let Err(problem) = checked.and_then(|()| check_group(command, setup))
         && !problem.settings.iter().any(|name| doubts.cover(name))
     {
         faults.add(value.error(problem.message));

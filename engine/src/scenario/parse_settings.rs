@@ -1,5 +1,6 @@
 //! Reads the settings of a scenario's file, of its variants and of its script.
 
+use super::ScopedSetting;
 use super::decimal::shorten;
 use super::doubts::Doubts;
 use super::error::{Place, Reading, ScenarioError};
@@ -11,7 +12,7 @@ use super::validate::{SetupProblem, problems};
 use crate::world::Setup;
 
 /// Settings, with their values as text.
-pub(super) type Settings = Vec<(&'static Setting, String)>;
+pub(super) type Settings = Vec<(ScopedSetting, String)>;
 
 /// Applies and returns the settings that can be read. The others are added to `doubts`.
 pub(super) fn apply(values: &[Value], setup: &mut Setup, doubts: &mut Doubts, faults: &mut Faults) -> Settings {
@@ -22,18 +23,18 @@ pub(super) fn apply(values: &[Value], setup: &mut Setup, doubts: &mut Doubts, fa
         }
         let Ok(setting) = faults.take(named(value)) else {
             // The name is misspelled, so the value of the intended setting is unknown.
-            if let Some(meant) = Setting::meant(value.name()) {
+            if let Some(meant) = Setting::meant(bare(value.name())) {
                 doubts.add(meant.name);
             }
             continue;
         };
-        match faults.take(text_of(setting, value)) {
+        match faults.take(text_of(setting.setting, value)) {
             Ok(text) => settings.push((setting, text)),
-            Err(_) => doubts.add(setting.name),
+            Err(_) => doubts.add(setting.setting.name),
         }
     }
     if let Err((place, message)) = setting::apply_all(&settings, setup) {
-        let name = settings[place].0.name;
+        let name = settings[place].0.to_string();
         let value = values.iter().find(|value| value.name() == name);
         faults.add(value.map_or_else(Place::default, Value::place).error(message));
     }
@@ -41,9 +42,9 @@ pub(super) fn apply(values: &[Value], setup: &mut Setup, doubts: &mut Doubts, fa
 }
 
 /// Finds the setting that a field names.
-pub(super) fn named(value: &Value) -> Reading<&'static Setting> {
+pub(super) fn named(value: &Value) -> Reading<ScopedSetting> {
     let name = value.name();
-    Setting::named(name).map_err(|message| value.name_error(format!("{}: {message}", shorten(name))))
+    ScopedSetting::named(name).map_err(|message| value.name_error(format!("{}: {message}", shorten(name))))
 }
 
 /// Removes fields below `[settings]` that belong elsewhere, with one mistake for each place where they belong. In TOML a field
@@ -70,9 +71,9 @@ pub(super) fn take_misplaced(values: &mut Vec<Value>, faults: &mut Faults) -> Ve
     misplaced
 }
 
-/// Returns a setting's value as text if it is valid. Keys may be a list.
+/// Returns a setting's value as text if it is valid. Keys and topics may be a list.
 pub(super) fn text_of(setting: &Setting, value: &Value) -> Reading<String> {
-    let text = if matches!(setting.kind, Kind::Keys) && value.is_list() {
+    let text = if (matches!(setting.kind, Kind::Keys) || setting.name.ends_with(".topics")) && value.is_list() {
         keys_of(setting, value)?
     } else {
         value.scalar()?
@@ -112,8 +113,19 @@ pub(super) fn tell_problems(
 
 /// Puts a problem of the whole setup at the first of its settings that the file contains.
 pub(super) fn place_problem(root: &Table, values: &[Value], problem: &SetupProblem) -> Box<ScenarioError> {
-    let set = |name: &&str| values.iter().find(|value| value.name() == *name);
-    match problem.settings.iter().find_map(set) {
+    let find = |name: &str| values.iter().find(|value| value.name() == name);
+    let own = |name: &&str| find(&format!("{}/{name}", problem.of.as_ref()?));
+    // A limit for all topics or groups together is told where the last of them adds to it.
+    let any = |name: &&str| {
+        values
+            .iter()
+            .rfind(|value| problem.of.is_none() && bare(value.name()) == *name)
+    };
+    let names = || problem.settings.iter();
+    let found = names()
+        .find_map(own)
+        .or_else(|| names().find_map(|name| any(name).or(find(name))));
+    match found {
         Some(value) => value.error(problem.message.clone()),
         None => {
             let settings = root.get("settings");
@@ -121,4 +133,9 @@ pub(super) fn place_problem(root: &Table, values: &[Value], problem: &SetupProbl
             place.error(problem.message.clone())
         }
     }
+}
+
+/// The name of a setting without that of its topic or group.
+fn bare(name: &str) -> &str {
+    name.rsplit('/').next().unwrap_or(name)
 }

@@ -15,8 +15,10 @@ use super::{Pointer, Step};
 use crate::base::Micros;
 use std::ops::Range;
 
-const FIELDS: [&str; 13] = [
+const FIELDS: [&str; 15] = [
     "at",
+    "topic",
+    "group",
     "ask",
     "title",
     "text",
@@ -75,7 +77,7 @@ fn read_step(
     faults: &mut Faults,
 ) -> Result<Step, Told> {
     table.only(&FIELDS, faults);
-    let known = context.known.at(at_us.unwrap_or(Micros::MAX));
+    let known = context.known.within(table, faults).at(at_us.unwrap_or(Micros::MAX));
     let title = table.read("title", faults, |title| title.line().map(str::to_owned));
     let text = table.need("text", faults);
     let paragraphs = text.and_then(|text| context.glossary.paragraphs(&text, faults));
@@ -88,7 +90,7 @@ fn read_step(
     let clip = at_us.unwrap_or(0)..at_us.unwrap_or(0) + run_us.as_ref().ok().copied().flatten().unwrap_or(0);
     let skips = table.read_if_there("skip", faults, |skip| clip::read_skips(skip, &clip));
     // Events in the clip may refer to partitions that are only created during the clip.
-    let during = context.known.at(clip.end.max(at_us.unwrap_or(Micros::MAX)));
+    let during = known.at(clip.end.max(at_us.unwrap_or(Micros::MAX)));
     let shows = table
         .get("shows")
         .map(|value| ShownEvent::read_all(&value, &during, faults));
@@ -104,6 +106,7 @@ fn read_step(
     let checkpoints = read_checkpoints(table, number, &known, faults);
     Ok(Step {
         at_us: at_us?,
+        selection: known.selection,
         ask: ask.transpose()?,
         title: title?,
         paragraphs: paragraphs?,

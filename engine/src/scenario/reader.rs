@@ -212,6 +212,12 @@ impl<'a> Value<'a> {
         &self.name
     }
 
+    /// The same value, as a setting of one topic or group.
+    pub(super) fn of(mut self, name: &str) -> Self {
+        self.name = format!("{name}/{}", self.name);
+        self
+    }
+
     /// Position of the value in the file.
     pub(super) fn place(&self) -> Place {
         Place::of(self.source, self.span.start)

@@ -7,7 +7,7 @@ use super::reader::Value;
 use super::target::{Known, Target};
 use crate::base::NodeId;
 use crate::trace::{CommandFact, Event, EventKind, Fact};
-use crate::world::World;
+use crate::world::Focus;
 use std::fmt;
 
 /// An event that a step shows: `new leader: partition 0`, or an action of the script, `crash:b3`.
@@ -76,11 +76,12 @@ impl ShownEvent {
 
     /// Returns whether an event of the run is the one that the step shows.
     #[must_use]
-    pub fn is(&self, event: &Event, world: &World) -> bool {
+    pub fn is(&self, event: &Event, world: Focus) -> bool {
         match &self.what {
             What::Action(_, action) => matches!(event.fact, Fact::Commanded(done) if done.is_same_action(action)),
             What::Kind(kind, of) => {
                 event.fact.event_name() == Some(kind.name)
+                    && world.concerns(event)
                     && is_of_the_topic(&event.fact, world)
                     && of.as_ref().is_none_or(|of| is_about(event, of, world))
             }
@@ -106,7 +107,7 @@ impl What {
         let names = || EventKind::all().iter().map(|kind| kind.name);
         let Some(kind) = EventKind::all().iter().find(|kind| kind.name == name) else {
             return match parse_action(text) {
-                Ok(command) => Ok(Self::Action(text.to_owned(), command.fact())),
+                Ok(command) => Ok(Self::Action(text.to_owned(), command.split().1.fact())),
                 Err(_) if nearest(name, names()).is_some() || meant(name).is_none() => Err(format!(
                     "nothing that happens is called \"{}\"{}",
                     super::decimal::shorten(name),
@@ -136,12 +137,12 @@ impl What {
 
 /// Steps never explain events of partitions of `__consumer_offsets`. Events of records count in every topic, because a
 /// record may be in a retry topic.
-fn is_of_the_topic(fact: &Fact, world: &World) -> bool {
+fn is_of_the_topic(fact: &Fact, world: Focus) -> bool {
     let partition = fact.partition();
     fact.record().is_some() || partition.is_none_or(|partition| Some(partition.topic) == world.topic_id())
 }
 
-fn is_about(event: &Event, of: &Target, world: &World) -> bool {
+fn is_about(event: &Event, of: &Target, world: Focus) -> bool {
     let fact = &event.fact;
     let key = |key: &str| world.dictionary().find_key(key);
     match of {

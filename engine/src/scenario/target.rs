@@ -3,10 +3,14 @@
 use super::decimal::{self, format_seconds};
 use super::doubts::Doubts;
 use super::error::did_you_mean;
+use super::faults::Faults;
+use super::parse_lists::read_name;
+use super::reader::Table;
 use super::setting::Setting;
+use super::validate::all_groups;
 use crate::base::Micros;
 use crate::base::murmur2::{murmur2, to_positive};
-use crate::world::{Command, Limits, Setup};
+use crate::world::{Command, Limits, Scope, Selection, Setup, TopicSetup};
 use std::fmt;
 use std::str::FromStr;
 
@@ -85,8 +89,8 @@ pub fn partition_of(key: &str, partitions: u16) -> u16 {
 /// The nodes, partitions and keys that targets and checkpoints may refer to.
 pub(super) struct Known<'a> {
     setup: &'a Setup,
-    /// All keys that records can have as their subject.
-    keys: Vec<&'a str>,
+    /// The topic and the group that the references are about.
+    pub(super) selection: Selection,
     doubts: &'a Doubts,
     /// Time in the run to which the references apply.
     at_us: Micros,
@@ -95,15 +99,9 @@ pub(super) struct Known<'a> {
 impl<'a> Known<'a> {
     /// Everything that exists at the end of a run.
     pub(super) fn new(setup: &'a Setup, doubts: &'a Doubts) -> Self {
-        let commanded = setup.commands.iter().flat_map(|(_, command)| match command {
-            Command::Keys(keys) => keys.as_slice(),
-            _ => &[],
-        });
-        let own = setup.workload.keys.iter().chain(commanded);
-        let keys = own.chain(setup.workload.listed.iter().map(|event| &event.key));
         Self {
             setup,
-            keys: keys.map(String::as_str).collect(),
+            selection: Selection::default(),
             doubts,
             at_us: Micros::MAX,
         }
@@ -112,10 +110,43 @@ impl<'a> Known<'a> {
     /// Everything that exists at that time.
     pub(super) fn at(&self, at_us: Micros) -> Self {
         Self {
-            keys: self.keys.clone(),
+            selection: self.selection.clone(),
             at_us,
             ..*self
         }
+    }
+
+    /// The same for the topic and the group that a table names, if it names any.
+    pub(super) fn within(&self, table: &Table, faults: &mut Faults) -> Self {
+        let mut read = |scope, names: Vec<&str>| read_name(table, scope, &names, self.doubts, faults).ok().flatten();
+        let selection = Selection {
+            topic: read(Scope::Topic, self.setup.names(Scope::Topic)),
+            group: read(Scope::Group, all_groups(self.setup)),
+        };
+        match (&selection.topic, &selection.group) {
+            (None, None) => return self.at(self.at_us),
+            (Some(topic), Some(name)) if !self.doubts.cover("group.topics") => {
+                let group = self.setup.find_group(name);
+                if group.is_some() && selection.find(self.setup).1 != group {
+                    faults.add(table.place().error(format!("the group {name} does not read {topic}")));
+                }
+            }
+            _ => {}
+        }
+        Self { selection, ..*self }
+    }
+
+    fn topic(&self) -> &'a TopicSetup {
+        &self.setup.topics[self.selection.find(self.setup).0]
+    }
+
+    /// The commands of the script for the topic.
+    fn commands(&self) -> impl Iterator<Item = (Micros, &'a Command)> {
+        let (first, own) = (&self.setup.topics[0].name, &self.topic().name);
+        self.setup.commands.iter().filter_map(move |(at, command)| {
+            let (name, command) = command.split();
+            (name.unwrap_or(first) == own).then_some((*at, command))
+        })
     }
 
     pub(super) fn setup(&self) -> &'a Setup {
@@ -127,10 +158,23 @@ impl<'a> Known<'a> {
     }
 
     pub(super) fn check_key(&self, key: &str) -> Result<(), String> {
-        if self.keys.contains(&key) || self.doubts.cover("own.keys") {
+        let commanded = self.commands().flat_map(|(_, command)| match command {
+            Command::Keys(keys) => keys.as_slice(),
+            _ => &[],
+        });
+        let workload = &self.topic().workload;
+        let listed = workload.listed.iter().map(|event| &event.key);
+        let keys: Vec<&str> = workload
+            .keys
+            .iter()
+            .chain(commanded)
+            .chain(listed)
+            .map(String::as_str)
+            .collect();
+        if keys.contains(&key) || self.doubts.cover("own.keys") {
             return Ok(());
         }
-        let hint = did_you_mean(key, self.keys.iter().copied());
+        let hint = did_you_mean(key, keys.iter().copied());
         Err(format!(
             "\"{}\" is none of own.keys and of the events' keys{hint}",
             decimal::shorten(key)
@@ -143,20 +187,20 @@ impl<'a> Known<'a> {
             return Limits::MAX_PARTITIONS - 1;
         }
         let most = self.added_partitions().map(|(_, count)| count).max();
-        most.unwrap_or(0).max(self.setup.topic.partitions) - 1
+        most.unwrap_or(0).max(self.topic().partitions) - 1
     }
 
     /// Times at which partitions are added, with the new number of partitions.
     fn added_partitions(&self) -> impl Iterator<Item = (Micros, u16)> {
-        self.setup.commands.iter().filter_map(|(at, command)| match command {
-            Command::AddPartitions(count) => Some((*at, *count)),
+        self.commands().filter_map(|(at, command)| match command {
+            Command::AddPartitions(count) => Some((at, *count)),
             _ => None,
         })
     }
 
     /// Checks that the partition exists at that time.
     pub(super) fn check_partition(&self, index: u16) -> Result<(), String> {
-        if index < self.setup.topic.partitions || self.doubts.cover("partitions") {
+        if index < self.topic().partitions || self.doubts.cover("partitions") {
             return Ok(());
         }
         let first = self
@@ -200,7 +244,7 @@ impl Target {
                 known.check_number("broker", *broker, setup.brokers, "brokers")
             }
             Target::Broker(n) => known.check_number("broker", *n, setup.brokers, "brokers"),
-            Target::Producer(n) => known.check_number("producer", *n, setup.producers, "producers"),
+            Target::Producer(n) => known.check_number("producer", *n, setup.producer_count(), "producers"),
             // Users can start more consumers during the run.
             Target::Consumer(n) => known.check_number("consumer", *n, Limits::MAX_CONSUMERS, "consumers"),
             Target::Key(key) | Target::Record(key, _) => known.check_key(key),

@@ -2,9 +2,11 @@
 
 mod command;
 mod keying;
+mod lists;
 mod notes;
 
 pub use command::{MAX_SENT_BYTES, check_command, check_nodes};
+pub(super) use lists::{all_groups, check_group, find_named, groups_made};
 pub use notes::notes;
 
 use super::decimal;
@@ -13,7 +15,7 @@ use crate::base::Micros;
 use crate::consumer::Protocol;
 use crate::producer::ProducerConfig;
 use crate::workload::KeySampler;
-use crate::world::{Command, Limits, LinkConfig, Setup};
+use crate::world::{Limits, LinkConfig, Scope, Setup};
 use std::fmt;
 
 /// A reason why a setup cannot be played.
@@ -23,6 +25,8 @@ pub struct SetupProblem {
     pub settings: Vec<&'static str>,
     /// Description of the problem, with the names of the settings.
     pub message: String,
+    /// The topic or group that has the problem, if the run has several.
+    pub of: Option<String>,
 }
 
 impl fmt::Display for SetupProblem {
@@ -37,6 +41,7 @@ fn problem<const N: usize>(settings: [&'static str; N], message: String) -> Resu
     Err(SetupProblem {
         settings: settings.to_vec(),
         message,
+        of: None,
     })
 }
 
@@ -49,35 +54,54 @@ pub fn validate(setup: &Setup) -> Result<(), SetupProblem> {
     let first = problems(setup).into_iter().next();
     first.map_or(Ok(()), Err)?;
     groups_made(setup)?;
-    setup
-        .commands
-        .iter()
-        .try_for_each(|(_, command)| check_command(command).and_then(|()| check_nodes(command, setup)))
+    setup.commands.iter().try_for_each(|(_, command)| {
+        check_command(command)?;
+        check_nodes(command, setup)?;
+        check_group(command, setup)
+    })
 }
 
-/// A check for one kind of contradiction between settings.
-type Check = fn(&Setup) -> Result<(), SetupProblem>;
+/// A check for one kind of contradiction between settings. It gets the index of a topic or group.
+type Check = fn(&Setup, usize) -> Result<(), SetupProblem>;
 
 /// All problems of a setup, except those of its commands.
 #[must_use]
 pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
-    const CHECKS: [Check; 13] = [
-        copies,
-        racks,
-        controllers,
-        delivery,
-        idempotence,
-        group_protocol,
-        replica_lag,
-        sessions,
-        heartbeats,
-        further_groups,
-        workload,
-        keying::keying,
-        links,
+    const CHECKS: &[(Scope, Check)] = &[
+        (Scope::Topic, copies),
+        (Scope::Run, |setup, _| racks(setup)),
+        (Scope::Run, |setup, _| controllers(setup)),
+        (Scope::Topic, delivery),
+        (Scope::Topic, idempotence),
+        (Scope::Group, group_protocol),
+        (Scope::Run, |setup, _| replica_lag(setup)),
+        (Scope::Group, sessions),
+        (Scope::Group, heartbeats),
+        (Scope::Run, |setup, _| lists::names(setup)),
+        (Scope::Run, |setup, _| lists::totals(setup)),
+        (Scope::Group, lists::subscription),
+        (Scope::Topic, workload),
+        (Scope::Topic, keying::keying),
+        (Scope::Run, |setup, _| links(setup)),
     ];
     let mut problems = out_of_range(setup);
-    problems.extend(CHECKS.iter().filter_map(|check| check(setup).err()));
+    for (scope, check) in CHECKS {
+        let names = setup.names(*scope);
+        for (index, name) in names.iter().enumerate() {
+            let Err(mut problem) = check(setup, index) else {
+                continue;
+            };
+            // A problem of inherited settings is told once.
+            if problems.iter().any(|told| told.message.ends_with(&problem.message)) {
+                continue;
+            }
+            if names.len() > 1 {
+                problem.message = format!("{} {name}: {}", scope.name(), problem.message);
+                problem.of = Some((*name).to_owned());
+            }
+            problems.push(problem);
+        }
+    }
     problems
 }
 
@@ -85,47 +109,15 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
 fn out_of_range(setup: &Setup) -> Vec<SetupProblem> {
     let settings = Setting::all().filter(|setting| !matches!(setting.kind, Kind::Keys));
     let wrong = settings.filter_map(|setting| {
-        let message = setting.canonical(&setting.read(setup)).err()?;
+        let mut each = 0..setup.names(setting.scope()).len();
+        let message = each.find_map(|index| setting.canonical(&setting.read_of(Some(index), setup)).err())?;
         problem([setting.name], message).err()
     });
     wrong.collect()
 }
 
-fn further_groups(setup: &Setup) -> Result<(), SetupProblem> {
-    let main = &*setup.consumer.group;
-    if setup.more_groups.iter().any(|group| group.name == *main) {
-        let message = format!("more.groups names {main}, which is the main group already");
-        return problem(["more.groups", "group.id"], message);
-    }
-    Ok(())
-}
-
-/// Checks that the maximum number of groups also allows those that commands create.
-pub(super) fn groups_made(setup: &Setup) -> Result<(), SetupProblem> {
-    let main = &*setup.consumer.group;
-    let mut names: Vec<&str> = setup.more_groups.iter().map(|group| group.name.as_str()).collect();
-    for (_, command) in &setup.commands {
-        if let Command::Group { group, .. } = command
-            && *group != *main
-            && !names.contains(&group.as_str())
-        {
-            names.push(group);
-        }
-    }
-    let most = Limits::MAX_MORE_GROUPS;
-    if names.len() > most {
-        let message = format!(
-            "there can be {most} groups beside the main one, not {}: {}",
-            names.len(),
-            names.join(", ")
-        );
-        return problem(["more.groups"], message);
-    }
-    Ok(())
-}
-
-fn copies(setup: &Setup) -> Result<(), SetupProblem> {
-    let (copies, brokers) = (setup.topic.replication_factor, setup.brokers);
+fn copies(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let (copies, brokers) = (setup.topics[topic].replication_factor, setup.brokers);
     if copies > brokers {
         let message = format!(
             "replication.factor is {copies}, but there {}: each copy needs its own",
@@ -166,8 +158,8 @@ fn controllers(setup: &Setup) -> Result<(), SetupProblem> {
     Ok(())
 }
 
-fn delivery(setup: &Setup) -> Result<(), SetupProblem> {
-    let producer = &setup.producer;
+fn delivery(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let producer = &setup.topics[topic].producer;
     let least = producer.least_delivery_timeout();
     if producer.delivery_timeout() < least {
         let message = format!(
@@ -182,8 +174,8 @@ fn delivery(setup: &Setup) -> Result<(), SetupProblem> {
 
 /// The producer does not start with these settings (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
 /// [`super::setting::apply_all`] checks the conditions that only apply to an explicit `enable.idempotence`.
-fn idempotence(setup: &Setup) -> Result<(), SetupProblem> {
-    let producer = &setup.producer;
+fn idempotence(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let producer = &setup.topics[topic].producer;
     let most = ProducerConfig::MOST_IN_FLIGHT;
     if producer.enable_idempotence && producer.max_in_flight > most {
         let message = format!(
@@ -199,9 +191,11 @@ fn idempotence(setup: &Setup) -> Result<(), SetupProblem> {
 /// The consumer does not start if a setting of the other group protocol is set
 /// (`ConsumerConfig.CLASSIC_PROTOCOL_UNSUPPORTED_CONFIGS`, `CONSUMER_PROTOCOL_UNSUPPORTED_CONFIGS`). A setting with its
 /// default value counts as not set.
-fn group_protocol(setup: &Setup) -> Result<(), SetupProblem> {
-    let is_set = |name: &str| Setting::find(name).is_some_and(|setting| setting.read(setup) != setting.default());
-    let (wrong, protocol, instead) = match setup.consumer.protocol {
+fn group_protocol(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+    let is_set = |name: &str| {
+        Setting::find(name).is_some_and(|setting| setting.read_of(Some(group), setup) != setting.default())
+    };
+    let (wrong, protocol, instead) = match setup.groups[group].consumer.protocol {
         Protocol::Classic if is_set("group.remote.assignor") => {
             ("group.remote.assignor", "classic", "partition.assignment.strategy")
         }
@@ -241,7 +235,7 @@ fn replica_lag(setup: &Setup) -> Result<(), SetupProblem> {
     }
 }
 
-fn sessions(setup: &Setup) -> Result<(), SetupProblem> {
+fn sessions(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     let groups = &setup.broker.groups;
     let (min, max) = (groups.min_session_timeout_us, groups.max_session_timeout_us);
     if min > max {
@@ -255,7 +249,7 @@ fn sessions(setup: &Setup) -> Result<(), SetupProblem> {
             message,
         );
     }
-    let session = setup.consumer.session_timeout_us;
+    let session = setup.groups[group].consumer.session_timeout_us;
     if !(min..=max).contains(&session) {
         let message = format!(
             "session.timeout.ms is {}, but the brokers allow {} to {} (group.min.session.timeout.ms, \
@@ -276,8 +270,11 @@ fn sessions(setup: &Setup) -> Result<(), SetupProblem> {
     Ok(())
 }
 
-fn heartbeats(setup: &Setup) -> Result<(), SetupProblem> {
-    let (session, heartbeat) = (setup.consumer.session_timeout_us, setup.consumer.heartbeat_interval_us);
+fn heartbeats(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+    let (session, heartbeat) = (
+        setup.groups[group].consumer.session_timeout_us,
+        setup.groups[group].consumer.heartbeat_interval_us,
+    );
     if heartbeat >= session {
         let message = format!(
             "heartbeat.interval.ms is {}, but must be below session.timeout.ms, which is {}",
@@ -289,8 +286,8 @@ fn heartbeats(setup: &Setup) -> Result<(), SetupProblem> {
     Ok(())
 }
 
-fn workload(setup: &Setup) -> Result<(), SetupProblem> {
-    let workload = &setup.workload;
+fn workload(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let workload = &setup.topics[topic].workload;
     let most = decimal::grouped(KeySampler::MAX_KEYS as u64);
     if workload.keys.len() > KeySampler::MAX_KEYS {
         return problem(["own.keys"], format!("own.keys must be at most {most} keys"));

@@ -4,12 +4,11 @@ use super::checkpoint::Checkpoint;
 use super::faults::{Faults, Told};
 use super::parse::Context;
 use super::parse_script::read_actions;
-use super::parse_settings;
 use super::parse_step::read_checkpoints;
 use super::reader::Table;
-use super::setting::Setting;
 use super::target::Known;
 use super::text::Text;
+use super::{ScopedSetting, parse_settings};
 use crate::base::Micros;
 use crate::world::{Command, Setup};
 
@@ -22,7 +21,7 @@ pub struct Variant {
     /// Description of one or two sentences.
     pub text: Text,
     /// The settings that differ, with their values as text.
-    pub settings: Vec<(&'static Setting, String)>,
+    pub settings: Vec<(ScopedSetting, String)>,
     /// Additional actions, in order of time.
     pub actions: Vec<(Micros, Command)>,
     /// Initial setup of the variant's run.
@@ -111,7 +110,7 @@ expect = [{ observe = "partitions", equals = 4 }, { observe = "sent", at_least =
     fn a_variant_changes_only_its_settings_and_its_checkpoints_are_verified() {
         let scenario = Scenario::parse(FILE).unwrap();
         let variant = &scenario.variants[0];
-        assert_eq!(variant.setup.producer.acks.as_str(), "1");
+        assert_eq!(variant.setup.topics[0].producer.acks.as_str(), "1");
         assert_eq!(variant.setup.seed, scenario.setup.seed);
         let failures = scenario.verify().unwrap_err();
         assert_eq!(failures.len(), 1);

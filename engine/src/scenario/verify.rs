@@ -188,7 +188,7 @@ impl Step {
                 world.run_until((world.now() + SLICE_US).min(until));
                 for event in world.trace().since(seen) {
                     for (shown, (first, is_seen)) in self.shows.iter().zip(times.iter_mut()) {
-                        if !*is_seen && shown.is(event, world) {
+                        if !*is_seen && shown.is(event, world.focus(&self.selection)) {
                             first.get_or_insert(event.at);
                             *is_seen = self.is_seen(event.at);
                         }

@@ -3,7 +3,8 @@
 
 use super::decimal::format_seconds;
 use super::{Kind, Scenario, Setting, Span, Text, write_action};
-use crate::world::{Command, Setup};
+use crate::base::Micros;
+use crate::world::{Command, Scope, Setup};
 use std::fmt::Write as _;
 
 impl Scenario {
@@ -26,35 +27,59 @@ impl Scenario {
     }
 }
 
+/// Writes the fields of `[settings]`, then a table for each topic and each group that needs one.
 fn settings(text: &mut String, setup: &Setup) {
-    for setting in Setting::all() {
+    for setting in Setting::all().filter(|setting| !setting.name.starts_with("more.")) {
         let value = setting.read(setup);
-        if value == setting.default() {
-            continue;
+        // Without its name here, the first table would be that of the first topic or group.
+        if value != setting.default() || setting.is_name() {
+            text.push_str(&line(setting, value));
         }
-        let bare = matches!(setting.kind, Kind::Number { .. } | Kind::Millis { .. } | Kind::Switch);
-        let value = if bare { value } else { quoted(&value) };
-        let _ = writeln!(text, "{} = {value}", setting.name);
+    }
+    for scope in [Scope::Topic, Scope::Group] {
+        for (index, name) in setup.names(scope).into_iter().enumerate() {
+            let own = Setting::all().filter(|setting| setting.scope() == scope && setting.is_own(setup, index));
+            let own: String = own
+                .map(|setting| line(setting, setting.read_of(Some(index), setup)))
+                .collect();
+            if index > 0 || !own.is_empty() {
+                let _ = write!(text, "\n[[{}]]\nname = {}\n{own}", scope.name(), quoted(name));
+            }
+        }
     }
 }
 
+fn line(setting: &Setting, value: String) -> String {
+    let bare = matches!(setting.kind, Kind::Number { .. } | Kind::Millis { .. } | Kind::Switch);
+    format!("{} = {}\n", setting.name, if bare { value } else { quoted(&value) })
+}
+
 fn script(text: &mut String, setup: &Setup) {
-    let workload = &setup.workload;
-    if setup.commands.is_empty() && workload.listed.is_empty() && workload.rate.bursts.is_empty() {
-        return;
+    let (mut events, mut bursts) = (Vec::new(), Vec::new());
+    for (index, topic) in setup.topics.iter().enumerate() {
+        let of = if index == 0 {
+            String::new()
+        } else {
+            format!(", topic = {}", quoted(&topic.name))
+        };
+        for event in &topic.workload.listed {
+            let (at, key, value) = (format_seconds(event.at_us), quoted(&event.key), quoted(&event.value));
+            events.push(format!("at = {at}, key = {key}, value = {value}{of}"));
+        }
+        for burst in &topic.workload.rate.bursts {
+            let (from, until) = (format_seconds(burst.from_us), format_seconds(burst.until_us));
+            bursts.push(format!(
+                "from = {from}, until = {until}, rate = {}{of}",
+                burst.per_second
+            ));
+        }
     }
-    text.push_str("\n[script]\n");
-    list(text, "events", &workload.listed, |event| {
-        let (at, key, value) = (format_seconds(event.at_us), quoted(&event.key), quoted(&event.value));
-        Some(format!("at = {at}, key = {key}, value = {value}"))
-    });
-    list(text, "bursts", &workload.rate.bursts, |burst| {
-        let (from, until) = (format_seconds(burst.from_us), format_seconds(burst.until_us));
-        Some(format!("from = {from}, until = {until}, rate = {}", burst.per_second))
-    });
-    list(text, "actions", &setup.commands, |(at, command)| {
-        Some(format!("at = {}, {}", format_seconds(*at), action(command)?))
-    });
+    let timed = |(at, command): &(Micros, Command)| Some(format!("at = {}, {}", format_seconds(*at), action(command)?));
+    let actions: Vec<String> = setup.commands.iter().filter_map(timed).collect();
+    let lists = list("events", &events) + &list("bursts", &bursts) + &list("actions", &actions);
+    if !lists.is_empty() {
+        let _ = write!(text, "\n[script]\n{lists}");
+    }
 }
 
 /// Returns `None` for a record sent by hand: files have no action for it, but list the record as an event.
@@ -65,15 +90,11 @@ fn action(command: &Command) -> Option<String> {
     Some(format!("do = {}", quoted(&write_action(command)?)))
 }
 
-fn list<T>(text: &mut String, name: &str, items: &[T], write: impl Fn(&T) -> Option<String>) {
+fn list(name: &str, items: &[String]) -> String {
     if items.is_empty() {
-        return;
+        return String::new();
     }
-    let _ = writeln!(text, "{name} = [");
-    for item in items.iter().filter_map(write) {
-        let _ = writeln!(text, "  {{ {item} }},");
-    }
-    text.push_str("]\n");
+    format!("{name} = [\n  {{ {} }},\n]\n", items.join(" },\n  { "))
 }
 
 /// Writes a text with its formatting marks.

@@ -1,12 +1,10 @@
 //! Events, and the trace that keeps the latest of them.
 
-use super::journeys::{JourneyStep, Journeys};
+use super::accounts::Accounts;
 use super::latest::Latest;
 use super::ledger::SentLine;
-use super::merge::{Merge, MergeFigures};
-use super::partials::Partials;
-use super::{Counters, Fact, Groups, Ledger, SlowestAck, digest::Digest};
-use crate::base::{EventId, KeyId, Micros, NodeId, TopicId};
+use super::{Counters, Fact, Groups, digest::Digest};
+use crate::base::{EventId, Micros, NodeId};
 
 /// An event: a fact, with its time, its node and its cause.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -31,13 +29,8 @@ pub struct Trace {
     next: EventId,
     digest: Digest,
     counters: Counters,
-    ledger: Ledger,
-    journeys: Journeys,
-    groups: Groups,
-    /// The merge step, with `order.repair`.
-    merge: Option<Box<Merge>>,
-    /// Partial counts, once a rule has spread a subject over several keys.
-    partials: Option<Box<Partials>>,
+    pub(crate) accounts: Accounts,
+    pub(crate) groups: Groups,
 }
 
 impl Trace {
@@ -49,11 +42,8 @@ impl Trace {
             next: 1,
             digest: Digest::default(),
             counters: Counters::default(),
-            ledger: Ledger::default(),
-            journeys: Journeys::default(),
+            accounts: Accounts::default(),
             groups: Groups::default(),
-            merge: None,
-            partials: None,
         }
     }
 
@@ -91,10 +81,13 @@ impl Trace {
                     subject,
                     sequence,
                 },
-            ) if self.merge.is_none() => {
+            ) if !self.accounts.has_merges()
+                && let Some(writes) = self.accounts.writes_of(node) =>
+            {
                 self.digest.add_record(&event);
-                self.counters.add_sent(at, partition.index, subject);
-                self.ledger.add_sent(SentLine {
+                self.counters.sent += 1;
+                writes.add_sent(at, partition.index, subject);
+                writes.ledger.add_sent(SentLine {
                     producer: node,
                     partition: partition.index,
                     ordinal: 0,
@@ -114,113 +107,18 @@ impl Trace {
                     latency_us,
                     ..
                 },
-            ) if self.merge.is_none() && !self.groups.has_further() && self.journeys.is_empty() => {
+            ) if let Some(reads) = self.accounts.reads_of(node, partition)
+                && reads.merge.is_none()
+                && reads.journeys.is_empty() =>
+            {
                 self.digest.add_record(&event);
-                self.counters
-                    .add_processed(at, partition, (subject, sequence), latency_us);
+                reads.add_processed(at, partition, (subject, sequence), latency_us);
             }
             _ => return self.record(at, node, cause, fact),
         }
         self.next += 1;
         self.events.push(event);
         event.id
-    }
-
-    /// Sets the main topic. Only its partitions are counted.
-    pub(crate) fn count_partitions_of(&mut self, topic: TopicId) {
-        self.counters.main_topic = Some(topic);
-    }
-
-    /// Adds a merge step after the consumers, which puts records back in order. It waits at most `timeout_us` for a
-    /// missing record.
-    pub(crate) fn repair_order(&mut self, timeout_us: Micros) {
-        self.merge = Some(Box::new(Merge::new(timeout_us)));
-    }
-
-    /// Starts to count processed records by key.
-    pub(crate) fn count_partials(&mut self) {
-        let before = self.counters.subjects.iter().map(|subject| subject.processed);
-        self.partials
-            .get_or_insert_with(|| Box::new(Partials::beginning(before)));
-    }
-
-    /// Returns whether processed records are counted by key.
-    pub(crate) fn counts_partials(&self) -> bool {
-        self.partials.is_some()
-    }
-
-    /// Counts a record that a consumer's application processed, under its key.
-    pub(crate) fn count_partial(&mut self, consumer: NodeId, key: Option<KeyId>, subject: KeyId) {
-        if let Some(partials) = self.partials.as_mut().filter(|_| !self.groups.is_further(consumer)) {
-            partials.add(consumer, key, subject);
-        }
-    }
-
-    /// Reports that a record with this sequence number will never be sent.
-    pub(crate) fn never_sent(&mut self, subject: KeyId, sequence: u32, now: Micros) {
-        if let Some(merge) = &mut self.merge {
-            merge.never_comes(subject, sequence, now);
-        }
-    }
-
-    /// Reports an acknowledgement. `sent_us` is the time of `send()` for its first record.
-    #[inline]
-    pub(crate) fn acknowledged(&mut self, partition: u16, sent_us: Micros, now: Micros) {
-        self.ledger.acknowledged(SlowestAck {
-            partition,
-            sent_us,
-            acknowledged_us: now,
-        });
-    }
-
-    /// Number of processed records about a subject, summed over the counts of each consumer and key; and the number of
-    /// these counts. While every record has its subject as key, there is one count.
-    #[must_use]
-    pub fn total_about(&self, subject: KeyId) -> (u64, u32) {
-        match &self.partials {
-            Some(partials) => partials.total(subject),
-            None => {
-                let subjects = &self.counters.subjects;
-                let total = subjects.get(subject.index()).map_or(0, |subject| subject.processed);
-                (total, u32::from(total > 0))
-            }
-        }
-    }
-
-    /// The highest number of counts that make up a subject's total.
-    #[must_use]
-    pub fn most_partials(&self) -> u32 {
-        match &self.partials {
-            Some(partials) => partials.most(),
-            None => u32::from(self.counters.processed > 0),
-        }
-    }
-
-    /// Figures of the merge step at `now`; `None` without a merge step.
-    #[must_use]
-    pub fn merge_figures(&self, now: Micros) -> Option<MergeFigures> {
-        self.merge.as_ref().map(|merge| merge.figures(now))
-    }
-
-    /// Number of records about a subject that the merge step holds.
-    #[must_use]
-    pub fn held_about(&self, subject: KeyId) -> u64 {
-        self.merge.as_ref().map_or(0, |merge| merge.held_about(subject))
-    }
-
-    /// Up to which sequence number the merge step has finished a subject, and how many of those records it has given up
-    /// and not received since; `None` without a merge step.
-    #[must_use]
-    pub(crate) fn merged_about(&self, subject: KeyId) -> Option<(u32, u64)> {
-        self.merge.as_ref().map(|merge| merge.done_about(subject))
-    }
-
-    /// For tests of the invariants: makes the merge step report one finished record too many per subject.
-    #[cfg(test)]
-    pub(crate) fn doctor_merge(&mut self) {
-        if let Some(merge) = &mut self.merge {
-            merge.doctor();
-        }
     }
 
     #[inline(never)]
@@ -233,16 +131,9 @@ impl Trace {
     /// Updates the digest and all sums.
     fn account_for(&mut self, event: &Event) {
         self.digest.add(event);
-        // Events of further groups only count in the history of their group: the figures of the run are those of the
-        // main group.
-        if !self.groups.add(event) {
-            self.counters.add(event);
-            self.ledger.add(event);
-            self.journeys.add(event);
-            if let Some(merge) = &mut self.merge {
-                merge.add(event);
-            }
-        }
+        self.counters.add(event);
+        self.groups.add(event);
+        self.accounts.add(event);
     }
 
     /// Number of events so far.
@@ -267,29 +158,6 @@ impl Trace {
     #[must_use]
     pub fn groups(&self) -> &Groups {
         &self.groups
-    }
-
-    /// Adds a group. The first one is the main group.
-    pub(crate) fn add_group(&mut self, group: KeyId) {
-        self.groups.add_group(group);
-    }
-
-    /// Assigns a consumer to a group. `is_main` is also true for the groups that read the main application's retry and
-    /// dead-letter topics.
-    pub(crate) fn add_consumer(&mut self, consumer: u8, group: KeyId, is_main: bool) {
-        self.groups.add_consumer(consumer, group, is_main);
-    }
-
-    /// The ledger: the records that applications sent, and their acknowledgements.
-    #[must_use]
-    pub fn ledger(&self) -> &Ledger {
-        &self.ledger
-    }
-
-    /// The steps of a record that failed at least once. Old histories are dropped.
-    #[must_use]
-    pub fn journey(&self, subject: KeyId, sequence: u32) -> &[JourneyStep] {
-        self.journeys.of(subject, sequence)
     }
 
     /// Number of the oldest event that is kept, or of the next event if none is.

@@ -118,9 +118,7 @@ struct Ownership {
 pub struct GroupHistory {
     /// Its `group.id`.
     pub id: KeyId,
-    /// Records that the consumers of a further group have processed. For the main group, see
-    /// [`Counters`](crate::trace::Counters).
-    pub processed: u64,
+
     /// Number of rebalances that have begun.
     pub rebalanced: u64,
     /// Total duration of the finished rebalances.
@@ -144,7 +142,7 @@ impl GroupHistory {
     pub(super) fn new(id: KeyId) -> Self {
         Self {
             id,
-            processed: 0,
+
             rebalanced: 0,
             rebalancing_us: 0,
             is_dead: false,

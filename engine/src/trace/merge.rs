@@ -8,7 +8,7 @@
 //! do not wait for it.
 
 use super::{Event, Fact};
-use crate::base::{KeyId, Micros, NodeId, PartitionId};
+use crate::base::{KeyId, Micros, NodeId, PartitionId, grown};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::ops::Range;
 
@@ -133,8 +133,8 @@ impl Merge {
         let NodeId::Producer(number) = producer else {
             return None;
         };
-        let lanes = at(&mut self.lanes, usize::from(number));
-        Some(at(lanes, usize::from(partition.index)))
+        let lanes = grown(&mut self.lanes, usize::from(number));
+        Some(grown(lanes, usize::from(partition.index)))
     }
 
     fn settle(&mut self, producer: NodeId, partition: PartitionId, ordinal: u32, records: u32) -> Vec<(KeyId, u32)> {
@@ -144,7 +144,7 @@ impl Merge {
 
     /// Handles a record from a consumer.
     fn comes(&mut self, subject: KeyId, sequence: u32, now: Micros) {
-        let line = at(&mut self.lines, subject.index());
+        let line = grown(&mut self.lines, subject.index());
         if sequence <= line.done {
             if line.given_up.remove(&sequence) {
                 self.figures.out_of_order += 1;
@@ -172,7 +172,7 @@ impl Merge {
 
     /// Marks a sequence number whose record will never arrive.
     pub(super) fn never_comes(&mut self, subject: KeyId, sequence: u32, now: Micros) {
-        let line = at(&mut self.lines, subject.index());
+        let line = grown(&mut self.lines, subject.index());
         if sequence > line.done {
             line.above.entry(sequence).or_insert(None);
             self.let_go(subject, now);
@@ -181,7 +181,7 @@ impl Merge {
 
     /// Releases the next record, and those that directly follow it.
     fn let_go(&mut self, subject: KeyId, now: Micros) {
-        let line = at(&mut self.lines, subject.index());
+        let line = grown(&mut self.lines, subject.index());
         while let Some(next) = line.above.first_entry()
             && *next.key() == line.done + 1
         {
@@ -199,7 +199,7 @@ impl Merge {
 
     /// Gives up all records that are missing before a sequence number.
     fn give_up_before(&mut self, subject: KeyId, sequence: u32, now: Micros) {
-        let line = at(&mut self.lines, subject.index());
+        let line = grown(&mut self.lines, subject.index());
         for missing in line.done + 1..sequence {
             line.above.entry(missing).or_insert(None);
         }
@@ -207,7 +207,7 @@ impl Merge {
     }
 
     fn give_up_before_the_first(&mut self, subject: KeyId, now: Micros) {
-        let line = at(&mut self.lines, subject.index());
+        let line = grown(&mut self.lines, subject.index());
         let held = line.above.iter().find(|(_, since)| since.is_some());
         if let Some(sequence) = held.map(|(sequence, _)| *sequence) {
             self.give_up_before(subject, sequence, now);
@@ -220,7 +220,7 @@ impl Merge {
             && due <= now
         {
             self.deadlines.pop_front();
-            let line = at(&mut self.lines, subject.index());
+            let line = grown(&mut self.lines, subject.index());
             if line.above.get(&sequence).copied().flatten().is_some() {
                 self.give_up_before(subject, sequence, due);
             }
@@ -263,14 +263,6 @@ impl MergeFigures {
         self.delay_sum_us += delay_us;
         self.longest_delay_us = self.longest_delay_us.max(delay_us);
     }
-}
-
-/// The entry at an index. Extends the list if necessary.
-fn at<T: Default>(entries: &mut Vec<T>, place: usize) -> &mut T {
-    if place >= entries.len() {
-        entries.resize_with(place + 1, T::default);
-    }
-    &mut entries[place]
 }
 
 #[cfg(test)]

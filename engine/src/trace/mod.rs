@@ -1,6 +1,7 @@
 //! The trace of a run: events with their causes, counters, and a digest of everything.
 
 mod about;
+mod accounts;
 mod command;
 mod counters;
 mod digest;
@@ -16,17 +17,19 @@ mod ledger;
 mod merge;
 mod partials;
 mod readable;
+mod reads;
 mod reason;
 mod recent;
 mod sent;
 mod share;
 mod text;
 mod work;
+mod writes;
 mod xxh3;
 
 pub use command::{ActionForm, Command, CommandFact, CommandTexts, KeyFact, ProcessFault};
 pub(crate) use command::{Argument, Parts};
-pub use counters::{Counters, GroupCounters, PartitionCounters, RetryCounters, SubjectCounters};
+pub use counters::Counters;
 pub use event::{Event, Trace};
 pub use fact::{EventKind, Fact, MarkKind};
 pub use group_history::{GroupHistory, MemberDoes, Rebalance, Span, SpanEnd, Spell, Stops};
@@ -37,6 +40,7 @@ pub use latency::LatencyHistogram;
 pub use ledger::{Ledger, LedgerColumn, LedgerFigures, LedgerLine, SlowestAck};
 pub use merge::MergeFigures;
 pub use readable::{Names, readable, readable_time};
+pub use reads::{PartitionReads, Reads, RetryCounters, SubjectReads};
 pub use reason::{
     BatchWhy, Election, EpochWhy, FenceWhy, GroupStateName, PauseWhy, Reason, ReconcileStep, ShareStep, WorkStep,
 };
@@ -44,3 +48,4 @@ pub use sent::Sent;
 pub use share::{ShareCounters, ShareFact, ShareGroupCounters};
 pub use text::{Style, Value, fill};
 pub use work::{WorkCounters, WorkFact};
+pub use writes::{PartitionWrites, SubjectWrites, Writes};

@@ -5,7 +5,7 @@
 //! is the cost of salting for readers. The counts are stored, and not derived from other figures, so that a check can
 //! compare their sum with the sent records.
 
-use crate::base::{KeyId, NodeId};
+use crate::base::{KeyId, NodeId, grown};
 
 /// The counts, by consumer and key.
 #[derive(Debug, Clone, Default)]
@@ -48,12 +48,12 @@ impl Partials {
     pub(super) fn add(&mut self, consumer: NodeId, key: Option<KeyId>, subject: KeyId) {
         let NodeId::Consumer(number) = consumer else { return };
         let (consumer, key) = (usize::from(number), key.unwrap_or(subject));
-        let count = at(at(&mut self.counts, consumer), key.index());
+        let count = grown(grown(&mut self.counts, consumer), key.index());
         *count += 1;
         if *count == 1 {
-            let sum = at(&mut self.subjects, subject.index());
+            let sum = grown(&mut self.subjects, subject.index());
             sum.partials += 1;
-            if !std::mem::replace(at(&mut self.listed, key.index()), true) {
+            if !std::mem::replace(grown(&mut self.listed, key.index()), true) {
                 sum.keys.push(key);
             }
         }
@@ -75,14 +75,6 @@ impl Partials {
     pub(super) fn most(&self) -> u32 {
         self.subjects.iter().map(|sum| sum.partials).max().unwrap_or(0)
     }
-}
-
-/// The entry at an index. Extends the list if necessary.
-fn at<T: Default>(entries: &mut Vec<T>, place: usize) -> &mut T {
-    if place >= entries.len() {
-        entries.resize_with(place + 1, T::default);
-    }
-    &mut entries[place]
 }
 
 #[cfg(test)]

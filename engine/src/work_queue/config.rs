@@ -11,6 +11,9 @@ config! {
         /// message is deleted once it is acknowledged. 0 is for no queue.
         #[setting(1070, "queue.workers", Consumers, number(0, WorkQueueConfig::MAX_WORKERS as u64))]
         pub workers: u8 = 0,
+        /// The topic whose records the work queue gets, too. Empty is for the first topic.
+        #[setting(1075, "queue.topic", Consumers, OPTIONAL_NAME)]
+        pub topic: String = String::new(),
         /// How long a message of the work queue is hidden while a worker has it. Shorter finds a dead worker sooner. If
         /// the work takes longer, it is done twice.
         #[setting(1080, "queue.visibility.timeout.ms", Consumers, millis(1, HOUR_MS))]

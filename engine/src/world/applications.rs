@@ -2,99 +2,54 @@
 //! faults of the downstream service.
 
 use super::start::bootstrap;
-use super::{Setup, World};
+use super::{Setup, TopicSetup, World};
 use crate::application::{CommitStrategy, Poison, PoisonWhat};
 use crate::base::{EventId, KeyId, NodeId, Offset, Random};
 use crate::consumer::{ConsumerConfig, Role};
-use crate::node::NodeCommand;
+use crate::node::{NewTopic, NodeCommand};
 use crate::producer::Producer;
 use crate::wire::{Acks, OffsetSpec};
 use std::sync::Arc;
 
-/// Derives the topic or group name of a role from the main one: `orders-retry-1`, `orders-dlq`.
-#[must_use]
-pub(super) fn name_for(role: Role, name: &str) -> String {
-    match role {
-        Role::Main => name.to_owned(),
-        Role::Retry(tier) => format!("{name}-retry-{tier}"),
-        Role::DeadLetter => format!("{name}-dlq"),
-    }
-}
-
-/// The roles that have their own topic and group, next to the main ones.
-pub(super) fn side_roles(setup: &Setup) -> Vec<Role> {
-    let application = &setup.consumer.application;
-    let mut roles: Vec<Role> = (1..=application.tiers()).map(Role::Retry).collect();
-    if application.has_dead_letters() {
-        roles.push(Role::DeadLetter);
-    }
-    roles
-}
-
 impl World {
-    /// Requests that create the topics as soon as all brokers are up, the main topic first.
-    pub(super) fn topics_wanted(&self) -> Vec<NodeCommand> {
+    /// Requests that create the topics as soon as all brokers are up. Retry topics and dead-letter topics come last, and
+    /// have the settings of the topic that their records come from.
+    pub(super) fn topics_wanted(&self) -> Vec<NewTopic> {
         let setup = &self.setup;
-        let mut roles = vec![Role::Main];
-        roles.extend(side_roles(setup));
-        let topics = roles.into_iter().map(|role| NodeCommand::CreateTopic {
-            name: name_for(role, &setup.topic.name).into(),
-            partitions: setup.topic.partitions,
-            replication_factor: setup.topic.replication_factor,
+        let new = |name: &str, like: &TopicSetup| NewTopic {
+            name: name.into(),
+            partitions: like.partitions,
+            replication_factor: like.replication_factor,
+            min_insync_replicas: like.min_insync_replicas,
+            unclean: like.unclean_leader_election,
             when_brokers: setup.brokers,
-        });
-        topics.collect()
-    }
-
-    /// The configuration of a consumer with that role.
-    pub(super) fn consumer_config(&self, role: Role) -> ConsumerConfig {
-        let mut config = self.setup.consumer.clone();
-        config.role = role;
-        config.main_topic = self.setup.topic.name.as_str().into();
-        if role != Role::Main {
-            config.topic = name_for(role, &self.setup.topic.name).into();
-            config.group = name_for(role, &self.setup.consumer.group).into();
-            // Records that arrive before the group's first commit must not be skipped.
-            config.auto_offset_reset = Some(OffsetSpec::Earliest);
-            let application = &mut config.application;
-            // A consumer that waits until a record is due must not commit past that record.
-            if application.commit == CommitStrategy::BeforeProcessing {
-                application.commit = CommitStrategy::EachPoll;
-            }
-            application.auto_commit &= role != Role::DeadLetter;
-        }
-        config
-    }
-
-    /// Adds the consumers of the retry topics and of the dead-letter topic. Their numbers follow those of the main
-    /// group.
-    pub(super) fn add_retry_consumers(&mut self) {
-        for role in side_roles(&self.setup) {
-            let count = match role {
-                Role::Retry(_) => self.setup.consumer.application.retry_consumers,
-                Role::Main | Role::DeadLetter => 1,
-            };
-            for _ in 0..count {
-                let Ok(number) = u8::try_from(self.nodes.consumers.len() + 1) else {
-                    return;
-                };
-                let config = self.consumer_config(role);
-                self.add_consumer_with(number, config, 0);
+        };
+        let mut wanted: Vec<NewTopic> = setup.topics.iter().map(|topic| new(&topic.name, topic)).collect();
+        for (group, own) in setup.groups.iter().enumerate() {
+            for role in own.side_roles() {
+                wanted.push(new(
+                    &setup.topic_for(group, role),
+                    &setup.topics[setup.topics_of(group)[0]],
+                ));
             }
         }
+        wanted
     }
 
     /// The producer in a consumer's process, if its application sends records to other topics. It uses acks=all and no
     /// linger: the application calls `flush()` after `send()`.
-    pub(super) fn relay_of(&self, number: u8, config: &ConsumerConfig) -> Option<(Producer, Random)> {
-        if config.account != 0 || !config.application.sends_on() {
+    pub(super) fn relay_of(&self, number: u8) -> Option<(Producer, Random)> {
+        let group = self.application_of(NodeId::Relay(number))?;
+        let config = &self.setup.groups[group].consumer;
+        if !config.application.sends_on() {
             return None;
         }
-        let mut producer = self.setup.producer.clone();
+        let mut producer = self.setup.topics[self.setup.topics_of(group)[0]].producer.clone();
+        producer.topic = self.setup.topic_for(group, Role::Main).into();
         producer.acks = Acks::All;
         producer.linger_us = 0;
         let mut relay = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
-        let topic = |role| name_for(role, &self.setup.topic.name).into();
+        let topic = |role| self.setup.topic_for(group, role).into();
         let tiers = (1..=config.application.tiers()).map(|tier| topic(Role::Retry(tier)));
         relay.make_relay(
             tiers.collect(),
@@ -108,19 +63,15 @@ impl World {
     /// brokers.
     pub(super) fn forget_relay(&mut self, number: u8) {
         let place = usize::from(number).saturating_sub(1);
-        let Some((consumer, _)) = self.nodes.consumers.get(place) else {
-            return;
-        };
-        let config = consumer.config().clone();
-        let next = self.relay_of(number, &config);
+        let next = self.relay_of(number);
         if let (Some(Some((relay, _))), Some((next, _))) = (self.nodes.relays.get_mut(place), next) {
             *relay = next;
         }
     }
 
     /// Replaces the set of records that cannot be processed.
-    pub(super) fn set_poison(&mut self, poison: &[Poison]) {
-        if poison.is_empty() && self.downstream.is_calm() {
+    pub(super) fn set_poison(&mut self, group: usize, poison: &[Poison]) {
+        if poison.is_empty() && self.downstreams[group].is_calm() {
             return;
         }
         let dictionary = Arc::make_mut(&mut self.dictionary);
@@ -132,15 +83,39 @@ impl World {
                 PoisonWhat::Offset { partition, offset } => places.push((*partition, *offset, rule.crash)),
             }
         }
-        self.downstream.set_poison(subjects, places);
+        self.downstreams[group].set_poison(subjects, places);
     }
 
-    /// Tells all consumers that hold dead letters to send them back to the topic.
-    pub(super) fn redrive(&mut self, only: Option<(u16, Offset)>, cause: EventId) {
+    /// Tells the consumers of a group that hold dead letters to send them back to the topic.
+    pub(super) fn redrive(&mut self, group: usize, only: Option<(u16, Offset)>, cause: EventId) {
         for number in 1..=self.nodes.consumers.len() {
-            if let Ok(number) = u8::try_from(number) {
+            if let Ok(number) = u8::try_from(number)
+                && self.application_of(NodeId::Consumer(number)) == Some(group)
+            {
                 self.order(NodeId::Consumer(number), NodeCommand::Redrive(only), cause);
             }
         }
     }
+}
+
+/// The configuration of a consumer with that role.
+pub(super) fn consumer_config(setup: &Setup, group: usize, role: Role) -> ConsumerConfig {
+    let mut config = setup.groups[group].consumer.clone();
+    let topics = setup.topics_of(group).into_iter();
+    config.role = role;
+    config.topics = topics.map(|topic| setup.topics[topic].name.as_str().into()).collect();
+    config.original_topic = config.topics[0].clone();
+    if role != Role::Main {
+        config.topics = vec![setup.topic_for(group, role).into()];
+        config.group = setup.groups[group].name_for(role).into();
+        // Records that arrive before the group's first commit must not be skipped.
+        config.auto_offset_reset = Some(OffsetSpec::Earliest);
+        let application = &mut config.application;
+        // A consumer that waits until a record is due must not commit past that record.
+        if application.commit == CommitStrategy::BeforeProcessing {
+            application.commit = CommitStrategy::EachPoll;
+        }
+        application.auto_commit &= role != Role::DeadLetter;
+    }
+    config
 }

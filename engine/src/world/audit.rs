@@ -1,7 +1,7 @@
 //! The audit: which records are in the leaders' logs, and which are there twice. Reads each log once, and then only new
 //! records.
 
-use super::World;
+use super::{Focus, World};
 use crate::base::{BrokerId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId};
 use crate::broker::Replica;
 use crate::log::Log;
@@ -40,7 +40,7 @@ pub(super) struct Speaker {
 
 impl Audit {
     /// Reads the records that were appended since the last call.
-    pub(super) fn refresh(&mut self, world: &World) {
+    pub(super) fn refresh(&mut self, world: Focus) {
         for (id, state) in world.topic_partitions() {
             let index = usize::from(id.index);
             if index >= self.partitions.len() {
@@ -53,7 +53,7 @@ impl Audit {
     }
 
     /// Returns whether all logs are read to their ends.
-    pub(super) fn is_fresh(&self, world: &World) -> bool {
+    pub(super) fn is_fresh(&self, world: Focus) -> bool {
         world.topic_partitions().all(|(id, state)| {
             let shelf = self.partitions.get(usize::from(id.index));
             match (shelf, world.speaker(id, state)) {
@@ -104,7 +104,7 @@ impl Shelf {
     }
 }
 
-impl World {
+impl Focus<'_> {
     /// The topic's partitions in the authoritative metadata image.
     pub(super) fn topic_partitions(&self) -> impl Iterator<Item = (PartitionId, &PartitionState)> {
         let image = self.image();
@@ -112,7 +112,9 @@ impl World {
             .into_iter()
             .flat_map(move |topic| image.partitions_of(topic))
     }
+}
 
+impl World {
     /// The replica whose log is authoritative: the leader's, once the leader has applied its own election. Before that,
     /// and while there is no leader, the most advanced replica's.
     pub(super) fn speaker(&self, id: PartitionId, state: &PartitionState) -> Option<(Speaker, &Log)> {

@@ -1,7 +1,7 @@
 //! Times in which partitions could not be written to. Read-only accounting.
 
-use super::World;
-use crate::base::{BrokerId, Micros, NodeId, Offset, PartitionId, TopicId};
+use super::{Focus, World};
+use crate::base::{BrokerId, Micros, NodeId, Offset, PartitionId, PartitionMap, TopicId};
 use crate::wire::{Acks, PartitionState};
 
 /// A time in which no write to a partition could succeed, whether or not a producer tried.
@@ -19,10 +19,10 @@ pub struct Outage {
     pub until_us: Option<Micros>,
 }
 
-/// For each partition of the topic: the current outage and the longest one.
+/// For each partition: the current outage and the longest one.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Availability {
-    rows: Vec<Row>,
+    rows: PartitionMap<Row>,
     /// The active controller and the metadata offset at the last update.
     seen: Option<(Option<u8>, Offset)>,
     /// [`Counters::leader_changes`](crate::trace::Counters::leader_changes) at the last update.
@@ -72,11 +72,11 @@ impl Row {
     }
 }
 
-impl World {
+impl Focus<'_> {
     /// The longest outage of the partition so far; `None` if it was always writable.
     #[must_use]
     pub fn longest_outage(&self, partition: u16) -> Option<Outage> {
-        let row = self.availability.rows.get(usize::from(partition))?;
+        let row = self.availability.rows.get(self.topic_id()?.partition_at(partition))?;
         row.longest(self.now).filter(|outage| outage.lasted_us > 0)
     }
 
@@ -87,9 +87,54 @@ impl World {
     }
 
     pub(super) fn unavailable_since(&self, partition: u16) -> Option<Micros> {
-        self.availability.rows.get(usize::from(partition))?.since
+        self.availability
+            .rows
+            .get(self.topic_id()?.partition_at(partition))?
+            .since
     }
 
+    fn writable(&self, id: PartitionId, state: &PartitionState) -> Writable {
+        let Some(leader) = state.leader else {
+            return Writable {
+                is_possible: false,
+                is_taken_over: false,
+            };
+        };
+        let replica = self.broker(leader).and_then(|broker| broker.replica(id));
+        let isr = replica.and_then(|replica| replica.isr());
+        let node = NodeId::from(leader);
+        // The leader accepts a record if enough replicas are in sync. A follower that is down or cut off copies
+        // nothing.
+        let copies = |broker: &&BrokerId| {
+            let follower = NodeId::from(**broker);
+            let is_cut = self.network.is_cut(node, follower) || self.network.is_cut(follower, node);
+            **broker == leader || (self.processes.is_running(follower) && !is_cut)
+        };
+        let enough = self.topic().producer.acks != Acks::All || {
+            let in_sync = isr.unwrap_or(&*state.isr).iter().filter(copies).count();
+            in_sync >= self.effective_min_isr(id.topic, state)
+        };
+        Writable {
+            is_possible: enough && self.processes.is_running(node) && self.is_reached_by_a_producer(node),
+            is_taken_over: isr.is_some(),
+        }
+    }
+
+    fn is_reached_by_a_producer(&self, leader: NodeId) -> bool {
+        let reaches = |producer| !self.network.is_cut(producer, leader) && !self.network.is_cut(leader, producer);
+        self.topic().producers == 0 || self.setup.producers_of(self.topic).map(NodeId::Producer).any(reaches)
+    }
+
+    /// The effective `min.insync.replicas` of the topic: at most the number of replicas (KIP-966,
+    /// `Partition.effectiveMinIsr`).
+    pub(super) fn effective_min_isr(&self, topic: TopicId, state: &PartitionState) -> usize {
+        let own = self.image().topics.get(&topic);
+        let wanted = own.and_then(|topic| topic.min_insync_replicas);
+        usize::from(wanted.unwrap_or(self.setup.broker.min_insync_replicas)).min(state.replicas.len())
+    }
+}
+
+impl World {
     /// Updates the outages after a controller's input, if the metadata changed.
     pub(super) fn account_for_metadata(&mut self) {
         let seen = Some((self.active_controller(), self.image().offset));
@@ -112,56 +157,13 @@ impl World {
     /// Updates the outages of all partitions.
     #[cold]
     pub(super) fn account_for_availability(&mut self) {
-        let Some(topic) = self.topic_id() else { return };
         let mut rows = std::mem::take(&mut self.availability.rows);
-        for (id, state) in self.image().partitions_of(topic) {
-            let index = usize::from(id.index);
-            if index >= rows.len() {
-                rows.resize(index + 1, Row::default());
+        for topic in self.topics() {
+            for (id, state) in topic.topic_partitions() {
+                rows.or_default(id).note(self.now, topic.writable(id, state));
             }
-            rows[index].note(self.now, self.writable(id, state));
         }
         self.availability.rows = rows;
-    }
-
-    fn writable(&self, id: PartitionId, state: &PartitionState) -> Writable {
-        let Some(leader) = state.leader else {
-            return Writable {
-                is_possible: false,
-                is_taken_over: false,
-            };
-        };
-        let replica = self.broker(leader).and_then(|broker| broker.replica(id));
-        let isr = replica.and_then(|replica| replica.isr());
-        let node = NodeId::from(leader);
-        // The leader accepts a record if enough replicas are in sync. A follower that is down or cut off copies
-        // nothing.
-        let copies = |broker: &&BrokerId| {
-            let follower = NodeId::from(**broker);
-            let is_cut = self.network.is_cut(node, follower) || self.network.is_cut(follower, node);
-            **broker == leader || (self.processes.is_running(follower) && !is_cut)
-        };
-        let enough = self.setup.producer.acks != Acks::All || {
-            let in_sync = isr.unwrap_or(&*state.isr).iter().filter(copies).count();
-            in_sync >= self.effective_min_isr(id.topic, state)
-        };
-        Writable {
-            is_possible: enough && self.processes.is_running(node) && self.is_reached_by_a_producer(node),
-            is_taken_over: isr.is_some(),
-        }
-    }
-
-    fn is_reached_by_a_producer(&self, leader: NodeId) -> bool {
-        let reaches = |producer| !self.network.is_cut(producer, leader) && !self.network.is_cut(leader, producer);
-        self.setup.producers == 0 || (1..=self.setup.producers).map(NodeId::Producer).any(reaches)
-    }
-
-    /// The effective `min.insync.replicas` of the topic: at most the number of replicas (KIP-966,
-    /// `Partition.effectiveMinIsr`).
-    pub(super) fn effective_min_isr(&self, topic: TopicId, state: &PartitionState) -> usize {
-        let own = self.image().topics.get(&topic);
-        let wanted = own.and_then(|topic| topic.min_insync_replicas);
-        usize::from(wanted.unwrap_or(self.setup.broker.min_insync_replicas)).min(state.replicas.len())
     }
 }
 

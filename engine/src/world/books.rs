@@ -1,8 +1,8 @@
 //! The ledger of the world: acknowledgements to the applications, compared with the leaders' logs.
 
-use super::World;
 use super::audit::Audit;
 use super::queue::Due;
+use super::{Focus, World};
 use crate::base::{EventId, NodeId, Offset, PartitionId, ShortMap};
 use crate::trace::{LedgerColumn, LedgerFigures, LedgerLine};
 use crate::wire::{Acks, Message, RequestBody};
@@ -13,7 +13,7 @@ use std::ops::Range;
 /// Identifies a record by partition, producer and ordinal.
 type RecordId = (u16, NodeId, u32);
 
-impl World {
+impl Focus<'_> {
     /// Number of records in each column of the ledger.
     #[must_use]
     pub fn ledger(&self) -> LedgerFigures {
@@ -25,7 +25,7 @@ impl World {
     pub fn ledger_by_partition(&self) -> Vec<LedgerFigures> {
         let audit = self.audited();
         let mut partitions: Vec<LedgerFigures> = Vec::new();
-        for (producer, partition, lane) in self.trace.ledger().lanes() {
+        for (producer, partition, lane) in self.writes().ledger.lanes() {
             let figures = LedgerFigures {
                 sent: lane.sent.into(),
                 acknowledged: lane.acknowledged.count(),
@@ -48,7 +48,7 @@ impl World {
     #[must_use]
     pub fn ledger_lines(&self, column: LedgerColumn, most: usize) -> Vec<LedgerLine> {
         let audit = self.audited();
-        let ledger = self.trace.ledger();
+        let ledger = &self.writes().ledger;
         let listed: Vec<(RecordId, EventId)> = match column {
             LedgerColumn::Sent => {
                 let sent = ledger.lines().take(most);
@@ -101,37 +101,30 @@ impl World {
     /// record: its batch's ordinal plus its place in the batch.
     #[must_use]
     pub fn is_acknowledged(&self, partition: PartitionId, producer: NodeId, ordinal: u32) -> bool {
-        let lane = self.trace.ledger().lane(producer, partition.index);
+        let lane = self.writes().ledger.lane(producer, partition.index);
         lane.is_some_and(|lane| lane.acknowledged.contains(ordinal))
     }
 
-    /// Reads the new records in the logs, so that later queries need not.
-    pub(super) fn audit(&mut self) {
-        let mut audit = std::mem::take(&mut self.audit);
-        audit.refresh(self);
-        self.audit = audit;
-    }
-
     fn audited(&self) -> Cow<'_, Audit> {
-        if self.audit.is_fresh(self) {
-            return Cow::Borrowed(&self.audit);
+        if self.audits[self.topic].is_fresh(*self) {
+            return Cow::Borrowed(&self.audits[self.topic]);
         }
-        let mut audit = self.audit.clone();
-        audit.refresh(self);
+        let mut audit = self.audits[self.topic].clone();
+        audit.refresh(*self);
         Cow::Owned(audit)
     }
 
     /// Ordinals that are acknowledged, but neither in the leader's log nor in flight: with acks=0 a producer does not
     /// wait until its records have arrived. Records held by a cut count as lost until they arrive.
     fn lost(&self, audit: &Audit, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
-        let Some(lane) = self.trace.ledger().lane(producer, partition) else {
+        let Some(lane) = self.writes().ledger.lane(producer, partition) else {
             return Vec::new();
         };
         let mut missing: Vec<Range<u32>> = match audit.found(producer, partition) {
             Some(found) => lane.acknowledged.without(&found.stored).collect(),
             None => lane.acknowledged.iter().collect(),
         };
-        if self.setup.producer.acks == Acks::None {
+        if self.topic().producer.acks == Acks::None {
             for arriving in self.on_their_way(producer, partition) {
                 missing = missing.into_iter().flat_map(|range| cut(range, &arriving)).collect();
             }
@@ -163,7 +156,7 @@ impl World {
         most: usize,
         why: impl Fn(RecordId) -> Option<EventId>,
     ) -> Vec<(RecordId, EventId)> {
-        let ledger = self.trace.ledger();
+        let ledger = &self.writes().ledger;
         // A heap sorts many records with little code.
         let by_sending: BinaryHeap<(EventId, RecordId)> = ids
             .filter_map(|id| Some((ledger.line(id.1, id.0, id.2)?.event, id)))
@@ -173,7 +166,7 @@ impl World {
     }
 
     fn told_of(&self, column: LedgerColumn, (partition, producer, ordinal): RecordId) -> Option<EventId> {
-        let told = self.trace.ledger().told(column);
+        let told = self.writes().ledger.told(column);
         let mut of_it = told.filter(|t| (t.partition, t.producer) == (partition, producer));
         of_it.find(|t| t.ordinals.contains(&ordinal)).map(|t| t.event)
     }
@@ -182,8 +175,8 @@ impl World {
     /// never stored (acks=0), its acknowledgement.
     fn lost_by(&self, id: RecordId) -> Option<EventId> {
         let (index, producer, ordinal) = id;
-        let ledger = self.trace.ledger();
-        if self.setup.producer.acks == Acks::None {
+        let ledger = &self.writes().ledger;
+        if self.topic().producer.acks == Acks::None {
             return self.told_of(LedgerColumn::Acknowledged, id);
         }
         let mut told = ledger.told(LedgerColumn::Acknowledged);
@@ -226,4 +219,15 @@ fn cut(range: Range<u32>, without: &Range<u32>) -> impl Iterator<Item = Range<u3
     let apart = without.start >= range.end || without.end <= range.start;
     let parts = if apart { [range, 0..0] } else { [before, after] };
     parts.into_iter().filter(|part| !part.is_empty())
+}
+
+impl World {
+    /// Reads the new records in the logs, so that later queries need not.
+    pub(super) fn audit(&mut self) {
+        let mut audits = std::mem::take(&mut self.audits);
+        for (audit, topic) in audits.iter_mut().zip(self.topics()) {
+            audit.refresh(topic);
+        }
+        self.audits = audits;
+    }
 }

@@ -1,161 +1,64 @@
 //! Executes commands, as an administrator at a terminal would.
 
-use super::further_groups::Further;
 use super::network::Impairment;
-use super::{Command, Limits, Setup, World};
-use crate::base::{BrokerId, Dictionary, EventId, KeyId, Micros, NodeId};
-use crate::consumer::Role;
-use crate::node::{Input, NodeCommand};
+use super::{Command, Limits, Scope, World};
+use crate::base::{BrokerId, EventId, KeyId, Micros, NodeId};
+use crate::node::NodeCommand;
 use crate::trace::{CommandFact, Fact};
 use crate::wire::AdminRequest;
-use crate::workload::{Burst, Dealing, KeyDistribution, KeySampler, Keying};
 use std::sync::Arc;
-
-/// The current state of the workload and of the groups' sizes.
-#[derive(Debug, Clone)]
-pub(super) struct Playing {
-    /// Rate outside of bursts.
-    per_second: u32,
-    /// Bursts of the workload. A command that sets the rate ends them.
-    bursts: Vec<Burst>,
-    /// Whether the scenario's remaining actions are left out.
-    pub(super) is_script_held: bool,
-    /// The last rate sent to the producers; `None` before they start.
-    told: Option<u32>,
-    producers_start_us: Micros,
-    pub(super) keys: Vec<KeyId>,
-    /// All keys since the start, in the order of their first use.
-    pub(super) known: Vec<KeyId>,
-    distribution: KeyDistribution,
-    weights: Vec<u32>,
-    dealing: Dealing,
-    /// How records get their keys.
-    pub(super) keying: Keying,
-    /// One sampler for each producer.
-    samplers: Vec<Option<Arc<KeySampler>>>,
-    producers: u8,
-    /// Whether the record limit was reached.
-    pub(super) stopped: bool,
-    /// Numbers of the consumers that should run in the main group.
-    pub(super) consumers: Vec<u8>,
-    pub(super) further: Vec<Further>,
-    /// Consumers that were closed because their group was made smaller.
-    pub(super) retired: Vec<u8>,
-}
-
-impl Playing {
-    pub(super) fn new(setup: &Setup, keys: Vec<KeyId>) -> Self {
-        let mut playing = Self {
-            per_second: setup.workload.rate.per_second,
-            bursts: setup.workload.rate.bursts.clone(),
-            is_script_held: false,
-            told: None,
-            producers_start_us: setup.producers_start_us,
-            known: keys.clone(),
-            keys,
-            distribution: setup.workload.distribution,
-            weights: setup.workload.weights.clone(),
-            dealing: setup.workload.subjects,
-            keying: Keying::default(),
-            samplers: Vec::new(),
-            producers: setup.producers,
-            stopped: false,
-            consumers: (1..=setup.consumers).collect(),
-            further: Vec::new(),
-            retired: Vec::new(),
-        };
-        playing.sample();
-        playing
-    }
-
-    fn sample(&mut self) {
-        let split = KeySampler::split(
-            &self.keys,
-            self.distribution,
-            &self.weights,
-            self.dealing,
-            self.producers,
-        );
-        self.samplers = split.into_iter().map(|sampler| sampler.map(Arc::new)).collect();
-    }
-
-    /// The rate at a moment: that of the running burst that began last, or else the rate outside of bursts.
-    fn rate_at(&self, now: Micros) -> u32 {
-        let running = self
-            .bursts
-            .iter()
-            .filter(|burst| (burst.from_us..burst.until_us).contains(&now));
-        running
-            .max_by_key(|burst| burst.from_us)
-            .map_or(self.per_second, |burst| burst.per_second)
-    }
-
-    /// Leaves out the rest of the scenario's script. A running burst still ends at its time.
-    fn hold_script(&mut self, now: Micros) {
-        self.is_script_held = true;
-        self.bursts.retain(|burst| burst.from_us <= now);
-    }
-
-    /// The index, from 0, of the producer that reports on a subject.
-    pub(super) fn producer_of(&self, subject: KeyId) -> usize {
-        KeySampler::producer_of(subject, self.producers)
-    }
-}
 
 impl World {
     /// Returns whether the producers have stopped because the run reached its record limit.
     #[must_use]
     pub fn is_record_limit_reached(&self) -> bool {
-        self.playing.stopped
-    }
-
-    /// The current target rate of all producers together, in records per second.
-    #[must_use]
-    pub fn rate(&self) -> u32 {
-        self.playing.rate_at(self.now)
+        self.is_stopped
     }
 
     /// Executes a command, and records it in the trace.
     pub(super) fn execute(&mut self, command: &Command) {
-        let cause = match command {
-            // These commands are recorded later, after their limits are applied and their keys and groups have ids.
-            Command::Rate(_)
-            | Command::Consumers(_)
-            | Command::Group { .. }
-            | Command::ResetOffsets { .. }
-            | Command::DeleteGroup { .. }
-            | Command::Send { .. } => 0,
-            _ => self.note(command.fact()),
+        let (name, action) = command.split();
+        let scope = action.fact().scope();
+        let named = name.map_or(0, |name| self.note_address(name));
+        let found = name.map_or(Some(0), |name| {
+            self.setup.names(scope).iter().position(|known| *known == name)
+        });
+        let Some(index) = found else {
+            return self.had_no_effect(command, "there is no such topic or group");
         };
-        let topic = self.setup.topic.name.as_str().into();
-        let request = match command {
-            Command::Rate(per_second) => return self.set_rate(*per_second),
+        let (topic, group) = if scope == Scope::Group { (0, index) } else { (index, 0) };
+        let fact = self.fact_of(action);
+        let cause = self.note(fact, named);
+        let topic_name = self.setup.topics[topic].name.as_str().into();
+        let request = match action {
+            Command::For { .. } => return self.had_no_effect(command, "an action has at most one name in front"),
+            Command::Rate(per_second) => return self.set_rate(topic, *per_second, cause),
             Command::Distribution(distribution) => {
-                self.playing.distribution = *distribution;
-                return self.resample(cause);
+                self.sources[topic].distribution = *distribution;
+                return self.resample(topic, cause);
             }
             Command::Weights(weights) => {
-                self.playing.weights.clone_from(weights);
-                return self.resample(cause);
+                self.sources[topic].weights.clone_from(weights);
+                return self.resample(topic, cause);
             }
-            Command::Keys(keys) => return self.set_keys(keys, cause),
-            Command::Key(rule) => return self.set_key_rule(rule, cause),
-            Command::SendLimits(limits) => return self.set_send_limits(limits, cause),
-            Command::Consumers(count) => return self.set_consumers(*count),
-            Command::Group { group, consumers } => return self.set_group(group, *consumers, None),
+            Command::Keys(keys) => return self.set_keys(topic, keys, cause),
+            Command::Key(rule) => return self.set_key_rule(topic, rule, cause),
+            Command::SendLimits(limits) => return self.set_send_limits(topic, limits, cause),
+            Command::Consumers(count) => return self.resize(group, *count, command, cause),
+            Command::Group { group, consumers } => {
+                return match self.find_or_create_group(group, topic) {
+                    Ok(group) => self.resize(group, *consumers, command, cause),
+                    Err(why) => self.had_no_effect(command, why),
+                };
+            }
             Command::ResetOffsets { group, to } => {
-                let group_key = Arc::make_mut(&mut self.dictionary).key(group);
-                let cause = self.note(CommandFact::ResetOffsets {
-                    group: group_key,
-                    to: *to,
-                });
-                return self.reset_offsets(group, *to, cause);
+                let topics = match (name, self.setup.find_group(group)) {
+                    (None, Some(group)) => self.setup.topics_of(group),
+                    _ => vec![topic],
+                };
+                return self.reset_offsets(group, &topics, *to, cause);
             }
-            Command::DeleteGroup { group } => {
-                let group_key = Arc::make_mut(&mut self.dictionary).key(group);
-                let cause = self.note(CommandFact::DeleteGroup { group: group_key });
-                return self.delete_group(group, cause);
-            }
+            Command::DeleteGroup { group } => return self.delete_group(group, cause),
             Command::Stall { consumer, stalled } => {
                 return self.order_consumer(*consumer, NodeCommand::Stall(*stalled), command, cause);
             }
@@ -164,9 +67,12 @@ impl World {
                 processing_us,
             } => return self.order_consumer(*consumer, NodeCommand::Slow(*processing_us), command, cause),
             Command::Seek { consumer, to } => {
-                return self.order_consumer(*consumer, NodeCommand::Seek(*to), command, cause);
+                let topic = name.and(self.trace.accounts.id(topic));
+                return self.order_consumer(*consumer, NodeCommand::Seek(*to, topic), command, cause);
             }
-            Command::Send { key, value, partition } => return self.send_by_hand(key.as_deref(), value, *partition),
+            Command::Send { key, value, partition } => {
+                return self.send_by_hand(topic, key.as_deref(), value, *partition, cause);
+            }
             Command::Process { node, fault } => {
                 return match self.why_not(*node, *fault) {
                     Some(why) => self.had_no_effect(command, why),
@@ -195,31 +101,37 @@ impl World {
                 });
             }
             Command::Heal => return self.heal(),
-            Command::HoldScript => return self.playing.hold_script(self.now),
-            Command::Poison(rules) => return self.set_poison(rules),
-            Command::FailurePercent(percent) => return self.downstream.set_failure_percent(*percent),
-            Command::Downstream { down } => return self.downstream.set_down(*down),
-            Command::Redrive(only) => return self.redrive(*only, cause),
+            Command::HoldScript => return self.hold_script(),
+            Command::Poison(rules) => return self.set_poison(group, rules),
+            Command::FailurePercent(percent) => return self.downstreams[group].set_failure_percent(*percent),
+            Command::Downstream { down } => return self.downstreams[group].set_down(*down),
+            Command::Redrive(only) => return self.redrive(group, *only, cause),
             // The remaining commands are requests to the active controller.
             Command::ElectLeaders { unclean } => AdminRequest::ElectLeaders {
-                topic,
+                topic: topic_name,
                 unclean: *unclean,
             },
-            Command::AddPartitions(count) => AdminRequest::CreatePartitions { topic, count: *count },
+            Command::AddPartitions(count) if !self.has_room_for(topic, *count) => {
+                return self.had_no_effect(command, "all topics together can have 128 partitions");
+            }
+            Command::AddPartitions(count) => AdminRequest::CreatePartitions {
+                topic: topic_name,
+                count: *count,
+            },
             Command::Reassign { partition, replicas } => AdminRequest::Reassign {
-                topic,
+                topic: topic_name,
                 partition: *partition,
                 replicas: replicas.clone(),
             },
             Command::Unregister(broker) => AdminRequest::UnregisterBroker(*broker),
             Command::EligibleLeaderReplicas(on) => AdminRequest::EligibleLeaderReplicas(*on),
             Command::Unclean(on) => AdminRequest::AlterConfigs {
-                topic,
+                topic: topic_name,
                 unclean: Some(*on),
                 min_insync_replicas: None,
             },
             Command::MinInsyncReplicas(n) => AdminRequest::AlterConfigs {
-                topic,
+                topic: topic_name,
                 unclean: None,
                 min_insync_replicas: Some(*n),
             },
@@ -229,14 +141,6 @@ impl World {
             },
         };
         self.ask_controller(request, command, cause);
-    }
-
-    fn set_rate(&mut self, per_second: u32) {
-        let per_second = per_second.min(Limits::MAX_RATE);
-        let cause = self.note(CommandFact::Rate(per_second));
-        self.playing.per_second = per_second;
-        self.playing.bursts.clear();
-        self.set_sources(cause);
     }
 
     /// Sends a command to a consumer's application.
@@ -280,81 +184,42 @@ impl World {
         }
     }
 
-    pub(super) fn note(&mut self, command: CommandFact) -> EventId {
-        self.trace.record(self.now, NodeId::User, 0, Fact::Commanded(command))
+    pub(super) fn note(&mut self, command: CommandFact, cause: EventId) -> EventId {
+        self.trace
+            .record(self.now, NodeId::User, cause, Fact::Commanded(command))
     }
 
-    pub(super) fn resample(&mut self, cause: EventId) {
-        self.playing.sample();
-        self.set_sources(cause);
+    /// Records which topic or group the next command is for.
+    pub(super) fn note_address(&mut self, name: &str) -> EventId {
+        let name = self.key(name);
+        self.note(CommandFact::For { name, command: () }, 0)
     }
 
-    /// Sends the current rate to the producers if it has changed: when they start, and when a burst begins or ends.
-    pub(super) fn follow_rate(&mut self) {
-        let per_second = self.playing.rate_at(self.now);
-        if self.playing.told != Some(per_second) && self.now >= self.playing.producers_start_us {
-            let cause = self.note(CommandFact::Rate(per_second));
-            self.set_sources(cause);
+    /// The id of a text in the dictionary. Adds the text if it is new.
+    pub(super) fn key(&mut self, text: &str) -> Option<KeyId> {
+        Arc::make_mut(&mut self.dictionary).key(text)
+    }
+
+    /// The command as the trace keeps it, with the ids of its key or group.
+    fn fact_of(&mut self, command: &Command) -> CommandFact {
+        let mut fact = command.fact();
+        match (command, &mut fact) {
+            (Command::Group { group, consumers }, _) if self.setup.find_group(group) == Some(0) => {
+                return CommandFact::Consumers(*consumers);
+            }
+            (Command::Group { group: text, .. }, CommandFact::Group { group: id, .. })
+            | (Command::ResetOffsets { group: text, .. }, CommandFact::ResetOffsets { group: id, .. })
+            | (Command::DeleteGroup { group: text }, CommandFact::DeleteGroup { group: id })
+            | (Command::Send { key: Some(text), .. }, CommandFact::Send { key: id, .. }) => *id = self.key(text),
+            _ => {}
         }
+        fact
     }
 
-    /// Sends each producer its keys and its rate. Does nothing before the producers start.
-    fn set_sources(&mut self, cause: EventId) {
-        if self.now < self.playing.producers_start_us {
-            return;
-        }
-        let per_second = self.playing.rate_at(self.now);
-        self.playing.told = Some(per_second);
-        for number in 1..=self.setup.producers {
-            let sampler = self.playing.samplers.get(usize::from(number) - 1).cloned().flatten();
-            let source = sampler.and_then(|sampler| Some((sampler.clone(), sampler.interval(per_second)?)));
-            self.tell(
-                NodeId::Producer(number),
-                Input::Command(NodeCommand::SetSource(source)),
-                cause,
-            );
-        }
-    }
-
-    pub(super) fn tell_producers(&mut self, command: &NodeCommand, cause: EventId) {
-        for number in 1..=self.setup.producers {
-            self.tell(NodeId::Producer(number), Input::Command(command.clone()), cause);
-        }
-    }
-
-    /// Sets the number of consumers in the main group.
-    pub(super) fn set_consumers(&mut self, count: u8) {
-        let count = count.min(Limits::MAX_CONSUMERS);
-        let cause = self.note(CommandFact::Consumers(count));
-        let mut members = std::mem::take(&mut self.playing.consumers);
-        let config = self.consumer_config(Role::Main);
-        self.resize(&mut members, count.into(), &config, cause);
-        self.playing.consumers = members;
-    }
-
-    fn send_by_hand(&mut self, key: Option<&str>, value: &str, partition: Option<u16>) {
-        let dictionary: &mut Dictionary = Arc::make_mut(&mut self.dictionary);
-        let (subject, value) = (dictionary.key(key.unwrap_or("(no key)")), dictionary.value(value));
-        let Some(subject) = subject else { return };
-        if key.is_some() {
-            self.remember(&[subject]);
-        }
-        let key = key.map(|_| subject);
-        let cause = self.note(CommandFact::Send {
-            key,
-            value: (),
-            partition,
-        });
-        let producer = u8::try_from(self.playing.producer_of(subject) + 1).unwrap_or(1);
-        self.tell(
-            NodeId::Producer(producer),
-            Input::Command(NodeCommand::Send {
-                key,
-                subject,
-                value,
-                partition,
-            }),
-            cause,
-        );
+    /// Returns whether the run stays within its limit if a topic has that many partitions.
+    fn has_room_for(&self, topic: usize, partitions: u16) -> bool {
+        let others = self.topics().filter(|other| other.topic != topic);
+        let others: u16 = others.map(|other| other.partition_count()).sum();
+        others.saturating_add(partitions) <= Limits::MAX_PARTITIONS
     }
 }

@@ -1,6 +1,6 @@
 //! Time to drain: when a partition's lag reaches zero at the current rates, or why it never does.
 
-use super::World;
+use super::Focus;
 use crate::base::{Micros, PartitionId};
 use crate::consumer::OwnedPartition;
 use crate::wire::PartitionState;
@@ -44,21 +44,22 @@ pub enum NeverWhy {
     NotFaster,
 }
 
-impl World {
+impl Focus<'_> {
     /// The lag of each partition of the topic, ascending, and the time until it is zero.
     #[must_use]
     pub fn drain(&self) -> Vec<Drain> {
         let owned = self.owned_partitions();
-        let group = self.group().map(|(_, group)| group);
+        let group = self.group_named(self.group().name()).map(|(_, group)| group);
         let drains = self.topic_partitions().map(|(id, state)| {
-            let counted = self.trace.counters().partitions.get(usize::from(id.index));
+            let counted = self.writes().partitions.get(usize::from(id.index));
             let high_watermark = self.readable_end(id);
             let committed = group.and_then(|group| group.committed(id)).unwrap_or(0);
             let lag = high_watermark.saturating_sub(committed);
             let owner = owned.iter().find(|owned| owned.partition == id);
             let processed = owner.map_or(committed, |owned| owned.processed.max(committed));
             let left = high_watermark.saturating_sub(processed);
-            let (in_per_s, out_per_s) = counted.map_or((0, 0), |p| (p.in_per_s(self.now), p.out_per_s(self.now)));
+            let in_per_s = counted.map_or(0, |counted| counted.in_per_s(self.now));
+            let out_per_s = self.reads().out_per_s(id.index, self.now);
             Drain {
                 partition: id.index,
                 lag,
@@ -71,7 +72,7 @@ impl World {
     }
 
     fn owned_partitions(&self) -> Vec<OwnedPartition> {
-        let consumers = self.consumers_of(&self.setup.consumer.group);
+        let consumers = self.consumers_of(&self.group().consumer.group);
         consumers.flat_map(|(_, consumer)| consumer.owned()).collect()
     }
 
@@ -86,7 +87,7 @@ impl World {
         let lives = state.leader.is_some_and(|leader| self.is_there(leader.into()));
         let has_some = lag > 0 || in_per_s > 0;
         // Without a leader, the end of the log is unknown.
-        if !lives && (has_some || self.trace.counters().partitions.len() > usize::from(id.index)) {
+        if !lives && (has_some || self.writes().partitions.len() > usize::from(id.index)) {
             return Drains::Never(NeverWhy::NoLeader);
         }
         if !owned && has_some {

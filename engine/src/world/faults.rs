@@ -207,9 +207,11 @@ impl World {
                 }
             }
             self.hand_over(node, Input::Start, cause);
-            if matches!(node, NodeId::Controller(_)) && self.topic_id().is_none() {
+            if matches!(node, NodeId::Controller(_)) {
                 for topic in self.topics_wanted() {
-                    self.order(node, topic, cause);
+                    if !self.topic_names.contains(&topic.name) {
+                        self.order(node, NodeCommand::CreateTopic(topic), cause);
+                    }
                 }
             }
         }

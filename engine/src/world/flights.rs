@@ -1,12 +1,12 @@
 //! Records in flight between nodes.
 
 use super::queue::Due;
-use super::{Flight, FlightKind, World};
+use super::{Flight, FlightKind, Focus};
 use crate::base::{KeyId, Micros, NodeId, PartitionId, TopicId};
 use crate::log::Batch;
 use crate::wire::{Message, RequestBody, ResponseBody};
 
-impl World {
+impl Focus<'_> {
     /// Fills `flights` with the topic's batches that are in flight, in no particular order.
     pub fn flights(&self, flights: &mut Vec<Flight>) {
         flights.clear();

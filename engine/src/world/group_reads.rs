@@ -1,8 +1,7 @@
 //! Records that each group will never read, and records that it has processed again.
 
-use super::World;
-use super::applications::{name_for, side_roles};
-use crate::application::{Handled, NeverRead};
+use super::Focus;
+use crate::application::NeverRead;
 use crate::base::{NodeId, Offset, PartitionId};
 use crate::consumer::{OwnedPartition, Role};
 
@@ -23,38 +22,32 @@ pub struct GroupReads {
     pub partitions: Vec<NeverRead>,
 }
 
-impl World {
-    /// All groups that read the topic: the main group, then the further groups, then the share groups.
+impl Focus<'_> {
+    /// All groups that read the topic: the consumer groups, then the share groups.
     #[must_use]
     pub fn group_reads(&self) -> Vec<GroupReads> {
-        let main = (self.setup.consumer.group.clone(), 0);
-        let further = self.playing.further.iter();
-        let further = further.map(|further| (further.config.group.clone(), further.config.account));
-        let groups = std::iter::once(main).chain(further).map(|(group, account)| {
-            let figures = self.downstream.group(account).map(|(sink, _)| sink.figures());
-            let figures = figures.unwrap_or_default();
-            let partitions = self.topic_partitions();
-            let partitions: Vec<NeverRead> = partitions.map(|(id, _)| self.never_read(&group, account, id)).collect();
+        let groups = self.groups().map(|focus| {
+            let (effects, group) = (focus.effects(), focus.group().name());
             GroupReads {
-                group: group.to_string(),
+                group: group.to_owned(),
                 is_share: false,
-                processed: figures.applied,
-                processed_again: figures.repeated + figures.ignored,
-                never_read: match account {
-                    0 => self.never_read_by_main_group(),
-                    _ => partitions.iter().copied().sum(),
-                },
-                partitions,
+                processed: effects.applied,
+                processed_again: effects.repeated + effects.ignored,
+                never_read: focus.never_read_in_all(),
+                partitions: focus
+                    .topic_partitions()
+                    .map(|(id, _)| focus.never_read(group, id))
+                    .collect(),
             }
         });
         groups.chain(self.share_group_reads()).collect()
     }
 
     fn share_group_reads(&self) -> impl Iterator<Item = GroupReads> {
-        let groups = self.setup.share_groups.iter().enumerate();
+        let groups = self.topic().share_groups.iter().enumerate();
         groups.map(|(place, group)| {
             let name = group.name.as_str().into();
-            let counted = self.trace.counters().share.group(place);
+            let counted = self.writes().share.group(place);
             let skipped = self.topic_partitions().map(|(id, _)| {
                 let began = self.share_states.began(id, &name).unwrap_or(0);
                 let records = began.saturating_sub(self.log_start(id));
@@ -75,24 +68,25 @@ impl World {
         })
     }
 
-    /// Records of the topic and of its retry topics that the main group will never read.
-    pub(super) fn never_read_by_main_group(&self) -> NeverRead {
-        let roles = side_roles(&self.setup)
+    /// Records of the topic and of its retry topics that the group will never read.
+    pub(super) fn never_read_in_all(&self) -> NeverRead {
+        let roles = self
+            .group()
+            .side_roles()
             .into_iter()
             .filter(|role| *role != Role::DeadLetter);
         let topics = [Role::Main].into_iter().chain(roles);
         let partitions = topics.flat_map(|role| {
-            let group = name_for(role, &self.setup.consumer.group);
-            self.partitions_for(role).map(move |id| self.never_read(&group, 0, id))
+            let group = self.group().name_for(role);
+            self.partitions_for(role).map(move |id| self.never_read(&group, id))
         });
         partitions.sum()
     }
 
     /// Records of a partition that a group will never read: those before the next one to read that were neither
-    /// processed, nor skipped on purpose, nor sent to another topic. `account` is that of the group's application.
-    pub(super) fn never_read(&self, group: &str, account: u8, id: PartitionId) -> NeverRead {
-        let nothing = Handled::default();
-        let handled = self.downstream.group(account).map_or(&nothing, |(_, handled)| handled);
+    /// processed, nor skipped on purpose, nor sent to another topic.
+    pub(super) fn never_read(&self, group: &str, id: PartitionId) -> NeverRead {
+        let handled = &self.downstreams[self.group].handled;
         let coordinator = self.group_named(group).map(|(_, group)| group);
         let committed = self.committed_by(group, coordinator, id);
         let resumes = committed.unwrap_or_else(|| handled.reset_to(id));

@@ -18,19 +18,9 @@ impl World {
         self.processes.is_running(node)
     }
 
-    /// The account to which a consumer's side effects are booked.
-    #[must_use]
-    pub(crate) fn account_of(&self, node: NodeId) -> Option<u8> {
-        let NodeId::Consumer(number) = node else { return None };
-        let (consumer, _) = self.nodes.consumers.get(usize::from(number).checked_sub(1)?)?;
-        Some(consumer.account())
-    }
-
-    /// The effects in the main group's sink, and the repeated ones.
-    #[must_use]
-    pub(crate) fn sink_figures(&self) -> Option<(u64, u64)> {
-        let (sink, _) = self.downstream.group(0)?;
-        Some((sink.figures().applied, sink.figures().repeated))
+    /// Returns whether a topic is one of the setup, and neither a retry topic nor one of Kafka's own.
+    pub(crate) fn is_listed(&self, topic: TopicId) -> bool {
+        self.trace.accounts.topic_with(topic).is_some()
     }
 
     /// The brokers, ascending.
@@ -57,12 +47,12 @@ impl World {
     }
 
     /// Returns whether a consumer's group reads the topic.
-    pub(crate) fn reads(&self, node: NodeId, topic: TopicId) -> bool {
+    pub(crate) fn subscribes(&self, node: NodeId, topic: TopicId) -> bool {
         let NodeId::Consumer(number) = node else { return false };
         let image = self.image();
         let name = image.topics.get(&topic).map(|state| &state.name);
         self.consumer(number)
-            .is_some_and(|consumer| Some(&consumer.config().topic) == name)
+            .is_some_and(|consumer| name.is_some_and(|name| consumer.config().topics.contains(name)))
     }
 
     /// The version of the authoritative image: its controller and its offset.
@@ -88,7 +78,7 @@ impl World {
     }
 
     pub(crate) fn doctor_merge(&mut self) {
-        self.trace.doctor_merge();
+        self.trace.accounts.doctor_merge();
     }
 
     pub(crate) fn doctor_touched(&mut self, nodes: NodeSet) {

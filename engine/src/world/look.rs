@@ -5,11 +5,11 @@ mod columns;
 mod groups;
 mod rows;
 
-use super::{RecordView, View, World};
-use crate::base::{BrokerId, KeyId, NodeId, Offset, PartitionId, TopicId};
+use super::{Focus, RecordView, View, World};
+use crate::base::{BrokerId, KeyId, NodeId, Offset, PartitionId};
 use crate::broker::{Broker, Replica};
 
-impl World {
+impl Focus<'_> {
     /// A snapshot of the current moment.
     #[must_use]
     pub fn view(&self) -> View {
@@ -24,8 +24,8 @@ impl World {
         view.producers = self.producer_views();
         view.consumers = self.consumer_views();
         view.groups = self.group_views();
-        if let Some(main) = view.groups.first() {
-            view.group = main.clone();
+        if let Some(own) = view.groups.iter().find(|group| group.id == self.group().name()) {
+            view.group = own.clone();
         }
         if let Some(topic) = self.topic_id() {
             view.partitions = self.partition_views(topic);
@@ -34,14 +34,7 @@ impl World {
         view
     }
 
-    /// The id of the scenario's topic, once it exists.
-    #[must_use]
-    pub fn topic_id(&self) -> Option<TopicId> {
-        let index = self.topics.iter().position(|name| **name == *self.setup.topic.name)?;
-        u16::try_from(index).ok().map(TopicId)
-    }
-
-    /// Number of partitions of the scenario's topic.
+    /// Number of partitions of the topic.
     #[must_use]
     pub fn partition_count(&self) -> u16 {
         let partitions = self.topic_id().map(|topic| self.image().partitions_of(topic).count());
@@ -79,7 +72,9 @@ impl World {
             })
         })
     }
+}
 
+impl World {
     pub(super) fn broker(&self, id: BrokerId) -> Option<&Broker> {
         self.nodes
             .brokers

@@ -1,6 +1,6 @@
 //! The cost of reading a subject as a whole: totals that are summed from partial counts.
 
-use super::World;
+use super::Focus;
 use crate::base::KeyId;
 
 /// Totals of one subject, and the number of places that they come from.
@@ -24,13 +24,13 @@ pub struct MergedSubject {
     pub held: u64,
 }
 
-impl World {
+impl Focus<'_> {
     /// The subjects with the most records, the most frequent first.
     #[must_use]
     pub fn merged_subjects(&self) -> Vec<MergedSubject> {
         const SHOWN: usize = 20;
         let mut subjects: Vec<(usize, u64)> = Vec::with_capacity(SHOWN + 1);
-        let counted = self.trace.counters().subjects.iter().enumerate();
+        let counted = self.writes().subjects.iter().enumerate();
         for (place, counters) in counted.filter(|(_, counters)| counters.sent > 0) {
             let rank = subjects.partition_point(|(_, sent)| *sent >= counters.sent);
             if rank < SHOWN {
@@ -46,17 +46,17 @@ impl World {
     /// The totals of one subject.
     #[must_use]
     pub fn merged_subject(&self, subject: KeyId) -> Option<MergedSubject> {
-        let counted = self.trace.counters().subjects.get(subject.index())?;
-        let (aggregate, partials) = self.trace.total_about(subject);
+        let counted = self.writes().subjects.get(subject.index())?;
+        let (aggregate, partials) = self.reads().total_about(subject);
         Some(MergedSubject {
             subject,
             sent: counted.sent,
-            processed: counted.processed,
+            processed: self.reads().about(subject).processed,
             aggregate,
             partials,
             partitions: counted.partitions(),
-            out_of_order: counted.out_of_order,
-            held: self.trace.held_about(subject),
+            out_of_order: self.reads().about(subject).out_of_order,
+            held: self.reads().held_about(subject),
         })
     }
 }

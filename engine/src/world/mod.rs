@@ -12,11 +12,12 @@ mod commands;
 mod drain;
 mod faults;
 mod flights;
-mod further_groups;
+mod focus;
 mod group_reads;
+mod groups;
+mod health;
 mod heat;
 mod inspect;
-mod keys;
 mod link;
 mod look;
 mod merge;
@@ -30,20 +31,23 @@ mod retries;
 mod setup;
 mod share;
 mod share_by_hand;
+mod source;
 mod start;
 mod view;
 mod work;
 
 pub use availability::Outage;
 pub use drain::{Drain, Drains, NeverWhy};
+pub use focus::{Focus, Selection};
 pub use group_reads::GroupReads;
+pub use health::TopicHealth;
 pub use merge::MergedSubject;
 pub(crate) use network_config::link_settings;
 pub use network_config::{LinkConfig, NetworkConfig};
 pub use not_done::NotDone;
 pub use retries::{EffectFigures, FailedView, RetriesView, TierView};
-pub use setup::{FurtherGroup, Setup, TopicSetup};
-pub(crate) use setup::{setup_settings, topic_settings};
+pub use setup::{GroupSetup, Setup, TopicSetup};
+pub(crate) use setup::{group_settings, setup_settings, topic_settings};
 pub use share::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
 pub use share_by_hand::ShareGroupDescription;
 pub use view::{
@@ -52,22 +56,22 @@ pub use view::{
 };
 pub use work::{QueueView, QueuedView, WorkerView};
 
+pub use crate::config::Scope;
 pub use crate::limits::Limits;
 pub use crate::trace::Command;
 
 use crate::application::Downstream;
-use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, Random};
+use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, Random, TopicId, grown};
 use crate::broker::Broker;
 use crate::consumer::{Consumer, ShareConsumer};
 use crate::controller::Controller;
-use crate::node::{Ctx, Input, NodeCommand, Outbox, Subjects, Timer};
+use crate::node::{Ctx, Input, NodeCommand, Outbox, Timer};
 use crate::producer::Producer;
 use crate::share::ShareStates;
 use crate::trace::{Fact, Names, ProcessFault, Trace};
 use crate::wire::MetadataImage;
 use crate::work_queue::{WorkQueue, Worker};
 use availability::Availability;
-use commands::Playing;
 use link::Parcel;
 use network::{Network, Way};
 use processes::{Processes, Reach};
@@ -86,16 +90,27 @@ pub struct World {
     processes: Processes,
     nodes: Nodes,
     dictionary: Arc<Dictionary>,
-    subjects: Subjects,
+    /// By topic.
+    sources: Vec<source::Source>,
     share_states: ShareStates,
-    downstream: Downstream,
+    /// By group.
+    downstreams: Vec<Downstream>,
     offset_resets: offset_reset::OffsetResets,
     not_done: not_done::NotDoneSoFar,
     outbox: Outbox,
     trace: Trace,
-    topics: Vec<Arc<str>>,
-    playing: Playing,
-    audit: audit::Audit,
+    /// The names of all topics that exist, by id.
+    topic_names: Vec<Arc<str>>,
+    /// By group: the numbers of the consumers that should run.
+    members: Vec<Vec<u8>>,
+    /// Consumers that were closed because their group was made smaller.
+    retired: Vec<u8>,
+    /// Whether the scenario's remaining actions are left out.
+    is_script_held: bool,
+    /// Whether the producers have stopped at the record limit.
+    is_stopped: bool,
+    /// By topic.
+    audits: Vec<audit::Audit>,
     touched: NodeSet,
     availability: Availability,
     /// Metadata image of a controller that has died or was paused.
@@ -129,7 +144,7 @@ impl World {
         self.now
     }
 
-    /// The setup that the run started from.
+    /// The setup that the run started from, with the groups that were created since.
     #[must_use]
     pub fn setup(&self) -> &Setup {
         &self.setup
@@ -152,7 +167,7 @@ impl World {
     pub fn names(&self) -> Names<'_> {
         Names {
             dictionary: &self.dictionary,
-            topics: &self.topics,
+            topics: &self.topic_names,
         }
     }
 
@@ -212,9 +227,9 @@ impl World {
                 Reach::Waits => self.wait(node, Input::Start, cause),
                 Reach::Void | Reach::Refused(_) => {}
             },
-            Due::Command(_) if self.playing.is_script_held => {}
+            Due::Command(_) if self.is_script_held => {}
             Due::Command(command) => self.execute(&command),
-            Due::Rate => self.follow_rate(),
+            Due::Rate(topic) => self.follow_rate(topic),
             Due::Admin(wish) => self.administer(*wish),
         }
         true
@@ -284,6 +299,7 @@ impl World {
     #[inline(always)]
     fn visit(&mut self, id: NodeId, cause: EventId, act: impl FnOnce(Node, &mut Ctx)) {
         self.touched.add(id);
+        let (topic, group) = (self.trace.accounts.topic_of(id), self.application_of(id));
         let Some((node, random)) = self.nodes.get(id) else {
             return;
         };
@@ -295,8 +311,8 @@ impl World {
             outbox: &mut self.outbox,
             trace: &mut self.trace,
             dictionary: &self.dictionary,
-            subjects: &mut self.subjects,
-            downstream: &mut self.downstream,
+            subjects: &mut self.sources[topic.unwrap_or(0)].subjects,
+            downstream: &mut self.downstreams[group.unwrap_or(0)],
             share_states: &mut self.share_states,
             record_limit: self.setup.limits.records,
             bug: self.setup.bug,
@@ -397,7 +413,7 @@ impl World {
 
     /// Stops the producers at the record limit. Messages and timers in the queue are still handled.
     fn enforce_record_limit(&mut self) {
-        if self.trace.counters().sent >= self.setup.limits.records && !self.playing.stopped {
+        if self.trace.counters().sent >= self.setup.limits.records && !self.is_stopped {
             self.stop_producers();
         }
     }
@@ -405,25 +421,25 @@ impl World {
     #[cold]
     fn stop_producers(&mut self) {
         let records = self.trace.counters().sent;
-        self.playing.stopped = true;
+        self.is_stopped = true;
         let cause = self
             .trace
             .record(self.now, NodeId::User, 0, Fact::RecordLimitReached { records });
-        for number in 1..=self.setup.producers {
+        for number in 1..=self.setup.producer_count() {
             self.tell(NodeId::Producer(number), Input::Command(NodeCommand::Stop), cause);
         }
     }
 
+    /// A new active controller may give an id to another topic, if the first one was never committed.
     fn learn_topics(&mut self) {
-        let known = &self.image().topics;
-        let new: Vec<Arc<str>> = known
-            .values()
-            .skip(self.topics.len())
-            .map(|state| state.name.clone())
-            .collect();
-        self.topics.extend(new);
-        if let Some(topic) = self.topic_id() {
-            self.trace.count_partitions_of(topic);
+        let known = self.image().topics.iter();
+        let new = known.filter(|(id, state)| self.topic_names.get(usize::from(id.0)) != Some(&state.name));
+        let new: Vec<(TopicId, Arc<str>)> = new.map(|(id, state)| (*id, state.name.clone())).collect();
+        for (id, name) in new {
+            if let Some(topic) = self.setup.find_topic(&name) {
+                self.trace.accounts.set_id(topic, id);
+            }
+            *grown(&mut self.topic_names, id.0.into()) = name;
         }
     }
 }

@@ -94,7 +94,7 @@ impl World {
 /// Explains the error of a request.
 fn why_refused(command: &Command, error: ErrorCode) -> &'static str {
     use ErrorCode as E;
-    match (error, command) {
+    match (error, command.split().1) {
         (E::RequestTimedOut, _) => "there was no active controller for 60 s",
         (E::ElectionNotNeeded, Command::ElectLeaders { unclean: true }) => "every partition has a leader",
         (E::ElectionNotNeeded, _) => "every partition is led by its preferred leader",

@@ -61,9 +61,11 @@ impl World {
     }
 
     /// Sets the offsets of a group, if it has no members.
-    pub(super) fn reset_offsets(&mut self, group: &str, to: ResetTo, cause: EventId) {
-        let leaders: Vec<(PartitionId, Option<BrokerId>)> = self
-            .topic_partitions()
+    pub(super) fn reset_offsets(&mut self, group: &str, topics: &[usize], to: ResetTo, cause: EventId) {
+        let leaders: Vec<(PartitionId, Option<BrokerId>)> = topics
+            .iter()
+            .filter_map(|topic| self.trace.accounts.id(*topic))
+            .flat_map(|topic| self.image().partitions_of(topic))
             .map(|(id, state)| (id, state.leader))
             .filter(|(id, _)| !matches!(to, ResetTo::Offset { partition, .. } if partition != id.index))
             .collect();

@@ -116,11 +116,7 @@ impl Processes {
         });
         let own = if setup.combined { 0 } else { setup.controllers };
         let controllers = (1..=own).map(|n| vec![NodeId::Controller(n)]);
-        let sharing = setup
-            .share_groups
-            .iter()
-            .map(|group| group.consumers)
-            .fold(0, u8::saturating_add);
+        let sharing = setup.share_consumer_count();
         let sharers = (1..=sharing).map(|n| vec![NodeId::ShareConsumer(n)]);
         Self {
             all: brokers.chain(controllers).chain(sharers).map(Process::new).collect(),

@@ -36,7 +36,7 @@ pub(super) enum Due {
     /// A command of the scenario, or of a replayed run.
     Command(Box<Command>),
     /// The producers start, or a burst of the workload begins or ends.
-    Rate,
+    Rate(usize),
     /// An administrator retries a request for which there was no active controller.
     Admin(Box<Wish>),
 }

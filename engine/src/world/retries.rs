@@ -1,12 +1,12 @@
 //! Views of failed records: the retry topics, the dead letters, and the side effects of processing.
 
-use super::World;
-use super::applications::{name_for, side_roles};
-use crate::base::{KeyId, Micros, NodeId, Offset, PartitionId};
+use super::Focus;
+use crate::application::SinkFigures;
+use crate::base::{KeyId, Micros, Offset, PartitionId, TopicId};
 use crate::consumer::{Consumer, ConsumerState, Role};
 use crate::coordinator::Group;
 use crate::log::{Record, RetryHeaders};
-use crate::trace::{JourneyStep, RetryCounters};
+use crate::trace::RetryCounters;
 
 /// Records that failed, by the place where they are now.
 #[derive(Debug, Clone, Default)]
@@ -84,21 +84,22 @@ pub struct EffectFigures {
     pub skipped_by_reset: u64,
 }
 
-impl World {
+impl Focus<'_> {
     /// The records that failed, and their current places.
     #[must_use]
     pub fn retries(&self) -> RetriesView {
         let mut view = RetriesView {
-            counters: self.trace.counters().retries,
+            counters: self.reads().retries,
             ..RetriesView::default()
         };
-        for role in side_roles(&self.setup) {
+        for role in self.group().side_roles() {
             match role {
                 Role::Main => {}
                 Role::Retry(tier) => view.tiers.push(self.tier_view(tier)),
                 Role::DeadLetter => {
                     view.dead = self.waiting_for(role).map(|(_, from, end)| end - from.min(end)).sum();
-                    for consumer in self.open_consumers().filter(|consumer| consumer.role() == role) {
+                    let name = self.group().name_for(role);
+                    for consumer in self.open_consumers().filter(|consumer| **consumer.group() == *name) {
                         view.dead += consumer.dead_letters().len() as u64;
                         let room = RetriesView::LISTED.saturating_sub(view.dead_letters.len());
                         let letters = consumer.dead_letters().iter().take(room).map(|letter| {
@@ -116,19 +117,11 @@ impl World {
         view
     }
 
-    /// The steps of a record that failed at least once, in order. Empty for other records, and for records whose
-    /// history was dropped.
-    #[must_use]
-    pub fn journey(&self, subject: KeyId, sequence: u32) -> Vec<JourneyStep> {
-        self.trace.journey(subject, sequence).to_vec()
-    }
-
-    /// Side effects of the main group, including its retry topics.
+    /// Side effects of the group, including its retry topics.
     #[must_use]
     pub fn effects(&self) -> EffectFigures {
-        let figures = self.downstream.group(0).map(|(sink, _)| sink.figures());
-        let figures = figures.unwrap_or_default();
-        let never = self.never_read_by_main_group();
+        let figures = self.sink();
+        let never = self.never_read_in_all();
         EffectFigures {
             applied: figures.applied,
             repeated: figures.repeated,
@@ -138,21 +131,25 @@ impl World {
         }
     }
 
-    /// Returns whether a node works for the main group, and not for a further group that reads the same records.
-    #[must_use]
-    pub fn is_for_main_group(&self, node: NodeId) -> bool {
-        self.account_of(node).is_none_or(|account| account == 0)
-    }
-
-    /// The main group's committed offset in a partition. `told` is the offset of an `OffsetCommitted` event, which does
+    /// The group's committed offset in a partition. `told` is the offset of an `OffsetCommitted` event, which does
     /// not name its group; it is returned as is when there are no further groups. `None` while the group has no
     /// committed offset.
     #[must_use]
-    pub fn committed_by_main_group(&self, partition: PartitionId, told: Offset) -> Option<Offset> {
-        if self.downstream.group(1).is_none() {
+    pub fn committed(&self, partition: PartitionId, told: Offset) -> Option<Offset> {
+        if self.setup.groups.len() == 1 {
             return Some(told);
         }
         self.group_for(Role::Main)?.committed(partition)
+    }
+
+    /// The counters of the group's sink for the topic.
+    pub(crate) fn sink(&self) -> SinkFigures {
+        let subscription = self
+            .setup
+            .topics_of(self.group)
+            .iter()
+            .position(|topic| *topic == self.topic);
+        self.downstreams[self.group].figures(subscription.unwrap_or(0))
     }
 
     fn open_consumers(&self) -> impl Iterator<Item = &Consumer> {
@@ -162,7 +159,7 @@ impl World {
 
     /// The position of the partition's owner in the group of a role.
     fn processed_by_owner(&self, role: Role, id: PartitionId) -> Option<Offset> {
-        let name = name_for(role, &self.setup.consumer.group);
+        let name = self.group().name_for(role);
         let of_role = self
             .open_consumers()
             .filter(|consumer| consumer.role() == role && **consumer.group() == *name);
@@ -171,21 +168,16 @@ impl World {
     }
 
     pub(super) fn partitions_for(&self, role: Role) -> impl Iterator<Item = PartitionId> {
-        let image = self.image();
-        let topic = image
-            .topic(&name_for(role, &self.setup.topic.name))
-            .map(|(topic, _)| topic);
-        topic
-            .into_iter()
-            .flat_map(move |topic| image.partitions_of(topic))
-            .map(|(id, _)| id)
+        let name = self.topic_for(role);
+        let (topic, partitions) = self
+            .image()
+            .topic(&name)
+            .map_or((TopicId(0), 0), |(topic, state)| (topic, state.partitions));
+        (0..partitions).map(move |index| topic.partition_at(index))
     }
 
     fn group_for(&self, role: Role) -> Option<&Group> {
-        let name = name_for(role, &self.setup.consumer.group);
-        let brokers = self.nodes.brokers.iter().map(|(broker, _)| broker);
-        let mut coordinating = brokers.filter(|broker| self.is_there(broker.id().into()) && broker.coordinates(&name));
-        coordinating.find_map(|broker| broker.coordinator().group(&name))
+        self.group_named(&self.group().name_for(role)).map(|(_, group)| group)
     }
 
     /// For each partition of a role's topic: the first unfinished offset, and the end of the log.
@@ -203,9 +195,9 @@ impl World {
         let role = Role::Retry(tier);
         let mut view = TierView {
             tier,
-            topic: name_for(role, &self.setup.topic.name),
-            group: name_for(role, &self.setup.consumer.group),
-            delay_us: self.setup.consumer.application.delays.after(tier.into()).unwrap_or(0),
+            topic: self.topic_for(role),
+            group: self.group().name_for(role),
+            delay_us: self.group().consumer.application.delays.after(tier.into()).unwrap_or(0),
             waiting: 0,
             first: Vec::new(),
         };

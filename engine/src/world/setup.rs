@@ -1,20 +1,24 @@
 //! The setup of a run. The same setup gives the same trace.
 
+mod group;
+mod topic;
+
+pub use group::GroupSetup;
+pub(crate) use group::group_settings;
+pub use topic::TopicSetup;
+pub(crate) use topic::topic_settings;
+
 use super::{Command, NetworkConfig};
-use crate::application::DownstreamConfig;
 use crate::base::{Micros, sort_short_by};
 use crate::broker::BrokerConfig;
-use crate::config::config;
-use crate::consumer::{ConsumerConfig, ShareConsumerConfig};
+use crate::config::{Scope, config};
+use crate::consumer::ShareConsumerConfig;
 use crate::controller::ControllerConfig;
 use crate::limits::Limits;
 use crate::node::Bug;
-use crate::producer::ProducerConfig;
-use crate::share::{AcknowledgementMode, ShareGroupSetup};
-use crate::wire::AcquireMode;
+use crate::share::ShareGroupSetup;
 use crate::work_queue::WorkQueueConfig;
-use crate::workload::Workload;
-use std::sync::Arc;
+use std::ops::Range;
 
 config! {
     /// The setup of a run: everything but the actions of the person who watches.
@@ -51,97 +55,27 @@ config! {
             via(Setup::rack_count, Setup::deal_racks)
         )]
         pub racks: Vec<String> = Vec::new(),
-        /// The topic.
-        pub topic: TopicSetup = TopicSetup::default(),
-        /// Number of producers. Each key belongs to one of them, which sends all its records.
-        #[setting(600, "producers", Producers, number(1, Limits::MAX_PRODUCERS as u64))]
-        pub producers: u8 = 2,
-        /// The producers' settings.
-        pub producer: ProducerConfig = ProducerConfig::default(),
-        /// Producers with settings of their own, by their number.
-        pub own_producers: Vec<(u8, ProducerConfig)> = Vec::new(),
-        /// Number of consumers. With more consumers than partitions, some have no work.
-        #[setting(
-            750, "consumers", Consumers, number(0, Limits::MAX_CONSUMERS as u64),
-            live(n => Command::Consumers(n))
-        )]
-        pub consumers: u8 = 3,
-        /// The consumers' settings.
-        pub consumer: ConsumerConfig = ConsumerConfig::default(),
-        /// Share groups, Kafka's own queue: name and consumers, as workers:3. Each record of a partition goes to one of
-        /// the consumers. There is no order, and there can be more consumers than partitions.
-        #[setting(1100, "share.groups", Group, form::<Vec<ShareGroupSetup>>())]
-        pub share_groups: Vec<ShareGroupSetup> = Vec::new(),
-        /// How a share consumer acknowledges records. implicit: the next poll() does it for all of the last one.
-        /// explicit: the application does it for each, and can also release or reject one.
-        #[setting(1110, "share.acknowledgement.mode", Consumers, Choice(&["implicit", "explicit"]))]
-        pub acknowledgement_mode: AcknowledgementMode = AcknowledgementMode::Implicit,
-        /// Whether a share consumer gets whole batches, or at most max.poll.records. With batch_optimized, one consumer
-        /// can get all of a large batch, and the others nothing.
-        #[setting(1150, "share.acquire.mode", Consumers, Choice(&["batch_optimized", "record_limit"]))]
-        pub acquire_mode: AcquireMode = AcquireMode::default(),
+        /// More topics, by name. Each has producers of its own, and starts with the settings of the first topic.
+        // The field has all topics, and at least one.
+        #[setting(35, "more.topics", Topic, form::<MoreTopics>())]
+        pub topics: Vec<TopicSetup> = vec![TopicSetup::default()],
+        /// More groups: name, consumers and, if it differs, milliseconds of work on each record. Each group reads all
+        /// records for itself, and costs the brokers the same fetches again.
+        // The field has all groups, and at least one.
+        #[setting(1010, "more.groups", Group, form::<Vec<MoreGroup>>())]
+        pub groups: Vec<GroupSetup> = vec![GroupSetup::default()],
         /// Share consumers with settings of their own, by their number.
         pub own_share_consumers: Vec<(u8, ShareConsumerConfig)> = Vec::new(),
-        /// The plain work queue beside the topic.
+        /// The plain work queue beside a topic.
         pub work_queue: WorkQueueConfig = WorkQueueConfig::default(),
-        /// More groups that read the whole topic: name, consumers and, if it differs, milliseconds of work on each
-        /// record. Each group costs the brokers the same fetches again.
-        #[setting(1010, "more.groups", Group, form::<Vec<FurtherGroup>>())]
-        pub more_groups: Vec<FurtherGroup> = Vec::new(),
         /// The brokers' settings.
         pub broker: BrokerConfig = BrokerConfig::default(),
         /// Latencies and bandwidth.
         pub network: NetworkConfig = NetworkConfig::default(),
-        /// The records that the producers send.
-        pub workload: Workload = Workload::default(),
-        /// When the group's consumers start.
-        #[setting(490, "start.consumers.ms", Consumers, millis(0, HOUR_MS))]
-        pub consumers_start_us: Micros = 0,
-        /// When the producers start.
-        #[setting(480, "start.producers.ms", Workload, millis(0, HOUR_MS))]
-        pub producers_start_us: Micros = 0,
-        /// The service that the consumers' applications call, and their sink.
-        pub downstream: DownstreamConfig = DownstreamConfig::default(),
-        /// Whether a step after the consumers puts records back in order. It holds a record until all earlier ones
-        /// about the same subject are there. That needs memory, and takes as long as the slowest partition.
-        #[setting(580, "order.repair", Consumers, Choice(&["off", "on"]))]
-        pub order_repair: bool = false,
-        /// With order.repair: how long it waits for a missing record. Otherwise a lost one would hold up all later ones
-        /// forever. It does not wait for records that could not be sent.
-        #[setting(590, "order.timeout.ms", Consumers, millis(1, HOUR_MS))]
-        pub order_timeout_us: Micros = 30_000_000,
         /// The scenario's actions, with their times.
         pub commands: Vec<(Micros, Command)> = Vec::new(),
         /// Bounds of the run's growth.
         pub limits: Limits = Limits::default(),
-    }
-}
-
-/// A further group on the topic.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct FurtherGroup {
-    /// `group.id`.
-    pub name: String,
-    /// Number of consumers at the start.
-    pub consumers: u8,
-    /// Time that its application works on each record; `None` for that of the main group.
-    pub processing_us: Option<Micros>,
-}
-
-config! {
-    /// A topic to create.
-    #[derive(Debug, Clone, PartialEq, Eq)]
-    pub struct TopicSetup as topic_settings {
-        /// Name of the topic.
-        #[setting(30, "topic", Topic, Name, then(Setup::name_topic))]
-        pub name: String = String::new(),
-        /// Number of partitions. Order holds within a partition, and at most this many consumers of a group have work.
-        /// With another number, most keys move.
-        #[setting(40, "partitions", Topic, number(1, Limits::MAX_PARTITIONS as u64))]
-        pub partitions: u16 = 4,
-        /// Number of copies of each partition. Each copy needs disk space and network traffic.
-        #[setting(50, "replication.factor", Topic, number(1, Limits::MAX_BROKERS as u64))]
-        pub replication_factor: u8 = 3,
     }
 }
 
@@ -150,23 +84,110 @@ impl Setup {
     /// defaults, and nothing to send.
     #[must_use]
     pub fn new(seed: u64, topic: &str) -> Self {
-        Self {
+        let mut setup = Self {
             seed,
-            topic: TopicSetup {
-                name: topic.to_owned(),
-                ..TopicSetup::default()
-            },
-            producer: ProducerConfig::new(topic),
-            consumer: ConsumerConfig::new(topic),
             ..Self::default()
+        };
+        topic.clone_into(&mut setup.topics[0].name);
+        setup
+    }
+    /// The index of the topic with that name.
+    #[must_use]
+    pub fn find_topic(&self, name: &str) -> Option<usize> {
+        self.topics.iter().position(|topic| topic.name == name)
+    }
+
+    /// The index of the group with that name.
+    #[must_use]
+    pub fn find_group(&self, name: &str) -> Option<usize> {
+        self.groups.iter().position(|group| group.name() == name)
+    }
+
+    /// The names of all topics, or of all groups. The run as a whole has one empty name.
+    #[must_use]
+    pub fn names(&self, scope: Scope) -> Vec<&str> {
+        match scope {
+            Scope::Run => vec![""],
+            Scope::Topic => self.topics.iter().map(|topic| topic.name.as_str()).collect(),
+            Scope::Group => self.groups.iter().map(GroupSetup::name).collect(),
         }
     }
-    /// Copies the topic's name to the clients.
-    pub(crate) fn name_topic(&mut self) {
-        let name: Arc<str> = self.topic.name.as_str().into();
-        self.producer.topic = name.clone();
-        self.consumer.topic = name.clone();
-        self.consumer.main_topic = name;
+
+    /// The indexes of the topics that a group reads, in the order of `group.topics`. Never empty.
+    #[must_use]
+    pub fn topics_of(&self, group: usize) -> Vec<usize> {
+        let named = self.groups[group].consumer.topics.iter();
+        let mut topics: Vec<usize> = named.filter_map(|name| self.find_topic(name)).collect();
+        if topics.is_empty() {
+            topics.push(0);
+        }
+        topics
+    }
+
+    /// The indexes of the groups that read a topic, ascending.
+    pub fn groups_of(&self, topic: usize) -> impl Iterator<Item = usize> {
+        (0..self.groups.len()).filter(move |group| self.topics_of(*group).contains(&topic))
+    }
+
+    /// The numbers of a topic's producers. Producers are numbered from 1, topic after topic.
+    #[must_use]
+    pub fn producers_of(&self, topic: usize) -> Range<u8> {
+        let before = self.topics[..topic].iter().map(|topic| topic.producers);
+        let first = before.fold(1, u8::saturating_add);
+        first..first.saturating_add(self.topics[topic].producers)
+    }
+
+    /// Number of producers of all topics.
+    #[must_use]
+    pub fn producer_count(&self) -> u8 {
+        self.producers_of(self.topics.len() - 1).end - 1
+    }
+
+    /// The share groups, each with the index of its topic. Share consumers are numbered in this order, from 1.
+    pub fn share_groups(&self) -> impl Iterator<Item = (usize, &ShareGroupSetup)> {
+        let topics = self.topics.iter().enumerate();
+        topics.flat_map(|(index, topic)| topic.share_groups.iter().map(move |group| (index, group)))
+    }
+
+    /// Number of consumers of all share groups.
+    #[must_use]
+    pub fn share_consumer_count(&self) -> u8 {
+        self.share_groups()
+            .map(|(_, group)| group.consumers)
+            .fold(0, u8::saturating_add)
+    }
+
+    /// The index of the topic whose records the work queue gets.
+    #[must_use]
+    pub fn topic_of_work_queue(&self) -> usize {
+        self.find_topic(&self.work_queue.topic).unwrap_or(0)
+    }
+
+    /// Adds a topic that inherits the settings of the first one.
+    pub fn add_topic(&mut self, name: &str) -> &mut TopicSetup {
+        let topic = self.topics[0].heir(name);
+        self.topics.push_mut(topic)
+    }
+
+    /// Adds a group that inherits the settings of the first one. It reads the first topic.
+    pub fn add_group(&mut self, name: &str, consumers: u8) -> &mut GroupSetup {
+        let group = self.groups[0].heir(name, consumers);
+        self.groups.push_mut(group)
+    }
+
+    /// Gives each group the timeouts and backoffs of the producers of its first topic. Both kinds of client have these
+    /// settings under the same names (`CommonClientConfigs`).
+    pub(crate) fn share_client_settings(&mut self) {
+        for group in 0..self.groups.len() {
+            let producer = &self.topics[self.topics_of(group)[0]].producer;
+            let consumer = &mut self.groups[group].consumer;
+            consumer.request_timeout_us = producer.request_timeout_us;
+            consumer.retry_backoff_us = producer.retry_backoff_us;
+            consumer.retry_backoff_max_us = producer.retry_backoff_max_us;
+            consumer.reconnect_backoff_us = producer.reconnect_backoff_us;
+            consumer.reconnect_backoff_max_us = producer.reconnect_backoff_max_us;
+            consumer.metadata_max_age_us = producer.metadata_max_age_us;
+        }
     }
 
     /// Number of racks that have brokers.

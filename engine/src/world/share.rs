@@ -1,7 +1,7 @@
 //! Share groups: their consumers and their views.
 
 use super::start::bootstrap;
-use super::{ProcessState, Setup, World};
+use super::{Focus, ProcessState, Setup};
 use crate::base::{BrokerId, Micros, NodeId, Offset, PartitionId, Random};
 use crate::broker::Broker;
 use crate::consumer::{ConsumerConfig, ShareConsumer, ShareConsumerConfig};
@@ -86,35 +86,44 @@ impl SharePartitionView {
 /// The consumers of all share groups, group after group.
 pub(super) fn consumers(setup: &Setup) -> Vec<(ShareConsumer, Random)> {
     let mut consumers = Vec::new();
-    for (group, number) in setup.share_groups.iter().zip(0..) {
-        let config = Arc::new(ShareConsumerConfig {
+    for (topic, group) in setup.share_groups() {
+        let of_topic = &setup.topics[topic];
+        let number = of_topic
+            .share_groups
+            .iter()
+            .take_while(|other| other.name != group.name)
+            .count();
+        let application = &setup.groups[setup.groups_of(topic).next().unwrap_or(0)];
+        let config = ShareConsumerConfig {
             consumer: ConsumerConfig {
                 group: group.name.as_str().into(),
-                ..setup.consumer.clone()
+                ..application.consumer.clone()
             },
-            acknowledgement_mode: setup.acknowledgement_mode,
-            acquire_mode: setup.acquire_mode,
+            acknowledgement_mode: of_topic.acknowledgement_mode,
+            acquire_mode: of_topic.acquire_mode,
             is_led: false,
-            group_number: number,
-        });
+            group_number: number as u8,
+        };
         for _ in 0..group.consumers {
             let number = u8::try_from(consumers.len() + 1).unwrap_or(u8::MAX);
             let node = NodeId::ShareConsumer(number);
             let random = Random::named(setup.seed, &node.to_string());
             let own = setup.own_share_consumers.iter().find(|(of, _)| *of == number);
-            let config = own.map_or_else(|| config.clone(), |(_, own)| Arc::new(own.clone()));
-            consumers.push((ShareConsumer::new(number, config, bootstrap(setup)), random));
+            let mut config = own.map_or(&config, |(_, own)| own).clone();
+            config.consumer.topics = vec![of_topic.name.as_str().into()];
+            consumers.push((ShareConsumer::new(number, Arc::new(config), bootstrap(setup)), random));
         }
     }
     consumers
 }
 
-impl World {
+impl Focus<'_> {
     /// The share groups, in the order of `share.groups`.
     #[must_use]
     pub fn share_groups(&self) -> Vec<ShareGroupView> {
-        let mut next = 0;
-        let groups = self.setup.share_groups.iter().map(|group| {
+        let before = self.setup.share_groups().filter(|(topic, _)| *topic < self.topic);
+        let mut next: usize = before.map(|(_, group)| usize::from(group.consumers)).sum();
+        let groups = self.topic().share_groups.iter().map(|group| {
             let first = next;
             next += usize::from(group.consumers);
             self.share_group(&group.name, first..next)

@@ -121,7 +121,12 @@ impl World {
     /// `GROUP_ID_NOT_FOUND`, or `NON_EMPTY_GROUP` while it has members.
     pub fn reset_share_offsets(&mut self, group: &str, partition: u16, to: Offset) -> Result<(), ErrorCode> {
         let id = self.empty_share_group(group)?;
-        let topic = self.topic_id().ok_or(ErrorCode::UnknownTopicOrPartition)?;
+        let listed = self.setup.share_groups().find(|(_, listed)| listed.name == group);
+        let topic = self
+            .trace
+            .accounts
+            .id(listed.map_or(0, |(topic, _)| topic))
+            .ok_or(ErrorCode::UnknownTopicOrPartition)?;
         let partition = PartitionId {
             topic,
             index: partition,

@@ -1,23 +1,22 @@
 //! Creates a world from its setup.
 
-use super::applications::{name_for, side_roles};
 use super::audit::Audit;
 use super::availability::Availability;
-use super::commands::Playing;
+use super::groups::add_group_on;
 use super::network::Network;
 use super::not_done::NotDoneSoFar;
 use super::offset_reset::OffsetResets;
 use super::processes::Processes;
 use super::queue::{Due, Queue};
+use super::source::Source;
 use super::work::WorkNodes;
 use super::{Limits, Nodes, Setup, World, share};
-use crate::application::Downstream;
-use crate::base::{BrokerId, Dictionary, EventId, KeyId, Micros, NodeId, NodeSet, Random, sort_short_by_key};
+use crate::base::{BrokerId, Dictionary, NodeId, NodeSet, Random};
 use crate::broker::Broker;
-use crate::consumer::{Consumer, ConsumerConfig, Role};
+use crate::consumer::Role;
 use crate::controller::Controller;
-use crate::node::{Input, Outbox, Subjects};
-use crate::producer::{ListedRecord, Producer};
+use crate::node::{Input, NodeCommand, Outbox};
+use crate::producer::Producer;
 use crate::share::ShareStates;
 use crate::trace::Trace;
 use std::sync::Arc;
@@ -30,33 +29,32 @@ impl World {
     #[must_use]
     pub fn new(setup: &Setup) -> Self {
         assert_bounds(setup);
+        let setup = &with_a_group_for_each_topic(setup);
         let mut dictionary = Dictionary::default();
-        let main_group = dictionary.key(&setup.consumer.group);
-        for role in side_roles(setup) {
-            dictionary.key(&name_for(role, &setup.consumer.group));
+        // A key's place in the dictionary decides which producer sends it, so links depend on this order.
+        for role in [Role::Main].into_iter().chain(setup.groups[0].side_roles()) {
+            dictionary.key(&setup.groups[0].name_for(role));
         }
-        let keys: Vec<KeyId> = setup
-            .workload
-            .keys
-            .iter()
-            .filter_map(|key| dictionary.key(key))
-            .collect();
+        let sources = setup.topics.iter().map(|topic| Source::new(topic, &mut dictionary));
         let mut world = Self {
             now: 0,
             queue: Queue::default(),
             network: Network::new(setup),
             processes: Processes::new(setup),
             nodes: nodes(setup),
-            subjects: Subjects::default(),
+            sources: sources.collect(),
             share_states: share_states(setup),
-            downstream: Downstream::new(&setup.downstream),
+            downstreams: Vec::new(),
             offset_resets: OffsetResets::default(),
             not_done: NotDoneSoFar::default(),
             outbox: Outbox::default(),
             trace: Trace::new(setup.limits.trace_events),
-            topics: Vec::new(),
-            playing: Playing::new(setup, keys),
-            audit: Audit::default(),
+            topic_names: Vec::new(),
+            members: Vec::new(),
+            retired: Vec::new(),
+            is_script_held: false,
+            is_stopped: false,
+            audits: vec![Audit::default(); setup.topics.len()],
             touched: NodeSet::default(),
             availability: Availability::default(),
             last_image: None,
@@ -65,48 +63,13 @@ impl World {
             dictionary: Arc::new(dictionary),
             setup: Arc::new(setup.clone()),
         };
-        world.set_poison(&setup.downstream.poison);
-        if let Some(group) = main_group {
-            world.trace.add_group(group);
+        for topic in &setup.topics {
+            world.trace.accounts.add_topic(topic.producers);
         }
-        world.deal_listed();
-        world.begin_keys();
-        if setup.order_repair {
-            world.trace.repair_order(setup.order_timeout_us);
-        }
-        world.configure_producers();
+        setup.groups.iter().for_each(|_| world.open_group());
+        (0..setup.topics.len()).for_each(|topic| world.configure_producers(topic));
         world.start_nodes();
         world
-    }
-
-    /// Assigns each listed record to the producer that reports on its subject.
-    fn deal_listed(&mut self) {
-        let setup = self.setup.clone();
-        let producers = usize::from(setup.producers.max(1));
-        let mut dealt: Vec<Vec<(Micros, ListedRecord)>> = vec![Vec::new(); producers];
-        let dictionary = Arc::make_mut(&mut self.dictionary);
-        for event in &setup.workload.listed {
-            let (Some(subject), Some(value)) = (dictionary.key(&event.key), dictionary.value(&event.value)) else {
-                continue;
-            };
-            let at = setup.producers_start_us.max(event.at_us);
-            dealt[self.playing.producer_of(subject)].push((at, ListedRecord { subject, value }));
-        }
-        for ((producer, _), mut listed) in self.nodes.producers.iter_mut().zip(dealt) {
-            sort_short_by_key(&mut listed, |(at, _)| *at);
-            producer.set_listed(listed);
-        }
-    }
-
-    fn configure_producers(&mut self) {
-        let setup = self.setup.clone();
-        let workload = &setup.workload;
-        let limits = self.resolve_limits(&workload.limits);
-        for (producer, _) in &mut self.nodes.producers {
-            producer.configure(self.playing.keying.clone(), workload.value_bytes);
-            producer.set_source_kind(workload.source, &limits);
-            producer.set_work_queue(setup.work_queue.workers > 0);
-        }
     }
 
     fn start_nodes(&mut self) {
@@ -115,7 +78,7 @@ impl World {
         for controller in 1..=setup.controllers {
             let node = NodeId::Controller(controller);
             for topic in &topics {
-                self.tell(node, Input::Command(topic.clone()), 0);
+                self.tell(node, Input::Command(NodeCommand::CreateTopic(topic.clone())), 0);
             }
             self.queue.push(0, Due::Start { node, cause: 0 });
         }
@@ -128,62 +91,15 @@ impl World {
                 },
             );
         }
-        for producer in 1..=setup.producers {
-            let node = NodeId::Producer(producer);
-            self.queue.push(setup.producers_start_us, Due::Start { node, cause: 0 });
-        }
-        self.queue.push(setup.producers_start_us, Due::Rate);
-        for burst in &setup.workload.rate.bursts {
-            self.queue.push(burst.from_us, Due::Rate);
-            self.queue.push(burst.until_us, Due::Rate);
-        }
-        for consumer in 1..=setup.consumers {
-            self.add_consumer(consumer, 0);
-        }
-        self.add_retry_consumers();
-        self.start_further_groups();
-        for place in 0..self.nodes.share_consumers.len() {
-            let node = NodeId::ShareConsumer(place as u8 + 1);
-            self.queue.push(setup.consumers_start_us, Due::Start { node, cause: 0 });
-        }
-        for worker in 1..=setup.work_queue.workers {
-            let node = NodeId::Worker(worker);
-            self.queue.push(setup.consumers_start_us, Due::Start { node, cause: 0 });
+        (0..setup.topics.len()).for_each(|topic| self.start_producers(topic));
+        (0..setup.groups.len()).for_each(|group| self.start_group(group));
+        let share_consumers = (1..=setup.share_consumer_count()).map(NodeId::ShareConsumer);
+        for node in share_consumers.chain((1..=setup.work_queue.workers).map(NodeId::Worker)) {
+            let at = setup.groups[self.application_of(node).unwrap_or(0)].consumers_start_us;
+            self.queue.push(at, Due::Start { node, cause: 0 });
         }
         for (at, command) in &setup.commands {
             self.schedule(*at, command.clone());
-        }
-    }
-
-    /// Starts a consumer in the main group. `number` must be the next free one.
-    pub(super) fn add_consumer(&mut self, number: u8, cause: EventId) {
-        let config = self.consumer_config(Role::Main);
-        self.add_consumer_with(number, config, cause);
-    }
-
-    /// Starts a consumer, and its relay if its application sends records to other topics. `number` must be the next
-    /// free one.
-    pub(super) fn add_consumer_with(&mut self, number: u8, config: ConsumerConfig, cause: EventId) {
-        if let Some(group) = Arc::make_mut(&mut self.dictionary).key(&config.group) {
-            let is_main = config.role != Role::Main || config.group == self.setup.consumer.group;
-            self.trace.add_consumer(number, group, is_main);
-        }
-        let node = NodeId::Consumer(number);
-        let random = Random::named(self.setup.seed, &node.to_string());
-        let relay = self.relay_of(number, &config);
-        let has_relay = relay.is_some();
-        self.nodes
-            .consumers
-            .push((Consumer::new(number, Arc::new(config), bootstrap(&self.setup)), random));
-        let with_relay = has_relay.then_some(NodeId::Relay(number));
-        self.processes
-            .add_consumer([node].into_iter().chain(with_relay).collect());
-        self.nodes.relays.push(relay);
-        let at = self.setup.consumers_start_us.max(self.now);
-        self.queue.push(at, Due::Start { node, cause });
-        if has_relay {
-            let node = NodeId::Relay(number);
-            self.queue.push(at, Due::Start { node, cause });
         }
     }
 }
@@ -210,21 +126,21 @@ fn nodes(setup: &Setup) -> Nodes {
         let broker = Broker::new(BrokerId(number), rack, voters.clone(), config.clone());
         (broker, stream(NodeId::Broker(number)))
     });
-    let producer_config = Arc::new(setup.producer.clone());
-    let config_of = |number: u8| {
-        let own = setup.own_producers.iter().find(|(of, _)| *of == number);
-        own.map_or_else(|| producer_config.clone(), |(_, config)| Arc::new(config.clone()))
-    };
-    let producers = (1..=setup.producers).map(|number| {
-        (
-            Producer::new(number, config_of(number), bootstrap(setup)),
-            stream(NodeId::Producer(number)),
-        )
-    });
+    let mut producers = Vec::new();
+    for (index, topic) in setup.topics.iter().enumerate() {
+        for (number, place) in setup.producers_of(index).zip(1..) {
+            let own = topic.own_producers.iter().find(|(of, _)| *of == place);
+            let mut config = own.map_or(&topic.producer, |(_, config)| config).clone();
+            config.topic = topic.name.as_str().into();
+            config.partitioners = vec![config.partitioner_of(place)];
+            let producer = Producer::new(number, Arc::new(config), bootstrap(setup));
+            producers.push((producer, stream(NodeId::Producer(number))));
+        }
+    }
     Nodes {
         controllers: controllers.collect(),
         brokers: brokers.collect(),
-        producers: producers.collect(),
+        producers,
         consumers: Vec::new(),
         relays: Vec::new(),
         share_consumers: share::consumers(setup),
@@ -242,34 +158,33 @@ fn share_states(setup: &Setup) -> ShareStates {
     states
 }
 
+/// Gives a topic that is not read a group without consumers, so that a person can start some.
+fn with_a_group_for_each_topic(given: &Setup) -> Setup {
+    let mut setup = given.clone();
+    for topic in (0..given.topics.len()).filter(|topic| given.groups_of(*topic).next().is_none()) {
+        let name = setup.spare_group_name(&given.topics[topic].name);
+        add_group_on(&mut setup, &name, topic);
+    }
+    setup
+}
+
 fn assert_bounds(setup: &Setup) {
-    assert!(
-        (1..=Limits::MAX_BROKERS).contains(&setup.brokers),
-        "invariant setup-is-valid: brokers"
-    );
-    assert!(
-        (1..=Limits::MAX_PARTITIONS).contains(&setup.topic.partitions),
-        "invariant setup-is-valid: partitions"
-    );
-    assert!(
+    let check = |holds: bool, setting: &str| assert!(holds, "invariant setup-is-valid: {setting}");
+    check((1..=Limits::MAX_BROKERS).contains(&setup.brokers), "brokers");
+    check(
         (1..=Limits::MAX_CONTROLLERS).contains(&setup.controllers),
-        "invariant setup-is-valid: controllers"
+        "controllers",
     );
-    assert!(
-        !setup.combined || setup.controllers <= setup.brokers,
-        "invariant setup-is-valid: process.roles"
-    );
-    let replicas = 1..=setup.brokers;
-    assert!(
-        replicas.contains(&setup.topic.replication_factor),
-        "invariant setup-is-valid: replication.factor"
-    );
-    assert!(
-        setup.producers <= Limits::MAX_PRODUCERS,
-        "invariant setup-is-valid: producers"
-    );
-    assert!(
-        setup.consumers <= Limits::MAX_CONSUMERS,
-        "invariant setup-is-valid: consumers"
-    );
+    check(!setup.combined || setup.controllers <= setup.brokers, "process.roles");
+    check(setup.producer_count() <= Limits::MAX_ALL_PRODUCERS, "producers");
+    for topic in &setup.topics {
+        check((1..=Limits::MAX_PARTITIONS).contains(&topic.partitions), "partitions");
+        check(
+            (1..=setup.brokers).contains(&topic.replication_factor),
+            "replication.factor",
+        );
+    }
+    for group in &setup.groups {
+        check(group.consumers <= Limits::MAX_CONSUMERS, "consumers");
+    }
 }

@@ -8,7 +8,7 @@ use crate::base::{
 };
 use crate::wire::QuorumRole;
 
-/// One moment of a run.
+/// One moment of a run, seen from one topic and one group.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct View {
     /// Time of the snapshot.
@@ -30,10 +30,9 @@ pub struct View {
     /// The consumers, ascending, including those that have crashed or ended and can be restarted. Without those that
     /// were closed because their group was made smaller.
     pub consumers: Vec<ConsumerView>,
-    /// The main group.
+    /// The group of the focus.
     pub group: GroupView,
-    /// All groups: the main group, then the further groups, then those of the main application's retry and dead-letter
-    /// topics.
+    /// The topic's groups, then those that read their retry topics and dead-letter topics.
     pub groups: Vec<GroupView>,
 }
 
@@ -89,9 +88,9 @@ pub struct PartitionView {
     /// Load on the partition divided by its leader's capacity, in thousandths; `None` without a limit or without a
     /// leader.
     pub heat_permille: Option<u32>,
-    /// The committed offset of the main group: the next record to read after a restart. `None` if there is none.
+    /// The committed offset of the group: the next record to read after a restart. `None` if there is none.
     pub committed: Option<Offset>,
-    /// The next record that its owner in the main group will process. `None` without an owner, as during a rebalance.
+    /// The next record that its owner in the group will process. `None` without an owner, as during a rebalance.
     pub position: Option<Offset>,
     /// Records per second sent to the partition, averaged over the last seconds.
     pub in_per_s: u32,
@@ -120,7 +119,7 @@ pub struct BrokerView {
     pub heard_us: Option<Micros>,
     /// Number of the topic's partitions that it leads.
     pub leads: u32,
-    /// Whether the broker is the main group's coordinator.
+    /// Whether the broker is the group's coordinator.
     pub coordinates: bool,
     /// acks=all produce requests that wait for followers.
     pub parked_produces: u32,
@@ -301,6 +300,8 @@ pub struct ConsumerView {
     pub state: &'static str,
     /// The partitions that it owns.
     pub owned: Vec<OwnedView>,
+    /// Number of partitions that it owns in other topics.
+    pub owned_elsewhere: usize,
     /// Lag of its partitions, relative to its committed offsets.
     pub lag: u64,
     /// Whether its application is processing a record.
@@ -344,7 +345,7 @@ pub struct GroupView {
     pub partitions: Vec<GroupPartitionView>,
     /// Number of rebalances that have begun.
     pub rebalances: u64,
-    /// Records that the consumers of a further group have processed.
+    /// Records of the topic that its application has processed; 0 for the group of a retry topic.
     pub processed: u64,
 }
 

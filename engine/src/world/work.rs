@@ -1,6 +1,6 @@
 //! The work queue beside the topic: its nodes, their faults, and its views.
 
-use super::{Setup, World};
+use super::{Focus, Setup, World};
 use crate::base::{EventId, Micros, NodeId, Random};
 use crate::node::{Input, NodeCommand};
 use crate::trace::{ProcessFault, WorkCounters};
@@ -64,7 +64,9 @@ impl WorkNodes {
     pub(super) fn of(setup: &Setup) -> Option<Box<Self>> {
         let config = &setup.work_queue;
         let random = |node: NodeId| Random::named(setup.seed, &node.to_string());
-        let worker = |n| (Worker::new(n, setup.consumer.processing_us), random(NodeId::Worker(n)));
+        let group = setup.groups_of(setup.topic_of_work_queue()).next().unwrap_or(0);
+        let processing_us = setup.groups[group].consumer.processing_us;
+        let worker = |n| (Worker::new(n, processing_us), random(NodeId::Worker(n)));
         (config.workers > 0).then(|| {
             Box::new(Self {
                 queue: (WorkQueue::new(config.clone()), random(NodeId::Queue)),
@@ -112,5 +114,13 @@ impl World {
             ProcessFault::Start => self.tell(node, Input::Start, cause),
             _ => {}
         }
+    }
+}
+
+impl<'w> Focus<'w> {
+    /// The work queue, if it gets the records of this topic.
+    #[must_use]
+    pub fn work_queue(self) -> Option<QueueView<'w>> {
+        self.world().work_queue().filter(|_| self.shows(NodeId::Queue))
     }
 }

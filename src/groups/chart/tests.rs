@@ -37,7 +37,7 @@ fn run(settings: &[(&str, &str)], seconds: u64) -> Session {
 }
 
 fn scene(session: &Session, reading: Reading, window: Window) -> Scene {
-    Scene::of(session, &session.world().view(), reading, window)
+    Scene::of(session, &session.focus().view(), reading, window)
 }
 
 fn chart(session: &Session, reading: Reading, window: Window, width: f64) -> Chart {
@@ -159,7 +159,7 @@ fn an_eager_assignor_stops_all_members_and_the_others_stop_none() {
     let stopped = |settings: &[(&str, &str)]| {
         let session = run(settings, 25);
         let (trace, now) = (session.world().trace(), session.now());
-        let history = trace.groups().main().unwrap();
+        let history = trace.groups().all().first().unwrap();
         // The rebalances after the join: two with a cooperative assignor.
         let late = history.rebalances().filter(|one| one.from_us > 11 * SECOND);
         let stops: Vec<_> = late.map(|one| history.stops_of(one, now)).collect();

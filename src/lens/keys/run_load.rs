@@ -47,7 +47,7 @@ fn value(session: &Session, name: &str) -> String {
 impl MadeFor {
     /// `run` is the number of the run on the desk.
     pub fn of(session: &Session, run: u64, partitions: u32) -> Self {
-        let world = session.world();
+        let world = session.focus();
         Self {
             run,
             partitions,
@@ -152,10 +152,10 @@ mod tests {
     fn the_keys_of_a_run_have_the_same_letters_as_on_the_stage() {
         let scenario = Scenario::built_in(BUILT_IN[0].0).map(Rc::new).unwrap();
         let session = Session::open(Plan::of(scenario)).unwrap();
-        let palette = Palette::new(session.world().dictionary(), session.world().known_keys());
+        let palette = Palette::new(session.world().dictionary(), session.focus().known_keys());
         let load = RunLoad::of(&palette, MadeFor::of(&session, 0, 4));
-        let key = session.world().keys()[0];
-        assert_eq!(load.keys.len(), session.world().keys().len());
+        let key = session.focus().keys()[0];
+        assert_eq!(load.keys.len(), session.focus().keys().len());
         assert_eq!(load.keys.key(0), palette.text(key));
         assert_eq!(load.tiles[0].letters, palette.label(key));
     }

@@ -218,7 +218,7 @@ mod tests {
 
     #[test]
     fn numbers_are_clamped_to_the_limits_of_a_run() {
-        assert_eq!(within("partitions", 256), "64");
+        assert_eq!(within("partitions", 256), "128");
     }
 
     #[test]

@@ -31,7 +31,7 @@ impl Run {
 
     fn at_ms(&mut self, ms: u64) -> Scene {
         self.0.run(ms * SECOND / 1_000, || true);
-        let world = self.0.world();
+        let world = self.0.focus();
         let palette = Palette::new(world.dictionary(), world.known_keys());
         Scene::of(&self.0, &world.view(), &palette)
     }
@@ -124,7 +124,7 @@ fn a_group_added_later_starts_at_the_first_record() {
 fn the_records_of_all_partitions_count_as_not_done() {
     let mut run = Run::with(&[("partitions", "12"), ("consumers", "1"), ("processing.ms", "200")]);
     let scene = run.at_ms(6_000);
-    let partitions = run.0.world().view().partitions;
+    let partitions = run.0.focus().view().partitions;
     let lag: u64 = partitions.iter().map(|partition| partition.lag).sum();
     let row = scene.rows.iter().find(|row| row.id == "oldest").unwrap();
     let note = row.figures[1].as_ref().map(|figure| figure.note.clone());

@@ -27,7 +27,7 @@ impl Run {
     }
 
     fn look(&self, chosen: Option<&RecordName>) -> Scene {
-        let world = self.0.world();
+        let world = self.0.focus();
         let palette = Palette::new(world.dictionary(), world.known_keys());
         Scene::of(&self.0, &world.view(), &palette, chosen)
     }

@@ -50,7 +50,7 @@ fn is_of_rows(fact: &Fact, topic: Option<TopicId>) -> bool {
 pub fn mark_of(event: &Event, words: &Words, yours: bool) -> Option<Mark> {
     let (kind, label) = match event.fact {
         // The user's own action, which causes this command, already has a mark.
-        Fact::Commanded(CommandFact::HoldScript) => return None,
+        Fact::Commanded(CommandFact::HoldScript | CommandFact::For { .. }) => return None,
         Fact::Commanded(command) => of_command(command, yours),
         fact => {
             let (kind, label) = fact.mark().filter(|_| is_of_rows(&fact, words.topic))?;
@@ -93,7 +93,7 @@ pub fn command_words_of(command: CommandFact) -> String {
 /// A short text for a command that has not been executed yet.
 #[must_use]
 pub fn command_words(command: &Command) -> String {
-    command_words_of(command.fact())
+    command_words_of(command.split().1.fact())
 }
 
 #[cfg(test)]

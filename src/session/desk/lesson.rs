@@ -214,7 +214,7 @@ impl Desk {
     pub(super) fn await_result(&mut self, command: &Command) {
         self.ahead = None;
         let session = &self.sessions.left;
-        self.outlook = Outlook::new(session.plan(), session.now(), command);
+        self.outlook = Outlook::new(session, command);
     }
 
     /// Plays ahead in spare time. Returns whether there is a result.

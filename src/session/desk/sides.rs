@@ -73,7 +73,7 @@ impl Desk {
     /// Puts another run beside this one, of that plan or the same. Both are played from the start, so that they are in
     /// step.
     pub(super) fn compare(&mut self, plan: Option<Plan>) -> Answer {
-        let right = Session::open(plan.unwrap_or_else(|| self.session().plan().clone()));
+        let right = self.open_beside(plan.unwrap_or_else(|| self.session().plan().clone()));
         match right {
             Err(problem) => Answer::Refused(problem),
             Ok(right) => {
@@ -100,7 +100,7 @@ impl Desk {
 
     /// Puts a run beside this one before anything is played, for a link. Later actions apply to both.
     pub fn with_right(mut self, plan: Plan) -> Result<Self, String> {
-        self.sessions.right = Some(Session::open(plan)?);
+        self.sessions.right = Some(self.open_beside(plan)?);
         self.on = On::Both;
         Ok(self)
     }

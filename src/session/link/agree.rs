@@ -2,10 +2,11 @@
 
 use super::LinkProblem;
 use super::read::Chosen;
+use crate::session::plan::unscoped;
 use partitura_engine::base::sort_short_by_key;
-use partitura_engine::scenario::{Scenario, Setting, apply_all, validate};
+use partitura_engine::scenario::{Scenario, ScopedSetting, Setting, apply_all, validate};
 
-type Settings = Vec<(&'static Setting, String)>;
+type Settings = Vec<(ScopedSetting, String)>;
 
 /// Returns the settings of `chosen` that can be combined with those of `base`, in catalogue order, and the problems of
 /// the others. Values that equal the ones in `base` or in the scenario are left out. `base` must be valid by itself.
@@ -18,17 +19,19 @@ pub(super) fn agreeing(
     let is_other = |chosen: &Chosen| {
         let own = base.iter().find(|(setting, _)| *setting == chosen.setting);
         own.map_or_else(
-            || chosen.value != chosen.setting.read(&scenario.setup) || chosen.setting.is_scripted(&scenario.setup),
+            || {
+                chosen.setting.of.is_some()
+                    || chosen.value != chosen.setting.read(&scenario.setup)
+                    || chosen.setting.is_scripted(&scenario.setup)
+            },
             |(_, value)| chosen.value != *value,
         )
     };
     let mut chosen: Vec<Chosen> = chosen.into_iter().filter(is_other).collect();
-    sort_short_by_key(&mut chosen, |chosen| {
-        Setting::all().position(|setting| setting == chosen.setting)
-    });
+    sort_short_by_key(&mut chosen, |chosen| chosen.setting.order());
     let all: Settings = chosen
         .iter()
-        .map(|chosen| (chosen.setting, chosen.value.clone()))
+        .map(|chosen| (chosen.setting.clone(), chosen.value.clone()))
         .collect();
     if playable(base, &all, scenario, seed).is_ok() {
         return (all, Vec::new());
@@ -57,8 +60,11 @@ pub(super) fn agreeing(
 fn playable(base: &Settings, settings: &Settings, scenario: &Scenario, seed: u64) -> Result<(), String> {
     let mut setup = scenario.setup.clone();
     setup.seed = seed;
-    let is_kept = |(setting, _): &&(&'static Setting, String)| settings.iter().all(|(other, _)| other != setting);
-    let whole: Settings = base.iter().filter(is_kept).chain(settings).cloned().collect();
+    let is_kept = |(setting, _): &&(ScopedSetting, String)| settings.iter().all(|(other, _)| other != setting);
+    let mut whole: Settings = base.iter().filter(is_kept).chain(settings).cloned().collect();
+    // `settings` may remove a topic or a group that `base` has settings for.
+    let lists = unscoped(&whole, scenario);
+    whole.retain(|one| settings.contains(one) || one.0.index(&lists).is_ok());
     apply_all(&whole, &mut setup).map_err(|(_, message)| message)?;
     validate(&setup).map_err(|problem| problem.message)
 }

@@ -5,7 +5,7 @@ use crate::session::room::Room;
 use crate::session::{Action, Plan, RecordName};
 use partitura_engine::base::{Micros, sort_short_by_key};
 use partitura_engine::scenario::{
-    BUILT_IN, Scenario, Setting, check_command, check_nodes, did_you_mean, parse_action, parse_seconds,
+    BUILT_IN, Scenario, ScopedSetting, Setting, check_command, check_nodes, did_you_mean, parse_action, parse_seconds,
 };
 use partitura_engine::world::{Command, Setup};
 use partitura_keys::KeyEncoding;
@@ -16,7 +16,7 @@ use std::rc::Rc;
 const MOST_PROBLEMS: usize = 50;
 /// The latest virtual time in a link: one day.
 const LATEST_US: Micros = 86_400_000_000;
-const NAMES: [&str; 9] = [
+const NAMES: [&str; 10] = [
     "scenario",
     "seed",
     "step",
@@ -25,6 +25,7 @@ const NAMES: [&str; 9] = [
     "room.key",
     "room.as",
     "room.record",
+    "room.topic",
     "room.group",
 ];
 
@@ -37,7 +38,7 @@ struct Part<'a> {
 
 /// A setting with its value and the part of the link that contains it.
 pub(super) struct Chosen {
-    pub(super) setting: &'static Setting,
+    pub(super) setting: ScopedSetting,
     pub(super) value: String,
     pub(super) number: usize,
     pub(super) text: String,
@@ -61,8 +62,7 @@ struct Reader {
     right: Option<Right>,
     /// The record that the user follows.
     record: String,
-    /// The group on the screen.
-    group: String,
+
     problems: Vec<LinkProblem>,
 }
 
@@ -87,7 +87,7 @@ pub(super) fn read(fragment: &str) -> (Link, Vec<LinkProblem>) {
         seed: None,
         right: None,
         record: String::new(),
-        group: String::new(),
+
         problems: Vec::new(),
     };
     let fragment = fragment.trim();
@@ -208,7 +208,8 @@ impl Reader {
                 RecordName::parse(&value)?;
                 self.record = value;
             }
-            "room.group" => self.group = value,
+            "room.topic" => self.link.selection.topic = Some(value),
+            "room.group" => self.link.selection.group = Some(value),
             _ => return self.setting(name, &value, part),
         }
         self.once(name)
@@ -262,6 +263,17 @@ impl Reader {
     fn act(&mut self, scenario: Rc<Scenario>) {
         let plan = self.link.plan(scenario);
         let setup = plan.setup().expect("invariant link-can-be-played: its settings agree");
+        if let Some(topic) = self
+            .link
+            .selection
+            .topic
+            .take_if(|topic| setup.find_topic(topic).is_none())
+        {
+            self.tell(LinkProblem::whole(format!(
+                "there is no topic {topic}; {} is shown",
+                setup.topics[0].name
+            )));
+        }
         let wanted = std::mem::take(&mut self.wanted);
         self.link.actions = self.possible(wanted, &setup);
         sort_short_by_key(&mut self.link.actions, |action| action.at_us);
@@ -325,8 +337,7 @@ impl Reader {
         match self.link.room {
             Room::Keys => {}
             Room::Retries => self.link.room_key = std::mem::take(&mut self.record),
-            Room::Groups => self.link.room_key = std::mem::take(&mut self.group),
-            Room::Score | Room::Queue => self.link.room_key.clear(),
+            Room::Groups | Room::Score | Room::Queue => self.link.room_key.clear(),
         }
         if self.link.room != Room::Keys {
             self.link.room_as = KeyEncoding::Text;
@@ -353,11 +364,12 @@ impl Reader {
 
 /// Adds a setting. The last value counts.
 fn choose(chosen: &mut Vec<Chosen>, name: &str, value: &str, part: Part) -> Result<(), String> {
-    let Some(setting) = Setting::find(name) else {
+    if !name.contains('/') && Setting::find(name).is_none() {
         let known = Setting::all().map(|setting| setting.name).chain(NAMES);
         return Err(format!("no such setting{}", did_you_mean(name, known)));
-    };
-    let value = setting.canonical(value)?;
+    }
+    let setting = ScopedSetting::named(name)?;
+    let value = setting.setting.canonical(value)?;
     chosen.retain(|chosen| chosen.setting != setting);
     chosen.push(Chosen {
         setting,
@@ -410,6 +422,12 @@ fn moment(seconds: &str) -> Result<Micros, String> {
 
 /// `rate:500`, `crash:b3`, `send:match-7:Goal`, `send:Goal`, `send-to:3:match-7:Goal`.
 fn command(action: &str) -> Result<Command, String> {
+    if let Some((name, rest)) = action.split_once('/')
+        && !name.contains(':')
+        && (rest.starts_with("send:") || rest.starts_with("send-to:"))
+    {
+        return Ok(command(rest)?.given_to(name));
+    }
     if let Some(sent) = action.strip_prefix("send:") {
         return record(sent, None);
     }

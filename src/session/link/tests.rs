@@ -21,8 +21,8 @@ fn a_link_is_readable() {
     let link = Link {
         seed: 42,
         settings: vec![
-            (setting("partitions"), "8".to_owned()),
-            (setting("keys"), "hot:60".to_owned()),
+            (setting("partitions").into(), "8".to_owned()),
+            (setting("keys").into(), "hot:60".to_owned()),
         ],
         actions: vec![
             Action {
@@ -169,7 +169,10 @@ fn a_link_to_the_room_keys_contains_its_key() {
     assert_eq!(Link::parse(&text).0, link);
 
     let (groups, problems) = Link::parse("v1;room.group=billing;room=groups");
-    assert_eq!((&*groups.room_key, problems.len()), ("billing", 0));
+    assert_eq!(
+        (groups.selection.group.as_deref(), problems.len()),
+        (Some("billing"), 0)
+    );
     assert!(
         groups
             .to_fragment()
@@ -247,7 +250,7 @@ fn every_kind_of_problem_is_reported() {
         ("v1;hello", "part 2 \"hello\": it should be name=value"),
         (
             "v1;partitions=0",
-            "part 2 \"partitions=0\": partitions must be 1 to 64, not 0",
+            "part 2 \"partitions=0\": partitions must be 1 to 128, not 0",
         ),
         ("v1;own.keys=%ff", "part 2 \"own.keys=%ff\": it has a wrong % code"),
         (
@@ -321,7 +324,7 @@ fn settings_that_are_valid_only_together_are_both_kept() {
     let (link, problems) = Link::parse("v1;replication.factor=2;brokers=2");
     assert_eq!(problems, []);
     assert_eq!(link.settings.len(), 2);
-    assert_eq!(link.settings[0].0.name, "brokers", "by the catalogue's order");
+    assert_eq!(link.settings[0].0.setting.name, "brokers", "by the catalogue's order");
 }
 
 #[test]
@@ -334,7 +337,7 @@ fn with_keys(count: usize) -> Link {
         .map(|i| format!("customer-{:08x}", i.wrapping_mul(2_654_435_761)))
         .collect();
     Link {
-        settings: vec![(setting("own.keys"), keys.join(","))],
+        settings: vec![(setting("own.keys").into(), keys.join(","))],
         ..world_cup()
     }
 }

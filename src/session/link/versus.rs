@@ -1,9 +1,10 @@
 //! The right run of a link, stored as its differences from the left run.
 
 use super::Link;
+use crate::session::plan::unscoped;
 use crate::session::{Action, Plan};
 use partitura_engine::base::sort_short_by_key;
-use partitura_engine::scenario::{Scenario, Setting};
+use partitura_engine::scenario::{Scenario, ScopedSetting, Setting};
 use std::rc::Rc;
 
 /// The differences of the right run.
@@ -12,7 +13,7 @@ pub struct Versus {
     /// The seed of all randomness in the right run.
     pub seed: u64,
     /// Settings whose values differ from the left run, in catalogue order.
-    pub settings: Vec<(&'static Setting, String)>,
+    pub settings: Vec<(ScopedSetting, String)>,
     /// All actions of the right run by time, including those that both runs share.
     pub actions: Vec<Action>,
 }
@@ -21,22 +22,35 @@ impl Link {
     /// Adds `right` to the link as the run on the right.
     #[must_use]
     pub fn beside(self, right: &Plan) -> Self {
-        let chosen = |settings: &[(&'static Setting, String)], setting: &'static Setting| {
-            let own = settings.iter().find(|(changed, _)| *changed == setting);
+        let chosen = |settings: &[(ScopedSetting, String)], setting: &ScopedSetting| {
+            let own = settings.iter().find(|(changed, _)| changed == setting);
             own.map(|(_, value)| value.clone())
         };
-        let changed = |setting: &&'static Setting| {
-            let mut either = self.settings.iter().chain(&right.settings);
-            either.any(|(changed, _)| changed == setting)
-        };
-        let settings = Setting::all().filter(changed).filter_map(|setting| {
+        let (left_lists, right_lists) = (
+            unscoped(&self.settings, &right.scenario),
+            unscoped(&right.settings, &right.scenario),
+        );
+        let mut changed: Vec<&ScopedSetting> = self
+            .settings
+            .iter()
+            .chain(&right.settings)
+            .map(|(setting, _)| setting)
+            .collect();
+        sort_short_by_key(&mut changed, |setting| setting.order());
+        changed.dedup();
+        let settings = changed.into_iter().filter_map(|setting| {
+            setting.index(&right_lists).ok()?;
             let (here, there) = (chosen(&self.settings, setting), chosen(&right.settings, setting));
             // A value chosen for the whole run overrides the script. It therefore differs from the same value in a
-            // script that changes it later.
-            let lasts = here.is_none() && there.is_some() && setting.is_scripted(&right.scenario.setup);
-            let own = || setting.read(&right.scenario.setup);
-            let (here, there) = (here.unwrap_or_else(own), there.unwrap_or_else(own));
-            (lasts || there != here).then_some((setting, there))
+            // script that changes it later, and from the same value that is inherited.
+            let lasts = here.is_none()
+                && there.is_some()
+                && (setting.of.is_some() || setting.is_scripted(&right.scenario.setup));
+            let (here, there) = (
+                here.unwrap_or_else(|| setting.read(&left_lists)),
+                there.unwrap_or_else(|| setting.read(&right_lists)),
+            );
+            (lasts || there != here).then(|| (setting.clone(), there))
         });
         let versus = Versus {
             seed: right.seed,
@@ -57,7 +71,7 @@ impl Link {
         plan.seed = versus.seed;
         for (setting, value) in &versus.settings {
             // Cannot fail: links that were read and runs that were played contain only valid values.
-            let _ = plan.set(setting, value);
+            let _ = plan.set(setting.clone(), value);
         }
         plan.actions.clone_from(&versus.actions);
         Some(plan)

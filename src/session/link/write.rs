@@ -26,7 +26,7 @@ const PIECE: &AsciiSet = &VALUE.add(b':');
 pub(super) fn parts(link: &Link) -> String {
     let mut text = format!("scenario={};seed={}", encoded(&link.scenario, VALUE), link.seed);
     for (setting, value) in &link.settings {
-        let _ = write!(text, ";{}={}", setting.name, encoded(value, VALUE));
+        let _ = write!(text, ";{}={}", setting, encoded(value, VALUE));
     }
     if link.before_interview {
         text.push_str(";path=interview");
@@ -40,9 +40,13 @@ pub(super) fn parts(link: &Link) -> String {
     if link.room != Room::Score {
         let _ = write!(text, ";room={}", link.room.name());
     }
+    for (what, name) in [("topic", &link.selection.topic), ("group", &link.selection.group)] {
+        if let Some(name) = name {
+            let _ = write!(text, ";room.{what}={}", encoded(name, VALUE));
+        }
+    }
     let what = match link.room {
-        Room::Score | Room::Queue => None,
-        Room::Groups => Some("group"),
+        Room::Score | Room::Queue | Room::Groups => None,
         Room::Keys => Some("key"),
         Room::Retries => Some("record"),
     };
@@ -72,7 +76,7 @@ fn right(text: &mut String, link: &Link, versus: &Versus) {
         let _ = write!(text, ";vs.seed={}", versus.seed);
     }
     for (setting, value) in &versus.settings {
-        let _ = write!(text, ";vs.{}={}", setting.name, encoded(value, VALUE));
+        let _ = write!(text, ";vs.{}={}", setting, encoded(value, VALUE));
     }
     match versus::added(&link.actions, &versus.actions) {
         Some(more) => actions(text, "vs.", &more),
@@ -88,6 +92,7 @@ fn right(text: &mut String, link: &Link, versus: &Versus) {
 
 fn action(command: &Command) -> String {
     match command {
+        Command::For { name, command } => format!("{name}/{}", action(command)),
         Command::Send { key, value, partition } => {
             let mut text = String::from("send");
             if let Some(partition) = partition {

@@ -19,7 +19,10 @@ fn send(setup: &mut Setup, at_us: Micros, count: usize, key: &str) {
         key: key.to_owned(),
         value: "x".to_owned(),
     };
-    setup.workload.listed.extend(std::iter::repeat_n(event, count));
+    setup.topics[0]
+        .workload
+        .listed
+        .extend(std::iter::repeat_n(event, count));
 }
 
 fn is_of_new_partition(event: &Event) -> bool {
@@ -29,24 +32,24 @@ fn is_of_new_partition(event: &Event) -> bool {
 pub(super) fn adding_partitions(story: &Value, setup: &Setup, results: &mut Results) -> Result<(), String> {
     let mut setup = setup.clone();
     let grows = when(story, "add-partitions:4")?;
-    setup.consumers = 1;
-    setup.consumer.application.auto_commit = true;
-    (setup.consumers_start_us, setup.producers_start_us) = (SECOND, SECOND);
-    if setup.workload.rate.per_second == 0 {
-        setup.workload.rate.per_second = 20;
+    setup.groups[0].consumers = 1;
+    setup.groups[0].consumer.application.auto_commit = true;
+    (setup.groups[0].consumers_start_us, setup.topics[0].producers_start_us) = (SECOND, SECOND);
+    if setup.topics[0].workload.rate.per_second == 0 {
+        setup.topics[0].workload.rate.per_second = 20;
     }
     // One producer started earlier. The other one refreshes its metadata all the time, like a
     // producer that has just started.
-    setup.producers = 2;
+    setup.topics[0].producers = 2;
     let fresh = ProducerConfig {
         metadata_max_age_us: SECOND / 10,
-        ..setup.producer.clone()
+        ..setup.topics[0].producer.clone()
     };
-    setup.own_producers = vec![(2, fresh)];
+    setup.topics[0].own_producers = vec![(2, fresh)];
     let play = |protocol, reset| -> Result<Cluster, String> {
         let mut setup = setup.clone();
-        setup.consumer.protocol = protocol;
-        setup.consumer.auto_offset_reset = Some(reset);
+        setup.groups[0].consumer.protocol = protocol;
+        setup.groups[0].consumer.auto_offset_reset = Some(reset);
         let mut cluster = Cluster::new(&setup);
         cluster.run_until(grows);
         cluster.act("add-partitions:4")?;
@@ -99,17 +102,17 @@ pub(super) fn adding_partitions(story: &Value, setup: &Setup, results: &mut Resu
 pub(super) fn minimum(story: &Value, setup: &Setup, results: &mut Results) -> Result<(), String> {
     let mut setup = setup.clone();
     // The first subject id belongs to the group's name, so the first producer sends the second subject.
-    setup.producers = 2;
+    setup.topics[0].producers = 2;
     let with = |acks| ProducerConfig {
         acks,
         enable_idempotence: false,
         delivery_timeout_us: 4 * SECOND,
         request_timeout_us: 3 * SECOND,
         linger_us: 0,
-        ..setup.producer.clone()
+        ..setup.topics[0].producer.clone()
     };
-    setup.own_producers = vec![(1, with(Acks::All)), (2, with(Acks::Leader))];
-    setup.workload.keys = vec!["acks=1".to_owned(), "acks=all".to_owned()];
+    setup.topics[0].own_producers = vec![(1, with(Acks::All)), (2, with(Acks::Leader))];
+    setup.topics[0].workload.keys = vec!["acks=1".to_owned(), "acks=all".to_owned()];
     for (at, what) in steps(story) {
         let count = match what.split(' ').next() {
             Some("5") => 5,

@@ -68,7 +68,7 @@ pub(super) fn close(story: &Value, setup: &Setup, results: &mut Results) -> Resu
     let mut setup = setup.clone();
     let (crash, stop) = (when(story, "crash:the coordinator")?, when(story, "stop:c1")?);
     if story["id"].as_str().is_some_and(|id| id.contains("short-timeout")) {
-        setup.consumer.close_timeout_us = 5 * SECOND;
+        setup.groups[0].consumer.close_timeout_us = 5 * SECOND;
     }
     let mut cluster = with_free_coordinator(&setup, crash)?;
     crash_coordinator(&mut cluster)?;
@@ -100,7 +100,7 @@ fn commit_in_vain(setup: &Setup, crash: Micros) -> Result<(Option<f64>, bool), S
     crash_coordinator(&mut cluster)?;
     // No new records can be read until the dead broker has left the ISR. Only then does the
     // application have offsets to commit.
-    let give_up = crash + 15 * SECOND + setup.consumer.default_api_timeout_us;
+    let give_up = crash + 15 * SECOND + setup.groups[0].consumer.default_api_timeout_us;
     let throws = |event: &Event| matches!(event.fact, Fact::CommitTimedOut { .. });
     let thrown = loop {
         match cluster.first(crash, throws) {
@@ -118,7 +118,7 @@ fn commit_in_vain(setup: &Setup, crash: Micros) -> Result<(Option<f64>, bool), S
     let leaders = cluster.view().replicas.into_iter().filter(|replica| replica.is_leader);
     let written: u64 = leaders.map(|leader| leader.high_watermark).sum();
     // A poll returns records that are already fetched, and this application commits after each poll.
-    cluster.run_until(thrown + 3 * setup.consumer.default_api_timeout_us);
+    cluster.run_until(thrown + 3 * setup.groups[0].consumer.default_api_timeout_us);
     let read = cluster.since(0).filter(|event| processed(event).is_some()).count() as u64;
     Ok((called.map(|called| seconds(thrown - called)), read >= written))
 }
@@ -127,12 +127,12 @@ pub(super) fn commit_sync(story: &Value, setup: &Setup, results: &mut Results) -
     let mut setup = setup.clone();
     let crash = when(story, "crash:the coordinator")?;
     setup.broker.groups.offsets_topic_replication_factor = 1;
-    setup.consumer.application.auto_commit = false;
-    setup.consumer.max_poll_records = 10_000; // one poll stands for many
+    setup.groups[0].consumer.application.auto_commit = false;
+    setup.groups[0].consumer.max_poll_records = 10_000; // one poll stands for many
     let (took, _) = commit_in_vain(&setup, crash)?;
     results.exception("commit_sync_throws", took.map(|_| "TimeoutException"));
     results.number("commit_sync_takes_s", took);
-    setup.consumer.default_api_timeout_us = 5 * SECOND;
+    setup.groups[0].consumer.default_api_timeout_us = 5 * SECOND;
     let (took, has_read_on) = commit_in_vain(&setup, crash)?;
     results.number("commit_sync_5_s_takes_s", took);
     let polled = if has_read_on {
@@ -200,10 +200,10 @@ fn commits_before_rebalance(story: &Value, setup: &Setup, results: &mut Results)
 
 pub(super) fn reset_none(story: &Value, setup: &Setup, results: &mut Results) -> Result<(), String> {
     let mut setup = setup.clone();
-    setup.consumers_start_us = when(story, "start:c1")?;
-    setup.consumer.application.closes_on_exception = false;
+    setup.groups[0].consumers_start_us = when(story, "start:c1")?;
+    setup.groups[0].consumer.application.closes_on_exception = false;
     let mut cluster = Cluster::new(&setup);
-    cluster.run_until(setup.consumers_start_us + 10 * SECOND);
+    cluster.run_until(setup.groups[0].consumers_start_us + 10 * SECOND);
     let throws = |event: &Event| matches!(event.fact, Fact::NoOffsetForPartition { .. });
     let thrown = cluster.first(0, throws);
     results.exception("poll_throws", thrown.map(|_| "NoOffsetForPartitionException"));

@@ -19,7 +19,7 @@ pub(super) fn power_cut(story: &Value, setup: &Setup, results: &mut Results) -> 
         key: "key-1".to_owned(),
         value: "x".to_owned(),
     };
-    setup.workload.listed = vec![event; 100];
+    setup.topics[0].workload.listed = vec![event; 100];
     let mut cluster = Cluster::new(&setup);
     cluster.place(&story["settings"]["replicas"]);
     for (at, what) in steps(story) {
@@ -48,21 +48,21 @@ pub(super) fn controllers_gone(story: &Value, setup: &Setup, results: &mut Resul
     let mut setup = setup.clone();
     let [gone, dies, back] = ["crash:ctrl1", "crash:a follower", "start:ctrl1"].map(|step| when(story, step));
     let (gone, dies, back) = (gone? + HEAD_START, dies? + HEAD_START, back? + HEAD_START);
-    setup.producers = 2;
-    setup.consumers = 1;
-    setup.workload.rate.per_second = 20;
-    setup.consumer.default_api_timeout_us = 10 * SECOND;
-    setup.own_producers = vec![(
+    setup.topics[0].producers = 2;
+    setup.groups[0].consumers = 1;
+    setup.topics[0].workload.rate.per_second = 20;
+    setup.groups[0].consumer.default_api_timeout_us = 10 * SECOND;
+    setup.topics[0].own_producers = vec![(
         2,
         ProducerConfig {
             acks: Acks::Leader,
-            ..setup.producer.clone()
+            ..setup.topics[0].producer.clone()
         },
     )];
     let mut works = [true; 4];
     let mut works_then = [false; 4];
     for protocol in [Protocol::Classic, Protocol::Consumer] {
-        setup.consumer.protocol = protocol;
+        setup.groups[0].consumer.protocol = protocol;
         let mut cluster = Cluster::new(&setup);
         cluster.run_until(gone);
         cluster.act("crash:ctrl1")?;

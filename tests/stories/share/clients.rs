@@ -58,7 +58,7 @@ impl Clients {
                 "producer" if has_producer => return Err("a second producer".to_owned()),
                 "producer" => {
                     has_producer = true;
-                    setup.producer.linger_us = 0;
+                    setup.topics[0].producer.linger_us = 0;
                     for (name, value) in settings_of(step) {
                         let setting = Setting::find(&name).ok_or_else(|| format!("the producer's {name}"))?;
                         setting.apply(&value, &mut setup)?;
@@ -71,16 +71,20 @@ impl Clients {
         let mut numbered: Vec<(usize, String, &Value)> = Vec::new();
         for (place, (group, step)) in opened.iter().enumerate() {
             numbered.push((place, group.clone(), step));
-            match setup.share_groups.iter_mut().find(|known| known.name == *group) {
+            match setup.topics[0]
+                .share_groups
+                .iter_mut()
+                .find(|known| known.name == *group)
+            {
                 Some(known) => known.consumers += 1,
-                None => setup.share_groups.push(ShareGroupSetup {
+                None => setup.topics[0].share_groups.push(ShareGroupSetup {
                     name: group.clone(),
                     consumers: 1,
                 }),
             }
         }
         let place_of = |group: &str| {
-            setup
+            setup.topics[0]
                 .share_groups
                 .iter()
                 .position(|known| known.name == group)
@@ -294,7 +298,7 @@ impl Clients {
     /// Sends records, in one batch or in one batch each. Returns their offsets.
     pub(super) fn send(&mut self, step: &Value) -> Result<Value, String> {
         let ends = |world: &World| -> Vec<u64> {
-            let replicas = world.view().replicas;
+            let replicas = world.first().view().replicas;
             let mut leaders: Vec<(u16, u64)> = replicas
                 .iter()
                 .filter(|r| r.is_leader)
@@ -311,7 +315,7 @@ impl Clients {
                 self.advance(self.world.now() + 10 * MS);
             }
         }
-        let linger = self.world.setup().producer.linger_us;
+        let linger = self.world.setup().topics[0].producer.linger_us;
         self.advance(self.world.now() + linger + 10 * MS);
         let after = ends(&self.world);
         let sent = before.iter().zip(&after).flat_map(|(before, after)| *before..*after);
@@ -340,7 +344,7 @@ impl Clients {
 
     pub(super) fn letters(&self, name: &str) -> Value {
         let topic = self.readers.get(name).map_or("", String::as_str);
-        let (texts, source) = (self.world.dictionary(), &self.world.setup().topic.name);
+        let (texts, source) = (self.world.dictionary(), &self.world.setup().topics[0].name);
         let letters = self
             .world
             .dead_letters(topic)
@@ -362,13 +366,12 @@ impl Clients {
 
 fn config(step: &Value, setup: &Setup, group_number: u8) -> Result<ShareConsumerConfig, String> {
     let mut config = ShareConsumerConfig {
-        consumer: setup.consumer.clone(),
+        consumer: setup.groups[0].consumer.clone(),
         acknowledgement_mode: AcknowledgementMode::Implicit,
         acquire_mode: AcquireMode::default(),
         is_led: true,
         group_number,
     };
-    config.consumer.topic = setup.topic.name.as_str().into();
     for (name, value) in settings_of(step) {
         match name.as_str() {
             "group.id" => config.consumer.group = value.as_str().into(),

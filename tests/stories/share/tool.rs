@@ -53,7 +53,7 @@ fn describe(group: &str, has: &dyn Fn(&str) -> bool, world: &World) -> Vec<Strin
             super::exception(ErrorCode::GroupIdNotFound)
         )];
     };
-    let (topic, verbose) = (world.setup().topic.name.clone(), has("--verbose"));
+    let (topic, verbose) = (world.setup().topics[0].name.clone(), has("--verbose"));
     if has("--members") {
         let printed = described::members(group, &topic, &found, verbose);
         if printed.rows.is_empty() {
@@ -64,6 +64,7 @@ fn describe(group: &str, has: &dyn Fn(&str) -> bool, world: &World) -> Vec<Strin
         lines(&described::state(group, &found, verbose))
     } else {
         let epochs: Vec<_> = world
+            .first()
             .view()
             .partitions
             .iter()
@@ -94,7 +95,7 @@ fn reset<'a>(
     let topic = topic.ok_or("--reset-offsets without --topic")?;
     let (name, partitions) = match topic.split_once(':') {
         Some((name, list)) => (name, list.split(',').filter_map(|text| text.parse().ok()).collect()),
-        None => (topic, (0..world.setup().topic.partitions).collect::<Vec<u16>>()),
+        None => (topic, (0..world.setup().topics[0].partitions).collect::<Vec<u16>>()),
     };
     let to = value("--to-offset").and_then(|offset| offset.parse().ok());
     let to: u64 = to.ok_or("--reset-offsets without --to-offset")?;

@@ -3,6 +3,7 @@
 use crate::base::{NodeId, Offset, PartitionId};
 use crate::check::{Broken, Invariant, Moment};
 use crate::trace::{Event, Fact};
+use crate::wire::Acks;
 use std::collections::BTreeMap;
 
 /// **No acknowledged record is lost**: with `acks=all`, acknowledged records are committed, and every later leader has
@@ -77,7 +78,7 @@ impl Rule {
         let Some(history) = moment.history.partition(partition) else {
             return Ok(());
         };
-        if history.promise().is_void() {
+        if history.promise().is_void() || moment.producer(event.node).acks != Acks::All {
             return Ok(());
         }
         self.acknowledged.entry(partition).or_default().push(batch);

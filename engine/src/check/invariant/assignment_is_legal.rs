@@ -35,7 +35,7 @@ fn look(group: &Group, moment: &Moment) -> Result<(), Broken> {
                     .any(|broker| broker.replica(*partition).is_some())
             };
             let exists = image.partitions.contains_key(partition) || is_known();
-            if !exists || !moment.world.reads(node, partition.topic) {
+            if !exists || !moment.world.subscribes(node, partition.topic) {
                 let message = format!("{node} has {} in {}, which is not to be had", name(), group.id());
                 return Err(Broken::new(message));
             }

@@ -145,8 +145,11 @@ impl Invariant for Rule {
                 self.commits.excuse(&commit);
                 continue;
             }
-            let topic = moment.world.topic_id();
-            let mut written = moment.history.partitions().filter(|(id, _)| Some(id.topic) != topic);
+
+            let mut written = moment
+                .history
+                .partitions()
+                .filter(|(id, _)| !moment.world.is_listed(id.topic));
             if !written.any(|(_, p)| p.may_lack_records()) {
                 let name = moment.name_of(commit.partition);
                 let message = format!(

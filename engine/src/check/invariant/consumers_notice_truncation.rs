@@ -157,7 +157,7 @@ mod tests {
                 setup.bug = bug;
                 setup.brokers = 1;
                 setup.broker.groups.offsets_topic_replication_factor = 1;
-                setup.topic.replication_factor = 1;
+                setup.topics[0].replication_factor = 1;
                 setup.broker.min_insync_replicas = 1;
                 setup.controller.min_insync_replicas = 1;
                 setup.controller.broker_session_timeout_us = 1_000_000;

@@ -1,8 +1,10 @@
 //! Each effect happens once.
 
+use crate::application::SinkFigures;
 use crate::base::KeyId;
-use crate::check::{Broken, Invariant, Moment};
+use crate::check::{Broken, GroupInvariant, Moment};
 use crate::trace::Fact;
+use crate::world::Focus;
 use std::collections::BTreeSet;
 
 /// **With `sink.dedup` each record has its effect once**, however often it is processed: the sink has as many effects
@@ -12,21 +14,19 @@ pub(super) struct Rule {
     processed: BTreeSet<(KeyId, u32)>,
 }
 
-impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+impl GroupInvariant for Rule {
+    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
         let mut last = None;
         for event in moment.events() {
             if let Fact::RecordProcessed { subject, sequence, .. } = event.fact
-                && moment.is_main(event)
+                && focus.is_of_group(event)
             {
                 self.processed.insert((subject, sequence));
                 last = Some(event.id);
             }
         }
         let Some(event) = last else { return Ok(()) };
-        let Some((applied, repeated)) = moment.world.sink_figures() else {
-            return Ok(());
-        };
+        let SinkFigures { applied, repeated, .. } = focus.sink();
         let records = self.processed.len() as u64;
         if repeated > 0 || applied != records {
             let message =
@@ -45,11 +45,11 @@ mod tests {
 
     #[test]
     fn a_missing_effect_is_noticed() {
-        let mut patient = Patient::with(|setup| setup.downstream.dedup = true);
-        assert_eq!(patient.finding(&mut Rule::default()), None);
+        let mut patient = Patient::with(|setup| setup.groups[0].downstream.dedup = true);
+        assert_eq!(patient.finding_of_group(&mut Rule::default()), None);
         let subject = patient.record().subject;
         patient.process(NodeId::Consumer(1), 0, subject, 1_000_000);
-        let broken = patient.finding(&mut Rule::default()).expect("it is noticed");
+        let broken = patient.finding_of_group(&mut Rule::default()).expect("it is noticed");
         assert!(broken.contains("and 0 repeated"), "{broken}");
     }
 }

@@ -4,36 +4,23 @@ use crate::base::{KeyId, NodeId};
 use crate::check::{Broken, Invariant, Moment};
 use crate::producer::partitioner_class::PartitionerClass;
 use crate::trace::{CommandFact, Fact};
-use crate::world::Setup;
 use std::collections::BTreeSet;
 
 /// **A record with a key is in the partition that its producer's partitioner computes**, for the topic's current number
 /// of partitions or an earlier one that the producer still knew. Holds for partitioners that use the key, without
 /// `partitioner.ignore.keys`, and for keys that were never sent to an explicit partition.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Rule {
-    at_first: u32,
-    ignore_keys: bool,
     given: BTreeSet<KeyId>,
 }
 
-impl Rule {
-    pub(super) fn new(setup: &Setup) -> Self {
-        Self {
-            at_first: setup.topic.partitions.into(),
-            ignore_keys: setup.producer.partitioner_ignore_keys,
-            given: BTreeSet::new(),
-        }
+/// The partition for a key; `None` if the key does not decide.
+fn place(ignores_keys: bool, class: &PartitionerClass, key: &str, partitions: u32) -> Option<u32> {
+    let hash = class.by_key().hash()?;
+    if ignores_keys && class.is_built_in() {
+        return None;
     }
-
-    /// The partition for a key; `None` if the key does not decide.
-    fn place(&self, class: &PartitionerClass, key: &str, partitions: u32) -> Option<u32> {
-        let hash = class.by_key().hash()?;
-        if self.ignore_keys && class.is_built_in() {
-            return None;
-        }
-        hash.partition(class.part_of(key).as_bytes(), partitions)
-    }
+    hash.partition(class.part_of(key).as_bytes(), partitions)
 }
 
 impl Invariant for Rule {
@@ -62,12 +49,14 @@ impl Invariant for Rule {
                 ) if !self.given.contains(&key) => (partition, key, number),
                 _ => continue,
             };
-            let class = world.setup().producer.partitioner_of(number);
+            let focus = world.on_topic(world.topic_of(event.node).unwrap_or(0));
+            let (class, at_first) = (focus.partitioner_of(number), focus.topic().partitions.into());
+            let ignores_keys = focus.topic().producer.partitioner_ignore_keys;
             let text = world.dictionary().key_text(key);
             let topic = world.authoritative_image().partitions.keys();
             let now = topic.filter(|id| id.topic == partition.topic).count();
-            let now = u32::try_from(now).unwrap_or(u32::MAX).max(self.at_first);
-            let mut places = (self.at_first..=now).filter_map(|count| self.place(&class, text, count));
+            let now = u32::try_from(now).unwrap_or(u32::MAX).max(at_first);
+            let mut places = (at_first..=now).filter_map(|count| place(ignores_keys, &class, text, count));
             let mut decides = false;
             let right = places.any(|place| {
                 decides = true;
@@ -94,7 +83,7 @@ mod tests {
 
     #[test]
     fn a_key_in_the_wrong_partition_is_noticed() {
-        let mut patient = Patient::with(|setup| setup.topic.partitions = 4);
+        let mut patient = Patient::with(|setup| setup.topics[0].partitions = 4);
         let partition = patient.partition();
         let record = patient.record();
         for (index, expected) in [(0, None), (1, Some("keyed-where-hashed"))] {

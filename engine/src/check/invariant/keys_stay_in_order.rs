@@ -1,13 +1,13 @@
 //! Retries keep the order of each key.
 
 use crate::base::{GroupId, Intervals, KeyId, NodeId, Offset, PartitionId};
-use crate::check::{Broken, Invariant, Moment};
+use crate::check::{Broken, GroupInvariant, Moment};
 use crate::trace::Fact;
-use crate::world::Limits;
+use crate::world::{Focus, Limits};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// **With `retry.keep.order` the records of a key are processed in order**, also across retry topics. The order is that
-/// of the main topic's partition. Records that were given up are ignored, and so are redriven dead letters, because
+/// of the original topic's partition. Records that were given up are ignored, and so are redriven dead letters, because
 /// later records did not wait for them.
 ///
 /// Holds if the relays are idempotent, and nothing is read twice or sent on in vain: a record that is read again
@@ -25,7 +25,7 @@ pub(super) struct Rule {
 }
 
 impl Rule {
-    /// Excludes a partition whose records are read again. A retry topic may have fewer partitions than the main topic,
+    /// Excludes a partition whose records are read again. A retry topic may have fewer partitions than the original topic,
     /// so one of its partitions can hold records of several.
     fn disturb(&mut self, partition: PartitionId, moment: &Moment) {
         let topics = &moment.world.authoritative_image().topics;
@@ -50,22 +50,22 @@ fn origin(moment: &Moment, partition: PartitionId, offset: Offset) -> Option<(Ke
     }
 }
 
-impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
-        for event in moment.events() {
+impl GroupInvariant for Rule {
+    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+        for event in moment.events().filter(|event| focus.is_of_group(event)) {
             if self.is_over {
                 break;
             }
             match (event.fact, event.node) {
                 (Fact::RecordsFailed { .. }, NodeId::Relay(_)) => self.is_over = true,
                 (Fact::LogTruncationDetected { partition, .. }, _) => self.disturb(partition, moment),
-                (Fact::PositionSet { partition, .. }, node) if moment.is_main(event) => {
+                (Fact::PositionSet { partition, .. }, node) => {
                     let group = moment.world.group_of(node).cloned();
                     if group.is_some_and(|group| !self.read.insert((group, partition))) {
                         self.disturb(partition, moment);
                     }
                 }
-                (Fact::RecordProcessed { partition, offset, .. }, _) if moment.is_main(event) => {
+                (Fact::RecordProcessed { partition, offset, .. }, _) => {
                     let Some((key, index, first)) = origin(moment, partition, offset) else {
                         continue;
                     };
@@ -94,8 +94,8 @@ mod tests {
 
     #[test]
     fn an_earlier_record_of_a_key_after_a_later_one_is_noticed() {
-        let mut patient = Patient::with(|setup| setup.consumers = 1);
-        assert_eq!(patient.finding(&mut Rule::default()), None);
+        let mut patient = Patient::with(|setup| setup.groups[0].consumers = 1);
+        assert_eq!(patient.finding_of_group(&mut Rule::default()), None);
         let entries = patient.batches(patient.leader());
         let records: Vec<(Offset, Record)> = entries
             .iter()
@@ -109,7 +109,7 @@ mod tests {
         let (offset, record) = *records.iter().find(is_followed).expect("a key comes again");
         let (reader, _) = patient.reader();
         patient.process(reader, offset, record.subject, record.sequence);
-        let found = patient.finding(&mut Rule::default());
+        let found = patient.finding_of_group(&mut Rule::default());
         assert!(found.is_some_and(|found| found.contains(&format!("at offset {offset} of partition 0"))));
     }
 }

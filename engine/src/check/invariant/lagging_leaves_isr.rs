@@ -79,7 +79,7 @@ mod tests {
             Patient::sick(|setup| {
                 setup.bug = bug;
                 setup.broker.replica_lag_time_max_us = 1_000_000;
-                setup.topic.partitions = 3;
+                setup.topics[0].partitions = 3;
                 setup.commands = vec![(4_000_000, pause.clone())];
             })
         };

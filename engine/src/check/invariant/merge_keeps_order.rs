@@ -1,27 +1,27 @@
 //! The merge step releases records in order.
 
 use crate::base::{Intervals, KeyId};
-use crate::check::{Broken, Invariant, Moment};
+use crate::check::{Broken, GroupInvariant, Moment};
 use crate::trace::Fact;
+use crate::world::Focus;
 use std::collections::BTreeMap;
 
 /// **The merge step never releases a record before an earlier one of the same subject, unless it has given that one
 /// up**: up to the released sequence number, exactly the given-up records are missing. And **it loses nothing**: each
-/// processed record was released, is held, or was a duplicate. Holds with `order.repair`, for the main group's
-/// application; other groups do not use the merge step.
+/// processed record was released, is held, or was a duplicate. Holds with `order.repair`.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     came: BTreeMap<KeyId, Intervals>,
     processed: u64,
 }
 
-impl Invariant for Rule {
-    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
-        let trace = moment.world.trace();
+impl GroupInvariant for Rule {
+    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+        let reads = focus.reads();
         let before = self.processed;
         for event in moment.events() {
             if let Fact::RecordProcessed { subject, sequence, .. } = event.fact
-                && moment.is_main(event)
+                && focus.is_of_group(event)
             {
                 self.processed += 1;
                 self.came.entry(subject).or_default().add(sequence..sequence + 1);
@@ -30,7 +30,7 @@ impl Invariant for Rule {
         if before == self.processed {
             return Ok(());
         }
-        if let Some(figures) = trace.merge_figures(moment.world.now()) {
+        if let Some(figures) = reads.merge_figures(moment.world.now()) {
             let accounted = figures.released + figures.held + figures.duplicates;
             if accounted != self.processed {
                 let message = format!(
@@ -44,10 +44,10 @@ impl Invariant for Rule {
             let Fact::RecordProcessed { subject, .. } = event.fact else {
                 continue;
             };
-            if !moment.is_main(event) {
+            if !focus.is_of_group(event) {
                 continue;
             }
-            let Some((done, given_up)) = trace.merged_about(subject) else {
+            let Some((done, given_up)) = reads.merged_about(subject) else {
                 continue;
             };
             let all = 1..done.saturating_add(1);
@@ -75,30 +75,30 @@ mod tests {
     /// Processes a later record of the first subject: the next one for `ahead` 1.
     fn comes(patient: &mut Patient, ahead: u32) {
         let subject = patient.record().subject;
-        let (done, _) = patient.world.trace().merged_about(subject).unwrap();
+        let (done, _) = patient.world.first().reads().merged_about(subject).unwrap();
         patient.process(NodeId::Consumer(1), 0, subject, done + ahead);
     }
 
     #[test]
     fn a_record_that_overtakes_another_is_noticed() {
-        let mut patient = Patient::with(|setup| setup.order_repair = true);
-        assert_eq!(patient.finding(&mut Rule::default()), None);
+        let mut patient = Patient::with(|setup| setup.groups[0].order_repair = true);
+        assert_eq!(patient.finding_of_group(&mut Rule::default()), None);
         comes(&mut patient, 2);
-        assert_eq!(patient.finding(&mut Rule::default()), None, "it is held");
+        assert_eq!(patient.finding_of_group(&mut Rule::default()), None, "it is held");
         patient.world.doctor_merge();
-        let broken = patient.finding(&mut Rule::default()).expect("it is noticed");
+        let broken = patient.finding_of_group(&mut Rule::default()).expect("it is noticed");
         assert!(broken.contains("and 0 were given up"), "{broken}");
     }
 
     #[test]
     fn a_record_lost_in_the_merge_step_is_noticed() {
-        let mut patient = Patient::with(|setup| setup.order_repair = true);
+        let mut patient = Patient::with(|setup| setup.groups[0].order_repair = true);
         let mut invariant = Rule {
             processed: 1,
             ..Rule::default()
         };
         comes(&mut patient, 1);
-        let broken = patient.finding(&mut invariant).expect("it is noticed");
+        let broken = patient.finding_of_group(&mut invariant).expect("it is noticed");
         assert!(broken.contains("and it knows of"), "{broken}");
     }
 }

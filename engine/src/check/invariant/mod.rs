@@ -32,49 +32,51 @@ mod shared_with_one_at_a_time;
 mod throttled_unread;
 
 use super::Invariant;
-use crate::application::{CommitStrategy, FailurePolicy};
-use crate::wire::Acks;
-use crate::world::Setup;
+use super::checker::EachGroup;
+use crate::application::FailurePolicy;
+use crate::world::{Focus, World};
 
-/// The invariants that hold under these settings, with their names. The simplest come first, because only the first
+/// The invariants, with their names. The simplest come first, because only the first
 /// violation is reported.
-pub(super) fn all(setup: &Setup) -> Vec<(&'static str, Box<dyn Invariant>)> {
-    let application = &setup.consumer.application;
-    let is_idempotent = setup.producer.is_idempotent();
-    let commits_after = !application.auto_commit && application.commit != CommitStrategy::BeforeProcessing;
+pub(super) fn all(world: &World) -> Vec<(&'static str, Box<dyn Invariant>)> {
+    let setup = world.setup();
     // A relay that is not idempotent may itself change the order or send a record twice.
-    let keeps_order = application.keep_order && application.policy == FailurePolicy::RetryTopics && is_idempotent;
+    let keeps_order = |focus: Focus| {
+        let application = &focus.group().consumer.application;
+        application.keep_order
+            && application.policy == FailurePolicy::RetryTopics
+            && focus.topic().producer.is_idempotent()
+    };
     #[rustfmt::skip]
-    let all: [(bool, &str, Box<dyn Invariant>); 28] = [
-        (true, "metadata-logs-match", Box::new(metadata_logs_match::Rule::default())),
-        (true, "fenced-in-no-isr", Box::new(fenced_in_no_isr::check)),
-        (true, "one-leader-per-epoch", Box::new(one_leader_per_epoch::Rule::default())),
-        (true, "high-watermark-monotonic", Box::new(high_watermark_monotonic::check)),
-        (true, "high-watermark-needs-min-isr", Box::new(high_watermark_needs_min_isr::Rule::new(setup))),
-        (true, "isr-within-maximal", Box::new(isr_within_maximal::check)),
-        (true, "lagging-leaves-isr", Box::new(lagging_leaves_isr::Rule::new(setup))),
-        (true, "committed-reads-only", Box::new(committed_reads_only::check)),
-        (true, "consumers-notice-truncation", Box::new(consumers_notice_truncation::Rule::default())),
-        (true, "keyed-where-hashed", Box::new(keyed_where_hashed::Rule::new(setup))),
-        (true, "throttled-unread", Box::new(throttled_unread::check)),
-        (true, "partials-add-up", Box::new(partials_add_up::check)),
-        (true, "assignment-is-legal", Box::new(assignment_is_legal::check)),
-        (true, "committed-within-high-watermark", Box::new(committed_within_high_watermark::Rule::default())),
-        (true, "one-owner-per-generation", Box::new(one_owner_per_generation::Rule::default())),
-        (true, "commits-go-forward", Box::new(commits_go_forward::Rule::default())),
-        (true, "one-end-for-each-record", Box::new(one_end_for_each_record::Rule::default())),
-        (setup.producer.acks == Acks::All, "acknowledged-survive", Box::new(acknowledged_survive::Rule::default())),
-        (is_idempotent, "no-duplicates", Box::new(no_duplicates::Rule::default())),
-        (is_idempotent, "producer-order", Box::new(producer_order::Rule::default())),
-        (commits_after, "nothing-passed-over", Box::new(nothing_passed_over::Rule::default())),
-        (setup.downstream.dedup, "effects-once", Box::new(effects_once::Rule::default())),
-        (keeps_order, "keys-stay-in-order", Box::new(keys_stay_in_order::Rule::default())),
-        (!setup.share_groups.is_empty(), "shared-with-one-at-a-time", Box::new(shared_with_one_at_a_time::Rule::new(setup))),
-        (setup.work_queue.workers > 0, "queue-keeps-messages", Box::new(queue_keeps_messages::Rule::default())),
-        (setup.order_repair, "merge-keeps-order", Box::new(merge_keeps_order::Rule::default())),
-        (true, "leader-completeness", Box::new(leader_completeness::check)),
-        (true, "log-matching", Box::new(log_matching::Rule::default())),
+    let all: Vec<(&str, Box<dyn Invariant>)> = vec![
+        ("metadata-logs-match", Box::new(metadata_logs_match::Rule::default())),
+        ("fenced-in-no-isr", Box::new(fenced_in_no_isr::check)),
+        ("one-leader-per-epoch", Box::new(one_leader_per_epoch::Rule::default())),
+        ("high-watermark-monotonic", Box::new(high_watermark_monotonic::check)),
+        ("high-watermark-needs-min-isr", Box::new(high_watermark_needs_min_isr::Rule::new(setup))),
+        ("isr-within-maximal", Box::new(isr_within_maximal::check)),
+        ("lagging-leaves-isr", Box::new(lagging_leaves_isr::Rule::new(setup))),
+        ("committed-reads-only", Box::new(committed_reads_only::check)),
+        ("consumers-notice-truncation", Box::new(consumers_notice_truncation::Rule::default())),
+        ("keyed-where-hashed", Box::new(keyed_where_hashed::Rule::default())),
+        ("throttled-unread", Box::new(throttled_unread::check)),
+        ("partials-add-up", EachGroup::<partials_add_up::Rule>::new(world, |_| true)),
+        ("assignment-is-legal", Box::new(assignment_is_legal::check)),
+        ("committed-within-high-watermark", Box::new(committed_within_high_watermark::Rule::default())),
+        ("one-owner-per-generation", Box::new(one_owner_per_generation::Rule::default())),
+        ("commits-go-forward", Box::new(commits_go_forward::Rule::default())),
+        ("one-end-for-each-record", Box::new(one_end_for_each_record::Rule::default())),
+        ("acknowledged-survive", Box::new(acknowledged_survive::Rule::default())),
+        ("no-duplicates", Box::new(no_duplicates::Rule::default())),
+        ("producer-order", Box::new(producer_order::Rule::default())),
+        ("nothing-passed-over", Box::new(nothing_passed_over::Rule::default())),
+        ("effects-once", EachGroup::<effects_once::Rule>::new(world, |focus| focus.group().downstream.dedup)),
+        ("keys-stay-in-order", EachGroup::<keys_stay_in_order::Rule>::new(world, keeps_order)),
+        ("shared-with-one-at-a-time", Box::new(shared_with_one_at_a_time::Rule::new(setup))),
+        ("queue-keeps-messages", Box::new(queue_keeps_messages::Rule::default())),
+        ("merge-keeps-order", EachGroup::<merge_keeps_order::Rule>::new(world, |focus| focus.group().order_repair)),
+        ("leader-completeness", Box::new(leader_completeness::check)),
+        ("log-matching", Box::new(log_matching::Rule::default())),
     ];
-    let holding = all.into_iter().filter(|(holds, ..)| *holds);
-    holding.map(|(_, name, invariant)| (name, invariant)).collect()
+    all
 }

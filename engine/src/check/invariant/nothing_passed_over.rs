@@ -1,6 +1,7 @@
 //! Groups skip no record.
 
 use super::commits::{Commit, Commits};
+use crate::application::CommitStrategy;
 use crate::base::{GroupId, Intervals, KeyId, NodeId, Offset, PartitionId};
 use crate::check::{Broken, Invariant, Moment};
 use crate::trace::Fact;
@@ -89,6 +90,9 @@ impl Invariant for Rule {
             }
         }
         for commit in self.commits.of_step(moment) {
+            if !commits_after_processing(&commit.group, moment) {
+                continue;
+            }
             let Err(broken) = self.look(&commit, moment) else {
                 continue;
             };
@@ -100,6 +104,14 @@ impl Invariant for Rule {
         }
         Ok(())
     }
+}
+
+fn commits_after_processing(group: &str, moment: &Moment) -> bool {
+    let world = moment.world;
+    let member = world.consumers_of(group).next();
+    let group = member.and_then(|(number, _)| world.application_of(NodeId::Consumer(number)));
+    let application = &world.setup().groups[group.unwrap_or(0)].consumer.application;
+    !application.auto_commit && application.commit != CommitStrategy::BeforeProcessing
 }
 
 #[cfg(test)]

@@ -82,9 +82,10 @@ impl<T: Default> Numbering<T> {
                 .filter(|history| !history.promise().is_void())
                 .map_or(&[][..], |history| history.newly_committed())
             {
-                let NodeId::Producer(_) = entry.batch.producer else {
+                let producer = entry.batch.producer;
+                if !matches!(producer, NodeId::Producer(_)) || !moment.producer(producer).is_idempotent() {
                     continue;
-                };
+                }
                 let follows = self.note(id, entry);
                 let remembered = self.remembered.entry((id, entry.batch.producer)).or_default();
                 match follows {

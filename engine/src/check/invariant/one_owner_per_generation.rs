@@ -135,7 +135,7 @@ mod tests {
             partition,
             generation: 70,
         };
-        let name = patient.world.setup().consumer.group.clone();
+        let name = patient.world.setup().groups[0].consumer.group.clone();
         let group = patient.world.dictionary().find_key(&name);
         assert_ne!(group, None);
         let dead = Fact::GroupState {

@@ -1,26 +1,30 @@
 //! Partial counts add up.
 
-use crate::check::{Broken, Moment};
+use crate::check::{Broken, GroupInvariant, Moment};
 use crate::trace::Fact;
+use crate::world::Focus;
 
 /// **The partial counts of all consumers and keys of a subject add up to its processed records**, whatever the rule for
 /// keys was and is. Holds as long as no two subjects share a key, because a partial count belongs to a key.
-pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
-    let trace = moment.world.trace();
-    for event in moment.events() {
-        let Fact::RecordProcessed { subject, .. } = event.fact else {
-            continue;
-        };
-        let processed = trace.counters().subjects.get(subject.index());
-        let processed = processed.map_or(0, |counted| counted.processed);
-        let (total, _) = trace.total_about(subject);
-        if total != processed {
-            let name = moment.world.dictionary().key_text(subject);
-            let message = format!("{processed} records about {name} are processed, and the counts make {total}");
-            return Err(Broken::at(event.id, message));
+#[derive(Debug, Default)]
+pub(super) struct Rule;
+
+impl GroupInvariant for Rule {
+    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+        for event in moment.events() {
+            let Fact::RecordProcessed { subject, .. } = event.fact else {
+                continue;
+            };
+            let processed = focus.reads().about(subject).processed;
+            let (total, _) = focus.reads().total_about(subject);
+            if total != processed {
+                let name = moment.world.dictionary().key_text(subject);
+                let message = format!("{processed} records about {name} are processed, and the counts make {total}");
+                return Err(Broken::at(event.id, message));
+            }
         }
+        Ok(())
     }
-    Ok(())
 }
 
 #[cfg(test)]
@@ -32,7 +36,7 @@ mod tests {
     #[test]
     fn a_record_missing_in_all_counts_is_noticed() {
         let mut patient = Patient::with(|setup| {
-            setup.workload.key = KeyRule::Salt {
+            setup.topics[0].workload.key = KeyRule::Salt {
                 shards: 4,
                 only: Vec::new(),
             };

@@ -24,11 +24,11 @@ pub(super) struct Rule {
 
 impl Rule {
     pub(super) fn new(setup: &Setup) -> Self {
-        let groups = (0..).zip(&setup.share_groups);
+        let groups = (0..).zip(setup.share_groups());
         Self {
             limit: setup.broker.sharing.delivery_count_limit,
             group_of: groups
-                .flat_map(|(number, group)| std::iter::repeat_n(number, group.consumers.into()))
+                .flat_map(|(number, (_, group))| std::iter::repeat_n(number, group.consumers.into()))
                 .collect(),
             held: BTreeMap::new(),
             done: BTreeMap::new(),
@@ -125,7 +125,7 @@ mod tests {
 
     fn patient() -> Patient {
         Patient::with(|setup| {
-            setup.share_groups = vec![ShareGroupSetup {
+            setup.topics[0].share_groups = vec![ShareGroupSetup {
                 name: "workers".to_owned(),
                 consumers: 2,
             }];

@@ -2,13 +2,14 @@
 //! Drawn from a random stream of its own, so that the rest of the storm does not change.
 
 use super::draw::Draw;
+use super::topics::addressed;
 use crate::application::{CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays};
 use crate::base::{Micros, NodeId, ServerAssignor};
 use crate::consumer::Protocol;
 use crate::scenario::{OF_CLASSIC_GROUPS, Setting};
 use crate::trace::ProcessFault;
 use crate::wire::{OffsetSpec, ResetTo, SeekTo};
-use crate::world::{Command, Setup};
+use crate::world::{Command, GroupSetup, Setup};
 
 /// Percentage of storms with unusual applications.
 const SHARE_PERCENT: u32 = 50;
@@ -38,7 +39,7 @@ impl Applications {
         if !draw.percent(SHARE_PERCENT) {
             return None;
         }
-        setup.consumers = setup.consumers.max(draw.small(1, 3));
+        setup.groups[0].consumers = setup.groups[0].consumers.max(draw.small(1, 3));
         let (fails, rewinds, dies) = (draw.percent(75), draw.percent(25), draw.percent(60));
         let mut applications = Self {
             draw,
@@ -57,7 +58,7 @@ impl Applications {
         if !draw.percent(40) {
             return;
         }
-        setup.consumer.protocol = Protocol::Consumer;
+        setup.groups[0].consumer.protocol = Protocol::Consumer;
         for (name, _) in OF_CLASSIC_GROUPS {
             let put_back = Setting::find(name).map(|setting| setting.apply(&setting.default(), setup));
             debug_assert_eq!(
@@ -66,7 +67,7 @@ impl Applications {
                 "invariant storm-is-within-the-settings is broken"
             );
         }
-        setup.consumer.remote_assignor =
+        setup.groups[0].consumer.remote_assignor =
             draw.one_of(&[None, Some(ServerAssignor::Uniform), Some(ServerAssignor::Range)]);
         let groups = &mut setup.broker.groups;
         groups.consumer_heartbeat_interval_us = draw.millis(200, 600);
@@ -76,7 +77,7 @@ impl Applications {
 
     fn commits(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
-        let application = &mut setup.consumer.application;
+        let application = &mut setup.groups[0].consumer.application;
         application.commit = draw.one_of(&[
             CommitStrategy::EachPoll,
             CommitStrategy::EachPoll,
@@ -90,15 +91,15 @@ impl Applications {
         }
         application.auto_commit = draw.percent(15);
         application.auto_commit_interval_us = draw.millis(100, 2_000);
-        setup.downstream.dedup = draw.percent(50);
+        setup.groups[0].downstream.dedup = draw.percent(50);
         if draw.percent(10) {
-            setup.consumer.auto_offset_reset = draw.one_of(&[Some(OffsetSpec::Latest), None]);
+            setup.groups[0].consumer.auto_offset_reset = draw.one_of(&[Some(OffsetSpec::Latest), None]);
         }
     }
 
     fn failures(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
-        let application = &mut setup.consumer.application;
+        let application = &mut setup.groups[0].consumer.application;
         application.policy = draw.one_of(&[
             FailurePolicy::Stop,
             FailurePolicy::Skip,
@@ -123,8 +124,8 @@ impl Applications {
         // With small batches, an application may fail to forward all records of one `poll()` within
         // `max.poll.interval.ms`. The group would remove it again and again, in Kafka too, so that the storm
         // could not end well.
-        if application.policy == FailurePolicy::RetryTopics && setup.producer.batch_size < SMALL_BATCH {
-            setup.consumer.max_poll_records = setup.consumer.max_poll_records.min(20);
+        if application.policy == FailurePolicy::RetryTopics && setup.topics[0].producer.batch_size < SMALL_BATCH {
+            setup.groups[0].consumer.max_poll_records = setup.groups[0].consumer.max_poll_records.min(20);
         }
     }
 
@@ -208,10 +209,8 @@ impl Applications {
             2 => ResetTo::All(OffsetSpec::Timestamp(self.draw.millis(1_000, 20_000))),
             _ => ResetTo::Offset { partition, offset },
         };
-        let (group, members) = match setup.more_groups.first() {
-            Some(further) => (further.name.clone(), further.consumers),
-            None => (setup.consumer.group.to_string(), setup.consumers),
-        };
+        let chosen = setup.groups.get(1).unwrap_or(&setup.groups[0]);
+        let (group, members) = (chosen.name().to_owned(), chosen.consumers);
         let resize = |consumers| Command::Group {
             group: group.clone(),
             consumers,
@@ -254,11 +253,15 @@ impl Applications {
 }
 
 /// The number of consumers at the start, over all groups, retry topics and dead letter topics.
-fn consumers(setup: &Setup) -> u8 {
-    let application = &setup.consumer.application;
-    let beside = application.tiers() * application.retry_consumers + u8::from(application.has_dead_letters());
-    let further: u8 = setup.more_groups.iter().map(|group| group.consumers).sum();
-    setup.consumers + beside + further
+pub(super) fn consumers(setup: &Setup) -> u8 {
+    let beside = |group: &GroupSetup| {
+        group
+            .side_roles()
+            .into_iter()
+            .map(|role| group.consumers_for(role))
+            .sum::<u8>()
+    };
+    setup.groups.iter().map(|group| group.consumers + beside(group)).sum()
 }
 
 /// Ends all trouble of applications: from then on every record can be processed.
@@ -266,6 +269,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
     let mut relief = Vec::new();
     let mut kills = false;
     for (_, command) in faults {
+        let (name, command) = command.split();
         let ends = match command {
             Command::Downstream { down: true } => Command::Downstream { down: false },
             Command::FailurePercent(1..) => Command::FailurePercent(0),
@@ -275,13 +279,14 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
             }
             _ => continue,
         };
+        let ends = name.map_or(ends.clone(), |name| ends.given_to(name));
         if !relief.contains(&ends) {
             relief.push(ends);
         }
     }
     if kills {
         // Consumers that a record has killed are started again.
-        let sharers: u8 = setup.share_groups.iter().map(|group| group.consumers).sum();
+        let sharers = setup.share_consumer_count();
         let killed = (1..=consumers(setup) + LATER).map(NodeId::Consumer);
         let killed = killed.chain((1..=sharers).map(NodeId::ShareConsumer));
         let killed = killed.chain((1..=setup.work_queue.workers).map(NodeId::Worker));
@@ -294,10 +299,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
 }
 
 /// Sends the dead letters back, once all records can be processed.
-pub(super) fn redrive(setup: &Setup) -> Option<Command> {
-    setup
-        .consumer
-        .application
-        .has_dead_letters()
-        .then_some(Command::Redrive(None))
+pub(super) fn redrive(setup: &Setup) -> impl Iterator<Item = Command> {
+    let groups = (0..setup.groups.len()).filter(|group| setup.groups[*group].consumer.application.has_dead_letters());
+    groups.map(|group| addressed(Command::Redrive(None), group, setup))
 }

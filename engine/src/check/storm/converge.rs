@@ -1,12 +1,12 @@
 //! Whether a cluster has recovered from a storm.
 
+use super::retried::{unretried, unshared, unworked};
 use crate::base::{EventId, Micros, Offset, PartitionId};
 use crate::check::invariant::commits::overtaken;
 use crate::check::{Checker, PartitionHistory};
-use crate::consumer::Role;
 use crate::trace::Fact;
 use crate::wire::{Acks, OffsetSpec, PartitionState};
-use crate::world::{Command, ConsumerView, GroupPartitionView, GroupView, ProcessState, View, World};
+use crate::world::{Command, ConsumerView, Focus, GroupPartitionView, ProcessState, View, World};
 use std::collections::BTreeMap;
 
 /// The first thing that has not recovered after a storm, when all processes and links work and no producer sends.
@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 /// stable and caught up.
 pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
     let image = world.authoritative_image();
-    let view = world.view();
+    let view = world.first().view();
     if let Some(broker) = view
         .brokers
         .iter()
@@ -29,12 +29,23 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
         .partitions
         .iter()
         .find_map(|(id, state)| unreplicated(*id, state, world));
+    let unfinished = |topic: Focus| {
+        let view = topic.view();
+        unsent(&view)
+            .or_else(|| {
+                topic.groups().find_map(|focus| {
+                    let reads_count = reads_count(focus, checker);
+                    unread(focus, &view, reads_count)
+                        .or_else(|| unretried(focus, reads_count))
+                        .or_else(|| unmerged(focus))
+                })
+            })
+            .or_else(|| unshared(topic))
+            .or_else(|| unkept(topic, checker))
+    };
     replicated
-        .or_else(|| unsent(&view))
-        .or_else(|| unread(world, &view, checker))
-        .or_else(|| super::retried::unretried(world, reads_count(world, checker)))
-        .or_else(|| unmerged(world))
-        .or_else(|| unkept(world, checker))
+        .or_else(|| world.topics().find_map(unfinished))
+        .or_else(|| unworked(world))
 }
 
 /// A number that changes as long as any work is done: records processed, copied to replicas (without the internal
@@ -50,9 +61,12 @@ pub(super) fn work_done(world: &World) -> u64 {
             .filter_map(|broker| world.broker_of(*broker)?.replica(*id));
         replicas.map(|replica| replica.log.end())
     });
-    let counters = world.trace().counters();
-    let elsewhere = world.view().groups.iter().map(|group| group.processed).sum::<u64>();
-    ends.sum::<u64>() + counters.processed + elsewhere + counters.failed + counters.send_timed_out
+    let processed = world
+        .topics()
+        .flat_map(Focus::groups)
+        .map(|focus| focus.reads().processed);
+    let failed = world.topics().map(|topic| topic.writes().failed);
+    ends.chain(processed).chain(failed).sum()
 }
 
 fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Option<String> {
@@ -76,8 +90,12 @@ fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Optio
         };
         // With `enable.auto.commit` consumers commit all the time, even the same offsets.
         let offsets = world.authoritative_image().topic("__consumer_offsets");
-        let is_written =
-            world.setup().consumer.application.auto_commit && offsets.is_some_and(|(topic, _)| topic == id.topic);
+        let is_written = world
+            .setup()
+            .groups
+            .iter()
+            .any(|group| group.consumer.application.auto_commit)
+            && offsets.is_some_and(|(topic, _)| topic == id.topic);
         if !is_written && (other.log.end(), other.high_watermark) != (first.log.end(), first.log.end()) {
             return Some(format!(
                 "{name} ends at {} at its leader {leader}, and at {broker} at {}, with a high watermark of {}",
@@ -101,20 +119,9 @@ fn unsent(view: &View) -> Option<String> {
     ))
 }
 
-fn unread(world: &World, view: &View, checker: &Checker) -> Option<String> {
-    // Consumers of retry topics and dead letter topics read something else.
-    let is_of_topic = |group: &&GroupView| {
-        let mut consumers = world.consumers_of(&group.id);
-        consumers.any(|(_, consumer)| consumer.role() == Role::Main)
-    };
-    view.groups
-        .iter()
-        .filter(is_of_topic)
-        .find_map(|group| unread_by(group, world, view, checker))
-}
-
 /// The first thing that a group lacks: a stable state with all its consumers, one owner for each partition, and no lag.
-fn unread_by(group: &GroupView, world: &World, view: &View, checker: &Checker) -> Option<String> {
+fn unread(world: Focus, view: &View, reads_count: bool) -> Option<String> {
+    let group = view.groups.iter().find(|group| group.id == world.group().name())?;
     // A consumer whose `poll()` threw has left its group for good.
     let runs = |c: &&ConsumerView| *c.group == *group.id && c.process != ProcessState::Stopped;
     let members: Vec<&ConsumerView> = view.consumers.iter().filter(runs).collect();
@@ -144,7 +151,7 @@ fn unread_by(group: &GroupView, world: &World, view: &View, checker: &Checker) -
             ));
         }
     }
-    let reads_count = reads_count(world, checker);
+
     let is_read = |partition: &GroupPartitionView| {
         let mut owned = members.iter().flat_map(|c| &c.owned);
         owned.any(|owned| owned.partition == partition.partition && Some(owned.processed) >= partition.end)
@@ -155,7 +162,7 @@ fn unread_by(group: &GroupView, world: &World, view: &View, checker: &Checker) -
         "{} is {} records behind in {}-{}",
         group.id,
         behind.lag,
-        world.setup().topic.name,
+        world.topic().name,
         behind.partition
     ))
 }
@@ -163,11 +170,8 @@ fn unread_by(group: &GroupView, world: &World, view: &View, checker: &Checker) -
 /// Whether the consumer's position counts instead of the committed offset. Without new records a consumer does not
 /// commit again. So the committed offset may stay behind when commits were lost, timed out or were overtaken by an
 /// older one, and when a consumer was reset to the end of an empty partition.
-fn reads_count(world: &World, checker: &Checker) -> bool {
-    has_forgotten(world, checker)
-        || skips(world)
-        || world.trace().counters().group.commits_timed_out > 0
-        || was_overtaken(world)
+fn reads_count(world: Focus, checker: &Checker) -> bool {
+    has_forgotten(&world, checker) || skips(world) || world.reads().commits_timed_out > 0 || was_overtaken(&world)
 }
 
 /// Whether a commit was stored after a later one, which can happen on two connections.
@@ -184,27 +188,26 @@ fn was_overtaken(world: &World) -> bool {
 
 /// Whether committed offsets of groups may be lost.
 fn has_forgotten(world: &World, checker: &Checker) -> bool {
-    let topic = world.topic_id();
-    let forgot = |(id, partition): (PartitionId, &PartitionHistory)| Some(id.topic) != topic && partition.has_lost();
+    let forgot = |(id, partition): (PartitionId, &PartitionHistory)| !world.is_listed(id.topic) && partition.has_lost();
     checker.history().partitions().any(forgot)
 }
 
 /// Whether applications may start behind records that they have not committed.
-fn skips(world: &World) -> bool {
+fn skips(world: Focus) -> bool {
     let setup = world.setup();
     let seeks = |(_, command): &(Micros, Command)| matches!(command, Command::Seek { .. });
-    setup.consumer.auto_offset_reset != Some(OffsetSpec::Earliest) || setup.commands.iter().any(seeks)
+    world.group().consumer.auto_offset_reset != Some(OffsetSpec::Earliest) || setup.commands.iter().any(seeks)
 }
 
-fn unmerged(world: &World) -> Option<String> {
-    let held = world.trace().merge_figures(world.now())?.held;
+fn unmerged(world: Focus) -> Option<String> {
+    let held = world.reads().merge_figures(world.now())?.held;
     // With acks=1 an acknowledged record can be lost. The merge step then holds the records after it for ever.
     (held > 0 && world.ledger().lost == 0).then(|| format!("the merge step still holds {held} records"))
 }
 
-fn unkept(world: &World, checker: &Checker) -> Option<String> {
+fn unkept(world: Focus, checker: &Checker) -> Option<String> {
     let void = checker.history().partitions().any(|(_, p)| p.promise().is_void());
-    if void || world.setup().producer.acks != Acks::All {
+    if void || world.topic().producer.acks != Acks::All {
         return None;
     }
     let figures = world.ledger();

@@ -4,7 +4,7 @@
 use super::draw::Draw;
 use crate::base::{Micros, NodeId};
 use crate::trace::ProcessFault;
-use crate::world::{Command, FurtherGroup, Setup};
+use crate::world::{Command, Setup};
 
 /// Percentage of storms with more groups.
 const SHARE_PERCENT: u32 = 40;
@@ -22,14 +22,14 @@ impl Groups {
         if !draw.percent(SHARE_PERCENT) {
             return None;
         }
-        setup.consumers = draw.small(1, 4);
+        setup.groups[0].consumers = draw.small(1, 4);
         for name in ["billing", "audit"] {
             if draw.percent(40) {
-                setup.more_groups.push(FurtherGroup {
-                    name: name.to_owned(),
-                    consumers: draw.small(1, 2),
-                    processing_us: draw.percent(50).then_some(500),
-                });
+                let group = setup.add_group(name, draw.small(1, 2));
+                if draw.percent(50) {
+                    group.consumer.processing_us = 500;
+                    group.overrides.push("processing.ms");
+                }
             }
         }
         Some(Self { draw })
@@ -37,9 +37,9 @@ impl Groups {
 
     /// Adds the faults of consumers before `calm_us`.
     pub(super) fn add_faults(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-        let further: u8 = setup.more_groups.iter().map(|group| group.consumers).sum();
+        let consumers: u8 = setup.groups.iter().map(|group| group.consumers).sum();
         for _ in 0..self.draw.small(2, 8) {
-            let consumer = self.draw.small(1, setup.consumers + further);
+            let consumer = self.draw.small(1, consumers);
             let at = self.draw.between(3_000_000, calm_us - 3_000_000);
             let until = at + self.draw.millis(0, 2_500);
             let node = NodeId::Consumer(consumer);

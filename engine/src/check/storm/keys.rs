@@ -6,7 +6,7 @@ use crate::base::{Micros, sort_short_by_key};
 use crate::producer::partitioner_class::{NamedPartitioner, PartitionerClass};
 use crate::wire::QuotaType;
 use crate::workload::{Dealing, KeyDistribution, KeyRule, SendLimit, SourceKind, ZipfExponent};
-use crate::world::{Command, Setup};
+use crate::world::{Command, Setup, TopicSetup};
 
 /// Percentage of storms with such settings.
 const PERCENT: u32 = 40;
@@ -55,8 +55,8 @@ impl Keys {
     fn producers(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
         let classes = (0..draw.small(1, 3)).filter_map(|_| PartitionerClass::parse(draw.one_of(&CLASSES)));
-        setup.producer.partitioners = classes.collect();
-        let producer = &mut setup.producer;
+        setup.topics[0].producer.partitioners = classes.collect();
+        let producer = &mut setup.topics[0].producer;
         producer.partitioner_ignore_keys = draw.percent(15);
         producer.partitioner_availability_timeout_us = draw.one_of(&[0, 0, 200_000, 2_000_000]);
     }
@@ -73,7 +73,7 @@ impl Keys {
         if setup.broker.bytes_per_s > 0 {
             // A full batch must reach the disks of the leader and its followers before its request times out. Otherwise
             // the producer sends it again and again, and each copy takes capacity.
-            let producer = &setup.producer;
+            let producer = &setup.topics[0].producer;
             let least = 4 * u64::from(producer.batch_size) * 1_000_000 / producer.request_timeout_us.max(1);
             setup.broker.bytes_per_s = setup.broker.bytes_per_s.max(least);
         }
@@ -87,7 +87,7 @@ impl Keys {
     fn workload(&mut self, setup: &mut Setup) {
         let rule = self.rule();
         let draw = &mut self.draw;
-        let workload = &mut setup.workload;
+        let TopicSetup { workload, producer, .. } = &mut setup.topics[0];
         workload.key = rule;
         if draw.percent(40) {
             workload.subjects = Dealing::All;
@@ -97,17 +97,17 @@ impl Keys {
         } else if draw.percent(40) {
             // With so little memory a slow broker blocks `send()`. A queue in front of `send()` would take minutes to
             // empty: while one record waits for memory, the others leave one by one (`RecordAccumulator.batchReady`).
-            setup.producer.buffer_memory = u64::from(setup.producer.batch_size.max(500)) * draw.one_of(&[2, 10]);
+            producer.buffer_memory = u64::from(producer.batch_size.max(500)) * draw.one_of(&[2, 10]);
         }
         if draw.percent(50) {
             workload.distribution = KeyDistribution::Hot { percent: 60 };
         }
         if draw.percent(40) {
-            setup.order_repair = true;
-            setup.order_timeout_us = draw.one_of(&[300_000, 3_000_000, 30_000_000]);
+            setup.groups[0].order_repair = true;
+            setup.groups[0].order_timeout_us = draw.one_of(&[300_000, 3_000_000, 30_000_000]);
         }
         if self.limits {
-            setup.workload.limits = self.limits();
+            setup.topics[0].workload.limits = self.limits();
         }
     }
 
@@ -146,7 +146,7 @@ impl Keys {
 
     /// Adds changes of these settings before `calm_us` to the faults.
     pub(super) fn add_changes(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-        let mut at = setup.producers_start_us + self.draw.millis(500, 4_000);
+        let mut at = setup.topics[0].producers_start_us + self.draw.millis(500, 4_000);
         while at < calm_us {
             let change = self.change();
             faults.push((at, change));
@@ -186,7 +186,7 @@ fn other_clients(seed: u64, setup: &mut Setup) {
     if draw.percent(OTHER_CLIENTS_PERCENT) {
         let all: Vec<NamedPartitioner> = NamedPartitioner::all().collect();
         let classes = (0..draw.small(1, 3)).map(|_| PartitionerClass::Named(draw.one_of(&all)));
-        setup.producer.partitioners = classes.collect();
+        setup.topics[0].producer.partitioners = classes.collect();
     }
 }
 
@@ -229,10 +229,10 @@ mod tests {
                 }
                 last = world.trace().count();
             }
-            let merged = world.trace().merge_figures(world.now()).unwrap_or_default();
+            let merged = world.first().reads().merge_figures(world.now()).unwrap_or_default();
             here[3] = merged.most_held > 0;
             here[4] = merged.given_up > 0;
-            here[5] = world.trace().most_partials() > 1;
+            here[5] = world.first().reads().most_partials() > 1;
             for (seen, here) in seen.iter_mut().zip(here) {
                 *seen += u32::from(here);
             }

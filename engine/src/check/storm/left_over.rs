@@ -15,7 +15,7 @@ use crate::world::{Command, GroupView, World};
 /// (`GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin`). The partition has no owner until the next
 /// rebalance, which the storm therefore triggers.
 fn left_over(world: &World) -> Vec<String> {
-    let groups = world.view().groups;
+    let groups: Vec<GroupView> = world.topics().flat_map(|topic| topic.view().groups).collect();
     let waits = |group: &&GroupView| is_static_and_cooperative(&group.id, world) && lacks_an_owner(group, world);
     let waiting = groups.iter().filter(waits);
     waiting
@@ -62,16 +62,14 @@ fn lacks_an_owner(group: &GroupView, world: &World) -> bool {
     let Some(group) = group.filter(|group| group.state() == GroupStateName::Stable) else {
         return false;
     };
-    let given = |index| {
-        let mut shares = group.members().map(|(.., share)| share);
-        shares.any(|share| share.iter().any(|partition| partition.index == index))
-    };
-    let topic = world
+    let given = |id| group.members().any(|(.., share)| share.contains(&id));
+    let image = world.authoritative_image();
+    let names = world
         .consumers_of(&id)
-        .next()
-        .map(|(_, consumer)| consumer.config().topic.clone());
-    let state = topic.and_then(|topic| Some(world.authoritative_image().topic(&topic)?.1.partitions));
-    (0..state.unwrap_or(0)).any(|index| !given(index))
+        .take(1)
+        .flat_map(|(_, consumer)| &consumer.config().topics);
+    let mut topics = names.filter_map(|name| image.topic(name));
+    topics.any(|(topic, _)| image.partitions_of(topic).any(|(id, _)| !given(id)))
 }
 
 /// Whether a static member has returned since the group last changed its state.

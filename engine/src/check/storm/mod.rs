@@ -12,6 +12,7 @@ mod retried;
 mod scenario;
 mod sharing;
 mod shrink;
+mod topics;
 
 pub use draw::Theme;
 pub use play::{Outcome, play};
@@ -94,16 +95,21 @@ impl Storm {
         }
         // After a change of `min.insync.replicas` a partition may have no eligible leader. Then an administrator has
         // to force an election.
-        let configured = |(_, command): &(Micros, Command)| matches!(command, Command::MinInsyncReplicas(_));
-        if self.faults.iter().any(configured) {
-            let elect = Command::ElectLeaders { unclean: true };
-            setup.commands.push((self.calm_us + Self::HELPED_AFTER_US, elect));
+        for (topic, own) in self.calm_setup.topics.iter().enumerate() {
+            let is_configured = |(_, command): &(Micros, Command)| match command.split() {
+                (name, Command::MinInsyncReplicas(_)) => name.map_or(topic == 0, |name| name == own.name),
+                _ => false,
+            };
+            if self.faults.iter().any(is_configured) {
+                let elect = topics::addressed(Command::ElectLeaders { unclean: true }, topic, &setup);
+                setup.commands.push((self.calm_us + Self::HELPED_AFTER_US, elect));
+            }
         }
         // The leader of a group may have computed its assignment from older metadata than it has now, because a
         // response was lost. It then does not notice the new partitions. The next rebalance assigns them.
-        let adds = |(_, command): &(Micros, Command)| matches!(command, Command::AddPartitions(_));
+        let adds = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
         if self.faults.iter().any(adds) {
-            let further = setup.more_groups.iter().map(|group| group.name.clone());
+            let further = setup.groups[1..].iter().map(|group| group.name().to_owned());
             let more: Vec<Command> = further
                 .map(|group| Command::Group {
                     group,
@@ -120,7 +126,9 @@ impl Storm {
 
     /// Ends all trouble.
     fn relief(&self) -> Vec<Command> {
-        let mut relief = vec![Command::Rate(0), Command::Heal];
+        let stop = |topic| topics::addressed(Command::Rate(0), topic, &self.calm_setup);
+        let mut relief: Vec<Command> = (0..self.calm_setup.topics.len()).map(stop).collect();
+        relief.push(Command::Heal);
         relief.extend(self.processes(&[ProcessFault::Resume, ProcessFault::Start]));
         relief.extend((1..=self.calm_setup.brokers).map(|number| Command::SlowDisk {
             broker: BrokerId(number),
@@ -137,7 +145,7 @@ impl Storm {
         let setup = &self.calm_setup;
         let mut lifted = Vec::new();
         let limits = |(_, command): &(Micros, Command)| matches!(command, Command::SendLimits(_));
-        if !setup.workload.limits.is_empty() || self.faults.iter().any(limits) {
+        if !setup.topics[0].workload.limits.is_empty() || self.faults.iter().any(limits) {
             lifted.push(Command::SendLimits(Vec::new()));
         }
         let from_start = [

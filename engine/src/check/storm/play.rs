@@ -80,7 +80,12 @@ fn play_out(storm: &Storm, world: &mut World) -> Result<(), Box<Violation>> {
     let mut work = (0, storm.calm_us);
     let mut redrives = 0;
     // `send()` handles one record after the other, and may block for `max.block.ms` with each.
-    let at_work_for = AT_WORK_FOR_US.max(storm.calm_setup.producer.max_block_us + LOOK_EVERY_US);
+    let blocks = storm
+        .calm_setup
+        .topics
+        .iter()
+        .map(|topic| topic.producer.max_block_us + LOOK_EVERY_US);
+    let at_work_for = blocks.fold(AT_WORK_FOR_US, Micros::max);
     while world
         .next_event_at()
         .is_some_and(|at| at <= storm.until_us.max(work.1 + at_work_for))
@@ -98,7 +103,7 @@ fn play_out(storm: &Storm, world: &mut World) -> Result<(), Box<Violation>> {
             {
                 redrives += 1;
                 // Includes the letters that died since the last time.
-                if let Some(command) = applications::redrive(&storm.calm_setup) {
+                for command in applications::redrive(&storm.calm_setup) {
                     world.schedule(look_at, command);
                 }
             }

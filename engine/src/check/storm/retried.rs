@@ -3,17 +3,12 @@
 use crate::base::{NodeId, Offset, PartitionId, TopicId};
 use crate::consumer::{Consumer, Role};
 use crate::wire::OffsetSpec;
-use crate::world::World;
+use crate::world::{Focus, World};
 
-/// The first thing left to do in retry topics, dead letter topics, share groups and the work queue, once all
-/// records can be processed.
-pub(super) fn unretried(world: &World, reads_count: bool) -> Option<String> {
-    world
-        .group_names()
-        .iter()
-        .find_map(|group| unread_beside(world, group, reads_count))
-        .or_else(|| unshared(world))
-        .or_else(|| unworked(world))
+/// The first thing left to do in a group's retry topics and dead-letter topic, once all records can be processed.
+pub(super) fn unretried(focus: Focus, reads_count: bool) -> Option<String> {
+    let mut roles = focus.group().side_roles().into_iter();
+    roles.find_map(|role| unread_beside(&focus, &focus.group().name_for(role), reads_count))
 }
 
 /// The same for a group that reads a retry topic or a dead letter topic. A consumer whose `poll()` threw
@@ -26,7 +21,7 @@ fn unread_beside(world: &World, group: &str, reads_count: bool) -> Option<String
         .filter(|(number, _)| world.is_there(NodeId::Consumer(*number)))
         .collect();
     let (_, first) = there.first()?;
-    let (topic, partitions) = partitions_of(world, &first.config().topic)?;
+    let (topic, partitions) = partitions_of(world, &first.config().topics[0])?;
     for index in 0..partitions {
         let id = topic.partition_at(index);
         let end = end_of(world, id);
@@ -61,9 +56,10 @@ fn end_of(world: &World, id: PartitionId) -> Offset {
     replica.map_or(0, |replica| replica.high_watermark)
 }
 
-fn unshared(world: &World) -> Option<String> {
+pub(super) fn unshared(focus: Focus) -> Option<String> {
+    let world = focus.world();
     let from_start = world.setup().broker.sharing.auto_offset_reset == OffsetSpec::Earliest;
-    for group in world.share_groups() {
+    for group in focus.share_groups() {
         if group.members.iter().all(|member| member.closed) {
             continue;
         }
@@ -73,7 +69,7 @@ fn unshared(world: &World) -> Option<String> {
                 behind.lag, behind.partition, group.id, behind.acquired, behind.available
             ));
         }
-        let (topic, partitions) = partitions_of(world, &world.setup().topic.name)?;
+        let (topic, partitions) = partitions_of(world, &focus.topic().name)?;
         let is_read = |index| group.partitions.iter().any(|partition| partition.partition == index);
         let has_some = |index: &u16| end_of(world, topic.partition_at(*index)) > 0;
         let unread = (0..partitions).filter(has_some).find(|index| !is_read(*index));
@@ -84,7 +80,7 @@ fn unshared(world: &World) -> Option<String> {
     None
 }
 
-fn unworked(world: &World) -> Option<String> {
+pub(super) fn unworked(world: &World) -> Option<String> {
     let queue = world.work_queue()?;
     (queue.ready + queue.in_flight > 0).then(|| {
         format!(

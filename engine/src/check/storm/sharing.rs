@@ -38,7 +38,7 @@ impl Sharing {
 
     /// Adds the faults of share consumers and workers before `calm_us`.
     pub(super) fn add_faults(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-        let sharers: u8 = setup.share_groups.iter().map(|group| group.consumers).sum();
+        let sharers = setup.share_consumer_count();
         for _ in 0..self.draw.small(0, 6) {
             let at = self.draw.between(2_000_000, calm_us - 3_000_000);
             let until = at + self.draw.millis(0, 2_900);
@@ -63,13 +63,13 @@ impl Sharing {
 fn share_groups(setup: &mut Setup, draw: &mut Draw) {
     for name in ["workers", "helpers"] {
         if name == "workers" || draw.percent(30) {
-            setup.share_groups.push(ShareGroupSetup {
+            setup.topics[0].share_groups.push(ShareGroupSetup {
                 name: name.to_owned(),
                 consumers: draw.small(1, 3),
             });
         }
     }
-    setup.acknowledgement_mode = draw.one_of(&[AcknowledgementMode::Implicit, AcknowledgementMode::Explicit]);
+    setup.topics[0].acknowledgement_mode = draw.one_of(&[AcknowledgementMode::Implicit, AcknowledgementMode::Explicit]);
     let sharing = &mut setup.broker.sharing;
     sharing.record_lock_duration_us = draw.millis(500, 4_000);
     sharing.delivery_count_limit = draw.one_of(&[2, 3, 5]);

@@ -2,9 +2,11 @@
 
 use super::{Storm, play};
 use crate::base::{Micros, NodeId};
+use crate::consumer::ConsumerConfig;
+use crate::producer::ProducerConfig;
 use crate::trace::ProcessFault;
 use crate::workload::{Dealing, KeyDistribution, KeyRule, SourceKind};
-use crate::world::{Command, Setup};
+use crate::world::{Command, GroupSetup, Setup, TopicSetup};
 
 /// The smallest storm found that breaks the same invariant, after at most `tries` plays; `None` when the storm breaks
 /// none. Calls `told` with each smaller storm.
@@ -93,12 +95,15 @@ impl Search<'_> {
     }
 
     fn smaller_setup(&mut self) {
-        let default = Setup::new(self.best.calm_setup.seed, &self.best.calm_setup.topic.name);
+        let default = Setup::default();
         let plain = default.clone();
-        self.setup(|setup| setup.consumers = 0);
-        self.setup(|setup| setup.consumers = setup.consumers.min(1));
-        self.setup(|setup| setup.producers = 1);
-        self.setup(|setup| setup.topic.partitions = 1);
+        while self.best.calm_setup.groups.len() > 1 && self.setup(|setup| drop(setup.groups.pop())) {}
+        while self.best.calm_setup.topics.len() > 1 && self.setup(|setup| drop(setup.topics.pop())) {}
+        let (producer, consumer) = (ProducerConfig::default(), ConsumerConfig::default());
+        self.groups(|group| group.consumers = 0);
+        self.groups(|group| group.consumers = group.consumers.min(1));
+        self.topics(|topic| topic.producers = 1);
+        self.topics(|topic| topic.partitions = 1);
         self.setup(|setup| setup.broker.groups.offsets_topic_partitions = 1);
         self.setup(|setup| setup.racks = Vec::new());
         self.setup(|setup| {
@@ -108,43 +113,51 @@ impl Search<'_> {
         self.setup(|setup| setup.combined = false);
         self.setup(|setup| setup.network = plain.network);
         self.setup(|setup| setup.controller.auto_leader_rebalance = false);
-        self.setup(|setup| {
-            setup.producer.linger_us = default.producer.linger_us;
-            setup.producer.batch_size = default.producer.batch_size;
+        self.topics(|topic| {
+            topic.producer.linger_us = producer.linger_us;
+            topic.producer.batch_size = producer.batch_size;
         });
         self.setup(|setup| setup.broker.replica_fetch_max_bytes = default.broker.replica_fetch_max_bytes);
-        self.setup(|setup| setup.workload.key = KeyRule::Subject);
-        self.setup(|setup| setup.workload.distribution = KeyDistribution::Uniform);
-        self.setup(|setup| setup.workload.limits = Vec::new());
-        self.setup(|setup| setup.workload.source = SourceKind::Waits);
-        self.setup(|setup| setup.workload.subjects = Dealing::Dealt);
-        self.setup(|setup| setup.order_repair = false);
-        self.setup(|setup| {
-            setup.producer.partitioners = default.producer.partitioners.clone();
-            setup.producer.partitioner_ignore_keys = false;
-            setup.producer.partitioner_availability_timeout_us = 0;
+        self.topics(|topic| topic.workload.key = KeyRule::Subject);
+        self.topics(|topic| topic.workload.distribution = KeyDistribution::Uniform);
+        self.topics(|topic| topic.workload.limits = Vec::new());
+        self.topics(|topic| topic.workload.source = SourceKind::Waits);
+        self.topics(|topic| topic.workload.subjects = Dealing::Dealt);
+        self.groups(|group| group.order_repair = false);
+        self.topics(|topic| {
+            topic.producer.partitioners = producer.partitioners.clone();
+            topic.producer.partitioner_ignore_keys = false;
+            topic.producer.partitioner_availability_timeout_us = 0;
         });
-        self.setup(|setup| setup.producer.buffer_memory = default.producer.buffer_memory);
+        self.topics(|topic| topic.producer.buffer_memory = producer.buffer_memory);
         self.setup(|setup| (setup.broker.records_per_s, setup.broker.bytes_per_s) = (0, 0));
         self.setup(|setup| setup.broker.producer_byte_rate = 0);
         self.setup(|setup| setup.broker.consumer_byte_rate = 0);
-        self.setup(|setup| setup.more_groups = Vec::new());
-        self.setup(|setup| setup.share_groups = Vec::new());
+
+        self.topics(|topic| topic.share_groups = Vec::new());
         self.setup(|setup| setup.work_queue.workers = 0);
-        self.setup(|setup| setup.consumer.protocol = plain.consumer.protocol);
-        self.setup(|setup| setup.consumer.strategies = plain.consumer.strategies.clone());
-        self.setup(|setup| setup.consumer.instance_id = plain.consumer.instance_id.clone());
-        self.setup(|setup| setup.consumer.application = plain.consumer.application.clone());
-        self.setup(|setup| setup.consumer.application.auto_commit = false);
-        self.setup(|setup| setup.consumer.application.commit = plain.consumer.application.commit);
+        self.groups(|group| group.consumer.protocol = consumer.protocol);
+        self.groups(|group| group.consumer.strategies = consumer.strategies.clone());
+        self.groups(|group| group.consumer.instance_id = consumer.instance_id.clone());
+        self.groups(|group| group.consumer.application = consumer.application.clone());
+        self.groups(|group| group.consumer.application.auto_commit = false);
+        self.groups(|group| group.consumer.application.commit = consumer.application.commit);
         for rate in [1, 5, 20] {
-            self.setup(|setup| setup.workload.rate.per_second = setup.workload.rate.per_second.min(rate));
+            self.topics(|topic| topic.workload.rate.per_second = topic.workload.rate.per_second.min(rate));
         }
         while self.best.calm_setup.brokers > 1 && self.fewer_brokers() {}
     }
 
     fn setup(&mut self, change: impl FnOnce(&mut Setup)) -> bool {
         self.try_with(|storm| change(&mut storm.calm_setup))
+    }
+
+    fn topics(&mut self, change: impl Fn(&mut TopicSetup)) {
+        self.setup(|setup| setup.topics.iter_mut().for_each(change));
+    }
+
+    fn groups(&mut self, change: impl Fn(&mut GroupSetup)) {
+        self.setup(|setup| setup.groups.iter_mut().for_each(change));
     }
 
     fn fewer_brokers(&mut self) -> bool {
@@ -154,10 +167,12 @@ impl Search<'_> {
             let setup = &mut storm.calm_setup;
             setup.brokers -= 1;
             setup.racks.truncate(setup.brokers.into());
-            setup.topic.replication_factor = setup.topic.replication_factor.min(setup.brokers);
+            for topic in &mut setup.topics {
+                topic.replication_factor = topic.replication_factor.min(setup.brokers);
+            }
             let groups = &mut setup.broker.groups;
             groups.offsets_topic_replication_factor = groups.offsets_topic_replication_factor.min(setup.brokers);
-            let least = setup.broker.min_insync_replicas.min(setup.topic.replication_factor);
+            let least = setup.broker.min_insync_replicas.min(setup.brokers);
             setup.broker.min_insync_replicas = least;
             setup.controller.min_insync_replicas = least;
             storm.faults.retain(|(_, command)| match command {

@@ -28,7 +28,7 @@ impl Consumer {
         if !(modern.is_due || has_something_to_say) || !may_send {
             return;
         }
-        let Some((topic, _)) = self.metadata.topic(&self.config.topic) else {
+        let Some((topics, _)) = self.metadata.subscribed(&self.config.topics) else {
             return;
         };
         let joins = modern.state == State::Joining;
@@ -46,7 +46,7 @@ impl Consumer {
             member_epoch: epoch.and_then(|epoch| i32::try_from(epoch).ok()).unwrap_or(JOIN_EPOCH),
             instance_id: self.membership.instance.clone(),
             rebalance_timeout_us: is_full.then_some(self.config.max_poll_interval_us),
-            subscription: is_full.then(|| [topic].into()),
+            subscription: is_full.then_some(topics),
             assignor: self.config.remote_assignor.filter(|_| is_full),
             owned: is_news.then(|| owned.clone()),
         };

@@ -83,7 +83,7 @@ impl ShareConsumer {
             group: config.group.clone(),
             member: self.me,
             epoch,
-            topic: config.topic.clone(),
+            topic: config.topics.first().cloned().unwrap_or_default(),
         });
         self.requests.send(to, 0, body, ctx);
     }

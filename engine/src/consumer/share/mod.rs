@@ -183,7 +183,7 @@ impl ShareConsumer {
             return; // The first poll() joins the group.
         }
         let config = &self.config.consumer;
-        let is_topic_known = self.metadata.topic(&config.topic).is_some();
+        let is_topic_known = self.metadata.knows(&config.topics);
         if !is_topic_known {
             self.metadata.request_update();
         }

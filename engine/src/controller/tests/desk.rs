@@ -2,7 +2,7 @@
 
 use crate::base::{BrokerEpoch, BrokerId, ErrorCode, EventId, Micros, NodeId, Offset, PartitionId, Random, TopicId};
 use crate::controller::{Controller, ControllerConfig};
-use crate::node::{Bench, Ctx, Input, NodeCommand, Timer};
+use crate::node::{Bench, Ctx, Input, NewTopic, NodeCommand, Timer};
 use crate::trace::{Event, Fact, Sent};
 use crate::wire::{
     AdminRequest, AlterPartition, AlterPartitionRequest, AlteredPartition, BrokerHeartbeatRequest,
@@ -58,7 +58,13 @@ impl Desk {
         }
         let name = Arc::from(TOPIC);
         desk.turn(0, |controller, ctx| {
-            assert_eq!(controller.create_topic(&name, 1, count, ctx), ErrorCode::None);
+            let topic = NewTopic {
+                name,
+                partitions: 1,
+                replication_factor: count,
+                ..NewTopic::default()
+            };
+            assert_eq!(controller.create_topic(&topic, ctx), ErrorCode::None);
         });
         // Placement starts anywhere, but the tests expect replicas 1, 2, 3.
         let replicas: Vec<BrokerId> = (1..=count).map(BrokerId).collect();

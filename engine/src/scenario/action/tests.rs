@@ -164,27 +164,27 @@ fn invalid_actions_are_reported() {
 #[test]
 fn numbers_out_of_range_are_reported() {
     let wrong = |text: &str| check_command(&parse_action(text).unwrap()).unwrap_err().message;
-    assert_eq!(wrong("crash:b12"), "b12 is none of b1 to b9");
+    assert_eq!(wrong("crash:b13"), "b13 is none of b1 to b12");
     assert_eq!(wrong("stop:ctrl6"), "ctrl6 is none of ctrl1 to ctrl5");
-    assert_eq!(wrong("cut:b1:p15"), "p15 is none of p1 to p12");
+    assert!(parse_action("cut:b1:p25").unwrap_err().contains("is no node"));
     assert!(parse_action("slow-disk:b1:0").unwrap_err().contains("full-disk"));
     assert_eq!(wrong("impair:b:p:10001:0"), "impair must add 0 to 10 000 ms, not 10001");
     assert_eq!(
         wrong("impair:b:p:0:1001"),
         "impair must lose 0 to 1 000 of 1 000 messages, not 1001"
     );
-    assert_eq!(wrong("add-partitions:65"), "add-partitions must be 1 to 64, not 65");
+    assert_eq!(wrong("add-partitions:129"), "add-partitions must be 1 to 128, not 129");
     assert_eq!(
-        wrong("reassign:64:1"),
-        "reassign must name a partition of 0 to 63, not 64"
+        wrong("reassign:128:1"),
+        "reassign must name a partition of 0 to 127, not 128"
     );
     assert_eq!(
-        wrong("send-to:64:k:v"),
-        "send-to must name a partition of 0 to 63, not 64"
+        wrong("send-to:128:k:v"),
+        "send-to must name a partition of 0 to 127, not 128"
     );
     assert_eq!(wrong("reassign:0:1,2,1"), "reassign names b1 twice");
-    assert_eq!(wrong("reassign:0:0"), "b0 is none of b1 to b9");
-    assert!(parse_action("min.insync.replicas:10").unwrap_err().contains("1 to 9"));
+    assert_eq!(wrong("reassign:0:0"), "b0 is none of b1 to b12");
+    assert!(parse_action("min.insync.replicas:13").unwrap_err().contains("1 to 12"));
 }
 
 #[test]

@@ -4,16 +4,16 @@ use super::{Measure, Of};
 use crate::application::NeverRead;
 use crate::base::{KeyId, Micros};
 use crate::scenario::target::partition_of;
-use crate::trace::{Counters, GroupHistory, LedgerFigures, MergeFigures, PartitionCounters, SubjectCounters};
+use crate::trace::{Counters, GroupHistory, LedgerFigures, MergeFigures, Reads, Writes};
 use crate::world::{
-    Drain, Drains, EffectFigures, GroupPartitionView, PartitionView, ProcessState, QueueView, ReplicaView,
-    SharePartitionView, View, World,
+    Drain, Drains, EffectFigures, Focus, GroupPartitionView, PartitionView, ProcessState, QueueView, ReplicaView,
+    SharePartitionView, View,
 };
 use std::cell::OnceCell;
 
 /// The values of measures at one moment. Parts that several measures need are computed once.
 pub struct Readings<'w> {
-    pub(super) world: &'w World,
+    pub(super) world: Focus<'w>,
     asked: Asked,
     view: OnceCell<View>,
     ledger: OnceCell<Vec<LedgerFigures>>,
@@ -32,7 +32,7 @@ enum Asked {
 impl<'w> Readings<'w> {
     /// Creates the readings for the current state of a world.
     #[must_use]
-    pub fn of(world: &'w World) -> Self {
+    pub fn of(world: Focus<'w>) -> Self {
         Self {
             world,
             asked: Asked::Run,
@@ -60,7 +60,7 @@ impl<'w> Readings<'w> {
             (Some(partition), _) => Asked::Partition(partition),
             (None, Some(key)) if by_key => Asked::Key(self.world.dictionary().find_key(key)),
             (None, Some(key)) => {
-                let partitions = self.world.setup().topic.partitions.max(self.world.partition_count());
+                let partitions = self.world.topic().partitions.max(self.world.partition_count());
                 Asked::Partition(partition_of(key, partitions))
             }
             (None, None) => Asked::Run,
@@ -80,26 +80,31 @@ impl Readings<'_> {
         self.world.trace().counters()
     }
 
-    /// A counter that is kept for the run, by partition and by key.
+    /// A counter that is kept for the topic, by partition and by key.
     pub(super) fn count(
         &self,
-        run: fn(&Counters) -> u64,
-        partition: fn(&PartitionCounters) -> u64,
-        key: fn(&SubjectCounters) -> u64,
+        all: u64,
+        partition: fn(Focus, usize) -> Option<u64>,
+        key: fn(Focus, KeyId) -> u64,
     ) -> u64 {
-        let counters = self.counters();
         match self.asked {
-            Asked::Run => run(counters),
-            Asked::Partition(index) => counters.partitions.get(usize::from(index)).map_or(0, partition),
-            Asked::Key(known) => known
-                .and_then(|known| counters.subjects.get(known.index()))
-                .map_or(0, key),
+            Asked::Run => all,
+            Asked::Partition(index) => partition(self.world, index.into()).unwrap_or(0),
+            Asked::Key(known) => known.map_or(0, |known| key(self.world, known)),
         }
+    }
+
+    pub(super) fn writes(&self) -> &Writes {
+        self.world.writes()
+    }
+
+    pub(super) fn reads(&self) -> &Reads {
+        self.world.reads()
     }
 
     /// Percentile of the time from `send()` to the end of processing, accurate to 0.8 %.
     pub(super) fn percentile_us(&self, permille: u64) -> Option<Micros> {
-        let latency = &self.counters().latency;
+        let latency = &self.world.reads().latency;
         (latency.count() > 0).then(|| latency.percentile_us(permille))
     }
 
@@ -175,14 +180,15 @@ impl Readings<'_> {
         self.effects.get_or_init(|| self.world.effects())
     }
 
-    /// Records that the main group will never read. Includes its retry topics if no partition is selected.
+    /// Records that the group will never read. Includes its retry topics if no partition is selected.
     pub(super) fn never_read(&self) -> NeverRead {
         if let Asked::Partition(index) = self.asked {
             let groups = self.world.group_reads();
-            let main = groups
-                .first()
+            let own = groups
+                .iter()
+                .find(|group| group.group == self.world.group().name())
                 .and_then(|group| group.partitions.get(usize::from(index)));
-            return main.copied().unwrap_or_default();
+            return own.copied().unwrap_or_default();
         }
         let effects = self.effects();
         NeverRead {
@@ -220,15 +226,15 @@ impl Readings<'_> {
 
     /// Figures of `order.repair`, if it is on.
     pub(super) fn repair(&self) -> Option<MergeFigures> {
-        self.world.trace().merge_figures(self.world.now())
+        self.world.reads().merge_figures(self.world.now())
     }
 
-    /// The history of the main group.
+    /// The history of the group.
     pub(super) fn history(&self) -> Option<&GroupHistory> {
-        self.world.trace().groups().main()
+        self.world.history()
     }
 
-    /// Partitions from the point of view of the main group.
+    /// Partitions from the point of view of the group.
     pub(super) fn group(&self) -> impl Iterator<Item = &GroupPartitionView> {
         let partitions = self.view().group.partitions.iter();
         partitions.filter(move |row| self.is_asked(row.partition))

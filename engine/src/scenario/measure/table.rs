@@ -38,7 +38,7 @@ measures! { |s|
     p99_us (Run, Us) "99 of 100 records took at most this long, from send() to the end of processing"
         [LOAD "delay p99" Less] = s.percentile_us(990);
     latency_us (Run, Us) "average time from send() to the end of processing"
-        = s.counters().latency_sum_us.checked_div(s.counters().processed);
+        = s.reads().latency_sum_us.checked_div(s.reads().processed);
     lag (RunOrPartition) "records that the group has not committed yet"
         [LOAD "lag now" Less] = s.partitions(|row| row.lag);
     lag_ms (RunOrPartition, Ms) "age of the oldest record that the group has not committed"
@@ -51,7 +51,7 @@ measures! { |s|
         = s.drains().filter(|drain| matches!(drain.when, Drains::Never(_))).count() as u64;
     backlog (Run) "records that wait in front of send(), because it blocks or the application limits itself"
         [LOAD "waiting at source" Less] = s.view().producers.iter().map(|producer| producer.backlog).sum::<u64>();
-    dropped (Run) "records that did not fit in the queue at the source" = s.counters().dropped;
+    dropped (Run) "records that did not fit in the queue at the source" = s.writes().dropped;
     waiting (Run) "records that wait in the producers"
         = s.view().producers.iter().map(|producer| producer.waiting).sum::<u64>();
     buffered_bytes (Run, Bytes) "used bytes of buffer.memory, all producers together"
@@ -71,32 +71,36 @@ measures! { |s|
     longest_hold_ms (Run, Ms) "longest time that order.repair has held a record"
         = s.repair().map(|all| all.longest_delay_us);
     held (RunOrKey) "records that order.repair is holding"
-        = s.of_key(|key| s.world.trace().held_about(key), || s.repair().map_or(0, |all| all.held));
+        = s.of_key(|key| s.reads().held_about(key), || s.repair().map_or(0, |all| all.held));
     most_held (Run) "most records that order.repair has held at a time" = s.repair().map(|all| all.most_held);
 
     // Order.
     out_of_order (RunOrKey) "records that were processed after a later one about the same thing"
-        [ORDER "out of order" Less] = s.count(|run| run.out_of_order, |_| 0, |key| key.out_of_order);
+        [ORDER "out of order" Less] = s.of_key(|key| s.reads().about(key).out_of_order, || s.reads().out_of_order);
     out_of_order_after_merge (Run) "records that order.repair could not put back in order"
         [ORDER "after order repair" Less] = s.repair().map(|all| all.out_of_order);
     partitions_of_key (Key) "partitions with records about the key"
-        = s.count(|_| 0, |_| 0, |key| key.partitions().into());
+        = s.of_key(|key| s.writes().about(key).partitions().into(), || 0);
     keys_spread (Run) "keys with records in more than one partition"
-        = s.counters().subjects.iter().filter(|key| key.partitions() > 1).count() as u64;
+        = s.writes().subjects.iter().filter(|key| key.partitions() > 1).count() as u64;
     aggregate (Key) "processed records about the key's subject, added up over all consumers and keys"
-        = s.of_key(|key| s.world.trace().total_about(key).0, || 0);
+        = s.of_key(|key| s.reads().total_about(key).0, || 0);
     partials (RunOrKey) "counts that are added up for that total; of the run: the most of any subject"
-        = s.of_key(|key| s.world.trace().total_about(key).1.into(), || s.world.trace().most_partials().into());
+        = s.of_key(|key| s.reads().total_about(key).1.into(), || s.reads().most_partials().into());
 
     // Records.
     sent (Any) "records that send() took" [RECORDS "sent" Neither]
-        = s.count(|run| run.sent, |partition| partition.sent, |key| key.sent);
+        = s.count(s.writes().sent, |f, p| Some(f.writes().partitions.get(p)?.sent), |f, k| f.writes().about(k).sent);
     acknowledged (RunOrPartition) "records that producers count as stored" [RECORDS "acknowledged" More]
-        = s.count(|run| run.acknowledged, |partition| partition.acknowledged, |_| 0);
+        = s.count(s.writes().acknowledged, |f, p| Some(f.writes().partitions.get(p)?.acknowledged), |_, _| 0);
     processed (Any) "records that consumers have processed"
-        = s.count(|run| run.processed, |partition| partition.processed, |key| key.processed);
+        = s.count(
+            s.reads().processed,
+            |f, p| Some(f.reads().partitions.get(p)?.processed),
+            |f, k| f.reads().about(k).processed,
+        );
     failed (Run) "records that failed, as the application was told; also those that send() itself refused"
-        = s.counters().failed;
+        = s.writes().failed;
     refused (RunOrPartition) "records that failed, as the application was told"
         [RECORDS "refused" Less] = s.ledger().refused;
     lost (RunOrPartition) "acknowledged records that are missing in the leader’s log"
@@ -115,7 +119,7 @@ measures! { |s|
     effects_repeated (Run) "effects that were repeated, because a record was processed again" = s.effects().repeated;
     effects_ignored (Run) "repeated effects that the sink prevented, because it knew the record" = s.effects().ignored;
     truncated (Run) "records that replicas deleted, because their leader did not have them"
-        = s.world.topic_id().map(|topic| s.counters().truncated(topic));
+        = s.writes().truncated;
 
     // Cost.
     unavailable_ms (RunOrPartition, Ms) "the longest time that a partition could not be written to"
@@ -125,14 +129,14 @@ measures! { |s|
     throttled_ms (Run, Ms) "how long brokers throttled clients that were over quota, all together"
         [COST "throttled" Neither] = s.counters().throttled_ms * 1_000;
     longest_ack_ms (Run, Ms) "longest time from send() to the acknowledgement so far"
-        = s.world.trace().ledger().slowest_ack().as_ref().map(SlowestAck::waited_us);
+        = s.writes().ledger.slowest_ack().as_ref().map(SlowestAck::waited_us);
     batches (Run) "batches that producers sent. Fewer batches have more records each" [COST "batches" Neither]
-        = s.counters().batches;
-    retried (Run) "batches that were sent again" = s.counters().retried;
+        = s.writes().batches;
+    retried (Run) "batches that were sent again" = s.writes().retried;
     messages (Run) "requests and responses between all processes" [COST "messages" Neither] = s.counters().messages;
     bytes (Run, Bytes) "the size of all messages" [COST "bytes" Neither] = s.counters().bytes;
     events (Run) "events of the trace" = s.world.trace().count();
-    producer_epoch (Run) "highest epoch of an idempotent producer" = u64::from(s.counters().producer_epoch);
+    producer_epoch (Run) "highest epoch of an idempotent producer" = u64::from(s.writes().producer_epoch);
     refused_requests (Run) "requests of administrators that were refused" = s.world.refused_requests();
 
     // The group.
@@ -156,7 +160,7 @@ measures! { |s|
     owner (Partition, Consumer) "number of the consumer that owns the partition; 0 for none"
         = s.group().next().and_then(|row| row.owner).map(u64::from);
     committed (Partition) "the group's committed offset" = s.group().next().and_then(|row| row.committed);
-    auto_commits (Run) "commits that consumers made automatically" = s.counters().group.auto_commits;
+    auto_commits (Run) "commits that consumers made automatically" = s.reads().auto_commits;
     consumers (Run) "consumers that run"
         = s.view().consumers.iter().filter(|consumer| runs(consumer.process)).count() as u64;
     consumers_with_work (Run) "consumers that own a partition"
@@ -167,14 +171,14 @@ measures! { |s|
     lag_elsewhere (RunOrPartition) "records between the committed offsets of the other groups and the high watermarks"
         = s.other_groups().map(|row| row.lag).sum::<u64>();
     processed_elsewhere (Run) "records that consumers of other groups have processed"
-        = s.view().groups.iter().map(|group| group.processed).sum::<u64>();
+        = s.view().groups.iter().map(|group| group.processed).sum::<u64>() - s.reads().processed;
 
     // Failures.
-    failed_attempts (Run) "failed attempts to process a record" = s.counters().retries.failed_attempts;
-    skipped (Run) "records that an application skipped, because of its failure policy" = s.counters().retries.skipped;
+    failed_attempts (Run) "failed attempts to process a record" = s.reads().retries.failed_attempts;
+    skipped (Run) "records that an application skipped, because of its failure policy" = s.reads().retries.skipped;
     in_retry (Run) "records in retry topics that are not finished" = s.world.retries().in_retry();
     dead_letters (Run) "records in the dead-letter topic that were not sent back" = s.world.retries().dead;
-    redriven (Run) "dead letters that were sent back" = s.counters().retries.redriven;
+    redriven (Run) "dead letters that were sent back" = s.reads().retries.redriven;
 
     // The cluster.
     partitions (Run) "partitions of the topic, once it exists" = s.view().partitions.len() as u64;
@@ -227,23 +231,23 @@ measures! { |s|
     share_members (Run) "members of share groups" = s.share_members();
     share_lag (Run) "records that share groups have not finished" = s.shared(|partition| partition.lag);
     share_in_flight (Run) "records that members of share groups have" = s.shared(|partition| partition.acquired.into());
-    share_acquired (Run) "deliveries to share groups" = s.counters().share.acquired;
+    share_acquired (Run) "deliveries to share groups" = s.writes().share.acquired;
     share_acquired_again (Run) "deliveries to share groups after the first of a record"
-        = s.counters().share.acquired_again;
-    share_accepted (Run) "records that share groups accepted" = s.counters().share.accepted;
-    share_released (Run) "records that were released" = s.counters().share.released;
-    share_rejected (Run) "records that were rejected" = s.counters().share.rejected;
-    share_renewed (Run) "locks that were renewed" = s.counters().share.renewed;
-    share_lock_expired (Run) "locks that ran out" = s.counters().share.lock_expired;
-    share_session_ended (Run) "records that came back because their member was gone" = s.counters().share.session_ended;
-    share_archived (Run) "records that were delivered too often" = s.counters().share.archived;
-    share_refused (Run) "records whose acknowledgement was refused" = s.counters().share.refused;
+        = s.writes().share.acquired_again;
+    share_accepted (Run) "records that share groups accepted" = s.writes().share.accepted;
+    share_released (Run) "records that were released" = s.writes().share.released;
+    share_rejected (Run) "records that were rejected" = s.writes().share.rejected;
+    share_renewed (Run) "locks that were renewed" = s.writes().share.renewed;
+    share_lock_expired (Run) "locks that ran out" = s.writes().share.lock_expired;
+    share_session_ended (Run) "records that came back because their member was gone" = s.writes().share.session_ended;
+    share_archived (Run) "records that were delivered too often" = s.writes().share.archived;
+    share_refused (Run) "records whose acknowledgement was refused" = s.writes().share.refused;
     share_dead_lettered (Run) "records that share groups wrote to a dead-letter topic"
-        = s.counters().share.dead_lettered;
-    share_processed (Run) "how often share consumers processed a record" = s.counters().share.processed;
-    share_failed (Run) "how often a share consumer failed to process a record" = s.counters().share.failed;
+        = s.writes().share.dead_lettered;
+    share_processed (Run) "how often share consumers processed a record" = s.writes().share.processed;
+    share_failed (Run) "how often a share consumer failed to process a record" = s.writes().share.failed;
     share_processed_again (Run) "how often share consumers processed a record again"
-        = s.counters().share.processed_again;
+        = s.writes().share.processed_again;
     share_out_of_order (Run) "records that share consumers processed after a later one about the same thing"
-        = s.counters().share.out_of_order;
+        = s.writes().share.out_of_order;
 }

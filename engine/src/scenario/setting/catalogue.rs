@@ -4,6 +4,7 @@ use super::Setting;
 use super::forms::{OPTIONAL_NAME, form};
 use super::kind::Kind::{Choice, Distribution, Keys, Millis, Name, Switch};
 use super::kind::{Area, millis, number};
+use super::lists::{MoreGroup, MoreTopics};
 use crate::application::{Poison, RetryDelays, application_settings, downstream_settings};
 use crate::assignor::Strategy;
 use crate::base::sort_short_by_key;
@@ -19,16 +20,19 @@ use crate::wire::QuotaType;
 use crate::wire::share_settings;
 use crate::work_queue::{WorkQueueConfig, work_queue_settings};
 use crate::workload::{KeyRule, SendLimit, rate_settings, workload_settings};
-use crate::world::{Command, FurtherGroup, Limits, LinkConfig, Setup};
+use crate::world::{Command, Limits, LinkConfig, Scope, Setup, group_settings};
 use crate::world::{link_settings, setup_settings, topic_settings};
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 const HOUR_MS: u64 = 3_600_000;
 const INT: u64 = i32::MAX as u64;
 
-/// Accesses a field in a part of the setup.
+/// Accesses a field in a part of the setup. `$index` selects the topic or the group.
 macro_rules! field {
-    ($setup:ident [$($part:ident)*] $field:ident) => { $setup$(.$part)*.$field };
+    ($setup:ident $index:ident [$scope:ident $(($list:ident))? $($part:ident)*] $field:ident) => {
+        $setup$(.$list[$index])?$(.$part)*.$field
+    };
+    ([$scope:ident $($path:tt)*]) => { Scope::$scope };
 }
 
 /// Converts one line of [`config`](crate::config) to a setting, or to nothing if the field is not a setting.
@@ -39,44 +43,50 @@ macro_rules! setting {
         $(, live($value:ident => $($command:tt)+))?
         $(, then($then:expr))?
         $(, via($read:expr, $write:expr))?
+        $(, inherited($inherited:literal))?
+        $(, per_topic($own:ident))?
     ) => {
         &[Setting::new(
             ($place, $name, Area::$area, $kind, concat!($($about),+)),
-            |setup| &field!(setup $part $field),
-            |setup| &mut field!(setup $part $field),
+            field!($part),
+            |setup, _index| &field!(setup _index $part $field),
+            |setup, _index| &mut field!(setup _index $part $field),
         )
         $(.live(
             |command| match command {
                 $($command)+ => Some($value),
                 _ => None,
             },
-            |setup| {
-                let $value = Clone::clone(&field!(setup $part $field));
+            |setup, _index| {
+                let $value = Clone::clone(&field!(setup _index $part $field));
                 $($command)+
             },
         ))?
         $(.then($then))?
-        $(.via($read, $write))?]
+        $(.via($read, $write))?
+        $(.inherited($inherited))?
+        $(.per_topic(|setup, topic| &setup.topics[topic].$own, |setup, topic| &mut setup.topics[topic].$own))?]
     };
 }
 
-/// The settings of each struct, with the path to that struct in the setup.
-static PARTS: [&[&[Setting]]; 15] = [
-    setup_settings!([]),
-    topic_settings!([topic]),
-    limits_settings!([limits]),
-    link_settings!([network broker]),
-    broker_settings!([broker]),
-    coordinator_settings!([broker groups]),
-    share_settings!([broker sharing]),
-    controller_settings!([controller]),
-    producer_settings!([producer]),
-    consumer_settings!([consumer]),
-    application_settings!([consumer application]),
-    downstream_settings!([downstream]),
-    workload_settings!([workload]),
-    rate_settings!([workload rate]),
-    work_queue_settings!([work_queue]),
+/// The settings of each struct, with their scope and the path to that struct in the setup.
+static PARTS: &[&[&[Setting]]] = &[
+    setup_settings!([Run]),
+    topic_settings!([Topic(topics)]),
+    group_settings!([Group(groups)]),
+    limits_settings!([Run limits]),
+    link_settings!([Run network broker]),
+    broker_settings!([Run broker]),
+    coordinator_settings!([Run broker groups]),
+    share_settings!([Run broker sharing]),
+    controller_settings!([Run controller]),
+    producer_settings!([Topic(topics) producer]),
+    consumer_settings!([Group(groups) consumer]),
+    application_settings!([Group(groups) consumer application]),
+    downstream_settings!([Group(groups) downstream]),
+    workload_settings!([Topic(topics) workload]),
+    rate_settings!([Topic(topics) workload rate]),
+    work_queue_settings!([Run work_queue]),
 ];
 
 /// All settings, sorted by `place`.

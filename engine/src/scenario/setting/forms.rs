@@ -1,14 +1,13 @@
 //! Setting values with their own text form. Only this module reads and writes them.
 
-use super::kind::{Field, Form, Kind, Value, is_group_name, is_legal_name, wrong};
+use super::kind::{Field, Form, Kind, Value, is_group_name, wrong};
 use crate::application::{ApplicationConfig, Poison, PoisonWhat, RetryDelays};
 use crate::assignor::Strategy;
 use crate::base::Micros;
 use crate::producer::partitioner_class::PartitionerClass;
 use crate::scenario::decimal;
-use crate::share::ShareGroupSetup;
 use crate::workload::{KeyDistribution, KeyRule, SendLimit, ZipfExponent};
-use crate::world::{FurtherGroup, Limits};
+use crate::world::Limits;
 use std::collections::BTreeSet;
 
 /// Maximum number of keys in a list.
@@ -22,8 +21,6 @@ const MAX_PART_BYTES: usize = 64;
 /// Maximum length of the prefix of a `group.instance.id`, in bytes. With a number appended, it stays within Kafka's
 /// limit of 249.
 const MAX_OPTIONAL_NAME_BYTES: usize = 200;
-/// Maximum processing time: one hour, as for `processing.ms`.
-const MAX_PROCESSING_US: u64 = 3_600_000_000;
 
 /// A value with its own text form.
 pub(super) trait Written: Sized {
@@ -75,17 +72,17 @@ pub(super) const OPTIONAL_NAME: Kind = Kind::Form(Form {
 const OPTIONAL_NAMES: &str = "up to 200 letters, digits, dots, underscores or hyphens, or empty for none";
 
 /// Reads the parts of a comma-separated list. Returns `None` if one of them is invalid.
-fn each<T>(text: &str, read: impl Fn(&str) -> Option<T>) -> Option<Vec<T>> {
+pub(super) fn each<T>(text: &str, read: impl Fn(&str) -> Option<T>) -> Option<Vec<T>> {
     text.split(',').map(|part| read(part.trim())).collect()
 }
 
 /// Writes a comma-separated list.
-fn list(parts: &mut dyn Iterator<Item = String>) -> String {
+pub(super) fn list(parts: &mut dyn Iterator<Item = String>) -> String {
     parts.collect::<Vec<_>>().join(",")
 }
 
 /// Returns whether all items are different.
-fn are_distinct<T: PartialEq>(list: &[T]) -> bool {
+pub(super) fn are_distinct<T: PartialEq>(list: &[T]) -> bool {
     let mut items = list.iter().enumerate();
     items.all(|(place, item)| !list[..place].contains(item))
 }
@@ -108,7 +105,7 @@ pub(in crate::scenario) fn check_key(key: &str) -> Result<(), String> {
 
 /// Splits a list at line ends, or at commas if there is only one line. Drops empty parts, and the space around the
 /// others.
-fn lines(text: &str) -> impl Iterator<Item = &str> {
+pub(super) fn lines(text: &str) -> impl Iterator<Item = &str> {
     let separator = if text.contains('\n') { '\n' } else { ',' };
     text.split(separator).map(str::trim).filter(|part| !part.is_empty())
 }
@@ -362,73 +359,6 @@ impl Written for Vec<Strategy> {
     fn write(&self) -> String {
         list(&mut self.iter().map(|strategy| strategy.name().to_owned()))
     }
-}
-
-impl Written for Vec<FurtherGroup> {
-    const ALLOWED: &'static str = "at most four groups, each with a name of its own and 0 to 12 consumers, as billing:2,audit:1:500 (500 ms a record)";
-
-    fn read(text: &str) -> Result<Self, String> {
-        if text.trim().is_empty() {
-            return Ok(Vec::new());
-        }
-        let groups = each(text, read_group).filter(|groups| {
-            let names: Vec<&str> = groups.iter().map(|group| group.name.as_str()).collect();
-            groups.len() <= Limits::MAX_MORE_GROUPS && are_distinct(&names)
-        });
-        groups.ok_or_else(|| wrong(Self::ALLOWED, text))
-    }
-
-    fn write(&self) -> String {
-        list(&mut self.iter().map(|group| match group.processing_us {
-            Some(us) => format!("{}:{}:{}", group.name, group.consumers, decimal::format(us, 3)),
-            None => format!("{}:{}", group.name, group.consumers),
-        }))
-    }
-}
-
-fn read_group(text: &str) -> Option<FurtherGroup> {
-    let mut parts = text.splitn(3, ':').map(str::trim);
-    let name = parts.next().filter(|name| is_group_name(name))?;
-    let consumers = decimal::parse(parts.next()?, 0).ok()?;
-    let processing_us = match parts.next() {
-        Some(millis) => Some(decimal::parse(millis, 3).ok().filter(|us| *us <= MAX_PROCESSING_US)?),
-        None => None,
-    };
-    Some(FurtherGroup {
-        name: name.to_owned(),
-        consumers: u8::try_from(consumers).ok().filter(|n| *n <= Limits::MAX_CONSUMERS)?,
-        processing_us,
-    })
-}
-
-impl Written for Vec<ShareGroupSetup> {
-    const ALLOWED: &'static str =
-        "a name and its consumers, as workers:3, several with commas between, at most 16 consumers together, or empty";
-
-    fn read(text: &str) -> Result<Self, String> {
-        if text.trim().is_empty() {
-            return Ok(Vec::new());
-        }
-        let groups = each(text, read_share_group).filter(|groups| {
-            let names: Vec<&str> = groups.iter().map(|group| group.name.as_str()).collect();
-            let consumers: u32 = groups.iter().map(|group| u32::from(group.consumers)).sum();
-            are_distinct(&names) && consumers <= Limits::MAX_SHARE_CONSUMERS.into()
-        });
-        groups.ok_or_else(|| wrong(Self::ALLOWED, text))
-    }
-
-    fn write(&self) -> String {
-        list(&mut self.iter().map(|group| format!("{}:{}", group.name, group.consumers)))
-    }
-}
-
-fn read_share_group(text: &str) -> Option<ShareGroupSetup> {
-    let (name, consumers) = text.split_once(':')?;
-    let name = name.trim_end();
-    Some(ShareGroupSetup {
-        name: is_legal_name(name).then(|| name.to_owned())?,
-        consumers: consumers.parse().ok().filter(|n| *n > 0)?,
-    })
 }
 
 impl Written for Vec<Poison> {

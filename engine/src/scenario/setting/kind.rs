@@ -173,7 +173,7 @@ fn grouped_millis(us: Micros) -> String {
 }
 
 /// Kafka's rule for topic names (`Topic.validate`), which is used for group names, too.
-pub(super) fn is_legal_name(text: &str) -> bool {
+pub(in crate::scenario) fn is_legal_name(text: &str) -> bool {
     is_group_name(text) && text != "." && text != ".."
 }
 
@@ -261,3 +261,20 @@ choices! {
     AcknowledgementMode: AcknowledgementMode::Implicit, AcknowledgementMode::Explicit;
     AcquireMode: AcquireMode::BatchOptimized, AcquireMode::RecordLimit;
 }
+
+/// Implements [`Field`] for a topic's own value of a default of the cluster. Without one, it is an empty text.
+macro_rules! optional {
+    ($($type:ty),+) => {$(
+        impl Field for Option<$type> {
+            fn get(&self) -> Value {
+                self.map_or(Value::Text(String::new()), |own| own.get())
+            }
+
+            fn set(&mut self, value: &Value) {
+                self.get_or_insert_default().set(value);
+            }
+        }
+    )+};
+}
+
+optional!(u8, bool);

@@ -6,17 +6,19 @@
 mod catalogue;
 mod forms;
 mod kind;
+mod lists;
+mod scoped;
 mod spelling;
 
 pub(super) use forms::check_key;
 pub use forms::{MAX_KEY_BYTES, MAX_KEYS};
 pub(super) use kind::is_group_name;
 pub use kind::{Area, Form, Kind};
+pub use scoped::{ScopedSetting, apply_all};
 
 use super::error::{meaning, nearest};
 use crate::consumer::Protocol;
-use crate::wire::Acks;
-use crate::world::{Command, Setup};
+use crate::world::{Command, Scope, Setup};
 use kind::{Field, Value};
 use std::fmt;
 
@@ -32,14 +34,24 @@ pub struct Setting {
     pub about: &'static str,
     /// Position in lists.
     place: u16,
-    field: fn(&Setup) -> &dyn Field,
-    field_mut: fn(&mut Setup) -> &mut dyn Field,
+    /// Whether the field is one of the run, of each topic, or of each group.
+    home: Scope,
+    /// Whether a value without a name in front is for all topics or groups, and not only for the first.
+    is_inherited: bool,
+    field: FieldOf,
+    field_mut: FieldOfMut,
+    /// The field in which a topic overrides a default of the cluster.
+    per_topic: Option<(FieldOf, FieldOfMut)>,
     /// Accessors for a value that is not stored in the field itself.
     via: Option<Via>,
     /// Updates other fields that depend on this one.
     then: Option<fn(&mut Setup)>,
     live: Option<Live>,
 }
+
+/// Finds a field, given the index of its topic or group.
+type FieldOf = fn(&Setup, usize) -> &dyn Field;
+type FieldOfMut = fn(&mut Setup, usize) -> &mut dyn Field;
 
 /// Accessors for a number that is derived from one or more fields.
 #[derive(Clone, Copy)]
@@ -53,14 +65,15 @@ struct Live {
     /// Returns the value that a command sets, or `None` for other commands.
     value: fn(&Command) -> Option<&dyn Field>,
     /// Creates the command that sets the value of this setup.
-    command: fn(&Setup) -> Command,
+    command: fn(&Setup, usize) -> Command,
 }
 
 impl Setting {
     const fn new(
         (place, name, area, kind, about): (u16, &'static str, Area, Kind, &'static str),
-        field: fn(&Setup) -> &dyn Field,
-        field_mut: fn(&mut Setup) -> &mut dyn Field,
+        home: Scope,
+        field: FieldOf,
+        field_mut: FieldOfMut,
     ) -> Self {
         Self {
             name,
@@ -71,13 +84,16 @@ impl Setting {
             place,
             field,
             field_mut,
+            home,
+            is_inherited: true,
+            per_topic: None,
             via: None,
             then: None,
             live: None,
         }
     }
 
-    const fn live(self, value: fn(&Command) -> Option<&dyn Field>, command: fn(&Setup) -> Command) -> Self {
+    const fn live(self, value: fn(&Command) -> Option<&dyn Field>, command: fn(&Setup, usize) -> Command) -> Self {
         Self {
             live: Some(Live { value, command }),
             ..self
@@ -96,6 +112,33 @@ impl Setting {
             via: Some(Via { read, write }),
             ..self
         }
+    }
+
+    const fn inherited(self, is_inherited: bool) -> Self {
+        Self { is_inherited, ..self }
+    }
+
+    const fn per_topic(self, field: FieldOf, field_mut: FieldOfMut) -> Self {
+        Self {
+            per_topic: Some((field, field_mut)),
+            ..self
+        }
+    }
+
+    /// Whether each topic or each group can have a value of its own.
+    #[must_use]
+    pub fn scope(&self) -> Scope {
+        if self.per_topic.is_some() {
+            Scope::Topic
+        } else {
+            self.home
+        }
+    }
+
+    /// Whether other topics or groups take the value of the first, unless they have their own.
+    #[must_use]
+    pub fn is_inherited(&self) -> bool {
+        self.is_inherited
     }
 
     /// All settings, in the order in which they must be applied: each comes after those that it depends on.
@@ -124,15 +167,36 @@ impl Setting {
         nearest(name, Self::all().map(|setting| setting.name)).and_then(Self::find)
     }
 
-    /// Sets the value in `setup`. [`validate`](super::validate) checks whether the settings are consistent.
+    /// Sets the value for the first topic or group, and for all that inherit it.
+    /// [`validate`](super::validate) checks whether the settings are consistent.
     ///
     /// # Errors
     ///
     /// Returns a message with the allowed values if `value` is not one of them.
     pub fn apply(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
-        match (self.via, self.parse(value)?) {
-            (Some(via), Value::Number(n)) => (via.write)(setup, n),
-            (_, value) => (self.field_mut)(setup).set(&value),
+        self.apply_to(None, value, setup)
+    }
+
+    /// Sets the value for the topic or group with that index, or else as [`Setting::apply`] does.
+    fn apply_to(&self, only: Option<usize>, value: &str, setup: &mut Setup) -> Result<(), String> {
+        match (self.via, self.parse(value)?, only.zip(self.per_topic)) {
+            (Some(via), Value::Number(n), _) => (via.write)(setup, n),
+            (_, value, Some((topic, (_, own)))) => own(setup, topic).set(&value),
+            (_, value, None) => {
+                for index in 0..setup.names(self.home).len() {
+                    let inherits = only.is_none() && self.is_inherited && !self.is_overridden(setup, index);
+                    if index == only.unwrap_or(0) || inherits {
+                        (self.field_mut)(setup, index).set(&value);
+                    }
+                }
+            }
+        }
+        if let Some(index) = only.filter(|_| self.is_inherited) {
+            let overrides = match self.scope() {
+                Scope::Group => &mut setup.groups[index].overrides,
+                _ => &mut setup.topics[index].overrides,
+            };
+            lists::set_override(overrides, self.name, true);
         }
         if let Some(then) = self.then {
             then(setup);
@@ -143,10 +207,45 @@ impl Setting {
     /// Returns the value in `setup`, in a form that [`Setting::apply`] reads again.
     #[must_use]
     pub fn read(&self, setup: &Setup) -> String {
-        self.kind.write(match self.via {
-            Some(via) => Value::Number((via.read)(setup)),
-            None => (self.field)(setup).get(),
+        self.read_of(None, setup)
+    }
+
+    /// Returns the value of the topic or group with that index, or else that of the first.
+    pub(super) fn read_of(&self, index: Option<usize>, setup: &Setup) -> String {
+        let own = index
+            .zip(self.per_topic)
+            .map(|(topic, (own, _))| own(setup, topic).get());
+        self.kind.write(match (self.via, own) {
+            (Some(via), _) => Value::Number((via.read)(setup)),
+            (_, Some(own @ Value::Number(_))) => own,
+            _ => (self.field)(setup, index.unwrap_or(0)).get(),
         })
+    }
+
+    /// Returns whether it was set by name for the topic or group with that index.
+    #[must_use]
+    pub fn is_overridden(&self, setup: &Setup, index: usize) -> bool {
+        match self.scope() {
+            Scope::Run => false,
+            Scope::Topic => setup.topics[index].overrides.contains(&self.name),
+            Scope::Group => setup.groups[index].overrides.contains(&self.name),
+        }
+    }
+
+    /// Returns whether a topic or group has a value that it would not get from the first one.
+    pub(super) fn is_own(&self, setup: &Setup, index: usize) -> bool {
+        let usual = if self.is_inherited || index == 0 {
+            self.read(setup)
+        } else {
+            self.default()
+        };
+        !self.is_name() && (self.is_overridden(setup, index) || self.read_of(Some(index), setup) != usual)
+    }
+
+    /// Returns whether the setting is the name of the first topic or group.
+    #[must_use]
+    pub fn is_name(&self) -> bool {
+        matches!(self.name, "topic" | "group.id")
     }
 
     /// The value in a new [`Setup`]: Kafka's default, if Kafka has the setting.
@@ -179,7 +278,7 @@ impl Setting {
         let mut setup = Setup::new(0, "topic");
         self.apply(value, &mut setup)?;
         match &self.live {
-            Some(live) => Ok((live.command)(&setup)),
+            Some(live) => Ok((live.command)(&setup, 0)),
             None => Err(format!("{} cannot be changed while the run goes on", self.name)),
         }
     }
@@ -195,16 +294,6 @@ impl Setting {
     pub fn value_of(&self, command: &Command) -> Option<String> {
         let value = (self.live.as_ref()?.value)(command)?;
         Some(self.kind.write(value.get()))
-    }
-
-    /// Returns whether the scenario's script changes the setting during the run.
-    #[must_use]
-    pub fn is_scripted(&self, setup: &Setup) -> bool {
-        setup.commands.iter().any(|(_, command)| self.is_changed_by(command))
-    }
-
-    fn is_changed_by(&self, command: &Command) -> bool {
-        self.live.as_ref().is_some_and(|live| (live.value)(command).is_some())
     }
 
     /// Returns whether a consumer with that `group.protocol` refuses to start if the setting is set.
@@ -237,31 +326,6 @@ impl PartialEq for Setting {
 
 impl Eq for Setting {}
 
-/// Applies settings in the order of the catalogue. Removes commands of the script that would change them later, because
-/// a value that the user chooses applies to the whole run.
-///
-/// # Errors
-///
-/// Returns the index in `settings` of the first one that cannot be set, and the reason.
-pub fn apply_all(settings: &[(&'static Setting, String)], setup: &mut Setup) -> Result<(), (usize, String)> {
-    for setting in Setting::all() {
-        for (place, (_, value)) in settings
-            .iter()
-            .enumerate()
-            .filter(|(_, (wanted, _))| *wanted == setting)
-        {
-            setting.apply(value, setup).map_err(|message| (place, message))?;
-            setup.commands.retain(|(_, command)| !setting.is_changed_by(command));
-        }
-    }
-    leave_other_protocol(settings, setup);
-    let is_demand = |(setting, _): &(&Setting, String)| setting.name == "enable.idempotence";
-    match settings.iter().rposition(is_demand) {
-        Some(place) => keeps_idempotence(setup).map_err(|message| (place, message)),
-        None => Ok(()),
-    }
-}
-
 /// Settings of classic groups that a consumer with `group.protocol=consumer` refuses, and the settings that replace them
 /// (`ConsumerConfig.CONSUMER_PROTOCOL_UNSUPPORTED_CONFIGS`).
 pub(crate) const OF_CLASSIC_GROUPS: [(&str, &str); 3] = [
@@ -269,38 +333,6 @@ pub(crate) const OF_CLASSIC_GROUPS: [(&str, &str); 3] = [
     ("heartbeat.interval.ms", "group.consumer.heartbeat.interval.ms"),
     ("partition.assignment.strategy", "group.remote.assignor"),
 ];
-
-/// Resets the settings that a newly chosen group protocol does not support, unless they are chosen at the same time.
-fn leave_other_protocol(settings: &[(&'static Setting, String)], setup: &mut Setup) {
-    let is_chosen = |name: &str| settings.iter().any(|(setting, _)| setting.name == name);
-    if !is_chosen("group.protocol") {
-        return;
-    }
-    let protocol = setup.consumer.protocol;
-    for setting in Setting::all().filter(|setting| setting.is_refused_with(protocol) && !is_chosen(setting.name)) {
-        let put_back = setting.apply(&setting.default(), setup);
-        debug_assert_eq!(put_back, Ok(()), "invariant defaults-are-in-range is broken");
-    }
-}
-
-/// Checks the settings that an explicit `enable.idempotence` requires. By default Kafka turns idempotence off if they
-/// are missing; if it is set explicitly, the producer does not start
-/// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
-fn keeps_idempotence(setup: &Setup) -> Result<(), String> {
-    let producer = &setup.producer;
-    let (wrong, cure) = if !producer.enable_idempotence {
-        return Ok(());
-    } else if producer.acks != Acks::All {
-        (format!("acks={}", producer.acks.as_str()), "set acks to all")
-    } else if producer.retries == 0 {
-        ("retries=0".to_owned(), "allow retries")
-    } else {
-        return Ok(());
-    };
-    Err(format!(
-        "Kafka refuses enable.idempotence=true together with {wrong}: {cure}, or enable.idempotence to false"
-    ))
-}
 
 #[cfg(test)]
 mod tests;

@@ -54,7 +54,7 @@ fn both_ends_of_every_range_fit_their_field() {
         for value in ends {
             // There must be at least one broker per rack.
             let mut setup = Setup {
-                brokers: 9,
+                brokers: 12,
                 ..Setup::new(0, "topic")
             };
             setting.apply(&value, &mut setup).unwrap();
@@ -67,8 +67,8 @@ fn both_ends_of_every_range_fit_their_field() {
 fn values_out_of_range_are_reported_with_the_setting() {
     let mut setup = Setup::new(0, "topic");
     let mut wrong = |name: &str, value| Setting::find(name).unwrap().apply(value, &mut setup).unwrap_err();
-    assert_eq!(wrong("partitions", "0"), "partitions must be 1 to 64, not 0");
-    assert_eq!(wrong("partitions", "-3"), "partitions must be 1 to 64, not -3");
+    assert_eq!(wrong("partitions", "0"), "partitions must be 1 to 128, not 0");
+    assert_eq!(wrong("partitions", "-3"), "partitions must be 1 to 128, not -3");
     assert_eq!(wrong("acks", "2"), "acks must be 0, 1 or all, not 2");
     assert_eq!(wrong("rate", ""), "rate must be 0 to 1 000 000, not empty");
     assert_eq!(setup, Setup::new(0, "topic"));
@@ -98,7 +98,7 @@ fn milliseconds_are_exact() {
         .unwrap()
         .apply("0.25", &mut setup)
         .unwrap();
-    assert_eq!(setup.consumer.processing_us, 250);
+    assert_eq!(setup.groups[0].consumer.processing_us, 250);
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn brokers_are_distributed_over_racks_in_any_order_of_settings() {
         ..Setup::new(0, "topic")
     };
     let settings = [(find("racks"), "3".to_owned()), (find("brokers"), "5".to_owned())];
-    apply_all(&settings, &mut setup).unwrap();
+    apply_all(&settings.map(|(setting, value)| (setting.into(), value)), &mut setup).unwrap();
     assert_eq!(setup.racks, ["a", "b", "c", "a", "b"]);
     find("brokers").apply("4", &mut setup).unwrap();
     assert_eq!(setup.racks, ["a", "b", "c", "a"]);
@@ -122,10 +122,10 @@ fn the_script_does_not_change_settings_that_the_user_chose() {
     let rate = Setting::find("rate").unwrap();
     let mut setup = Setup::new(0, "topic");
     setup.commands = vec![(1, Command::Rate(7)), (2, Command::Consumers(2))];
-    assert!(rate.is_scripted(&setup));
-    apply_all(&[(rate, "500".to_owned())], &mut setup).unwrap();
+    assert!(ScopedSetting::from(rate).is_scripted(&setup));
+    apply_all(&[(rate.into(), "500".to_owned())], &mut setup).unwrap();
     assert_eq!(setup.commands, [(2, Command::Consumers(2))]);
-    assert!(!rate.is_scripted(&setup));
+    assert!(!ScopedSetting::from(rate).is_scripted(&setup));
 }
 
 /// Values in their canonical form, by setting.
@@ -222,6 +222,7 @@ fn values_are_converted_to_their_canonical_form() {
 
 #[test]
 fn values_of_another_form_are_rejected_with_the_allowed_form() {
+    let many_groups = (0..24).map(|n| format!("g{n}:1")).collect::<Vec<_>>().join(",");
     let many_partitioners = ["default"; 13].join(",");
     let long_name = "x".repeat(250);
     let wrong: [(&str, &[&str]); 12] = [
@@ -283,12 +284,12 @@ fn values_of_another_form_are_rejected_with_the_allowed_form() {
             "more.groups",
             &[
                 "billing",
-                "a:13",
+                "a:65",
                 "a:1,a:2",
                 "a b:1",
                 ":1",
                 "a:1:x",
-                "a:1,b:1,c:1,d:1,e:1",
+                &many_groups,
                 "a:1:9999999999",
             ],
         ),
@@ -361,7 +362,7 @@ fn producers_use_the_partitioners_in_turn() {
     let mut setup = Setup::new(0, "topic");
     let setting = Setting::find("partitioner.class").unwrap();
     setting.apply("default,consistent_random,part:|:1", &mut setup).unwrap();
-    let of = |producer| setup.producer.partitioner_of(producer).to_string();
+    let of = |producer| setup.topics[0].producer.partitioner_of(producer).to_string();
     assert_eq!(
         [1, 2, 3, 4].map(of),
         ["default", "consistent_random", "part:|:1", "default"]

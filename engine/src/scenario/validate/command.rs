@@ -1,13 +1,13 @@
 //! Checks the limits of commands, and the existence of their nodes.
 
-use super::{SetupProblem, problem};
+use super::{SetupProblem, find_named, problem};
 use crate::base::{BrokerId, NodeId, NodeSet};
 use crate::scenario::action::write_action;
 use crate::scenario::decimal::{self, grouped};
 use crate::scenario::setting::{self, Setting};
 use crate::trace::ProcessFault;
 use crate::work_queue::WorkQueueConfig;
-use crate::world::{Command, Limits, Setup};
+use crate::world::{Command, Limits, Scope, Setup};
 
 /// Maximum size of the value of a record that is sent by hand, in bytes.
 pub const MAX_SENT_BYTES: usize = 1_000;
@@ -19,13 +19,23 @@ pub const MAX_SENT_BYTES: usize = 1_000;
 /// Returns the limit that the command exceeds.
 pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
     let wrong = |message| problem([], message);
+    let (name, command) = command.split();
+    if let Some(name) = name {
+        let shown = decimal::shorten(name);
+        if !setting::is_group_name(name) {
+            return wrong(format!("\"{shown}\" is no name of a topic or a group"));
+        }
+        if command.fact().scope() == Scope::Run {
+            return wrong(format!("this action is not for one topic or group: leave out {shown}/"));
+        }
+    }
     no_higher_than(command, "is none of", |node| match node {
         NodeId::User | NodeId::Queue => 0,
         NodeId::Worker(_) => WorkQueueConfig::MAX_WORKERS,
         NodeId::ShareConsumer(_) => Limits::MAX_SHARE_CONSUMERS,
         NodeId::Controller(_) => Limits::MAX_CONTROLLERS,
         NodeId::Broker(_) => Limits::MAX_BROKERS,
-        NodeId::Producer(_) => Limits::MAX_PRODUCERS,
+        NodeId::Producer(_) => Limits::MAX_ALL_PRODUCERS,
         NodeId::Consumer(_) | NodeId::Relay(_) => u8::MAX,
     })?;
     if let Some((setting, value)) = Setting::of_command(command) {
@@ -93,21 +103,26 @@ fn beyond_limit(command: &Command) -> Option<String> {
     })
 }
 
-/// Checks whether the nodes of the command exist, and whether there is room for the keys that it creates. Any consumer
+/// Checks whether its topic and its nodes exist, and whether there is room for the keys that it creates. Any consumer
 /// number up to the maximum is valid, because consumers can be added and removed.
 ///
 /// # Errors
 ///
 /// Returns the missing node, or the number of keys if there are too many.
 pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
-    super::keying::live(command, setup)?;
+    let (name, command) = command.split();
+    let topic = name.filter(|_| command.fact().scope() == Scope::Topic);
+    match topic.map_or(Ok(0), |name| find_named(Scope::Topic, name, &setup.names(Scope::Topic))) {
+        Ok(topic) => super::keying::live(command, setup, topic)?,
+        Err(message) => return problem(["more.topics", "topic"], message),
+    }
     let have = |node: NodeId| match node {
         NodeId::User | NodeId::Queue => 0,
         NodeId::Worker(_) => setup.work_queue.workers,
-        NodeId::ShareConsumer(_) => setup.share_groups.iter().map(|group| group.consumers).sum(),
+        NodeId::ShareConsumer(_) => setup.share_consumer_count(),
         NodeId::Controller(_) => setup.controllers,
         NodeId::Broker(_) => setup.brokers,
-        NodeId::Producer(_) => setup.producers,
+        NodeId::Producer(_) => setup.producer_count(),
         NodeId::Consumer(_) | NodeId::Relay(_) => u8::MAX,
     };
     no_higher_than(command, "", have)

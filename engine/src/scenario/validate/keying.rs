@@ -6,15 +6,15 @@ use crate::workload::{KeyDistribution, KeyRule, Workload};
 use crate::world::{Command, Setup};
 use std::collections::BTreeSet;
 
-pub(super) fn keying(setup: &Setup) -> Result<(), SetupProblem> {
-    let workload = &setup.workload;
+pub(super) fn keying(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let workload = &setup.topics[topic].workload;
     weights(workload)?;
     room(&workload.key, subjects(workload, &workload.keys))
 }
 
 /// Does the same checks as [`keying`] for a command during the run.
-pub(super) fn live(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
-    let workload = &setup.workload;
+pub(super) fn live(command: &Command, setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let workload = &setup.topics[topic].workload;
     match command {
         Command::Key(rule) => room(rule, subjects(workload, &workload.keys)),
         Command::Keys(keys) => room(&workload.key, subjects(workload, keys)),

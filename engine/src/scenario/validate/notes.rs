@@ -1,13 +1,18 @@
 //! Notes about settings that Kafka accepts but applies in another way, or accepts only together with another setting.
 
 use crate::scenario::setting::Setting;
-use crate::world::{Command, Setup};
+use crate::world::{Command, Setup, TopicSetup};
 
 /// Returns notes about settings with an unexpected effect, one sentence each. The setup can be played nevertheless.
 #[must_use]
 pub fn notes(setup: &Setup) -> Vec<String> {
     let mut notes = Vec::new();
-    notes.extend(minimum_above_copies(setup));
+    notes.extend(
+        setup
+            .topics
+            .iter()
+            .filter_map(|topic| minimum_above_copies(setup, topic)),
+    );
     notes.extend(offsets_without_brokers(setup));
     notes.extend(rare_heartbeats(setup));
     notes.extend(RANGES.iter().filter_map(|range| range.note(setup)));
@@ -16,16 +21,23 @@ pub fn notes(setup: &Setup) -> Vec<String> {
 
 /// `min.insync.replicas` above the replication factor acts like the replication factor (KIP-966,
 /// `Partition.effectiveMinIsr`).
-fn minimum_above_copies(setup: &Setup) -> Option<String> {
-    let copies = setup.topic.replication_factor;
-    let commanded = setup.commands.iter().filter_map(|(_, command)| match command {
-        Command::MinInsyncReplicas(minimum) => Some(*minimum),
+fn minimum_above_copies(setup: &Setup, topic: &TopicSetup) -> Option<String> {
+    let copies = topic.replication_factor;
+    let is_for_it = |name: Option<&str>| name.unwrap_or(&setup.topics[0].name) == topic.name;
+    let commanded = setup.commands.iter().filter_map(|(_, command)| match command.split() {
+        (name, Command::MinInsyncReplicas(minimum)) if is_for_it(name) => Some(*minimum),
         _ => None,
     });
-    let highest = commanded.chain([setup.broker.min_insync_replicas]).max();
+    let at_first = topic.min_insync_replicas.unwrap_or(setup.broker.min_insync_replicas);
+    let highest = commanded.chain([at_first]).max();
+    let of = if setup.topics.len() > 1 {
+        format!(" of {}", topic.name)
+    } else {
+        String::new()
+    };
     highest.filter(|minimum| *minimum > copies).map(|minimum| {
         format!(
-            "min.insync.replicas is {minimum}, but a partition has {copies} {}: it acts as {copies}, here and in Kafka",
+            "min.insync.replicas is {minimum}, but a partition{of} has {copies} {}: it acts as {copies}, here and in Kafka",
             if copies == 1 { "copy" } else { "copies" }
         )
     })
@@ -34,7 +46,7 @@ fn minimum_above_copies(setup: &Setup) -> Option<String> {
 /// A common mistake in a first Kafka cluster: records can be written, but no group can read them.
 fn offsets_without_brokers(setup: &Setup) -> Option<String> {
     let (copies, brokers) = (setup.broker.groups.offsets_topic_replication_factor, setup.brokers);
-    let has_groups = setup.consumers > 0 || !setup.more_groups.is_empty() || !setup.share_groups.is_empty();
+    let has_groups = setup.groups.iter().any(|group| group.consumers > 0) || setup.share_consumer_count() > 0;
     (has_groups && copies > brokers).then(|| {
         format!(
             "No group will read anything: __consumer_offsets needs {copies} brokers, and there {}. Set \
@@ -124,7 +136,7 @@ mod tests {
     #[test]
     fn a_cluster_in_which_no_group_can_read_is_noted_with_a_solution() {
         let mut setup = Setup::new(1, "topic");
-        (setup.brokers, setup.topic.replication_factor) = (1, 1);
+        (setup.brokers, setup.topics[0].replication_factor) = (1, 1);
         assert_eq!(
             notes(&setup),
             [
@@ -132,7 +144,7 @@ mod tests {
                  offsets.topic.replication.factor to 1"
             ]
         );
-        setup.consumers = 0;
+        setup.groups[0].consumers = 0;
         assert_eq!(notes(&setup), [""; 0]);
     }
 

@@ -24,7 +24,7 @@ fn contradicting_settings_are_reported_by_name() {
     );
     let roles = message(|setup| {
         (setup.controllers, setup.combined) = (3, true);
-        (setup.brokers, setup.topic.replication_factor) = (2, 2);
+        (setup.brokers, setup.topics[0].replication_factor) = (2, 2);
     });
     assert_eq!(
         roles,
@@ -40,19 +40,22 @@ fn contradicting_settings_are_reported_by_name() {
         message(|setup| setup.commands = vec![(0, crash.clone())]),
         "crash:b4: there is no b4, only b1 to b3"
     );
-    let delivery = message(|setup| setup.producer.delivery_timeout_us = 30_000_000);
+    let delivery = message(|setup| setup.topics[0].producer.delivery_timeout_us = 30_000_000);
     assert_eq!(
         delivery,
         "delivery.timeout.ms is 30000, but must be at least linger.ms + request.timeout.ms = 30005"
     );
-    assert!(message(|setup| setup.consumer.session_timeout_us = 1_000_000).contains("6000 to 1800000"));
-    assert!(message(|setup| setup.consumer.heartbeat_interval_us = 45_000_000).contains("below session.timeout.ms"));
-    assert!(message(|setup| setup.workload.rate.per_second = 5).contains("own.keys is empty"));
+    assert!(message(|setup| setup.groups[0].consumer.session_timeout_us = 1_000_000).contains("6000 to 1800000"));
+    assert!(
+        message(|setup| setup.groups[0].consumer.heartbeat_interval_us = 45_000_000)
+            .contains("below session.timeout.ms")
+    );
+    assert!(message(|setup| setup.topics[0].workload.rate.per_second = 5).contains("own.keys is empty"));
     assert!(message(|setup| setup.racks = vec!["a".into()]).contains("1 brokers have a rack"));
     assert!(message(|setup| setup.network.client.latency_us = 0).contains("at least 0.01"));
     assert_eq!(
-        message(|setup| setup.topic.partitions = 0),
-        "partitions must be 1 to 64, not 0"
+        message(|setup| setup.topics[0].partitions = 0),
+        "partitions must be 1 to 128, not 0"
     );
     let burst = Burst {
         from_us: 5,
@@ -60,7 +63,7 @@ fn contradicting_settings_are_reported_by_name() {
         per_second: 0,
     };
     assert_eq!(
-        message(|setup| setup.workload.rate.bursts = vec![burst]),
+        message(|setup| setup.topics[0].workload.rate.bursts = vec![burst]),
         "a burst must end after it has begun"
     );
 }
@@ -72,7 +75,12 @@ fn settings_with_which_kafka_does_not_start_are_rejected() {
         let settings = settings
             .iter()
             .map(|(name, value)| (Setting::find(name).unwrap(), (*value).to_owned()));
-        let applied = crate::scenario::apply_all(&settings.collect::<Vec<_>>(), &mut setup);
+        let applied = crate::scenario::apply_all(
+            &settings
+                .map(|(setting, value)| (setting.into(), value))
+                .collect::<Vec<_>>(),
+            &mut setup,
+        );
         match applied {
             Err((_, message)) => Some(message),
             Ok(()) => validate(&setup).err().map(|problem| problem.message),
@@ -127,10 +135,10 @@ fn settings_with_which_kafka_does_not_start_are_rejected() {
 fn commands_beyond_their_limits_are_rejected() {
     assert!(check_command(&Command::Rate(2_000_000)).is_err());
     assert!(
-        check_command(&Command::Consumers(13))
+        check_command(&Command::Consumers(65))
             .unwrap_err()
             .message
-            .contains("0 to 12")
+            .contains("0 to 64")
     );
     let value = "x".repeat(MAX_SENT_BYTES + 1);
     assert!(

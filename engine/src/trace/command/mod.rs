@@ -4,6 +4,7 @@
 //!
 //! - [`Command`], and [`CommandFact`], the copy that a trace keeps: the type behind `=>` replaces texts and lists;
 //! - the number of the command in digests, which never changes;
+//! - its scope: `for Topic` or `for Group`, or else the whole run;
 //! - the ways to write it. Each begins with a pattern of the command, and the values in it:
 //!   - `file`: as scenario files, links and the command line write it, with an example and a description for the
 //!     reference;
@@ -117,6 +118,24 @@ impl std::fmt::Debug for ActionForm {
 }
 
 impl Command {
+    /// The same command for the topic or the group with that name.
+    #[must_use]
+    pub fn given_to(self, name: &str) -> Self {
+        Self::For {
+            name: name.to_owned(),
+            command: Box::new(self),
+        }
+    }
+
+    /// The name of its topic or group, if it has one, and the command without that name.
+    #[must_use]
+    pub fn split(&self) -> (Option<&str>, &Self) {
+        match self {
+            Self::For { name, command } => (Some(name), command),
+            _ => (None, self),
+        }
+    }
+
     /// Its form in files, and its values. `None` for a live setting, and for a record without a chosen partition.
     pub(crate) fn form(&self) -> Option<(&'static ActionForm, Arguments<'_>)> {
         let mut arguments = Vec::new();

@@ -3,6 +3,7 @@
 use super::{ActionForm, Argument, Arguments, CommandTexts, Kept, KeyFact, Limit, ProcessFault};
 use crate::application::Poison;
 use crate::base::{BrokerId, BrokerList, KeyId, Micros, NodeId, NodeSet, Offset};
+use crate::config::Scope;
 use crate::limits::Limits;
 use crate::trace::text::{Field, Value};
 use crate::wire::{OffsetSpec, QuotaType, ResetTo, SeekTo};
@@ -49,6 +50,7 @@ macro_rules! commands {
         $id:literal $name:ident
         $({ $($field:ident: $type:ty $(=> $kept:ty)?),* })?
         $(( $($part:ident: $part_type:ty $(=> $part_kept:ty)?),* ))?
+        $(for $scope:ident)?
         $(
             | $shape:tt $values:tt
             $(
@@ -120,6 +122,12 @@ macro_rules! commands {
         }
 
         impl CommandFact {
+            /// The part of the run that the command applies to.
+            #[must_use]
+            pub fn scope(&self) -> Scope {
+                match self { $(Self::$name { .. } => [$(Scope::$scope,)? Scope::Run][0],)* }
+            }
+
             /// Its texts. Calls `tell` with the name and the value of each part.
             pub(super) fn texts(&self, tell: &mut dyn FnMut(&'static str, Value)) -> &'static CommandTexts {
                 match self {
@@ -155,29 +163,34 @@ macro_rules! commands {
 }
 
 commands! {
+    /// Gives a command to the topic or the group with that name, and not to the first one: `payments/rate:500`. In a
+    /// trace, it is the cause of that command.
+    31 For { name: String => Option<KeyId>, command: Box<Command> => () }
+        | { name, .. } [name] trace "for {name}" page "chose {name} for the next action" mark "for {name}";
+
     // What is sent.
 
-    /// Sets the rate of all producers together, in records per second. Ends running bursts.
-    0 Rate(per_second: u32)
+    /// Sets the rate of all producers of a topic together, in records per second. Ends running bursts.
+    0 Rate(per_second: u32) for Topic
         | (per_second) [per_second]
             trace "rate {per_second} records/s"
             page "set the rate to {per_second} records/s"
             mark "{per_second} records/s";
 
     /// Sets how often each key comes.
-    1 Distribution(distribution: KeyDistribution => ())
+    1 Distribution(distribution: KeyDistribution => ()) for Topic
         | (_) [] trace "other keys" page "changed the keys" mark "new keys";
 
     /// Sets the keys that the records of the rate are about.
-    1 Keys(keys: Vec<String> => ())
+    1 Keys(keys: Vec<String> => ()) for Topic
         | (_) [] trace "other keys" page "changed the keys" mark "new keys";
 
     /// Sets the weight of each key, for the distribution `weights`.
-    1 Weights(weights: Vec<u32> => ())
+    1 Weights(weights: Vec<u32> => ()) for Topic
         | (_) [] trace "other keys" page "changed the keys" mark "new keys";
 
     /// Sets the rule that gives records their keys.
-    2 Key(rule: KeyRule => KeyFact)
+    2 Key(rule: KeyRule => KeyFact) for Topic
         | (KeyFact::None) []
             trace "records have no key"
             page "set the key of the records to null"
@@ -200,7 +213,7 @@ commands! {
             mark "compound keys";
 
     /// Limits how often the application sends about these subjects, and about no others.
-    16 SendLimits(limits: Vec<SendLimit> => u32)
+    16 SendLimits(limits: Vec<SendLimit> => u32) for Topic
         | (0) []
             trace "limits of the source for 0 subjects"
             page "limited the send rate of 0 subjects"
@@ -211,7 +224,7 @@ commands! {
             mark "send limit";
 
     /// Sends one record from the producer that reports on the key. Without a partition, the partitioner chooses one.
-    4 Send { key: Option<String> => Option<KeyId>, value: String => (), partition: Option<u16> }
+    4 Send { key: Option<String> => Option<KeyId>, value: String => (), partition: Option<u16> } for Topic
         | { key: Some(key), value, partition: Some(partition) } [partition, key, value]
             file "send-to:{partition}:{key}:{value}" "send-to:3:key:value"
                 "sends this key and value to partition 3, whatever the key; `send-to:3:value` has no key"
@@ -327,7 +340,7 @@ commands! {
 
     /// Runs `kafka-leader-election` for all partitions of the topic. An unclean election may choose a leader outside the
     /// ISR, where no replica in it is alive.
-    10 ElectLeaders { unclean: bool }
+    10 ElectLeaders { unclean: bool } for Topic
         | { unclean: false } []
             file "elect:preferred" "elect:preferred"
                 "runs `kafka-leader-election` for all partitions of the topic, `preferred` or `unclean`"
@@ -341,7 +354,7 @@ commands! {
             trace "elect leaders uncleanly" page "asked for an unclean election" mark "unclean election";
 
     /// Adds partitions until the topic has this many (`kafka-topics --alter --partitions`).
-    11 AddPartitions(partitions: u16)
+    11 AddPartitions(partitions: u16) for Topic
         | (partitions) [partitions]
             file "add-partitions:{partitions}" "add-partitions:8" "adds partitions to the topic until it has 8"
             limit partitions 1..=LAST_PARTITION + 1, "add-partitions must be {}, not {}"
@@ -350,7 +363,7 @@ commands! {
             mark "{partitions} partition{s}";
 
     /// Gives a partition other replicas, the preferred leader first (`kafka-reassign-partitions`).
-    12 Reassign { partition: u16, replicas: Vec<BrokerId> => BrokerList }
+    12 Reassign { partition: u16, replicas: Vec<BrokerId> => BrokerList } for Topic
         | { partition, replicas } [partition, replicas]
             file "reassign:{partition}:{replicas}" "reassign:0:2,3,1"
                 "gives partition 0 these replicas, the preferred leader first"
@@ -381,7 +394,7 @@ commands! {
             mark "ELR off";
 
     /// Sets `unclean.leader.election.enable` of the topic.
-    13 Unclean(on: bool)
+    13 Unclean(on: bool) for Topic
         | (true) []
             trace "unclean.leader.election.enable=true"
             page "set unclean.leader.election.enable to true"
@@ -392,7 +405,7 @@ commands! {
             mark "unclean election: false";
 
     /// Sets `min.insync.replicas` of the topic.
-    14 MinInsyncReplicas(count: u8)
+    14 MinInsyncReplicas(count: u8) for Topic
         | (count) [count]
             trace "min.insync.replicas={count}" page "set min.insync.replicas to {count}" mark "min ISR {count}";
 
@@ -404,7 +417,7 @@ commands! {
             mark "{quota} {bytes_per_s}";
 
     /// Sends dead letters back to the topic: the one at this partition and offset of the dead-letter topic, or all.
-    21 Redrive(only: Option<(u16, Offset)>)
+    21 Redrive(only: Option<(u16, Offset)>) for Group
         | (None) []
             file "redrive:all" "redrive:all"
                 "sends the dead letters back to the topic; `redrive:1:17` only the one at offset 17 of partition 1 of \
@@ -418,15 +431,15 @@ commands! {
 
     // Consumers and their applications.
 
-    /// Sets the number of consumers of the main group. New ones start; the last ones close, one after the other.
-    3 Consumers(consumers: u8)
+    /// Sets the number of consumers of a group. New ones start; the last ones close, one after the other.
+    3 Consumers(consumers: u8) for Group
         | (consumers) [consumers]
             trace "{consumers} consumers"
             page "set the number of consumers to {consumers}"
             mark "{consumers} consumer{s}";
 
-    /// Sets the number of consumers of a group, by its `group.id`. Creates the group if there is none.
-    22 Group { group: String => Option<KeyId>, consumers: u8 }
+    /// Sets the number of consumers of a group, by its `group.id`. A new group reads the topic.
+    22 Group { group: String => Option<KeyId>, consumers: u8 } for Topic
         | { group, consumers } [group, consumers]
             file "group:{group}:{consumers}" "group:billing:3"
                 "gives the group 3 consumers; a new group is created, and reads all records for itself"
@@ -472,7 +485,7 @@ commands! {
             mark "consumer {consumer} changes speed";
 
     /// Moves a consumer to other offsets (`seek()`).
-    25 Seek { consumer: u8, to: SeekTo }
+    25 Seek { consumer: u8, to: SeekTo } for Topic
         | { consumer, to: SeekTo::Earliest } [consumer]
             file "seek:c{consumer}:earliest" "seek:c1:earliest"
                 "moves the consumer to `earliest`, `latest`, or `1:17` for offset 17 of partition 1; the committed \
@@ -495,7 +508,7 @@ commands! {
             mark "consumer {consumer} seeks";
 
     /// Sets the offsets of a group without members (`kafka-consumer-groups --reset-offsets --execute`).
-    26 ResetOffsets { group: String => Option<KeyId>, to: ResetTo }
+    26 ResetOffsets { group: String => Option<KeyId>, to: ResetTo } for Topic
         | { group, to: ResetTo::All(OffsetSpec::Earliest) } [group]
             file "reset-offsets:{group}:earliest" "reset-offsets:billing:earliest"
                 "runs `kafka-consumer-groups --reset-offsets`, to `earliest`, `latest`, `1:17` (offset 17 of partition \
@@ -532,7 +545,7 @@ commands! {
             trace "delete group {group}" page "asked to delete group {group}" mark "delete a group";
 
     /// Sets which records cannot be processed.
-    18 Poison(rules: Vec<Poison> => u32)
+    18 Poison(rules: Vec<Poison> => u32) for Group
         | (0) [] trace "no poison" page "fixed all poison records" mark "poison records fixed"
         | (rules) [rules]
             trace "{rules} rules for poison"
@@ -540,14 +553,14 @@ commands! {
             mark "poison records";
 
     /// Sets the percentage of processing attempts that fail.
-    19 FailurePercent(percent: u8)
+    19 FailurePercent(percent: u8) for Group
         | (percent) [percent]
             trace "{percent} of 100 attempts fail"
             page "made {percent} of 100 attempts fail"
             mark "{percent} % of attempts fail";
 
     /// Takes the service that applications call down, or brings it back.
-    20 Downstream { down: bool }
+    20 Downstream { down: bool } for Group
         | { down: true } []
             trace "downstream is down" page "took down the service that consumers call" mark "service down"
         | { down: false } []

@@ -75,7 +75,7 @@ fn a_crash_disconnects_all_peers_after_earlier_messages() {
 
 #[test]
 fn requests_to_a_dead_broker_are_refused_once() {
-    let mut world = world(|setup| setup.consumers = 0);
+    let mut world = world(|setup| setup.groups[0].consumers = 0);
     let client = NodeId::Producer(9); // a client that sends no requests of its own
     commanded(&mut world, B2, ProcessFault::Crash);
     world.run_until(3_000_000);
@@ -153,7 +153,7 @@ fn a_disk_limit_survives_a_restart() {
     });
     commanded(&mut world, B2, ProcessFault::Crash);
     commanded(&mut world, B2, ProcessFault::Start);
-    assert_eq!(world.view().brokers[1].disk_bytes_per_s, Some(5_000));
+    assert_eq!(world.first().view().brokers[1].disk_bytes_per_s, Some(5_000));
 }
 
 #[test]

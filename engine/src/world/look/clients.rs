@@ -1,20 +1,20 @@
 //! Views of the producers and the consumers.
 
 use crate::base::NodeId;
-use crate::broker::Broker;
 use crate::consumer::Consumer;
-use crate::coordinator::Group;
-use crate::world::{ConsumerView, LastSent, OwnedView, ProcessState, ProducerView, World};
+use crate::producer::Producer;
+use crate::world::{ConsumerView, Focus, LastSent, OwnedView, ProcessState, ProducerView};
 
-impl World {
-    /// The state of the main group at its coordinator.
-    pub(in crate::world) fn group(&self) -> Option<(&Broker, &Group)> {
-        self.group_named(&self.setup.consumer.group)
+impl Focus<'_> {
+    /// The topic's producers, with their numbers.
+    pub(in crate::world) fn producers(&self) -> impl Iterator<Item = (u8, &Producer)> {
+        self.setup
+            .producers_of(self.topic)
+            .map(|number| (number, &self.nodes.producers[usize::from(number) - 1].0))
     }
 
     pub(super) fn producer_views(&self) -> Vec<ProducerView> {
-        let numbered = self.nodes.producers.iter().zip(1..);
-        let views = numbered.map(|((producer, _), number)| ProducerView {
+        let views = self.producers().map(|(number, producer)| ProducerView {
             node: NodeId::Producer(number),
             waiting: producer.waiting(),
             in_flight: producer.in_flight(),
@@ -36,6 +36,7 @@ impl World {
         let numbered = self.nodes.consumers.iter().zip(1..=u8::MAX);
         let shown = numbered.filter(|(_, number)| self.is_wanted(*number) || self.is_there(NodeId::Consumer(*number)));
         shown
+            .filter(|(_, number)| self.shows(NodeId::Consumer(*number)))
             .map(|((consumer, _), number)| self.consumer_view(consumer, number))
             .collect()
     }
@@ -43,7 +44,8 @@ impl World {
     fn consumer_view(&self, consumer: &Consumer, number: u8) -> ConsumerView {
         let group = self.group_named(&consumer.config().group).map(|(_, group)| group);
         let mut lag = 0;
-        let owned = consumer.owned().map(|owned| {
+        let owned = consumer.owned().filter(|owned| !self.is_foreign(owned.partition));
+        let owned = owned.map(|owned| {
             let high_watermark = self.readable_end(owned.partition);
             let committed = self.committed_by(&consumer.config().group, group, owned.partition);
             lag += high_watermark.saturating_sub(committed.unwrap_or(0));
@@ -54,7 +56,7 @@ impl World {
                 buffered: owned.buffered,
             }
         });
-        let owned = owned.collect();
+        let owned: Vec<OwnedView> = owned.collect();
         let node = NodeId::Consumer(number);
         let (process, process_since_us) = self.process(node);
         ConsumerView {
@@ -71,6 +73,7 @@ impl World {
                 ProcessState::Paused => "paused",
                 ProcessState::Running | ProcessState::ShuttingDown => consumer.state().name(),
             },
+            owned_elsewhere: consumer.owned().len() - owned.len(),
             owned,
             lag,
             busy: consumer.is_busy(),

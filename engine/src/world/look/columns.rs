@@ -2,9 +2,9 @@
 
 use crate::base::{BrokerId, Micros, NodeId};
 use crate::broker::Broker;
-use crate::world::{BrokerView, ControllerView, ProcessState, World};
+use crate::world::{BrokerView, ControllerView, Focus, ProcessState};
 
-impl World {
+impl Focus<'_> {
     pub(super) fn broker_views(&self) -> Vec<BrokerView> {
         let brokers = self.nodes.brokers.iter();
         brokers.map(|(broker, _)| self.broker_view(broker)).collect()
@@ -59,7 +59,7 @@ impl World {
             heard_us: self.heard_us(id),
             unfenced: image.brokers.get(&id).is_some_and(|state| !state.fenced),
             leads: u32::try_from(leads).unwrap_or(0),
-            coordinates: self.is_there(id.into()) && broker.coordinates(&self.setup.consumer.group),
+            coordinates: self.is_there(id.into()) && broker.coordinates(&self.group().consumer.group),
             parked_produces: u32::try_from(produces).unwrap_or(u32::MAX),
             parked_fetches: u32::try_from(fetches).unwrap_or(u32::MAX),
             held: u32::try_from(broker.held()).unwrap_or(u32::MAX),

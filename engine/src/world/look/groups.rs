@@ -4,9 +4,9 @@ use crate::base::{Micros, Offset, PartitionId};
 use crate::broker::Replica;
 use crate::coordinator::Group;
 use crate::trace::GroupStateName;
-use crate::world::{GroupPartitionView, GroupView, MemberView, World};
+use crate::world::{Focus, GroupPartitionView, GroupView, MemberView};
 
-impl World {
+impl Focus<'_> {
     pub(super) fn group_views(&self) -> Vec<GroupView> {
         self.group_names().iter().map(|name| self.group_view(name)).collect()
     }
@@ -15,11 +15,15 @@ impl World {
         let found = self.group_named(name);
         let group = found.map(|(_, group)| group);
         let history = self.group_key(name).and_then(|key| self.trace.groups().of(key));
+        let reads = self
+            .setup
+            .find_group(name)
+            .and_then(|group| self.trace.accounts.reads(self.topic, group));
         let mut view = GroupView {
             id: name.to_owned(),
             partitions: self.group_partitions(name, group),
             rebalances: history.map_or(0, |history| history.rebalanced),
-            processed: history.map_or(0, |history| history.processed),
+            processed: reads.map_or(0, |reads| reads.processed),
             ..GroupView::default()
         };
         if let Some((broker, group)) = found {

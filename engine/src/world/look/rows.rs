@@ -4,25 +4,25 @@ use crate::base::{KeyId, NodeId, Offset, PartitionId, TopicId};
 use crate::broker::{Replica, Truncation};
 use crate::log::LogEntry;
 use crate::wire::PartitionState;
-use crate::world::{PartitionView, RecordView, ReplicaView, TruncationView, World};
+use crate::world::{Focus, PartitionView, RecordView, ReplicaView, TruncationView};
 
 /// Highest number of keys listed per partition.
 const TOP_KEYS: usize = 8;
 
-impl World {
+impl Focus<'_> {
     pub(super) fn partition_views(&self, topic: TopicId) -> Vec<PartitionView> {
-        let counters = self.trace.counters();
+        let counters = self.writes();
         let recent = |index: usize| counters.partitions.get(index).map_or(0, |p| p.recent(self.now));
         let image = self.image();
         let all: Vec<(PartitionId, &PartitionState)> = image.partitions_of(topic).collect();
         let all_recent: u64 = (0..all.len()).map(recent).sum();
-        let group = self.group().map(|(_, group)| group);
+        let group = self.group_named(self.group().name()).map(|(_, group)| group);
         let views = all.into_iter().map(|(id, state)| {
             let index = usize::from(id.index);
             let counted = counters.partitions.get(index);
             let sent = counted.map_or(0, |p| p.sent);
             let high_watermark = self.readable_end(id);
-            let committed = self.committed_by(&self.setup.consumer.group, group, id);
+            let committed = self.committed_by(&self.group().consumer.group, group, id);
             let position = self.position(id);
             // Kafka computes these metrics at leaders only.
             let (is_led, min_isr) = (state.leader.is_some(), self.effective_min_isr(topic, state));
@@ -48,30 +48,29 @@ impl World {
                 top: self.top_keys(index),
                 lag: high_watermark.saturating_sub(committed.unwrap_or(0)),
                 unprocessed: high_watermark.saturating_sub(position.or(committed).unwrap_or(0)),
-                heat_permille: self.partition_heat(id.index, state.leader),
+                heat_permille: self.partition_heat(id, state.leader),
                 committed,
                 position,
                 in_per_s: counted.map_or(0, |p| p.in_per_s(self.now)),
-                out_per_s: counted.map_or(0, |p| p.out_per_s(self.now)),
+                out_per_s: self.reads().out_per_s(id.index, self.now),
             }
         });
         views.collect()
     }
 
-    /// The position of the partition's owner in the main group. `None` if the owner has no position yet. If two
+    /// The position of the partition's owner in the group. `None` if the owner has no position yet. If two
     /// consumers claim the partition, the higher position.
     fn position(&self, id: PartitionId) -> Option<Offset> {
-        let consumers = self.nodes.consumers.iter().zip(1..=u8::MAX);
-        let main = &self.setup.consumer.group;
-        let ours = consumers.filter(|((consumer, _), _)| consumer.config().group == *main);
-        let living = ours.filter(|(_, number)| self.is_there(NodeId::Consumer(*number)));
-        let owned = living.filter_map(|((consumer, _), _)| consumer.owned().find(|owned| owned.partition == id));
+        let living = self
+            .consumers_of(self.group().name())
+            .filter(|(number, _)| self.is_there(NodeId::Consumer(*number)));
+        let owned = living.filter_map(|(_, consumer)| consumer.owned().find(|owned| owned.partition == id));
         let placed = owned.filter(|owned| owned.processed > 0 || owned.committed.is_none());
         placed.map(|owned| owned.processed).max()
     }
 
     fn top_keys(&self, partition: usize) -> Vec<(KeyId, u64)> {
-        let Some(counted) = self.trace.counters().partitions.get(partition) else {
+        let Some(counted) = self.writes().partitions.get(partition) else {
             return Vec::new();
         };
         let top = counted.top(TOP_KEYS).into_iter();
@@ -117,7 +116,7 @@ fn places(entry: &LogEntry) -> impl DoubleEndedIterator<Item = (&LogEntry, usize
     (0..entry.batch.records().len()).map(move |place| (entry, place))
 }
 
-impl World {
+impl Focus<'_> {
     fn last_records(&self, id: PartitionId, replica: &Replica) -> Vec<RecordView> {
         let newest_first = replica.log.entries_backwards().flat_map(|entry| places(entry).rev());
         let newest_first = newest_first.map(|(entry, place)| self.record_view(id, entry, place));

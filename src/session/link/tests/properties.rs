@@ -137,7 +137,10 @@ prop_compose! {
         });
         let link = Link {
             seed,
-            settings: changed.filter(|(setting, value)| *value != setting.read(&own.setup)).collect(),
+            settings: changed
+                .filter(|(setting, value)| *value != setting.read(&own.setup))
+                .map(|(setting, value)| (setting.into(), value))
+                .collect(),
             actions: actions.into_iter().map(|(at_us, command)| Action { at_us, command }).collect(),
             step,
             at_us,

@@ -1,0 +1,221 @@
+//! Books each event to the topic or the group that it belongs to.
+
+use super::merge::Merge;
+use super::{Event, Fact, Reads, ShareFact, SlowestAck, Writes};
+use crate::base::{KeyId, Micros, NodeId, PartitionId, TopicId};
+use std::ops::Range;
+
+/// The sums of each topic, and of each group for each topic that it reads. Topics and groups have the indexes that
+/// they have in the setup.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Accounts {
+    /// By topic.
+    writes: Vec<Writes>,
+    /// By topic: its id, once it exists.
+    ids: Vec<Option<TopicId>>,
+    /// Group after group.
+    reads: Vec<Reads>,
+    /// By producer: its topic.
+    producers: Vec<usize>,
+    /// By consumer: its group's part of `reads`.
+    consumers: Vec<Range<usize>>,
+    has_merges: bool,
+    has_partials: bool,
+}
+
+impl Accounts {
+    /// Adds the next topic, with the next producers.
+    pub(crate) fn add_topic(&mut self, producers: u8) {
+        self.producers
+            .extend(std::iter::repeat_n(self.writes.len(), producers.into()));
+        self.writes.push(Writes::default());
+        self.ids.push(None);
+    }
+
+    /// Adds a topic that the newest group reads. With a timeout, a merge step puts the records back in order.
+    pub(crate) fn subscribe(&mut self, topic: usize, group: usize, merge_timeout_us: Option<Micros>) {
+        self.has_merges |= merge_timeout_us.is_some();
+        self.reads.push(Reads {
+            of: (topic, group),
+            topic: self.ids[topic],
+            merge: merge_timeout_us.map(|us| Box::new(Merge::new(us))),
+            ..Reads::default()
+        });
+    }
+
+    /// Adds the next consumer. Those of a group's retry topics and dead-letter topic work for that group.
+    pub(crate) fn add_consumer(&mut self, group: usize) {
+        let before = |group| self.reads.partition_point(|reads| reads.of.1 < group);
+        self.consumers.push(before(group)..before(group + 1));
+    }
+
+    /// Sets the id that the controller gave a topic.
+    pub(crate) fn set_id(&mut self, topic: usize, id: TopicId) {
+        self.ids[topic] = Some(id);
+        self.readers(topic).for_each(|reads| reads.topic = Some(id));
+    }
+
+    pub(crate) fn id(&self, topic: usize) -> Option<TopicId> {
+        self.ids[topic]
+    }
+
+    /// The index of a topic of the setup; `None` for retry topics and for Kafka's own.
+    pub(crate) fn topic_with(&self, id: TopicId) -> Option<usize> {
+        self.ids.iter().position(|known| *known == Some(id))
+    }
+
+    pub(crate) fn writes(&self, topic: usize) -> &Writes {
+        &self.writes[topic]
+    }
+
+    /// `None` if the group does not read the topic.
+    pub(crate) fn reads(&self, topic: usize, group: usize) -> Option<&Reads> {
+        self.reads.iter().find(|reads| reads.of == (topic, group))
+    }
+
+    /// The topic of a producer.
+    #[inline]
+    pub(crate) fn topic_of(&self, node: NodeId) -> Option<usize> {
+        let NodeId::Producer(number) = node else { return None };
+        self.producers.get(usize::from(number).wrapping_sub(1)).copied()
+    }
+
+    /// The group that a consumer or its relay works for.
+    #[inline]
+    pub(crate) fn group_of(&self, node: NodeId) -> Option<usize> {
+        self.reads[self.part_of(node)].first().map(|reads| reads.of.1)
+    }
+
+    #[inline]
+    fn part_of(&self, node: NodeId) -> Range<usize> {
+        let (NodeId::Consumer(number) | NodeId::Relay(number)) = node else {
+            return 0..0;
+        };
+        self.consumers
+            .get(usize::from(number).wrapping_sub(1))
+            .cloned()
+            .unwrap_or(0..0)
+    }
+
+    fn readers(&mut self, topic: usize) -> impl Iterator<Item = &mut Reads> {
+        self.reads.iter_mut().filter(move |reads| reads.of.0 == topic)
+    }
+
+    #[inline]
+    pub(super) fn writes_of(&mut self, producer: NodeId) -> Option<&mut Writes> {
+        let topic = self.topic_of(producer)?;
+        self.writes.get_mut(topic)
+    }
+
+    /// Only a group with one topic has retry topics, so any other partition counts for that topic.
+    #[inline]
+    pub(super) fn reads_of(&mut self, consumer: NodeId, partition: PartitionId) -> Option<&mut Reads> {
+        let part = self.part_of(consumer);
+        match &mut self.reads[part] {
+            [only] => Some(only),
+            several => several.iter_mut().find(|reads| reads.topic == Some(partition.topic)),
+        }
+    }
+
+    /// Returns whether any group has a merge step.
+    pub(super) fn has_merges(&self) -> bool {
+        self.has_merges
+    }
+
+    /// Makes the groups of a topic count processed records by key.
+    pub(crate) fn count_partials(&mut self, topic: usize) {
+        self.has_partials = true;
+        self.readers(topic).for_each(Reads::count_partials);
+    }
+
+    /// Returns whether any group counts processed records by key.
+    pub(crate) fn counts_partials(&self) -> bool {
+        self.has_partials
+    }
+
+    /// Counts a record that a consumer's application processed, under its key.
+    pub(crate) fn count_partial(
+        &mut self,
+        consumer: NodeId,
+        partition: PartitionId,
+        key: Option<KeyId>,
+        subject: KeyId,
+    ) {
+        if let Some(partials) = self
+            .reads_of(consumer, partition)
+            .and_then(|reads| reads.partials.as_mut())
+        {
+            partials.add(consumer, key, subject);
+        }
+    }
+
+    /// The merge steps that wait for the records of a producer.
+    fn merges(&mut self, producer: NodeId) -> impl Iterator<Item = &mut Box<Merge>> {
+        let topic = self.topic_of(producer).unwrap_or(usize::MAX);
+        self.readers(topic).filter_map(|reads| reads.merge.as_mut())
+    }
+
+    /// Reports that a producer will never send the record with this sequence number.
+    pub(crate) fn never_sent(&mut self, producer: NodeId, subject: KeyId, sequence: u32, now: Micros) {
+        for merge in self.merges(producer) {
+            merge.advance(now);
+            merge.never_comes(subject, sequence, now);
+        }
+    }
+
+    /// Reports an acknowledgement. `sent_us` is the time of `send()` for its first record.
+    #[inline]
+    pub(crate) fn acknowledged(&mut self, producer: NodeId, partition: u16, sent_us: Micros, now: Micros) {
+        if let Some(writes) = self.writes_of(producer) {
+            writes.ledger.acknowledged(SlowestAck {
+                partition,
+                sent_us,
+                acknowledged_us: now,
+            });
+        }
+    }
+
+    /// Books an event. A relay sends records that were counted before, so its events count nowhere.
+    #[inline]
+    pub(super) fn add(&mut self, event: &Event) {
+        match (event.node, event.fact) {
+            (_, Fact::Sent(_)) => {}
+            (NodeId::Producer(_), _) => {
+                if let Some(writes) = self.writes_of(event.node) {
+                    writes.add(event);
+                }
+                if self.has_merges {
+                    self.merges(event.node).for_each(|merge| merge.add(event));
+                }
+            }
+            (NodeId::Consumer(_), _) => {
+                let part = self.part_of(event.node);
+                let partition = if part.len() > 1 { event.fact.partition() } else { None };
+                for reads in &mut self.reads[part] {
+                    if partition.is_none_or(|partition| reads.topic == Some(partition.topic)) {
+                        reads.add(event);
+                    }
+                }
+            }
+            (
+                _,
+                Fact::LeaderElected { partition, .. }
+                | Fact::Truncated { partition, .. }
+                | Fact::Share(ShareFact { partition, .. })
+                | Fact::ShareFailed { partition, .. }
+                | Fact::ShareProcessed { partition, .. },
+            ) => {
+                if let Some(topic) = self.topic_with(partition.topic) {
+                    self.writes[topic].add(event);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// For tests of the invariants: makes the merge steps report one finished record too many per subject.
+    #[cfg(test)]
+    pub(crate) fn doctor_merge(&mut self) {
+        self.merges(NodeId::Producer(1)).for_each(|merge| merge.doctor());
+    }
+}

@@ -1,0 +1,199 @@
+//! Sums over the records that one group has read from one topic.
+
+use super::journeys::Journeys;
+use super::merge::Merge;
+use super::partials::Partials;
+use super::recent::Recent;
+use super::{Event, Fact, JourneyStep, LatencyHistogram, MergeFigures};
+use crate::application::Destination;
+use crate::base::{KeyId, Micros, PartitionId, TopicId, grown};
+
+/// Sums over a group's work on a topic, including its retry topics.
+#[derive(Debug, Clone, Default)]
+pub struct Reads {
+    /// Records that the application has processed.
+    pub processed: u64,
+    /// Records that were processed after a later one about the same subject.
+    pub out_of_order: u64,
+    /// Sum of the latencies of processed records, from `send()` to the end of processing.
+    pub latency_sum_us: u64,
+    /// Distribution of these latencies.
+    pub latency: LatencyHistogram,
+    /// By partition, without the records of retry topics.
+    pub partitions: Vec<PartitionReads>,
+    /// By subject.
+    pub subjects: Vec<SubjectReads>,
+    /// Sums over records that could not be processed.
+    pub retries: RetryCounters,
+    /// Auto-commits of the group's consumers.
+    pub auto_commits: u64,
+    /// Calls of `commitSync()` that timed out.
+    pub commits_timed_out: u64,
+    /// The indexes of the topic and of the group in the setup.
+    pub(super) of: (usize, usize),
+    /// The id of the topic, once it exists.
+    pub(super) topic: Option<TopicId>,
+    pub(super) journeys: Journeys,
+    /// The merge step, with `order.repair`.
+    pub(super) merge: Option<Box<Merge>>,
+    /// Partial counts, once a rule has spread a subject over several keys.
+    pub(super) partials: Option<Box<Partials>>,
+}
+
+/// Sums over the processed records of a partition.
+#[derive(Debug, Clone, Default)]
+pub struct PartitionReads {
+    /// Records that were processed.
+    pub processed: u64,
+    recent: Recent,
+}
+
+/// Sums over the processed records about a subject.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct SubjectReads {
+    /// Records that were processed.
+    pub processed: u64,
+    /// Records that were processed after a later one.
+    pub out_of_order: u64,
+    highest: u32,
+}
+
+/// Sums over records that could not be processed.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct RetryCounters {
+    /// Processing attempts that failed.
+    pub failed_attempts: u64,
+    /// Records that applications skipped.
+    pub skipped: u64,
+    /// Records sent to retry topics.
+    pub sent_to_retry: u64,
+    /// Records sent to the dead-letter topic.
+    pub sent_to_dead_letters: u64,
+    /// Dead letters that the application has fetched.
+    pub dead_letters: u64,
+    /// Dead letters sent back to the topic.
+    pub redriven: u64,
+}
+
+impl Reads {
+    /// The sums of a subject.
+    #[must_use]
+    pub fn about(&self, subject: KeyId) -> SubjectReads {
+        self.subjects.get(subject.index()).copied().unwrap_or_default()
+    }
+
+    /// Records per second of a partition that were processed, averaged over the seconds before `now`.
+    #[must_use]
+    pub fn out_per_s(&self, partition: u16, now: Micros) -> u32 {
+        self.partitions
+            .get(usize::from(partition))
+            .map_or(0, |read| read.recent.per_s(now))
+    }
+
+    /// Number of processed records about a subject, summed over the counts of each consumer and key; and the number of
+    /// these counts. While every record has its subject as key, there is one count.
+    #[must_use]
+    pub fn total_about(&self, subject: KeyId) -> (u64, u32) {
+        match &self.partials {
+            Some(partials) => partials.total(subject),
+            None => {
+                let total = self.about(subject).processed;
+                (total, u32::from(total > 0))
+            }
+        }
+    }
+
+    /// The highest number of counts that make up a subject's total.
+    #[must_use]
+    pub fn most_partials(&self) -> u32 {
+        match &self.partials {
+            Some(partials) => partials.most(),
+            None => u32::from(self.processed > 0),
+        }
+    }
+
+    /// Figures of the merge step at `now`; `None` without a merge step.
+    #[must_use]
+    pub fn merge_figures(&self, now: Micros) -> Option<MergeFigures> {
+        self.merge.as_ref().map(|merge| merge.figures(now))
+    }
+
+    /// Number of records about a subject that the merge step holds.
+    #[must_use]
+    pub fn held_about(&self, subject: KeyId) -> u64 {
+        self.merge.as_ref().map_or(0, |merge| merge.held_about(subject))
+    }
+
+    /// Up to which sequence number the merge step has finished a subject, and how many of those records it has given up
+    /// and not received since; `None` without a merge step.
+    #[must_use]
+    pub(crate) fn merged_about(&self, subject: KeyId) -> Option<(u32, u64)> {
+        self.merge.as_ref().map(|merge| merge.done_about(subject))
+    }
+
+    /// The steps of a record that failed at least once. Old histories are dropped.
+    #[must_use]
+    pub fn journey(&self, subject: KeyId, sequence: u32) -> &[JourneyStep] {
+        self.journeys.of(subject, sequence)
+    }
+
+    /// Starts to count processed records by key.
+    pub(super) fn count_partials(&mut self) {
+        let before = self.subjects.iter().map(|subject| subject.processed);
+        self.partials
+            .get_or_insert_with(|| Box::new(Partials::beginning(before)));
+    }
+
+    /// Counts an event of one of the group's consumers.
+    pub(super) fn add(&mut self, event: &Event) {
+        match event.fact {
+            Fact::RecordProcessed {
+                partition,
+                subject,
+                sequence,
+                latency_us,
+                ..
+            } => self.add_processed(event.at, partition, (subject, sequence), latency_us),
+            Fact::AutoCommitted { .. } => self.auto_commits += 1,
+            Fact::CommitTimedOut { .. } => self.commits_timed_out += 1,
+            Fact::AttemptFailed { .. } => self.retries.failed_attempts += 1,
+            Fact::RecordSkipped { .. } => self.retries.skipped += 1,
+            Fact::DeadLetterTaken { .. } => self.retries.dead_letters += 1,
+            Fact::RecordSentOn { to, .. } => match to {
+                Destination::Main => self.retries.redriven += 1,
+                Destination::Tier(_) => self.retries.sent_to_retry += 1,
+                Destination::DeadLetters => self.retries.sent_to_dead_letters += 1,
+            },
+            _ => {}
+        }
+        self.journeys.add(event);
+        if let Some(merge) = &mut self.merge {
+            merge.add(event);
+        }
+    }
+
+    /// Counts a processed record, which is identified by subject and sequence number.
+    #[inline]
+    pub(super) fn add_processed(
+        &mut self,
+        at: Micros,
+        partition: PartitionId,
+        (subject, sequence): (KeyId, u32),
+        latency_us: Micros,
+    ) {
+        self.latency_sum_us += latency_us;
+        self.latency.add(latency_us);
+        if self.topic == Some(partition.topic) {
+            let counted = grown(&mut self.partitions, partition.index.into());
+            counted.processed += 1;
+            counted.recent.add(at);
+        }
+        self.processed += 1;
+        let about = grown(&mut self.subjects, subject.index());
+        about.processed += 1;
+        let late = sequence < about.highest;
+        about.highest = about.highest.max(sequence);
+        about.out_of_order += u64::from(late);
+        self.out_of_order += u64::from(late);
+    }
+}

@@ -1,0 +1,196 @@
+//! Sums over the records that were written to one topic.
+
+use super::recent::Recent;
+use super::{Event, Fact, Ledger, ShareCounters};
+use crate::base::{ErrorCode, KeyId, Micros, ProducerEpoch, ShortMap, grown};
+use crate::limits::Limits;
+
+/// Sums over a topic and its producers.
+#[derive(Debug, Clone, Default)]
+pub struct Writes {
+    /// Records that `send()` has accepted into an accumulator.
+    pub sent: u64,
+    /// Records that producers treat as stored, as far as `acks` tells.
+    pub acknowledged: u64,
+    /// Records for which the application got an error.
+    pub failed: u64,
+    /// Records dropped because the queue at the source was full.
+    pub dropped: u64,
+    /// Batches that left accumulators.
+    pub batches: u64,
+    /// Batches that were sent again.
+    pub retried: u64,
+    /// By partition.
+    pub partitions: Vec<PartitionWrites>,
+    /// By subject.
+    pub subjects: Vec<SubjectWrites>,
+    /// The highest producer epoch so far.
+    pub producer_epoch: ProducerEpoch,
+    /// Failed records by error, without those that `send()` refused.
+    pub failed_by_error: ShortMap<ErrorCode, u64>,
+    /// Records for which `send()` was blocked for `max.block.ms`.
+    pub send_timed_out: u64,
+    /// Records that were too large to be sent.
+    pub too_large: u64,
+    /// Records without a key that the partitioner refused.
+    pub key_required: u64,
+    /// Records that replicas have truncated, because their leader did not have them.
+    pub truncated: u64,
+    /// Sums over the topic's share groups.
+    pub share: ShareCounters,
+    /// The records that applications sent, and their acknowledgements.
+    pub ledger: Ledger,
+}
+
+/// Sums over the records that were sent to a partition.
+#[derive(Debug, Clone, Default)]
+pub struct PartitionWrites {
+    /// Records sent to the partition.
+    pub sent: u64,
+    /// Records of the partition that were acknowledged.
+    pub acknowledged: u64,
+    /// Number of records by subject, for the first [`Writes::COUNTED_SUBJECTS`] subjects.
+    by_subject: Vec<u32>,
+    recent: Recent,
+    /// Records that left the accumulator, and the total size of their batches, for the average size of a record.
+    drained: (u64, u64),
+}
+
+/// Sums over the records that were sent about a subject.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct SubjectWrites {
+    /// Records sent about it.
+    pub sent: u64,
+    /// Bit set of the partitions that its records went to.
+    partitions: [u64; Limits::MAX_PARTITIONS as usize / 64],
+}
+
+impl SubjectWrites {
+    /// Number of partitions that its records went to.
+    #[must_use]
+    pub fn partitions(&self) -> u32 {
+        self.partitions.iter().map(|bits| bits.count_ones()).sum()
+    }
+}
+
+impl PartitionWrites {
+    /// Records sent to the partition in the five seconds before `now`.
+    #[must_use]
+    pub fn recent(&self, now: Micros) -> u64 {
+        self.recent.sum(now)
+    }
+
+    /// Records per second sent to the partition, averaged over the seconds before `now`.
+    #[must_use]
+    pub fn in_per_s(&self, now: Micros) -> u32 {
+        self.recent.per_s(now)
+    }
+
+    /// Average size of `records` of its records in bytes, including their share of the batch headers.
+    #[must_use]
+    pub fn bytes_of(&self, records: u64) -> u64 {
+        let (drained, bytes) = self.drained;
+        let all = u128::from(records) * u128::from(bytes) / u128::from(drained.max(1));
+        u64::try_from(all).unwrap_or(u64::MAX)
+    }
+
+    /// Number of its records about a subject.
+    #[must_use]
+    pub fn about(&self, subject: KeyId) -> u64 {
+        self.by_subject.get(subject.index()).copied().map_or(0, u64::from)
+    }
+
+    /// The `most` subjects with the most records, by index, and their counts, in descending order. One pass, because
+    /// each refresh of the screen calls it.
+    #[must_use]
+    pub fn top(&self, most: usize) -> Vec<(usize, u64)> {
+        let mut top: Vec<(usize, u64)> = Vec::with_capacity(most + 1);
+        for (index, count) in self.by_subject.iter().enumerate().filter(|(_, count)| **count > 0) {
+            let count = u64::from(*count);
+            if top.len() == most && top.last().is_some_and(|(_, least)| *least >= count) {
+                continue;
+            }
+            let place = top.partition_point(|(_, above)| *above >= count);
+            top.insert(place, (index, count));
+            top.truncate(most);
+        }
+        top
+    }
+}
+
+impl Writes {
+    /// Number of subjects that are counted per partition. Records of later subjects only count in the sums.
+    pub const COUNTED_SUBJECTS: usize = 4096;
+
+    /// The sums of a subject.
+    #[must_use]
+    pub fn about(&self, subject: KeyId) -> SubjectWrites {
+        self.subjects.get(subject.index()).copied().unwrap_or_default()
+    }
+
+    /// Counts an event of the topic or of one of its producers.
+    pub(super) fn add(&mut self, event: &Event) {
+        self.ledger.add(event);
+        match event.fact {
+            Fact::RecordSent { partition, subject, .. } => self.add_sent(event.at, partition.index, subject),
+            Fact::BatchAcknowledged { partition, records, .. } => {
+                self.acknowledged += u64::from(records);
+                grown(&mut self.partitions, partition.index.into()).acknowledged += u64::from(records);
+            }
+            Fact::BatchDrained {
+                partition,
+                records,
+                bytes,
+                ..
+            } => {
+                self.batches += 1;
+                let drained = &mut grown(&mut self.partitions, partition.index.into()).drained;
+                *drained = (drained.0 + u64::from(records), drained.1 + u64::from(bytes));
+            }
+            Fact::RecordsFailed { records, error, .. } => {
+                self.failed += u64::from(records);
+                *self.failed_by_error.or_default(error) += u64::from(records);
+            }
+            Fact::SendTimedOut => {
+                self.failed += 1;
+                self.send_timed_out += 1;
+            }
+            Fact::RecordTooLarge { .. } => {
+                self.failed += 1;
+                self.too_large += 1;
+            }
+            Fact::KeyRequired { .. } => {
+                self.failed += 1;
+                self.key_required += 1;
+            }
+            Fact::SourceDropped { .. } => self.dropped += 1,
+            Fact::BatchRetried { .. } => self.retried += 1,
+            Fact::ProducerEpochBumped { epoch } => self.producer_epoch = self.producer_epoch.max(epoch),
+            Fact::Truncated { records, .. } => self.truncated += u64::from(records),
+            Fact::Share(share) => self.share.add(&share),
+            Fact::ShareFailed { .. } => self.share.failed += 1,
+            Fact::ShareProcessed {
+                group,
+                subject,
+                sequence,
+                ..
+            } => self.share.add_processed(group, subject, sequence),
+            _ => {}
+        }
+    }
+
+    /// Counts a record that `send()` accepted.
+    #[inline]
+    pub(super) fn add_sent(&mut self, at: Micros, index: u16, subject: KeyId) {
+        self.sent += 1;
+        let about = grown(&mut self.subjects, subject.index());
+        about.partitions[usize::from(index % Limits::MAX_PARTITIONS / 64)] |= 1 << (index % 64);
+        about.sent += 1;
+        let partition = grown(&mut self.partitions, index.into());
+        partition.sent += 1;
+        partition.recent.add(at);
+        if subject.index() < Self::COUNTED_SUBJECTS {
+            *grown(&mut partition.by_subject, subject.index()) += 1;
+        }
+    }
+}

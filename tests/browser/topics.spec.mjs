@@ -1,0 +1,52 @@
+// Several topics: adding and removing one, its own settings, the link, and a lesson that moves between topics.
+
+import { fileURLToPath } from "node:url";
+import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, goOn, id, open, set, test } from "./support.mjs";
+
+const partitions = (page) => page.locator("[data-testid^='cell-'][data-testid$='-B1']");
+
+async function press(page, name) {
+  await id(page, name).click();
+  await arrive(page);
+}
+
+test("a topic can be added, changed by itself, shared in a link, and removed", async ({ page }) => {
+  await open(page, "./#v1;scenario=world-cup;rate=40;at=6.000");
+  await expect(id(page, "topics")).toHaveCount(0);
+  await press(page, "add-topic");
+  await expect(id(page, "topic-payments")).toHaveAttribute("aria-pressed", "true");
+  await expect(id(page, "group")).toContainText("payments-rea");
+  await set(page, "partitions", 2);
+  await set(page, "rate", 5);
+  await expect(partitions(page)).toHaveCount(2);
+  await expect(page).toHaveURL(/payments\/partitions=2.*room\.topic=payments.*=payments\/rate:5/);
+
+  await page.reload();
+  await open(page, page.url());
+  await expect(partitions(page)).toHaveCount(2);
+  await expect(id(page, "setting-rate")).toHaveValue("5");
+  await expectAccessible(page);
+  await press(page, "topic-match-events");
+  await expect(partitions(page)).toHaveCount(4);
+  await expect(id(page, "setting-rate")).toHaveValue("40");
+
+  await press(page, "topic-payments");
+  await press(page, "remove-topic");
+  await expect(id(page, "topics")).toHaveCount(0);
+  await expect(page).not.toHaveURL(/payments/);
+});
+
+test("each step of a lesson shows its topic, and the bar says how the others are doing", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page);
+  await id(page, "file").setInputFiles(fileURLToPath(new URL("../../docs/shop.toml", import.meta.url)));
+  await expect(id(page, "topic-orders")).toHaveAttribute("aria-pressed", "true");
+  await arrive(page);
+  await expect(id(page, "topic-orders")).toContainText("3 of 3 miss a copy");
+  await expect(id(page, "topic-clicks")).toContainText("2 of 6 not writable");
+  await goOn(page);
+  await frames(page, 14);
+  await expect(id(page, "topic-payments")).toHaveAttribute("aria-pressed", "true");
+  await expect(id(page, "group")).toContainText("billing");
+  await expectNothingSticksOut(page);
+});
