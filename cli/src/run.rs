@@ -8,7 +8,8 @@ use crate::end::Failure;
 use crate::input::read_scenario;
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::{
-    Scenario, ScopedSetting, apply_all, check_command, check_nodes, parse_action, parse_duration, problems, validate,
+    Scenario, ScopedSetting, apply_all, check_command, check_nodes, parse_action_for, parse_duration, problems,
+    validate,
 };
 use partitura_engine::trace::event_json;
 use partitura_engine::world::{Command, World};
@@ -117,7 +118,7 @@ fn add_actions(scenario: &mut Scenario, actions: &[String]) -> Result<(), Failur
         if at > LONGEST_US {
             return Err(bad("the time is later than a day".to_owned()));
         }
-        let command = parse_action(deed).map_err(bad)?;
+        let command = parse_action_for(deed, &scenario.setup.broker_ids, scenario.setup.brokers).map_err(bad)?;
         let checked = check_command(&command).and_then(|()| check_nodes(&command, &scenario.setup));
         checked.map_err(|problem| bad(problem.message))?;
         Ok((at, command))

@@ -3,7 +3,7 @@
 use crate::end::Failure;
 use crate::input::read_scenario;
 use crate::table;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::scenario::{Scenario, format_seconds};
 use partitura_engine::world::{BrokerView, Focus, GroupView, PartitionView, ProcessState, View, World};
 use serde::Serialize;
@@ -71,7 +71,7 @@ struct Records {
 
 #[derive(Debug, Serialize)]
 struct Broker {
-    broker: u8,
+    broker: u32,
     process: &'static str,
     /// Whether the controller has fenced the broker.
     fenced: bool,
@@ -83,10 +83,10 @@ struct Broker {
 #[derive(Debug, Serialize)]
 struct Partition {
     partition: u16,
-    leader: Option<u8>,
+    leader: Option<u32>,
     leader_epoch: u32,
-    replicas: Vec<u8>,
-    isr: Vec<u8>,
+    replicas: Vec<u32>,
+    isr: Vec<u32>,
     /// The leader's log end; `None` if no leader is running.
     log_end: Option<u64>,
     high_watermark: Option<u64>,
@@ -99,7 +99,7 @@ struct Group {
     state: &'static str,
     /// The generation, or the epoch of a group with the consumer protocol.
     generation: u32,
-    coordinator: Option<u8>,
+    coordinator: Option<u32>,
     members: Vec<Member>,
     offsets: Vec<Offsets>,
 }
@@ -134,9 +134,17 @@ impl Step {
             at_us: view.now_us,
             topic: world.topic().name.clone(),
             records: Records::of(world),
-            brokers: view.brokers.iter().map(Broker::of).collect(),
+            brokers: view
+                .brokers
+                .iter()
+                .map(|broker| Broker::of(broker, &view.broker_ids))
+                .collect(),
             partitions: view.partitions.iter().map(|row| Partition::of(row, &view)).collect(),
-            groups: view.groups.iter().map(Group::of).collect(),
+            groups: view
+                .groups
+                .iter()
+                .map(|group| Group::of(group, &view.broker_ids))
+                .collect(),
         }
     }
 
@@ -210,7 +218,7 @@ impl Records {
 }
 
 impl Broker {
-    fn of(view: &BrokerView) -> Self {
+    fn of(view: &BrokerView, ids: &BrokerIds) -> Self {
         let process = match view.process {
             ProcessState::Running => "running",
             ProcessState::ShuttingDown => "shutting down",
@@ -220,7 +228,7 @@ impl Broker {
             ProcessState::Paused => "paused",
         };
         Self {
-            broker: view.id.0,
+            broker: ids.of(view.id),
             process,
             fenced: !view.unfenced,
             leads: view.leads,
@@ -235,10 +243,12 @@ impl Partition {
             replica.partition == row.index && replica.is_leader && Some(replica.broker) == row.leader
         };
         let leader = view.replicas.iter().find(is_leader);
-        let numbers = |brokers: &[partitura_engine::base::BrokerId]| brokers.iter().map(|broker| broker.0).collect();
+        let numbers = |brokers: &[partitura_engine::base::BrokerId]| {
+            brokers.iter().map(|broker| view.broker_ids.of(*broker)).collect()
+        };
         Self {
             partition: row.index,
-            leader: row.leader.map(|broker| broker.0),
+            leader: row.leader.map(|broker| view.broker_ids.of(broker)),
             leader_epoch: row.leader_epoch,
             replicas: numbers(&row.replicas),
             isr: numbers(&row.isr),
@@ -249,7 +259,7 @@ impl Partition {
 }
 
 impl Group {
-    fn of(view: &GroupView) -> Self {
+    fn of(view: &GroupView, ids: &BrokerIds) -> Self {
         let members = view.member_list.iter().map(|member| Member {
             consumer: member.consumer,
             member_id: member.id.to_string(),
@@ -267,7 +277,7 @@ impl Group {
             group: view.id.clone(),
             state: view.state,
             generation: view.generation,
-            coordinator: view.coordinator.map(|broker| broker.0),
+            coordinator: view.coordinator.map(|broker| ids.of(broker)),
             members: members.collect(),
             offsets: offsets.collect(),
         }
@@ -302,7 +312,7 @@ impl Group {
     }
 }
 
-fn listed(numbers: &[u8]) -> String {
+fn listed(numbers: &[u32]) -> String {
     let words: Vec<String> = numbers.iter().map(ToString::to_string).collect();
     words.join(",")
 }

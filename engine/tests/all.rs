@@ -3,6 +3,7 @@
 //! `cargo test -p partitura-engine --test all runs::` runs the tests of one file.
 
 mod applications;
+mod broker_ids;
 mod capacity;
 mod consumer_faults;
 mod faults;

@@ -5,7 +5,6 @@ use crate::lens::menu_view::MenuPart;
 use crate::lens::menus::{Does, Menu, menu_of, more, walkthroughs};
 use crate::msg::MenuOf;
 use crate::session::intent::Intent;
-use crate::ui::turns::Due;
 use gloo::timers::callback::Timeout;
 use partitura_engine::scenario::BEFORE_AN_INTERVIEW;
 use std::rc::Rc;

@@ -213,7 +213,10 @@ impl App {
             _ => events_view::view(&events_view::Props {
                 rows: shown.events.clone(),
                 listed: self.look.listed,
-                about: self.look.about.map(words),
+                about: self
+                    .look
+                    .about
+                    .map(|target| words(target, &self.stage_of(self.look.side).view.broker_ids)),
                 on_all: link.callback(|()| Msg::Select(None)),
                 on_listed: link.callback(Msg::Listed),
                 on_why: link.callback(Msg::WhyOf),

@@ -20,7 +20,7 @@ use crate::why::{Words, sentence, subject};
 use partitura_engine::base::{KeyId, Micros, NodeId, sort_short_by_key};
 use partitura_engine::scenario::Scenario;
 use partitura_engine::trace::{Event, Fact, MarkKind};
-use partitura_engine::world::{Focus, View, World};
+use partitura_engine::world::{Focus, View};
 use std::rc::Rc;
 use yew::AttrValue;
 
@@ -108,7 +108,7 @@ pub(super) fn timeline(desk: &Desk, followed: Option<&RecordName>) -> Shown {
     let to_come = to_come.map(|action| Mark {
         at_us: action.at_us,
         kind: MarkKind::You,
-        label: command_words(&action.command),
+        label: command_words(&action.command, &words(world)),
         event: None,
     });
     let mut marks: Vec<Mark> = history.marks().iter().cloned().chain(to_come).collect();
@@ -212,7 +212,7 @@ fn row(event: &Event, session: &Session) -> EventRow {
     EventRow {
         id: event.id,
         moment: format!("{moment}{micros}"),
-        who: subject(event, is_yours(event, session)),
+        who: subject(event, is_yours(event, session), &words(session.focus())),
         what: sentence(&event.fact, &words(session.focus())),
     }
 }

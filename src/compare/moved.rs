@@ -2,7 +2,7 @@
 
 use partitura_engine::base::KeyId;
 use partitura_engine::trace::PartitionWrites;
-use partitura_engine::world::{Focus, World};
+use partitura_engine::world::Focus;
 
 /// Counts of keys and records whose partition differs between two runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -56,6 +56,7 @@ mod tests {
     use crate::session::{Plan, Session};
     use partitura_engine::base::murmur2::{murmur2, to_positive};
     use partitura_engine::scenario::{Scenario, Setting};
+    use partitura_engine::world::World;
     use std::rc::Rc;
 
     const LITTLE: &str = r#"

@@ -6,7 +6,7 @@ use crate::session::{Session, Side};
 use partitura_engine::base::KeyId;
 use partitura_engine::scenario::{Better, Measure, Readings, Unit};
 
-use partitura_engine::world::{Focus, World};
+use partitura_engine::world::Focus;
 
 /// The comparison in sections.
 #[derive(Debug, Clone, PartialEq, Default)]

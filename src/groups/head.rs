@@ -3,11 +3,10 @@
 use crate::Session;
 use crate::format::{counted, grouped, lasted};
 use crate::lens::ledger::Trial;
-use crate::session::plan::Plan;
 use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::scenario::Setting;
 use partitura_engine::trace::GroupHistory;
-use partitura_engine::world::{GroupView, Setup};
+use partitura_engine::world::GroupView;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Figure {
@@ -63,9 +62,10 @@ pub fn figures(
         ("Generation", "")
     };
     let generation = figure("generation", epoch, group.generation.to_string(), of);
-    let coordinator = group
-        .coordinator
-        .map_or_else(|| "none".to_owned(), |broker| format!("broker {}", broker.0));
+    let coordinator = group.coordinator.map_or_else(
+        || "none".to_owned(),
+        |broker| format!("broker {}", session.world().setup().broker_ids.of(broker)),
+    );
     let mut all = vec![
         standing,
         figure("protocol", "Protocol", protocol, assignor),
@@ -202,6 +202,7 @@ pub fn assignor_of(session: &Session) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::session::Plan;
     use partitura_engine::scenario::Scenario;
     use std::rc::Rc;
 

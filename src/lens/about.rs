@@ -1,7 +1,7 @@
 //! Finds the events that concern an element of the stage.
 
 use crate::stage::Target;
-use partitura_engine::base::{NodeId, TopicId};
+use partitura_engine::base::{BrokerIds, NodeId, TopicId};
 use partitura_engine::trace::{CommandFact, Event, Fact};
 use partitura_engine::wire::Api;
 
@@ -31,12 +31,12 @@ pub fn concerns(event: &Event, target: Target, topic: Option<TopicId>) -> bool {
 
 /// The target's name in a sentence, such as `partition 3` or `broker 1`.
 #[must_use]
-pub fn words(target: Target) -> String {
+pub fn words(target: Target, ids: &BrokerIds) -> String {
     match target {
         Target::Partition(index) | Target::Leader(index) | Target::HighWatermark(index) => format!("partition {index}"),
-        Target::Broker(broker) => format!("broker {}", broker.0),
+        Target::Broker(broker) => format!("broker {}", ids.of(broker)),
         Target::Controller(number) => format!("controller {number}"),
-        Target::Replica(index, broker) => format!("partition {index} on broker {}", broker.0),
+        Target::Replica(index, broker) => format!("partition {index} on broker {}", ids.of(broker)),
         Target::Consumer(number) => format!("consumer {number}"),
         Target::Producers | Target::Computation => "the producers".to_owned(),
         Target::Group => "the group".to_owned(),

@@ -6,7 +6,7 @@ use partitura_engine::base::{Dictionary, KeyId, NodeId};
 use partitura_engine::producer::key_hash::{Algorithm, KeyHash, Sign};
 use partitura_engine::producer::keyless::Keyless;
 use partitura_engine::producer::partitioner_class::PartitionerClass;
-use partitura_engine::world::{Focus, LastSent, View, World};
+use partitura_engine::world::{Focus, LastSent, View};
 
 /// Longer keys are shortened, in characters.
 const MOST_LETTERS: usize = 24;

@@ -9,7 +9,7 @@ use partitura_engine::base::NodeId;
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
 use partitura_engine::world::{
-    Command, ConsumerView, Focus, GroupView, Limits, PartitionView, ProcessState, Setup, View, World,
+    Command, ConsumerView, Focus, GroupView, Limits, PartitionView, ProcessState, Setup, View,
 };
 
 const NOT_RUNNING: &str = "It is not running.";

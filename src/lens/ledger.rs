@@ -6,7 +6,7 @@ use crate::stage::Palette;
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::scenario::{Readings, ScopedSetting, Setting, Span, Text};
 use partitura_engine::trace::LedgerColumn;
-use partitura_engine::world::{Focus, MergedSubject, World};
+use partitura_engine::world::{Focus, MergedSubject};
 use std::rc::Rc;
 
 /// A line of the ledger: a measure and its texts in this panel.

@@ -8,7 +8,7 @@ use crate::stage::standing::{Standing, is_cut_off};
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
 use partitura_engine::scenario::{BUILT_IN, SUBJECTS, question_of};
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::world::{Command, Focus, PartitionView, ProcessState, View, World};
+use partitura_engine::world::{Command, Focus, PartitionView, ProcessState, View};
 
 /// A menu.
 #[derive(Debug, Clone, PartialEq)]
@@ -205,7 +205,7 @@ fn broker_menu(id: BrokerId, view: &View, slow: u64) -> Option<Menu> {
         Does::Events(Target::Broker(id)),
     ));
     Some(Menu {
-        title: format!("Broker {}", id.0),
+        title: format!("Broker {}", view.broker_ids.of(id)),
         entries,
     })
 }
@@ -243,7 +243,7 @@ fn partition_menu(index: u16, view: &View, world: Focus) -> Option<Menu> {
     let mut entries = vec![
         entry(
             match partition.leader {
-                Some(leader) => format!("Why does broker {} lead it?", leader.0),
+                Some(leader) => format!("Why does broker {} lead it?", view.broker_ids.of(leader)),
                 None => "Why does it have no leader?".to_owned(),
             },
             "Shows the chain of causes.",
@@ -283,7 +283,11 @@ fn moves(partition: &PartitionView, view: &View) -> Option<Entry> {
     let replicas = replicas.iter().map(|id| if *id == from { to } else { *id }).collect();
     Some(
         entry(
-            format!("Move a replica: broker {} → {}", from.0, to.0),
+            format!(
+                "Move a replica: broker {} → {}",
+                view.broker_ids.of(from),
+                view.broker_ids.of(to)
+            ),
             "Reassignment: the new copy catches up first.",
             Does::Act(Command::Reassign {
                 partition: partition.index,
@@ -319,7 +323,7 @@ pub fn walkthroughs(open: Option<&str>) -> Menu {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::world::{CutView, Setup};
+    use partitura_engine::world::{CutView, Setup, World};
 
     fn world() -> World {
         let mut setup = Setup::new(7, "worldcup");

@@ -5,7 +5,7 @@ use crate::format::{counted, seconds};
 use crate::stage::{Palette, Tile};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::share::RecordState;
-use partitura_engine::world::{Focus, ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView, World};
+use partitura_engine::world::{Focus, ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
 
 /// A share group at one moment.
 #[derive(Debug, Clone, PartialEq)]

@@ -5,7 +5,7 @@ use crate::format::{counted, grouped};
 use crate::session::Session;
 use crate::stage::{Palette, Tile};
 use partitura_engine::base::{NodeId, Offset};
-use partitura_engine::world::{ConsumerView, Focus, GroupPartitionView, GroupView, PartitionView, Setup, View, World};
+use partitura_engine::world::{ConsumerView, Focus, GroupPartitionView, GroupView, PartitionView, Setup, View};
 
 /// The topic at one moment.
 #[derive(Debug, Clone, PartialEq)]

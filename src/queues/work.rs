@@ -6,7 +6,7 @@ use crate::stage::{Palette, Tile};
 use partitura_engine::base::Micros;
 use partitura_engine::wire::WorkItem;
 use partitura_engine::work_queue::WorkerState;
-use partitura_engine::world::{Focus, QueueView, QueuedView, World};
+use partitura_engine::world::{Focus, QueueView, QueuedView};
 
 /// The queue at one moment. Messages are listed up to [`CELLS`] of each kind.
 #[derive(Debug, Clone, PartialEq)]

@@ -12,10 +12,10 @@ use super::lag::Lag;
 use crate::format::counted;
 use crate::why::Words;
 use milestones::{Milestones, mark_of};
-use partitura_engine::base::{BrokerId, EventId, GroupId, NodeId, ShortMap};
+use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, NodeId, ShortMap};
 use partitura_engine::scenario::ShownEvent;
 use partitura_engine::trace::{Event, Fact, MarkKind};
-use partitura_engine::world::{Focus, World};
+use partitura_engine::world::Focus;
 use reading::Reading;
 use reason::Reasons;
 use spells::Spells;
@@ -106,7 +106,7 @@ impl Account {
                 }
                 Fact::Truncated { .. } | Fact::DiskLost => may_lose = Some(*event),
                 Fact::BrokerFenced { broker, .. } if !self.fenced.contains(&broker) => self.fenced.push(broker),
-                Fact::BrokerUnfenced { broker } => self.back(event, broker),
+                Fact::BrokerUnfenced { broker } => self.back(event, broker, words.names.brokers),
                 _ => {}
             }
         }
@@ -121,10 +121,10 @@ impl Account {
     }
 
     /// Reports the return of a fenced broker. At the start of a run, that is no news.
-    fn back(&mut self, event: &Event, broker: BrokerId) {
+    fn back(&mut self, event: &Event, broker: BrokerId, ids: &BrokerIds) {
         if let Some(place) = self.fenced.iter().position(|fenced| *fenced == broker) {
             self.fenced.swap_remove(place);
-            self.mark(event, MarkKind::Stable, format!("broker {} is back", broker.0));
+            self.mark(event, MarkKind::Stable, format!("broker {} is back", ids.of(broker)));
         }
     }
 

@@ -5,9 +5,9 @@ use crate::format::{capitalised, counted, shortened};
 use crate::why::{Words, node, sentence, subject};
 use partitura_engine::base::{Micros, NodeId, TopicId};
 use partitura_engine::scenario::ShownEvent;
-use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName};
+use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName, Style};
 use partitura_engine::wire::QuorumRole;
-use partitura_engine::world::{Focus, World};
+use partitura_engine::world::Focus;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Tone {
@@ -45,7 +45,11 @@ const LONGEST: usize = 64;
 impl Headline {
     /// The line of an event, if it is worth one. `shown` is what the open step is about.
     pub fn of(event: &Event, world: Focus, topic: Option<TopicId>, shown: &[ShownEvent]) -> Option<Self> {
-        let told = told(event, topic);
+        let words = Words {
+            names: world.names(),
+            topic,
+        };
+        let told = told(event, &words);
         let is_shown = shown.iter().find(|shown| shown.is(event, world));
         let (rank, tone, text) = match (is_shown, told) {
             (None, told) => told?,
@@ -54,7 +58,7 @@ impl Headline {
                 let text = shown.caption.clone().or(told.map(|(_, _, text)| text));
                 // The effect of an action is an event of its own, such as the crash of a broker.
                 let is_action = matches!(event.fact, Fact::Commanded(_));
-                let text = text.or_else(|| (!is_action).then(|| in_words(event, world)))?;
+                let text = text.or_else(|| (!is_action).then(|| in_words(event, &words)))?;
                 (OF_THE_STEP, tone, text)
             }
         };
@@ -77,22 +81,21 @@ impl Headline {
 }
 
 /// Any event as a sentence: `Consumer 2 processed …`.
-fn in_words(event: &Event, world: Focus) -> String {
-    let words = Words {
-        names: world.world().names(),
-        topic: world.topic_id(),
-    };
-    let text = format!("{} {}", subject(event, false), sentence(&event.fact, &words));
+fn in_words(event: &Event, words: &Words) -> String {
+    let text = format!("{} {}", subject(event, false, words), sentence(&event.fact, words));
     shortened(&capitalised(&text), LONGEST)
 }
 
 /// Rank, tone and line of an event.
-fn told(event: &Event, topic: Option<TopicId>) -> Option<(u8, Tone, String)> {
+fn told(event: &Event, words: &Words) -> Option<(u8, Tone, String)> {
     let fact = &event.fact;
-    if fact.partition().is_some_and(|partition| Some(partition.topic) != topic) {
+    if fact
+        .partition()
+        .is_some_and(|partition| Some(partition.topic) != words.topic)
+    {
         return None;
     }
-    let who = || capitalised(&node(event.node));
+    let who = || capitalised(&words.node(event.node));
     let of = |index: u16| format!("P{index}");
     // A controller in the process of a broker is down with it.
     let process = if matches!(event.node, NodeId::Controller(_)) {
@@ -106,16 +109,24 @@ fn told(event: &Event, topic: Option<TopicId>) -> Option<(u8, Tone, String)> {
         Fact::ProcessPaused => (process, Tone::Bad, format!("{} is paused", who())),
         Fact::ProcessResumed => (process, Tone::Good, format!("{} runs again", who())),
         Fact::DiskLost => (7, Tone::Bad, format!("{} lost its disk", who())),
-        Fact::LogDirFailed => (7, Tone::Bad, format!("The disk of {} is full", node(event.node))),
+        Fact::LogDirFailed => (7, Tone::Bad, format!("The disk of {} is full", words.node(event.node))),
         Fact::BrokerStarted | Fact::ConsumerStarted => (process, Tone::Plain, format!("{} starts", who())),
         Fact::ApplicationStalled => (6, Tone::Bad, format!("{} hangs", who())),
-        Fact::ApplicationCrashed { .. } => (6, Tone::Bad, format!("A record crashed {}", node(event.node))),
-        Fact::BrokerFenced { broker, .. } => (7, Tone::Bad, format!("Broker {} is out of service", broker.0)),
+        Fact::ApplicationCrashed { .. } => (6, Tone::Bad, format!("A record crashed {}", words.node(event.node))),
+        Fact::BrokerFenced { broker, .. } => (
+            7,
+            Tone::Bad,
+            format!("Broker {} is out of service", words.names.brokers.of(broker)),
+        ),
         Fact::LeaderElected { epoch: 0, .. } => return None,
         Fact::LeaderElected {
             partition, leader, how, ..
         } => {
-            let text = format!("Broker {} now leads {}", leader.0, of(partition.index));
+            let text = format!(
+                "Broker {} now leads {}",
+                words.names.brokers.of(leader),
+                of(partition.index)
+            );
             match how {
                 Election::Unclean => (8, Tone::Bad, text + ", without all records"),
                 _ => (8, Tone::Good, text),
@@ -163,7 +174,7 @@ fn told(event: &Event, topic: Option<TopicId>) -> Option<(u8, Tone, String)> {
         Fact::Commanded(CommandFact::Process { .. } | CommandFact::HoldScript | CommandFact::For { .. }) => {
             return None;
         }
-        Fact::Commanded(command) => (5, Tone::Plain, capitalised(&command_words_of(command))),
+        Fact::Commanded(command) => (5, Tone::Plain, capitalised(&command_words_of(command, words))),
         _ => return None,
     })
 }

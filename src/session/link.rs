@@ -17,9 +17,9 @@ pub use versus::Versus;
 
 use super::room::Room;
 use super::{Action, Plan};
-use partitura_engine::base::Micros;
+use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::scenario::{Scenario, ScopedSetting, Setting};
-use partitura_engine::world::Selection;
+use partitura_engine::world::{Selection, Setup};
 use partitura_keys::KeyEncoding;
 use std::rc::Rc;
 
@@ -145,6 +145,14 @@ impl Link {
     pub fn parse(fragment: &str) -> (Self, Vec<LinkProblem>) {
         read::read(fragment)
     }
+}
+
+/// The ids by which the actions of a link name brokers: the value of its `broker.ids`, on both sides.
+fn broker_ids(value: &str) -> BrokerIds {
+    let mut setup = Setup::default();
+    // A wrong value is reported with the other settings.
+    let _ = Setting::named("broker.ids").and_then(|setting| setting.apply(value, &mut setup));
+    setup.broker_ids
 }
 
 #[cfg(test)]

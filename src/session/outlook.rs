@@ -1,8 +1,8 @@
 //! What a change will lead to. The same run is played out of sight until there is a result. (A copy of the world would
 //! be there at once, but the code to copy it is 30 KB of the download.)
 
+use super::Session;
 use super::headline::Headline;
-use super::{Plan, Session};
 use partitura_engine::base::{EventId, Micros, NodeId, TopicId};
 use partitura_engine::trace::{CommandFact, Event, Fact, GroupStateName, ProcessFault};
 use partitura_engine::world::Command;
@@ -115,6 +115,7 @@ impl Outlook {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::session::Plan;
     use partitura_engine::scenario::{Scenario, parse_action};
     use std::rc::Rc;
 

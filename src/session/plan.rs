@@ -1,7 +1,7 @@
 //! What a run is made from. It fits in a link, and always gives the same run.
 
 use partitura_engine::base::{Micros, sort_short_by_key};
-use partitura_engine::scenario::{Scenario, ScopedSetting, Setting, apply_all, check_nodes, validate};
+use partitura_engine::scenario::{Scenario, ScopedSetting, apply_all, check_nodes, validate};
 use partitura_engine::world::{Command, Setup};
 use std::rc::Rc;
 

@@ -124,7 +124,7 @@ impl Session {
 
 fn add_group(plan: &mut Plan, name: &str, consumers: u8, topic: &str) -> Result<(), String> {
     edit_list(plan, "more.groups", &|groups| {
-        groups.push(format!("{name}:{consumers}"))
+        groups.push(format!("{name}:{consumers}"));
     })?;
     subscribe(plan, name, topic)
 }

@@ -8,7 +8,7 @@ use super::label::{Label, Tone};
 use super::palette::{self, Colour, Palette};
 use super::standing::Standing;
 use super::warmth::{Warmth, load};
-use partitura_engine::base::{BrokerId, KeyId, LeaderEpoch, Micros};
+use partitura_engine::base::{BrokerId, BrokerIds, KeyId, LeaderEpoch, Micros};
 use partitura_engine::world::{PartitionView, RecordView, ReplicaView, TruncationView};
 
 /// State of a replica. The number of a follower says how many records it is behind.
@@ -219,6 +219,7 @@ fn sign(word: &str, warmth: Warmth, rect: Rect) -> (Rect, Label) {
 
 /// A replica, with what the rest of the cluster knows about it.
 pub struct Seen<'v> {
+    pub ids: &'v BrokerIds,
     pub replica: &'v ReplicaView,
     pub partition: &'v PartitionView,
     /// Log end of the leader.
@@ -286,7 +287,7 @@ impl Seen<'_> {
             ..
         } = self.replica;
         let (.., words) = role.look();
-        let id = broker.0;
+        let id = self.ids.of(*broker);
         let mut title = format!("P{partition} on broker {id}: {words}");
         match role {
             Role::Leader(epoch) | Role::Absent(epoch) => title += &format!(", epoch {epoch}"),

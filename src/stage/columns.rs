@@ -109,7 +109,8 @@ impl BrokerHead {
     /// has a fixed place, so that nothing moves.
     fn three_lines(&mut self, broker: &BrokerView, view: &View, silence: Option<Micros>, (left, right): (f64, f64)) {
         let (y, tone) = (self.rect.y, self.tone());
-        let name = Label::new(left, y + 23.0, 14.0, tone, format!("Broker {}", broker.id.0)).strong();
+        let name = Label::new(left, y + 23.0, 14.0, tone, "").strong();
+        let name = named(name, view.broker_ids.of(broker.id), right - left, 0.0);
         let line = (right - name.bounds().right() - 6.0).min(44.0);
         self.labels.push(name);
         if line >= SHORTEST_LINE {
@@ -156,14 +157,9 @@ impl BrokerHead {
     fn two_lines(&mut self, broker: &BrokerView, view: &View, silence: Option<Micros>, (left, right): (f64, f64)) {
         let (y, tone) = (self.rect.y, self.tone());
         let offices = offices(broker, view);
-        let long = Label::new(left, y + 18.0, 13.0, tone, format!("Broker {}", broker.id.0)).strong();
-        let fits = |label: &Label, badge: f64| label.width() + badge <= right - left;
+        let name = Label::new(left, y + 18.0, 13.0, tone, "").strong();
         let badge = if offices.is_empty() { 0.0 } else { 22.0 };
-        let name = if fits(&long, badge) {
-            long
-        } else {
-            long.text(format!("B{}", broker.id.0)).size(12.0)
-        };
+        let name = named(name, view.broker_ids.of(broker.id), right - left, badge);
         self.badges = place_badges(&offices, name.bounds().right() + 4.0, right, y + 17.5);
         self.labels.push(name);
         let line = Label::new(left, y + 33.0, 10.0, tone, String::new());
@@ -190,6 +186,17 @@ impl BrokerHead {
     }
 }
 
+/// The longest name that fits: `Broker 101`, `B101` or `101`. The first one leaves room for a badge.
+fn named(label: Label, id: u32, room: f64, badge: f64) -> Label {
+    let long = label.text(format!("Broker {id}"));
+    if long.width() + badge <= room {
+        return long;
+    }
+    let short = long.text(format!("B{id}")).size(12.0);
+    let bare = short.clone().text(id.to_string()).size(9.0);
+    short.or(bare, room)
+}
+
 /// Time since the last heartbeat, if that is longer than usual.
 fn silence(view: &BrokerView, now: Micros) -> Option<Micros> {
     let latest = *view.heartbeats_us.first()?;
@@ -210,7 +217,7 @@ fn silence(view: &BrokerView, now: Micros) -> Option<Micros> {
 }
 
 fn title(broker: &BrokerView, view: &View, standing: Standing, silence: Option<Micros>) -> String {
-    let mut text = format!("Broker {}", broker.id.0);
+    let mut text = format!("Broker {}", view.broker_ids.of(broker.id));
     if let Some(rack) = &broker.rack {
         text += &format!(" in {}{rack}", if rack.starts_with("rack") { "" } else { "rack " });
     }

@@ -185,7 +185,7 @@ fn title(view: &View, captions: &Captions) -> String {
     }
     title += &format!("{} consumers.", view.consumers.len());
     if let Some(broker) = group.coordinator {
-        title += &format!(" Its coordinator is broker {}.", broker.0);
+        title += &format!(" Its coordinator is broker {}.", view.broker_ids.of(broker));
     }
     if let Some(others) = others(view) {
         title += &format!(" Other groups on the topic: {}.", &others[2..]);

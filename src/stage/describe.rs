@@ -26,15 +26,15 @@ pub fn describe(view: &View, captions: &Captions) -> String {
     for broker in &view.brokers {
         let standing = Standing::of(broker, view);
         if let Some(word) = standing.word().filter(|_| standing != Standing::Fenced) {
-            said.push(format!("Broker {}: {word}.", broker.id.0));
+            said.push(format!("Broker {}: {word}.", view.broker_ids.of(broker.id)));
         }
     }
-    said.extend(view.brokers.iter().filter_map(hot_broker));
+    said.extend(view.brokers.iter().filter_map(|broker| hot_broker(broker, view)));
     if view.active_controller.is_none() && !view.controllers.is_empty() {
         said.push("No active controller: no new leaders.".to_owned());
     }
     let fenced = view.brokers.iter().filter(|broker| !broker.unfenced);
-    let fenced: Vec<String> = fenced.map(|broker| broker.id.0.to_string()).collect();
+    let fenced: Vec<String> = fenced.map(|broker| view.broker_ids.of(broker.id).to_string()).collect();
     if !fenced.is_empty() {
         said.push(format!("Fenced: broker {}.", fenced.join(", ")));
     }
@@ -44,7 +44,7 @@ pub fn describe(view: &View, captions: &Captions) -> String {
         view.partitions
             .iter()
             .filter(|partition| all || is_unusual(partition, rows))
-            .map(|p| row(p, rows)),
+            .map(|p| row(p, rows, view)),
     );
     let (idle, owners): (Vec<_>, Vec<_>) = view.consumers.iter().partition(|consumer| consumer.owned.is_empty());
     said.extend(owners.iter().map(|consumer| {
@@ -87,11 +87,15 @@ pub fn describe(view: &View, captions: &Captions) -> String {
 }
 
 /// Describes a broker that is near its capacity or above it.
-fn hot_broker(broker: &BrokerView) -> Option<String> {
+fn hot_broker(broker: &BrokerView, view: &View) -> Option<String> {
     if !Warmth::of(broker.heat_permille).is_hot() {
         return None;
     }
-    let mut text = format!("Broker {}: load {}", broker.id.0, load(broker.heat_permille));
+    let mut text = format!(
+        "Broker {}: load {}",
+        view.broker_ids.of(broker.id),
+        load(broker.heat_permille)
+    );
     if broker.queue_us >= 50_000 {
         text += &format!(", new writes wait {}", seconds(broker.queue_us));
     }
@@ -106,9 +110,13 @@ fn is_unusual(partition: &PartitionView, rows: usize) -> bool {
         || partition.unavailable_since_us.is_some()
 }
 
-fn row(partition: &PartitionView, rows: usize) -> String {
+fn row(partition: &PartitionView, rows: usize, view: &View) -> String {
     let leader = match partition.leader {
-        Some(broker) => format!("led by broker {} in epoch {}", broker.0, partition.leader_epoch),
+        Some(broker) => format!(
+            "led by broker {} in epoch {}",
+            view.broker_ids.of(broker),
+            partition.leader_epoch
+        ),
         None => "without a leader".to_owned(),
     };
     let counted: String = metrics(partition)

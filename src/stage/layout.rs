@@ -80,6 +80,7 @@ impl Layout {
         let rows = rows
             .map(|(row, partition)| {
                 let seen = Row {
+                    ids: &view.broker_ids,
                     partition,
                     drain: captions.drain(partition.index),
                     share_permille: share(partition),
@@ -204,6 +205,7 @@ fn cell(view: &View, replica: &ReplicaView, grid: &Grid, palette: &Palette) -> O
     let partition = &view.partitions[row];
     let leads = |other: &&ReplicaView| other.partition == replica.partition && Some(other.broker) == partition.leader;
     let seen = Seen {
+        ids: &view.broker_ids,
         replica,
         partition,
         leader_end: view.replicas.iter().find(leads).map(|leader| leader.log_end),

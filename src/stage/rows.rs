@@ -8,7 +8,7 @@ use super::label::{Badge, Kind, Label, Tone, grouped, seconds};
 use super::metrics::{Metric, metrics};
 use super::palette::{Colour, Palette};
 use super::warmth::{HeatBar, Warmth, load};
-use partitura_engine::base::{KeyId, Micros};
+use partitura_engine::base::{BrokerIds, KeyId, Micros};
 use partitura_engine::world::{Drain, PartitionView, View};
 
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -44,6 +44,7 @@ pub struct RowHeat {
 
 /// What the head of a row is made from.
 pub struct Row<'v> {
+    pub ids: &'v BrokerIds,
     pub partition: &'v PartitionView,
     /// When its lag is gone.
     pub drain: Option<&'v Drain>,
@@ -347,7 +348,7 @@ pub(super) fn title(seen: &Row, hot: bool, palette: &Palette) -> String {
     let keys: Vec<&str> = view.top.iter().take(4).map(|(key, _)| palette.text(*key)).collect();
     let leader = view.leader.map_or_else(
         || "no leader".to_owned(),
-        |broker| format!("led by broker {}", broker.0),
+        |broker| format!("led by broker {}", seen.ids.of(broker)),
     );
     let mut counted = String::new();
     for metric in metrics(view) {

@@ -73,7 +73,11 @@ impl Why {
             _ => End::Itself,
         };
         let told = |event: &Event| {
-            let sentence = format!("{} {}", subject(event, is_yours(event)), sentence(&event.fact, words));
+            let sentence = format!(
+                "{} {}",
+                subject(event, is_yours(event), words),
+                sentence(&event.fact, words)
+            );
             Link::Cause(Cause {
                 id: event.id,
                 at_us: event.at,

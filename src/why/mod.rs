@@ -11,7 +11,7 @@ pub use silence::chain;
 pub use words::{Words, node};
 
 use partitura_engine::base::NodeId;
-use partitura_engine::trace::{Event, Fact, fill};
+use partitura_engine::trace::{Event, Fact, Style, fill};
 
 /// The sentence about a fact, without its subject: `fenced broker 3: no heartbeat for broker.session.timeout.ms`.
 #[must_use]
@@ -28,11 +28,11 @@ pub fn sentence(fact: &Fact, words: &Words) -> String {
 
 /// The subject of an event's sentence: `broker 3`, `you`, `the scenario`.
 #[must_use]
-pub fn subject(event: &Event, yours: bool) -> String {
+pub fn subject(event: &Event, yours: bool, words: &Words) -> String {
     match (event.node, event.fact) {
         (NodeId::User, Fact::RecordLimitReached { .. }) => "the simulation".to_owned(),
         (NodeId::User, _) if yours => "you".to_owned(),
-        (of, _) => node(of),
+        (of, _) => words.node(of),
     }
 }
 

@@ -1,5 +1,5 @@
 use super::*;
-use partitura_engine::base::{BrokerId, BrokerSet, Dictionary, ErrorCode, NodeSet, PartitionId, TopicId};
+use partitura_engine::base::{BrokerId, BrokerIds, BrokerSet, Dictionary, ErrorCode, NodeSet, PartitionId, TopicId};
 use partitura_engine::trace::{CommandFact, Election, FenceWhy, Names, ProcessFault, Sent, Trace};
 use partitura_engine::wire::Api;
 
@@ -12,6 +12,7 @@ fn with_words<T>(use_words: impl Fn(&Words) -> T) -> T {
         names: Names {
             dictionary: &dictionary,
             topics: &topics,
+            brokers: BrokerIds::PLAIN,
         },
         topic: Some(TOPIC),
     })

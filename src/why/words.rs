@@ -1,6 +1,6 @@
 //! Names of nodes, partitions and reasons in sentences.
 
-use partitura_engine::base::{NodeId, NodeSet, PartitionId, TopicId};
+use partitura_engine::base::{BrokerId, NodeId, NodeSet, PartitionId, TopicId, sort_short_by_key};
 use partitura_engine::trace::{Names, Reason, Style};
 
 /// The data of a run that sentences need.
@@ -12,7 +12,7 @@ pub struct Words<'a> {
     pub topic: Option<TopicId>,
 }
 
-/// The name of a node in a sentence, such as `broker 3`.
+/// The name of a client in a sentence, such as `consumer 3`. For a node that may be a broker, use [`Style::node`].
 #[must_use]
 pub fn node(node: NodeId) -> String {
     let (kind, number) = match node {
@@ -30,23 +30,14 @@ pub fn node(node: NodeId) -> String {
 }
 
 /// The names of the nodes in a set. A large set gets a summary.
-fn nodes(set: NodeSet) -> String {
-    let has = |n: u8, of: fn(u8) -> NodeId| set.contains(of(n));
-    let clients = |of: fn(u8) -> NodeId, all: &str, text: &mut Vec<String>| {
-        let some: Vec<u8> = (1..=16).filter(|n| has(*n, of)).collect();
-        if some.len() == 16 {
-            text.push(all.to_owned());
-        } else {
-            text.extend(some.into_iter().map(|n| node(of(n))));
-        }
+fn nodes(set: NodeSet, words: &Words) -> String {
+    let name = |of: NodeId| match of.number() {
+        0 => format!("the {}", node(of).replace(" 0", "s")),
+        _ => words.node(of),
     };
-    let mut named = Vec::new();
-    for (of, most) in [(NodeId::Broker as fn(u8) -> NodeId, 9), (NodeId::Controller, 5)] {
-        named.extend((1..=most).filter(|n| has(*n, of)).map(|n| node(of(n))));
-    }
-    clients(NodeId::Producer, "the producers", &mut named);
-    clients(NodeId::Consumer, "the consumers", &mut named);
-    clients(NodeId::ShareConsumer, "the share consumers", &mut named);
+    let mut parts = set.parts();
+    sort_short_by_key(&mut parts, |of| !matches!(of, NodeId::Broker(_)));
+    let named: Vec<String> = parts.into_iter().map(name).collect();
     match named.len() {
         0 => "no node".to_owned(),
         1..=3 => named.join(", "),
@@ -61,11 +52,14 @@ impl Style for Words<'_> {
     }
 
     fn node(&self, of: NodeId) -> String {
-        node(of)
+        match of {
+            NodeId::Broker(place) => format!("broker {}", self.names.brokers.of(BrokerId(place))),
+            _ => node(of),
+        }
     }
 
     fn nodes(&self, set: NodeSet) -> String {
-        nodes(set)
+        nodes(set, self)
     }
 
     fn partition(&self, partition: PartitionId) -> String {
@@ -84,9 +78,17 @@ impl Style for Words<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use partitura_engine::base::{BrokerIds, Dictionary};
 
     #[test]
     fn a_few_nodes_are_listed_by_name_and_a_full_set_is_all_others() {
+        let names = Names {
+            dictionary: &Dictionary::default(),
+            topics: &[],
+            brokers: BrokerIds::PLAIN,
+        };
+        let words = Words { names, topic: None };
+        let nodes = |set| words.nodes(set);
         let set = |names: &[NodeId]| nodes(names.iter().copied().collect());
         assert_eq!(
             set(&[NodeId::Broker(3), NodeId::Controller(3)]),
@@ -97,8 +99,8 @@ mod tests {
         let others = (1..=2)
             .map(NodeId::Broker)
             .chain((1..=64).map(NodeId::Consumer))
-            .chain((1..=16).map(NodeId::Producer));
+            .chain((1..=24).map(NodeId::Producer));
         assert_eq!(nodes(others.collect()), "all others");
-        assert_eq!(nodes((1..=16).map(NodeId::Producer).collect()), "the producers");
+        assert_eq!(nodes((1..=24).map(NodeId::Producer).collect()), "the producers");
     }
 }

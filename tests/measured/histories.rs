@@ -111,7 +111,7 @@ impl Measured {
             };
             match name.as_str() {
                 "metadata.max.age.ms" => {
-                    setup.groups[0].consumer.metadata_max_age_us = value.parse::<u64>().unwrap() * 1_000
+                    setup.groups[0].consumer.metadata_max_age_us = value.parse::<u64>().unwrap() * 1_000;
                 }
                 name => partitura_engine::scenario::Setting::named(name)
                     .unwrap()

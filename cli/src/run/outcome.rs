@@ -2,8 +2,8 @@
 //! effect.
 
 use partitura_engine::application::NeverRead;
-use partitura_engine::base::{ErrorCode, Micros};
-use partitura_engine::scenario::{Readings, write_action};
+use partitura_engine::base::{BrokerIds, ErrorCode, Micros};
+use partitura_engine::scenario::{Readings, write_action_for};
 use partitura_engine::world::{Command, Focus, GroupReads, NotDone, Scope, Selection, World};
 use serde::Serialize;
 
@@ -119,6 +119,7 @@ impl Outcome {
                 longest
             }
         });
+        let ids = &world.setup().broker_ids;
         let is_first = world.address(Scope::Topic).is_none();
         let not_done = || {
             world
@@ -126,7 +127,8 @@ impl Outcome {
                 .iter()
                 .filter(|one| topic_of(&one.command, &world) == world.topic().name)
         };
-        let refused = |all: &mut dyn Iterator<Item = &NotDone>| all.filter_map(Request::of).count() as u64;
+        let refused =
+            |all: &mut dyn Iterator<Item = &NotDone>| all.filter_map(|one| Request::of(one, ids)).count() as u64;
         let unlisted = world.refused_requests() - refused(&mut world.not_done().iter());
         Self {
             lost: read("lost"),
@@ -144,8 +146,8 @@ impl Outcome {
             }),
             dead_letters: read("dead_letters"),
             all_refused_requests: refused(&mut not_done()) + if is_first { unlisted } else { 0 },
-            refused_requests: not_done().filter_map(Request::of).collect(),
-            actions_without_effect: not_done().filter_map(Action::of).collect(),
+            refused_requests: not_done().filter_map(|one| Request::of(one, ids)).collect(),
+            actions_without_effect: not_done().filter_map(|one| Action::of(one, ids)).collect(),
             dropped_before_send: read("dropped"),
             given_up_by_share_groups: read("share_rejected") + read("share_archived"),
             record_limit_reached: world.is_record_limit_reached(),
@@ -203,11 +205,11 @@ impl Unwritable {
 }
 
 impl Request {
-    fn of(not_done: &NotDone) -> Option<Self> {
+    fn of(not_done: &NotDone, ids: &BrokerIds) -> Option<Self> {
         let error = not_done.error?;
         Some(Self {
             at_us: not_done.at_us,
-            asked: write_action(&not_done.command).unwrap_or_default(),
+            asked: write_action_for(&not_done.command, ids).unwrap_or_default(),
             error: error.name(),
             error_code: error as i16,
             reason: not_done.why,
@@ -216,10 +218,10 @@ impl Request {
 }
 
 impl Action {
-    fn of(not_done: &NotDone) -> Option<Self> {
+    fn of(not_done: &NotDone, ids: &BrokerIds) -> Option<Self> {
         not_done.error.is_none().then(|| Self {
             at_us: not_done.at_us,
-            action: write_action(&not_done.command).unwrap_or_default(),
+            action: write_action_for(&not_done.command, ids).unwrap_or_default(),
             reason: not_done.why,
         })
     }

@@ -52,7 +52,7 @@ pub(super) struct Topic {
 #[derive(Debug, Serialize)]
 pub(super) struct Partition {
     pub(super) partition: u16,
-    pub(super) leader: Option<u8>,
+    pub(super) leader: Option<u32>,
     pub(super) records: u64,
     pub(super) share_permille: u64,
     pub(super) log_end: u64,
@@ -88,7 +88,7 @@ impl Topic {
             let mut read = |name| readings.named(name, Some(row.index));
             Partition {
                 partition: row.index,
-                leader: row.leader.map(|broker| broker.0),
+                leader: row.leader.map(|broker| world.setup().broker_ids.of(broker)),
                 records: read("sent"),
                 share_permille: read("share"),
                 log_end: read("log_end"),

@@ -1,5 +1,6 @@
 //! Identifiers of nodes, topics and partitions, and other basic types.
 
+use super::BrokerIds;
 use std::cmp::Ordering;
 use std::fmt;
 use std::sync::Arc;
@@ -35,7 +36,7 @@ pub type Sequence = u32;
 /// A consumer group's `group.id`.
 pub type GroupId = Arc<str>;
 
-/// A broker's `node.id`, from 1.
+/// A broker, by its place from 1. That is its `node.id`, unless the run has [other ids](super::BrokerIds).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BrokerId(pub u8);
 
@@ -174,7 +175,7 @@ impl FromIterator<BrokerId> for BrokerSet {
 /// Written as `[1,3]`.
 impl fmt::Display for BrokerSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write_brokers(self.iter(), f)
+        f.write_str(&BrokerIds::PLAIN.list(&mut self.iter()))
     }
 }
 
@@ -203,17 +204,8 @@ impl FromIterator<BrokerId> for BrokerList {
 /// Written as `[3,1]`.
 impl fmt::Display for BrokerList {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write_brokers(self.iter(), f)
+        f.write_str(&BrokerIds::PLAIN.list(&mut self.iter()))
     }
-}
-
-fn write_brokers(brokers: impl Iterator<Item = BrokerId>, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    f.write_str("[")?;
-    for (place, broker) in brokers.enumerate() {
-        let comma = if place > 0 { "," } else { "" };
-        write!(f, "{comma}{}", broker.0)?;
-    }
-    f.write_str("]")
 }
 
 /// Written as in traces: `b1`, `p2`, `c3`, `ctrl1`.

@@ -2,6 +2,7 @@
 //!
 //! **Invariant:** this module uses no other module.
 
+mod broker_ids;
 mod chunked;
 mod dictionary;
 mod error;
@@ -17,6 +18,7 @@ mod random;
 mod short_map;
 mod short_sort;
 
+pub use broker_ids::BrokerIds;
 pub(crate) use chunked::Chunked;
 pub use dictionary::{Dictionary, KeyId, ValueId};
 pub use error::ErrorCode;

@@ -1,5 +1,6 @@
 //! A set of nodes in one small value.
 
+use super::BrokerIds;
 use crate::base::NodeId;
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -104,17 +105,23 @@ impl FromIterator<NodeId> for NodeSet {
     }
 }
 
-/// Written as in links and scenarios: `b1,b3`, `p`, `all`.
-impl fmt::Display for NodeSet {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if *self == Self::ALL {
-            return f.write_str("all");
+impl NodeSet {
+    /// The set as in links and scenarios: `b1,b3`, `p`, `all`.
+    pub fn written(self, ids: &BrokerIds) -> String {
+        if self == Self::ALL {
+            return "all".to_owned();
         }
         let name = |node: NodeId| match node.number() {
             0 => node.to_string().replace('0', ""),
-            _ => node.to_string(),
+            _ => ids.node(node),
         };
         let names: Vec<String> = self.parts().into_iter().map(name).collect();
-        f.write_str(&names.join(","))
+        names.join(",")
+    }
+}
+
+impl fmt::Display for NodeSet {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.written(BrokerIds::PLAIN))
     }
 }

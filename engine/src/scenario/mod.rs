@@ -7,6 +7,7 @@
 
 mod action;
 mod ask;
+mod broker_names;
 mod built_in;
 mod checkpoint;
 mod clip;
@@ -38,6 +39,7 @@ mod write;
 pub use crate::trace::ActionForm;
 pub use action::{parse_action, write_action};
 pub use ask::{Answers, Ask, Choice, Number, Solution};
+pub use broker_names::{parse_action_for, write_action_for};
 pub use built_in::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, SUBJECTS, question_of};
 pub use checkpoint::Checkpoint;
 pub use clip::LEAST_VIEWING_US;

@@ -1,10 +1,10 @@
 //! Reads the events of a scenario: bursts, listed records and actions.
 
-use super::action::parse_action;
 use super::doubts::Doubts;
 use super::error::Reading;
 use super::faults::{Faults, Told};
 use super::parse::SCRIPT;
+use super::parse_action_for;
 use super::parse_lists::read_name;
 use super::parse_settings::{named, text_of};
 use super::reader::{Table, Value};
@@ -162,7 +162,11 @@ pub(super) fn read_actions(
             }
             doubts.add_script();
         }
-        for (value, command) in action.map(read_action).into_iter().chain(read_set(set, doubts, faults)) {
+        for (value, command) in action
+            .map(|action| read_action(action, setup))
+            .into_iter()
+            .chain(read_set(set, doubts, faults))
+        {
             match faults.take(command) {
                 Ok(command) => {
                     values.push(value);
@@ -189,10 +193,10 @@ pub(super) fn read_actions(
 type ReadAction<'a> = (Value<'a>, Reading<Command>);
 
 /// Reads `do = "crash:b3"`.
-fn read_action(value: Value) -> ReadAction {
-    let command = value
-        .line()
-        .and_then(|text| parse_action(text).map_err(|message| value.error(message)));
+fn read_action<'a>(value: Value<'a>, setup: &Setup) -> ReadAction<'a> {
+    let command = value.line().and_then(|text| {
+        parse_action_for(text, &setup.broker_ids, setup.brokers).map_err(|message| value.error(message))
+    });
     (value, command)
 }
 

@@ -139,11 +139,8 @@ fn read_highlight(
 fn read_pointer(item: &Value, known: &Known, clip: &Range<Micros>, faults: &mut Faults) -> Result<Pointer, Told> {
     /// Time range of a pointer without `from` and `until`.
     const ALWAYS: Range<Micros> = 0..Micros::MAX;
-    let read = |item: &Value| -> Reading<Target> {
-        let target: Target = item.line()?.parse().map_err(|message: String| item.error(message))?;
-        target.check(known).map_err(|message| item.error(message))?;
-        Ok(target)
-    };
+    let read =
+        |item: &Value| -> Reading<Target> { Target::read(item.line()?, known).map_err(|message| item.error(message)) };
     if !item.is_table() {
         let target = faults.take(read(item))?;
         return Ok(Pointer {

@@ -1,8 +1,9 @@
 //! The event that a step explains. It must be visible in the step's clip.
 
-use super::action::{meant, parse_action};
+use super::action::meant;
 use super::error::{Place, Reading, meaning, nearest};
 use super::faults::{Faults, Told};
+use super::parse_action_for;
 use super::reader::Value;
 use super::target::{Known, Target};
 use crate::base::NodeId;
@@ -106,7 +107,7 @@ impl What {
         let (name, of) = (name.trim(), of.trim());
         let names = || EventKind::all().iter().map(|kind| kind.name);
         let Some(kind) = EventKind::all().iter().find(|kind| kind.name == name) else {
-            return match parse_action(text) {
+            return match parse_action_for(text, &known.setup().broker_ids, known.setup().brokers) {
                 Ok(command) => Ok(Self::Action(text.to_owned(), command.split().1.fact())),
                 Err(_) if nearest(name, names()).is_some() || meant(name).is_none() => Err(format!(
                     "nothing that happens is called \"{}\"{}",
@@ -119,8 +120,7 @@ impl What {
         if of.is_empty() {
             return Ok(Self::Kind(kind, None));
         }
-        let of: Target = of.parse()?;
-        of.check(known)?;
+        let of = Target::read(of, known)?;
         match of {
             Target::Partition(_)
             | Target::Broker(_)

@@ -8,8 +8,8 @@ use super::parse_lists::read_name;
 use super::reader::Table;
 use super::setting::Setting;
 use super::validate::all_groups;
-use crate::base::Micros;
 use crate::base::murmur2::{murmur2, to_positive};
+use crate::base::{BrokerIds, Micros};
 use crate::world::{Command, Limits, Scope, Selection, Setup, TopicSetup};
 use std::fmt;
 use std::str::FromStr;
@@ -235,7 +235,23 @@ impl<'a> Known<'a> {
 }
 
 impl Target {
-    pub(super) fn check(&self, known: &Known) -> Result<(), String> {
+    /// Reads a target that exists in the run. The text has the id of a broker, the target has its place.
+    pub(super) fn read(text: &str, known: &Known) -> Result<Self, String> {
+        let Setup {
+            broker_ids, brokers, ..
+        } = known.setup;
+        let start = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
+        let is_broker = start.trim() == "broker" || start.starts_with("replica ") && start.ends_with('@');
+        let target: Self = match text[start.len()..].parse() {
+            Ok(id) if is_broker && broker_ids != BrokerIds::PLAIN => {
+                format!("{start}{}", broker_ids.find(id, *brokers)?.0).parse()?
+            }
+            _ => text.parse()?,
+        };
+        target.check(known).map(|()| target)
+    }
+
+    fn check(&self, known: &Known) -> Result<(), String> {
         let setup = known.setup;
         match self {
             Target::Partition(row) | Target::Leader(row) | Target::HighWatermark(row) => known.check_row(row),

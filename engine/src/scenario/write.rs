@@ -2,8 +2,8 @@
 //! Steps, variants and comments are not included, because people write them.
 
 use super::decimal::format_seconds;
-use super::{Kind, Scenario, Setting, Span, Text, write_action};
-use crate::base::Micros;
+use super::{Kind, Scenario, Setting, Span, Text, write_action_for};
+use crate::base::{BrokerIds, Micros};
 use crate::world::{Command, Scope, Setup};
 use std::fmt::Write as _;
 
@@ -74,7 +74,13 @@ fn script(text: &mut String, setup: &Setup) {
             ));
         }
     }
-    let timed = |(at, command): &(Micros, Command)| Some(format!("at = {}, {}", format_seconds(*at), action(command)?));
+    let timed = |(at, command): &(Micros, Command)| {
+        Some(format!(
+            "at = {}, {}",
+            format_seconds(*at),
+            action(command, &setup.broker_ids)?
+        ))
+    };
     let actions: Vec<String> = setup.commands.iter().filter_map(timed).collect();
     let lists = list("events", &events) + &list("bursts", &bursts) + &list("actions", &actions);
     if !lists.is_empty() {
@@ -83,11 +89,11 @@ fn script(text: &mut String, setup: &Setup) {
 }
 
 /// Returns `None` for a record sent by hand: files have no action for it, but list the record as an event.
-fn action(command: &Command) -> Option<String> {
+fn action(command: &Command, ids: &BrokerIds) -> Option<String> {
     if let Some((setting, value)) = Setting::of_command(command) {
         return Some(format!("set = {{ {} = {} }}", setting.name, quoted(&value)));
     }
-    Some(format!("do = {}", quoted(&write_action(command)?)))
+    Some(format!("do = {}", quoted(&write_action_for(command, ids)?)))
 }
 
 fn list(name: &str, items: &[String]) -> String {

@@ -16,13 +16,18 @@ pub fn event_json(event: &Event, names: &Names) -> String {
         cause,
         fact,
     } = event;
-    let name = fact.name();
+    let (name, node) = (fact.name(), names.brokers.node(*node));
     let _ = write!(
         json,
         r#"{{"id":{id},"at_us":{at},"node":"{node}","cause":{cause},"fact":"{name}","#
     );
     if let Fact::Sent(sent) = fact {
-        let _ = write!(json, r#""to":"{}","bytes":{},"#, sent.to, sent.bytes);
+        let _ = write!(
+            json,
+            r#""to":"{}","bytes":{},"#,
+            names.brokers.node(sent.to),
+            sent.bytes
+        );
     }
     json.push_str(r#""text":""#);
     escape_into(&mut json, text);
@@ -46,7 +51,7 @@ fn escape_into(json: &mut String, text: &str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Dictionary, NodeId, PartitionId, TopicId};
+    use crate::base::{BrokerIds, Dictionary, NodeId, PartitionId, TopicId};
 
     #[test]
     fn any_key_makes_valid_json() {
@@ -72,6 +77,7 @@ mod tests {
         let names = Names {
             dictionary: &dictionary,
             topics: &["t".into()],
+            brokers: BrokerIds::PLAIN,
         };
         let json: serde_json::Value = serde_json::from_str(&event_json(&event, &names)).unwrap();
         assert_eq!(json["fact"], "RecordSent");

@@ -3,16 +3,18 @@
 use super::reason::Reason;
 use super::text::{Style, fill};
 use super::{Event, Fact};
-use crate::base::{Dictionary, KeyId, Micros, NodeId, NodeSet, PartitionId, TopicId};
+use crate::base::{BrokerIds, Dictionary, KeyId, Micros, NodeId, NodeSet, PartitionId, TopicId};
 use std::sync::Arc;
 
-/// The names of keys and topics, which events only refer to by id.
+/// The names of keys, topics and brokers, which events only refer to by id.
 #[derive(Debug, Clone, Copy)]
 pub struct Names<'a> {
     /// Keys.
     pub dictionary: &'a Dictionary,
     /// Topic names, by id.
     pub topics: &'a [Arc<str>],
+    /// The ids of the brokers.
+    pub brokers: &'a BrokerIds,
 }
 
 impl<'a> Names<'a> {
@@ -41,11 +43,11 @@ impl Style for Names<'_> {
     }
 
     fn node(&self, node: NodeId) -> String {
-        node.to_string()
+        self.brokers.node(node)
     }
 
     fn nodes(&self, nodes: NodeSet) -> String {
-        nodes.to_string()
+        nodes.written(self.brokers)
     }
 
     fn partition(&self, partition: PartitionId) -> String {
@@ -69,9 +71,9 @@ pub fn readable(event: &Event, names: &Names) -> String {
     let fact = &event.fact;
     let told = |template: &str| fill(template, names, &mut |name| fact.field(name));
     let (to, text) = match fact {
-        Fact::Sent(sent) => (format!(" → {}", sent.to), told(&sent.line())),
+        Fact::Sent(sent) => (format!(" → {}", names.node(sent.to)), told(&sent.line())),
         Fact::Commanded(command) => (String::new(), command.text(|texts| texts.trace, names)),
         _ => (String::new(), told(fact.trace())),
     };
-    format!("{} {}{to}  {text}", readable_time(event.at), event.node)
+    format!("{} {}{to}  {text}", readable_time(event.at), names.node(event.node))
 }

@@ -15,6 +15,7 @@ impl Focus<'_> {
     pub fn view(&self) -> View {
         let mut view = View {
             now_us: self.now,
+            broker_ids: self.setup.broker_ids.clone(),
             ..View::default()
         };
         view.brokers = self.broker_views();

@@ -168,6 +168,7 @@ impl World {
         Names {
             dictionary: &self.dictionary,
             topics: &self.topic_names,
+            brokers: &self.setup.broker_ids,
         }
     }
 

@@ -9,7 +9,7 @@ pub use topic::TopicSetup;
 pub(crate) use topic::topic_settings;
 
 use super::{Command, NetworkConfig};
-use crate::base::{Micros, sort_short_by};
+use crate::base::{BrokerIds, Micros, sort_short_by};
 use crate::broker::BrokerConfig;
 use crate::config::{Scope, config};
 use crate::consumer::ShareConsumerConfig;
@@ -33,6 +33,10 @@ config! {
             then(|setup| setup.deal_racks(setup.rack_count()))
         )]
         pub brokers: u8 = 3,
+        /// The node.id of each broker, ascending, as in your own cluster. Further brokers count on from the last id.
+        /// Empty is for 1, 2, 3 and so on.
+        #[setting(15, "broker.ids", Cluster, form::<BrokerIds>())]
+        pub broker_ids: BrokerIds = BrokerIds::default(),
         /// Number of controllers (controller.quorum.voters). More than half of them must work: of 3 one may fail, of 5
         /// two. Of 2 none may fail, so 2 are worse than 1.
         #[setting(220, "controllers", Cluster, number(1, Limits::MAX_CONTROLLERS as u64))]

@@ -3,8 +3,8 @@
 //! **Invariant:** a view changes nothing. Code that draws the world holds `&World`.
 
 use crate::base::{
-    BrokerId, GroupId, InstanceId, KeyId, LeaderEpoch, MemberId, Micros, NodeId, NodeSet, Offset, PartitionId,
-    QuorumEpoch, ValueId,
+    BrokerId, BrokerIds, GroupId, InstanceId, KeyId, LeaderEpoch, MemberId, Micros, NodeId, NodeSet, Offset,
+    PartitionId, QuorumEpoch, ValueId,
 };
 use crate::wire::QuorumRole;
 
@@ -17,6 +17,8 @@ pub struct View {
     pub partitions: Vec<PartitionView>,
     /// The brokers, ascending.
     pub brokers: Vec<BrokerView>,
+    /// Their ids, for texts.
+    pub broker_ids: BrokerIds,
     /// The replicas, by partition and then in the order of assignment.
     pub replicas: Vec<ReplicaView>,
     /// The controllers, ascending.

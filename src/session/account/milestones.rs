@@ -2,8 +2,8 @@
 
 use crate::session::history::Mark;
 use crate::why::Words;
-use partitura_engine::base::{Dictionary, TopicId};
-use partitura_engine::trace::{CommandFact, Event, Fact, MarkKind, Names, Value, fill};
+use partitura_engine::base::TopicId;
+use partitura_engine::trace::{CommandFact, Event, Fact, MarkKind, Value, fill};
 use partitura_engine::world::Command;
 use std::collections::VecDeque;
 
@@ -51,7 +51,7 @@ pub fn mark_of(event: &Event, words: &Words, yours: bool) -> Option<Mark> {
     let (kind, label) = match event.fact {
         // The user's own action, which causes this command, already has a mark.
         Fact::Commanded(CommandFact::HoldScript | CommandFact::For { .. }) => return None,
-        Fact::Commanded(command) => of_command(command, yours),
+        Fact::Commanded(command) => of_command(command, yours, words),
         fact => {
             let (kind, label) = fact.mark().filter(|_| is_of_rows(&fact, words.topic))?;
             let label = fill(label, words, &mut |name| match name {
@@ -69,8 +69,8 @@ pub fn mark_of(event: &Event, words: &Words, yours: bool) -> Option<Mark> {
     })
 }
 
-fn of_command(command: CommandFact, yours: bool) -> (MarkKind, String) {
-    let label = command_words_of(command);
+fn of_command(command: CommandFact, yours: bool, words: &Words) -> (MarkKind, String) {
+    let label = command_words_of(command, words);
     match (command.is_fault(), yours) {
         (true, true) => (MarkKind::Fault, format!("you {label}")),
         (true, false) => (MarkKind::Fault, label),
@@ -81,26 +81,21 @@ fn of_command(command: CommandFact, yours: bool) -> (MarkKind, String) {
 
 /// A short text for an executed command.
 #[must_use]
-pub fn command_words_of(command: CommandFact) -> String {
-    // The texts of marks contain no keys and no topics.
-    let names = Names {
-        dictionary: &Dictionary::default(),
-        topics: &[],
-    };
-    command.text(|texts| texts.mark, &Words { names, topic: None })
+pub fn command_words_of(command: CommandFact, words: &Words) -> String {
+    command.text(|texts| texts.mark, words)
 }
 
 /// A short text for a command that has not been executed yet.
 #[must_use]
-pub fn command_words(command: &Command) -> String {
-    command_words_of(command.split().1.fact())
+pub fn command_words(command: &Command, words: &Words) -> String {
+    command_words_of(command.split().1.fact(), words)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::base::{BrokerId, NodeId, PartitionId};
-    use partitura_engine::trace::{Election, ProcessFault};
+    use partitura_engine::base::{BrokerId, BrokerIds, Dictionary, NodeId, PartitionId};
+    use partitura_engine::trace::{Election, Names, ProcessFault};
 
     const TOPIC: Option<TopicId> = Some(TopicId(1));
 
@@ -119,6 +114,7 @@ mod tests {
         let names = Names {
             dictionary: &dictionary,
             topics: &[],
+            brokers: BrokerIds::PLAIN,
         };
         super::mark_of(event, &Words { names, topic }, yours)
     }
@@ -174,7 +170,16 @@ mod tests {
 
     #[test]
     fn an_unregistered_broker_has_the_same_label_as_on_the_rest_of_the_page() {
-        assert_eq!(command_words(&Command::Unregister(BrokerId(3))), "unregister broker 3");
+        let names = Names {
+            dictionary: &Dictionary::default(),
+            topics: &[],
+            brokers: BrokerIds::PLAIN,
+        };
+        let words = Words { names, topic: None };
+        assert_eq!(
+            command_words(&Command::Unregister(BrokerId(3)), &words),
+            "unregister broker 3"
+        );
     }
 
     #[test]

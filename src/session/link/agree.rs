@@ -4,7 +4,7 @@ use super::LinkProblem;
 use super::read::Chosen;
 use crate::session::plan::unscoped;
 use partitura_engine::base::sort_short_by_key;
-use partitura_engine::scenario::{Scenario, ScopedSetting, Setting, apply_all, validate};
+use partitura_engine::scenario::{Scenario, ScopedSetting, apply_all, validate};
 
 type Settings = Vec<(ScopedSetting, String)>;
 

@@ -3,11 +3,12 @@
 use super::{Link, LinkProblem, Versus, agree, packing, versus};
 use crate::session::room::Room;
 use crate::session::{Action, Plan, RecordName};
-use partitura_engine::base::{Micros, sort_short_by_key};
+use partitura_engine::base::{BrokerIds, Micros, sort_short_by_key};
 use partitura_engine::scenario::{
-    BUILT_IN, Scenario, ScopedSetting, Setting, check_command, check_nodes, did_you_mean, parse_action, parse_seconds,
+    BUILT_IN, Scenario, ScopedSetting, Setting, check_command, check_nodes, did_you_mean, parse_action,
+    parse_action_for, parse_seconds,
 };
-use partitura_engine::world::{Command, Setup};
+use partitura_engine::world::{Command, Limits, Setup};
 use partitura_keys::KeyEncoding;
 use percent_encoding::percent_decode_str;
 use std::rc::Rc;
@@ -56,6 +57,7 @@ struct Reader {
     chosen: Vec<Chosen>,
     wanted: Vec<LinkAction>,
     seen: Vec<String>,
+    ids: BrokerIds,
     /// The seed, if the link contains one. Otherwise the scenario's seed applies.
     seed: Option<u64>,
     /// The changes of the right run, if the link has a right run.
@@ -84,6 +86,7 @@ pub(super) fn read(fragment: &str) -> (Link, Vec<LinkProblem>) {
         chosen: Vec::new(),
         wanted: Vec::new(),
         seen: Vec::new(),
+        ids: BrokerIds::default(),
         seed: None,
         right: None,
         record: String::new(),
@@ -166,6 +169,11 @@ impl Reader {
     }
 
     fn parts(&mut self, parts: &str, first: usize) {
+        // Actions need the ids, and may come first.
+        let ids = parts
+            .rsplit(';')
+            .find_map(|part| decoded(part.strip_prefix("broker.ids=")?).ok());
+        self.ids = super::broker_ids(&ids.unwrap_or_default());
         for (text, number) in parts.split(';').zip(first..) {
             let part = Part { number, text };
             if let Err(message) = self.part(part) {
@@ -183,7 +191,7 @@ impl Reader {
             return self.right_part(name, value, part);
         }
         if let Some(at) = name.strip_prefix('@') {
-            return act(&mut self.wanted, at, value, part);
+            return act(&mut self.wanted, at, value, &self.ids, part);
         }
         let value = decoded(value)?;
         match name {
@@ -246,7 +254,7 @@ impl Reader {
     fn right_part(&mut self, name: &str, value: &str, part: Part) -> Result<(), String> {
         let right = self.right.get_or_insert_default();
         if let Some(at) = name.strip_prefix('@') {
-            return act(&mut right.wanted, at, value, part);
+            return act(&mut right.wanted, at, value, &self.ids, part);
         }
         let value = decoded(value)?;
         match name {
@@ -381,7 +389,7 @@ fn choose(chosen: &mut Vec<Chosen>, name: &str, value: &str, part: Part) -> Resu
 }
 
 /// Adds an action.
-fn act(wanted: &mut Vec<LinkAction>, at: &str, action: &str, part: Part) -> Result<(), String> {
+fn act(wanted: &mut Vec<LinkAction>, at: &str, action: &str, ids: &BrokerIds, part: Part) -> Result<(), String> {
     if wanted.len() == Plan::MOST_ACTIONS {
         return Err(format!(
             "a run can hold at most {} actions; this one is left out",
@@ -389,7 +397,7 @@ fn act(wanted: &mut Vec<LinkAction>, at: &str, action: &str, part: Part) -> Resu
         ));
     }
     let at_us = moment(at)?;
-    let command = command(action)?;
+    let command = command(action, ids)?;
     check_command(&command).map_err(|problem| problem.message)?;
     wanted.push(LinkAction {
         action: Action { at_us, command },
@@ -421,18 +429,18 @@ fn moment(seconds: &str) -> Result<Micros, String> {
 }
 
 /// `rate:500`, `crash:b3`, `send:match-7:Goal`, `send:Goal`, `send-to:3:match-7:Goal`.
-fn command(action: &str) -> Result<Command, String> {
+fn command(action: &str, ids: &BrokerIds) -> Result<Command, String> {
     if let Some((name, rest)) = action.split_once('/')
         && !name.contains(':')
         && (rest.starts_with("send:") || rest.starts_with("send-to:"))
     {
-        return Ok(command(rest)?.given_to(name));
+        return Ok(command(rest, ids)?.given_to(name));
     }
     if let Some(sent) = action.strip_prefix("send:") {
         return record(sent, None);
     }
     let Some((partition, sent)) = action.strip_prefix("send-to:").and_then(|rest| rest.split_once(':')) else {
-        return parse_action(&decoded(action)?);
+        return parse_action_for(&decoded(action)?, ids, Limits::MAX_BROKERS);
     };
     // Keys and texts may contain colons. The usual parser reads the partition number.
     match parse_action(&format!("send-to:{partition}:-"))? {

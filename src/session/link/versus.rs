@@ -4,7 +4,7 @@ use super::Link;
 use crate::session::plan::unscoped;
 use crate::session::{Action, Plan};
 use partitura_engine::base::sort_short_by_key;
-use partitura_engine::scenario::{Scenario, ScopedSetting, Setting};
+use partitura_engine::scenario::{Scenario, ScopedSetting};
 use std::rc::Rc;
 
 /// The differences of the right run.

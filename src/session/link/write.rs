@@ -1,8 +1,8 @@
 //! Writes a run as the text of a link.
 
 use super::{Action, Link, Room, Versus, versus};
-use partitura_engine::base::Micros;
-use partitura_engine::scenario::write_action;
+use partitura_engine::base::{BrokerIds, Micros};
+use partitura_engine::scenario::write_action_for;
 use partitura_engine::world::Command;
 use partitura_keys::KeyEncoding;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -56,16 +56,21 @@ pub(super) fn parts(link: &Link) -> String {
             let _ = write!(text, ";room.as={}", link.room_as.name());
         }
     }
-    actions(&mut text, "", &link.actions);
+    actions(&mut text, "", link, &link.actions);
     if let Some(versus) = &link.versus {
         right(&mut text, link, versus);
     }
     protect_end(text)
 }
 
-fn actions(text: &mut String, side: &str, actions: &[Action]) {
+fn actions(text: &mut String, side: &str, link: &Link, actions: &[Action]) {
+    let chosen = link
+        .settings
+        .iter()
+        .find(|(scoped, _)| scoped.setting.name == "broker.ids");
+    let ids = &super::broker_ids(chosen.map_or("", |(_, ids)| ids));
     for Action { at_us, command } in actions {
-        let _ = write!(text, ";{side}@{}={}", seconds(*at_us), action(command));
+        let _ = write!(text, ";{side}@{}={}", seconds(*at_us), action(command, ids));
     }
 }
 
@@ -79,10 +84,10 @@ fn right(text: &mut String, link: &Link, versus: &Versus) {
         let _ = write!(text, ";vs.{}={}", setting, encoded(value, VALUE));
     }
     match versus::added(&link.actions, &versus.actions) {
-        Some(more) => actions(text, "vs.", &more),
+        Some(more) => actions(text, "vs.", link, &more),
         None => {
             text.push_str(";vs.actions=own");
-            actions(text, "vs.", &versus.actions);
+            actions(text, "vs.", link, &versus.actions);
         }
     }
     if text.len() == start {
@@ -90,9 +95,9 @@ fn right(text: &mut String, link: &Link, versus: &Versus) {
     }
 }
 
-fn action(command: &Command) -> String {
+fn action(command: &Command, ids: &BrokerIds) -> String {
     match command {
-        Command::For { name, command } => format!("{name}/{}", action(command)),
+        Command::For { name, command } => format!("{name}/{}", action(command, ids)),
         Command::Send { key, value, partition } => {
             let mut text = String::from("send");
             if let Some(partition) = partition {
@@ -104,7 +109,7 @@ fn action(command: &Command) -> String {
             }
             text
         }
-        _ => encoded(&write_action(command).unwrap_or_default(), VALUE),
+        _ => encoded(&write_action_for(command, ids).unwrap_or_default(), VALUE),
     }
 }
 

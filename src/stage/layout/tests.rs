@@ -108,6 +108,11 @@ fn the_rules_hold_on(day: Day) {
                 }
             }
         }
+        for (partitions, brokers, consumers) in [(128, 12, 64), (128, 3, 3), (4, 12, 3), (4, 3, 64)] {
+            let layout = on(day, partitions, brokers, consumers, 3, size);
+            let case = format!("{day:?}: {partitions} × {brokers}, {consumers} consumers, {size:?}");
+            RULES.iter().for_each(|rule| rule(&layout, &case));
+        }
     }
 }
 
@@ -358,7 +363,7 @@ fn everything_that_is_there_can_be_pointed_at(layout: &Layout, case: &str) {
             .unwrap_or_else(|| panic!("{case}: no {target:?}"));
         assert!(canvas.contains(&rect), "{case}: {target:?} at {rect:?}");
     }
-    assert_eq!(layout.highlight(Target::Partition(99)), None);
+    assert_eq!(layout.highlight(Target::Partition(128)), None);
 }
 
 fn more_room_never_leaves_less_to_see(layout: &Layout, case: &str) {

@@ -1,7 +1,7 @@
 //! Tests that every action is read as it is written, and that invalid ones are reported.
 
 use super::*;
-use crate::base::Dictionary;
+use crate::base::{BrokerIds, Dictionary};
 use crate::scenario::{check_command, check_nodes};
 use crate::trace::{CommandTexts, Fact, Names, Trace};
 use crate::world::Setup;
@@ -77,7 +77,11 @@ fn every_form_is_read_as_it_is_written() {
 #[test]
 fn texts_only_use_values_of_their_command() {
     let (dictionary, topics) = (&Dictionary::default(), &[]);
-    let names = Names { dictionary, topics };
+    let names = Names {
+        dictionary,
+        topics,
+        brokers: BrokerIds::PLAIN,
+    };
     for (text, command) in commands() {
         let which: [fn(&CommandTexts) -> &'static str; 3] =
             [|texts| texts.trace, |texts| texts.page, |texts| texts.mark];
@@ -182,7 +186,7 @@ fn numbers_out_of_range_are_reported() {
         wrong("send-to:128:k:v"),
         "send-to must name a partition of 0 to 127, not 128"
     );
-    assert_eq!(wrong("reassign:0:1,2,1"), "reassign names b1 twice");
+    assert_eq!(wrong("reassign:0:1,2,1"), "reassign names a broker twice");
     assert_eq!(wrong("reassign:0:0"), "b0 is none of b1 to b12");
     assert!(parse_action("min.insync.replicas:13").unwrap_err().contains("1 to 12"));
 }

@@ -196,8 +196,8 @@ measures! { |s|
         UnderMinIsrPartitionCount" = s.partitions(|row| row.under_min_isr.into());
     offline (RunOrPartition) "partitions without a leader: OfflinePartitionsCount"
         = s.partitions(|row| row.offline.into());
-    leader (Partition, Broker) "number of the broker that leads; 0 for none"
-        = s.partition().and_then(|row| row.leader).map(|leader| u64::from(leader.0));
+    leader (Partition, Broker) "id of the broker that leads; 0 for none"
+        = s.partition().and_then(|row| row.leader).map(|leader| u64::from(s.view().broker_ids.of(leader)));
     leader_epoch (Partition) "the partition's leader epoch" = s.partition().map(|row| u64::from(row.leader_epoch));
     leaders_spread (Run) "difference in led partitions between the busiest and the idlest broker" = {
         let leads = || s.view().brokers.iter().map(|broker| u64::from(broker.leads));

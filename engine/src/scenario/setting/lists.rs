@@ -1,8 +1,8 @@
-//! Settings that list topics or groups.
+//! Settings that list brokers, topics or groups.
 
 use super::forms::{Written, are_distinct, each, lines, list};
 use super::kind::{Field, Value, is_group_name, is_legal_name, wrong};
-use crate::base::Micros;
+use crate::base::{BrokerIds, Micros};
 use crate::scenario::decimal;
 use crate::share::ShareGroupSetup;
 use crate::world::{GroupSetup, Limits, TopicSetup};
@@ -11,6 +11,21 @@ use std::sync::Arc;
 /// Maximum processing time: one hour, as for `processing.ms`.
 const MAX_PROCESSING_US: u64 = 3_600_000_000;
 const PROCESSING: &str = "processing.ms";
+
+impl Written for BrokerIds {
+    const ALLOWED: &'static str = "at most 12 ascending numbers with commas between, as 0,1,2 or 11,12,16";
+
+    fn read(text: &str) -> Result<Self, String> {
+        let id = |text| u32::try_from(i32::try_from(decimal::parse(text, 0).ok()?).ok()?).ok();
+        let ids: Option<Vec<u32>> = lines(text).map(id).collect();
+        let fits = |ids: &Vec<u32>| ids.len() <= Limits::MAX_BROKERS.into() && ids.is_sorted_by(|a, b| a < b);
+        ids.filter(fits).map(Self).ok_or_else(|| wrong(Self::ALLOWED, text))
+    }
+
+    fn write(&self) -> String {
+        self.0.write()
+    }
+}
 
 /// Names of topics.
 impl Written for Vec<Arc<str>> {

@@ -1,10 +1,10 @@
 //! Checks the limits of commands, and the existence of their nodes.
 
 use super::{SetupProblem, find_named, problem};
-use crate::base::{BrokerId, NodeId, NodeSet};
-use crate::scenario::action::write_action;
+use crate::base::{BrokerIds, NodeId, NodeSet};
 use crate::scenario::decimal::{self, grouped};
 use crate::scenario::setting::{self, Setting};
+use crate::scenario::write_action_for;
 use crate::trace::ProcessFault;
 use crate::work_queue::WorkQueueConfig;
 use crate::world::{Command, Limits, Scope, Setup};
@@ -29,7 +29,7 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
             return wrong(format!("this action is not for one topic or group: leave out {shown}/"));
         }
     }
-    no_higher_than(command, "is none of", |node| match node {
+    no_higher_than(command, "is none of", BrokerIds::PLAIN, |node| match node {
         NodeId::User | NodeId::Queue => 0,
         NodeId::Worker(_) => WorkQueueConfig::MAX_WORKERS,
         NodeId::ShareConsumer(_) => Limits::MAX_SHARE_CONSUMERS,
@@ -77,9 +77,8 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
             return wrong("cut and impair need at least one node on each side".to_owned());
         }
         Command::Reassign { replicas, .. } => {
-            let twice = |(place, broker): (usize, &BrokerId)| replicas[..place].contains(broker).then_some(*broker);
-            if let Some(broker) = replicas.iter().enumerate().find_map(twice) {
-                return wrong(format!("reassign names {broker} twice"));
+            if (1..replicas.len()).any(|place| replicas[..place].contains(&replicas[place])) {
+                return wrong("reassign names a broker twice".to_owned());
             }
             if replicas.is_empty() {
                 return wrong("reassign names no broker".to_owned());
@@ -125,25 +124,30 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
         NodeId::Producer(_) => setup.producer_count(),
         NodeId::Consumer(_) | NodeId::Relay(_) => u8::MAX,
     };
-    no_higher_than(command, "", have)
+    no_higher_than(command, "", &setup.broker_ids, have)
 }
 
 /// Checks whether all nodes of the command have a number from 1 to `have`. If `is_none_of` is empty, the message names
 /// the command.
-fn no_higher_than(command: &Command, is_none_of: &str, have: impl Fn(NodeId) -> u8) -> Result<(), SetupProblem> {
+fn no_higher_than(
+    command: &Command,
+    is_none_of: &str,
+    ids: &BrokerIds,
+    have: impl Fn(NodeId) -> u8,
+) -> Result<(), SetupProblem> {
     let arguments = command.form().map_or(Vec::new(), |(_, arguments)| arguments);
     let Some(node) = arguments.iter().find_map(|(_, value)| value.missing(&have)) else {
         return Ok(());
     };
-    let (first, last) = (numbered(node, 1), numbered(node, have(node)));
+    let (first, last) = (ids.node(numbered(node, 1)), ids.node(numbered(node, have(node))));
     let range = if first == last {
-        first.to_string()
+        first
     } else {
         format!("{first} to {last}")
     };
     let message = if is_none_of.is_empty() {
-        let action = write_action(command).unwrap_or_default();
-        format!("{action}: there is no {node}, only {range}")
+        let action = write_action_for(command, ids).unwrap_or_default();
+        format!("{action}: there is no {}, only {range}", ids.node(node))
     } else {
         format!("{node} {is_none_of} {range}")
     };

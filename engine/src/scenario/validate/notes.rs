@@ -15,6 +15,12 @@ pub fn notes(setup: &Setup) -> Vec<String> {
     );
     notes.extend(offsets_without_brokers(setup));
     notes.extend(rare_heartbeats(setup));
+    let (ids, brokers) = (setup.broker_ids.0.len(), setup.brokers);
+    if ids > brokers.into() {
+        notes.push(format!(
+            "broker.ids has {ids} ids, but brokers is {brokers}: the last ids are not used"
+        ));
+    }
     notes.extend(RANGES.iter().filter_map(|range| range.note(setup)));
     notes
 }

@@ -1,0 +1,47 @@
+//! The ids by which people know the brokers.
+
+use super::{BrokerId, NodeId};
+
+/// The `node.id` of each broker, ascending. Brokers beyond the list count on from its last id, or from 1.
+///
+/// The engine knows a broker by its place ([`BrokerId`]), so that a set of brokers fits into two bytes of an event.
+/// Places have the order of the ids, so the ids change no run. Whatever a person reads or writes has the id.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct BrokerIds(pub Vec<u32>);
+
+impl BrokerIds {
+    /// 1, 2, 3 and so on.
+    pub const PLAIN: &Self = &Self(Vec::new());
+
+    /// The `node.id` of a broker.
+    pub fn of(&self, broker: BrokerId) -> u32 {
+        let listed = usize::from(broker.0).min(self.0.len());
+        let last = self.0[..listed].last().copied().unwrap_or(0);
+        last + u32::from(broker.0) - listed as u32
+    }
+
+    /// The broker with that id, among the first `brokers`.
+    ///
+    /// # Errors
+    ///
+    /// Returns a message with the ids that there are.
+    pub fn find(&self, id: u32, brokers: u8) -> Result<BrokerId, String> {
+        let mut all = (1..=brokers).map(BrokerId);
+        let found = all.clone().find(|broker| self.of(*broker) == id);
+        found.ok_or_else(|| format!("there is no broker {id}, only {}", self.list(&mut all)))
+    }
+
+    /// Brokers as Kafka's tools list them: `[3,1]`.
+    pub fn list(&self, brokers: &mut dyn Iterator<Item = BrokerId>) -> String {
+        let ids: Vec<String> = brokers.map(|broker| self.of(broker).to_string()).collect();
+        format!("[{}]", ids.join(","))
+    }
+
+    /// A node as traces and actions name it: `b101`, `c2`.
+    pub fn node(&self, node: NodeId) -> String {
+        match node {
+            NodeId::Broker(place) => format!("b{}", self.of(BrokerId(place))),
+            _ => node.to_string(),
+        }
+    }
+}
