@@ -4,7 +4,7 @@ use super::share::Sharing;
 use super::{Broker, Connections, Fetcher, Proposals, Purgatory, Quotas};
 use crate::base::ShortMap;
 use crate::broker::producer_ids::ProducerIds;
-use crate::coordinator::GroupCoordinator;
+use crate::coordinator::Coordinator;
 use crate::node::{Alarm, Ctx, Timer};
 use std::sync::Arc;
 
@@ -69,7 +69,7 @@ impl Broker {
         self.quotas = Quotas::default();
         self.throttle_alarm = Alarm::default();
         self.controller = self.controller.restarted(clean);
-        self.coordinator = GroupCoordinator::new(self.config.groups.clone());
+        self.coordinator = Coordinator::new(self.config.groups.clone(), self.config.sharing.clone());
         self.sharing = Sharing::default();
         self.appended.clear();
         self.isr_check = Alarm::default();

@@ -3,6 +3,7 @@
 use super::Broker;
 use super::replica::{Change, Replica};
 use crate::base::{BrokerSet, EventId, PartitionId, ShortMap};
+use crate::coordinator::CoordinatorEvent;
 use crate::node::Ctx;
 use crate::trace::Fact;
 use crate::wire::{MetadataEntry, MetadataRecord, PartitionState};
@@ -99,7 +100,7 @@ impl Broker {
                 ctx.record_as_cause(Fact::BecameLeader { partition, epoch });
                 self.unfollow(partition);
                 if !was_leader {
-                    self.on_coordinator_change(partition, true, ctx);
+                    self.load_coordinator(partition, ctx);
                 }
             }
             Change::BecameFollower => {
@@ -134,8 +135,7 @@ impl Broker {
     fn release_waiting(&mut self, partition: PartitionId, lost_leadership: bool, ctx: &mut Ctx) {
         if lost_leadership {
             self.complete_produces(partition, ctx);
-            self.on_coordinator_change(partition, false, ctx);
-            self.forget_share_groups();
+            self.coordinate(CoordinatorEvent::Resigned(partition), ctx);
         }
         self.complete_fetches(partition, ctx);
     }

@@ -22,10 +22,10 @@ mod alter_partition;
 mod config;
 mod connections;
 mod controller_link;
+mod coordinator;
 mod disk;
 mod fetch;
 mod fetcher;
-mod groups;
 mod high_watermark;
 mod isr;
 mod lifecycle;
@@ -48,7 +48,7 @@ pub use replica::{Change, Readable, Replica, Surroundings, Truncation};
 use crate::base::{
     BrokerEpoch, BrokerId, ErrorCode, EventId, Micros, NodeId, PartitionId, PartitionMap, ShortMap, TopicId,
 };
-use crate::coordinator::GroupCoordinator;
+use crate::coordinator::{Coordinator, CoordinatorEvent};
 use crate::node::{Alarm, Ctx, Input, NodeCommand, ReplyTo, Timer};
 use crate::wire::{Channel, Message, MetadataImage, Request, RequestBody, Response, ResponseBody};
 use alter_partition::Proposals;
@@ -72,7 +72,7 @@ pub struct Broker {
     purgatory: Purgatory,
     fetchers: ShortMap<BrokerId, Fetcher>,
     controller: ControllerLink,
-    coordinator: GroupCoordinator,
+    coordinator: Coordinator,
     sharing: share::Sharing,
     proposals: Proposals,
     producer_ids: ProducerIds,
@@ -114,7 +114,7 @@ impl Broker {
             purgatory: Purgatory::default(),
             fetchers: ShortMap::new(),
             controller: ControllerLink::new(controllers, rack),
-            coordinator: GroupCoordinator::new(config.groups.clone()),
+            coordinator: Coordinator::new(config.groups.clone(), config.sharing.clone()),
             sharing: share::Sharing::default(),
             proposals: Proposals::default(),
             producer_ids: ProducerIds::default(),
@@ -166,8 +166,11 @@ impl Broker {
             Input::Timer(Timer::HighWatermarkCheckpoint) => self.on_checkpoint_timer(ctx),
             Input::Timer(Timer::ParkedShareFetch) => self.on_share_fetch_timeout(ctx),
             Input::Timer(Timer::ShareLocks) => self.on_share_locks(ctx),
-            Input::Timer(Timer::ShareSession) => self.on_share_session(ctx),
-            Input::Timer(timer) => self.on_group_timer(timer, ctx),
+            Input::Timer(timer @ Timer::ShareSession) => self.coordinate(CoordinatorEvent::Timer(timer), ctx),
+            Input::Timer(timer) => {
+                self.coordinate(CoordinatorEvent::Timer(timer), ctx);
+                self.drain_held(ctx);
+            }
             Input::Message {
                 message: Message::Work(_),
                 ..
@@ -223,7 +226,8 @@ impl Broker {
             | RequestBody::OffsetCommit(_)
             | RequestBody::OffsetFetch(_)
             | RequestBody::ConsumerGroupHeartbeat(_)
-            | RequestBody::DeleteGroups(_) => self.group_request(to, body, ctx),
+            | RequestBody::ShareGroupHeartbeat(_)
+            | RequestBody::DeleteGroups(_) => self.coordinate(CoordinatorEvent::Request(to, body), ctx),
             // Requests for controllers.
             RequestBody::CreateTopics { .. }
             | RequestBody::BrokerRegistration(_)
@@ -236,7 +240,6 @@ impl Broker {
             | RequestBody::EndQuorumEpoch(_) => {}
             RequestBody::InitProducerId => self.init_producer_id(to, ctx),
             RequestBody::ShareFetch(fetch) => self.share_fetch(to, fetch, ctx),
-            RequestBody::ShareGroupHeartbeat(heartbeat) => self.share_heartbeat(to, &heartbeat, ctx),
         }
     }
 
@@ -305,7 +308,7 @@ impl Broker {
     /// Assigns these partitions to every member of every group, for tests of the invariants.
     #[cfg(test)]
     pub(crate) fn doctor_assignments(&mut self, partitions: &[PartitionId]) {
-        self.coordinator.doctor_assignments(partitions);
+        self.coordinator.groups.doctor_assignments(partitions);
     }
 
     /// Sets a group's committed offset, for tests of the invariants. Returns whether the group is here.
@@ -316,7 +319,7 @@ impl Broker {
         partition: PartitionId,
         offset: crate::base::Offset,
     ) -> bool {
-        self.coordinator.doctor_offset(group, partition, offset)
+        self.coordinator.groups.doctor_offset(group, partition, offset)
     }
 
     /// Unmutes throttled connections, for tests of the invariants.
@@ -360,8 +363,8 @@ impl Broker {
         &self.image
     }
 
-    /// The broker's group coordinator.
-    pub fn coordinator(&self) -> &GroupCoordinator {
+    /// The broker's coordinator.
+    pub fn coordinator(&self) -> &Coordinator {
         &self.coordinator
     }
 

@@ -3,6 +3,7 @@
 use super::purgatory::{Completion, ParkedProduce};
 use super::{Appended, Broker, Replica};
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
+use crate::coordinator::CoordinatorEvent;
 use crate::log::Batch;
 use crate::node::{Bug, Ctx, ReplyTo};
 use crate::trace::Fact;
@@ -189,7 +190,7 @@ impl Broker {
                     ErrorCode::None => Ok(()),
                     error => Err(error),
                 };
-                self.stored(token, result, ctx);
+                self.coordinate(CoordinatorEvent::Stored(token, result), ctx);
             }
         }
     }

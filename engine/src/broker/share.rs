@@ -1,14 +1,13 @@
-//! Share groups at the broker: the state of the partitions it leads, and the groups it coordinates.
+//! Share groups at the broker: the state of the partitions it leads.
 
 mod fetch;
-mod members;
 
 use crate::base::{ErrorCode, EventId, GroupId, Micros, PartitionId, ShortMap};
 use crate::node::{Alarm, ReplyTo};
-use crate::share::{ShareGroup, SharePartition};
+use crate::share::SharePartition;
 use crate::wire::{ShareConfig, ShareFetchRequest};
 
-/// The broker's share-group state. The persistent part is in `ShareStates`; members join again after a restart.
+/// The broker's share-group state. The persistent part is in `ShareStates`.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sharing {
     /// The state of led partitions, by group (`SharePartitionManager.partitionCache`).
@@ -17,9 +16,6 @@ pub(super) struct Sharing {
     parked: Vec<ParkedShareFetch>,
     parked_alarm: Alarm,
     lock_alarm: Alarm,
-    /// The groups that this broker coordinates.
-    groups: Vec<ShareGroup>,
-    session_alarm: Alarm,
 }
 
 #[derive(Debug, Clone)]
@@ -40,14 +36,10 @@ impl Sharing {
 }
 
 impl super::Broker {
-    /// Whether the broker coordinates the share group, according to its own metadata.
-    pub fn coordinates_share_group(&self, group: &str) -> bool {
-        self.coordinator_for(group) == Ok(self.id)
-    }
-
-    /// The share group, if this broker coordinates it.
-    pub fn share_group(&self, group: &str) -> Option<&ShareGroup> {
-        self.sharing.groups.iter().find(|known| **known.id() == *group)
+    /// The settings of a share group: its own, or the broker's defaults.
+    fn share_config(&self, group: &GroupId) -> &ShareConfig {
+        let own = self.image.share_groups.get(group);
+        own.map_or(&self.config.sharing, |own| own)
     }
 
     /// Applies changed settings of a share group to its next locks.
@@ -60,7 +52,7 @@ impl super::Broker {
     }
 
     pub(crate) fn delete_share_group(&mut self, group: &str) {
-        self.sharing.groups.retain(|known| **known.id() != *group);
+        self.coordinator.share_groups.delete(group);
     }
 
     /// Drops a group's cached state of one partition, or of all. The next request reads it again from `ShareStates`.

@@ -1,13 +1,13 @@
 //! A group and its classic members (`ClassicGroup`, `ClassicGroupMember`).
 
 use super::consumer_protocol::{ConsumerGroup, ConsumerGroupMember};
-use super::effect::Turn;
 use super::rebalance::JoinPhase;
+use super::runtime::Turn;
 use super::session::Session;
 use crate::base::{EventId, GroupId, InstanceId, MemberId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use crate::node::ReplyTo;
 use crate::trace::{Fact, GroupStateName};
-use crate::wire::{GroupProtocol, JoinedMember, RequestBody};
+use crate::wire::{GroupProtocol, JoinedMember};
 use std::sync::Arc;
 
 /// A group of either protocol.
@@ -16,7 +16,7 @@ pub struct Group {
     pub(super) id: GroupId,
     pub(super) number: u32,
     /// Its partition of `__consumer_offsets`.
-    pub(super) partition: u16,
+    pub(super) partition: PartitionId,
     pub(super) state: GroupStateName,
     pub(super) previous_state: GroupStateName,
     /// The event of the last state change: the cause of heartbeat errors that follow from it.
@@ -78,7 +78,7 @@ pub(super) struct PendingMember {
 }
 
 impl Group {
-    pub(super) fn new(id: GroupId, number: u32, partition: u16) -> Self {
+    pub(super) fn new(id: GroupId, number: u32, partition: PartitionId) -> Self {
         Self {
             id,
             number,
@@ -152,18 +152,6 @@ impl Group {
     /// All committed offsets, by partition.
     pub fn offsets(&self) -> impl ExactSizeIterator<Item = (PartitionId, Offset)> {
         self.offsets.iter().map(|(partition, offset)| (*partition, *offset))
-    }
-
-    pub(super) fn on_request(&mut self, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn) {
-        match body {
-            RequestBody::JoinGroup(request) => self.join_classic(reply_to, *request, turn),
-            RequestBody::SyncGroup(request) => self.sync(reply_to, request, turn),
-            RequestBody::Heartbeat(request) => self.heartbeat(reply_to, &request, turn),
-            RequestBody::LeaveGroup(request) => self.leave(reply_to, &request, turn),
-            RequestBody::OffsetCommit(request) => self.commit(reply_to, request, turn),
-            RequestBody::OffsetFetch(_) => self.fetch_offsets(reply_to, turn),
-            _ => {}
-        }
     }
 
     /// Changes the state. The change becomes the cause of later events in this turn.

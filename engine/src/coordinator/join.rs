@@ -1,7 +1,8 @@
 //! JoinGroup: entering the next generation.
 
-use super::effect::{Turn, join_error};
 use super::group::{Group, Member, PendingMember};
+use super::responses::join_error;
+use super::runtime::Turn;
 use super::session::{NEW_MEMBER_JOIN_TIMEOUT_US, Session};
 use crate::base::{ErrorCode, MemberId, Random};
 use crate::node::ReplyTo;

@@ -1,21 +1,19 @@
 //! Loading and unloading: groups move with the leadership of their partition of `__consumer_offsets`.
 
-use super::GroupCoordinator;
 use super::consumer_protocol::ConsumerGroup;
-use super::deletion::answer_late;
-use super::effect::{Effect, Turn, join_error, sync_error};
 use super::group::{Group, Member};
+use super::responses::{join_error, sync_error};
+use super::runtime::Turn;
 use super::session::Session;
 use crate::base::{ErrorCode, GroupId, Offset, PartitionId, ShortMap, Subscription};
 use crate::log::{GroupMetadata, GroupRecord};
-use crate::node::Ctx;
-use crate::trace::{Fact, GroupStateName};
+use crate::trace::GroupStateName;
 use crate::wire::GroupProtocol;
 use std::sync::Arc;
 
 /// A group as its log describes it. Later records override earlier ones.
 #[derive(Debug, Default)]
-struct Found<'a> {
+pub(super) struct Found<'a> {
     metadata: Option<&'a GroupMetadata>,
     offsets: ShortMap<PartitionId, Offset>,
     consumer_protocol: Option<Box<ConsumerGroup>>,
@@ -27,110 +25,48 @@ impl Found<'_> {
     }
 }
 
-impl GroupCoordinator {
-    /// Loads the groups of a partition of `__consumer_offsets` that this broker now leads. `log` holds all records,
-    /// committed or not (`CoordinatorLoaderImpl.doLoad` reads to the log end). Loading takes no time here, so clients
-    /// never get `COORDINATOR_LOAD_IN_PROGRESS`. A coordinator that stays the same in a new epoch does not reload
-    /// (`CoordinatorRuntime.scheduleLoadOperation`).
-    ///
-    /// `uncommitted_end` is the log end, if that is above the high watermark. Responses wait until it is committed.
-    ///
-    /// Only stored state is restored. A group in the middle of a rebalance returns to its previous generation, and its
-    /// members get `ILLEGAL_GENERATION`.
-    pub fn load<'a>(
-        &mut self,
-        partition: PartitionId,
-        log: impl Iterator<Item = &'a GroupRecord>,
-        uncommitted_end: Option<Offset>,
-        ctx: &mut Ctx,
-        effects: &mut Vec<Effect>,
-    ) {
-        if self.partitions.contains(&partition.index) {
-            return;
-        }
-        self.partitions.push(partition.index);
-        if let Some(end) = uncommitted_end {
-            self.stores.leave_unsettled(partition.index, end);
-        }
-        let mut found: ShortMap<&GroupId, Found> = ShortMap::new();
-        for record in log {
-            match record {
-                GroupRecord::Metadata(metadata) => {
-                    let found = found.or_default(&metadata.group);
-                    found.metadata = Some(metadata);
-                    found.consumer_protocol = None;
-                }
-                GroupRecord::Offset {
-                    group,
-                    partition,
-                    offset,
-                } => {
-                    found.or_default(group).offsets.insert(*partition, *offset);
-                }
-                GroupRecord::Consumer { group, record } => {
-                    let found = found.or_default(group);
-                    found.metadata = None;
-                    let consumer_protocol = found
-                        .consumer_protocol
-                        .get_or_insert_with(|| Box::new(ConsumerGroup::new(group.clone())));
-                    consumer_protocol.replay(record);
-                }
-                GroupRecord::OffsetTombstone { group, partition } => {
-                    found.or_default(group).offsets.remove(partition);
-                }
-                GroupRecord::GroupTombstone { group } => {
-                    let found = found.or_default(group);
-                    (found.metadata, found.consumer_protocol) = (None, None);
-                }
+/// The groups in a log. A group in the middle of a rebalance returns to its previous generation, and its members get
+/// `ILLEGAL_GENERATION`.
+pub(super) fn replay<'a>(log: &[&'a GroupRecord]) -> ShortMap<&'a GroupId, Found<'a>> {
+    let mut found: ShortMap<&GroupId, Found> = ShortMap::new();
+    for record in log {
+        match record {
+            GroupRecord::Metadata(metadata) => {
+                let found = found.or_default(&metadata.group);
+                found.metadata = Some(metadata);
+                found.consumer_protocol = None;
+            }
+            GroupRecord::Offset {
+                group,
+                partition,
+                offset,
+            } => {
+                found.or_default(group).offsets.insert(*partition, *offset);
+            }
+            GroupRecord::Consumer { group, record } => {
+                let found = found.or_default(group);
+                found.metadata = None;
+                let consumer_protocol = found
+                    .consumer_protocol
+                    .get_or_insert_with(|| Box::new(ConsumerGroup::new(group.clone())));
+                consumer_protocol.replay(record);
+            }
+            GroupRecord::OffsetTombstone { group, partition } => {
+                found.or_default(group).offsets.remove(partition);
+            }
+            GroupRecord::GroupTombstone { group } => {
+                let found = found.or_default(group);
+                (found.metadata, found.consumer_protocol) = (None, None);
             }
         }
-        found.retain(|_, group| group.is_there());
-        // Most of the fifty partitions have no group.
-        if found.is_empty() {
-            return;
-        }
-        let cause = ctx.cause();
-        ctx.record_as_cause(Fact::CoordinatorLoaded {
-            partition,
-            groups: u32::try_from(found.len()).unwrap_or(u32::MAX),
-        });
-        let mut turn = Turn::new(&self.config, &mut self.stores, ctx, effects);
-        for (id, found) in found {
-            self.last_group = self.last_group.wrapping_add(1);
-            let mut group = Group::new(id.clone(), self.last_group, partition.index);
-            group.restore(found, &mut turn);
-            self.groups.push(group);
-        }
-        ctx.set_cause(cause);
     }
-
-    /// Drops the groups of a partition that this broker no longer leads. Pending requests get `NOT_COORDINATOR`
-    /// (`GroupMetadataManager.onUnloaded`, `CoordinatorContext.unload`).
-    pub fn unload(&mut self, partition: PartitionId, ctx: &mut Ctx, effects: &mut Vec<Effect>) {
-        let Some(place) = self.partitions.iter().position(|index| *index == partition.index) else {
-            return;
-        };
-        self.partitions.swap_remove(place);
-        let given_up = self.stores.take_all(partition.index);
-        if given_up.is_empty() && self.groups.iter().all(|group| group.partition != partition.index) {
-            return;
-        }
-        let cause = ctx.cause();
-        ctx.record_as_cause(Fact::CoordinatorUnloaded { partition });
-        let mut turn = Turn::new(&self.config, &mut self.stores, ctx, effects);
-        for write in given_up {
-            answer_late(write.then, Err(ErrorCode::NotCoordinator), &mut turn);
-        }
-        for group in self.groups.extract_if(.., |group| group.partition == partition.index) {
-            group.dissolve(&mut turn);
-        }
-        ctx.set_cause(cause);
-    }
+    found.retain(|_, group| group.is_there());
+    found
 }
 
 impl Group {
     /// Restores the stored state (`GroupMetadataManager.replay`, `onLoaded`). Every member gets a full session timeout.
-    fn restore(&mut self, found: Found, turn: &mut Turn) {
+    pub(super) fn restore(&mut self, found: Found, turn: &mut Turn) {
         self.state_event = turn.ctx.cause();
         self.offsets = found.offsets;
         if let Some(mut consumer_protocol) = found.consumer_protocol {
@@ -178,7 +114,7 @@ impl Group {
     }
 
     /// Answers pending requests with `NOT_COORDINATOR`.
-    fn dissolve(self, turn: &mut Turn) {
+    pub(super) fn dissolve(self, turn: &mut Turn) {
         for member in self.members {
             if let Some(reply_to) = member.join {
                 turn.reply(reply_to, join_error(ErrorCode::NotCoordinator, member.id));

@@ -1,9 +1,9 @@
 //! OffsetCommit and OffsetFetch.
 
-use super::effect::{Turn, commit_answer, offsets_answer, offsets_error};
 use super::group::Group;
 use super::records::Stored;
-use super::sync::as_group_error;
+use super::responses::{commit_answer, offsets_answer};
+use super::runtime::Turn;
 use crate::base::{ErrorCode, Offset, PartitionId};
 use crate::log::GroupRecord;
 use crate::node::{Bug, ReplyTo};
@@ -39,11 +39,8 @@ impl Group {
             (record, bytes)
         };
         let records = request.offsets.iter().map(record).collect();
-        let then = Stored::Offsets {
-            reply_to: Some(reply_to),
-            offsets: request.offsets,
-        };
-        self.store(records, then, turn);
+        let response = Some((reply_to, commit_answer(ErrorCode::None)));
+        self.store(records, Stored::Offsets(request.offsets), response, turn);
     }
 
     /// `ClassicGroup.validateOffsetCommit`: only members of the current generation may commit. A removed member must
@@ -82,18 +79,6 @@ impl Group {
     /// Answers an OffsetFetch. It waits for uncommitted offsets, so that the new owner of a partition does not read
     /// records again (`requireStable`, KIP-447; `GroupCoordinatorService.fetchOffsets`).
     pub(super) fn fetch_offsets(&mut self, reply_to: ReplyTo, turn: &mut Turn) {
-        let Some(until) = turn.stores.pending_end(self.partition) else {
-            return turn.reply(reply_to, offsets_answer(self.offsets().collect()));
-        };
-        self.wait(until, Stored::Read { reply_to }, turn);
-    }
-
-    /// Answers a waiting OffsetFetch after earlier writes are committed or have timed out.
-    pub(super) fn offsets_settled(&mut self, reply_to: ReplyTo, result: Result<(), ErrorCode>, turn: &mut Turn) {
-        let answer = match result {
-            Ok(()) => offsets_answer(self.offsets().collect()),
-            Err(error) => offsets_error(as_group_error(error)),
-        };
-        turn.reply(reply_to, answer);
+        self.reply_when_committed(reply_to, offsets_answer(self.offsets().collect()), turn);
     }
 }

@@ -1,9 +1,9 @@
 //! The vote on the assignor (`ClassicGroup.selectProtocol`): each member lists the assignors that it supports, by
 //! preference.
 
-use super::effect::Turn;
 use super::group::{Group, Member};
 use super::partition_for::java_hash;
+use super::runtime::Turn;
 use crate::base::Subscription;
 use crate::trace::Fact;
 use crate::wire::GroupProtocol;

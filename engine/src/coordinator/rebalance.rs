@@ -1,8 +1,9 @@
 //! The join phase: from a membership change to the members of the next generation.
 
-use super::effect::{Turn, sync_error};
 use super::group::Group;
 use super::records::Stored;
+use super::responses::sync_error;
+use super::runtime::Turn;
 use crate::base::{ErrorCode, Micros};
 use crate::node::{Bug, Timer};
 use crate::trace::{Fact, GroupStateName};
@@ -120,7 +121,7 @@ impl Group {
         self.choose_protocol(turn);
         if self.members.is_empty() {
             self.transition(GroupStateName::Empty, turn);
-            return self.store(vec![self.metadata_record(&[])], Stored::Nothing, turn);
+            return self.store(vec![self.metadata_record(&[])], Stored::Nothing, None, turn);
         }
         self.transition(GroupStateName::CompletingRebalance, turn);
         for index in 0..self.members.len() {

@@ -2,13 +2,14 @@
 //! hold what the next coordinator needs (`load`).
 
 use super::consumer_protocol::ConsumerGroup;
-use super::effect::{Effect, Turn};
 use super::group::Group;
+use super::runtime::{Turn, Write};
 use super::static_member::Former;
-use crate::base::{Offset, PartitionId, ShortMap};
-use crate::log::{BatchBuilder, GroupMetadata, GroupRecord, MemberMetadata, Record};
+use crate::base::{Offset, PartitionId};
+use crate::log::{Batch, BatchBuilder, GroupMetadata, GroupRecord, MemberMetadata, Record};
 use crate::node::ReplyTo;
-use crate::wire::{Assignment, ConsumerGroupHeartbeatResponse};
+use crate::wire::{Assignment, ResponseBody};
+use std::sync::Arc;
 
 /// Length of a topic name; the coordinator knows topics only by id.
 const TOPIC_NAME: u32 = 10;
@@ -61,8 +62,30 @@ impl Group {
         (GroupRecord::Metadata(metadata), bytes)
     }
 
-    /// Asks the broker to store these records, each with its size. `then` happens when they are committed.
-    pub(super) fn store(&self, records: Vec<(GroupRecord, u32)>, then: Stored, turn: &mut Turn) {
+    /// Stores these records, each with its size. When they are committed, `then` happens and the response is sent.
+    pub(super) fn store(
+        &self,
+        records: Vec<(GroupRecord, u32)>,
+        then: Stored,
+        response: Option<(ReplyTo, ResponseBody)>,
+        turn: &mut Turn,
+    ) {
+        let write = Write {
+            partition: self.partition,
+            end: 0,
+            response,
+            writer: self.number,
+            then,
+        };
+        turn.write(write, (!records.is_empty()).then(|| self.batch(records, turn)));
+    }
+
+    /// Sends a response once all earlier writes are committed.
+    pub(super) fn reply_when_committed(&self, reply_to: ReplyTo, body: ResponseBody, turn: &mut Turn) {
+        self.store(Vec::new(), Stored::Read, Some((reply_to, body)), turn);
+    }
+
+    fn batch(&self, records: Vec<(GroupRecord, u32)>, turn: &Turn) -> Arc<Batch> {
         let dictionary = turn.ctx.dictionary();
         let Some(subject) = dictionary.find_key(&self.id) else {
             panic!("invariant group-ids-are-in-the-dictionary is broken by {}", self.id);
@@ -81,31 +104,7 @@ impl Group {
             batch.try_add(record, now, dictionary);
         }
         let records = records.into_iter().map(|(record, _)| record).collect();
-        let token = turn.stores.add(self.write(0, then));
-        turn.effects.push(Effect::Store {
-            token,
-            partition: self.partition,
-            batch: batch.with_group_records(records).build(turn.ctx.me(), 0, None),
-        });
-    }
-
-    /// Asks the broker to wait until the log is committed up to `until`. Then `then` happens.
-    pub(super) fn wait(&self, until: Offset, then: Stored, turn: &mut Turn) {
-        let token = turn.stores.add(self.write(until, then));
-        turn.effects.push(Effect::Await {
-            token,
-            partition: self.partition,
-            until,
-        });
-    }
-
-    fn write(&self, end: Offset, then: Stored) -> Write {
-        Write {
-            group: self.number,
-            partition: self.partition,
-            end,
-            then,
-        }
+        batch.with_group_records(records).build(turn.ctx.me(), 0, None)
     }
 }
 
@@ -130,152 +129,12 @@ pub(super) enum Stored {
     Replacement { reply_to: ReplyTo, former: Former },
     /// Nothing, because the group is empty.
     Nothing,
-    /// Apply the offsets and answer the commit. Without an reply_to the commit has been answered with a timeout; the
-    /// offsets still count, because they are in the log.
-    Offsets {
-        reply_to: Option<ReplyTo>,
-        offsets: Vec<(PartitionId, Offset)>,
-    },
-    /// Answer an OffsetFetch that waited for earlier writes. Nothing was written.
-    Read { reply_to: ReplyTo },
-    /// Answer a heartbeat that changed a consumer group. After a failure the group returns to `before`, unless another
-    /// change followed.
-    Consumer {
-        answer: Option<(ReplyTo, ConsumerGroupHeartbeatResponse)>,
-        before: Box<ConsumerGroup>,
-        revision: u64,
-    },
-    /// Answer a heartbeat that waited for earlier writes. Nothing was written.
-    ConsumerRead {
-        reply_to: ReplyTo,
-        response: ConsumerGroupHeartbeatResponse,
-    },
-    /// Answer DeleteGroups. After a failed append the group is restored.
-    Deletion { reply_to: ReplyTo, group: Box<Group> },
-}
-
-/// An uncommitted batch, or a read that waits for one.
-#[derive(Debug, Clone)]
-pub(super) struct Write {
-    pub(super) group: u32,
-    /// Partition of `__consumer_offsets`.
-    pub(super) partition: u16,
-    /// Committed when the high watermark reaches this offset.
-    pub(super) end: Offset,
-    pub(super) then: Stored,
-}
-
-impl Write {
-    fn is_late(&self) -> bool {
-        matches!(self.then, Stored::Offsets { reply_to: None, .. })
-    }
-}
-
-/// Uncommitted batches. Bounded: each connection has one request at a time, so there is at most one commit per client,
-/// one group record per unfinished rebalance, and late commits for the partitions that a group reads.
-#[derive(Debug, Clone, Default)]
-pub(super) struct Stores {
-    last: u64,
-    waiting: ShortMap<u64, Write>,
-    /// By partition: end of the log that may be uncommitted although no request waits for it. Set by loading, and by
-    /// writes that timed out.
-    unsettled: ShortMap<u16, Offset>,
-}
-
-impl Stores {
-    /// Adds a write and returns its token.
-    pub(super) fn add(&mut self, write: Write) -> u64 {
-        self.last += 1;
-        self.waiting.insert(self.last, write);
-        self.last
-    }
-
-    /// Sets the end offset of an appended batch.
-    pub(super) fn appended(&mut self, token: u64, end: Offset) {
-        if let Some(write) = self.waiting.get_mut(&token) {
-            write.end = end;
-        }
-    }
-
-    pub(super) fn take(&mut self, token: u64) -> Option<Write> {
-        self.waiting.remove(&token)
-    }
-
-    /// Marks the log up to `end` as possibly uncommitted. Responses that depend on it wait until the high watermark
-    /// reaches `end` (`CoordinatorRuntime.CoordinatorContext.waitForPendingWrites`). This includes writes that have
-    /// timed out for their clients: their events stay in Kafka's `DeferredEventQueue`.
-    pub(super) fn leave_unsettled(&mut self, partition: u16, end: Offset) {
-        let known = self.unsettled.get(&partition).copied().unwrap_or(0);
-        self.unsettled.insert(partition, end.max(known));
-    }
-
-    /// Handles a high watermark of at least `end`.
-    pub(super) fn committed(&mut self, partition: u16, end: Offset) {
-        if self.unsettled.get(&partition).is_some_and(|until| *until <= end) {
-            self.unsettled.remove(&partition);
-        }
-    }
-
-    /// End of the last write to the partition that may be uncommitted.
-    pub(super) fn pending_end(&self, partition: u16) -> Option<Offset> {
-        self.waiting
-            .values()
-            .filter(|write| {
-                write.partition == partition && !matches!(write.then, Stored::Read { .. } | Stored::ConsumerRead { .. })
-            })
-            .map(|write| write.end)
-            .chain(self.unsettled.get(&partition).copied())
-            .max()
-    }
-
-    /// Partitions with uncommitted offsets of the group.
-    pub(super) fn pending_offsets(&self, group: u32) -> impl Iterator<Item = PartitionId> {
-        let of_group = self.waiting.values().filter(move |write| write.group == group);
-        of_group
-            .flat_map(|write| match &write.then {
-                Stored::Offsets { offsets, .. } => offsets.as_slice(),
-                _ => &[],
-            })
-            .map(|(partition, _)| *partition)
-    }
-
-    /// Keeps offsets whose commit has timed out. They replace earlier late offsets of the same partitions.
-    pub(super) fn keep_late(&mut self, token: u64, write: Write) {
-        let Stored::Offsets { offsets: newer, .. } = &write.then else {
-            return;
-        };
-        for earlier in self
-            .waiting
-            .values_mut()
-            .filter(|earlier| earlier.is_late() && earlier.group == write.group)
-        {
-            if let Stored::Offsets { offsets, .. } = &mut earlier.then {
-                offsets.retain(|(partition, _)| newer.iter().all(|(other, _)| other != partition));
-            }
-        }
-        self.waiting
-            .retain(|_, earlier| !matches!(&earlier.then, Stored::Offsets { offsets, .. } if offsets.is_empty()));
-        self.waiting.insert(token, write);
-    }
-
-    /// Removes late offsets that are committed now, and returns them with their groups in log order.
-    pub(super) fn take_late(&mut self, partition: u16, committed: Offset) -> Vec<(u32, Vec<(PartitionId, Offset)>)> {
-        let due = |write: &Write| write.is_late() && write.partition == partition && write.end <= committed;
-        self.waiting
-            .extract_if(|_, write| due(write))
-            .filter_map(|(_, write)| match write.then {
-                Stored::Offsets { offsets, .. } => Some((write.group, offsets)),
-                _ => None,
-            })
-            .collect()
-    }
-
-    /// Removes all writes of a partition that this broker no longer leads.
-    pub(super) fn take_all(&mut self, partition: u16) -> Vec<Write> {
-        self.unsettled.remove(&partition);
-        self.waiting
-            .extract_if(|_, write| write.partition == partition)
-            .map(|(_, write)| write)
-            .collect()
-    }
+    /// Apply the offsets.
+    Offsets(Vec<(PartitionId, Offset)>),
+    /// Nothing was written: the response has waited for earlier writes. An OffsetFetch now gets their offsets.
+    Read,
+    /// After a failure the consumer group returns to `before`, unless another change followed.
+    Consumer { before: Box<ConsumerGroup>, revision: u64 },
+    /// After a failure the deleted group is restored.
+    Deletion(Box<Group>),
 }

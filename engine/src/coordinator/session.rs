@@ -1,7 +1,8 @@
 //! Sessions, heartbeats and LeaveGroup: how the coordinator learns that a member is alive or gone.
 
-use super::effect::{Turn, join_error};
 use super::group::{Group, Member};
+use super::responses::join_error;
+use super::runtime::Turn;
 use crate::base::{ErrorCode, Micros};
 use crate::node::{Alarm, Ctx, ReplyTo, Timer};
 use crate::trace::{Fact, GroupStateName};

@@ -1,12 +1,12 @@
 //! Static members (KIP-345): a process with a `group.instance.id` stays the same member after a restart, with a new
 //! member id. If it returns before its session expires, no rebalance is needed.
 
-use super::effect::{Turn, join_error, sync_error};
 use super::group::{Group, Member};
 use super::join::member_id;
 use super::records::Stored;
+use super::responses::{as_group_error, join_error, sync_error};
+use super::runtime::Turn;
 use super::session::Session;
-use super::sync::as_group_error;
 use crate::base::{ErrorCode, InstanceId, MemberId, Micros};
 use crate::node::ReplyTo;
 use crate::trace::{Fact, GroupStateName};
@@ -127,7 +127,7 @@ impl Group {
             })
             .collect();
         let record = self.metadata_record(&assignments);
-        self.store(vec![record], Stored::Replacement { reply_to, former }, turn);
+        self.store(vec![record], Stored::Replacement { reply_to, former }, None, turn);
     }
 
     /// Answers after the record with the new member id is committed. A failure restores the old id.

@@ -1,8 +1,9 @@
 //! SyncGroup: the leader sends the assignment, and the other members wait for it.
 
-use super::effect::{Turn, sync_error};
 use super::group::Group;
 use super::records::Stored;
+use super::responses::{as_group_error, sync_error};
+use super::runtime::Turn;
 use crate::base::{ErrorCode, PartitionId};
 use crate::node::ReplyTo;
 use crate::trace::GroupStateName;
@@ -54,7 +55,7 @@ impl Group {
             generation: self.generation,
             assignments,
         };
-        self.store(vec![record], then, turn);
+        self.store(vec![record], then, None, turn);
     }
 
     /// Sends the assignment to the members once it is committed, or rebalances after a failure. Ignored if the group is
@@ -101,16 +102,4 @@ fn assigned(partitions: Arc<[PartitionId]>) -> ResponseBody {
         error: ErrorCode::None,
         partitions,
     })
-}
-
-/// The client's error when a write to `__consumer_offsets` fails (`CoordinatorOperationExceptionHelper`). The client
-/// then retries or looks up the coordinator again.
-pub(super) fn as_group_error(error: ErrorCode) -> ErrorCode {
-    match error {
-        ErrorCode::UnknownTopicOrPartition | ErrorCode::NotEnoughReplicas | ErrorCode::RequestTimedOut => {
-            ErrorCode::CoordinatorNotAvailable
-        }
-        ErrorCode::NotLeaderOrFollower => ErrorCode::NotCoordinator,
-        other => other,
-    }
 }

@@ -2,7 +2,7 @@
 //! one of them at a time, and tracks which records are acquired, finished or available again.
 //!
 //! [`SharePartition`] is this state of one partition (`SharePartition.java`). [`ShareGroup`] is the membership at
-//! the group coordinator (`ShareGroup.java`). The broker (`broker/share`) passes requests to both, and
+//! the group coordinator (`ShareGroup.java`). `broker/share` and `coordinator/share_shard` pass requests to them, and
 //! `consumer/share` is the client.
 //!
 //! **Invariant:** neither reads a log or sends messages.

@@ -137,8 +137,8 @@ impl Focus<'_> {
             .brokers
             .iter()
             .map(|(broker, _)| broker)
-            .find(|broker| self.is_there(broker.id().into()) && broker.coordinates_share_group(name));
-        let group = coordinator.and_then(|broker| broker.share_group(name));
+            .find(|broker| self.is_there(broker.id().into()) && broker.coordinates(name));
+        let group = coordinator.and_then(|broker| broker.coordinator().share_group(name));
         let members = consumers.filter_map(|place| {
             let (consumer, _) = self.nodes.share_consumers.get(place)?;
             let node = NodeId::ShareConsumer(u8::try_from(place + 1).ok()?);

@@ -91,9 +91,8 @@ impl World {
     #[must_use]
     pub fn describe_share_group(&self, group: &str) -> Option<ShareGroupDescription> {
         let mut brokers = self.nodes.brokers.iter().map(|(broker, _)| broker);
-        let coordinator =
-            brokers.find(|broker| self.is_there(broker.id().into()) && broker.coordinates_share_group(group))?;
-        let known = coordinator.share_group(group)?;
+        let coordinator = brokers.find(|broker| self.is_there(broker.id().into()) && broker.coordinates(group))?;
+        let known = coordinator.coordinator().share_group(group)?;
         let partitions = |assigned: &[PartitionId]| assigned.iter().map(|id| id.index).collect();
         let members = known.members().iter();
         Some(ShareGroupDescription {

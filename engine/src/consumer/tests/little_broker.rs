@@ -2,7 +2,8 @@
 
 use super::little_world::{Due, LATENCY, LittleWorld};
 use crate::base::{BrokerId, ErrorCode, LeaderEpoch, NodeId, PartitionId};
-use crate::coordinator::{Effect, GroupCoordinator, GroupCoordinatorConfig};
+use crate::coordinator::tests::desk::{coordinator, image_with};
+use crate::coordinator::{CoordinatorEvent, Effect, GroupCoordinatorConfig};
 use crate::log::EpochEnd;
 use crate::log::Log;
 use crate::node::{Ctx, Outbox, ReplyTo};
@@ -11,8 +12,6 @@ use crate::wire::{
     OffsetSpec, PartitionState, ProducedPartition, Request, RequestBody, Response, ResponseBody,
 };
 use std::sync::Arc;
-
-type Act = Box<dyn FnOnce(&mut GroupCoordinator, &mut Ctx, &mut Vec<Effect>)>;
 
 impl LittleWorld {
     /// Answers a request for a broker. With `park`, a fetch that finds no records waits.
@@ -72,12 +71,14 @@ impl LittleWorld {
                     connection: 0,
                     correlation,
                 };
-                let is_coordinator = broker == self.coordinating;
-                return self.coordinate(Box::new(move |coordinator, ctx, effects| {
-                    let mut other = GroupCoordinator::new(GroupCoordinatorConfig::default());
-                    let asked = if is_coordinator { coordinator } else { &mut other };
-                    asked.on_request(asker, request.body, ctx, effects);
-                }));
+                let event = CoordinatorEvent::Request(asker, request.body);
+                if broker == self.coordinating {
+                    return self.coordinate(event);
+                }
+                let own = std::mem::replace(&mut self.coordinator, coordinator(GroupCoordinatorConfig::default()));
+                self.coordinate(event);
+                self.coordinator = own;
+                return;
             }
         };
         self.respond(
@@ -147,8 +148,8 @@ impl LittleWorld {
         self.later(LATENCY, Due::ToConsumer(id, from.into(), Message::Response(response)));
     }
 
-    pub(super) fn coordinate(&mut self, act: Act) {
-        let (mut outbox, mut effects) = (Outbox::default(), Vec::new());
+    pub(super) fn coordinate(&mut self, event: CoordinatorEvent) {
+        let mut outbox = Outbox::default();
         let mut ctx = Ctx {
             now: self.now,
             me: self.coordinating.into(),
@@ -163,7 +164,7 @@ impl LittleWorld {
             record_limit: u64::MAX,
             bug: None,
         };
-        act(&mut self.coordinator, &mut ctx, &mut effects);
+        let effects = self.coordinator.on(event, &image_with([]), &mut ctx);
         for (at, timer, _) in outbox.timers {
             self.later(at - self.now, Due::CoordinatorTimer(timer));
         }
@@ -177,19 +178,15 @@ impl LittleWorld {
                     };
                     self.respond(self.coordinating, to.node, response);
                 }
-                Effect::Store { token, batch, .. } => {
+                Effect::Store(token, _, batch) => {
                     self.offsets_log.extend_from_slice(batch.group_records());
                     self.coordinator.appended(token, self.offsets_log.len() as u64);
                     if !self.hold_stores {
-                        self.coordinate(Box::new(move |coordinator, ctx, effects| {
-                            coordinator.stored(token, Ok(()), ctx, effects);
-                        }));
+                        self.coordinate(CoordinatorEvent::Stored(token, Ok(())));
                     }
                 }
-                Effect::Await { token, .. } => {
-                    self.coordinate(Box::new(move |coordinator, ctx, effects| {
-                        coordinator.stored(token, Ok(()), ctx, effects);
-                    }));
+                Effect::Await(token, ..) => {
+                    self.coordinate(CoordinatorEvent::Stored(token, Ok(())));
                 }
             }
         }

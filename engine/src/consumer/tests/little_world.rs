@@ -7,7 +7,8 @@ use super::little_broker::led_by;
 use crate::base::{BrokerId, Dictionary, Micros, NodeId, Offset, PartitionId, Random, TopicId};
 use crate::consumer::{Consumer, ConsumerConfig};
 use crate::coordinator::partition_for::partition_for;
-use crate::coordinator::{GroupCoordinator, GroupCoordinatorConfig};
+use crate::coordinator::tests::desk::coordinator;
+use crate::coordinator::{Coordinator, CoordinatorEvent, GroupCoordinatorConfig};
 use crate::log::{BatchBuilder, GroupRecord, Log, Record};
 use crate::node::{Ctx, Input, NodeCommand, Outbox, Subjects, Timer};
 use crate::trace::{Fact, Trace};
@@ -39,7 +40,7 @@ pub(super) enum Due {
 pub(super) struct LittleWorld {
     pub(super) now: Micros,
     pub(super) image: MetadataImage,
-    pub(super) coordinator: GroupCoordinator,
+    pub(super) coordinator: Coordinator,
     pub(super) consumers: BTreeMap<u8, Consumer>,
     pub(super) trace: Trace,
     /// The group's coordinator.
@@ -104,7 +105,7 @@ impl LittleWorld {
         let mut world = Self {
             now: 0,
             image,
-            coordinator: GroupCoordinator::new(GroupCoordinatorConfig::default()),
+            coordinator: coordinator(GroupCoordinatorConfig::default()),
             coordinating: BrokerId(1),
             offsets_log: Vec::new(),
             hold_stores: false,
@@ -133,18 +134,18 @@ impl LittleWorld {
     pub(super) fn coordinate_at(&mut self, broker: u8) {
         self.due.retain(|_, due| !matches!(due, Due::CoordinatorTimer(_)));
         self.coordinating = BrokerId(broker);
-        self.coordinator = GroupCoordinator::new(GroupCoordinatorConfig::default());
+        self.coordinator = coordinator(GroupCoordinatorConfig::default());
         let log = self.offsets_log.clone();
-        self.coordinate(Box::new(move |coordinator, ctx, effects| {
-            coordinator.load(offsets_partition(), log.iter(), None, ctx, effects);
-        }));
+        self.coordinate(CoordinatorEvent::Elected {
+            partition: offsets_partition(),
+            log: &mut log.iter(),
+            uncommitted_end: None,
+        });
     }
 
     /// Makes the coordinator resign.
     pub(super) fn resign(&mut self) {
-        self.coordinate(Box::new(move |coordinator, ctx, effects| {
-            coordinator.unload(offsets_partition(), ctx, effects);
-        }));
+        self.coordinate(CoordinatorEvent::Resigned(offsets_partition()));
     }
 
     /// Ends the process of a broker, and closes its connections.
@@ -255,9 +256,7 @@ impl LittleWorld {
             Due::ConsumerTimer(id, timer) => self.tell(id, Input::Timer(timer)),
             Due::ToBroker(broker, from, request) => self.answer(broker, from, request, true),
             Due::CoordinatorTimer(timer) => {
-                self.coordinate(Box::new(move |coordinator, ctx, effects| {
-                    coordinator.on_timer(timer, ctx, effects);
-                }));
+                self.coordinate(CoordinatorEvent::Timer(timer));
             }
             Due::FetchOver(client, correlation) => {
                 let over = |(_, from, request): &(BrokerId, NodeId, Request)| {

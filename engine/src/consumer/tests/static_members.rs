@@ -3,6 +3,7 @@
 use super::little_world::{LittleWorld, SECOND, TOPIC};
 use crate::base::{ErrorCode, NodeId, Subscription};
 use crate::consumer::{ConsumerConfig, ConsumerState};
+use crate::coordinator::CoordinatorEvent;
 use crate::node::ReplyTo;
 use crate::trace::Fact;
 use crate::wire::{Api, Channel, GroupProtocol, JoinGroupRequest, RequestBody};
@@ -80,9 +81,7 @@ fn a_static_member_ends_when_another_process_joins_with_its_instance_id() {
         .into(),
         client_id: "c9".into(),
     };
-    world.coordinate(Box::new(move |coordinator, ctx, effects| {
-        coordinator.on_request(asker, RequestBody::JoinGroup(Box::new(join)), ctx, effects);
-    }));
+    world.coordinate(CoordinatorEvent::Request(asker, RequestBody::JoinGroup(Box::new(join))));
     world.pass(4 * SECOND);
     let is_fenced = |fact: Fact| {
         let error = ErrorCode::FencedInstanceId;

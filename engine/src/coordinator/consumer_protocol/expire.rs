@@ -4,7 +4,7 @@ use super::group::ConsumerGroup;
 use super::member::{ConsumerGroupMember, Revocation};
 use super::records::Changes;
 use crate::base::{MemberId, MemberState};
-use crate::coordinator::effect::Turn;
+use crate::coordinator::runtime::Turn;
 use crate::node::Timer;
 use crate::trace::{EpochWhy, Fact};
 

@@ -2,7 +2,7 @@
 
 use super::member::ConsumerGroupMember;
 use crate::base::{ErrorCode, GroupId, MemberId, Micros, PartitionId, ShortMap, TopicId};
-use crate::coordinator::effect::Turn;
+use crate::coordinator::runtime::Turn;
 use crate::trace::{EpochWhy, Fact, GroupStateName};
 use crate::wire::OffsetCommitRequest;
 use std::sync::Arc;

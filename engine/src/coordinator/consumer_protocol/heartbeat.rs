@@ -5,7 +5,7 @@ use super::member::ConsumerGroupMember;
 use super::reconcile::Goal;
 use super::records::Changes;
 use crate::base::{ErrorCode, MemberId, NodeId, PartitionId};
-use crate::coordinator::effect::Turn;
+use crate::coordinator::runtime::Turn;
 use crate::trace::{EpochWhy, Fact, ReconcileStep};
 use crate::wire::{
     ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH,

@@ -23,4 +23,3 @@ mod target;
 
 pub(super) use group::{ConsumerGroup, Topics};
 pub(super) use member::ConsumerGroupMember;
-pub(super) use requests::heartbeat_error;

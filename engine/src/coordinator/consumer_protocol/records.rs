@@ -3,7 +3,7 @@
 use super::group::ConsumerGroup;
 use super::member::{Assigned, ConsumerGroupMember};
 use crate::base::{MemberId, MemberState, NodeId};
-use crate::coordinator::effect::Turn;
+use crate::coordinator::runtime::Turn;
 use crate::log::ConsumerGroupRecord;
 
 /// Version, and the lengths of group and member.

@@ -3,19 +3,13 @@
 use super::group::{ConsumerGroup, Topics};
 use super::records::Changes;
 use crate::base::ErrorCode;
-use crate::coordinator::effect::{Turn, join_error};
 use crate::coordinator::group::Group;
-use crate::coordinator::records::Stored;
-use crate::coordinator::records::length;
-use crate::coordinator::sync::as_group_error;
+use crate::coordinator::records::{Stored, length};
+use crate::coordinator::responses::{heartbeat_error, join_error};
+use crate::coordinator::runtime::Turn;
 use crate::log::{ConsumerGroupRecord, GroupRecord};
 use crate::node::ReplyTo;
-use crate::wire::{ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JoinGroupRequest, ResponseBody};
-
-/// An error response to a heartbeat.
-pub(in crate::coordinator) fn heartbeat_error(error: ErrorCode) -> ResponseBody {
-    ResponseBody::ConsumerGroupHeartbeat(ConsumerGroupHeartbeatResponse::refusal(error))
-}
+use crate::wire::{ConsumerGroupHeartbeatRequest, JoinGroupRequest, ResponseBody};
 
 impl Group {
     /// Handles a ConsumerGroupHeartbeat. An empty classic group becomes a consumer group; one with members does not (as
@@ -39,8 +33,10 @@ impl Group {
         let before = group.clone();
         let mut changes = Changes::default();
         let number = self.number;
-        match group.heartbeat(reply_to.node, number, request, &mut changes, turn) {
-            Ok(response) => self.answer_when_stored(reply_to, response, changes, before, turn),
+        let response = group.heartbeat(reply_to.node, number, request, &mut changes, turn);
+        match response.map(ResponseBody::ConsumerGroupHeartbeat) {
+            Ok(body) if changes.records.is_empty() => self.reply_when_committed(reply_to, body, turn),
+            Ok(body) => self.store_changes(changes, before, Some((reply_to, body)), turn),
             Err(error) => {
                 if is_new {
                     self.consumer_protocol = None;
@@ -87,89 +83,38 @@ impl Group {
         let before = group.clone();
         let mut changes = Changes::default();
         if look(group, &mut changes, turn) {
-            let then = Stored::Consumer {
-                answer: None,
-                before,
-                revision: group.revise(),
-            };
-            self.store_changes(changes, then, turn);
+            self.store_changes(changes, before, None, turn);
         }
     }
 
-    fn answer_when_stored(
+    /// Undoes changes that could not be written, unless another change has followed.
+    pub(in crate::coordinator) fn undo(&mut self, before: &ConsumerGroup, revision: u64, turn: &mut Turn) {
+        if let Some(group) = self.consumer_protocol.as_deref_mut()
+            && group.revision == revision
+        {
+            *group = before.clone();
+            group.start(self.number, turn);
+        }
+    }
+
+    fn store_changes(
         &mut self,
-        reply_to: ReplyTo,
-        response: ConsumerGroupHeartbeatResponse,
         changes: Changes,
         before: Box<ConsumerGroup>,
+        response: Option<(ReplyTo, ResponseBody)>,
         turn: &mut Turn,
     ) {
         let Some(group) = &mut self.consumer_protocol else {
             return;
         };
-        if !changes.records.is_empty() {
-            let then = Stored::Consumer {
-                answer: Some((reply_to, response)),
-                before,
-                revision: group.revise(),
-            };
-            return self.store_changes(changes, then, turn);
-        }
-        // The response may depend on uncommitted records, so it waits for them (`CoordinatorRuntime`: a write without
-        // records).
-        let Some(until) = turn.stores.pending_end(self.partition) else {
-            return turn.reply(reply_to, ResponseBody::ConsumerGroupHeartbeat(response));
-        };
-        self.wait(until, Stored::ConsumerRead { reply_to, response }, turn);
-    }
-
-    /// Answers after the changes are committed or have failed.
-    pub(in crate::coordinator) fn consumer_stored(
-        &mut self,
-        answer: Option<(ReplyTo, ConsumerGroupHeartbeatResponse)>,
-        before: &ConsumerGroup,
-        revision: u64,
-        result: Result<(), ErrorCode>,
-        turn: &mut Turn,
-    ) {
-        // A timeout does not undo the changes, because they are in the log.
-        let is_refused = result.is_err_and(|error| error != ErrorCode::RequestTimedOut);
-        if is_refused
-            && let Some(group) = self
-                .consumer_protocol
-                .as_deref_mut()
-                .filter(|group| group.revision == revision)
-        {
-            group.take_back(before, self.number, turn);
-        }
-        if let Some((reply_to, response)) = answer {
-            let body = match result {
-                Ok(()) => ResponseBody::ConsumerGroupHeartbeat(response),
-                Err(error) => heartbeat_error(as_group_error(error)),
-            };
-            turn.reply(reply_to, body);
-        }
-    }
-
-    fn store_changes(&self, changes: Changes, then: Stored, turn: &mut Turn) {
+        group.revision += 1;
+        let revision = group.revision;
+        let then = Stored::Consumer { before, revision };
         let key_bytes = length(&self.id);
         let record = |(record, bytes): (ConsumerGroupRecord, u32)| {
             let group = self.id.clone();
             (GroupRecord::Consumer { group, record }, bytes.saturating_add(key_bytes))
         };
-        self.store(changes.records.into_iter().map(record).collect(), then, turn);
-    }
-}
-
-impl ConsumerGroup {
-    fn revise(&mut self) -> u64 {
-        self.revision += 1;
-        self.revision
-    }
-
-    /// Undoes changes that could not be written (`CoordinatorRuntime` reverts to its last snapshot).
-    fn take_back(&mut self, before: &ConsumerGroup, number: u32, turn: &mut Turn) {
-        *self = before.clone();
-        self.start(number, turn);
+        self.store(changes.records.into_iter().map(record).collect(), then, response, turn);
     }
 }

@@ -4,7 +4,7 @@ use super::group::ConsumerGroup;
 use super::records::Changes;
 use crate::assignor::{MemberSubscription, range, server_uniform};
 use crate::base::{MemberId, PartitionId, ServerAssignor, TopicId, sort_short_by_key};
-use crate::coordinator::effect::Turn;
+use crate::coordinator::runtime::Turn;
 use crate::trace::Fact;
 
 impl ConsumerGroup {

@@ -1,6 +1,6 @@
 //! Replays `consumer_group_kip848.json`: Kafka's own coordinator with scripted members of the consumer group protocol.
 
-use super::desk::{Desk, GROUP, SECOND, replay};
+use super::desk::{Desk, GROUP, SECOND, image_with, replay};
 use crate::base::{ErrorCode, MemberId, PartitionId, ServerAssignor, TopicId};
 use crate::coordinator::GroupCoordinatorConfig;
 use crate::coordinator::partition_for::java_hash;
@@ -46,9 +46,7 @@ impl Replay {
 
     fn learn(&mut self) {
         let counts = self.topics.iter().map(|(_, n)| *n).zip(0..);
-        self.desk
-            .coordinator
-            .learn_topics(counts.map(|(n, topic)| (TopicId(topic), n)));
+        self.desk.image = image_with(counts.map(|(n, topic)| (TopicId(topic), n)));
     }
 
     fn run(&mut self, case: &Value) -> Result<(), String> {

@@ -1,6 +1,6 @@
 //! Tests of consumer groups (KIP-848) that the vectors do not cover: coordinator changes, and who may commit.
 
-use super::desk::{Desk, GROUP, SECOND, TOPIC, commit_request};
+use super::desk::{Desk, GROUP, SECOND, TOPIC, commit_request, image_with};
 use crate::base::ErrorCode;
 use crate::coordinator::GroupCoordinatorConfig;
 use crate::wire::{
@@ -14,7 +14,7 @@ fn desk() -> Desk {
 }
 
 fn learn(desk: &mut Desk) {
-    desk.coordinator.learn_topics([(TOPIC, 4)].into_iter());
+    desk.image = image_with([(TOPIC, 4)]);
 }
 
 fn request(member: &str, epoch: i32, owned: Option<&[u16]>) -> ConsumerGroupHeartbeatRequest {

@@ -2,13 +2,13 @@
 
 use crate::base::{ErrorCode, MemberId, Micros, NodeId, Offset, PartitionId, Random, Subscription, TopicId};
 use crate::coordinator::partition_for::partition_for;
-use crate::coordinator::{Effect, GroupCoordinator, GroupCoordinatorConfig};
+use crate::coordinator::{Coordinator, CoordinatorEvent, Effect, GroupCoordinatorConfig, OFFSETS_TOPIC};
 use crate::log::GroupRecord;
-use crate::node::{Bench, Ctx, ReplyTo, Timer};
+use crate::node::{Bench, ReplyTo, Timer};
 use crate::trace::Fact;
 use crate::wire::{
     Assignment, Channel, GroupProtocol, HeartbeatRequest, JoinGroupRequest, JoinGroupResponse, LeaveGroupRequest,
-    OffsetCommitRequest, RequestBody, ResponseBody, SyncGroupRequest,
+    MetadataImage, OffsetCommitRequest, RequestBody, ResponseBody, ShareConfig, SyncGroupRequest, TopicState,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -17,11 +17,10 @@ pub(super) const GROUP: &str = "readers";
 pub(super) const TOPIC: TopicId = TopicId(0);
 pub(super) const SECOND: Micros = 1_000_000;
 
-type Act = Box<dyn FnOnce(&mut GroupCoordinator, &mut Ctx, &mut Vec<Effect>)>;
-
 /// A coordinator on its own. Responses are kept until the test takes them.
 pub(super) struct Desk {
-    pub(super) coordinator: GroupCoordinator,
+    pub(super) coordinator: Coordinator,
+    pub(super) image: MetadataImage,
     pub(super) now: Micros,
     /// The result of writes to `__consumer_offsets`.
     pub(super) log_says: Result<(), ErrorCode>,
@@ -43,7 +42,8 @@ impl Desk {
         let mut bench = Bench::new(Random::named(1, "b1"));
         bench.dictionary.key(GROUP);
         let mut desk = Self {
-            coordinator: GroupCoordinator::new(config.clone()),
+            coordinator: coordinator(config.clone()),
+            image: image_with([]),
             now: 0,
             log_says: Ok(()),
             hold: false,
@@ -61,7 +61,7 @@ impl Desk {
 
     /// Moves the group to a coordinator that knows only the log.
     pub(super) fn move_to_another(&mut self, config: GroupCoordinatorConfig) {
-        self.coordinator = GroupCoordinator::new(config);
+        self.coordinator = coordinator(config);
         self.timers.clear();
         self.held.clear();
         self.load();
@@ -74,30 +74,27 @@ impl Desk {
     /// Loads the log, of which the part up to `end` may be uncommitted.
     pub(super) fn load_uncommitted(&mut self, end: Option<Offset>) {
         let log = self.log.clone();
-        self.turn(Box::new(move |coordinator, ctx, effects| {
-            coordinator.load(offsets_partition(), log.iter(), end, ctx, effects);
-        }));
+        self.turn(CoordinatorEvent::Elected {
+            partition: offsets_partition(),
+            log: &mut log.iter(),
+            uncommitted_end: end,
+        });
     }
 
     pub(super) fn unload(&mut self) {
-        self.turn(Box::new(move |coordinator, ctx, effects| {
-            coordinator.unload(offsets_partition(), ctx, effects);
-        }));
+        self.turn(CoordinatorEvent::Resigned(offsets_partition()));
     }
 
     /// Completes the open writes.
     pub(super) fn commit_held(&mut self, result: Result<(), ErrorCode>) {
         for token in std::mem::take(&mut self.held) {
-            self.turn(Box::new(move |coordinator, ctx, effects| {
-                coordinator.stored(token, result, ctx, effects);
-            }));
+            self.turn(CoordinatorEvent::Stored(token, result));
         }
     }
 
-    fn turn(&mut self, act: Act) {
-        let mut effects = Vec::new();
+    fn turn(&mut self, event: CoordinatorEvent) {
         let mut ctx = self.bench.ctx(NodeId::Broker(1), self.now);
-        act(&mut self.coordinator, &mut ctx, &mut effects);
+        let effects = self.coordinator.on(event, &self.image, &mut ctx);
         for (at, timer, _) in std::mem::take(&mut self.bench.outbox.timers) {
             self.armed += 1;
             self.timers.insert((at, self.armed), timer);
@@ -105,20 +102,16 @@ impl Desk {
         for effect in effects {
             match effect {
                 Effect::Reply(to, body) => drop(self.answers.insert(to.correlation, body)),
-                Effect::Store {
-                    token,
-                    partition,
-                    batch,
-                } => {
+                Effect::Store(token, partition, batch) => {
                     assert_eq!(batch.records().len(), batch.group_records().len());
-                    assert_eq!(partition, offsets_partition().index);
+                    assert_eq!(partition, offsets_partition());
                     if matches!(self.log_says, Ok(()) | Err(ErrorCode::RequestTimedOut)) {
                         self.log.extend_from_slice(batch.group_records());
                         self.coordinator.appended(token, self.log.len() as u64);
                     }
                     self.settle(token);
                 }
-                Effect::Await { token, .. } => self.settle(token),
+                Effect::Await(token, ..) => self.settle(token),
             }
         }
     }
@@ -128,24 +121,20 @@ impl Desk {
             return self.held.push(token);
         }
         let said = self.log_says;
-        self.turn(Box::new(move |coordinator, ctx, effects| {
-            coordinator.stored(token, said, ctx, effects);
-        }));
+        self.turn(CoordinatorEvent::Stored(token, said));
     }
 
     /// Sends a request and returns its number.
     pub(super) fn send(&mut self, client: u8, body: RequestBody) -> u32 {
         self.last += 1;
         let number = self.last;
-        self.turn(Box::new(move |coordinator, ctx, effects| {
-            let reply_to = ReplyTo {
-                node: NodeId::Consumer(client),
-                channel: Channel::Coordinator,
-                connection: 0,
-                correlation: number,
-            };
-            coordinator.on_request(reply_to, body, ctx, effects);
-        }));
+        let reply_to = ReplyTo {
+            node: NodeId::Consumer(client),
+            channel: Channel::Coordinator,
+            connection: 0,
+            correlation: number,
+        };
+        self.turn(CoordinatorEvent::Request(reply_to, body));
         number
     }
 
@@ -154,9 +143,7 @@ impl Desk {
         while let Some(first) = self.timers.first_entry().filter(|first| first.key().0 <= at) {
             self.now = first.key().0;
             let timer = first.remove();
-            self.turn(Box::new(move |coordinator, ctx, effects| {
-                coordinator.on_timer(timer, ctx, effects);
-            }));
+            self.turn(CoordinatorEvent::Timer(timer));
         }
         self.now = at;
     }
@@ -168,9 +155,7 @@ impl Desk {
             return false;
         };
         if let Some(timer) = self.timers.remove(&key) {
-            self.turn(Box::new(move |coordinator, ctx, effects| {
-                coordinator.on_timer(timer, ctx, effects);
-            }));
+            self.turn(CoordinatorEvent::Timer(timer));
         }
         true
     }
@@ -335,6 +320,27 @@ impl Desk {
             .filter_map(|event| removed(event.fact))
             .collect()
     }
+}
+
+/// A coordinator with the default settings for share groups.
+pub(crate) fn coordinator(config: GroupCoordinatorConfig) -> Coordinator {
+    Coordinator::new(config, ShareConfig::default())
+}
+
+/// Metadata with `__consumer_offsets`, and with topics of these numbers of partitions.
+pub(crate) fn image_with(topics: impl IntoIterator<Item = (TopicId, u16)>) -> MetadataImage {
+    let topic = |name: &str, partitions| TopicState {
+        name: name.into(),
+        partitions,
+        unclean: None,
+        min_insync_replicas: None,
+    };
+    let mut image = MetadataImage::default();
+    image.topics.insert(offsets_partition().topic, topic(OFFSETS_TOPIC, 50));
+    for (id, partitions) in topics {
+        image.topics.insert(id, topic("topic", partitions));
+    }
+    image
 }
 
 /// The group's partition of `__consumer_offsets`.

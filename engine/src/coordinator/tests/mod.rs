@@ -3,7 +3,7 @@
 mod consumer_group;
 mod consumer_group_stories;
 mod deletion;
-mod desk;
+pub(crate) mod desk;
 mod moves;
 mod outsiders;
 mod protocols;

@@ -94,7 +94,7 @@ impl Replay {
 
     /// Fires the timer with that name. A replaced member id has no timer here, and one without effect in Kafka.
     fn timer(&mut self, name: &str) -> (String, String) {
-        let Some(group) = self.desk.coordinator.groups.first() else {
+        let Some(group) = self.desk.coordinator.groups.all.first() else {
             return (name.to_owned(), "no group".to_owned());
         };
         let fires = match name.strip_prefix("heartbeat-grp-") {
@@ -130,7 +130,7 @@ impl Replay {
         if let Some(leader) = event["group_after"]["leader"]
             .as_str()
             .and_then(|name| self.ids.get(name))
-            && let Some(group) = self.desk.coordinator.groups.first_mut()
+            && let Some(group) = self.desk.coordinator.groups.all.first_mut()
             && let Some(member) = group.members.iter().find(|member| member.id == *leader)
         {
             group.leader = Some(member.number);
@@ -139,7 +139,7 @@ impl Replay {
 
     /// State, generation, members, pending joins, leader and protocol.
     fn state(&self) -> String {
-        let Some(group) = self.desk.coordinator.groups.first() else {
+        let Some(group) = self.desk.coordinator.groups.all.first() else {
             return "none".to_owned();
         };
         let leader = group.leader().map_or("", |leader| &leader.id);
@@ -236,7 +236,7 @@ impl Replay {
         if text(&request["member"]).is_empty()
             && !name.is_empty()
             && let Some(instance) = instance
-            && let Some(group) = self.desk.coordinator.groups.first()
+            && let Some(group) = self.desk.coordinator.groups.all.first()
             && let Some(member) = group.static_member(&instance)
         {
             self.ids.insert(name.to_owned(), member.id.clone());
