@@ -98,9 +98,8 @@ async function rounds(address, measure) {
   return all;
 }
 
-try {
-  const engine = process.argv[2];
-  if (engine) tell("a million records through the engine, best of five", await engineTime(engine), "twice the native time");
+async function measureAll(engine) {
+  if (engine) tell("a million records through the engine, best of five", await engineTime(engine), "4/3 of the native time");
   const texts = [];
   for (let round = 0; round < ROUNDS; round++) texts.push(await firstText());
   tell("the first text, at 1.6 Mbit/s with 150 ms latency", told(texts, 0), "1000 ms");
@@ -111,6 +110,12 @@ try {
   const imports = await rounds("#v1;scenario=world-cup;room=keys", (page) => importTime(page, file));
   tell("a million rows, read in the page", told(imports.map(([took]) => took), 0), "2000 ms");
   tell("the longest task meanwhile", told(imports.map(([, longest]) => longest), 0), "50 ms");
+}
+
+try {
+  const [engine, option] = process.argv.slice(2);
+  if (option === "--engine-only") console.log(await engineTime(engine));
+  else await measureAll(engine);
 } finally {
   await browser.close();
   await site.stop();

@@ -17,6 +17,16 @@ pub(crate) fn bench() -> Outcome {
         "A native benchmark failed: see its message above.",
     )?;
 
+    build_page()?;
+    if !build::build()? {
+        return Err("The page is not measured: its production build has a problem, named above.".into());
+    }
+    say("Benchmarks in Chromium (two minutes)");
+    browser::run_benches(&chromium::ensure()?, DIST)
+}
+
+/// Builds the page of the wasm benchmark, and returns its folder.
+pub(crate) fn build_page() -> Outcome<&'static str> {
     rust::ensure_wasm_target()?;
     let site = app::site_tool()?;
     let build = Build {
@@ -37,9 +47,5 @@ pub(crate) fn bench() -> Outcome {
     let mut bundle = Command::new(site);
     bundle.args(["bundle", "benches/in_browser.html"]).arg(wasm).arg(DIST);
     run(&mut bundle, "There is no page of the benchmark: see above.")?;
-    if !build::build()? {
-        return Err("The page is not measured: its production build has a problem, named above.".into());
-    }
-    say("Benchmarks in Chromium (two minutes)");
-    browser::run_benches(&chromium::ensure()?, DIST)
+    Ok(DIST)
 }

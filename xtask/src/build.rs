@@ -30,7 +30,8 @@ pub(crate) fn run_parts(parts: &mut Parts) -> bool {
     built
 }
 
-fn production_build() -> Outcome<Tally> {
+/// Builds the app for visitors, in [`DIST`].
+pub(crate) fn production_build() -> Outcome<Tally> {
     let site = app::site_tool()?;
     let wasm = app::build(For::Visitors)?;
     run(

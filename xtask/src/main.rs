@@ -17,6 +17,7 @@ mod rust;
 mod serve;
 mod size;
 mod source;
+mod speed;
 mod tally;
 mod test;
 
@@ -31,7 +32,9 @@ cargo xtask build    the production build, in dist/: checked, and weighed
 cargo xtask test     all tests: native ones, and the whole page in Chromium
 cargo xtask bench    all benchmarks: native, and wasm in Chromium
 cargo xtask ci       format and lints, then all tests
-cargo xtask measure  the size and the structure of the code
+cargo xtask measure [--quick | --against COMMIT]
+                     the structure of the code, the download, and the speed against an earlier commit;
+                     --quick builds nothing, and leaves out download and speed
 
 Environment:
   CHROMIUM    a browser to use instead of the one on the PATH
@@ -60,7 +63,9 @@ fn main() -> ExitCode {
         ["test"] => test::test(),
         ["bench"] => bench::bench().map(|()| true),
         ["ci"] => ci::ci(),
-        ["measure"] => measure::measure().map(|()| true),
+        ["measure"] => measure::all(measure::BASELINE).map(|()| true),
+        ["measure", "--against", commit] => measure::all(commit).map(|()| true),
+        ["measure", "--quick"] => measure::structure().map(|()| true),
         other => {
             let command = other.join(" ");
             Err(format!(

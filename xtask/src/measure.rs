@@ -1,38 +1,84 @@
-//! `measure`: the size and the structure of the code.
+//! `measure`: the structure of the code, the size of the download, and the speed.
 
-use crate::Outcome;
 use crate::modules::Modules;
+use crate::run::say;
 use crate::source::{self, Source};
+use crate::{Outcome, build, size, speed};
+use std::fmt::Display;
+use std::path::Path;
 
-/// Prints the measurements, each with an explanation.
-pub(crate) fn measure() -> Outcome {
+/// The commit that the speed is compared with: the last one before facts, commands and settings became tables.
+pub(crate) const BASELINE: &str = "568fd56";
+
+/// Builds what is needed, and then prints all figures.
+pub(crate) fn all(commit: &str) -> Outcome {
+    let times = speed::against(commit)?;
+    build::production_build()?;
+    let download = size::weigh(Path::new(build::DIST))?;
+    say("Figures");
+    structure()?;
+    tell(
+        "download, KB",
+        download.div_ceil(1000),
+        "wasm, js and css of the production build, with brotli",
+    );
+    let speed::Times {
+        earlier,
+        native,
+        chromium,
+    } = times;
+    let runs = format!("the best of {} alternating rounds of five runs", speed::ROUNDS);
+    tell(
+        "a million records, native",
+        format!("{:.2}", earlier / native),
+        &format!("times as fast as {commit}: {native:.0} ms against {earlier:.0} ms, {runs}"),
+    );
+    tell(
+        "the same in Chromium",
+        format!("{:.2}", native / chromium),
+        &format!("of the native speed: {chromium:.0} ms, in the same rounds"),
+    );
+    Ok(())
+}
+
+/// Prints the figures that need no build, each with its way of counting.
+pub(crate) fn structure() -> Outcome {
     let sources = source::all()?;
     let code: Vec<&Source> = sources.iter().filter(|source| !source.is_test()).collect();
     let lines: usize = code.iter().map(|source| source.text.lines().count()).sum();
     tell("lines of Rust", lines, "in files that are not for tests or benchmarks");
+    let before_tests: usize = code.iter().map(|source| source.before_tests().lines().count()).sum();
+    tell(
+        "  of them inline tests",
+        lines - before_tests,
+        "from `mod tests {` to the end of such a file",
+    );
 
-    for Table {
-        what,
-        file,
-        entry,
-        named,
-    } in TABLES
-    {
-        let table = code.iter().find(|source| source.path == *file);
-        let table = table.ok_or_else(|| format!("{file} is missing, which declares each {what}."))?;
-        let names: Vec<&str> = table.text.lines().filter_map(entry).collect();
-        let files = |name: &str| {
-            let name = format!("{named}{name}");
-            let naming = code.iter().filter(|source| names_it(&source.code(), &name));
-            naming.filter(|source| source.path != *file).count() + 1
-        };
-        let mut counts: Vec<usize> = names.iter().map(|name| files(name)).collect();
+    let texts: Vec<(&str, String)> = code.iter().map(|source| (&*source.path, source.code())).collect();
+    for table in TABLES {
+        let mut counts = Vec::new();
+        for (file, text) in texts.iter().filter(|(path, _)| path.starts_with(table.within)) {
+            for name in (table.entries)(text) {
+                let name = format!("{}{name}", table.named);
+                let others = texts
+                    .iter()
+                    .filter(|(path, text)| path != file && names_it(text, &name));
+                counts.push(others.count() + 1);
+            }
+        }
         counts.sort_unstable();
-        let median = counts.get(counts.len() / 2).copied().unwrap_or_default();
+        let Table {
+            what, within, named, ..
+        } = table;
+        let median = counts.get(counts.len() / 2);
+        let median = median.ok_or_else(|| format!("No {what} is declared in {within}."))?;
         tell(
             &format!("files for a new {what}"),
             median,
-            &format!("that name one: the median of {}", counts.len()),
+            &format!(
+                "that declare one or contain `{named}name`: the median of {}",
+                counts.len()
+            ),
         );
     }
 
@@ -45,34 +91,48 @@ pub(crate) fn measure() -> Outcome {
             "that use each other, over however many steps",
         );
     }
-    println!("\n  The download: cargo xtask build. The speed, natively and in Chromium: cargo xtask bench.");
     Ok(())
 }
 
-/// A source file that declares all items of one kind.
+/// The declarations of all items of one kind.
 struct Table {
     what: &'static str,
-    file: &'static str,
-    /// Returns the name that a line declares, if the line begins an entry.
-    entry: fn(&str) -> Option<&str>,
+    /// A file or a folder.
+    within: &'static str,
+    /// Returns the names that a file declares.
+    entries: fn(&str) -> Vec<&str>,
     /// The prefix of the name in other files.
     named: &'static str,
 }
 
 const TABLES: &[Table] = &[
     Table {
+        what: "setting",
+        within: "engine/src",
+        entries: setting_fields,
+        named: ".",
+    },
+    Table {
         what: "fact",
-        file: "engine/src/trace/fact.rs",
-        entry: numbered,
+        within: "engine/src/trace/fact.rs",
+        entries: |code| code.lines().filter_map(numbered).collect(),
         named: "Fact::",
     },
     Table {
         what: "action",
-        file: "engine/src/trace/command/table.rs",
-        entry: numbered,
+        within: "engine/src/trace/command/table.rs",
+        entries: |code| code.lines().filter_map(numbered).collect(),
         named: "Command::",
     },
 ];
+
+/// Returns the fields that follow a `#[setting(…)]`.
+fn setting_fields(code: &str) -> Vec<&str> {
+    let settings = code.split(" #[setting(").skip(1);
+    settings
+        .filter_map(|rest| Some(rest.split_once("pub ")?.1.split_once(':')?.0))
+        .collect()
+}
 
 /// Returns the name in an entry, such as `Appended` in `    40 Appended { partition: … }`.
 fn numbered(line: &str) -> Option<&str> {
@@ -88,7 +148,7 @@ fn names_it(code: &str, name: &str) -> bool {
     places.any(|(at, _)| !code[at + name.len()..].starts_with(|next: char| next.is_alphanumeric() || next == '_'))
 }
 
-fn tell(what: &str, figure: usize, counted: &str) {
+fn tell(what: &str, figure: impl Display, counted: &str) {
     println!("  {what:<28} {figure:>7}  {counted}");
 }
 
@@ -104,6 +164,12 @@ mod tests {
         );
         assert_eq!(numbered("    7 Heal;"), Some("Heal"));
         assert_eq!(numbered("        trace \"40 records\","), None);
+    }
+
+    #[test]
+    fn only_a_field_with_the_attribute_is_a_setting() {
+        let code = " pub a: u8 = 1,\n #[setting(620, \"linger.ms\")]\n pub linger_us: Micros = 5,\n pub b: u8 = 2,";
+        assert_eq!(setting_fields(code), ["linger_us"]);
     }
 
     #[test]

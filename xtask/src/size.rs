@@ -20,6 +20,17 @@ for (const file of process.argv.slice(1)) console.log(brotliCompressSync(readFil
 
 /// Prints the size of each file and the total. Fails if the total is above the limit.
 pub(crate) fn check(dist: &Path) -> Outcome<Tally> {
+    let packed_sum = weigh(dist)?;
+    if packed_sum > LIMIT {
+        return Err(format!(
+            "The download is {packed_sum} bytes, the limit is {LIMIT}: see what has grown, with `cargo xtask build` before and after."
+        ));
+    }
+    Ok(Tally::one(true))
+}
+
+/// Prints the size of each file, and returns the total in bytes of brotli.
+pub(crate) fn weigh(dist: &Path) -> Outcome<u64> {
     let mut files = files_in(dist)?;
     files.retain(|file| {
         let extension = file.extension().and_then(|extension| extension.to_str());
@@ -55,10 +66,5 @@ pub(crate) fn check(dist: &Path) -> Outcome<Tally> {
         packed_sum += packed;
     }
     line(raw_sum, packed_sum, "in all");
-    if packed_sum > LIMIT {
-        return Err(format!(
-            "The download is {packed_sum} bytes, the limit is {LIMIT}: see what has grown, with `cargo xtask build` before and after."
-        ));
-    }
-    Ok(Tally::one(true))
+    Ok(packed_sum)
 }

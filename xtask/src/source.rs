@@ -41,10 +41,14 @@ impl Source {
             || folders.iter().any(|folder| ["tests", "benches"].contains(folder))
     }
 
+    /// The text without the test module at its end.
+    pub(crate) fn before_tests(&self) -> &str {
+        self.text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default()
+    }
+
     /// The text without comments, and without the test module at its end.
     pub(crate) fn code(&self) -> String {
-        let code = self.text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
-        let mut lines: Vec<&str> = code.lines().collect();
+        let mut lines: Vec<&str> = self.before_tests().lines().collect();
         lines.retain(|line| !line.trim_start().starts_with("//"));
         lines.join("\n")
     }
