@@ -77,7 +77,7 @@ impl PartialOrd for PartitionId {
 }
 
 /// A process of the simulated system. Numbers start at 1.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum NodeId {
     /// The user, and the scenario on the user's behalf.
     User,
@@ -131,6 +131,19 @@ impl NodeId {
             NodeId::ShareConsumer(_) => 8,
         };
         kind << 8 | u16::from(self.number())
+    }
+}
+
+/// Ordered by kind, then by number. Compared as one number, because brokers look up a connection for each message.
+impl Ord for NodeId {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.place().cmp(&other.place())
+    }
+}
+
+impl PartialOrd for NodeId {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
     }
 }
 

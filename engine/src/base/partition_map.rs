@@ -35,15 +35,6 @@ impl<V> PartitionMap<V> {
     where
         V: Default,
     {
-        self.place(id).get_or_insert_default()
-    }
-
-    /// Sets the partition's value, or replaces it.
-    pub(crate) fn insert(&mut self, id: PartitionId, value: V) {
-        *self.place(id) = Some(value);
-    }
-
-    fn place(&mut self, id: PartitionId) -> &mut Option<V> {
         let (topic, index) = (usize::from(id.topic.0), usize::from(id.index));
         if topic >= self.topics.len() {
             self.topics.resize_with(topic + 1, Vec::new);
@@ -52,7 +43,7 @@ impl<V> PartitionMap<V> {
         if index >= topic.len() {
             topic.resize_with(index + 1, || None);
         }
-        &mut topic[index]
+        topic[index].get_or_insert_default()
     }
 
     /// Removes the partition and returns its value.
@@ -107,8 +98,8 @@ mod tests {
         let found = [(2, 1), (0, 3), (0, 0), (1, 0), (2, 5)].map(|at| map.get(id(at)).copied());
         assert_eq!(found, [Some(1), Some(6), None, None, None]);
         assert_eq!(map.remove(id((2, 1))), Some(1));
-        map.insert(id((4, 0)), 5);
-        map.insert(id((4, 0)), 7);
+        *map.or_default(id((4, 0))) = 5;
+        *map.or_default(id((4, 0))) = 7;
         assert_eq!(map.remove(id((9, 1))), None);
         map.values_mut().for_each(|value| *value *= 2);
         assert_eq!(

@@ -4,10 +4,10 @@ use super::Broker;
 use super::purgatory::ParkedFetch;
 use super::replica::Readable;
 use super::replica::Replica;
-use crate::base::{BrokerId, ErrorCode, Micros, Offset, PartitionId};
+use crate::base::{ErrorCode, Micros, Offset, PartitionId};
 use crate::node::{Bug, Ctx, ReplyTo};
 use crate::wire::{
-    FetchPartition, FetchRequest, FetchResponse, FetchedPartition, ListOffsetsRequest, ListOffsetsResponse, OffsetSpec,
+    FetchRequest, FetchResponse, FetchedPartition, ListOffsetsRequest, ListOffsetsResponse, OffsetSpec,
     ProducedPartition, ResponseBody,
 };
 
@@ -51,16 +51,45 @@ impl Broker {
         let mut left = u64::from(request.max_bytes);
         let mut read = Read {
             response: FetchResponse {
-                partitions: Vec::with_capacity(request.partitions.len()),
+                partitions: Vec::new(),
+                unchanged: 0,
                 throttle_ms: 0,
             },
             bytes: 0,
             has_news: false,
         };
         for wanted in &request.partitions {
-            let limit = u64::from(wanted.max_bytes).min(left);
-            // Only the first partition with data may exceed the limits (KIP-74).
-            let fetched = self.read_partition(wanted, follower, limit, read.bytes == 0, bug);
+            let replica = self
+                .replicas
+                .get(wanted.partition)
+                .ok_or_else(|| self.not_here(wanted.partition));
+            let found = replica.and_then(|replica| Ok((replica, replica.readable(wanted, follower, bug)?)));
+            // Most partitions of `__consumer_offsets` never get a record.
+            if let Ok((replica, Readable::UpTo(end))) = found
+                && wanted.is_idle
+                && wanted.fetch_offset == end
+                && replica.high_watermark == end
+            {
+                read.response.unchanged += 1;
+                continue;
+            }
+            let mut fetched = without_records(wanted.partition, ErrorCode::None);
+            match found {
+                Ok((replica, readable)) => {
+                    fetched.high_watermark = replica.high_watermark;
+                    fetched.log_start = replica.log.start();
+                    match readable {
+                        Readable::UpTo(up_to) if wanted.fetch_offset < up_to => {
+                            let limit = u32::try_from(left).unwrap_or(u32::MAX).min(wanted.max_bytes);
+                            // Only the first partition with data may exceed the limits (KIP-74).
+                            fetched.entries = replica.log.read(wanted.fetch_offset, up_to, limit, read.bytes == 0);
+                        }
+                        Readable::UpTo(_) => {}
+                        Readable::Diverging(end) => fetched.diverging = Some(end),
+                    }
+                }
+                Err(error) => fetched.error = error,
+            }
             let bytes: u64 = fetched.entries.iter().map(|e| u64::from(e.batch.size_bytes())).sum();
             left = left.saturating_sub(bytes);
             read.bytes += bytes;
@@ -70,53 +99,21 @@ impl Broker {
         read
     }
 
-    fn read_partition(
-        &self,
-        wanted: &FetchPartition,
-        follower: Option<BrokerId>,
-        limit_bytes: u64,
-        at_least_one: bool,
-        bug: Option<Bug>,
-    ) -> FetchedPartition {
-        let mut fetched = FetchedPartition {
-            partition: wanted.partition,
-            error: ErrorCode::None,
-            high_watermark: 0,
-            log_start: 0,
-            diverging: None,
-            entries: Vec::new(),
-        };
-        let Some(replica) = self.replicas.get(wanted.partition) else {
-            fetched.error = self.not_here(wanted.partition);
-            return fetched;
-        };
-        match replica.readable(wanted, follower, bug) {
-            Ok(readable) => {
-                fetched.high_watermark = replica.high_watermark;
-                fetched.log_start = replica.log.start();
-                match readable {
-                    Readable::UpTo(up_to) if wanted.fetch_offset < up_to => {
-                        let limit = u32::try_from(limit_bytes).unwrap_or(u32::MAX);
-                        fetched.entries = replica.log.read(wanted.fetch_offset, up_to, limit, at_least_one);
-                    }
-                    Readable::UpTo(_) => {}
-                    Readable::Diverging(end) => fetched.diverging = Some(end),
-                }
-            }
-            Err(error) => fetched.error = error,
-        }
-        fetched
-    }
-
     /// Records that the follower has everything before its fetch offset. This happens when the request arrives, not
     /// when it is answered, and not for diverging logs (`Partition.fetchRecords`).
     fn note_follower(&mut self, request: &FetchRequest, read: &mut Read, ctx: &mut Ctx) {
         let Some(follower) = request.replica else { return };
-        for (wanted, fetched) in request.partitions.iter().zip(&mut read.response.partitions) {
-            if fetched.error != ErrorCode::None || fetched.diverging.is_some() {
-                continue;
-            }
+        let response = &mut read.response;
+        let mut next = 0;
+        for wanted in &request.partitions {
             let partition = wanted.partition;
+            let fetched = response.partitions.get_mut(next).filter(|p| p.partition == partition);
+            if let Some(fetched) = &fetched {
+                next += 1;
+                if fetched.error != ErrorCode::None || fetched.diverging.is_some() {
+                    continue;
+                }
+            }
             let around = surroundings!(self, partition, ctx);
             let Some(replica) = self.replicas.get_mut(partition) else {
                 continue;
@@ -131,8 +128,14 @@ impl Broker {
                     }
                 }
                 Err(error) => {
-                    fetched.error = error;
-                    fetched.entries.clear();
+                    let refused = without_records(partition, error);
+                    if let Some(fetched) = fetched {
+                        *fetched = refused;
+                    } else {
+                        response.partitions.insert(next, refused);
+                        response.unchanged -= 1;
+                        next += 1;
+                    }
                     read.has_news = true;
                 }
             }
@@ -214,6 +217,17 @@ impl Broker {
             OffsetSpec::Timestamp(from_us) if replica.knows_latest_offset() => Ok(offset_for(replica, from_us)),
             OffsetSpec::Latest | OffsetSpec::Timestamp(_) => Err(ErrorCode::OffsetNotAvailable),
         }
+    }
+}
+
+fn without_records(partition: PartitionId, error: ErrorCode) -> FetchedPartition {
+    FetchedPartition {
+        partition,
+        error,
+        high_watermark: 0,
+        log_start: 0,
+        diverging: None,
+        entries: Vec::new(),
     }
 }
 

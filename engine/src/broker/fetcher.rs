@@ -3,7 +3,7 @@
 use super::Broker;
 use super::disk::Work;
 use super::replica::Replica;
-use crate::base::{BrokerId, ErrorCode, EventId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, PartitionMap};
+use crate::base::{BrokerId, ErrorCode, EventId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, ShortMap};
 use crate::log::EpochEnd;
 use crate::node::{Alarm, Bug, Ctx, Timer};
 use crate::trace::Fact;
@@ -14,7 +14,7 @@ use crate::wire::{
 /// Fetches from one leader, one request at a time (`ReplicaFetcherThread`; `num.replica.fetchers` is 1).
 #[derive(Debug, Clone, Default)]
 pub(super) struct Fetcher {
-    partitions: PartitionMap<Following>,
+    partitions: ShortMap<PartitionId, Following>,
     in_flight: Option<InFlight>,
     /// The partitions of the request in flight, in its order.
     asked: Vec<Asked>,
@@ -50,13 +50,11 @@ struct Asked {
     partition: PartitionId,
     offset: Offset,
     leader_epoch: LeaderEpoch,
-    /// The leader had answered before in this epoch.
-    answered: bool,
 }
 
 impl Fetcher {
     fn delay(&mut self, partition: PartitionId, until: Micros) {
-        if let Some(following) = self.partitions.get_mut(partition) {
+        if let Some(following) = self.partitions.get_mut(&partition) {
             following.delayed_until = until;
         }
     }
@@ -66,7 +64,7 @@ impl Broker {
     /// Stops fetching the partition.
     pub(super) fn unfollow(&mut self, partition: PartitionId) {
         for fetcher in self.fetchers.values_mut() {
-            fetcher.partitions.remove(partition);
+            fetcher.partitions.remove(&partition);
         }
     }
 
@@ -113,7 +111,7 @@ impl Broker {
         let mut partitions = Vec::with_capacity(fetcher.asked.len());
         fetcher.asked.clear();
         let mut next_due: Option<Micros> = None;
-        for (partition, following) in fetcher.partitions.iter().filter(|(_, following)| !following.fenced) {
+        for (&partition, following) in fetcher.partitions.iter().filter(|(_, following)| !following.fenced) {
             if following.delayed_until > now {
                 let due = following.delayed_until;
                 next_due = Some(next_due.map_or(due, |next| next.min(due)));
@@ -126,7 +124,6 @@ impl Broker {
                 partition,
                 offset: replica.log.end(),
                 leader_epoch: replica.leader_epoch,
-                answered: following.answered,
             };
             fetcher.asked.push(asked);
             partitions.push(FetchPartition {
@@ -135,6 +132,7 @@ impl Broker {
                 current_leader_epoch: asked.leader_epoch,
                 last_fetched_epoch: last_fetched_epoch(replica, following, ctx),
                 max_bytes: self.config.replica_fetch_max_bytes,
+                is_idle: following.answered && replica.high_watermark == asked.offset,
             });
         }
         if partitions.is_empty() {
@@ -232,16 +230,18 @@ impl Broker {
         };
         fetcher.in_flight = None;
         let asked = std::mem::take(&mut fetcher.asked);
-        for (asked, fetched) in asked.iter().zip(response.partitions) {
+        let mut rest = asked.iter();
+        for fetched in response.partitions {
+            let Some(asked) = rest.find(|asked| asked.partition == fetched.partition) else {
+                break;
+            };
             let Some(replica) = self.replicas.get(asked.partition) else {
                 continue;
             };
-            // Most of what a follower asks for has nothing new.
-            let has_news = !asked.answered || replica.has_news(&fetched);
             let as_asked = replica.leader() == Some(leader)
                 && replica.leader_epoch == asked.leader_epoch
                 && replica.log.end() == asked.offset;
-            if has_news && as_asked && fetched.partition == asked.partition {
+            if as_asked {
                 self.take_fetched(leader, fetched, ctx);
             }
         }
@@ -256,7 +256,7 @@ impl Broker {
         let Some(following) = self
             .fetchers
             .get_mut(&leader)
-            .and_then(|fetcher| fetcher.partitions.get_mut(fetched.partition))
+            .and_then(|fetcher| fetcher.partitions.get_mut(&fetched.partition))
         else {
             return;
         };

@@ -7,7 +7,7 @@ use super::isr::{Follower, Leading};
 use crate::base::{BrokerId, BrokerSet, ErrorCode, LeaderEpoch, Micros, Offset, ShortMap};
 use crate::log::{Batch, EpochEnd, Log, LogEntry};
 use crate::node::Bug;
-use crate::wire::{BrokerState, FetchPartition, FetchedPartition, PartitionState};
+use crate::wire::{BrokerState, FetchPartition, PartitionState};
 use std::sync::Arc;
 
 /// One broker's copy of a partition (`Partition`).
@@ -102,14 +102,6 @@ impl Replica {
             self.log.append_as_follower(entry);
         }
         u32::try_from(self.log.end() - before).unwrap_or(u32::MAX)
-    }
-
-    /// Whether there is anything in what the leader sent that this follower does not know.
-    pub(super) fn has_news(&self, fetched: &FetchedPartition) -> bool {
-        !fetched.entries.is_empty()
-            || fetched.error != ErrorCode::None
-            || fetched.diverging.is_some()
-            || fetched.high_watermark.clamp(self.log.start(), self.log.end()) != self.high_watermark
     }
 
     /// What is stored.

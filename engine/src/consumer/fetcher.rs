@@ -182,6 +182,7 @@ impl Fetcher {
                     fetch_offset: owned.position,
                     current_leader_epoch: owned.leader_epoch,
                     max_bytes,
+                    is_idle: false,
                 };
                 (chunk[0].0, chunk.iter().map(ask).collect())
             })

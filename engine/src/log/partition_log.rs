@@ -230,7 +230,10 @@ impl Log {
         let place = self.chunks.iter().rposition(begins_before).unwrap_or(0);
         let (first, later) = match self.chunks[place..].split_first() {
             Some((chunk, later)) => {
-                let after = chunk.partition_point(|e| e.base_offset <= offset);
+                let near_end = chunk.len().saturating_sub(4);
+                let is_near = chunk.get(near_end).is_some_and(|e| e.base_offset <= offset);
+                let skipped = if is_near { near_end } else { 0 };
+                let after = skipped + chunk[skipped..].partition_point(|e| e.base_offset <= offset);
                 let is_in_last = after > 0 && chunk[after - 1].end_offset() > offset;
                 (&chunk[after - usize::from(is_in_last)..], later)
             }

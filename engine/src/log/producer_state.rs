@@ -67,7 +67,7 @@ impl ProducerState {
 
     fn keep(&mut self, batch: KeptBatch) {
         if usize::from(self.len) == BATCHES_KEPT {
-            self.kept.rotate_left(1);
+            self.kept.copy_within(1.., 0);
         } else {
             self.len += 1;
         }

@@ -95,13 +95,18 @@ pub struct FetchPartition {
     pub last_fetched_epoch: Option<LeaderEpoch>,
     /// The most bytes for this partition.
     pub max_bytes: u32,
+    /// The follower knows that its whole log is committed. The response leaves the partition out if it has nothing
+    /// new, as in a fetch session (KIP-227).
+    pub is_idle: bool,
 }
 
 /// The response to a [`FetchRequest`].
 #[derive(Debug, Clone)]
 pub struct FetchResponse {
-    /// One entry per requested partition. Empty if the client is over its quota.
+    /// The requested partitions in their order, except the unchanged ones. Empty if the client is over its quota.
     pub partitions: Vec<FetchedPartition>,
+    /// Number of [idle](FetchPartition::is_idle) partitions that are left out. They still count for the size.
+    pub unchanged: u32,
     /// `throttle_time_ms`: how long the client must not send requests, because it is over its quota.
     pub throttle_ms: u64,
 }

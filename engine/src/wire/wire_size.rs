@@ -48,7 +48,7 @@ fn produce_bytes(r: &ProduceRequest) -> u32 {
 
 fn fetched_bytes(r: &FetchResponse) -> u32 {
     let entries = |p: &FetchedPartition| p.entries.iter().map(|e| e.batch.size_bytes()).sum::<u32>();
-    r.partitions.iter().map(|p| ELEMENT + entries(p)).sum()
+    r.partitions.iter().map(|p| ELEMENT + entries(p)).sum::<u32>() + r.unchanged * ELEMENT
 }
 
 fn elements(count: usize, each: u32) -> u32 {

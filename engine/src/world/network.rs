@@ -15,7 +15,8 @@ pub(super) use faults::Impairment;
 #[derive(Debug, Clone)]
 pub(super) struct Network {
     maker: Maker,
-    links: ShortMap<Direction, Link>,
+    /// Boxed, so that a search reads little memory.
+    links: ShortMap<Direction, Box<Link>>,
 }
 
 /// The parameters of new links.
@@ -162,7 +163,7 @@ impl Network {
     fn link(&mut self, from: NodeId, to: NodeId) -> &mut Link {
         let maker = &self.maker;
         self.links
-            .or_insert_with(Direction::new(from, to), || maker.link(from, to))
+            .or_insert_with(Direction::new(from, to), || Box::new(maker.link(from, to)))
     }
 }
 

@@ -95,6 +95,7 @@ fn a_parked_fetch_is_released_when_the_leader_changes() {
                 current_leader_epoch: 0,
                 last_fetched_epoch: None,
                 max_bytes: 1000,
+                is_idle: false,
             }],
         }),
     );

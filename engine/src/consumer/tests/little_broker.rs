@@ -60,6 +60,7 @@ impl LittleWorld {
                 }
                 ResponseBody::Fetch(FetchResponse {
                     partitions,
+                    unchanged: 0,
                     throttle_ms: 0,
                 })
             }
