@@ -26,9 +26,10 @@ impl ValueId {
     }
 }
 
-#[derive(Debug, Clone)]
+/// What each record needs of its key. The texts are apart, so that this list fits into the processor's cache.
+#[derive(Debug, Clone, Copy)]
 struct Key {
-    text: Arc<str>,
+    bytes: u32,
     hash: i32,
 }
 
@@ -37,6 +38,7 @@ struct Key {
 #[derive(Debug, Clone, Default)]
 pub struct Dictionary {
     keys: Vec<Key>,
+    key_texts: Vec<Arc<str>>,
     values: Vec<Arc<str>>,
     by_key: BTreeMap<Arc<str>, KeyId>,
 }
@@ -53,9 +55,10 @@ impl Dictionary {
         let id = KeyId(next_id(self.keys.len())?);
         let text: Arc<str> = text.into();
         self.keys.push(Key {
-            text: text.clone(),
+            bytes: u32::try_from(text.len()).unwrap_or(u32::MAX),
             hash: murmur2(text.as_bytes()),
         });
+        self.key_texts.push(text.clone());
         self.by_key.insert(text, id);
         Some(id)
     }
@@ -74,7 +77,7 @@ impl Dictionary {
 
     /// The key's text.
     pub fn key_text(&self, id: KeyId) -> &Arc<str> {
-        &self.keys[id.index()].text
+        &self.key_texts[id.index()]
     }
 
     /// The key's murmur2 hash, computed once.
@@ -84,7 +87,7 @@ impl Dictionary {
 
     /// Length of the key in UTF-8.
     pub fn key_bytes(&self, id: KeyId) -> u32 {
-        u32::try_from(self.keys[id.index()].text.len()).unwrap_or(u32::MAX)
+        self.keys[id.index()].bytes
     }
 
     /// The value's text.

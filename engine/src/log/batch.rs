@@ -129,7 +129,6 @@ impl BatchBuilder {
 
     /// Adds a record with the timestamp `now` if it fits; the first one always does
     /// (`MemoryRecordsBuilder.hasRoomFor`). Returns whether it was added.
-    #[inline]
     pub fn try_add(&mut self, record: Record, now: Micros, dictionary: &Dictionary) -> bool {
         self.try_add_sized(record, NO_HEADER_BYTES, now, dictionary)
     }
@@ -149,13 +148,18 @@ impl BatchBuilder {
         added
     }
 
+    /// The same with the size of the headers. Inlined, for the caller that runs once per record.
     #[inline(always)]
-    fn try_add_sized(&mut self, mut record: Record, header_bytes: u32, now: Micros, dictionary: &Dictionary) -> bool {
+    pub(crate) fn try_add_sized(
+        &mut self,
+        mut record: Record,
+        header_bytes: u32,
+        now: Micros,
+        dictionary: &Dictionary,
+    ) -> bool {
         let size = self.record_size(&record, header_bytes, now, dictionary);
         if self.records.is_empty() {
-            let key = record.key.map(|key| dictionary.key_bytes(key));
-            let bound = estimate_upper_bound(key, Some(record.value_bytes), header_bytes);
-            self.write_limit = write_limit(self.batch_size, bound);
+            self.open_for(record.key, record.value_bytes, header_bytes, dictionary);
         } else if !has_room_for(self.write_limit, self.size_bytes, self.count(), size) {
             return false;
         }
@@ -164,6 +168,17 @@ impl BatchBuilder {
         self.max_timestamp_us = now;
         self.records.push(record);
         true
+    }
+
+    /// Sets the size limit, which depends on the first record.
+    #[cold]
+    fn open_for(&mut self, key: Option<KeyId>, value_bytes: u32, header_bytes: u32, dictionary: &Dictionary) {
+        let bound = estimate_upper_bound(
+            key.map(|key| dictionary.key_bytes(key)),
+            Some(value_bytes),
+            header_bytes,
+        );
+        self.write_limit = write_limit(self.batch_size, bound);
     }
 
     /// Sets the contents of a group coordinator's records, one per record.
@@ -197,7 +212,8 @@ impl BatchBuilder {
             sequence,
             base_timestamp_us: self.base_timestamp_us,
             max_timestamp_us: self.max_timestamp_us,
-            records: self.records.into_boxed_slice(),
+            // A copy: shrinking the list in place would leave many small holes in the heap.
+            records: self.records.as_slice().into(),
             group_records: self.group_records,
             headers: self.headers.into(),
             size_bytes: self.size_bytes,

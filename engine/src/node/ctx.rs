@@ -32,12 +32,19 @@ pub struct Subjects {
 impl Subjects {
     /// The next sequence number of the subject, from 1.
     pub fn next(&mut self, subject: KeyId) -> u32 {
+        let last = self.last(subject);
+        *last += 1;
+        *last
+    }
+
+    /// The subject's last sequence number; 0 before its first record.
+    #[inline(always)]
+    pub(crate) fn last(&mut self, subject: KeyId) -> &mut u32 {
         let index = subject.index();
         if index >= self.said.len() {
             self.said.resize(index + 1, 0);
         }
-        self.said[index] += 1;
-        self.said[index]
+        &mut self.said[index]
     }
 }
 

@@ -4,8 +4,9 @@ use super::Producer;
 use super::accumulator::Appended;
 use super::application::{Attempt, LastSent, Pending};
 use super::partitioner::{Choice, Unplaced};
-use crate::base::{EventId, NodeId};
+use crate::base::{EventId, KeyId, NodeId};
 use crate::log::Record;
+use crate::log::size::MAX_OVERHEAD;
 use crate::node::Ctx;
 use crate::trace::Fact;
 use crate::wire::{WorkItem, WorkMessage};
@@ -72,27 +73,38 @@ impl Producer {
 
     /// Fast path for most records: the key decides the partition, and the last batch there has room. Returns whether
     /// the record was appended; if not, the caller must still send it.
-    #[inline]
-    pub(super) fn append_at_once(&mut self, pending: &Pending, ctx: &mut Ctx) -> bool {
-        if pending.partition.is_some() {
+    #[inline(always)]
+    pub(super) fn append_at_once(&mut self, key: KeyId, subject: KeyId, ctx: &mut Ctx) -> bool {
+        let value_bytes = self.application.value_bytes;
+        let most_bytes = u64::from(value_bytes) + u64::from(ctx.dictionary.key_bytes(key)) + MAX_OVERHEAD;
+        if most_bytes > self.config.buffer_memory.min(self.config.max_request_size.into()) {
             return false;
         }
         let by_key = self
             .partitioner
-            .by_key(pending.key, self.metadata.partitions(), ctx.dictionary);
+            .by_key(Some(key), self.metadata.partitions(), ctx.dictionary);
         let Some(partition) = by_key else { return false };
-        let record = pending.record();
+        let last_sequence = ctx.subjects.last(subject);
+        let record = Record {
+            key: Some(key),
+            subject,
+            sequence: *last_sequence + 1,
+            value: None,
+            value_bytes,
+            timestamp_delta_us: 0,
+        };
         let to_tail = self
             .accumulator
             .append_to_tail(partition, record, ctx.now, ctx.dictionary);
         let Some(appended) = to_tail else { return false };
-        let sent = self.note_appended(Placed { partition, appended }, record, ctx);
+        *last_sequence += 1;
+        let sent = self.note_inlined(Placed { partition, appended }, record, ctx);
         self.wake_sender(appended, sent, ctx);
         true
     }
 
     /// Runs the sender if the append opened a batch or filled the last one.
-    #[inline]
+    #[inline(always)]
     fn wake_sender(&mut self, appended: Appended, sent: EventId, ctx: &mut Ctx) {
         if appended.new_batch || appended.all_full {
             let cause = ctx.cause();
@@ -133,9 +145,7 @@ impl Producer {
     ) -> Option<Placed> {
         let mut partition = partition;
         if pending.chosen.is_none() && self.partitioner.class().hears_of_new_batches() {
-            let to_tail = self
-                .accumulator
-                .append_to_tail(partition, record, ctx.now(), ctx.dictionary());
+            let to_tail = self.append_to_tail(partition, record, ctx);
             if let Some(appended) = to_tail {
                 return Some(Placed { partition, appended });
             }
@@ -161,11 +171,16 @@ impl Producer {
 
     /// Appends to the partition's last batch, or to a new one. Returns `None` if there is no memory for a new one.
     pub(super) fn append(&mut self, partition: u32, record: Record, ctx: &mut Ctx) -> Option<Placed> {
-        let to_tail = self
-            .accumulator
-            .append_to_tail(partition, record, ctx.now(), ctx.dictionary());
+        let to_tail = self.append_to_tail(partition, record, ctx);
         let appended = to_tail.or_else(|| self.append_new(partition, record, ctx))?;
         Some(Placed { partition, appended })
+    }
+
+    /// One copy of the code for all callers except the fast path.
+    #[inline(never)]
+    fn append_to_tail(&mut self, partition: u32, record: Record, ctx: &Ctx) -> Option<Appended> {
+        self.accumulator
+            .append_to_tail(partition, record, ctx.now, ctx.dictionary)
     }
 
     fn append_new(&mut self, partition: u32, record: Record, ctx: &mut Ctx) -> Option<Appended> {
@@ -184,9 +199,7 @@ impl Producer {
             if tail_full && self.switch_sticky(0, true, ctx) {
                 continue;
             }
-            let to_tail = self
-                .accumulator
-                .append_to_tail(partition, record, ctx.now(), ctx.dictionary());
+            let to_tail = self.append_to_tail(partition, record, ctx);
             let appended = match to_tail {
                 Some(appended) => appended,
                 None if !tail_full && self.switch_sticky(0, true, ctx) => continue,
@@ -214,8 +227,13 @@ impl Producer {
     }
 
     /// Records the append in the trace and returns its event.
-    #[inline]
+    #[inline(never)]
     pub(super) fn note_appended(&mut self, placed: Placed, record: Record, ctx: &mut Ctx) -> EventId {
+        self.note_inlined(placed, record, ctx)
+    }
+
+    #[inline(always)]
+    fn note_inlined(&mut self, placed: Placed, record: Record, ctx: &mut Ctx) -> EventId {
         let Placed { partition, appended } = placed;
         let Some(id) = self.metadata.partition_id(partition) else {
             return ctx.cause();
@@ -236,7 +254,7 @@ impl Producer {
             partition,
         });
         if self.application.has_work_queue {
-            send_to_queue(&record, sent, ctx);
+            send_to_queue(subject, sequence, record.value_bytes, sent, ctx);
         }
         if appended.new_batch {
             self.accumulator.set_tail_cause(partition, sent);
@@ -247,12 +265,12 @@ impl Producer {
 
 /// Sends the record to the work queue as well, at the moment at which `send()` returns.
 #[cold]
-fn send_to_queue(record: &Record, sent: EventId, ctx: &mut Ctx) {
+fn send_to_queue(subject: KeyId, sequence: u32, value_bytes: u32, sent: EventId, ctx: &mut Ctx) {
     let item = WorkItem {
-        subject: record.subject,
-        sequence: record.sequence,
+        subject,
+        sequence,
         sent_us: ctx.now(),
-        value_bytes: record.value_bytes,
+        value_bytes,
     };
     let cause = ctx.cause();
     ctx.set_cause(sent);

@@ -179,12 +179,19 @@ impl Producer {
     }
 
     fn schedule_next_arrival(&mut self, ctx: &mut Ctx) {
+        if let Some((at, schedule)) = self.draw_arrival(ctx) {
+            ctx.timer(at, Timer::Arrival(schedule));
+        }
+    }
+
+    /// The time of the next record, and the number of its schedule.
+    #[inline(always)]
+    fn draw_arrival(&mut self, ctx: &mut Ctx) -> Option<(Micros, u32)> {
         let app = &mut self.application;
         app.schedule += 1;
-        if let (Some((_, interval)), false) = (&app.source, app.stopped) {
-            app.next_ns += interval.draw_ns(ctx.random());
-            ctx.timer(app.next_ns / 1000, Timer::Arrival(app.schedule));
-        }
+        let (_, interval) = app.source.as_ref().filter(|_| !app.stopped)?;
+        app.next_ns += interval.draw_ns(ctx.random());
+        Some(((app.next_ns / 1000).max(ctx.now()), app.schedule))
     }
 
     fn schedule_listed(&mut self, ctx: &mut Ctx) {
@@ -193,20 +200,29 @@ impl Producer {
         }
     }
 
-    pub(super) fn on_arrival(&mut self, schedule: u32, ctx: &mut Ctx) {
-        if schedule != self.application.schedule {
-            return;
-        }
-        let Some((sampler, _)) = &self.application.source else {
-            return;
-        };
+    /// Sends the application's next record when its arrival timer expires. This is the hot path. Most records need
+    /// nothing from the world but the next such timer, so its time and schedule are returned instead of being set.
+    #[inline(never)]
+    pub(crate) fn send_next(&mut self, schedule: u32, ctx: &mut Ctx) -> Option<(Micros, u32)> {
+        let app = &self.application;
+        let (sampler, _) = app.source.as_ref().filter(|_| schedule == app.schedule)?;
         let subject = sampler.draw(ctx.random());
-        let key = self.application.keying.key(subject, ctx.random());
-        let value_bytes = self.application.value_bytes;
+        let key = app.keying.key(subject, ctx.random());
+        let value_bytes = app.value_bytes;
+        let is_usual = app.is_free() && !app.stopped && !ctx.is_record_limit_reached();
+        if is_usual
+            && let Some(key) = key
+            && self.append_at_once(key, subject, ctx)
+        {
+            self.accumulator.take_released();
+            return self.draw_arrival(ctx);
+        }
         self.send(key, subject, (None, value_bytes), None, ctx);
         if !self.application.stands_still() {
             self.schedule_next_arrival(ctx);
         }
+        self.wake_blocked(ctx);
+        None
     }
 
     pub(super) fn on_listed(&mut self, ctx: &mut Ctx) {
@@ -241,7 +257,7 @@ impl Producer {
     /// `KafkaProducer.send`: blocks while there is no metadata or no memory. Later records queue behind the blocked
     /// one, and records above the application's own limits wait before that. Some clients never send a key, and some
     /// reject a record without one.
-    #[inline(always)]
+    #[inline(never)]
     fn send(
         &mut self,
         key: Option<KeyId>,
@@ -272,9 +288,7 @@ impl Producer {
             ticket: None,
             cause: ctx.cause(),
         };
-        if !self.application.is_free() || !self.append_at_once(&pending, ctx) {
-            self.offer(pending, ctx);
-        }
+        self.offer(pending, ctx);
     }
 
     /// Calls `send()`, or queues the record if `send()` is blocked.

@@ -18,8 +18,7 @@ impl Producer {
         let start = *self.sender.drain_index(broker) % partitions.max(1);
         let mut drained: Vec<(u32, QueuedBatch)> = Vec::new();
         let (mut bytes, mut because) = (0u32, None);
-        for step in 0..partitions {
-            let place = (start + step) % partitions;
+        for place in (start..partitions).chain(0..start) {
             let partition = self.metadata.order()[place];
             if self.metadata.leader(partition) != Some(broker) {
                 continue;

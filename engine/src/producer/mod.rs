@@ -87,7 +87,11 @@ impl Producer {
                 message,
             } => self.on_message(BrokerId(from), message, ctx),
             Input::Message { .. } => {}
-            Input::Timer(Timer::Arrival(schedule)) => self.on_arrival(schedule, ctx),
+            Input::Timer(Timer::Arrival(schedule)) => {
+                if let Some((at, schedule)) = self.send_next(schedule, ctx) {
+                    ctx.timer(at, Timer::Arrival(schedule));
+                }
+            }
             Input::Timer(Timer::SourceLimit) => self.on_source_limit(ctx),
             Input::Timer(Timer::Listed) => self.on_listed(ctx),
             Input::Timer(Timer::MaxBlock(block)) => self.on_max_block(block, ctx),
@@ -113,12 +117,6 @@ impl Producer {
             Input::Handover(Handover::Send(relayed)) => self.send_on(*relayed, ctx),
             Input::Command(_) | Input::Handover(Handover::Sent { .. }) => {}
         }
-        self.wake_blocked(ctx);
-    }
-
-    /// Sends the application's next record when its arrival timer expires.
-    pub(crate) fn send_next(&mut self, schedule: u32, ctx: &mut Ctx) {
-        self.on_arrival(schedule, ctx);
         self.wake_blocked(ctx);
     }
 

@@ -93,7 +93,7 @@ impl Producer {
     /// Sends the batches that are ready, and schedules the next round (`Sender.sendProducerData`).
     fn send_ready(&mut self, ctx: &mut Ctx) {
         let mut ready = self.ready(ctx.now());
-        for broker in (0..16)
+        for broker in (0..16 - ready.brokers.leading_zeros() as u8)
             .map(BrokerId)
             .filter(|broker| ready.brokers & (1 << broker.0) != 0)
         {

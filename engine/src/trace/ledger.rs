@@ -208,18 +208,18 @@ impl Ledger {
     }
 
     /// Adds a record that `send()` accepted, and sets its ordinal.
-    #[inline]
-    pub(super) fn add_sent(&mut self, mut line: SentLine) {
+    #[inline(always)]
+    pub(super) fn add_sent(&mut self, line: SentLine) {
         let Some(lane) = lane_of(&mut self.lanes, line.producer, line.partition) else {
             return;
         };
-        line.ordinal = lane.sent;
+        let ordinal = lane.sent;
         lane.sent = lane.sent.wrapping_add(1);
         if self.lines.len() < Self::LINES
             && let Ok(place) = u32::try_from(self.lines.len())
         {
             lane.lines.push(place);
-            self.lines.push(line);
+            self.lines.push(SentLine { ordinal, ..line });
         }
     }
 
@@ -320,12 +320,20 @@ impl Ledger {
     }
 }
 
-#[inline]
+#[inline(always)]
 fn lane_of(lanes: &mut Vec<Vec<Lane>>, producer: NodeId, partition: u16) -> Option<&mut Lane> {
     let NodeId::Producer(number) = producer else {
         return None;
     };
     let (producer, partition) = (usize::from(number).checked_sub(1)?, usize::from(partition));
+    if lanes.get(producer).is_some_and(|lanes| partition < lanes.len()) {
+        return Some(&mut lanes[producer][partition]);
+    }
+    Some(add_lane(lanes, producer, partition))
+}
+
+#[cold]
+fn add_lane(lanes: &mut Vec<Vec<Lane>>, producer: usize, partition: usize) -> &mut Lane {
     if producer >= lanes.len() {
         lanes.resize_with(producer + 1, Vec::new);
     }
@@ -333,5 +341,5 @@ fn lane_of(lanes: &mut Vec<Vec<Lane>>, producer: NodeId, partition: u16) -> Opti
     if partition >= lanes.len() {
         lanes.resize_with(partition + 1, Lane::default);
     }
-    Some(&mut lanes[partition])
+    &mut lanes[partition]
 }

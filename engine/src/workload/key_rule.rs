@@ -169,11 +169,16 @@ impl Keying {
 
     /// The key of the subject's next record. Draws a random number only if there is a choice.
     #[must_use]
-    #[inline]
+    #[inline(always)]
     pub fn key(&self, subject: KeyId, random: &mut Random) -> Option<KeyId> {
-        if let KeyRule::None = *self.rule {
-            return None;
+        match *self.rule {
+            KeyRule::None => None,
+            KeyRule::Subject => Some(subject),
+            _ => self.spread_key(subject, random),
         }
+    }
+
+    fn spread_key(&self, subject: KeyId, random: &mut Random) -> Option<KeyId> {
         let keys = self.keys_of(subject);
         if keys.is_empty() {
             return Some(subject);

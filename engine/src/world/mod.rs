@@ -75,7 +75,7 @@ use availability::Availability;
 use link::Parcel;
 use network::{Network, Way};
 use processes::{Processes, Reach};
-use queue::{Arrival, Due, Queue};
+use queue::{Due, Queue};
 use std::sync::Arc;
 
 /// A run: all nodes, the messages between them, and the trace.
@@ -186,10 +186,11 @@ impl World {
 
     /// Handles the next event, and advances the time to it. Returns `false` if there is none.
     pub fn step(&mut self) -> bool {
-        if let Some(arrival) = self.queue.pop_arrival() {
-            self.send_next(arrival);
-            return true;
-        }
+        self.send_records(Micros::MAX, 1) == 1 || self.handle_due()
+    }
+
+    /// Handles the next event that is not an arrival. Returns `false` if there is none.
+    fn handle_due(&mut self) -> bool {
         let Some((at, due)) = self.queue.pop() else {
             return false;
         };
@@ -236,37 +237,49 @@ impl World {
         true
     }
 
-    /// Sends the next record of a producer's application. This is the hot path: it runs once per record. A producer has
-    /// only one life.
-    fn send_next(&mut self, arrival: Arrival) {
-        self.now = arrival.place.at();
-        self.touched = NodeSet::default();
-        self.visit(NodeId::Producer(arrival.producer), arrival.cause, |node, ctx| {
-            if let Node::Producer(producer) = node {
-                producer.send_next(arrival.schedule, ctx);
+    /// Sends at most `most` records of the producers' applications, until another event is due or `moment` has passed.
+    /// Returns their number. This is the hot path. A producer has only one life.
+    #[inline(never)]
+    fn send_records(&mut self, moment: Micros, most: u32) -> u32 {
+        let mut sent = 0;
+        while sent < most
+            && let Some(arrival) = self.queue.pop_arrival(moment)
+        {
+            sent += 1;
+            self.now = arrival.place.at();
+            self.touched = NodeSet::default();
+            let mut next = None;
+            self.visit(NodeId::Producer(arrival.producer), arrival.cause, |node, ctx| {
+                if let Node::Producer(producer) = node {
+                    next = producer.send_next(arrival.schedule, ctx);
+                }
+            });
+            if let Some((at, schedule)) = next {
+                self.queue.push_arrival(at, arrival.producer, schedule, arrival.cause);
             }
-        });
+        }
+        sent
     }
 
     /// Handles all events up to and including `moment`, and advances the time to it.
     pub fn run_until(&mut self, moment: Micros) {
-        while self.queue.next_at().is_some_and(|at| at <= moment) {
-            self.step();
-        }
-        self.now = self.now.max(moment);
-        self.audit();
+        while !self.run_some(moment, u32::MAX) {}
     }
 
     /// Handles at most `inputs` events, none after `moment`, and returns whether `moment` is reached. For callers that
     /// share a thread with the user interface and must return soon.
-    pub fn run_some(&mut self, moment: Micros, inputs: u32) -> bool {
-        for _ in 0..inputs {
+    pub fn run_some(&mut self, moment: Micros, mut inputs: u32) -> bool {
+        while inputs > 0 {
             if self.queue.next_at().is_none_or(|at| at > moment) {
                 self.now = self.now.max(moment);
                 self.audit();
                 return true;
             }
-            self.step();
+            let sent = self.send_records(moment, inputs);
+            if sent == 0 {
+                self.handle_due();
+            }
+            inputs -= sent.max(1);
         }
         self.audit();
         false
@@ -339,13 +352,30 @@ impl World {
 
     #[inline(always)]
     fn carry_out(&mut self, from: NodeId) {
-        // Most inputs only set a timer.
+        // Most inputs are records that only join a batch.
         if !self.outbox.messages.is_empty() {
             self.post_messages(from);
         }
         if !self.outbox.handovers.is_empty() {
             self.hand_over_all();
         }
+        if !self.outbox.timers.is_empty() {
+            self.set_timers(from);
+        }
+        if let NodeId::Producer(_) = from {
+            self.enforce_record_limit();
+        }
+        if let NodeId::Broker(_) = from {
+            self.account_for_leaders();
+        }
+        if let NodeId::Controller(_) = from {
+            self.learn_topics();
+            self.account_for_metadata();
+        }
+    }
+
+    #[inline(never)]
+    fn set_timers(&mut self, from: NodeId) {
         let life = self.processes.life(from);
         for (at, timer, cause) in &self.outbox.timers {
             let (at, timer, cause) = (*at, *timer, *cause);
@@ -362,16 +392,6 @@ impl World {
             self.queue.push(at, due);
         }
         self.outbox.timers.clear();
-        if let NodeId::Producer(_) = from {
-            self.enforce_record_limit();
-        }
-        if let NodeId::Broker(_) = from {
-            self.account_for_leaders();
-        }
-        if let NodeId::Controller(_) = from {
-            self.learn_topics();
-            self.account_for_metadata();
-        }
     }
 
     #[inline(never)]

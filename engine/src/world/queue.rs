@@ -107,6 +107,7 @@ impl Queue {
         self.heap.push(Reverse(Place::new(at, self.sequence, slot)));
     }
 
+    #[inline(always)]
     pub(super) fn push_arrival(&mut self, at: Micros, producer: u8, schedule: u32, cause: EventId) {
         self.sequence += 1;
         let arrival = Arrival {
@@ -117,19 +118,25 @@ impl Queue {
         };
         let mut free = self.arrivals.len();
         self.arrivals.push(arrival);
-        while free > 0 && self.arrivals[free - 1].place < arrival.place {
-            self.arrivals[free] = self.arrivals[free - 1];
+        let arrivals = &mut self.arrivals[..=free];
+        // The new arrival has the highest sequence, so the time alone decides.
+        while free > 0 && arrivals[free - 1].place.at() <= at {
+            arrivals[free] = arrivals[free - 1];
             free -= 1;
         }
-        self.arrivals[free] = arrival;
+        arrivals[free] = arrival;
     }
 
-    /// Removes and returns the next arrival, if no other event comes before it.
+    /// Removes and returns the next arrival, if it is due by `moment` and no other event comes before it.
     #[inline]
-    pub(super) fn pop_arrival(&mut self) -> Option<Arrival> {
+    pub(super) fn pop_arrival(&mut self, moment: Micros) -> Option<Arrival> {
         let next = self.arrivals.last()?.place;
         let is_first = self.heap.peek().is_none_or(|Reverse(place)| next < *place);
-        if is_first { self.arrivals.pop() } else { None }
+        if is_first && next.at() <= moment {
+            self.arrivals.pop()
+        } else {
+            None
+        }
     }
 
     #[inline]
@@ -204,7 +211,7 @@ mod tests {
         let order = std::iter::from_fn(|| {
             let at = queue.next_at()?;
             let next = queue
-                .pop_arrival()
+                .pop_arrival(at)
                 .map(|arrival| (arrival.place.at(), arrival.producer));
             Some((at, next.or_else(|| queue.pop().map(|(at, _)| (at, 0)))?))
         });
