@@ -2,7 +2,7 @@
 
 use crate::format::{counted, shortened};
 use crate::session::plan::SEED;
-use crate::session::{Session, Side, Sides};
+use crate::session::{Session, Sides};
 use partitura_engine::base::sort_short_by_key;
 use partitura_engine::scenario::{ScopedSetting, Setting};
 
@@ -96,43 +96,25 @@ pub fn titles(left: &Session, right: &Session, differences: &[Difference]) -> Si
                 right: Some(chosen(right)),
             };
         }
-        let name = |side| match (side, same) {
-            (Side::Left, _) => "unchanged",
-            (Side::Right, true) => "the same so far",
-            (Side::Right, false) => "other actions",
-        };
+        let right = if same { "the same so far" } else { "other actions" };
         return Sides {
-            left: name(Side::Left).to_owned(),
-            right: Some(name(Side::Right).to_owned()),
+            left: "unchanged".to_owned(),
+            right: Some(right.to_owned()),
         };
     }
-    let title = |side| {
-        let mut title = String::new();
-        for difference in differences.iter().take(NAMED) {
-            let value = if side == Side::Left {
-                &difference.left
-            } else {
-                &difference.right
-            };
+    let title = |value_of: fn(&Difference) -> &str| {
+        let named = differences.iter().take(NAMED).map(|difference| {
+            let value = value_of(difference);
             let value = if value.is_empty() { "none" } else { value };
-            if !title.is_empty() {
-                title.push_str(", ");
-            }
-            title.extend(difference.elsewhere.iter().flat_map(|of| [of.as_str(), "/"]));
-            title.push_str(difference.name);
-            title.push_str(" = ");
-            title.push_str(&shortened(value, SHOWN));
-        }
+            format!("{} = {}", difference.name, shortened(value, SHOWN))
+        });
         let more = differences.len().saturating_sub(NAMED);
-        if more > 0 {
-            title.push_str(", and ");
-            title.push_str(&counted(more as u64, "other"));
-        }
-        title
+        let more = (more > 0).then(|| format!("and {}", counted(more as u64, "other")));
+        named.chain(more).collect::<Vec<_>>().join(", ")
     };
     Sides {
-        left: title(Side::Left),
-        right: Some(title(Side::Right)),
+        left: title(|difference| &difference.left),
+        right: Some(title(|difference| &difference.right)),
     }
 }
 

@@ -63,10 +63,8 @@ impl Table {
             let cells = readings
                 .each_mut()
                 .map(|side| cell(side.get(measure, None, None), measure.unit));
-            let row = Row {
-                about: capitalised(measure.about) + ".",
-                ..row((measure.name, compared.label), compared.better, cells)
-            };
+            let about = capitalised(measure.about) + ".";
+            let row = row(measure.name, compared.label, &about, compared.better, cells);
             match groups.last_mut().filter(|group| group.title == compared.section) {
                 Some(group) => group.rows.push(row),
                 None => groups.push(Group {
@@ -84,11 +82,11 @@ impl Table {
     }
 }
 
-fn row((id, name): (&'static str, &'static str), better: Better, [left, right]: [Cell; 2]) -> Row {
+fn row(id: &'static str, name: &'static str, about: &str, better: Better, [left, right]: [Cell; 2]) -> Row {
     Row {
         id,
         name,
-        about: String::new(),
+        about: about.to_owned(),
         better: better_side(better, left.value, right.value),
         left,
         right,
@@ -112,10 +110,8 @@ fn worst(worlds: [Focus; 2]) -> Row {
             ..cell(Some(worst.map_or(0, |(_, count)| count)), Unit::Count)
         }
     });
-    Row {
-        about: "The key with the most records out of order, and their number.".to_owned(),
-        ..row(("worst", "of the worst key"), Better::Less, cells)
-    }
+    let about = "The key with the most records out of order, and their number.";
+    row("worst", "of the worst key", about, Better::Less, cells)
 }
 
 /// Number of partitions that a total for the left run's busiest key must read.
@@ -129,32 +125,22 @@ fn reads(worlds: [Focus; 2]) -> Row {
         let partitions = known.and_then(|key| Some(measure?.read(world, None, Some(key))));
         cell(partitions, Unit::Count)
     });
-    Row {
-        about: key.map_or_else(|| ABOUT.to_owned(), |key| [ABOUT, " The key is ", key, "."].concat()),
-        ..row(("reads", "reads for a total"), Better::Less, cells)
-    }
+    let about = key.map_or_else(|| ABOUT.to_owned(), |key| format!("{ABOUT} The key is {key}."));
+    row("reads", "reads for a total", &about, Better::Less, cells)
 }
 
 /// The keys and records whose partition differs from the left run.
 fn moves(moved: Moved) -> [Row; 2] {
-    let cells = |n| [None, Some(n)].map(|n| cell(n, Unit::Count));
-    let mut keys = Row {
-        about:
-            "Keys that go to another partition than on the left. Their old records stay behind, so their order ends \
-                there."
-                .to_owned(),
-        ..row(("moved-keys", "keys moved"), Better::Neither, cells(moved.keys))
+    let count = |id, name, about, n| {
+        let cells = [None, Some(n)].map(|n| cell(n, Unit::Count));
+        row(id, name, about, Better::Neither, cells)
     };
-    keys.right.text += &[" of ", &grouped(moved.of_keys)].concat();
-    let records = Row {
-        about: "Records that went to another partition than on the left.".to_owned(),
-        ..row(
-            ("moved-records", "records moved"),
-            Better::Neither,
-            cells(moved.records),
-        )
-    };
-    [keys, records]
+    let about =
+        "Keys that go to another partition than on the left. Their old records stay behind, so their order ends there.";
+    let mut keys = count("moved-keys", "keys moved", about, moved.keys);
+    keys.right.text += &format!(" of {}", grouped(moved.of_keys));
+    let about = "Records that went to another partition than on the left.";
+    [keys, count("moved-records", "records moved", about, moved.records)]
 }
 
 /// The key with the highest count, and that count. The earlier key wins a tie. `None` if all counts are zero.

@@ -128,19 +128,12 @@ pub(super) fn figures(figures: &[Figure]) -> Html {
 pub(super) fn rivals(all: &[Rival], on: &Callback<Msg>) -> Html {
     let one = |rival: &Rival| {
         let trial = rival.trial.clone();
-        html! {
-            <button
-                type="button"
-                class="quiet"
-                title={rival.about}
-                disabled={rival.is_now}
-                aria-current={rival.is_now.then_some("true")}
-                data-testid={format!("groups-with-{}", rival.name)}
-                onclick={on.reform(move |_| Msg::Compare(Some(trial.clone())))}
-            >
-                { rival.name }
-            </button>
-        }
+        button("quiet", format!("groups-with-{}", rival.name))
+            .title(rival.about)
+            .disabled(rival.is_now)
+            .current(rival.is_now.then_some("true"))
+            .on(on.reform(move |_| Msg::Compare(Some(trial.clone()))))
+            .text(rival.name)
     };
     html! {
         <div class="groups-rivals" role="group" aria-label="Compare with another assignor">

@@ -1,8 +1,11 @@
 //! Parts that the bands share: the frame, record cells, workers, and the message of an empty band.
 
 use super::hand::{HANDS, Hand};
+use crate::format::grouped;
 use crate::session::intent::Intent;
 use crate::stage::Tile;
+use crate::ui::button::button;
+use crate::ui::number::number;
 use crate::why::node;
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::world::Command;
@@ -12,7 +15,7 @@ use yew::{Callback, Html, component, html, use_effect_with, use_node_ref};
 /// A band with a title, a one-sentence explanation and its content.
 pub(super) fn band(id: &'static str, title: &str, about: &'static str, content: Html) -> Html {
     html! {
-        <section class={["q-band q-", id].concat()} role="group" aria-label={title.to_owned()} data-testid={["band-", id].concat()}>
+        <section class={format!("q-band q-{id}")} role="group" aria-label={title.to_owned()} data-testid={format!("band-{id}")}>
             <header>
                 <h3>{ title.to_owned() }</h3>
                 <p>{ about }</p>
@@ -42,7 +45,7 @@ pub(super) fn Here() -> Html {
 /// A record as a cell, with the letter and colour of its key. `below` shows its state.
 pub(super) fn cell(tile: Option<&Tile>, class: &'static str, title: String, below: Html) -> Html {
     let (colour, letter) = tile.map_or(("kn", String::new()), |tile| (tile.colour, tile.letter.clone()));
-    html! { <span class={["q-cell ", class].concat()} {title}><i class={colour}>{ letter }</i>{ below }</span> }
+    html! { <span class={format!("q-cell {class}")} {title}><i class={colour}>{ letter }</i>{ below }</span> }
 }
 
 /// Renders the delivery count if it is at least `from`.
@@ -59,7 +62,7 @@ pub(super) fn lane(id: &'static str, name: &'static str, count: u64, words: Stri
         <div class="q-lane">
             <span class="q-name">
                 { name }
-                <b class="tabular" data-testid={["queue-", id].concat()} data-value={count.to_string()}>{ crate::format::grouped(count) }</b>
+                { number(&format!("queue-{id}"), count) }
             </span>
             <span class="visually-hidden">{ words }</span>
             <span class="q-cells" aria-hidden="true">{ cells }</span>
@@ -89,30 +92,38 @@ fn hand(hand: &Hand, on: &Callback<Intent>) -> Html {
         html! { <span class="q-has" title={tile.name.words()}>{ cell(Some(tile), "", String::new(), times((*receives).into(), 2)) }</span> }
     });
     html! {
-        <li class={["q-hand ", hand.stands.word()].concat()} data-testid={["hand-", &name].concat()} data-state={hand.stands.word()}>
+        <li class={format!("q-hand {}", hand.stands.word())} data-testid={format!("hand-{name}")} data-state={hand.stands.word()}>
             <b>{ &name }</b>
             <span class="q-does">{ hand.stands.word() }</span>
             <span class="q-note">{ has }{ &hand.note }</span>
-            <button
-                type="button"
-                class="ghost"
-                aria-label={[does, " ", &node(of)].concat()}
-                onclick={on.reform(move |_| act.clone())}
-            >{ does }</button>
+            { button("ghost", "").label(format!("{does} {}", node(of))).on(on.reform(move |_| act.clone())).text(does) }
         </li>
     }
 }
 
 /// Renders a note about a feature that this run does not use, with a button that adds it.
 pub(super) fn without(words: &'static str, setting: &'static str, value: &'static str, on: &Callback<Intent>) -> Html {
-    let title = [setting, " = ", value].concat();
+    let title = format!("{setting} = {value}");
     let onclick = on.reform(move |_| Intent::Set(setting, value.to_owned()));
     html! {
         <p class="q-without">
             <span>{ words }</span>
-            <button type="button" class="quiet" data-testid={["with-", setting].concat()} {title} {onclick}>
-                { "Add it to this run" }
-            </button>
+            { button("quiet", format!("with-{setting}")).title(title).on(onclick).text("Add it to this run") }
         </p>
     }
+}
+
+/// A named total at the foot of a band.
+pub(super) fn sum(id: &str, name: &str, count: u64, title: Option<&'static str>) -> Html {
+    html! {
+        <div {title}>
+            <dt>{ name }</dt>
+            <dd class="tabular" data-testid={id.to_owned()} data-value={count.to_string()}>{ grouped(count) }</dd>
+        </div>
+    }
+}
+
+/// A note about the partitions that have no row.
+pub(super) fn more_partitions(hidden: usize) -> Html {
+    html! { if hidden > 0 { <p class="q-note">{ format!("and {hidden} more partitions") }</p> } }
 }

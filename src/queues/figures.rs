@@ -55,7 +55,7 @@ fn plain(text: &str, note: &str) -> Figure {
 fn until(left_us: Micros, otherwise: String) -> String {
     match left_us {
         0 => otherwise,
-        us => ["for ", &seconds(us), " more"].concat(),
+        us => format!("for {} more", seconds(us)),
     }
 }
 
@@ -75,7 +75,7 @@ pub fn rows(session: &Session, work: Option<&WorkBand>, topic: &TopicBand, share
     };
     let kept = grouped(topic.kept);
     let of_all = match topic.groups.get(1) {
-        Some((group, processed)) => plain(&grouped(*processed), &[group, " has read so far"].concat()),
+        Some((group, processed)) => plain(&grouped(*processed), &format!("{group} has read so far")),
         None => plain(&kept, "all, from the beginning"),
     };
     vec![
@@ -96,7 +96,7 @@ pub fn rows(session: &Session, work: Option<&WorkBand>, topic: &TopicBand, share
                 ("redelivered", "of ", "processed", " processed"),
                 ("share_acquired_again", "done again: ", "share_processed_again", ""),
             ]
-            .map(|(name, before, noted, after)| bad(read(name), [before, &grouped(read(noted)), after].concat())),
+            .map(|(name, before, noted, after)| bad(read(name), format!("{before}{}{after}", grouped(read(noted))))),
         ),
         row(
             "disorder",
@@ -170,25 +170,25 @@ fn who(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> [Fig
         ),
         (members, " members", "the first to ask"),
     ]
-    .map(|((up, all), name, note)| plain(&[&up.to_string(), " of ", &all.to_string(), name].concat(), note))
+    .map(|((up, all), name, note)| plain(&format!("{up} of {all}{name}"), note))
 }
 
 /// Counts the records that wait because of a dead process. `topic` has the count for the shown group and the
 /// longest time without an owner.
 fn held(session: &Session, work: Option<&WorkBand>, topic: (u64, Micros), shares: &[ShareBand]) -> [Figure; 3] {
-    let at_most = |us: Micros| ["at most ", &seconds(us), " each"].concat();
+    let at_most = |us: Micros| format!("at most {} each", seconds(us));
     let sharing = &session.world().setup().broker.sharing;
     let (messages, left_us) = work.map_or((0, 0), WorkBand::stuck);
     let unowned = match topic.1 {
         0 => "never without an owner".to_owned(),
-        us => ["longest without owner: ", &seconds(us)].concat(),
+        us => format!("longest without owner: {}", seconds(us)),
     };
     let unread: u64 = shares.iter().map(|band| band.unread).sum();
     let stuck = shares.iter().map(|band| band.stuck);
     let (out, out_us) = stuck.fold((0, 0), |sum, one| (sum.0 + one.0, sum.1.max(one.1)));
     let shared = match unread {
         0 => until(out_us, at_most(sharing.record_lock_duration_us)),
-        _ => ["until its session ends: ", &seconds(sharing.session_timeout_us)].concat(),
+        _ => format!("until its session ends: {}", seconds(sharing.session_timeout_us)),
     };
     [
         bad(
@@ -218,31 +218,19 @@ pub fn summary(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand])
             grouped(band.in_flight),
             grouped(band.deleted),
         ];
-        words += &[
-            "The work queue has ",
-            &ready,
-            " waiting, ",
-            &in_flight,
-            " in flight and ",
-            &deleted,
-            " deleted. ",
-        ]
-        .concat();
+        words += &format!("The work queue has {ready} waiting, {in_flight} in flight and {deleted} deleted. ");
     }
     let [kept, groups] = [
         counted(topic.kept, "record"),
         counted(topic.groups.len() as u64, "group"),
     ];
-    words += &["The topic keeps ", &kept, " for ", &groups, "."].concat();
+    words += &format!("The topic keeps {kept} for {groups}.");
     for band in shares {
-        words += &[
-            " Share group ",
-            &band.id,
-            " has ",
-            &counted(band.lag, "record"),
-            " to process.",
-        ]
-        .concat();
+        words += &format!(
+            " Share group {} has {} to process.",
+            band.id,
+            counted(band.lag, "record")
+        );
     }
     words
 }

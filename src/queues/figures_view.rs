@@ -14,7 +14,7 @@ pub(super) fn figures(rows: &[Row]) -> Html {
                 </thead>
                 <tbody>
                     { for rows.iter().map(|row| html! {
-                        <tr data-testid={["figure-", row.id].concat()}>
+                        <tr data-testid={format!("figure-{}", row.id)}>
                             <th scope="row">{ row.name }<small>{ row.why }</small></th>
                             { for row.figures.iter().zip(columns).map(|(one, name)| figure(one.as_ref(), name)) }
                         </tr>

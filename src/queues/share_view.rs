@@ -1,6 +1,6 @@
 //! Renders the bands of the share groups.
 
-use super::band_view::{Here, band, cell, hands, times, without};
+use super::band_view::{Here, band, cell, hands, more_partitions, times, without};
 use super::sharing::{ShareBand, ShareCell, ShareDoes, ShareRow};
 use crate::format::grouped;
 use crate::session::intent::Intent;
@@ -28,9 +28,7 @@ fn share(group: &ShareBand, points: bool, on: &Callback<Intent>) -> Html {
             if points { <Here /> }
             { for group.rows.iter().map(row) }
             if group.rows.is_empty() { <p class="q-note">{ "It has read nothing yet. A new group gets its partitions after 5 s, with the second heartbeat of its first member." }</p> }
-            if group.partitions > group.rows.len() {
-                <p class="q-note">{ "and " }{ group.partitions - group.rows.len() }{ " more partitions" }</p>
-            }
+            { more_partitions(group.partitions - group.rows.len()) }
             { hands("Members of the share group", &group.hands, on) }
             <p class="q-legend" aria-hidden="true">
                 <span>{ "s1 acquired" }</span><span>{ "✓ acknowledged" }</span><span>{ "✕ archived" }</span><span>{ "no mark: available" }</span>
@@ -38,13 +36,13 @@ fn share(group: &ShareBand, points: bool, on: &Callback<Intent>) -> Html {
             </p>
         </>
     };
-    band("share", &["Share group ", &group.id].concat(), ABOUT, content)
+    band("share", &format!("Share group {}", group.id), ABOUT, content)
 }
 
 fn row(row: &ShareRow) -> Html {
     let (waits, out, finished) = row.counts;
     html! {
-        <div class="q-row" data-testid={["share-P", &row.index.to_string()].concat()} data-start={row.start.to_string()}>
+        <div class="q-row" data-testid={format!("share-P{}", row.index)} data-start={row.start.to_string()}>
             <span class="visually-hidden">{ row.words() }</span>
             <span class="q-p" aria-hidden="true"><b>{ "P" }{ row.index }</b><small class="tabular">{ "start " }{ grouped(row.start) }</small></span>
             <span class="q-cells" aria-hidden="true">{ for row.cells.iter().map(|one| record(one, row.start)) }</span>
@@ -64,11 +62,11 @@ fn record(cell_of: &ShareCell, start: u64) -> Html {
         ShareDoes::Available => ("available", String::new()),
         ShareDoes::Acquired(member, _) => {
             let class = if is_start { "acquired start" } else { "acquired" };
-            (class, ["s", &member.to_string()].concat())
+            (class, format!("s{member}"))
         }
         ShareDoes::Acknowledged => ("acknowledged", "✓".to_owned()),
         ShareDoes::Archived => ("archived", "✕".to_owned()),
     };
     let below = html! { <>{ times(cell_of.delivered.into(), 2) }<small>{ sign }</small></> };
-    cell(cell_of.tile.as_ref(), class, cell_of.words(), below)
+    cell(Some(&cell_of.tile), class, cell_of.words(), below)
 }

@@ -1,7 +1,8 @@
 //! The band of a share group (KIP-932), with the state of each record.
 
 use super::hand::{Hand, Stands};
-use crate::format::{counted, seconds};
+use super::work::delivered;
+use crate::format::seconds;
 use crate::stage::{Palette, Tile};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::share::RecordState;
@@ -45,7 +46,7 @@ pub struct ShareRow {
 #[derive(Debug, Clone, PartialEq)]
 pub struct ShareCell {
     /// The letter and colour of its key.
-    pub tile: Option<Tile>,
+    pub tile: Tile,
     /// The record's offset.
     pub offset: Offset,
     /// The state of the record in the group.
@@ -143,7 +144,7 @@ fn row(world: Focus, palette: &Palette, shared: &SharePartitionView) -> ShareRow
             None => ShareDoes::Available,
         };
         Some(ShareCell {
-            tile: Some(Tile::of(palette, record.subject, record.sequence)),
+            tile: Tile::of(palette, record.subject, record.sequence),
             offset,
             does,
             delivered: known.map_or(0, |known| known.delivery_count),
@@ -168,17 +169,8 @@ fn hand(member: &ShareMemberView) -> Hand {
         _ if matches!(stands, Stands::Down) => String::new(),
         (false, _) => "joins".to_owned(),
         (true, holds) => {
-            let mut note = String::new();
-            for partition in member.partitions.iter().take(3) {
-                note.push('P');
-                note.push_str(&partition.to_string());
-                note.push(' ');
-            }
-            if holds > 0 {
-                note.push_str("has ");
-                note.push_str(&holds.to_string());
-            }
-            note
+            let partitions = member.partitions.iter().take(3).map(|index| format!("P{index} "));
+            partitions.chain((holds > 0).then(|| format!("has {holds}"))).collect()
         }
     };
     Hand {
@@ -193,29 +185,15 @@ impl ShareCell {
     /// The text of the tooltip.
     #[must_use]
     pub fn words(&self) -> String {
-        let mut words = String::from("offset ");
-        words.push_str(&self.offset.to_string());
-        if let Some(tile) = &self.tile {
-            words.push_str(", ");
-            words.push_str(&tile.name.words());
-        }
-        words.push_str(match self.does {
-            ShareDoes::Passed => ": finished, before the start",
-            ShareDoes::Available => ": available",
-            ShareDoes::Acquired(..) => ": acquired by s",
-            ShareDoes::Acknowledged => ": acknowledged",
-            ShareDoes::Archived => ": archived",
-        });
-        if let ShareDoes::Acquired(member, left_us) = self.does {
-            words.push_str(&member.to_string());
-            words.push_str(", for ");
-            words.push_str(&seconds(left_us));
-        }
-        if self.delivered > 0 {
-            words.push_str(", delivered ");
-            words.push_str(&counted(self.delivered.into(), "time"));
-        }
-        words
+        let state = match self.does {
+            ShareDoes::Passed => "finished, before the start",
+            ShareDoes::Available => "available",
+            ShareDoes::Acquired(member, left_us) => &format!("acquired by s{member}, for {}", seconds(left_us)),
+            ShareDoes::Acknowledged => "acknowledged",
+            ShareDoes::Archived => "archived",
+        };
+        let (name, times) = (self.tile.name.words(), delivered(self.delivered.into()));
+        format!("offset {}, {name}: {state}{times}", self.offset)
     }
 }
 
@@ -224,18 +202,9 @@ impl ShareRow {
     #[must_use]
     pub fn words(&self) -> String {
         let (waits, out, finished) = self.counts;
-        let mut words = String::from("Partition ");
-        words.push_str(&self.index.to_string());
-        words.push_str(": start offset ");
-        words.push_str(&self.start.to_string());
-        for (what, count) in [
-            (", available: ", waits),
-            (", acquired: ", out.into()),
-            (", finished after the start: ", finished.into()),
-        ] {
-            words.push_str(what);
-            words.push_str(&count.to_string());
-        }
-        words
+        format!(
+            "Partition {}: start offset {}, available: {waits}, acquired: {out}, finished after the start: {finished}",
+            self.index, self.start
+        )
     }
 }

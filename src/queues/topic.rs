@@ -191,22 +191,11 @@ impl PartitionRow {
     /// The text for screen readers.
     #[must_use]
     pub fn words(&self, groups: &[(String, u64)]) -> String {
-        let mut words = String::from("Partition ");
-        words.push_str(&self.index.to_string());
-        words.push_str(": ");
-        words.push_str(&counted(self.end.saturating_sub(self.start), "record"));
-        words.push_str(" kept");
+        let kept = counted(self.end.saturating_sub(self.start), "record");
+        let mut words = format!("Partition {}: {kept} kept", self.index);
         for (reach, (group, _)) in self.reaches.iter().zip(groups) {
-            for part in [
-                ", ",
-                group,
-                " has committed ",
-                &grouped(reach.committed),
-                ", lag ",
-                &grouped(reach.lag),
-            ] {
-                words.push_str(part);
-            }
+            let (committed, lag) = (grouped(reach.committed), grouped(reach.lag));
+            words += &format!(", {group} has committed {committed}, lag {lag}");
         }
         words
     }

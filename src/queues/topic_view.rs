@@ -1,10 +1,11 @@
 //! Renders the band of the topic.
 
-use super::band_view::{band, cell, hands, without};
+use super::band_view::{band, cell, hands, more_partitions, sum, without};
 use super::scene::Scene;
 use super::topic::{PartitionRow, Reach, TopicBand};
 use crate::format::grouped;
 use crate::session::intent::Intent;
+use crate::ui::button::button;
 use partitura_engine::world::Command;
 use yew::{Callback, Html, html};
 
@@ -16,14 +17,12 @@ pub(super) fn topic(scene: &Scene, on: &Callback<Intent>) -> Html {
     let content = html! {
         <>
             { for topic.rows.iter().map(|row| partition(row, topic)) }
-            if topic.partitions > topic.rows.len() {
-                <p class="q-note">{ "and " }{ topic.partitions - topic.rows.len() }{ " more partitions" }</p>
-            }
+            { more_partitions(topic.partitions - topic.rows.len()) }
             { hands("Consumers of the shown group", &topic.hands, on) }
             { groups(scene, on) }
         </>
     };
-    let title = ["Topic ", &topic.topic].concat();
+    let title = format!("Topic {}", topic.topic);
     band(
         "topic",
         &title,
@@ -34,7 +33,7 @@ pub(super) fn topic(scene: &Scene, on: &Callback<Intent>) -> Html {
 
 fn partition(row: &PartitionRow, topic: &TopicBand) -> Html {
     html! {
-        <div class="q-row" data-testid={["log-P", &row.index.to_string()].concat()}>
+        <div class="q-row" data-testid={format!("log-P{}", row.index)}>
             <span class="visually-hidden">{ row.words(&topic.groups) }</span>
             <span class="q-p" aria-hidden="true"><b>{ "P" }{ row.index }</b><small class="tabular">{ grouped(row.from) }{ "…" }</small></span>
             <span class="q-cells" aria-hidden="true">
@@ -53,21 +52,11 @@ fn partition(row: &PartitionRow, topic: &TopicBand) -> Html {
 
 /// A group's progress: a solid line up to the committed offset, and a thin line up to the owner's position.
 fn reach(reach: &Reach, group: &str, shown: usize) -> Html {
-    let [committed, position, hidden] =
-        [reach.cells.0, reach.cells.1, shown.saturating_sub(NARROW)].map(|cells| cells.to_string());
-    let style = [
-        "--committed:",
-        &committed,
-        ";--position:",
-        &position,
-        ";--hidden:",
-        &hidden,
-    ]
-    .concat();
-    let mut title = [group, ": committed ", &grouped(reach.committed)].concat();
+    let ((committed, position), hidden) = (reach.cells, shown.saturating_sub(NARROW));
+    let style = format!("--committed:{committed};--position:{position};--hidden:{hidden}");
+    let mut title = format!("{group}: committed {}", grouped(reach.committed));
     if let Some(position) = reach.position {
-        title.push_str(", position ");
-        title.push_str(&grouped(position));
+        title += &format!(", position {}", grouped(position));
     }
     html! {
         <span class="q-reach" {title}>
@@ -88,32 +77,17 @@ fn groups(scene: &Scene, on: &Callback<Intent>) -> Html {
             group: name.to_owned(),
             consumers: 3,
         };
-        html! {
-            <button
-                type="button"
-                class="quiet"
-                data-testid="second-group"
-                title={["group:", name, ":3, with offsets of its own"].concat()}
-                onclick={on.reform(move |_| Intent::Act(group.clone()))}
-            >{ "Add group " }{ name }</button>
-        }
+        button("quiet", "second-group")
+            .title(format!("group:{name}:3, with offsets of its own"))
+            .on(on.reform(move |_| Intent::Act(group.clone())))
+            .text(format!("Add group {name}"))
     });
     html! {
         <div class="q-foot">
             <dl class="q-sums">
-                <div>
-                    <dt>{ "kept" }</dt>
-                    <dd class="tabular" data-testid="log-kept" data-value={scene.topic.kept.to_string()}>{ grouped(scene.topic.kept) }</dd>
-                </div>
-                { for scene.topic.groups.iter().map(|(group, processed)| html! {
-                    <div>
-                        <dt>{ group.clone() }{ " processed" }</dt>
-                        <dd
-                            class="tabular"
-                            data-testid={["group-", group].concat()}
-                            data-value={processed.to_string()}
-                        >{ grouped(*processed) }</dd>
-                    </div>
+                { sum("log-kept", "kept", scene.topic.kept, None) }
+                { for scene.topic.groups.iter().map(|(group, processed)| {
+                    sum(&format!("group-{group}"), &format!("{group} processed"), *processed, None)
                 }) }
             </dl>
             if one { { without("One group only. For a second one from the start:", "more.groups", "billing:3", on) } }

@@ -149,16 +149,9 @@ impl Held {
     /// The text for screen readers and for the tooltip.
     #[must_use]
     pub fn words(&self) -> String {
-        let mut words = self.message.words();
-        words.push_str(", worker ");
-        words.push_str(&self.worker.to_string());
-        words.push_str(if self.stuck {
-            " is down: back in "
-        } else {
-            " has it, timeout in "
-        });
-        words.push_str(&seconds(self.left_us));
-        words
+        let state = if self.stuck { "is down: back" } else { "has it, timeout" };
+        let (message, left) = (self.message.words(), seconds(self.left_us));
+        format!("{message}, worker {} {state} in {left}", self.worker)
     }
 }
 
@@ -166,11 +159,14 @@ impl Queued {
     /// The record's name and its delivery count.
     #[must_use]
     pub fn words(&self) -> String {
-        let mut words = self.tile.name.words();
-        if self.receives > 0 {
-            words.push_str(", delivered ");
-            words.push_str(&counted(self.receives.into(), "time"));
-        }
-        words
+        self.tile.name.words() + &delivered(self.receives.into())
+    }
+}
+
+/// The end of a sentence about a record: `, delivered 2 times`.
+pub(super) fn delivered(times: u64) -> String {
+    match times {
+        0 => String::new(),
+        _ => format!(", delivered {}", counted(times, "time")),
     }
 }

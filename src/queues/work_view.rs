@@ -1,6 +1,6 @@
 //! Renders the band of the work queue.
 
-use super::band_view::{band, cell, hands, lane, times, without};
+use super::band_view::{band, cell, hands, lane, sum, times, without};
 use super::work::{Held, Queued, WorkBand};
 use crate::format::{grouped, seconds};
 use crate::session::intent::Intent;
@@ -20,7 +20,7 @@ fn lanes(queue: &WorkBand, on: &Callback<Intent>) -> Html {
         0 => Html::default(),
         more => html! { <span class="q-more tabular">{ "+" }{ grouped(more) }</span> },
     };
-    let first = queue.next.first().map(|next| ["next: ", &next.words()].concat());
+    let first = queue.next.first().map(|next| format!("next: {}", next.words()));
     let held: Vec<String> = queue.held.iter().map(Held::words).collect();
     html! {
         <>
@@ -33,11 +33,11 @@ fn lanes(queue: &WorkBand, on: &Callback<Intent>) -> Html {
             <div class="q-foot">
             { hands("Workers", &queue.hands, on) }
             <dl class="q-sums">
-                { sum("deleted", "deleted", queue.deleted, "they cannot be read again") }
-                { sum("reappeared", "came back", queue.reappeared, "not acknowledged within the visibility timeout") }
+                { sum("queue-deleted", "deleted", queue.deleted, Some("they cannot be read again")) }
+                { sum("queue-reappeared", "came back", queue.reappeared, Some("not acknowledged within the visibility timeout")) }
                 <div title="queue.visibility.timeout.ms"><dt>{ "visibility timeout" }</dt><dd>{ seconds(queue.timeout_us) }</dd></div>
                 if queue.max_receives > 0 || queue.dead_all > 0 {
-                    { sum("dead", "dead letters", queue.dead_all, "delivered too often: queue.max.receives") }
+                    { sum("queue-dead", "dead letters", queue.dead_all, Some("delivered too often: queue.max.receives")) }
                 }
             </dl>
             </div>
@@ -45,15 +45,6 @@ fn lanes(queue: &WorkBand, on: &Callback<Intent>) -> Html {
                 <span class="q-cells q-dead" aria-hidden="true">{ for queue.dead.iter().map(queued) }</span>
             }
         </>
-    }
-}
-
-fn sum(id: &'static str, name: &'static str, count: u64, title: &'static str) -> Html {
-    html! {
-        <div {title}>
-            <dt>{ name }</dt>
-            <dd class="tabular" data-testid={["queue-", id].concat()} data-value={count.to_string()}>{ grouped(count) }</dd>
-        </div>
     }
 }
 
@@ -69,7 +60,7 @@ fn queued(message: &Queued) -> Html {
 
 fn in_flight(held: &Held) -> Html {
     let class = if held.stuck { "held stuck" } else { "held" };
-    let left = ["--left:", &held.left_percent.to_string(), "%"].concat();
+    let left = format!("--left:{}%", held.left_percent);
     let below = html! {
         <>
             { times(held.message.receives.into(), 2) }

@@ -14,6 +14,7 @@ use crate::session::intent::Intent;
 use crate::stage::Tile;
 use crate::ui::button::{Button, button, choice};
 use crate::ui::icon::{Icon, sign};
+use crate::ui::number::number;
 use partitura_engine::world::Command;
 use yew::{Callback, Html, html};
 
@@ -244,7 +245,7 @@ fn stand(stands: &StandRow, scene: &Scene, on: &Callback<Msg>) -> Html {
                 </span>
             </span>
             <span class="retries-behind">
-                <b class="tabular" data-testid="behind" data-value={stands.behind.to_string()}>{ grouped(stands.behind) }</b>
+                { number("behind", stands.behind) }
                 { " wait behind it" }
             </span>
         </li>
@@ -342,9 +343,7 @@ fn column(one: &Column, scene: &Scene, on: &Callback<Msg>) -> Html {
             <h3 class="mono" title={one.topic.clone()} aria-label={one.topic.clone()}>{ shown_name(one) }</h3>
             <p class="flow-about">{ &one.about }</p>
             <p class="flow-waiting">
-                <b class="tabular" data-testid={format!("{id}-waiting")} data-value={one.waiting.to_string()}>
-                    { grouped(one.waiting) }
-                </b>
+                { number(&format!("{id}-waiting"), one.waiting) }
                 { " " }{ waits }
             </p>
             if one.of != Of::Main {
@@ -386,9 +385,7 @@ fn end(column: &str, end: &End) -> Html {
     html! {
         <li class={class}>
             { sign(icon) }
-            <b class="tabular" data-testid={format!("{column}-{}", end.id)} data-value={end.count.to_string()}>
-                { grouped(end.count) }
-            </b>
+            { number(&format!("{column}-{}", end.id), end.count) }
             { " " }{ end.words }
         </li>
     }

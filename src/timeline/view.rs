@@ -5,6 +5,7 @@ use crate::format::{counted, grouped, moment, rate, short_moment};
 use crate::session::history::Mark;
 use crate::session::intent::Intent;
 use crate::ui::browser::{clear, context_of, theme_values};
+use crate::ui::button::button;
 use crate::ui::icon::{Icon, sign};
 use crate::ui::transport::play;
 use gloo::events::EventListener;
@@ -173,18 +174,12 @@ impl Timeline {
             let open = index == props.step;
             let title = title.as_deref().unwrap_or("a question");
             let label = format!("Step {}: {title}, at {}", index + 1, moment(*at));
-            html! {
-                <li key={index} style={format!("left: {x:.1}px")}>
-                    <button
-                        type="button"
-                        class={if open { "station on" } else { "station" }}
-                        title={label.clone()}
-                        aria-label={label}
-                        aria-current={open.then_some("step")}
-                        onclick={props.on_intent.reform(move |_| Intent::GoToStep(index))}
-                    >{ index + 1 }</button>
-                </li>
-            }
+            let station = button(if open { "station on" } else { "station" }, "")
+                .title(label.clone())
+                .label(label)
+                .current(open.then_some("step"))
+                .on(props.on_intent.reform(move |_| Intent::GoToStep(index)));
+            html! { <li key={index} style={format!("left: {x:.1}px")}>{ station.text((index + 1).to_string()) }</li> }
         };
         html! {
             <ol class="stations" aria-label="Steps of the lesson">
@@ -195,23 +190,16 @@ impl Timeline {
 }
 
 fn head(figures: &Shown) -> Html {
+    let curve = |class: &'static str, name: &'static str, value: String| {
+        html! { <><span {class} aria-hidden="true"></span>{ name }<span class="mono figure">{ value }</span></> }
+    };
     html! {
         <div class="timeline-head">
             <h2>{ "Timeline" }</h2>
             <p class="ticker mono" title={figures.last_event.clone()}>{ figures.last_event.clone() }</p>
             <p class="legend">
-                <span
-                    class="key area"
-                    aria-hidden="true"
-                >
-                    </span>{ "throughput " }<span class="mono figure">{ rate(figures.per_second) }{ "/s" }
-                </span>
-                <span
-                    class="key line"
-                    aria-hidden="true"
-                >
-                    </span>{ "lag " }<span class="mono figure">{ grouped(figures.lag) }
-                </span>
+                { curve("key area", "throughput ", rate(figures.per_second) + "/s") }
+                { curve("key line", "lag ", grouped(figures.lag)) }
                 if figures.beside.is_some() { <span class="key broken" aria-hidden="true"></span><span>{ "right" }</span> }
             </p>
             <p class="identity mono">
@@ -254,12 +242,7 @@ fn mark(placed: &PlacedMark, props: &Props) -> Html {
     let title = format!("{}: {}{more} ({word})", moment(mark.at_us), mark.label);
     let planned = if mark.at_us > props.shown.now_us { "planned" } else { "" };
     let event = mark.event;
-    let on_why = props.on_why.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        if let Some(event) = event {
-            on_why.emit(event);
-        }
-    });
+    let onclick = event.map(|event| props.on_why.reform(move |_: MouseEvent| event));
     html! {
         <li
             class={format!("mark {class} row-{} {planned}", placed.row)}
@@ -267,11 +250,7 @@ fn mark(placed: &PlacedMark, props: &Props) -> Html {
         >
             <button type="button" {title} disabled={event.is_none()} {onclick}>
                 <i>{ sign(icon) }</i>
-                if placed.labelled {
-                    <span>{ mark.label.clone() }</span>
-                } else {
-                    <span class="visually-hidden">{ mark.label.clone() }</span>
-                }
+                <span class={(!placed.labelled).then_some("visually-hidden")}>{ &mark.label }</span>
             </button>
             if placed.more > 0 {
                 <b class="mono" title={counted(placed.more as u64, "more event")}>{ format!("+{}", placed.more) }</b>

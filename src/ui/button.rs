@@ -12,6 +12,7 @@ pub struct Button {
     title: Option<AttrValue>,
     label: Option<AttrValue>,
     pressed: Option<bool>,
+    current: Option<&'static str>,
     menu: bool,
     expanded: Option<bool>,
     disabled: bool,
@@ -45,6 +46,12 @@ impl Button {
 
     pub fn pressed(mut self, is_pressed: bool) -> Self {
         self.pressed = Some(is_pressed);
+        self
+    }
+
+    /// Sets `aria-current`.
+    pub fn current(mut self, current: Option<&'static str>) -> Self {
+        self.current = current;
         self
     }
 
@@ -86,6 +93,7 @@ impl Button {
                 title={self.title}
                 aria-label={self.label}
                 aria-pressed={self.pressed.map(word)}
+                aria-current={self.current}
                 aria-haspopup={self.menu.then_some("menu")}
                 aria-expanded={self.expanded.map(word)}
                 data-testid={(!self.id.is_empty()).then_some(self.id)}
@@ -101,17 +109,8 @@ impl Button {
 /// Renders a group of buttons. Each choice has a label, whether it is selected, and a click handler.
 pub fn choice(label: &'static str, id: &str, choices: &[(&'static str, bool, Callback<MouseEvent>)]) -> Html {
     let button = |(name, on, onclick): &(&'static str, bool, Callback<MouseEvent>)| {
-        html! {
-            <button
-                type="button"
-                class="choice"
-                aria-pressed={on.to_string()}
-                data-testid={format!("{id}-{name}")}
-                {onclick}
-            >
-                { *name }
-            </button>
-        }
+        let button = button("choice", format!("{id}-{name}"));
+        button.pressed(*on).on(onclick.clone()).text(*name)
     };
     html! { <div class="choices" role="group" aria-label={label}>{ for choices.iter().map(button) }</div> }
 }

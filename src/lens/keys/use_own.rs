@@ -53,30 +53,14 @@ pub fn told(import: &Import) -> Vec<String> {
         counted(keys.len() as u64, "key"),
         percent(u64::from(covered_permille))
     )];
-    if left_out.lighter > 0 {
-        told.push(format!(
-            "Left out: {} with the least load.",
-            counted(left_out.lighter, "key")
-        ));
-    }
-    if stand_ins > 0 {
-        told.push(format!(
-            "Short names stand for {} that a run cannot hold (too long, or not plain text). They go to the same \
-             partitions.",
-            counted(stand_ins as u64, "key")
-        ));
-    }
-    if left_out.weightless > 0 {
-        told.push(format!(
-            "Left out: {} of weight 0.",
-            counted(left_out.weightless, "key")
-        ));
-    }
-    if left_out.without_key.rows > 0 {
-        told.push(format!(
-            "Left out: {} without a key.",
-            counted(left_out.without_key.rows, "row")
-        ));
+    let renamed = "that a run cannot hold (too long, or not plain text). They go to the same partitions";
+    for (before, count, thing, after) in [
+        ("Left out:", left_out.lighter, "key", "with the least load"),
+        ("Short names stand for", stand_ins as u64, "key", renamed),
+        ("Left out:", left_out.weightless, "key", "of weight 0"),
+        ("Left out:", left_out.without_key.rows, "row", "without a key"),
+    ] {
+        told.extend((count > 0).then(|| format!("{before} {} {after}.", counted(count, thing))));
     }
     if !exact {
         told.push("The weights are rounded.".to_owned());
@@ -154,9 +138,8 @@ pub fn problem(import: &Import, layout: &Layout) -> Option<String> {
     }
     let rows = grouped(import.rows);
     if import.bad.total() == import.rows {
-        let mut kinds: Vec<_> = import.bad.kinds().collect();
-        kinds.reverse();
-        let reason = kinds.first().map_or("cannot be read", |(kind, _)| kind.reason());
+        let last = import.bad.kinds().last();
+        let reason = last.map_or("cannot be read", |(kind, _)| kind.reason());
         return Some(format!(
             "None of the {rows} rows can be used: each {reason}. Check the format."
         ));
