@@ -14,6 +14,7 @@ const SOURCES: &[&str] = &[
     "src",
     "engine",
     "keys",
+    "markup",
     "scenarios",
     "static",
     "index.html",

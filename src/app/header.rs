@@ -8,7 +8,8 @@ use crate::ui::browser::{announce, under};
 use crate::ui::button::button;
 use crate::ui::icon::{Icon, sign};
 use crate::ui::transport;
-use yew::{Callback, Context, Html, MouseEvent, html};
+use partitura_markup::html;
+use yew::{Callback, Context, Html, MouseEvent};
 
 impl App {
     pub(super) fn header(&self, ctx: &Context<Self>, desk: &Desk) -> Html {

@@ -11,8 +11,9 @@ use crate::session::room::Room;
 use crate::stage::Palette;
 use partitura_engine::scenario::Setting;
 use partitura_keys::KeyEncoding;
+use partitura_markup::html;
 use std::rc::Rc;
-use yew::{Context, Html, html};
+use yew::{Context, Html};
 
 pub(super) struct OnKeys {
     run: Rc<RunLoad>,

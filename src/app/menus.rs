@@ -7,8 +7,9 @@ use crate::msg::MenuOf;
 use crate::session::intent::Intent;
 use gloo::timers::callback::Timeout;
 use partitura_engine::scenario::BEFORE_AN_INTERVIEW;
+use partitura_markup::html;
 use std::rc::Rc;
-use yew::{Context, Html, html};
+use yew::{Context, Html};
 
 pub(super) struct OpenMenu {
     of: MenuOf,

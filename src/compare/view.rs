@@ -3,8 +3,9 @@
 use super::table::{Cell, Group, Row, Table};
 use crate::session::Side;
 use crate::ui::icon::{Icon, sign};
+use partitura_markup::html;
 use std::rc::Rc;
-use yew::{Html, Properties, component, html};
+use yew::{Html, Properties, component};
 
 /// Properties of the table.
 #[derive(PartialEq, Properties)]

@@ -8,6 +8,7 @@ use crate::stage::palette::Colour;
 use crate::stage::{Target, px, use_size};
 use crate::ui::browser::under;
 use partitura_engine::trace::{MemberDoes, SpanEnd};
+use partitura_markup::html;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,8 +2,9 @@
 
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::base::EventId;
+use partitura_markup::html;
 use std::rc::Rc;
-use yew::{Callback, Html, html};
+use yew::{Callback, Html};
 
 /// An event as text.
 #[derive(Debug, Clone, PartialEq)]

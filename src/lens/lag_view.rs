@@ -2,7 +2,8 @@
 
 use super::lag::{LagRow, cures, rows, sum};
 use partitura_engine::world::Drain;
-use yew::{Html, html};
+use partitura_markup::html;
+use yew::Html;
 
 /// Renders the table, folded to its sum at first because it can be long.
 pub fn lag_table(drains: &[Drain]) -> Html {

@@ -3,8 +3,9 @@
 use crate::format::counted;
 use partitura_engine::scenario::Setting;
 use partitura_engine::world::Command;
+use partitura_markup::html;
 use web_sys::HtmlTextAreaElement;
-use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast, html};
+use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast};
 
 /// Properties of the field.
 #[derive(PartialEq, Properties)]

@@ -4,9 +4,10 @@ use super::lag_view::lag_table;
 use crate::format::grouped;
 use partitura_engine::base::KeyId;
 use partitura_engine::world::Drain;
+use partitura_markup::html;
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
-use yew::{Callback, Html, TargetCast, classes, html};
+use yew::{Callback, Html, TargetCast, classes};
 
 /// A processed record as text.
 #[derive(Debug, Clone, PartialEq)]

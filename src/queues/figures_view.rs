@@ -1,7 +1,8 @@
 //! Renders the comparison.
 
 use super::figures::{Figure, Row};
-use yew::{Html, html};
+use partitura_markup::html;
+use yew::Html;
 
 pub(super) fn figures(rows: &[Row]) -> Html {
     let columns = Row::columns();

@@ -4,7 +4,8 @@ use super::band_view::{Here, band, cell, hands, more_partitions, times, without}
 use super::sharing::{ShareBand, ShareCell, ShareDoes, ShareRow};
 use crate::format::grouped;
 use crate::session::intent::Intent;
-use yew::{Callback, Html, html};
+use partitura_markup::html;
+use yew::{Callback, Html};
 
 const ABOUT: &str = "KIP-932: members share partitions, and acknowledge record by record.";
 

@@ -6,7 +6,8 @@ use super::share_view::shares;
 use super::topic_view::topic;
 use super::work_view::work;
 use crate::session::intent::Intent;
-use yew::{Callback, Html, html};
+use partitura_markup::html;
+use yew::{Callback, Html};
 
 /// Renders the room. `points` is `true` if the current step of the lesson points at the share groups.
 pub fn room(scene: &Scene, points: bool, on: &Callback<Intent>) -> Html {

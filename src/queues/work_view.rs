@@ -4,7 +4,8 @@ use super::band_view::{band, cell, hands, lane, sum, times, without};
 use super::work::{Held, Queued, WorkBand};
 use crate::format::{grouped, seconds};
 use crate::session::intent::Intent;
-use yew::{Callback, Html, html};
+use partitura_markup::html;
+use yew::{Callback, Html};
 
 pub(super) fn work(queue: Option<&WorkBand>, on: &Callback<Intent>) -> Html {
     let content = match queue {

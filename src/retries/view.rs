@@ -16,7 +16,8 @@ use crate::ui::button::{Button, button, choice};
 use crate::ui::icon::{Icon, sign};
 use crate::ui::number::number;
 use partitura_engine::world::Command;
-use yew::{Callback, Html, html};
+use partitura_markup::html;
+use yew::{Callback, Html};
 
 /// `is_one`: no other run is beside this one.
 pub fn room(scene: &Scene, is_one: bool, on: &Callback<Msg>) -> Html {

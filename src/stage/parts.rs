@@ -15,6 +15,7 @@ use super::palette::Colour;
 use super::rows::RowHead;
 use super::strip::Strip;
 use super::warmth::HeatBar;
+use partitura_markup::html;
 use std::fmt::Write;
 use std::rc::Rc;
 use yew::prelude::*;

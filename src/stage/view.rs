@@ -12,6 +12,7 @@ use super::tags::{Tag, Tagged};
 use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
 use partitura_engine::world::View;
+use partitura_markup::html;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::{Closure, JsValue};

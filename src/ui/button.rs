@@ -1,7 +1,8 @@
 //! Buttons. They share one piece of code, because the markup of each would be a part of the download.
 
 use super::icon::{Icon, sign};
-use yew::{AttrValue, Callback, Html, MouseEvent, html};
+use partitura_markup::html;
+use yew::{AttrValue, Callback, Html, MouseEvent};
 
 /// A button in the making. Attributes that are not set are left out.
 #[derive(Default)]

@@ -1,6 +1,7 @@
 //! Icons: sixteen by sixteen, drawn with one line, in the colour of the text around them.
 
-use yew::{Html, html};
+use partitura_markup::html;
+use yew::Html;
 
 table! {
     /// An icon, as lines and filled shapes. It always has a word, a title or a label beside it.

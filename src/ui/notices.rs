@@ -2,7 +2,8 @@
 
 use super::button::button;
 use super::icon::{Icon, sign};
-use yew::{Callback, Html, MouseEvent, html};
+use partitura_markup::html;
+use yew::{Callback, Html, MouseEvent};
 
 /// A line at the bottom of the page. Its place is always there, so that screen readers announce the text.
 pub fn toast(text: Option<&str>) -> Html {

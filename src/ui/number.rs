@@ -1,7 +1,8 @@
 //! Counts in the rooms.
 
 use crate::format::grouped;
-use yew::{Html, html};
+use partitura_markup::html;
+use yew::Html;
 
 /// A count in bold. Tests find it by `id`, and read its exact value.
 pub fn number(id: &str, count: u64) -> Html {

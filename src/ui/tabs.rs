@@ -3,7 +3,8 @@
 use super::browser::focus;
 use super::button::button;
 use super::icon::Icon;
-use yew::{Callback, Html, KeyboardEvent, MouseEvent, html};
+use partitura_markup::html;
+use yew::{Callback, Html, KeyboardEvent, MouseEvent};
 
 pub struct Props {
     pub titles: &'static [&'static str],

@@ -1,7 +1,8 @@
 //! A technical term, explained on hover and on keyboard focus.
 
+use partitura_markup::html;
 use web_sys::Element;
-use yew::{Component, Context, FocusEvent, Html, KeyboardEvent, NodeRef, Properties, html};
+use yew::{Component, Context, FocusEvent, Html, KeyboardEvent, NodeRef, Properties};
 
 #[derive(PartialEq, Properties)]
 pub struct Props {

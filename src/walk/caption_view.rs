@@ -7,7 +7,8 @@ use crate::session::intent::Intent;
 use crate::ui::button::button;
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::base::Micros;
-use yew::{Callback, Html, html};
+use partitura_markup::html;
+use yew::{Callback, Html};
 
 pub fn view(desk: &Desk, on_intent: &Callback<Intent>) -> Html {
     /// Older headlines are left out.

@@ -4,7 +4,8 @@
 use super::live::{Copy, Picture};
 use crate::session::desk::Later;
 use crate::session::headline::Headline;
-use yew::{Html, classes, html};
+use partitura_markup::html;
+use yew::{Html, classes};
 
 /// `later` is waiting that is skipped.
 pub fn view(picture: &Picture, headline: Option<&Headline>, later: Option<Later>) -> Html {
