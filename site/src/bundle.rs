@@ -2,7 +2,7 @@
 //! name.
 
 use crate::page::{self, App};
-use crate::{Outcome, script, style};
+use crate::{Outcome, script, shrink, style};
 use std::fs;
 use std::hash::{DefaultHasher, Hasher as _};
 use std::path::Path;
@@ -13,12 +13,19 @@ pub(crate) const PAGE: &str = "index.html";
 /// The name of the app's files, without their hashes.
 const APP: &str = "partitura-app";
 
+/// What matters most for a site.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Aim {
+    FastBuild,
+    SmallDownload,
+}
+
 /// Writes the site of the app, which was compiled to `wasm`, into `dist`. The file `page` names the other files of the
 /// site.
 ///
 /// All other files in `dist` are removed first. An open page keeps the files that it has loaded.
-pub(crate) fn bundle(page: &str, wasm: &Path, dist: &Path) -> Outcome {
-    let (glue, wasm) = bind(wasm)?;
+pub(crate) fn bundle(page: &str, wasm: &Path, dist: &Path, aim: Aim) -> Outcome {
+    let (glue, wasm) = bind(wasm, aim)?;
     let source = fs::read_to_string(page).map_err(|e| format!("{page} cannot be read: {e}."))?;
     let mut files = Vec::new();
     let app = App {
@@ -91,7 +98,7 @@ fn add_folder(folder: &str, files: &mut Files) -> Outcome<String> {
 }
 
 /// Returns the JavaScript that loads the app, and the wasm for the browser.
-fn bind(wasm: &Path) -> Outcome<(Vec<u8>, Vec<u8>)> {
+fn bind(wasm: &Path, aim: Aim) -> Outcome<(Vec<u8>, Vec<u8>)> {
     let name = wasm.display();
     let bind = || {
         let mut bindgen = Bindgen::new();
@@ -103,8 +110,14 @@ fn bind(wasm: &Path) -> Outcome<(Vec<u8>, Vec<u8>)> {
     if has_snippets || !output.local_modules().is_empty() {
         return Err("The app brings JavaScript of its own (snippets), which the site has no place for yet.".into());
     }
-    let glue = script::without_comments(output.js()).into_bytes();
-    Ok((glue, output.wasm_mut().emit_wasm()))
+    let mut glue = script::without_comments(output.js());
+    if aim == Aim::FastBuild {
+        return Ok((glue.into_bytes(), output.wasm_mut().emit_wasm()));
+    }
+    shrink::number_imports(&mut output, &mut glue);
+    let wasm = shrink::sort_functions(&output.wasm_mut().emit_wasm());
+    let wasm = wasm.map_err(|e| format!("The functions of {name} cannot be sorted: {e}."))?;
+    Ok((glue.into_bytes(), wasm))
 }
 
 /// Adds a hash to a name: `start.js` becomes `start-3f0c5e9b2a7d4c11.js`. A changed file gets another name, so caches

@@ -6,6 +6,7 @@ mod bundle;
 mod page;
 mod script;
 mod serve;
+mod shrink;
 mod style;
 mod watch;
 
@@ -24,7 +25,9 @@ fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let outcome = match words.as_slice() {
-        ["bundle", page, wasm, dist] => bundle::bundle(page, Path::new(wasm), Path::new(dist)),
+        ["bundle", page, wasm, dist] => {
+            bundle::bundle(page, Path::new(wasm), Path::new(dist), bundle::Aim::SmallDownload)
+        }
         ["serve", port, wasm, dist, "--open", command @ ..] => {
             serve::serve(port, Path::new(wasm), Path::new(dist), true, command)
         }

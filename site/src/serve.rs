@@ -17,7 +17,7 @@ const THREADS: usize = 6;
 /// browser.
 pub(crate) fn serve(port: &str, wasm: &Path, dist: &Path, open: bool, command: &[&str]) -> Outcome {
     let port: u16 = port.parse().map_err(|_| format!("{port} is no port."))?;
-    bundle::bundle(PAGE, wasm, dist)?;
+    bundle::bundle(PAGE, wasm, dist, bundle::Aim::FastBuild)?;
     let server = Server::http((Ipv4Addr::LOCALHOST, port))
         .map_err(|e| format!("Port {port} cannot be used ({e}): choose another one with --port N."))?;
     let address = format!("http://127.0.0.1:{port}/");

@@ -58,7 +58,7 @@ pub(crate) fn watch(wasm: &Path, dist: &Path, command: &[&str], builds: &Builds)
     }
     while next_change(&changes) {
         println!("\n▸ Building your change");
-        let built = build(command).and_then(|()| bundle::bundle(PAGE, wasm, dist));
+        let built = build(command).and_then(|()| bundle::bundle(PAGE, wasm, dist, bundle::Aim::FastBuild));
         builds.failed.store(built.is_err(), Ordering::Relaxed);
         match built {
             Ok(()) => println!("  Done: the page reloads."),
