@@ -27,6 +27,7 @@ mod schema_id;
 mod schema_ids;
 mod shares;
 mod skew;
+mod sorted;
 mod stand_in;
 mod workload;
 

@@ -2,6 +2,7 @@
 
 use crate::keys::{KeyAt, Keys};
 use crate::places::Places;
+use crate::sorted::distinct;
 use partitura_engine::base::sort_short_by_key;
 use partitura_engine::producer::key_hash::ClientHash;
 use std::borrow::Cow;
@@ -109,9 +110,7 @@ pub fn placed(keys: &Keys, places: &Places, asked: Option<u32>) -> Option<Placed
 
 /// Returns whether a client puts these keys into these partitions, and this is not by chance.
 pub(crate) fn is_placed(pairs: &[(&[u8], u32)]) -> bool {
-    let mut pairs = pairs.to_vec();
-    pairs.sort_unstable();
-    pairs.dedup();
+    let mut pairs = distinct(pairs.iter().copied());
     pairs.truncate(MOST_COMPARED);
     let Some(highest) = pairs
         .iter()

@@ -3,6 +3,7 @@
 use crate::key_encoding::KeyEncoding;
 use crate::keys::Keys;
 use crate::schema_id::schema_id;
+use crate::sorted::distinct;
 
 /// The number of keys to check.
 const LOOKED_AT: usize = 1000;
@@ -22,10 +23,9 @@ pub fn schema_ids(keys: &Keys) -> Vec<u32> {
         .filter(|at| !with_numbers(at))
         .map(|at| schema_id(&keys.bytes(at)))
         .collect();
-    let mut ids = found.unwrap_or_default();
+    let ids = found.unwrap_or_default();
     let count = ids.len();
-    ids.sort_unstable();
-    ids.dedup();
+    let ids = distinct(ids);
     // A topic has few versions of a schema. If most keys have different ids, these bytes are not schema ids.
     if ids.len() > 1 && ids.len() * 2 > count {
         Vec::new()

@@ -175,6 +175,6 @@ fn wanted_flow(speed: Speed, latency_us: Micros) -> f32 {
 /// Writes the frame time in milliseconds on the root element, for measurements.
 fn publish(times: &FrameTimes) {
     if let (Some(p95), Some(root)) = (times.p95(), gloo::utils::document().document_element()) {
-        let _ = root.set_attribute("data-frame-p95", &format!("{p95:.1}"));
+        let _ = root.set_attribute("data-frame-p95", &format!("{:.1}", f64::from(p95)));
     }
 }

@@ -1,11 +1,11 @@
 //! The columns of a file, with the values from its first rows.
 
-use super::distinct::distinct;
 use super::json;
 use super::start::Start;
 use crate::import::{PatternRows, json_fields, parse_timestamp, parse_weight, sample_rows};
 use crate::layout::{DecimalMark, Field, Format};
 use crate::pattern::{Pattern, What};
+use crate::sorted::distinct;
 
 /// The number of rows to read.
 const MAX_ROWS: usize = 500;

@@ -1,10 +1,10 @@
 //! Lines that have been counted: `sort | uniq -c`.
 
-use super::distinct::distinct;
 use super::start::Start;
 use super::{console, skeleton};
 use crate::layout::Format;
 use crate::pattern::Pattern;
+use crate::sorted::distinct;
 
 /// A line that begins with a number.
 struct Counted<'a> {

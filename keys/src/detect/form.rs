@@ -2,12 +2,12 @@
 
 use super::Doubt;
 use super::column::Column;
-use super::distinct::distinct;
 use crate::import::key_of;
 use crate::key_encoding::KeyEncoding;
 use crate::layout::{KeyForm, Layout};
 use crate::placed::is_placed;
 use crate::schema_id::schema_id;
+use crate::sorted::distinct;
 use std::borrow::Cow;
 
 /// The texts that tools write for a record without a key.
@@ -124,10 +124,7 @@ impl<'a> Written<'a> {
     /// Counts the partitions in which a text occurs.
     fn partitions_of(&self, wanted: &str) -> usize {
         let of = self.rows.iter().filter(|(text, _)| *text == wanted);
-        let mut partitions: Vec<u32> = of.filter_map(|(_, partition)| *partition).collect();
-        partitions.sort_unstable();
-        partitions.dedup();
-        partitions.len()
+        distinct(of.filter_map(|(_, partition)| *partition)).len()
     }
 
     /// Finds the one text that is in many partitions while each other text is in one. That text means "no key". (Two

@@ -1,12 +1,12 @@
 //! The format of a file: how its rows and fields are separated.
 
 use super::column::columns;
-use super::distinct::distinct;
 use super::roles::Roles;
 use super::start::Start;
 use super::{console, counted, json, names, separated, skeleton, template, text};
 use crate::layout::Format;
 use crate::pattern::Pattern;
+use crate::sorted::distinct;
 
 /// The number of records to read to find a tool's pattern.
 const MAX_RECORDS: usize = 200;

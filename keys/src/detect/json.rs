@@ -1,10 +1,10 @@
 //! Files of JSON values, on separate lines or not.
 
-use super::distinct::distinct;
 use super::names;
 use super::start::Start;
 use crate::import::{json_fields, value_end};
 use crate::layout::Format;
+use crate::sorted::distinct;
 
 /// The number of values to check.
 const LOOKED_AT: usize = 20;

@@ -3,7 +3,6 @@
 mod column;
 mod console;
 mod counted;
-mod distinct;
 mod doubt;
 mod form;
 mod format;

@@ -1,11 +1,11 @@
 //! Lines with a key and a value that can be any text.
 
-use super::distinct::distinct;
 use super::format::FormatDoubt;
 use super::skeleton::is_mark;
 use super::split::{Parts, key_and_numbers};
 use crate::layout::Format;
 use crate::pattern::{Pattern, What};
+use crate::sorted::distinct;
 
 /// Finds the pattern of these records, which end with `end`. Either numbers in them are metadata that a tool wrote, or
 /// all of them contain a text that can only be a separator.

@@ -109,10 +109,13 @@ const RANGES: [Range; 4] = [
 impl Range {
     fn note(&self, setup: &Setup) -> Option<String> {
         let value = Setting::find(self.setting)?.read(setup);
-        let number: f64 = value.parse().ok()?;
-        let bound = if number < self.least.0 as f64 {
+        // A parser for floats would add 12 KB to the download.
+        let (whole, fraction) = value.split_once('.').unwrap_or((&value, ""));
+        let down: u64 = whole.parse().ok()?;
+        let up = down + u64::from(fraction.bytes().any(|digit| digit != b'0'));
+        let bound = if down < self.least.0 {
             self.least.1
-        } else if number > self.most.0 as f64 {
+        } else if up > self.most.0 {
             self.most.1
         } else {
             return None;
