@@ -10,7 +10,7 @@ use std::process::Command;
 
 /// The largest size of the app, in bytes of brotli. Lessons do not count, because each of them is loaded only when it
 /// is opened.
-const LIMIT: u64 = 850_000;
+const LIMIT: u64 = 832_000;
 const COUNTED: &[&str] = &["wasm", "js", "css"];
 /// Compresses with Node.js, whose brotli has the best quality by default. A Rust library would have to be compiled
 /// first.
