@@ -139,7 +139,10 @@ pub(super) fn group_menu(view: &View, world: Focus) -> Menu {
             "It joins, and the group rebalances.",
             members(count.saturating_add(1)),
         )
-        .unless(count >= Limits::MAX_CONSUMERS, "The group is full."),
+        .unless(
+            world.wanted_consumers() >= Limits::MAX_CONSUMERS.into(),
+            "The run has as many consumers as it can have.",
+        ),
         entry(
             "Remove a consumer",
             "The last one commits and leaves.",
@@ -188,14 +191,14 @@ fn standing(group: &GroupView) -> String {
 /// Adds a group, which reads all records independently of the others.
 fn new_group(setup: &Setup) -> Entry {
     const NAMES: [&str; 6] = ["billing", "audit", "search", "alerts", "reports", "archive"];
-    let free = |name: &&str| setup.find_group(name).is_none();
-    let name = NAMES.into_iter().find(free).unwrap_or("billing");
+    let free = NAMES.into_iter().find(|name| !setup.has_group_called(name));
+    let name = free.map_or_else(|| setup.spare_group_name("more"), str::to_owned);
     let act = Does::Act(Command::Group {
-        group: name.to_owned(),
+        group: name.clone(),
         consumers: 1,
     });
     let note = "One consumer. It reads the same records, with its own offsets.";
-    let full = !free(&name) || setup.groups.len() >= Limits::MAX_GROUPS;
+    let full = setup.groups.len() >= Limits::MAX_GROUPS;
     entry(format!("Add group {name}"), note, act).unless(full, "No more groups are possible.")
 }
 

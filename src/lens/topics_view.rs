@@ -15,12 +15,13 @@ pub fn bar(session: &Session, on_intent: &Callback<Intent>) -> Html {
     if shown.setup().topics.len() == 1 {
         return Html::default();
     }
+    let partitions = |count: u16| counted(count.into(), "partition");
     let one = |topic: Focus| {
         let (name, health) = (&topic.topic().name, topic.health());
         let (class, state) = match (health.unwritable, health.under_replicated) {
-            (0, 0) => ("topic", counted(health.partitions.into(), "partition")),
-            (0, behind) => ("topic warn", format!("{behind} of {} miss a copy", health.partitions)),
-            (stopped, _) => ("topic bad", format!("{stopped} of {} not writable", health.partitions)),
+            (0, 0) => ("topic", partitions(health.partitions)),
+            (0, behind) => ("topic warn", partitions(behind) + " not in sync"),
+            (stopped, _) => ("topic bad", partitions(stopped) + " not writable"),
         };
         let selection = Selection {
             topic: Some(name.clone()),

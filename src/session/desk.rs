@@ -233,7 +233,7 @@ impl Desk {
                 }
                 return answer;
             }
-            Intent::Show(selection) => self.show(&selection),
+            Intent::Show(selection) => self.show_at_once(&selection),
             Intent::AddTopic => return self.add_topic(),
             Intent::RemoveTopic => return self.remove_topic(),
             Intent::GoTo(at_us) => {

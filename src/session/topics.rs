@@ -94,6 +94,11 @@ impl Session {
         let mut plan = self.plan.clone();
         edit_list(&mut plan, "more.topics", &|topics| topics.push(name.to_owned()))?;
         add_group(&mut plan, &self.setup.spare_group_name(name), 2, name)?;
+        // Some lessons send only listed records, which a new topic does not get.
+        let rate = ScopedSetting::named(&format!("{name}/rate"))?;
+        if rate.read(&plan.configured()?) == "0" {
+            plan.set(rate, "20")?;
+        }
         self.replace(plan)
     }
 

@@ -54,8 +54,8 @@ impl World {
         if group >= Limits::MAX_GROUPS {
             return Err("the run has as many groups as it can have");
         }
-        if self.consumers_of(name).next().is_some() {
-            return Err("that group reads a retry topic or a dead-letter topic");
+        if self.setup.has_group_called(name) {
+            return Err("that is a share group, or it reads retries or dead letters");
         }
         add_group_on(Arc::make_mut(&mut self.setup), name, topic);
         self.open_group();
@@ -95,7 +95,7 @@ impl World {
     /// stopped still counts, because it may be restarted.
     pub(super) fn resize(&mut self, group: usize, count: u8, command: &Command, cause: EventId) {
         let count = usize::from(count);
-        let others = self.members.iter().map(Vec::len).sum::<usize>() - self.members[group].len();
+        let others = self.wanted_consumers() - self.members[group].len();
         if count > self.members[group].len() && others + count > Limits::MAX_CONSUMERS.into() {
             return self.had_no_effect(command, "all groups together can have 64 consumers");
         }
@@ -106,6 +106,12 @@ impl World {
             self.fault(NodeId::Consumer(number), ProcessFault::Stop, cause);
         }
         while self.members[group].len() < count && self.add_consumer(group, Role::Main, cause).is_some() {}
+    }
+
+    /// Number of consumers that should run, in all groups together. Those of retries and dead letters do not count.
+    #[must_use]
+    pub fn wanted_consumers(&self) -> usize {
+        self.members.iter().map(Vec::len).sum()
     }
 
     /// Adds a restarted consumer back to its group, if it was closed because the group was made smaller.

@@ -25,5 +25,5 @@ pub mod room;
 #[cfg(target_arch = "wasm32")]
 mod rows_view;
 
-/// The room shows at most this many partitions. (A run can have 64; Kafka has no such limit.)
+/// The room shows at most this many partitions. (A run can have 128; Kafka has no such limit.)
 pub const MOST_PARTITIONS: u32 = 256;

@@ -21,6 +21,17 @@ impl Desk {
         }
     }
 
+    /// The same, and replays a short run before it returns. Otherwise the page would show the start of the run for a frame.
+    pub(super) fn show_at_once(&mut self, selection: &Selection) {
+        /// About 50,000 inputs, which take a few frames' time. Later frames replay the rest.
+        const SLICES: u32 = 200;
+        self.show(selection);
+        if let Some(seek) = self.seek {
+            let mut slices = 0..SLICES;
+            self.run(seek.to, || slices.next().is_some());
+        }
+    }
+
     /// Opens a run that shows the same topic and group as the left one.
     pub(super) fn open_beside(&self, plan: Plan) -> Result<Session, String> {
         let mut session = Session::open(plan)?;
@@ -54,7 +65,7 @@ impl Desk {
         if let Answer::Refused(problem) = answer {
             return Answer::Refused(format!("The topics stay as they are: {problem}."));
         }
-        self.show(&Selection {
+        self.show_at_once(&Selection {
             topic: topic.map(str::to_owned),
             group: None,
         });

@@ -118,3 +118,14 @@ fn a_topic_takes_its_groups_settings_and_actions_with_it() {
     assert_eq!(desk.session().plan().changes(), 0);
     assert_eq!(desk.session().world().setup().names(Scope::Topic), ["match-events"]);
 }
+
+#[test]
+fn another_group_is_there_before_the_next_frame() {
+    let mut desk = with_payments();
+    want(&mut desk, Intent::Act(parse_action("group:audit:1").unwrap()));
+    desk.execute(Intent::Show(desk.session().with_group("audit".to_owned())));
+    assert_eq!(
+        (desk.session().focus().group().name(), desk.session().now()),
+        ("audit", 6_000_000)
+    );
+}

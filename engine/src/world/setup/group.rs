@@ -96,12 +96,20 @@ impl GroupSetup {
 }
 
 impl Setup {
+    /// Returns whether a group of any kind has that name. All kinds share one namespace (KIP-932).
+    #[must_use]
+    pub fn has_group_called(&self, name: &str) -> bool {
+        self.groups.iter().any(|group| group.is_called(name))
+            || self.share_groups().any(|(_, group)| group.name == name)
+    }
+
     /// A name for a group that reads a topic, which no group has yet: `payments-readers`.
     #[must_use]
     pub fn spare_group_name(&self, topic: &str) -> String {
-        let mut name = format!("{topic}-readers");
-        while self.find_group(&name).is_some() {
-            name.push('2');
+        let (mut name, mut number) = (format!("{topic}-readers"), 1);
+        while self.has_group_called(&name) {
+            number += 1;
+            name = format!("{topic}-readers-{number}");
         }
         name
     }
