@@ -77,6 +77,7 @@ fn tell(scenario: &Scenario) -> String {
     let mut world = World::new(&scenario.setup);
     let (mut story, mut seen) = (Story::default(), 0);
     let mut step = 0;
+    let told: BTreeSet<&str> = OF_THE_STORY.split(' ').collect();
     while world.now() < scenario.until_us {
         world.run_until((world.now() + 50_000).min(scenario.until_us));
         while scenario.steps.get(step).is_some_and(|s| s.at_us <= world.now()) {
@@ -88,7 +89,7 @@ fn tell(scenario: &Scenario) -> String {
         let topic = world.first().topic_id();
         for event in world.trace().since(seen) {
             seen = event.id;
-            let tells = OF_THE_STORY.split(' ').any(|name| name == event.fact.name());
+            let tells = told.contains(event.fact.name());
             if tells
                 && event
                     .fact

@@ -26,8 +26,13 @@ pub(crate) struct Build<'a> {
 impl Build<'_> {
     /// Builds the program, and returns its executable.
     pub(crate) fn run(&self) -> Outcome<PathBuf> {
+        self.run_with("build")
+    }
+
+    /// The same with another command of cargo, such as `rustc`.
+    pub(crate) fn run_with(&self, subcommand: &str) -> Outcome<PathBuf> {
         say(&format!("Building {}", self.what));
-        let mut command = cargo(["build", "--message-format=json-render-diagnostics"]);
+        let mut command = cargo([subcommand, "--message-format=json-render-diagnostics"]);
         command
             .args(self.arguments)
             .env("CARGO_TERM_PROGRESS_WHEN", "always")
