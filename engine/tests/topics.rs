@@ -227,10 +227,61 @@ fn an_own_value_wins_over_a_later_one_for_all() {
 }
 
 #[test]
+fn the_first_topic_and_group_keep_their_own_values_to_themselves() {
+    let mut setup = two("orders/linger.ms=50 readers/max.poll.records=9").unwrap();
+    set(&mut setup, "more.topics=payments,clicks more.groups=billing:2,audit:1").unwrap();
+    let read = |setup: &Setup, name| ScopedSetting::named(name).unwrap().read(setup);
+    assert_eq!(
+        ["clicks/linger.ms", "clicks/rate", "audit/max.poll.records"].map(|name| read(&setup, name)),
+        ["5", "50", "500"]
+    );
+    set(&mut setup, "linger.ms=7").unwrap();
+    assert_eq!(
+        ["orders/linger.ms", "clicks/linger.ms", "linger.ms"].map(|name| read(&setup, name)),
+        ["50", "7", "7"]
+    );
+}
+
+#[test]
+fn a_new_protocol_resets_what_it_refuses_in_each_group() {
+    let mut setup = two("readers/session.timeout.ms=10000 billing/session.timeout.ms=20000").unwrap();
+    assert_eq!(set(&mut setup, "group.protocol=consumer"), Ok(()));
+}
+
+#[test]
+fn a_value_that_no_topic_would_take_is_refused() {
+    let told = set(&mut two("orders/acks=1 payments/acks=1").unwrap(), "acks=0").unwrap_err();
+    assert_eq!(
+        told,
+        "each topic has its own acks: write the topic in front, as orders/acks"
+    );
+}
+
+#[test]
+fn the_script_loses_what_a_chosen_setting_replaces_or_removes() {
+    let mut setup = two("more.topics=payments,clicks clicks/rate=5").unwrap();
+    let script = [
+        "clicks-readers/consumers:1",
+        "rate:9",
+        "payments/rate:9",
+        "billing/consumers:1",
+        "clicks/rate:9",
+    ];
+    setup.commands = script.map(|action| (SECOND, parse_action(action).unwrap())).into();
+    set(&mut setup, "rate=1 more.groups=").unwrap();
+    let left: Vec<String> = setup
+        .commands
+        .iter()
+        .filter_map(|(_, command)| write_action(command))
+        .collect();
+    assert_eq!(left, [script[0], script[4]]);
+}
+
+#[test]
 fn a_new_topic_or_group_gets_no_setting_that_is_not_inherited() {
     let mut setup = two("group.topics=payments consumers=5 share.groups=s:1 poison=key:a failure.percent=5 downstream=down failure.policy=skip order.repair=on").unwrap();
-    setup.add_topic("new");
-    setup.add_group("new", 3);
+    setup.topics.add("new");
+    setup.groups.add("new", 3);
     for setting in Setting::all().filter(|setting| !setting.is_inherited() && !setting.is_name()) {
         assert_ne!(setting.read(&setup), setting.default(), "set {} above", setting.name);
         let of_new = ScopedSetting {
@@ -253,6 +304,17 @@ fn a_mistake_names_its_topic_or_group() {
         (
             "billing/group.topics=refunds",
             "group billing: group.topics: there is no topic refunds",
+        ),
+        ("payments/consumers=1", "payments/consumers: payments is a topic"),
+        ("billing/acks=1", "billing/acks: billing is a group"),
+        (
+            "more.topics=payments,u u-readers/consumers=1",
+            "u-readers/consumers: add u-readers to more.groups",
+        ),
+        ("more.topics=payments,a.b,a_b", "Kafka refuses a_b"),
+        (
+            "enable.idempotence=true payments/acks=1",
+            "Kafka refuses enable.idempotence=true together with acks=1",
         ),
         ("partitions=65", "a run can have 128 partitions in all, not 130"),
         ("consumers=63", "a run can have 64 consumers in all, not 65"),
@@ -278,6 +340,11 @@ fn a_mistake_in_a_table_is_told_once_at_its_line() {
             "replication.factor = 1",
             "replication.factor = 5",
             "topic clicks: replication.factor is 5",
+        ),
+        (
+            "at = 30,",
+            "at = 30, topic = \"clicks\",",
+            "write the name in front of the action",
         ),
         ("acks = 1", "brokers = 5", "write it below [settings]"),
         ("consumers = 2", "linger.ms = 2", "linger.ms is no setting of one group"),

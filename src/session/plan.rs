@@ -103,7 +103,7 @@ impl Plan {
         if let Ok(setup) = self.configured()
             && let Ok(group) = chosen.index(&setup)
         {
-            let protocol = setup.groups[group.unwrap_or(0)].consumer.protocol;
+            let protocol = setup.groups.entry(group).consumer.protocol;
             self.settings
                 .retain(|(other, _)| other.of != chosen.of || !other.setting.is_refused_with(protocol));
         }

@@ -47,7 +47,7 @@ impl Session {
     }
 
     /// The name that a change needs, so that it is only for what is shown. Among several topics, the first needs one, too:
-    /// the others would inherit the change.
+    /// a setting without a name is for all of them.
     pub fn name_in_front(&self, scope: Scope) -> Option<&str> {
         let focus = self.focus();
         match scope {

@@ -29,7 +29,9 @@ fn renumber(text: &str, other: &dyn Fn(u32) -> Result<u32, String>) -> Result<St
     let pattern = ActionForm::named(name).next().map_or("", |form| form.pattern);
     for (value, place) in values.iter_mut().zip(pattern.split(':')) {
         let is_list = place == "{replicas}";
-        if !is_list && !["{node}", "{broker}", "{from}", "{to}"].contains(&place) {
+        // A list where one node belongs is a mistake. It stays as it is, because the message quotes it.
+        let is_one = ["{node}", "{broker}"].contains(&place) && !value.contains(',');
+        if !is_list && !is_one && !["{from}", "{to}"].contains(&place) {
             continue;
         }
         let mut nodes = Vec::new();

@@ -207,18 +207,14 @@ impl Eq for Measure {}
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::world::{GroupSetup, Setup, World};
+    use crate::world::{Setup, World};
     use std::collections::BTreeSet;
 
     #[test]
     fn every_measure_is_0_before_the_run_begins() {
-        let world = World::new(&Setup {
-            groups: vec![GroupSetup {
-                consumers: 0,
-                ..GroupSetup::default()
-            }],
-            ..Setup::new(1, "topic")
-        });
+        let mut setup = Setup::new(1, "topic");
+        setup.groups[0].consumers = 0;
+        let world = World::new(&setup);
         let mut names = BTreeSet::new();
         // Processes already run before the first event.
         let is_at_work = |name| ["live_brokers", "active_controller"].contains(&name);

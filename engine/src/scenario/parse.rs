@@ -57,6 +57,7 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
             (&mut doubts, faults),
         ));
     }
+    setup.share_client_settings();
     parse_settings::apply(&own, &mut setup, &mut doubts, faults);
     settings.extend(own);
     let script = parse_script::open(&root, &mut doubts, faults);

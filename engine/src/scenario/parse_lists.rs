@@ -44,8 +44,8 @@ pub(super) fn read<'a>(
             match scope {
                 _ if is_first => first.apply(&name, setup).map_err(|message| value.error(message))?,
                 _ if names.len() == most => return Err(value.error(format!("a run can have {most} {kind}s"))),
-                Scope::Topic => _ = setup.add_topic(&name),
-                _ => _ = setup.add_group(&name, GroupSetup::default().consumers),
+                Scope::Topic => _ = setup.topics.add(&name),
+                _ => _ = setup.groups.add(&name, GroupSetup::default().consumers),
             }
             Ok(name)
         });

@@ -109,7 +109,7 @@ pub(super) fn read_events(script: &Table, setup: &mut Setup, doubts: &mut Doubts
             Err(_) => doubts.add_script(),
         }
     }
-    for topic in &mut setup.topics {
+    for topic in setup.topics.iter_mut() {
         sort_short_by_key(&mut topic.workload.listed, |event| event.at_us);
     }
 }
@@ -152,7 +152,11 @@ pub(super) fn read_actions(
         return commands;
     };
     for mut table in tables {
-        table.only(&["at", "set", "do"], faults);
+        table.only(&["at", "set", "do", "topic", "group"], faults);
+        if let Some(name) = table.get("topic").or(table.get("group")) {
+            let message = "write the name in front of the action, as do = \"payments/rate:50\"";
+            faults.add(name.name_error(message.to_owned()));
+        }
         // The action is checked even if its time cannot be read.
         let at_us = table.read("at", faults, Value::seconds).unwrap_or_default();
         let (action, set) = (table.get("do"), table.get("set"));

@@ -71,10 +71,17 @@ pub(super) fn take_misplaced(values: &mut Vec<Value>, faults: &mut Faults) -> Ve
     misplaced
 }
 
-/// Returns a setting's value as text if it is valid. Keys and topics may be a list.
+/// Returns a setting's value as text if it is valid. Keys, topics and broker ids may be a list.
 pub(super) fn text_of(setting: &Setting, value: &Value) -> Reading<String> {
     let text = if (matches!(setting.kind, Kind::Keys) || setting.name.ends_with(".topics")) && value.is_list() {
         keys_of(setting, value)?
+    } else if setting.name == "broker.ids" && value.is_list() {
+        value
+            .list()?
+            .iter()
+            .map(Value::scalar)
+            .collect::<Reading<Vec<_>>>()?
+            .join(",")
     } else {
         value.scalar()?
     };

@@ -6,7 +6,7 @@ mod lists;
 mod notes;
 
 pub use command::{MAX_SENT_BYTES, check_command, check_nodes};
-pub(super) use lists::{all_groups, check_group, find_named, groups_made};
+pub(super) use lists::{all_groups, check_group, find_in, find_named, groups_made};
 pub use notes::notes;
 
 use super::decimal;

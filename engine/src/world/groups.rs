@@ -6,7 +6,7 @@
 use super::applications::consumer_config;
 use super::queue::Due;
 use super::start::bootstrap;
-use super::{Command, Limits, Setup, World};
+use super::{Command, Limits, World};
 use crate::application::Downstream;
 use crate::base::{EventId, KeyId, NodeId, Random};
 use crate::broker::Broker;
@@ -57,7 +57,7 @@ impl World {
         if self.setup.has_group_called(name) {
             return Err("that is a share group, or it reads retries or dead letters");
         }
-        add_group_on(Arc::make_mut(&mut self.setup), name, topic);
+        Arc::make_mut(&mut self.setup).add_group_on(name, topic);
         self.open_group();
         self.start_group(group);
         Ok(group)
@@ -161,10 +161,4 @@ impl World {
             Some((broker, broker.coordinator().group(name)?)).filter(|_| coordinates)
         })
     }
-}
-
-/// Adds a group without consumers that reads one topic.
-pub(super) fn add_group_on(setup: &mut Setup, name: &str, topic: usize) {
-    let topic = setup.topics[topic].name.as_str().into();
-    setup.add_group(name, 0).consumer.topics = vec![topic];
 }

@@ -46,7 +46,7 @@ pub(crate) use network_config::link_settings;
 pub use network_config::{LinkConfig, NetworkConfig};
 pub use not_done::NotDone;
 pub use retries::{EffectFigures, FailedView, RetriesView, TierView};
-pub use setup::{GroupSetup, Setup, TopicSetup};
+pub use setup::{GroupSetup, List, Setup, TopicSetup};
 pub(crate) use setup::{group_settings, setup_settings, topic_settings};
 pub use share::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
 pub use share_by_hand::ShareGroupDescription;

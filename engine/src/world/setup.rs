@@ -1,10 +1,12 @@
 //! The setup of a run. The same setup gives the same trace.
 
 mod group;
+mod list;
 mod topic;
 
 pub use group::GroupSetup;
 pub(crate) use group::group_settings;
+pub use list::List;
 pub use topic::TopicSetup;
 pub(crate) use topic::topic_settings;
 
@@ -33,8 +35,8 @@ config! {
             then(|setup| setup.deal_racks(setup.rack_count()))
         )]
         pub brokers: u8 = 3,
-        /// The node.id of each broker, ascending, as in your own cluster. Further brokers count on from the last id.
-        /// Empty is for 1, 2, 3 and so on.
+        /// The node.id of each broker, ascending, as in your own cluster. If the list is too short, the next
+        /// numbers follow. Without a list, the ids are 1, 2, 3 and so on.
         #[setting(15, "broker.ids", Cluster, form::<BrokerIds>())]
         pub broker_ids: BrokerIds = BrokerIds::default(),
         /// Number of controllers (controller.quorum.voters). More than half of them must work: of 3 one may fail, of 5
@@ -59,15 +61,15 @@ config! {
             via(Setup::rack_count, Setup::deal_racks)
         )]
         pub racks: Vec<String> = Vec::new(),
-        /// More topics, by name. Each has producers of its own, and starts with the settings of the first topic.
+        /// More topics, by name. Each has producers of its own, and starts with the settings that all topics share.
         // The field has all topics, and at least one.
         #[setting(35, "more.topics", Topic, form::<MoreTopics>())]
-        pub topics: Vec<TopicSetup> = vec![TopicSetup::default()],
+        pub topics: List<TopicSetup> = List::default(),
         /// More groups: name, consumers and, if it differs, milliseconds of work on each record. Each group reads all
         /// records for itself, and costs the brokers the same fetches again.
         // The field has all groups, and at least one.
-        #[setting(1010, "more.groups", Group, form::<Vec<MoreGroup>>())]
-        pub groups: Vec<GroupSetup> = vec![GroupSetup::default()],
+        #[setting(1010, "more.groups", Group, form::<Vec<MoreGroup>>(), then(Setup::share_client_settings))]
+        pub groups: List<GroupSetup> = List::default(),
         /// Share consumers with settings of their own, by their number.
         pub own_share_consumers: Vec<(u8, ShareConsumerConfig)> = Vec::new(),
         /// The plain work queue beside a topic.
@@ -95,6 +97,7 @@ impl Setup {
         topic.clone_into(&mut setup.topics[0].name);
         setup
     }
+
     /// The index of the topic with that name.
     #[must_use]
     pub fn find_topic(&self, name: &str) -> Option<usize> {
@@ -167,31 +170,21 @@ impl Setup {
         self.find_topic(&self.work_queue.topic).unwrap_or(0)
     }
 
-    /// Adds a topic that inherits the settings of the first one.
-    pub fn add_topic(&mut self, name: &str) -> &mut TopicSetup {
-        let topic = self.topics[0].heir(name);
-        self.topics.push_mut(topic)
-    }
-
-    /// Adds a group that inherits the settings of the first one. It reads the first topic.
-    pub fn add_group(&mut self, name: &str, consumers: u8) -> &mut GroupSetup {
-        let group = self.groups[0].heir(name, consumers);
-        self.groups.push_mut(group)
-    }
-
     /// Gives each group the timeouts and backoffs of the producers of its first topic. Both kinds of client have these
     /// settings under the same names (`CommonClientConfigs`).
     pub(crate) fn share_client_settings(&mut self) {
-        for group in 0..self.groups.len() {
-            let producer = &self.topics[self.topics_of(group)[0]].producer;
-            let consumer = &mut self.groups[group].consumer;
-            consumer.request_timeout_us = producer.request_timeout_us;
-            consumer.retry_backoff_us = producer.retry_backoff_us;
-            consumer.retry_backoff_max_us = producer.retry_backoff_max_us;
-            consumer.reconnect_backoff_us = producer.reconnect_backoff_us;
-            consumer.reconnect_backoff_max_us = producer.reconnect_backoff_max_us;
-            consumer.metadata_max_age_us = producer.metadata_max_age_us;
-        }
+        (0..self.groups.len()).for_each(|group| self.share_client_settings_with(group));
+    }
+
+    fn share_client_settings_with(&mut self, group: usize) {
+        let producer = &self.topics[self.topics_of(group)[0]].producer;
+        let consumer = &mut self.groups[group].consumer;
+        consumer.request_timeout_us = producer.request_timeout_us;
+        consumer.retry_backoff_us = producer.retry_backoff_us;
+        consumer.retry_backoff_max_us = producer.retry_backoff_max_us;
+        consumer.reconnect_backoff_us = producer.reconnect_backoff_us;
+        consumer.reconnect_backoff_max_us = producer.reconnect_backoff_max_us;
+        consumer.metadata_max_age_us = producer.metadata_max_age_us;
     }
 
     /// Number of racks that have brokers.

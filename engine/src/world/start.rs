@@ -2,7 +2,6 @@
 
 use super::audit::Audit;
 use super::availability::Availability;
-use super::groups::add_group_on;
 use super::network::Network;
 use super::not_done::NotDoneSoFar;
 use super::offset_reset::OffsetResets;
@@ -158,12 +157,10 @@ fn share_states(setup: &Setup) -> ShareStates {
     states
 }
 
-/// Gives a topic that is not read a group without consumers, so that a person can start some.
 fn with_a_group_for_each_topic(given: &Setup) -> Setup {
     let mut setup = given.clone();
-    for topic in (0..given.topics.len()).filter(|topic| given.groups_of(*topic).next().is_none()) {
-        let name = setup.spare_group_name(&given.topics[topic].name);
-        add_group_on(&mut setup, &name, topic);
+    for (topic, name) in given.missing_groups() {
+        setup.add_group_on(&name, topic);
     }
     setup
 }

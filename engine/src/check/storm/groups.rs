@@ -25,7 +25,7 @@ impl Groups {
         setup.groups[0].consumers = draw.small(1, 4);
         for name in ["billing", "audit"] {
             if draw.percent(40) {
-                let group = setup.add_group(name, draw.small(1, 2));
+                let group = setup.groups.add(name, draw.small(1, 2));
                 if draw.percent(50) {
                     group.consumer.processing_us = 500;
                     group.overrides.push("processing.ms");

@@ -167,7 +167,7 @@ impl Search<'_> {
             let setup = &mut storm.calm_setup;
             setup.brokers -= 1;
             setup.racks.truncate(setup.brokers.into());
-            for topic in &mut setup.topics {
+            for topic in setup.topics.iter_mut() {
                 topic.replication_factor = topic.replication_factor.min(setup.brokers);
             }
             let groups = &mut setup.broker.groups;

@@ -49,7 +49,7 @@ fn set(setup: &mut Setup, of: &str, setting: &str, value: &impl ToString) {
 }
 
 fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
-    setup.add_topic(topic);
+    setup.topics.add(topic);
     let copies = draw.small(1, 4).min(setup.brokers).min(3);
     set(setup, topic, "partitions", &draw.small(1, 3));
     set(setup, topic, "replication.factor", &copies);
@@ -71,7 +71,7 @@ fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
 }
 
 fn add_group(group: &str, topic: &str, setup: &mut Setup, draw: &mut Draw) {
-    setup.add_group(group, draw.small(1, 3));
+    setup.groups.add(group, draw.small(1, 3));
     let other = draw.one_of(&setup.topics[..setup.topics.len() - 1]).name;
     let (topics, policy) = match draw.below(5) {
         0 | 1 => (format!("{topic},{other}"), draw.one_of(&["stop", "skip"])),

@@ -29,8 +29,8 @@ const INT: u64 = i32::MAX as u64;
 
 /// Accesses a field in a part of the setup. `$index` selects the topic or the group.
 macro_rules! field {
-    ($setup:ident $index:ident [$scope:ident $(($list:ident))? $($part:ident)*] $field:ident) => {
-        $setup$(.$list[$index])?$(.$part)*.$field
+    ($setup:ident $entry:ident $index:ident [$scope:ident $(($list:ident))? $($part:ident)*] $field:ident) => {
+        $setup$(.$list.$entry($index))?$(.$part)*.$field
     };
     ([$scope:ident $($path:tt)*]) => { Scope::$scope };
 }
@@ -49,8 +49,8 @@ macro_rules! setting {
         &[Setting::new(
             ($place, $name, Area::$area, $kind, concat!($($about),+)),
             field!($part),
-            |setup, _index| &field!(setup _index $part $field),
-            |setup, _index| &mut field!(setup _index $part $field),
+            |setup, _index| &field!(setup entry _index $part $field),
+            |setup, _index| &mut field!(setup entry_mut _index $part $field),
         )
         $(.live(
             |command| match command {
@@ -58,14 +58,14 @@ macro_rules! setting {
                 _ => None,
             },
             |setup, _index| {
-                let $value = Clone::clone(&field!(setup _index $part $field));
+                let $value = Clone::clone(&field!(setup entry _index $part $field));
                 $($command)+
             },
         ))?
         $(.then($then))?
         $(.via($read, $write))?
         $(.inherited($inherited))?
-        $(.per_topic(|setup, topic| &setup.topics[topic].$own, |setup, topic| &mut setup.topics[topic].$own))?]
+        $(.per_topic(|setup, topic| &setup.topics.entry(topic).$own, |setup, topic| &mut setup.topics.entry_mut(topic).$own))?]
     };
 }
 

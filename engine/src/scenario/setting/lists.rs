@@ -5,7 +5,7 @@ use super::kind::{Field, Value, is_group_name, is_legal_name, wrong};
 use crate::base::{BrokerIds, Micros};
 use crate::scenario::decimal;
 use crate::share::ShareGroupSetup;
-use crate::world::{GroupSetup, Limits, TopicSetup};
+use crate::world::{GroupSetup, Limits, List, TopicSetup};
 use std::sync::Arc;
 
 /// Maximum processing time: one hour, as for `processing.ms`.
@@ -62,7 +62,7 @@ impl Written for MoreTopics {
 }
 
 /// All topics but the first. A topic that stays in the list keeps its settings.
-impl Field for Vec<TopicSetup> {
+impl Field for List<TopicSetup> {
     fn get(&self) -> Value {
         Value::Text(list(&mut self[1..].iter().map(|topic| topic.name.clone())))
     }
@@ -72,8 +72,10 @@ impl Field for Vec<TopicSetup> {
         names.set(value);
         let before = self.split_off(1);
         for name in names.0 {
-            let known = before.iter().find(|topic| *topic.name == *name).cloned();
-            self.push(known.unwrap_or_else(|| self[0].heir(&name)));
+            match before.iter().find(|topic| *topic.name == *name) {
+                Some(known) => self.push(known.clone()),
+                None => _ = self.add(&name),
+            }
         }
     }
 }
@@ -87,7 +89,7 @@ pub(super) struct MoreGroup {
 }
 
 /// All groups but the first. A group that stays in the list keeps its other settings.
-impl Field for Vec<GroupSetup> {
+impl Field for List<GroupSetup> {
     fn get(&self) -> Value {
         let entries = self[1..].iter().map(|group| MoreGroup {
             name: group.name().to_owned(),
@@ -105,12 +107,14 @@ impl Field for Vec<GroupSetup> {
         entries.set(value);
         let before = self.split_off(1);
         for entry in entries {
-            let known = before.iter().find(|group| group.name() == entry.name).cloned();
-            let mut group = known.unwrap_or_else(|| self[0].heir(&entry.name, 0));
+            let processing_us = entry.processing_us.unwrap_or(self.defaults.consumer.processing_us);
+            let group = match before.iter().find(|group| group.name() == entry.name) {
+                Some(known) => self.push_mut(known.clone()),
+                None => self.add(&entry.name, 0),
+            };
             group.consumers = entry.consumers;
-            group.consumer.processing_us = entry.processing_us.unwrap_or(self[0].consumer.processing_us);
+            group.consumer.processing_us = processing_us;
             set_override(&mut group.overrides, PROCESSING, entry.processing_us.is_some());
-            self.push(group);
         }
     }
 }

@@ -49,9 +49,9 @@ pub struct Setting {
     live: Option<Live>,
 }
 
-/// Finds a field, given the index of its topic or group.
-type FieldOf = fn(&Setup, usize) -> &dyn Field;
-type FieldOfMut = fn(&mut Setup, usize) -> &mut dyn Field;
+/// Finds a field, given the index of its topic or group, or `None` for their defaults.
+type FieldOf = fn(&Setup, Option<usize>) -> &dyn Field;
+type FieldOfMut = fn(&mut Setup, Option<usize>) -> &mut dyn Field;
 
 /// Accessors for a number that is derived from one or more fields.
 #[derive(Clone, Copy)]
@@ -65,7 +65,7 @@ struct Live {
     /// Returns the value that a command sets, or `None` for other commands.
     value: fn(&Command) -> Option<&dyn Field>,
     /// Creates the command that sets the value of this setup.
-    command: fn(&Setup, usize) -> Command,
+    command: fn(&Setup, Option<usize>) -> Command,
 }
 
 impl Setting {
@@ -93,7 +93,11 @@ impl Setting {
         }
     }
 
-    const fn live(self, value: fn(&Command) -> Option<&dyn Field>, command: fn(&Setup, usize) -> Command) -> Self {
+    const fn live(
+        self,
+        value: fn(&Command) -> Option<&dyn Field>,
+        command: fn(&Setup, Option<usize>) -> Command,
+    ) -> Self {
         Self {
             live: Some(Live { value, command }),
             ..self
@@ -135,7 +139,7 @@ impl Setting {
         }
     }
 
-    /// Whether other topics or groups take the value of the first, unless they have their own.
+    /// Whether a value without a name in front is for all topics or groups that have none of their own.
     #[must_use]
     pub fn is_inherited(&self) -> bool {
         self.is_inherited
@@ -167,7 +171,7 @@ impl Setting {
         nearest(name, Self::all().map(|setting| setting.name)).and_then(Self::find)
     }
 
-    /// Sets the value for the first topic or group, and for all that inherit it.
+    /// Sets the value for all topics or groups that inherit it, or for the first if it is not inherited.
     /// [`validate`](super::validate) checks whether the settings are consistent.
     ///
     /// # Errors
@@ -181,13 +185,13 @@ impl Setting {
     fn apply_to(&self, only: Option<usize>, value: &str, setup: &mut Setup) -> Result<(), String> {
         match (self.via, self.parse(value)?, only.zip(self.per_topic)) {
             (Some(via), Value::Number(n), _) => (via.write)(setup, n),
-            (_, value, Some((topic, (_, own)))) => own(setup, topic).set(&value),
+            (_, value, Some((topic, (_, own)))) => own(setup, Some(topic)).set(&value),
             (_, value, None) => {
-                for index in 0..setup.names(self.home).len() {
-                    let inherits = only.is_none() && self.is_inherited && !self.is_overridden(setup, index);
-                    if index == only.unwrap_or(0) || inherits {
-                        (self.field_mut)(setup, index).set(&value);
-                    }
+                for index in self.reached(only, setup) {
+                    (self.field_mut)(setup, Some(index)).set(&value);
+                }
+                if only.is_none() && self.is_inherited && self.scope() != Scope::Run {
+                    (self.field_mut)(setup, None).set(&value);
                 }
             }
         }
@@ -204,21 +208,31 @@ impl Setting {
         Ok(())
     }
 
+    /// The indexes of the topics or groups that take a value. `only` is the one that is named in front of it.
+    fn reached(&self, only: Option<usize>, setup: &Setup) -> Vec<usize> {
+        if only.is_some() || !self.is_inherited {
+            return vec![only.unwrap_or(0)];
+        }
+        (0..setup.names(self.scope()).len())
+            .filter(|index| !self.is_overridden(setup, *index))
+            .collect()
+    }
+
     /// Returns the value in `setup`, in a form that [`Setting::apply`] reads again.
     #[must_use]
     pub fn read(&self, setup: &Setup) -> String {
         self.read_of(None, setup)
     }
 
-    /// Returns the value of the topic or group with that index, or else that of the first.
+    /// Returns the value of the topic or group with that index, or else the value without a name in front.
     pub(super) fn read_of(&self, index: Option<usize>, setup: &Setup) -> String {
         let own = index
             .zip(self.per_topic)
-            .map(|(topic, (own, _))| own(setup, topic).get());
+            .map(|(topic, (own, _))| own(setup, Some(topic)).get());
         self.kind.write(match (self.via, own) {
             (Some(via), _) => Value::Number((via.read)(setup)),
             (_, Some(own @ Value::Number(_))) => own,
-            _ => (self.field)(setup, index.unwrap_or(0)).get(),
+            _ => (self.field)(setup, self.reached(index, setup).first().copied()).get(),
         })
     }
 
@@ -232,7 +246,7 @@ impl Setting {
         }
     }
 
-    /// Returns whether a topic or group has a value that it would not get from the first one.
+    /// Returns whether a topic or group has a value that it would not get from a setting without a name.
     pub(super) fn is_own(&self, setup: &Setup, index: usize) -> bool {
         let usual = if self.is_inherited || index == 0 {
             self.read(setup)
@@ -278,7 +292,7 @@ impl Setting {
         let mut setup = Setup::new(0, "topic");
         self.apply(value, &mut setup)?;
         match &self.live {
-            Some(live) => Ok((live.command)(&setup, 0)),
+            Some(live) => Ok((live.command)(&setup, Some(0))),
             None => Err(format!("{} cannot be changed while the run goes on", self.name)),
         }
     }

@@ -4,7 +4,7 @@ use super::{Setting, is_group_name};
 use crate::base::sort_short_by_key;
 use crate::producer::ProducerConfig;
 use crate::scenario::decimal::shorten;
-use crate::scenario::validate::find_named;
+use crate::scenario::validate::find_in;
 use crate::wire::Acks;
 use crate::world::{Command, Scope, Setup};
 use std::fmt;
@@ -14,7 +14,8 @@ use std::fmt;
 pub struct ScopedSetting {
     /// The setting.
     pub setting: &'static Setting,
-    /// The name of the topic or group. `None` is for the first one, and for all that inherit the setting.
+    /// The name of the topic or group. `None` is for all that inherit the setting, or for the first if it is
+    /// not inherited.
     pub of: Option<String>,
 }
 
@@ -74,10 +75,7 @@ impl ScopedSetting {
     /// Returns a message if the setup has none of that name.
     pub fn index(&self, setup: &Setup) -> Result<Option<usize>, String> {
         let scope = self.setting.scope();
-        let found = self
-            .of
-            .as_ref()
-            .map(|name| find_named(scope, name, &setup.names(scope)));
+        let found = self.of.as_ref().map(|name| find_in(setup, scope, name));
         found.transpose().map_err(|message| format!("{self}: {message}"))
     }
 
@@ -132,7 +130,52 @@ impl ScopedSetting {
         setup
             .commands
             .iter()
-            .any(|(_, command)| self.value_of(command, setup).is_some())
+            .any(|(_, command)| self.is_changed_by(command, setup))
+    }
+
+    /// The indexes of the topics or groups that take its value.
+    fn reached(&self, setup: &Setup) -> Vec<usize> {
+        self.index(setup)
+            .map_or(Vec::new(), |index| self.setting.reached(index, setup))
+    }
+
+    /// Returns whether a command changes it, for any of the topics or groups that take its value.
+    fn is_changed_by(&self, command: &Command, setup: &Setup) -> bool {
+        if self.of.is_some() {
+            return self.value_of(command, setup).is_some();
+        }
+        let ((name, action), names) = (command.split(), setup.names(self.setting.scope()));
+        let is_named = |index: usize| name.map_or(index == 0, |name| name == names[index]);
+        self.setting.value_of(action).is_some() && self.reached(setup).into_iter().any(is_named)
+    }
+
+    /// Sets the value for the whole run. The script loses its changes of this setting, and its commands for topics and
+    /// groups that are gone afterwards.
+    fn choose(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
+        let scope = self.setting.scope();
+        if self.of.is_none() && self.reached(setup).is_empty() {
+            let (kind, example) = (scope.name(), setup.names(scope)[0]);
+            return Err(format!(
+                "each {kind} has its own {self}: write the {kind} in front, as {example}/{self}"
+            ));
+        }
+        let has_address = |command: &Command, setup: &Setup| {
+            let (name, action) = command.split();
+            name.is_some_and(|name| setup.names(action.fact().scope()).contains(&name))
+        };
+        let had_address: Vec<bool> = setup
+            .commands
+            .iter()
+            .map(|(_, command)| has_address(command, setup))
+            .collect();
+        self.apply(value, setup)?;
+        for ((at, command), had_address) in std::mem::take(&mut setup.commands).into_iter().zip(had_address) {
+            let is_gone = had_address && !self.setting.is_name() && !has_address(&command, setup);
+            if !is_gone && !self.is_changed_by(&command, setup) {
+                setup.commands.push((at, command));
+            }
+        }
+        Ok(())
     }
 }
 
@@ -147,20 +190,18 @@ pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Res
     sort_short_by_key(&mut places, |place| settings[*place].0.order());
     for &place in &places {
         let (setting, value) = &settings[place];
-        setting.apply(value, setup).map_err(|message| (place, message))?;
-        let mut commands = std::mem::take(&mut setup.commands);
-        commands.retain(|(_, command)| setting.value_of(command, setup).is_none());
-        setup.commands = commands;
+        setting.choose(value, setup).map_err(|message| (place, message))?;
     }
     for place in places {
         let chosen = &settings[place].0;
-        let index = chosen.index(setup).ok().flatten().unwrap_or(0);
-        let done = match chosen.setting.name {
-            "group.protocol" => leave_other_protocol(chosen, index, settings, setup),
-            "enable.idempotence" => keeps_idempotence(&setup.topics[index].producer),
-            _ => Ok(()),
-        };
-        done.map_err(|message| (place, message))?;
+        for index in chosen.reached(setup) {
+            let done = match chosen.setting.name {
+                "group.protocol" => leave_other_protocol(chosen, index, settings, setup),
+                "enable.idempotence" => keeps_idempotence(&setup.topics[index].producer),
+                _ => Ok(()),
+            };
+            done.map_err(|message| (place, message))?;
+        }
     }
     Ok(())
 }
@@ -174,9 +215,12 @@ fn leave_other_protocol(
 ) -> Result<(), String> {
     let protocol = setup.groups[group].consumer.protocol;
     for setting in Setting::all().filter(|setting| setting.is_refused_with(protocol)) {
+        let own = setting
+            .is_overridden(setup, group)
+            .then(|| setup.groups[group].name().to_owned());
         let refused = ScopedSetting {
             setting,
-            of: chosen.of.clone(),
+            of: own.or(chosen.of.clone()),
         };
         if settings.iter().all(|(other, _)| *other != refused) {
             refused.apply(&setting.default(), setup)?;

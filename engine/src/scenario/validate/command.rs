@@ -1,6 +1,6 @@
 //! Checks the limits of commands, and the existence of their nodes.
 
-use super::{SetupProblem, find_named, problem};
+use super::{SetupProblem, find_in, problem};
 use crate::base::{BrokerIds, NodeId, NodeSet};
 use crate::scenario::decimal::{self, grouped};
 use crate::scenario::setting::{self, Setting};
@@ -111,7 +111,7 @@ fn beyond_limit(command: &Command) -> Option<String> {
 pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
     let (name, command) = command.split();
     let topic = name.filter(|_| command.fact().scope() == Scope::Topic);
-    match topic.map_or(Ok(0), |name| find_named(Scope::Topic, name, &setup.names(Scope::Topic))) {
+    match topic.map_or(Ok(0), |name| find_in(setup, Scope::Topic, name)) {
         Ok(topic) => super::keying::live(command, setup, topic)?,
         Err(message) => return problem(["more.topics", "topic"], message),
     }

@@ -18,6 +18,20 @@ pub(in crate::scenario) fn find_named(scope: Scope, name: &str, names: &[&str]) 
     })
 }
 
+/// The same among the topics or groups of a setup. The error also says if the name stands for something else.
+pub(in crate::scenario) fn find_in(setup: &Setup, scope: Scope, name: &str) -> Result<usize, String> {
+    find_named(scope, name, &setup.names(scope)).map_err(|message| match scope {
+        Scope::Topic if setup.find_group(name).is_some() => format!("{name} is a group, but this needs a topic"),
+        Scope::Group if setup.find_topic(name).is_some() => format!("{name} is a topic, but this needs a group"),
+        Scope::Group if is_missing_group(setup, name) => format!("add {name} to more.groups to give it settings"),
+        _ => message,
+    })
+}
+
+fn is_missing_group(setup: &Setup, name: &str) -> bool {
+    setup.missing_groups().iter().any(|(_, missing)| missing == name)
+}
+
 /// Checks that no two topics and no two groups have one name. Those for retries and dead letters count, too.
 pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
     let mut topics: Vec<String> = setup.topics.iter().map(|topic| topic.name.clone()).collect();
@@ -37,6 +51,17 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
             format!("two topics are called {}: each needs its own name", topics[place]),
         );
     }
+    // Both would have the same name in metrics (`Topic.hasCollision`).
+    let unified: Vec<String> = topics.iter().map(|name| name.replace('.', "_")).collect();
+    if let Some(place) = twice(&unified) {
+        return problem(
+            ["more.topics", "topic"],
+            format!(
+                "Kafka refuses {}: it differs from another topic only in . and _",
+                topics[place]
+            ),
+        );
+    }
     if let Some(place) = twice(&groups) {
         return problem(
             ["more.groups", "share.groups", "group.id"],
@@ -50,7 +75,7 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
 }
 
 fn is_topic(setup: &Setup, setting: &'static str, name: &str) -> Result<(), SetupProblem> {
-    match find_named(Scope::Topic, name, &setup.names(Scope::Topic)) {
+    match find_in(setup, Scope::Topic, name) {
         Ok(_) => Ok(()),
         Err(message) => problem([setting, "more.topics", "topic"], format!("{setting}: {message}")),
     }
@@ -125,7 +150,9 @@ pub(in crate::scenario) fn groups_made(setup: &Setup) -> Result<(), SetupProblem
 pub(in crate::scenario) fn check_group(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
     if let (Some(name), action) = command.split()
         && action.fact().scope() == Scope::Group
-        && let Err(message) = find_named(Scope::Group, name, &all_groups(setup))
+        && !all_groups(setup).contains(&name)
+        && !is_missing_group(setup, name)
+        && let Err(message) = find_in(setup, Scope::Group, name)
     {
         return problem(["more.groups", "group.id"], message);
     }

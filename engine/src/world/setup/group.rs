@@ -1,7 +1,7 @@
 //! A consumer group of the setup, with its application.
 
-use super::Setup;
-use crate::application::{DownstreamConfig, FailurePolicy};
+use super::{List, Setup};
+use crate::application::DownstreamConfig;
 use crate::base::Micros;
 use crate::config::config;
 use crate::consumer::{ConsumerConfig, Role};
@@ -43,27 +43,6 @@ impl GroupSetup {
         &self.consumer.group
     }
 
-    /// A new group with all settings of this one that are inherited. It runs another application, so it has neither
-    /// the same failures nor the same cures.
-    pub(crate) fn heir(&self, name: &str, consumers: u8) -> Self {
-        let mut consumer = self.consumer.clone();
-        consumer.group = name.into();
-        consumer.topics.clear();
-        consumer.application.policy = FailurePolicy::default();
-        let downstream = DownstreamConfig {
-            dedup: self.downstream.dedup,
-            ..DownstreamConfig::default()
-        };
-        Self {
-            consumers,
-            consumer,
-            downstream,
-            order_repair: false,
-            overrides: Vec::new(),
-            ..*self
-        }
-    }
-
     /// The parts of the application that have a topic and a group of their own: retries and dead letters.
     pub(crate) fn side_roles(&self) -> Vec<Role> {
         let application = &self.consumer.application;
@@ -95,7 +74,31 @@ impl GroupSetup {
     }
 }
 
+impl List<GroupSetup> {
+    /// Adds a group with the settings that all groups share. It reads the first topic.
+    pub fn add(&mut self, name: &str, consumers: u8) -> &mut GroupSetup {
+        let mut group = self.defaults.clone();
+        (group.consumer.group, group.consumers) = (name.into(), consumers);
+        self.push_mut(group)
+    }
+}
+
 impl Setup {
+    /// Adds a group without consumers that reads one topic.
+    pub(crate) fn add_group_on(&mut self, name: &str, topic: usize) {
+        self.groups.add(name, 0).consumer.topics = vec![self.topics[topic].name.as_str().into()];
+        self.share_client_settings_with(self.groups.len() - 1);
+    }
+
+    /// The topics that no group reads, each with a name for one. A run gives them a group without consumers, so that a
+    /// person can start some.
+    pub(crate) fn missing_groups(&self) -> Vec<(usize, String)> {
+        let unread = (0..self.topics.len()).filter(|topic| self.groups_of(*topic).next().is_none());
+        unread
+            .map(|topic| (topic, self.spare_group_name(&self.topics[topic].name)))
+            .collect()
+    }
+
     /// Returns whether a group of any kind has that name. All kinds share one namespace (KIP-932).
     #[must_use]
     pub fn has_group_called(&self, name: &str) -> bool {

@@ -1,5 +1,6 @@
 //! A topic of the setup, with the producers that write to it.
 
+use super::List;
 use crate::base::Micros;
 use crate::config::config;
 use crate::producer::ProducerConfig;
@@ -54,21 +55,11 @@ config! {
     }
 }
 
-impl TopicSetup {
-    /// A new topic with all settings of this one that are inherited. Listed records and bursts are no settings.
-    pub(crate) fn heir(&self, name: &str) -> Self {
-        let mut workload = self.workload.clone();
-        workload.listed.clear();
-        workload.rate.bursts.clear();
-        Self {
-            name: name.to_owned(),
-            workload,
-            own_producers: Vec::new(),
-            share_groups: Vec::new(),
-            min_insync_replicas: None,
-            unclean_leader_election: None,
-            overrides: Vec::new(),
-            ..self.clone()
-        }
+impl List<TopicSetup> {
+    /// Adds a topic with the settings that all topics share.
+    pub fn add(&mut self, name: &str) -> &mut TopicSetup {
+        let mut topic = self.defaults.clone();
+        name.clone_into(&mut topic.name);
+        self.push_mut(topic)
     }
 }
