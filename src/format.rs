@@ -42,7 +42,6 @@ pub fn lasted(us: Micros) -> String {
 #[must_use]
 pub fn in_words(value: u64, unit: Unit) -> String {
     match unit {
-        Unit::Broker | Unit::Consumer if value == 0 => "none".to_owned(),
         Unit::Broker => format!("broker {value}"),
         Unit::Consumer => format!("consumer {value}"),
         Unit::Ms => format!("{}.{} s", (value + 50) / 1000, (value + 50) / 100 % 10),
@@ -178,7 +177,7 @@ mod tests {
         assert_eq!(in_words(9950, Unit::Ms), "10.0 s");
         assert_eq!(in_words(345, Unit::Permille), "35 %");
         assert_eq!(in_words(2, Unit::Broker), "broker 2");
-        assert_eq!(in_words(0, Unit::Consumer), "none");
+        assert_eq!(in_words(0, Unit::Broker), "broker 0");
     }
 
     #[test]

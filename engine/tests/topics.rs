@@ -1,6 +1,8 @@
 //! Runs with several topics and groups.
 
-use partitura_engine::scenario::{Scenario, ScopedSetting, Setting, apply_all, parse_action, validate, write_action};
+use partitura_engine::scenario::{
+    Readings, Scenario, ScopedSetting, Setting, apply_all, parse_action, validate, write_action,
+};
 use partitura_engine::world::{Focus, Scope, Selection, Setup, World};
 
 const SHOP: &str = include_str!("../../docs/shop.toml");
@@ -141,7 +143,7 @@ fn a_seek_and_a_reset_of_offsets_can_name_their_topic() {
         (19, "payments/reset-offsets:billing:earliest"),
         (21, "billing/consumers:1"),
     ];
-    for actions in [&seek[..], &reset] {
+    for actions in [&seek[..], &[(20, "payments/seek:c4:earliest")], &reset] {
         let world = played("billing/group.topics=orders,payments billing/consumers=1", actions);
         assert_all_is_read(on(&world, "orders", "billing"));
         assert!(on(&world, "payments", "billing").effects().repeated > 0);
@@ -158,6 +160,7 @@ fn each_group_has_its_own_failures_and_dead_letters() {
     assert_all_is_read(readers);
     let poisoned = billing.writes().about(world.dictionary().find_key("a").unwrap()).sent;
     assert_eq!((readers.retries().dead, billing.retries().dead), (0, poisoned));
+    assert_eq!(Readings::of(billing).named("lag_elsewhere", None), 0);
     assert_eq!(billing.retries().tiers[0].topic, "orders-billing-retry-1");
     assert_eq!(on(&world, "payments", "payments-readers").reads().processed, 0);
 }
@@ -181,6 +184,7 @@ fn share_groups_and_the_work_queue_read_their_own_topic() {
     }
     let payments = on(&world, "payments", "billing");
     assert!(world.first().work_queue().is_none());
+    assert_eq!(Readings::of(world.first()).named("queue_processed", None), 0);
     assert_eq!(payments.work_queue().unwrap().counts.processed, payments.writes().sent);
 }
 
@@ -367,4 +371,10 @@ fn a_mistake_in_a_table_is_told_once_at_its_line() {
             .collect();
         assert_eq!(told, [(line, true)], "{wrong}: {errors}");
     }
+}
+
+#[test]
+fn a_new_group_cannot_take_the_name_of_a_share_group() {
+    let world = played("share.groups=packers:1", &[(5, "group:packers:1")]);
+    assert_eq!((world.actions_without_effect(), world.setup().groups.len()), (1, 2));
 }

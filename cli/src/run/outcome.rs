@@ -144,7 +144,7 @@ impl Outcome {
                 waited_us: ack.waited_us(),
                 sent_us: ack.sent_us,
             }),
-            dead_letters: read("dead_letters"),
+            dead_letters: world.groups().map(|group| group.retries().dead).sum(),
             all_refused_requests: refused(&mut not_done()) + if is_first { unlisted } else { 0 },
             refused_requests: not_done().filter_map(|one| Request::of(one, ids)).collect(),
             actions_without_effect: not_done().filter_map(|one| Action::of(one, ids)).collect(),
@@ -162,7 +162,12 @@ fn topic_of<'w>(command: &Command, world: &'w World) -> &'w str {
     let named = |scope| name.filter(|_| action.fact().scope() == scope).map(str::to_owned);
     let selection = Selection {
         topic: named(Scope::Topic),
-        group: named(Scope::Group),
+        group: match action {
+            Command::ResetOffsets { group, .. } | Command::DeleteGroup { group } | Command::Group { group, .. } => {
+                Some(group.clone())
+            }
+            _ => named(Scope::Group),
+        },
     };
     &world.focus(&selection).topic().name
 }

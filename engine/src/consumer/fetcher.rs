@@ -4,7 +4,7 @@
 use super::Consumer;
 use super::owned::{Owned, Place};
 use super::poll::Run;
-use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, sort_short_by_key};
+use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId, sort_short_by_key};
 use crate::client::{InFlight, NetworkClient};
 use crate::log::LogEntry;
 use crate::node::{Alarm, Bug, Ctx, Timer};
@@ -89,12 +89,14 @@ impl Fetcher {
         self.completed.retain(|fetch| fetch.slot != slot);
     }
 
-    /// Resets the position of all partitions (`SubscriptionState.requestOffsetReset`).
-    pub(super) fn reset_all(&mut self, to: OffsetSpec) {
-        self.completed.clear();
-        for owned in &mut self.owned {
-            (owned.place, owned.reset) = (Place::Reset, Some(to));
-            owned.fetched = owned.position;
+    /// Resets the position of all partitions, or of those of one topic (`SubscriptionState.requestOffsetReset`).
+    pub(super) fn reset_all(&mut self, to: OffsetSpec, topic: Option<TopicId>) {
+        for (slot, owned) in self.owned.iter_mut().enumerate() {
+            if topic.is_none_or(|topic| topic == owned.id.topic) {
+                self.completed.retain(|fetch| fetch.slot != slot);
+                (owned.place, owned.reset) = (Place::Reset, Some(to));
+                owned.fetched = owned.position;
+            }
         }
     }
 

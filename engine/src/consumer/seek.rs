@@ -8,7 +8,7 @@ use crate::trace::Fact;
 use crate::wire::{OffsetSpec, SeekTo};
 
 impl Consumer {
-    /// Schedules a seek for the next `poll()`. An offset is one of `topic`, if that is given.
+    /// Schedules a seek for the next `poll()`. It is only for `topic`, if that is given.
     pub(super) fn seek(&mut self, to: SeekTo, topic: Option<TopicId>) {
         self.application.seeks.push((to, topic));
     }
@@ -17,8 +17,8 @@ impl Consumer {
     pub(super) fn carry_out_seeks(&mut self, ctx: &mut Ctx) {
         for (to, topic) in std::mem::take(&mut self.application.seeks) {
             match to {
-                SeekTo::Earliest => self.fetcher.reset_all(OffsetSpec::Earliest),
-                SeekTo::Latest => self.fetcher.reset_all(OffsetSpec::Latest),
+                SeekTo::Earliest => self.fetcher.reset_all(OffsetSpec::Earliest, topic),
+                SeekTo::Latest => self.fetcher.reset_all(OffsetSpec::Latest, topic),
                 SeekTo::Offset { partition, offset } => {
                     let owned = self.fetcher.owned.iter();
                     let is_it = |id: PartitionId| id.index == partition && topic.is_none_or(|topic| topic == id.topic);

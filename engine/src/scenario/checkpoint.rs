@@ -2,7 +2,7 @@
 
 use super::error::Place;
 use super::faults::{Faults, Told};
-use super::measure::{Measure, Of};
+use super::measure::{Measure, Of, Readings, Unit};
 use super::reader::Table;
 use super::target::Known;
 use crate::world::{Selection, World};
@@ -121,6 +121,17 @@ impl Checkpoint {
     pub fn observe(&self, world: &World) -> u64 {
         self.observe
             .read(world.focus(&self.selection), self.partition, self.key.as_deref())
+    }
+
+    /// Returns whether the measure names a broker or a consumer, and there is none now. Its value is 0 then, which can
+    /// also be the id of a broker.
+    #[must_use]
+    pub fn is_vacant(&self, world: &World) -> bool {
+        let mut readings = Readings::of(world.focus(&self.selection));
+        matches!(self.observe.unit, Unit::Broker | Unit::Consumer)
+            && readings
+                .get(self.observe, self.partition, self.key.as_deref())
+                .is_none()
     }
 
     /// Returns whether the value is within the bounds.

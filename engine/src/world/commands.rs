@@ -3,6 +3,7 @@
 use super::network::Impairment;
 use super::{Command, Limits, Scope, World};
 use crate::base::{BrokerId, EventId, KeyId, Micros, NodeId};
+use crate::consumer::Role;
 use crate::node::NodeCommand;
 use crate::trace::{CommandFact, Fact};
 use crate::wire::AdminRequest;
@@ -67,7 +68,11 @@ impl World {
                 processing_us,
             } => return self.order_consumer(*consumer, NodeCommand::Slow(*processing_us), command, cause),
             Command::Seek { consumer, to } => {
-                let topic = name.and(self.trace.accounts.id(topic));
+                // A consumer of retries reads a topic that has no name in the setup.
+                let has_choice = self
+                    .consumer(*consumer)
+                    .is_some_and(|consumer| consumer.role() == Role::Main);
+                let topic = name.filter(|_| has_choice).and(self.trace.accounts.id(topic));
                 return self.order_consumer(*consumer, NodeCommand::Seek(*to, topic), command, cause);
             }
             Command::Send { key, value, partition } => {

@@ -88,6 +88,9 @@ impl Desk {
         let is_told = self.is_lesson && !self.is_asking() && !self.is_off_the_story();
         let figure = self.step().filter(|_| is_told)?.figure.as_ref()?;
         let value = figure.value(self.counted, self.session().world())?;
+        if figure.observe.is_vacant(self.session().world()) {
+            return Some((&figure.name, "none".to_owned()));
+        }
         Some((&figure.name, in_words(value, figure.observe.observe.unit)))
     }
 

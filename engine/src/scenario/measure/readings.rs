@@ -4,7 +4,7 @@ use super::{Measure, Of};
 use crate::application::NeverRead;
 use crate::base::{KeyId, Micros};
 use crate::scenario::target::partition_of;
-use crate::trace::{Counters, GroupHistory, LedgerFigures, MergeFigures, Reads, Writes};
+use crate::trace::{Counters, GroupHistory, LedgerFigures, MergeFigures, Reads, WorkCounters, Writes};
 use crate::world::{
     Drain, Drains, EffectFigures, Focus, GroupPartitionView, PartitionView, ProcessState, QueueView, ReplicaView,
     SharePartitionView, View,
@@ -243,9 +243,17 @@ impl Readings<'_> {
     /// Partitions from the point of view of the other groups.
     pub(super) fn other_groups(&self) -> impl Iterator<Item = &GroupPartitionView> {
         let view = self.view();
-        let others = view.groups.iter().filter(move |group| group.id != view.group.id);
+        // Groups that read retries or dead letters come last. They have no offsets in this topic.
+        let of_topic = view.groups.iter().take(self.world.groups().count());
+        let others = of_topic.filter(move |group| group.id != view.group.id);
         let partitions = others.flat_map(|group| &group.partitions);
         partitions.filter(move |row| self.is_asked(row.partition))
+    }
+
+    /// A counter of the work queue, if the topic has one.
+    pub(super) fn work(&self, value: impl FnOnce(&WorkCounters) -> u64) -> u64 {
+        let has_queue = self.world.setup().topic_of_work_queue() == self.world.topic;
+        if has_queue { value(&self.counters().work) } else { 0 }
     }
 
     /// A value of the work queue, if there is one.

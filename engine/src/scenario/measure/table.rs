@@ -137,7 +137,7 @@ measures! { |s|
     bytes (Run, Bytes) "the size of all messages" [COST "bytes" Neither] = s.counters().bytes;
     events (Run) "events of the trace" = s.world.trace().count();
     producer_epoch (Run) "highest epoch of an idempotent producer" = u64::from(s.writes().producer_epoch);
-    refused_requests (Run) "requests of administrators that were refused" = s.world.refused_requests();
+    refused_requests (Run) "refused requests of administrators, for all topics" = s.world.refused_requests();
 
     // The group.
     rebalances (Run) "how often the group shared out its partitions again. To move one, cooperative groups need two"
@@ -196,7 +196,7 @@ measures! { |s|
         UnderMinIsrPartitionCount" = s.partitions(|row| row.under_min_isr.into());
     offline (RunOrPartition) "partitions without a leader: OfflinePartitionsCount"
         = s.partitions(|row| row.offline.into());
-    leader (Partition, Broker) "id of the broker that leads; 0 for none"
+    leader (Partition, Broker) "id of the broker that leads; 0 for none. If a broker has the id 0, ask offline, too"
         = s.partition().and_then(|row| row.leader).map(|leader| u64::from(s.view().broker_ids.of(leader)));
     leader_epoch (Partition) "the partition's leader epoch" = s.partition().map(|row| u64::from(row.leader_epoch));
     leaders_spread (Run) "difference in led partitions between the busiest and the idlest broker" = {
@@ -213,19 +213,19 @@ measures! { |s|
     // The work queue.
     queue_ready (Run) "messages that wait in the work queue" = s.queue(|queue| queue.ready);
     queue_in_flight (Run) "messages that workers have" = s.queue(|queue| queue.in_flight);
-    queue_queued (Run) "messages that the work queue took" = s.counters().work.queued;
-    queue_refused (Run) "messages that the work queue had no room for" = s.counters().work.refused;
-    queue_delivered (Run) "deliveries to workers" = s.counters().work.delivered;
-    queue_deleted (Run) "messages that were acknowledged and deleted" = s.counters().work.deleted;
-    queue_redelivered (Run) "messages of the work queue that came back" = s.counters().work.reappeared;
-    queue_late (Run) "acknowledgements after the visibility timeout" = s.counters().work.late;
-    queue_dead (Run) "dead letters of the work queue" = s.counters().work.dead;
+    queue_queued (Run) "messages that the work queue took" = s.work(|work| work.queued);
+    queue_refused (Run) "messages that the work queue had no room for" = s.work(|work| work.refused);
+    queue_delivered (Run) "deliveries to workers" = s.work(|work| work.delivered);
+    queue_deleted (Run) "messages that were acknowledged and deleted" = s.work(|work| work.deleted);
+    queue_redelivered (Run) "messages of the work queue that came back" = s.work(|work| work.reappeared);
+    queue_late (Run) "acknowledgements after the visibility timeout" = s.work(|work| work.late);
+    queue_dead (Run) "dead letters of the work queue" = s.work(|work| work.dead);
     queue_processed (RunOrKey) "how often workers processed a record; of a key: records that were processed at \
-        least once" = s.of_key(|key| s.counters().work.done_about(key), || s.counters().work.processed);
-    queue_processed_again (Run) "how often workers processed a record again" = s.counters().work.processed_again;
-    queue_failed (Run) "how often a worker failed to process a record" = s.counters().work.failed;
+        least once" = s.work(|work| s.of_key(|key| work.done_about(key), || work.processed));
+    queue_processed_again (Run) "how often workers processed a record again" = s.work(|work| work.processed_again);
+    queue_failed (Run) "how often a worker failed to process a record" = s.work(|work| work.failed);
     queue_out_of_order (RunOrKey) "records that workers processed after a later one about the same thing"
-        = s.of_key(|key| s.counters().work.out_of_order_about(key), || s.counters().work.out_of_order);
+        = s.work(|work| s.of_key(|key| work.out_of_order_about(key), || work.out_of_order));
 
     // Share groups.
     share_members (Run) "members of share groups" = s.share_members();
