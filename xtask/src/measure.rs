@@ -10,6 +10,9 @@ use std::path::Path;
 /// The commit that the speed is compared with: the last one before facts, commands and settings became tables.
 pub(crate) const BASELINE: &str = "568fd56";
 
+/// The ways in which code picks the first topic or group of a run.
+const FIRST: [&str; 3] = [".topics[0]", ".groups[0]", "world.first()"];
+
 /// Builds what is needed, and then prints all figures.
 pub(crate) fn all(commit: &str) -> Outcome {
     let times = speed::against(commit)?;
@@ -81,6 +84,13 @@ pub(crate) fn structure() -> Outcome {
             ),
         );
     }
+
+    let picks_first = |text: &str| FIRST.iter().any(|first| text.contains(first));
+    tell(
+        "files with a special topic",
+        texts.iter().filter(|(_, text)| picks_first(text)).count(),
+        &format!("or group: they contain {}", FIRST.join(" or ")),
+    );
 
     for (folder, crate_name) in [("engine/src", "engine"), ("src", "app")] {
         let modules = Modules::read(folder)?;

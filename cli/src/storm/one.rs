@@ -5,7 +5,8 @@ use crate::end::Failure;
 use partitura_engine::check::Storm;
 use partitura_engine::check::storm::{play, shrink};
 use partitura_engine::node::Bug;
-use partitura_engine::scenario::{Setting, format_seconds};
+use partitura_engine::scenario::{ScopedSetting, format_seconds};
+use partitura_engine::world::Scope;
 use std::fmt::Write as _;
 use std::io::{self, Write as _};
 use std::path::Path;
@@ -57,39 +58,33 @@ pub(super) fn play_one(seed: u64, bug: Option<Bug>, make_small: bool, out: Optio
 fn describe(storm: &Storm, bug: Option<Bug>) -> String {
     let setup = &storm.calm_setup;
     let mut text = format!(
-        "seed {}, {}: {} brokers, {} controllers{}, {} partitions with {} replicas, min ISR {}, acks={}{}\n",
+        "seed {}, {}: {} brokers, {} controllers{}, {} queue workers\n",
         setup.seed,
         storm.theme.name(),
         setup.brokers,
         setup.controllers,
         if setup.combined { " in them" } else { "" },
-        setup.topics[0].partitions,
-        setup.topics[0].replication_factor,
-        setup.broker.min_insync_replicas,
-        setup.topics[0].producer.acks.as_str(),
-        if setup.topics[0].producer.is_idempotent() {
-            ", idempotent"
-        } else {
-            ""
-        },
+        setup.work_queue.workers
     );
-    let written = |name: &str| {
-        Setting::find(name)
-            .map(|setting| setting.read(setup))
-            .unwrap_or_default()
-    };
-    let _ = writeln!(
-        text,
-        "{} consumers, group.protocol={}, commit={}, failure.policy={}, more.topics={}, more.groups={}, share.groups={}, queue.workers={}",
-        setup.groups[0].consumers,
-        written("group.protocol"),
-        written("commit"),
-        written("failure.policy"),
-        written("more.topics"),
-        written("more.groups"),
-        written("share.groups"),
-        written("queue.workers"),
-    );
+    for (scope, shown) in [
+        (
+            Scope::Topic,
+            "partitions replication.factor min.insync.replicas acks enable.idempotence share.groups",
+        ),
+        (
+            Scope::Group,
+            "group.topics consumers group.protocol commit failure.policy",
+        ),
+    ] {
+        for name in setup.names(scope) {
+            let written = |setting: &str| {
+                let value = ScopedSetting::named(&format!("{name}/{setting}")).ok()?.read(setup);
+                (!value.is_empty()).then(|| format!("{setting}={value}"))
+            };
+            let settings: Vec<String> = shown.split(' ').filter_map(written).collect();
+            let _ = writeln!(text, "{} {name}: {}", scope.name(), settings.join(", "));
+        }
+    }
     if let Some(bug) = bug {
         let _ = writeln!(text, "with a mistake built in: {}", bug::name(bug));
     }
