@@ -4,6 +4,7 @@
 //!
 //! Start at [`world::World`]; `ARCHITECTURE.md` shows the modules and where to make a change.
 
+mod admin;
 pub mod application;
 pub mod assignor;
 pub mod base;

@@ -2,6 +2,7 @@
 //!
 //! `cargo test -p partitura-engine --test all runs::` runs the tests of one file.
 
+mod admin_client;
 mod applications;
 mod broker_ids;
 mod capacity;

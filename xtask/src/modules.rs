@@ -132,6 +132,7 @@ mod tests {
         "node",
         "assignor",
         "client",
+        "admin",
         "producer",
         "consumer",
         "coordinator",

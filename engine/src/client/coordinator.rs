@@ -32,13 +32,20 @@ impl Coordinator {
     }
 
     /// Sends FindCoordinator to any broker while the coordinator is unknown.
-    pub(crate) fn find(&self, group: &GroupId, metadata: &Metadata, requests: &mut NetworkClient, ctx: &mut Ctx) {
+    pub(crate) fn find(
+        &self,
+        group: &GroupId,
+        round: u32,
+        metadata: &Metadata,
+        requests: &mut NetworkClient,
+        ctx: &mut Ctx,
+    ) {
         let is_due = self.broker.is_none() && self.not_before <= ctx.now();
         if is_due
             && !requests.is_waiting(Api::FindCoordinator)
             && let Some(broker) = metadata.any_broker(requests, ctx)
         {
-            requests.send(broker, 0, RequestBody::FindCoordinator(group.clone()), ctx);
+            requests.send(broker, round, RequestBody::FindCoordinator(group.clone()), ctx);
         }
     }
 

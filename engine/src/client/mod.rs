@@ -1,5 +1,5 @@
-//! Shared code of producers, consumers and share consumers, as in Kafka (`org.apache.kafka.clients`): connections,
-//! requests in flight, backoff, metadata and the group's coordinator.
+//! Shared code of producers, consumers, share consumers and administrators, as in Kafka (`org.apache.kafka.clients`):
+//! connections, requests in flight, backoff, metadata and the group's coordinator.
 //!
 //! **Invariant:** this module depends on neither records nor members. The owner of a request handles its response.
 
@@ -36,6 +36,7 @@ pub(crate) enum ClientKind {
     /// request, as Kafka's client does with ApiVersions, because each request with a batch counts as one of the batch's
     /// attempts.
     Producer,
-    /// Sends any request on a closed connection, which opens it. Fetches and heartbeats are simply repeated.
+    /// Sends any request on a closed connection, which opens it. Fetches and heartbeats are simply repeated. An
+    /// administrator does the same.
     Consumer,
 }

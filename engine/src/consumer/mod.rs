@@ -197,7 +197,7 @@ impl Consumer {
         self.metadata.refresh(&mut self.requests, ctx);
         if self.metadata.knows(&self.config.topics) {
             self.coordinator
-                .find(&self.config.group, &self.metadata, &mut self.requests, ctx);
+                .find(&self.config.group, 0, &self.metadata, &mut self.requests, ctx);
             self.send_heartbeat(ctx);
         } else if self.life == Life::Open {
             return;

@@ -54,11 +54,11 @@ pub enum Timer {
     Listed,
     /// Producer: `linger.ms` or a retry backoff may be over.
     Sender,
-    /// Producer and consumer: `request.timeout.ms` may be over.
+    /// Any client: `request.timeout.ms` may be over.
     RequestTimeout,
     /// Producer: `delivery.timeout.ms` may be over.
     Delivery,
-    /// Producer and consumer: request metadata.
+    /// Any client: request metadata.
     Metadata,
     /// Producer: `max.block.ms` may be over for a blocked `send()`.
     MaxBlock(u32),
@@ -66,11 +66,11 @@ pub enum Timer {
     Processed(u32),
     /// Consumer: an automatic commit may be due.
     AutoCommit,
-    /// Consumer: the timeout of `commitSync()` or `close()` may be over.
+    /// Consumer and administrator: the timeout of a call, such as `commitSync()`, may be over.
     CallTimeout,
     /// Consumer: send a heartbeat to the group coordinator.
     GroupHeartbeat(u32),
-    /// Consumer: repeat a request that the coordinator refused.
+    /// Consumer and administrator: repeat a request that the coordinator refused.
     GroupRetry,
     /// Consumer: fetch again after an error.
     FetchRetry,
@@ -108,7 +108,7 @@ pub enum Timer {
     UncleanElection,
     /// Controller: create topics that the administrator wants.
     AdminRetry,
-    /// Producer and consumer: connect to a broker again.
+    /// Any client: connect to a broker again.
     Reconnect,
     /// Producer: request a producer id again.
     ProducerId,

@@ -1,20 +1,18 @@
-//! The administrator: a client that sends requests to the active controller, and retries while there is none.
+//! Requests of an administrator. Those about groups go through the [client](crate::admin). The others reach the active
+//! controller at once, and are repeated while there is none.
 
 use super::queue::Due;
-use super::{Command, World};
+use super::{Command, Node, World};
+use crate::admin::{API_TIMEOUT_US, Call, RETRY_BACKOFF_US};
 use crate::base::{ErrorCode, EventId, Micros, NodeId};
 use crate::node::NodeCommand;
 use crate::trace::Fact;
-use crate::wire::AdminRequest;
+use crate::wire::{AdminRequest, ResetTo};
+use std::sync::Arc;
 
-/// `retry.backoff.ms` of the admin client.
-const RETRY_US: Micros = 100_000;
-/// `default.api.timeout.ms` of the admin client.
-const GIVES_UP_AFTER_US: Micros = 60_000_000;
-
-/// A request of an administrator.
+/// A request for the controller.
 #[derive(Debug, Clone)]
-pub(super) struct Wish {
+pub(super) struct ControllerCall {
     request: AdminRequest,
     /// The command that led to the request.
     command: Command,
@@ -23,37 +21,65 @@ pub(super) struct Wish {
 }
 
 impl World {
+    /// Resets the offsets of a group in some topics. Without `reset`, deletes the group.
+    pub(super) fn ask_coordinator(
+        &mut self,
+        group: &str,
+        reset: Option<(Vec<Arc<str>>, ResetTo)>,
+        command: &Command,
+        cause: EventId,
+    ) {
+        let call = Call {
+            group: group.into(),
+            reset,
+            command: command.clone(),
+            cause,
+        };
+        self.visit(NodeId::User, cause, |node, ctx| {
+            if let Node::Admin(admin) = node {
+                admin.call(call, ctx);
+            }
+        });
+    }
+
+    #[cold]
+    pub(super) fn collect_refusals(&mut self) {
+        for (command, error) in std::mem::take(&mut self.nodes.admin.0.refused) {
+            self.refused(&command, error);
+        }
+    }
+
     /// Sends a request to the active controller on behalf of `command`; `cause` is the event of the command.
     pub(super) fn ask_controller(&mut self, request: AdminRequest, command: &Command, cause: EventId) {
-        self.administer(Wish {
+        self.administer(ControllerCall {
             request,
             command: command.clone(),
             cause,
-            until_us: self.now + GIVES_UP_AFTER_US,
+            until_us: self.now + API_TIMEOUT_US,
         });
     }
 
     /// Sends the request to the active controller, or schedules a retry if there is none.
-    pub(super) fn administer(&mut self, wish: Wish) {
+    pub(super) fn administer(&mut self, call: ControllerCall) {
         if let Some(controller) = self.active_controller() {
-            let request = NodeCommand::Admin(wish.request);
+            let request = NodeCommand::Admin(call.request);
             let before = self.trace.count();
-            self.order(NodeId::Controller(controller), request, wish.cause);
+            self.order(NodeId::Controller(controller), request, call.cause);
             // An active controller is running, and answers immediately.
             let refusal = self.trace.since(before).find_map(|event| match event.fact {
                 Fact::AdminRefused { error } => Some(error),
                 _ => None,
             });
             if let Some(error) = refusal {
-                self.refused(&wish.command, error);
+                self.refused(&call.command, error);
             }
-        } else if self.now < wish.until_us {
-            self.queue.push(self.now + RETRY_US, Due::Admin(Box::new(wish)));
+        } else if self.now < call.until_us {
+            self.queue.push(self.now + RETRY_BACKOFF_US, Due::Admin(Box::new(call)));
         } else {
             let error = ErrorCode::RequestTimedOut;
             self.trace
-                .record(self.now, NodeId::User, wish.cause, Fact::AdminRefused { error });
-            self.refused(&wish.command, error);
+                .record(self.now, NodeId::User, call.cause, Fact::AdminRefused { error });
+            self.refused(&call.command, error);
         }
     }
 }

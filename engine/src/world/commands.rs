@@ -57,9 +57,12 @@ impl World {
                     (None, Some(group)) => self.setup.topics_of(group),
                     _ => vec![topic],
                 };
-                return self.reset_offsets(group, &topics, *to, cause);
+                let names = topics
+                    .iter()
+                    .map(|topic| self.setup.topics[*topic].name.as_str().into());
+                return self.ask_coordinator(group, Some((names.collect(), *to)), command, cause);
             }
-            Command::DeleteGroup { group } => return self.delete_group(group, cause),
+            Command::DeleteGroup { group } => return self.ask_coordinator(group, None, command, cause),
             Command::Stall { consumer, stalled } => {
                 return self.order_consumer(*consumer, NodeCommand::Stall(*stalled), command, cause);
             }

@@ -333,10 +333,7 @@ impl World {
                 _ => {}
             }
         }
-        match (to, input) {
-            (NodeId::User, Input::Message { from, message }) => self.administrator_hears(from, message, cause),
-            (_, input) => self.tell(to, input, cause),
-        }
+        self.tell(to, input, cause);
     }
 
     /// Cuts the network. Messages that are already in flight across the cut are held, too.

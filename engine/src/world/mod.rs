@@ -24,7 +24,6 @@ mod merge;
 mod network;
 mod network_config;
 mod not_done;
-mod offset_reset;
 mod processes;
 mod queue;
 mod retries;
@@ -60,6 +59,7 @@ pub use crate::config::Scope;
 pub use crate::limits::Limits;
 pub use crate::trace::Command;
 
+use crate::admin::AdminClient;
 use crate::application::Downstream;
 use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, Random, TopicId, grown};
 use crate::broker::Broker;
@@ -95,7 +95,6 @@ pub struct World {
     share_states: ShareStates,
     /// By group.
     downstreams: Vec<Downstream>,
-    offset_resets: offset_reset::OffsetResets,
     not_done: not_done::NotDoneSoFar,
     outbox: Outbox,
     trace: Trace,
@@ -124,6 +123,7 @@ pub struct World {
 /// The nodes, each with its random stream.
 #[derive(Debug, Clone)]
 struct Nodes {
+    admin: (AdminClient, Random),
     controllers: Vec<(Controller, Random)>,
     brokers: Vec<(Broker, Random)>,
     producers: Vec<(Producer, Random)>,
@@ -232,7 +232,7 @@ impl World {
             Due::Command(_) if self.is_script_held => {}
             Due::Command(command) => self.execute(&command),
             Due::Rate(topic) => self.follow_rate(topic),
-            Due::Admin(wish) => self.administer(*wish),
+            Due::Admin(call) => self.administer(*call),
         }
         true
     }
@@ -299,6 +299,7 @@ impl World {
     /// Hands an input to a node, and carries out the effects that the node requests.
     fn tell(&mut self, to: NodeId, input: Input, cause: EventId) {
         self.visit(to, cause, |node, ctx| match node {
+            Node::Admin(node) => node.on(input, ctx),
             Node::Controller(node) => node.on(input, ctx),
             Node::Broker(node) => node.on(input, ctx),
             Node::Producer(node) => node.on(input, ctx),
@@ -362,15 +363,15 @@ impl World {
         if !self.outbox.timers.is_empty() {
             self.set_timers(from);
         }
-        if let NodeId::Producer(_) = from {
-            self.enforce_record_limit();
-        }
-        if let NodeId::Broker(_) = from {
-            self.account_for_leaders();
-        }
-        if let NodeId::Controller(_) = from {
-            self.learn_topics();
-            self.account_for_metadata();
+        match from {
+            NodeId::Producer(_) => self.enforce_record_limit(),
+            NodeId::Broker(_) => self.account_for_leaders(),
+            NodeId::Controller(_) => {
+                self.learn_topics();
+                self.account_for_metadata();
+            }
+            NodeId::User => self.collect_refusals(),
+            _ => {}
         }
     }
 
@@ -476,6 +477,7 @@ fn post(network: &mut Network, queue: &mut Queue, parcel: Parcel, bytes: u32, ho
 }
 
 enum Node<'a> {
+    Admin(&'a mut AdminClient),
     Controller(&'a mut Controller),
     Broker(&'a mut Broker),
     Producer(&'a mut Producer),
@@ -494,7 +496,7 @@ impl Nodes {
                 .map(|(node, random)| (node, random))
         }
         match id {
-            NodeId::User => None,
+            NodeId::User => Some((Node::Admin(&mut self.admin.0), &mut self.admin.1)),
             NodeId::Controller(n) => {
                 nth(&mut self.controllers, n).map(|(node, random)| (Node::Controller(node), random))
             }

@@ -95,6 +95,9 @@ impl World {
 fn why_refused(command: &Command, error: ErrorCode) -> &'static str {
     use ErrorCode as E;
     match (error, command.split().1) {
+        (E::RequestTimedOut, Command::ResetOffsets { .. } | Command::DeleteGroup { .. }) => {
+            "the coordinator or a leader did not answer for 60 s"
+        }
         (E::RequestTimedOut, _) => "there was no active controller for 60 s",
         (E::ElectionNotNeeded, Command::ElectLeaders { unclean: true }) => "every partition has a leader",
         (E::ElectionNotNeeded, _) => "every partition is led by its preferred leader",
@@ -112,10 +115,6 @@ fn why_refused(command: &Command, error: ErrorCode) -> &'static str {
         (E::UnknownMemberId | E::IllegalGeneration | E::StaleMemberEpoch | E::RebalanceInProgress, _) => {
             "the group has members: stop them first"
         }
-        (E::CoordinatorNotAvailable | E::NotCoordinator | E::CoordinatorLoadInProgress, _) => {
-            "the group has no coordinator at the moment"
-        }
-        (E::NetworkException, _) => "the connection broke before the answer came",
         _ => "Kafka does not take it",
     }
 }

@@ -1,7 +1,7 @@
 //! The event queue, ordered by time and then by sequence.
 
 use super::Command;
-use super::admin::Wish;
+use super::admin::ControllerCall;
 use super::link::Parcel;
 use super::processes::Life;
 use crate::application::Handover;
@@ -38,7 +38,7 @@ pub(super) enum Due {
     /// The producers start, or a burst of the workload begins or ends.
     Rate(usize),
     /// An administrator retries a request for which there was no active controller.
-    Admin(Box<Wish>),
+    Admin(Box<ControllerCall>),
 }
 
 /// The timer for the next record of a producer's application ([`Timer::Arrival`]).

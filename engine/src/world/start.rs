@@ -4,12 +4,12 @@ use super::audit::Audit;
 use super::availability::Availability;
 use super::network::Network;
 use super::not_done::NotDoneSoFar;
-use super::offset_reset::OffsetResets;
 use super::processes::Processes;
 use super::queue::{Due, Queue};
 use super::source::Source;
 use super::work::WorkNodes;
 use super::{Limits, Nodes, Setup, World, share};
+use crate::admin::AdminClient;
 use crate::base::{BrokerId, Dictionary, NodeId, NodeSet, Random};
 use crate::broker::Broker;
 use crate::consumer::Role;
@@ -44,7 +44,6 @@ impl World {
             sources: sources.collect(),
             share_states: share_states(setup),
             downstreams: Vec::new(),
-            offset_resets: OffsetResets::default(),
             not_done: NotDoneSoFar::default(),
             outbox: Outbox::default(),
             trace: Trace::new(setup.limits.trace_events),
@@ -137,6 +136,7 @@ fn nodes(setup: &Setup) -> Nodes {
         }
     }
     Nodes {
+        admin: (AdminClient::new(bootstrap(setup)), stream(NodeId::User)),
         controllers: controllers.collect(),
         brokers: brokers.collect(),
         producers,

@@ -192,7 +192,7 @@ impl ShareConsumer {
             return;
         }
         let coordinator = &mut self.membership.coordinator;
-        coordinator.find(&config.group, &self.metadata, &mut self.requests, ctx);
+        coordinator.find(&config.group, 0, &self.metadata, &mut self.requests, ctx);
         self.send_heartbeat(ctx);
         if self.hand.is_some() {
             self.lead(ctx);
