@@ -126,17 +126,17 @@ fn is_digest_of(world: &World, seed: u64, expected: &str) {
 
 #[test]
 fn seed_1_has_the_digest_on_file() {
-    assert_digest(1, "f1431baf7b11a6cd");
+    assert_digest(1, "3e011141c04b0132");
 }
 
 #[test]
 fn seed_5_has_its_own_digest_on_file() {
-    assert_digest(5, "1455dc28cd3de595");
+    assert_digest(5, "610129d366e90615");
 }
 
 #[test]
 fn a_run_of_groups_has_the_digest_on_file() {
-    is_digest_of(&run_of_groups(2), 2, "a14dab2d5fc1f1c5");
+    is_digest_of(&run_of_groups(2), 2, "d50e69f4ca0aee87");
 }
 
 #[test]

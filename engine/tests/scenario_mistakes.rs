@@ -136,7 +136,7 @@ fn every_error_is_reported_with_line_and_column() {
         (
             "{ rate = 20 }",
             "{ brokers = 2 }",
-            "17:42: brokers cannot be changed while the run goes on",
+            "17:42: brokers cannot be changed during a run",
         ),
         (
             "{ rate = 20 }",
@@ -278,7 +278,7 @@ fn all_errors_of_a_file_are_reported_at_once_without_consequential_errors() {
         "20:18: no such action; did you mean crash?",
         "21:18: crash:b9: there is no b9, only b1 to b4",
         "22:28: rate must be 0 to 1 000 000, not fast",
-        "22:46: brokers cannot be changed while the run goes on",
+        "22:46: brokers cannot be changed during a run",
         "27:9: title is empty",
         "28:13: this code has no closing `",
         "29:30: there is no broker 5: they are 1 to 4",

@@ -66,6 +66,7 @@ impl Account {
             (self.reading, self.retries) = Default::default();
             self.lag.forget_commits();
         }
+        let group = world.group_key(&self.group);
         let mut may_lose = None;
         for event in world.trace().since(self.absorbed).filter(|event| world.concerns(event)) {
             // Other groups process the same records for themselves.
@@ -85,10 +86,7 @@ impl Account {
             if let Fact::BatchAcknowledged { records, .. } = event.fact {
                 self.history.acknowledged(event.at, records);
             }
-            if topic.is_some_and(|topic| {
-                self.lag
-                    .absorb(event, topic, |partition, told| world.committed(partition, told))
-            }) {
+            if topic.is_some_and(|topic| self.lag.absorb(event, topic, group)) {
                 self.history.lag(event.at, self.lag.total());
             }
             if let Some(mark) = mark_of(event, &words, yours) {

@@ -1,7 +1,7 @@
 //! The lag of the shown group, updated event by event: records below the high watermark that
 //! the group has not committed.
 
-use partitura_engine::base::{Offset, PartitionId, TopicId};
+use partitura_engine::base::{KeyId, Offset, TopicId};
 use partitura_engine::trace::{Event, Fact};
 
 /// High watermarks and committed offsets of one topic, by partition.
@@ -19,15 +19,7 @@ impl Lag {
     }
 
     /// Applies an event. Returns whether the lag may have changed.
-    ///
-    /// `of_main` returns the shown group's committed offset after a commit, because the event does not name its group.
-    /// `None` if the shown group's offset is unknown.
-    pub fn absorb(
-        &mut self,
-        event: &Event,
-        topic: TopicId,
-        of_main: impl FnOnce(PartitionId, Offset) -> Option<Offset>,
-    ) -> bool {
+    pub fn absorb(&mut self, event: &Event, topic: TopicId, shown: Option<KeyId>) -> bool {
         match event.fact {
             Fact::HighWatermarkMoved { partition, to } if partition.topic == topic => {
                 self.change(partition.index, |(high_watermark, _)| {
@@ -35,10 +27,11 @@ impl Lag {
                 });
                 true
             }
-            Fact::OffsetCommitted { partition, offset } if partition.topic == topic => {
-                let Some(offset) = of_main(partition, offset) else {
-                    return false;
-                };
+            Fact::OffsetCommitted {
+                group,
+                partition,
+                offset,
+            } if partition.topic == topic && group == shown => {
                 self.change(partition.index, |(_, committed)| *committed = offset);
                 true
             }
@@ -69,12 +62,14 @@ impl Lag {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::base::{NodeId, PartitionId};
+    use partitura_engine::base::{Dictionary, NodeId, PartitionId};
 
     #[test]
     fn lag_is_the_high_watermark_minus_the_committed_offset() {
         let mut lag = Lag::default();
         let topic = TopicId(1);
+        let mut dictionary = Dictionary::default();
+        let (shown, other) = (dictionary.key("readers"), dictionary.key("billing"));
         let mut absorb = |fact| {
             lag.absorb(
                 &Event {
@@ -85,7 +80,7 @@ mod tests {
                     fact,
                 },
                 topic,
-                |at, told| (at.index != 7).then_some(told),
+                shown,
             )
         };
         let partition = |index, topic| PartitionId {
@@ -104,6 +99,7 @@ mod tests {
             "a follower knows less"
         );
         assert!(absorb(Fact::OffsetCommitted {
+            group: shown,
             partition: partition(3, 1),
             offset: 4
         }));
@@ -120,7 +116,8 @@ mod tests {
         }));
         assert!(
             !absorb(Fact::OffsetCommitted {
-                partition: partition(7, 1),
+                group: other,
+                partition: partition(3, 1),
                 offset: 1
             }),
             "of another group"

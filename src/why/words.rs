@@ -98,7 +98,7 @@ mod tests {
         assert_eq!(nodes(NodeSet::ALL), "all others");
         let others = (1..=2)
             .map(NodeId::Broker)
-            .chain((1..=64).map(NodeId::Consumer))
+            .chain((1..=u8::MAX).map(NodeId::Consumer))
             .chain((1..=24).map(NodeId::Producer));
         assert_eq!(nodes(others.collect()), "all others");
         assert_eq!(nodes((1..=24).map(NodeId::Producer).collect()), "the producers");

@@ -3,7 +3,6 @@
 use super::BrokerIds;
 use crate::base::NodeId;
 use std::fmt;
-use std::hash::{Hash, Hasher};
 
 /// A kind of node that a set can hold.
 pub(crate) struct NodeKind {
@@ -14,22 +13,25 @@ pub(crate) struct NodeKind {
     pub(crate) most: u8,
 }
 
-/// A set of nodes, such as `b1,b3`, or `p` for all producers. Consumers from number 64 on share one bit. A consumer's
+/// A set of nodes, such as `b1,b3`, or `p` for all producers. Consumers above 64 share one bit. A consumer's
 /// relay always belongs to the same sets.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct NodeSet([u64; 2]);
 
 impl NodeSet {
     /// All nodes.
     pub const ALL: Self = Self([u64::MAX; 2]);
 
+    /// Stands for all consumers above 64 in [`NodeSet::parts`].
+    pub(crate) const LATE_CONSUMERS: NodeId = NodeId::Consumer(65);
+
     /// If one prefix begins with another, the longer one comes first: `ctrl` before `c`.
 #[rustfmt::skip]
     pub(crate) const KINDS: &[NodeKind] = &[
-        NodeKind { prefix: "ctrl", node: NodeId::Controller, most: 8 },
+        NodeKind { prefix: "ctrl", node: NodeId::Controller, most: 7 },
         NodeKind { prefix: "b", node: NodeId::Broker, most: 16 },
         NodeKind { prefix: "p", node: NodeId::Producer, most: 24 },
-        NodeKind { prefix: "c", node: NodeId::Consumer, most: 64 },
+        NodeKind { prefix: "c", node: NodeId::Consumer, most: 65 },
         NodeKind { prefix: "s", node: NodeId::ShareConsumer, most: 16 },
     ];
 
@@ -39,7 +41,8 @@ impl NodeSet {
         let bit = |number: u8, most: u8| 1u64 << (number.clamp(1, most) - 1);
         Self(match node {
             NodeId::User | NodeId::Queue | NodeId::Worker(_) => [0, 0],
-            NodeId::Controller(n) => [bit(n, 8), 0],
+            NodeId::Controller(n) => [bit(n, 7), 0],
+            NodeId::Consumer(65..) | NodeId::Relay(65..) => [1 << 7, 0],
             NodeId::Broker(n) => [bit(n, 16) << 8, 0],
             NodeId::Producer(n) => [bit(n, 24) << 24, 0],
             NodeId::ShareConsumer(n) => [bit(n, 16) << 48, 0],
@@ -77,23 +80,6 @@ impl NodeSet {
             }
         }
         parts
-    }
-}
-
-/// Share consumers were added later. Sets without them, and the set of all nodes, keep their old hash, so that
-/// digests stay the same.
-impl Hash for NodeSet {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        let [others, consumers] = self.0;
-        let (controllers, brokers) = (others as u8, (others >> 8) as u16);
-        let (producers, share_consumers) = ((others >> 24) as u16, (others >> 48) as u16);
-        controllers.hash(state);
-        brokers.hash(state);
-        producers.hash(state);
-        consumers.hash(state);
-        if !matches!(share_consumers, 0 | u16::MAX) {
-            share_consumers.hash(state);
-        }
     }
 }
 

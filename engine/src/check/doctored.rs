@@ -151,7 +151,15 @@ impl Patient {
                 .doctor_broker(broker)
                 .doctor_offset(&group, partition, offset)
             {
-                self.claim(broker.into(), Fact::OffsetCommitted { partition, offset });
+                let group = self.world.group_key(&group);
+                self.claim(
+                    broker.into(),
+                    Fact::OffsetCommitted {
+                        group,
+                        partition,
+                        offset,
+                    },
+                );
             }
         }
     }

@@ -70,9 +70,14 @@ impl Group {
 
     /// Applies committed offsets.
     pub(super) fn offsets_stored(&mut self, offsets: &[(PartitionId, Offset)], turn: &mut Turn) {
+        let group = turn.ctx.dictionary().find_key(&self.id);
         for &(partition, offset) in offsets {
             self.offsets.insert(partition, offset);
-            turn.ctx.record(Fact::OffsetCommitted { partition, offset });
+            turn.ctx.record(Fact::OffsetCommitted {
+                group,
+                partition,
+                offset,
+            });
         }
     }
 

@@ -21,6 +21,7 @@ impl Group {
             .filter(|chosen| had_choice && before.as_ref() != Some(*chosen))
         {
             turn.ctx.record(Fact::GroupProtocolChosen {
+                group: turn.ctx.dictionary().find_key(&self.id),
                 protocol: known_name(chosen),
             });
         }

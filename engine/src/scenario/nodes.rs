@@ -12,7 +12,8 @@ pub(super) fn parse_node(text: &str) -> Option<NodeId> {
         let number = text.strip_prefix(prefix)?;
         let is_plain = number.bytes().all(|b| b.is_ascii_digit()) && !number.starts_with('0');
         let number: u8 = number.parse().ok()?;
-        (is_plain && number <= most).then(|| node(number))
+        // A consumer that replaces another one gets a new number.
+        (is_plain && (number <= most || prefix == "c")).then(|| node(number))
     })
 }
 
@@ -63,9 +64,18 @@ mod tests {
     }
 
     #[test]
+    fn consumers_above_64_are_only_in_the_set_of_all_consumers() {
+        let late = parse_node("c70").unwrap();
+        assert_eq!(
+            ["c64", "ctrl", "c"].map(|set| parse_node_set(set).unwrap().contains(late)),
+            [false, false, true]
+        );
+    }
+
+    #[test]
     fn invalid_nodes_are_reported() {
         for wrong in [
-            "", "b0", "b17", "x1", "b-1", "b01", "user", "b1,,b2", "b1b2", "B1", "ctrl9", "c65", "p999",
+            "", "b0", "b17", "x1", "b-1", "b01", "user", "b1,,b2", "b1b2", "B1", "ctrl9", "c256", "p999",
         ] {
             assert!(parse_node_set(wrong).unwrap_err().contains("is no node"), "{wrong}");
         }

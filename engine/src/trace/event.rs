@@ -84,7 +84,7 @@ impl Trace {
             ) if !self.accounts.has_merges()
                 && let Some(writes) = self.accounts.writes_of(node) =>
             {
-                self.digest.add_record(&event);
+                self.digest.add(&event);
                 self.counters.sent += 1;
                 writes.add_sent(at, partition.index, subject);
                 writes.ledger.add_sent(SentLine {
@@ -111,7 +111,7 @@ impl Trace {
                 && reads.merge.is_none()
                 && reads.journeys.is_empty() =>
             {
-                self.digest.add_record(&event);
+                self.digest.add(&event);
                 reads.add_processed(at, partition, (subject, sequence), latency_us);
             }
             _ => return self.record(at, node, cause, fact),

@@ -49,7 +49,7 @@ macro_rules! facts {
 
         /// Hashes the id and the fields, in their order.
         impl Hash for Fact {
-            #[inline]
+            #[inline(always)]
             fn hash<H: Hasher>(&self, state: &mut H) {
                 // Outside of the second `match`: inside, each arm would have a copy of this code.
                 state.write_u8(match self { $(Self::$name { .. } => $id,)* });
@@ -405,7 +405,7 @@ facts! {
         settings &["enable.idempotence", "max.in.flight.requests.per.connection"],
     /// Producer: has a gap in its sequence numbers, and counts from 0 again in a new epoch (KIP-360).
     54 ProducerEpochBumped { epoch: ProducerEpoch } is MILESTONE =>
-        trace "goes on with producer epoch {epoch}",
+        trace "continues with producer epoch {epoch}",
         page "has a gap in its sequence numbers, and counts from 0 again, in epoch {epoch}",
         settings &["enable.idempotence", "max.in.flight.requests.per.connection"],
         event "new producer epoch" "an idempotent producer counts from 0 again",
@@ -434,7 +434,7 @@ facts! {
         event "paused" "a process stands still",
     /// The process continues where it was suspended.
     8 ProcessResumed is MILESTONE =>
-        trace "goes on",
+        trace "continues",
         page "continues, unaware that time has passed",
         event "resumed" "a process that stood still runs again",
     /// Broker: the process runs.
@@ -623,14 +623,15 @@ facts! {
         event "rebalance" "a group begins to share its partitions out again" if state == GroupStateName::PreparingRebalance,
         event "group stable" "a rebalance is over" if state == GroupStateName::Stable,
     /// Coordinator: raised the epoch of a consumer group (KIP-848).
-    74 GroupEpochBumped { epoch: u32, why: EpochWhy } is MILESTONE | OF_GROUP =>
+    74 GroupEpochBumped { group: Option<KeyId>, epoch: u32, why: EpochWhy } is MILESTONE | OF_GROUP =>
         trace "group epoch {epoch}: {why}",
         page "raised the group's epoch to {epoch}: {why}",
         settings why.settings(),
         mark Rebalance "group epoch {epoch}",
         event "rebalance",
     /// Coordinator: computed the target assignment of an epoch (KIP-848).
-    75 TargetAssignmentComputed { epoch: u32, members: u32, partitions: u32 } is MILESTONE | OF_GROUP =>
+    75 TargetAssignmentComputed { group: Option<KeyId>, epoch: u32, members: u32, partitions: u32 }
+        is MILESTONE | OF_GROUP =>
         trace "target of epoch {epoch}: {partitions} partitions for {members} members",
         page "computed the assignment for epoch {epoch}, {partitions} partitions for {members} members: each learns its part by heartbeat",
         settings &["group.remote.assignor", "group.consumer.assignment.interval.ms"],
@@ -649,7 +650,7 @@ facts! {
         trace "does not coordinate the groups of {partition} any more",
         page "no longer coordinates groups in {partition}",
     /// Coordinator: the members know more than one assignor, and the group chose its first or another one.
-    82 GroupProtocolChosen { protocol: &'static str } is MILESTONE | OF_GROUP =>
+    82 GroupProtocolChosen { group: Option<KeyId>, protocol: &'static str } is MILESTONE | OF_GROUP =>
         trace "the group uses {protocol}",
         page "chose an assignor that all members know: {protocol}",
     /// Coordinator: a member's session ended, or it did not join or sync in time.
@@ -733,8 +734,8 @@ facts! {
         trace "poll() returned {records}",
         page "gave {records} to its application: poll()",
     /// Coordinator: stored the group's offset for a partition: the next one to read.
-    58 OffsetCommitted { partition: PartitionId, offset: Offset } =>
-        trace "committed {partition} at {offset}",
+    58 OffsetCommitted { group: Option<KeyId>, partition: PartitionId, offset: Offset } =>
+        trace "committed {partition} at {offset} for {group}",
         page "stored the group's offset {offset} for {partition}",
         event "offsets committed" "the coordinator stores a group's offsets",
     /// Consumer: the coordinator answered a request with an error.
@@ -784,7 +785,7 @@ facts! {
         event "hangs" "an application does not come back to poll()",
     /// Consumer: its application, which hung, continues.
     99 ApplicationGoesOn is MILESTONE | OF_GROUP =>
-        trace "application goes on",
+        trace "application continues",
         page "resumed processing",
     /// Consumer: the process has closed.
     68 ConsumerClosed is MILESTONE | OF_GROUP =>

@@ -25,7 +25,6 @@ mod share;
 mod text;
 mod work;
 mod writes;
-mod xxh3;
 
 pub use command::{ActionForm, Command, CommandFact, CommandTexts, KeyFact, ProcessFault};
 pub(crate) use command::{Argument, Parts};

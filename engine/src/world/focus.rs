@@ -223,7 +223,11 @@ impl<'w> Focus<'w> {
                     Scope::Group => is_shown(name.unwrap_or(self.setup.groups[0].name())),
                 }
             }
-            Fact::GroupState { group: Some(group), .. } => is_shown(self.dictionary.key_text(group)),
+            Fact::GroupState { group: Some(group), .. }
+            | Fact::GroupEpochBumped { group: Some(group), .. }
+            | Fact::GroupProtocolChosen { group: Some(group), .. }
+            | Fact::TargetAssignmentComputed { group: Some(group), .. }
+            | Fact::OffsetsReset { group, .. } => is_shown(self.dictionary.key_text(group)),
             Fact::TopicCreated { topic, .. }
             | Fact::TopicConfigured { topic }
             | Fact::PartitionsAdded { topic, .. } => !self.is_foreign(topic.partition_at(0)),

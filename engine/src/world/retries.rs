@@ -131,17 +131,6 @@ impl Focus<'_> {
         }
     }
 
-    /// The group's committed offset in a partition. `told` is the offset of an `OffsetCommitted` event, which does
-    /// not name its group; it is returned as is when there are no further groups. `None` while the group has no
-    /// committed offset.
-    #[must_use]
-    pub fn committed(&self, partition: PartitionId, told: Offset) -> Option<Offset> {
-        if self.setup.groups.len() == 1 {
-            return Some(told);
-        }
-        self.group_for(Role::Main)?.committed(partition)
-    }
-
     /// The counters of the group's sink for the topic.
     pub(crate) fn sink(&self) -> SinkFigures {
         let subscription = self

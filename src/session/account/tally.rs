@@ -1,4 +1,4 @@
-//! What is counted of failed records while a run goes on.
+//! What is counted of failed records during a run.
 //!
 //! It is taken from the trace as it grows, and bounded.
 

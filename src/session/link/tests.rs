@@ -283,7 +283,7 @@ fn every_kind_of_problem_is_reported() {
         ),
         (
             "v1;@1=brokers:5",
-            "part 2 \"@1=brokers:5\": brokers cannot be changed while the run goes on",
+            "part 2 \"@1=brokers:5\": brokers cannot be changed during a run",
         ),
         (
             "v1;brokers=2",

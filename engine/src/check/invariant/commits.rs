@@ -1,7 +1,4 @@
 //! Committed offsets of all groups.
-//!
-//! The fact `OffsetCommitted` names no group. The group follows from the request that caused it, and from
-//! the coordinator's current state.
 
 use crate::base::{BrokerId, EventId, GroupId, LeaderEpoch, NodeId, Offset, PartitionId};
 use crate::broker::Broker;
@@ -62,20 +59,18 @@ impl Commits {
                     let group = moment.world.dictionary().key_text(group);
                     self.known.retain(|(known, _), _| known != group);
                 }
-                (Fact::OffsetCommitted { partition, offset }, NodeId::Broker(number)) => {
+                (
+                    Fact::OffsetCommitted {
+                        group: Some(name),
+                        partition,
+                        offset,
+                    },
+                    NodeId::Broker(number),
+                ) => {
                     let of_it =
                         |group: &Group| (group.committed(partition) == Some(offset)).then_some((partition, offset));
-                    let asked = requests_of(moment.world, event.id);
-                    let by: Vec<&GroupId> = asked
-                        .iter()
-                        .filter_map(|asked| moment.world.group_of(asked.by))
-                        .collect();
-                    let place = written_in(moment, event);
-                    let groups = coordinated(moment, number);
-                    let groups = groups
-                        .filter(|(_, group)| by.is_empty() || by.contains(&group.id()))
-                        .filter(|(_, group)| place.is_none_or(|place| place_of(moment, group.id()) == Some(place)));
-                    for (broker, group) in groups {
+                    let name = moment.world.dictionary().key_text(name);
+                    for (broker, group) in coordinated(moment, number).filter(|(_, group)| group.id() == name) {
                         let said = of_it(group).filter(|_| !self.is_late(moment, broker, group.id()));
                         commits.extend(said.and_then(|said| self.take(moment, group.id(), said, event.id)));
                     }
@@ -184,7 +179,7 @@ fn requests_of(world: &World, commit: EventId) -> Vec<Asked> {
         return Vec::new();
     };
     let mut requests = Vec::new();
-    if let Fact::OffsetCommitted { partition, offset } = told.fact
+    if let Fact::OffsetCommitted { partition, offset, .. } = told.fact
         && let Some(Fact::HighWatermarkMoved { partition: log, to }) = trace.get(told.cause).map(|cause| cause.fact)
     {
         let mut from = 0;
@@ -235,14 +230,6 @@ fn place_of(moment: &Moment, group: &GroupId) -> Option<PartitionId> {
     let (topic, state) = moment.world.authoritative_image().topic("__consumer_offsets")?;
     let index = u16::try_from(partition_for(group, u32::from(state.partitions))).ok()?;
     Some(topic.partition_at(index))
-}
-
-/// The partition of the commit's record, if the commit was reported after a move of its high watermark.
-fn written_in(moment: &Moment, event: &Event) -> Option<PartitionId> {
-    match moment.world.trace().get(event.cause)?.fact {
-        Fact::HighWatermarkMoved { partition, .. } => Some(partition),
-        _ => None,
-    }
 }
 
 /// The groups that a broker coordinates.

@@ -27,7 +27,7 @@ impl Invariant for Rule {
                 let furthest = self.set_to.entry(partition).or_default();
                 *furthest = offset.max(*furthest);
             }
-            let Fact::OffsetCommitted { partition, offset } = event.fact else {
+            let Fact::OffsetCommitted { partition, offset, .. } = event.fact else {
                 continue;
             };
             if self.set_to.get(&partition).is_some_and(|set_to| offset <= *set_to) {
@@ -58,7 +58,11 @@ mod tests {
         let partition = patient.partition();
         let leader = patient.leader();
         let end = patient.replica(leader).high_watermark;
-        let committed = |offset| Fact::OffsetCommitted { partition, offset };
+        let committed = |offset| Fact::OffsetCommitted {
+            group: None,
+            partition,
+            offset,
+        };
         patient.claim(leader.into(), committed(end));
         assert_eq!(patient.diagnosis(), None);
         patient.claim(leader.into(), committed(end + 1));

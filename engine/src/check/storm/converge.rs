@@ -176,12 +176,17 @@ fn reads_count(world: Focus, checker: &Checker) -> bool {
 
 /// Whether a commit was stored after a later one, which can happen on two connections.
 fn was_overtaken(world: &World) -> bool {
-    let mut last: BTreeMap<PartitionId, (Offset, EventId)> = BTreeMap::new();
+    let mut last: BTreeMap<_, (Offset, EventId)> = BTreeMap::new();
     world.trace().since(0).any(|event| {
-        let Fact::OffsetCommitted { partition, offset } = event.fact else {
+        let Fact::OffsetCommitted {
+            group,
+            partition,
+            offset,
+        } = event.fact
+        else {
             return false;
         };
-        let before = last.insert(partition, (offset, event.id));
+        let before = last.insert((group, partition), (offset, event.id));
         before.is_some_and(|(before, id)| offset < before && overtaken(world, event.id, id))
     })
 }

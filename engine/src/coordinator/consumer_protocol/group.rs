@@ -13,7 +13,7 @@ pub(in crate::coordinator) type Topics = Arc<[(TopicId, u16)]>;
 /// A group that uses the consumer group protocol.
 #[derive(Debug, Clone)]
 pub(in crate::coordinator) struct ConsumerGroup {
-    id: GroupId,
+    pub(super) id: GroupId,
     /// The group epoch. Rises with changes of members, subscriptions and partitions; 0 for a new group.
     pub(super) epoch: i32,
     /// The group epoch of the last target assignment.
@@ -109,7 +109,11 @@ impl ConsumerGroup {
     pub(super) fn raise_epoch(&mut self, why: EpochWhy, turn: &mut Turn) {
         self.epoch = if self.epoch == 0 { 2 } else { self.epoch + 1 };
         let epoch = self.epoch();
-        turn.ctx.record_as_cause(Fact::GroupEpochBumped { epoch, why });
+        turn.ctx.record_as_cause(Fact::GroupEpochBumped {
+            group: turn.ctx.dictionary().find_key(&self.id),
+            epoch,
+            why,
+        });
     }
 
     /// Derives the state from members and epochs (`ConsumerGroup.maybeUpdateGroupState`).

@@ -39,6 +39,7 @@ impl ConsumerGroup {
         self.assigned_at_us = Some(now);
         changes.target_epoch(self);
         turn.ctx.record_as_cause(Fact::TargetAssignmentComputed {
+            group: turn.ctx.dictionary().find_key(&self.id),
             epoch: self.epoch(),
             members: u32::try_from(self.members.len()).unwrap_or(u32::MAX),
             partitions: described.iter().map(|(_, partitions)| u32::from(*partitions)).sum(),

@@ -96,7 +96,7 @@ fn a_follower_with_a_new_subscription_starts_a_rebalance() {
 fn a_new_choice_of_assignor_is_recorded() {
     let told = |desk: &Desk| {
         let names = desk.bench.trace.since(0).filter_map(|event| match event.fact {
-            Fact::GroupProtocolChosen { protocol } => Some(protocol),
+            Fact::GroupProtocolChosen { protocol, .. } => Some(protocol),
             _ => None,
         });
         names.collect::<Vec<_>>()

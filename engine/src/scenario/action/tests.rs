@@ -99,7 +99,7 @@ fn commands_keep_their_digest() {
     for (_, command) in commands() {
         trace.record(0, NodeId::User, 0, Fact::Commanded(command.fact()));
     }
-    assert_eq!(format!("{:016x}", trace.digest()), "c8f3284306ab3354");
+    assert_eq!(format!("{:016x}", trace.digest()), "ae1efeb6245df007");
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn invalid_actions_are_reported() {
         ("crush:b3", "no such action; did you mean crash?"),
         ("", "no such action"),
         ("rate", "an action is name:value, such as rate:500"),
-        ("brokers:5", "brokers cannot be changed while the run goes on"),
+        ("brokers:5", "brokers cannot be changed during a run"),
         (
             "crash",
             "nothing is no broker, controller or consumer: write it as crash:b3",

@@ -293,7 +293,7 @@ impl Setting {
         self.apply(value, &mut setup)?;
         match &self.live {
             Some(live) => Ok((live.command)(&setup, Some(0))),
-            None => Err(format!("{} cannot be changed while the run goes on", self.name)),
+            None => Err(format!("{} cannot be changed during a run", self.name)),
         }
     }
 

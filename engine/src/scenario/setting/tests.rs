@@ -88,7 +88,7 @@ fn only_live_settings_have_a_command() {
         }
     }
     let wrong = Setting::find("partitions").unwrap().command("8").unwrap_err();
-    assert_eq!(wrong, "partitions cannot be changed while the run goes on");
+    assert_eq!(wrong, "partitions cannot be changed during a run");
 }
 
 #[test]

@@ -76,6 +76,13 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
         {
             return wrong("cut and impair need at least one node on each side".to_owned());
         }
+        Command::Cut { from, to, .. } | Command::Impair { from, to, .. }
+            if [from, to]
+                .iter()
+                .any(|set| set.parts().contains(&NodeSet::LATE_CONSUMERS)) =>
+        {
+            return wrong("cut and impair can name the consumers c1 to c64, or c for all of them".to_owned());
+        }
         Command::Reassign { replicas, .. } => {
             if (1..replicas.len()).any(|place| replicas[..place].contains(&replicas[place])) {
                 return wrong("reassign names a broker twice".to_owned());

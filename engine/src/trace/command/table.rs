@@ -82,12 +82,6 @@ macro_rules! commands {
         /// The number of the command and its fields, in their order.
         impl Hash for CommandFact {
             fn hash<H: Hasher>(&self, state: &mut H) {
-                // To a chosen partition, `Send` has a number of its own.
-                match self {
-                    Self::Send { key, partition: Some(partition), .. } => return (15_u8, key, partition).hash(state),
-                    Self::Send { key, .. } => return (4_u8, key).hash(state),
-                    _ => {}
-                }
                 match self {
                     $(Self::$name $({ $($field),* })? $(($($part),*))? => {
                         state.write_u8($id);
@@ -462,7 +456,7 @@ commands! {
         | { consumer, stalled: false } [consumer]
             file "go-on:c{consumer}" "go-on:c1" "lets an application that hangs continue"
             button "Resume the application" "It calls poll() again."
-            trace "the application of c{consumer} goes on"
+            trace "the application of c{consumer} continues"
             page "resumed the application of consumer {consumer}"
             mark "consumer {consumer} resumes";
 
