@@ -60,7 +60,7 @@ pub enum CoordinatorEvent<'a, 'log> {
     Stored(u64, Result<(), ErrorCode>),
 }
 
-/// A request to the coordinator's broker. The token returns in [`CoordinatorEvent::Stored`].
+/// A request to the coordinator's broker. If it has a token, the broker answers with [`CoordinatorEvent::Stored`].
 #[derive(Debug, Clone)]
 pub enum Effect {
     /// Send a response.
