@@ -28,10 +28,10 @@ for (const [width, height] of sizes) {
 }
 
 test("the page can be read before the app arrives, after less than 60 KB", async ({ page }) => {
-  let bytes = 0;
-  page.on("response", async (response) => {
+  const bodies = [];
+  page.on("response", (response) => {
     const { pathname } = new URL(response.url());
-    if (!/app|svg/.test(pathname)) bytes += (await response.body()).length;
+    if (!/app|svg/.test(pathname)) bodies.push(response.body());
   });
   // Files that are loaded after the text never arrive in this test.
   const late = /(app|loading|shell|stage|walk|lens|timeline|compare|keys|groups|retries|queues)-[0-9a-f]+\.(wasm|js|css)$/;
@@ -39,6 +39,7 @@ test("the page can be read before the app arrives, after less than 60 KB", async
   await page.goto("./", { waitUntil: "commit" });
   await expect(question(page, "What happens when a leader dies?")).toBeVisible();
   await expect(page.locator("#live")).toContainText("Broker 3 · crashed");
+  const bytes = Buffer.concat(await Promise.all(bodies)).length;
   expect(bytes).toBeLessThan(60_000);
   expect(bytes).toBeGreaterThan(5_000);
 });

@@ -123,7 +123,9 @@ const FRAME_MS = 100;
 
 /** Lets the page draw this number of frames. Between two frames, its clock stands still. */
 export async function frames(page, count = 1) {
-  for (let frame = 0; frame < count; frame++) await page.clock.fastForward(FRAME_MS);
+  // `page.clock.fastForward` makes the same call, but also adds a script to the tab for each frame. That is slow, and
+  // such a script has been seen to run without its clock.
+  for (let frame = 0; frame < count; frame++) await page.evaluate(`__pwClock.controller.fastForward(${FRAME_MS})`);
 }
 
 /**
