@@ -64,8 +64,10 @@ async function firstText() {
 async function engineTime(folder) {
   const engine = await serve({ root: folder });
   const page = await browser.newPage();
-  await page.goto(engine.url);
-  await page.waitForFunction(() => /^\d+ ms$/.test(document.title), undefined, { timeout: 600_000 });
+  const failed = new Promise((_, reject) => page.on("pageerror", reject));
+  await page.goto(engine.url, { waitUntil: "commit" });
+  const done = page.waitForFunction(() => /^\d+ ms$/.test(document.title), undefined, { timeout: 600_000 });
+  await Promise.race([done, failed]);
   const figure = await page.title();
   await page.close();
   await engine.stop();
