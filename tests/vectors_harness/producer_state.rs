@@ -5,7 +5,7 @@
 use partitura_engine::base::{Dictionary, Micros, NodeId};
 use partitura_engine::log::{Batch, BatchBuilder, BatchSequence, LogEntry, ProducerStates, Record};
 use serde::Deserialize;
-use std::sync::Arc;
+use std::rc::Rc;
 
 use crate::files;
 use crate::tally::{Tally, say};
@@ -211,7 +211,7 @@ impl LittleLog {
     }
 }
 
-fn batch(sequence: Option<BatchSequence>, records: u32, now_us: Micros) -> Arc<Batch> {
+fn batch(sequence: Option<BatchSequence>, records: u32, now_us: Micros) -> Rc<Batch> {
     let mut dictionary = Dictionary::default();
     let subject = dictionary.key("k").expect("there is room");
     let mut builder = BatchBuilder::new(now_us, u32::MAX);

@@ -1,12 +1,12 @@
 //! Batches of records about nothing, for logs of which only the offsets matter.
 
-use std::sync::Arc;
+use std::rc::Rc;
 
 use partitura_engine::base::{Dictionary, NodeId};
 use partitura_engine::log::{Batch, BatchBuilder, Record};
 
 /// A batch of that many records.
-pub(crate) fn batch(records: u32) -> Arc<Batch> {
+pub(crate) fn batch(records: u32) -> Rc<Batch> {
     let mut dictionary = Dictionary::default();
     let key = dictionary.key("k").expect("there is room for one key");
     let mut builder = BatchBuilder::new(0, u32::MAX);

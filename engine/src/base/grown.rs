@@ -1,10 +1,14 @@
 //! Lists that grow as far as they are used.
 
 /// The entry at an index. Extends the list with defaults if it is too short.
-#[inline]
+#[inline(always)]
 pub(crate) fn grown<T: Default>(entries: &mut Vec<T>, index: usize) -> &mut T {
-    if index >= entries.len() {
+    #[cold]
+    fn grow<T: Default>(entries: &mut Vec<T>, index: usize) {
         entries.resize_with(index + 1, T::default);
+    }
+    if index >= entries.len() {
+        grow(entries, index);
     }
     &mut entries[index]
 }

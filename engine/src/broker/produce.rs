@@ -8,7 +8,7 @@ use crate::log::Batch;
 use crate::node::{Bug, Ctx, ReplyTo};
 use crate::trace::Fact;
 use crate::wire::{Acks, ProduceRequest, ProduceResponse, ProducedPartition};
-use std::sync::Arc;
+use std::rc::Rc;
 
 impl Broker {
     /// `ReplicaManager.appendRecords`, after the disk has taken the data.
@@ -79,7 +79,7 @@ impl Broker {
     pub(super) fn append(
         &mut self,
         partition: PartitionId,
-        batch: Arc<Batch>,
+        batch: Rc<Batch>,
         acks: Acks,
         ctx: &mut Ctx,
     ) -> Result<Offset, ErrorCode> {

@@ -8,7 +8,7 @@ use crate::base::{BrokerId, BrokerSet, ErrorCode, LeaderEpoch, Micros, Offset, S
 use crate::log::{Batch, EpochEnd, Log, LogEntry};
 use crate::node::Bug;
 use crate::wire::{BrokerState, FetchPartition, PartitionState};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// One broker's copy of a partition (`Partition`).
 #[derive(Debug, Clone, Default)]
@@ -87,7 +87,7 @@ impl Replica {
     }
 
     /// Appends as leader. Returns the offset of the first record.
-    pub fn append(&mut self, batch: Arc<Batch>) -> Offset {
+    pub fn append(&mut self, batch: Rc<Batch>) -> Offset {
         self.log.append(batch, self.leader_epoch)
     }
 

@@ -7,7 +7,7 @@ use crate::log::{Batch, LogEntry, Record};
 use crate::trace::Fact;
 use crate::workload::Rate;
 use crate::world::{Setup, World};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// A healthy cluster after five seconds: three brokers, one partition with three replicas, `min.insync.replicas=2`.
 pub(crate) struct Patient {
@@ -105,7 +105,7 @@ impl Patient {
     }
 
     /// Appends a batch at the leader and commits it.
-    pub(crate) fn commit(&mut self, batch: Arc<Batch>) {
+    pub(crate) fn commit(&mut self, batch: Rc<Batch>) {
         let leader = self.leader();
         let replica = self.replica(leader);
         let epoch = replica.leader_epoch;

@@ -10,7 +10,7 @@ use crate::trace::Fact;
 use crate::wire::PartitionState;
 use crate::world::{Setup, World};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The history of all partitions.
 #[derive(Debug, Clone)]
@@ -117,7 +117,7 @@ impl PartitionHistory {
 
 /// Whether both entries are the same batch with the same offset and epoch.
 pub(super) fn is_same(a: &LogEntry, b: &LogEntry) -> bool {
-    a.base_offset == b.base_offset && a.leader_epoch == b.leader_epoch && Arc::ptr_eq(&a.batch, &b.batch)
+    a.base_offset == b.base_offset && a.leader_epoch == b.leader_epoch && Rc::ptr_eq(&a.batch, &b.batch)
 }
 
 impl History {

@@ -9,7 +9,7 @@ use crate::base::{Offset, PartitionId};
 use crate::log::{Batch, BatchBuilder, GroupMetadata, GroupRecord, MemberMetadata, Record};
 use crate::node::ReplyTo;
 use crate::wire::{Assignment, ResponseBody};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Length of a topic name; the coordinator knows topics only by id.
 const TOPIC_NAME: u32 = 10;
@@ -85,7 +85,7 @@ impl Group {
         self.store(Vec::new(), Stored::Read, Some((reply_to, body)), turn);
     }
 
-    fn batch(&self, records: Vec<(GroupRecord, u32)>, turn: &Turn) -> Arc<Batch> {
+    fn batch(&self, records: Vec<(GroupRecord, u32)>, turn: &Turn) -> Rc<Batch> {
         let dictionary = turn.ctx.dictionary();
         let Some(subject) = dictionary.find_key(&self.id) else {
             panic!("invariant group-ids-are-in-the-dictionary is broken by {}", self.id);

@@ -12,7 +12,7 @@ use crate::log::{Batch, GroupRecord};
 use crate::node::{Ctx, ReplyTo, Timer};
 use crate::share::ShareGroup;
 use crate::wire::{MetadataImage, RequestBody, ResponseBody, ShareConfig};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// The topic whose leaders coordinate the groups.
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
@@ -66,7 +66,7 @@ pub enum Effect {
     /// Send a response.
     Reply(ReplyTo, ResponseBody),
     /// Append the batch with acks=all, and call [`Coordinator::appended`] with the token.
-    Store(u64, PartitionId, Arc<Batch>),
+    Store(u64, PartitionId, Rc<Batch>),
     /// Wait until the high watermark reaches the offset.
     Await(u64, PartitionId, Offset),
 }
@@ -251,7 +251,7 @@ impl Turn<'_, '_> {
 
     /// Starts a write. Without a batch it only waits for earlier writes, because its response may depend on them
     /// (`CoordinatorContext.waitForPendingWrites`).
-    pub(super) fn write(&mut self, mut write: Write, batch: Option<Arc<Batch>>) {
+    pub(super) fn write(&mut self, mut write: Write, batch: Option<Rc<Batch>>) {
         let (token, partition) = (self.writes.last + 1, write.partition);
         if let Some(batch) = batch {
             self.effects.push(Effect::Store(token, partition, batch));

@@ -7,7 +7,7 @@ use super::{GroupRecord, RetryHeaders};
 use crate::base::{
     Dictionary, KeyId, LeaderEpoch, Micros, NodeId, Offset, ProducerEpoch, ProducerId, Sequence, ValueId,
 };
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// An immutable batch of records. The replicas of a partition, the retries of a producer and the clones of
 /// a world share one.
@@ -69,9 +69,9 @@ impl Batch {
 
     /// A copy with another sequence number, for an idempotent producer that has bumped
     /// its epoch (`MemoryRecordsBuilder.reopenAndRewriteProducerState`).
-    pub fn renumbered(&self, sequence: Option<BatchSequence>) -> Arc<Batch> {
+    pub fn renumbered(&self, sequence: Option<BatchSequence>) -> Rc<Batch> {
         let same = self.clone();
-        Arc::new(Batch { sequence, ..same })
+        Rc::new(Batch { sequence, ..same })
     }
 
     /// Uncompressed size in Kafka's message format v2.
@@ -205,8 +205,8 @@ impl BatchBuilder {
 
     /// Closes the batch.
     #[must_use]
-    pub fn build(self, producer: NodeId, ordinal: u32, sequence: Option<BatchSequence>) -> Arc<Batch> {
-        Arc::new(Batch {
+    pub fn build(self, producer: NodeId, ordinal: u32, sequence: Option<BatchSequence>) -> Rc<Batch> {
+        Rc::new(Batch {
             producer,
             ordinal,
             sequence,
@@ -229,7 +229,7 @@ pub struct LogEntry {
     /// The epoch of the leader that appended it.
     pub leader_epoch: LeaderEpoch,
     /// The batch.
-    pub batch: Arc<Batch>,
+    pub batch: Rc<Batch>,
 }
 
 impl LogEntry {
@@ -259,7 +259,7 @@ pub struct Record {
 #[cfg(test)]
 impl Batch {
     /// A batch of producer 1 whose records are 100 bytes long and have the same key.
-    pub(crate) fn sample(ordinal: u32, records: u32) -> Arc<Self> {
+    pub(crate) fn sample(ordinal: u32, records: u32) -> Rc<Self> {
         let mut dictionary = Dictionary::default();
         let key = dictionary.key("k").unwrap();
         let mut builder = BatchBuilder::new(0, u32::MAX);

@@ -3,7 +3,7 @@
 use super::{Batch, LeaderEpochs, LogEntry, ProducerStates};
 use crate::base::{LeaderEpoch, Micros, Offset};
 use crate::log::EpochEnd;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Entries per chunk. Clones of a world share full chunks; only the last one is ever copied.
 const CHUNK: usize = 256;
@@ -13,7 +13,7 @@ const CHUNK: usize = 256;
 /// Its size is bounded by the limit on produced records ([`crate::world::Limits`]).
 #[derive(Debug, Clone, Default)]
 pub struct Log {
-    chunks: Vec<Arc<Vec<LogEntry>>>,
+    chunks: Vec<Rc<Vec<LogEntry>>>,
     start: Offset,
     end: Offset,
     epochs: LeaderEpochs,
@@ -86,7 +86,7 @@ impl Log {
     }
 
     /// Appends as leader and assigns offsets. Returns the first one.
-    pub fn append(&mut self, batch: Arc<Batch>, leader_epoch: LeaderEpoch) -> Offset {
+    pub fn append(&mut self, batch: Rc<Batch>, leader_epoch: LeaderEpoch) -> Offset {
         let base_offset = self.end;
         self.push(LogEntry {
             base_offset,
@@ -158,7 +158,7 @@ impl Log {
             && last.last().is_some_and(goes)
         {
             let kept = last.partition_point(|entry| !goes(entry));
-            Arc::make_mut(last).truncate(kept);
+            Rc::make_mut(last).truncate(kept);
         }
         self.end = offset;
         self.start = self.start.min(offset);
@@ -181,11 +181,11 @@ impl Log {
         self.end = entry.end_offset();
         self.producers.note(&entry.batch, entry.base_offset);
         match self.chunks.last_mut() {
-            Some(last) if last.len() < CHUNK => Arc::make_mut(last).push(entry),
+            Some(last) if last.len() < CHUNK => Rc::make_mut(last).push(entry),
             _ => {
                 let mut chunk = Vec::with_capacity(CHUNK);
                 chunk.push(entry);
-                self.chunks.push(Arc::new(chunk));
+                self.chunks.push(Rc::new(chunk));
             }
         }
     }
@@ -194,6 +194,9 @@ impl Log {
     /// `at_least_one` the first batch may be larger, so that it cannot block its reader (`LogSegment.read`, KIP-74).
     pub fn read(&self, from: Offset, up_to: Offset, max_bytes: u32, at_least_one: bool) -> Vec<LogEntry> {
         let mut taken = Vec::new();
+        if from >= up_to {
+            return taken;
+        }
         let mut bytes = 0u64;
         for entry in self.entries_from(from) {
             let size = u64::from(entry.batch.size_bytes());
@@ -226,7 +229,7 @@ impl Log {
     /// The entries, starting with the one that contains `offset`.
     pub fn entries_from(&self, offset: Offset) -> impl Iterator<Item = &LogEntry> {
         // Readers are mostly near the end. Offsets are compared by the first of each batch: its length is elsewhere.
-        let begins_before = |chunk: &Arc<Vec<LogEntry>>| chunk.first().is_some_and(|e| e.base_offset <= offset);
+        let begins_before = |chunk: &Rc<Vec<LogEntry>>| chunk.first().is_some_and(|e| e.base_offset <= offset);
         let place = self.chunks.iter().rposition(begins_before).unwrap_or(0);
         let (first, later) = match self.chunks[place..].split_first() {
             Some((chunk, later)) => {
@@ -291,7 +294,7 @@ mod tests {
         let log = Log::sample(&[2; CHUNK + 1]);
         let mut copy = log.clone();
         copy.append(log.read(0, 2, 1, true)[0].batch.clone(), 1);
-        assert!(Arc::ptr_eq(&log.chunks[0], &copy.chunks[0]));
+        assert!(Rc::ptr_eq(&log.chunks[0], &copy.chunks[0]));
         assert_eq!((log.end(), copy.end()), (514, 516));
     }
 
@@ -303,7 +306,7 @@ mod tests {
         assert_eq!((log.end(), removed.records), (514, 1200 - 514));
         let first: Vec<Offset> = removed.first.iter().map(|entry| entry.base_offset).collect();
         assert_eq!(first, [514, 516, 518, 520], "eight records");
-        assert!(Arc::ptr_eq(&log.chunks[0], &original.chunks[0]), "what stays is shared");
+        assert!(Rc::ptr_eq(&log.chunks[0], &original.chunks[0]), "what stays is shared");
         assert_eq!(log.entries_backwards().next().unwrap().base_offset, 512);
 
         let removed = log.truncate_to(511).expect("in the middle of a batch");

@@ -3,7 +3,7 @@
 use crate::base::{Dictionary, EventId, LeaderEpoch, Micros, NodeId};
 use crate::log::{Batch, BatchBuilder, BatchSequence};
 use crate::trace::BatchWhy;
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// A batch in a queue or in flight.
 #[derive(Debug, Clone)]
@@ -38,7 +38,7 @@ pub(super) enum BatchState {
     /// Closed because a record did not fit.
     Closed(BatchBuilder),
     /// Already sent at least once.
-    Built(Arc<Batch>),
+    Built(Rc<Batch>),
 }
 
 impl QueuedBatch {
@@ -115,7 +115,7 @@ impl QueuedBatch {
     }
 
     /// Closes the batch for good and sets its sequence number.
-    pub(super) fn build(&mut self, producer: NodeId, sequence: Option<BatchSequence>) -> Arc<Batch> {
+    pub(super) fn build(&mut self, producer: NodeId, sequence: Option<BatchSequence>) -> Rc<Batch> {
         let batch = match std::mem::replace(&mut self.state, BatchState::Open(BatchBuilder::new(0, 0))) {
             BatchState::Open(builder) | BatchState::Closed(builder) => builder.build(producer, self.ordinal, sequence),
             BatchState::Built(batch) if batch.sequence == sequence => batch,

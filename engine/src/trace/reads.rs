@@ -173,7 +173,7 @@ impl Reads {
     }
 
     /// Counts a processed record, which is identified by subject and sequence number.
-    #[inline]
+    #[inline(always)]
     pub(super) fn add_processed(
         &mut self,
         at: Micros,

@@ -19,6 +19,7 @@ impl Recent {
     const BUCKETS: usize = 10;
     const BUCKET_US: Micros = 500_000;
 
+    #[cold]
     fn advance(&mut self, now: Micros) {
         let bucket = now / Self::BUCKET_US;
         if bucket >= self.last + Self::BUCKETS as u64 {

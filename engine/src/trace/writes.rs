@@ -180,7 +180,7 @@ impl Writes {
     }
 
     /// Counts a record that `send()` accepted.
-    #[inline]
+    #[inline(always)]
     pub(super) fn add_sent(&mut self, at: Micros, index: u16, subject: KeyId) {
         self.sent += 1;
         let about = grown(&mut self.subjects, subject.index());

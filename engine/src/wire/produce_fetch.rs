@@ -3,7 +3,7 @@
 use crate::base::{BrokerEpoch, BrokerId, ErrorCode, LeaderEpoch, Micros, Offset, PartitionId};
 use crate::log::EpochEnd;
 use crate::log::{Batch, LogEntry};
-use std::sync::Arc;
+use std::rc::Rc;
 
 /// Which acknowledgements a producer waits for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -35,7 +35,7 @@ pub struct ProduceRequest {
     /// The longest wait for followers: the producer's `request.timeout.ms`.
     pub timeout_us: Micros,
     /// The batches, shared with the producer, which keeps them for retries.
-    pub batches: Vec<(PartitionId, Arc<Batch>)>,
+    pub batches: Vec<(PartitionId, Rc<Batch>)>,
 }
 
 /// The response to a [`ProduceRequest`].

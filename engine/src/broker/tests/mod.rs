@@ -10,13 +10,13 @@ use super::{Replica, Surroundings};
 use crate::base::{BrokerId, LeaderEpoch, Micros, PartitionId, ShortMap, TopicId};
 use crate::log::Batch;
 use crate::wire::{BrokerState, FetchPartition, PartitionState};
-use std::sync::Arc;
+use std::rc::Rc;
 
 const PARTITION: PartitionId = TopicId(0).partition_at(0);
 
 const SECOND: Micros = 1_000_000;
 
-fn batch(records: u32) -> Arc<Batch> {
+fn batch(records: u32) -> Rc<Batch> {
     Batch::sample(0, records)
 }
 

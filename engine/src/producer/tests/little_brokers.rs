@@ -13,6 +13,7 @@ use crate::wire::{
     ProduceResponse, ProducedPartition, Request, RequestBody, Response, ResponseBody,
 };
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::rc::Rc;
 use std::sync::Arc;
 
 pub(super) const MILLI: Micros = 1_000;
@@ -353,7 +354,7 @@ impl LittleBrokers {
         }
     }
 
-    fn append(&mut self, broker: BrokerId, partition: PartitionId, batch: Arc<Batch>) -> Result<u64, ErrorCode> {
+    fn append(&mut self, broker: BrokerId, partition: PartitionId, batch: Rc<Batch>) -> Result<u64, ErrorCode> {
         if self.image.leader(partition) != Some(broker) {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
