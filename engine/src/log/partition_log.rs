@@ -194,9 +194,6 @@ impl Log {
     /// `at_least_one` the first batch may be larger, so that it cannot block its reader (`LogSegment.read`, KIP-74).
     pub fn read(&self, from: Offset, up_to: Offset, max_bytes: u32, at_least_one: bool) -> Vec<LogEntry> {
         let mut taken = Vec::new();
-        if from >= up_to {
-            return taken;
-        }
         let mut bytes = 0u64;
         for entry in self.entries_from(from) {
             let size = u64::from(entry.batch.size_bytes());

@@ -21,7 +21,7 @@ pub(crate) const MAX_OVERHEAD: u64 = (RECORD_BATCH_OVERHEAD + MAX_RECORD_OVERHEA
 ///
 /// A length of `None` stands for null. `offset_delta` and `timestamp_delta_ms` are relative to the first record of the
 /// batch; the timestamp delta may be negative. `header_bytes` is [`NO_HEADER_BYTES`] or comes from [`header_bytes`].
-#[inline]
+#[inline(always)]
 pub fn record_bytes(
     offset_delta: u32,
     timestamp_delta_ms: i64,

@@ -202,7 +202,7 @@ impl Producer {
 
     /// Sends the application's next record when its arrival timer expires. This is the hot path. Most records need
     /// nothing from the world but the next such timer, so its time and schedule are returned instead of being set.
-    #[inline(never)]
+    #[inline(always)]
     pub(crate) fn send_next(&mut self, schedule: u32, ctx: &mut Ctx) -> Option<(Micros, u32)> {
         let app = &self.application;
         let (sampler, _) = app.source.as_ref().filter(|_| schedule == app.schedule)?;

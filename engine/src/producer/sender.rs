@@ -199,8 +199,7 @@ impl Producer {
     }
 
     fn has_ready(&self, broker: BrokerId, now: Micros) -> bool {
-        let mut led = (0..self.accumulator.partitions())
-            .filter(|p| self.accumulator.head(*p).is_some() && self.metadata.leader(*p) == Some(broker));
+        let mut led = (0..self.accumulator.partitions()).filter(|p| self.metadata.leader(*p) == Some(broker));
         led.any(|partition| matches!(self.readiness(partition, now), Readiness::Now(_)) && !self.is_muted(partition))
     }
 

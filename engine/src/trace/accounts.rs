@@ -83,7 +83,7 @@ impl Accounts {
     /// The group that a consumer or its relay works for.
     #[inline]
     pub(crate) fn group_of(&self, node: NodeId) -> Option<usize> {
-        self.reads[self.part_of(node)].first().map(|reads| reads.of.1)
+        self.part_of(node).next().map(|first| self.reads[first].of.1)
     }
 
     #[inline]
