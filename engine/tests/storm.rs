@@ -175,6 +175,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/the-merge-step-waits-for-what-is-lost.toml"),
         // A consumer noticed a truncation while its application still had records of the old log: a false alarm.
         include_str!("storms/records-in-hand-at-a-truncation.toml"),
+        // A coordinator answered from a generation that it had loaded, and that its successor did not have.
+        include_str!("storms/a-generation-that-was-never-committed.toml"),
     ];
     for text in found {
         let storm = Storm::of_scenario(&Scenario::parse(text).expect("it opens"));

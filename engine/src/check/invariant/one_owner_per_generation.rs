@@ -46,6 +46,17 @@ impl Invariant for Rule {
                     group: Some(group),
                     ..
                 } => self.forget(moment.world.dictionary().key_text(group)),
+                // The next coordinator did not find such a generation, and counts it again.
+                Fact::GroupState {
+                    state: GroupStateName::CompletingRebalance,
+                    group: Some(group),
+                    generation,
+                    ..
+                } if self.has_moved => {
+                    let group = moment.world.dictionary().key_text(group);
+                    self.owners
+                        .retain(|(of, _), (given_in, _)| of != group || *given_in < generation);
+                }
                 Fact::PartitionAssigned { partition, generation } => {
                     self.note(event, (partition, generation), moment)?;
                 }
