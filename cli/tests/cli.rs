@@ -729,3 +729,23 @@ fn steps_reports_the_state_at_each_step() {
     );
     assert!(refused(&["steps", "no-such-file.toml"]).contains("no-such-file.toml"));
 }
+
+#[test]
+fn each_topic_has_the_dead_letters_and_the_refusals_of_all_its_groups() {
+    let mut arguments = vec!["run", concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/shop.toml")];
+    arguments.extend(["--until", "7s", "--json", "--do", "6=delete-group:analytics"]);
+    for setting in [
+        "more.groups=analytics:1,audit:1",
+        "audit/failure.policy=retry-topics",
+        "audit/poison=key:ann",
+        "audit/retry.delays.ms=100",
+    ] {
+        arguments.extend(["--set", setting]);
+    }
+    let orders: Value = serde_json::from_str(stdout(&partitura(&arguments))).unwrap();
+    assert!(orders["dead_letters"].as_u64() > Some(10));
+    assert_eq!(orders["refused_requests"], serde_json::json!([]));
+    let clicks = &orders["more_topics"][1];
+    assert_eq!(clicks["dead_letters"], 0);
+    assert_eq!(clicks["refused_requests"][0]["error"], "NON_EMPTY_GROUP");
+}
