@@ -4,6 +4,53 @@
 const root = document.documentElement;
 const address = (id) => document.getElementById(id).href;
 
+/** The address of `tools/NAME` or `scenarios/NAME`. The page knows the hash in the folder's name. Trunk adds none. */
+function locate(path) {
+  const [folder, name] = path.split("/");
+  const hashed = document.querySelector(`meta[name="${folder}"]`)?.content ?? `./${folder}/`;
+  return new URL(hashed + name, location.href).href;
+}
+
+const loads = new Map();
+let failures = 0;
+
+/** Calls `load` with the file's address, once. After a failure, the next call tries again. */
+function once(path, load) {
+  if (!loads.has(path)) {
+    const forget = (error) => {
+      loads.delete(path);
+      failures++;
+      throw error;
+    };
+    loads.set(path, arrived([load(locate(path))]).then(([loaded]) => loaded, forget));
+  }
+  return loads.get(path);
+}
+
+function addStyle(href) {
+  return new Promise((onload, reject) => {
+    const link = Object.assign(document.createElement("link"), { rel: "stylesheet", href, onload });
+    link.onerror = () => {
+      link.remove();
+      reject(new Error("a style"));
+    };
+    // Last in the page, so that it wins against the app's styles.
+    document.body.append(link);
+  });
+}
+
+/** Loads what only some visitors need. Each function returns a promise, whose error has a sentence for the visitor. */
+window.partitura = {
+  /** The text of `tools/NAME` or `scenarios/NAME`. */
+  file: async (path) => (await arrived([fetch(locate(path))]))[0].text(),
+  /** The module `static/tools/NAME.js`. A browser remembers a failed import, so another try needs another address. */
+  tool: (name) => once(`tools/${name}.js`, (href) => import(failures ? `${href}#${failures}` : href)),
+  /** Adds `static/tools/NAME.css` to the page. */
+  style: (name) => once(`tools/${name}.css`, addStyle),
+  /** Calls a function of a tool, for `src/ui/browser.rs`. */
+  call: async (name, exported, values) => (await partitura.tool(name))[exported](...values),
+};
+
 // The start page can be read before the app is there. From then on the app says what is open (`src/app/lesson.rs`).
 function showPlace() {
   root.dataset.place = location.hash.length > 1 ? "run" : "start";

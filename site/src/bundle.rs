@@ -4,7 +4,7 @@
 use crate::page::{self, App};
 use crate::{Outcome, script, shrink, style};
 use std::fs;
-use std::hash::{DefaultHasher, Hasher as _};
+use std::hash::{DefaultHasher, Hash, Hasher as _};
 use std::path::Path;
 use wasm_bindgen_cli_support::Bindgen;
 
@@ -75,25 +75,23 @@ fn add(name: &str, bytes: Vec<u8>, files: &mut Files) -> String {
     hashed
 }
 
-/// Adds the scenarios of a folder, under their own names. The name of the folder gets a hash of all scenarios.
+/// Adds the files of a folder under their own names, without its README, hidden files and subfolders. The name of the
+/// folder gets a hash of all of them.
 fn add_folder(folder: &str, files: &mut Files) -> Outcome<String> {
     let cannot = |e| format!("{folder} cannot be read: {e}.");
-    let mut scenarios = Vec::new();
+    let mut inside = Files::new();
     for entry in fs::read_dir(folder).map_err(cannot)? {
         let file = entry.map_err(cannot)?.path();
-        if file.extension().is_some_and(|extension| extension == "toml") {
-            let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
-            scenarios.push((name, fs::read(&file).map_err(cannot)?));
+        let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        if file.is_file() && name != "README.md" && !name.starts_with('.') {
+            inside.push((name, fs::read(&file).map_err(cannot)?));
         }
     }
-    scenarios.sort();
-    let all: Vec<u8> = scenarios.iter().flat_map(|(_, bytes)| bytes).copied().collect();
-    let hashed = hashed_name(folder, &all);
-    files.extend(
-        scenarios
-            .into_iter()
-            .map(|(name, bytes)| (format!("{hashed}/{name}"), bytes)),
-    );
+    inside.sort();
+    let hashed = hashed_name(page::last_part(folder), &inside);
+    for (name, bytes) in inside {
+        files.push((format!("{hashed}/{name}"), bytes));
+    }
     Ok(hashed)
 }
 
@@ -122,9 +120,9 @@ fn bind(wasm: &Path, aim: Aim) -> Outcome<(Vec<u8>, Vec<u8>)> {
 
 /// Adds a hash to a name: `start.js` becomes `start-3f0c5e9b2a7d4c11.js`. A changed file gets another name, so caches
 /// can keep each file forever.
-fn hashed_name(name: &str, bytes: &[u8]) -> String {
+fn hashed_name(name: &str, content: &impl Hash) -> String {
     let mut hasher = DefaultHasher::new();
-    hasher.write(bytes);
+    content.hash(&mut hasher);
     let hash = hasher.finish();
     match name.rsplit_once('.') {
         Some((stem, extension)) => format!("{stem}-{hash:016x}.{extension}"),

@@ -53,13 +53,21 @@ fn replaced(element: &str, app: &App, add: &mut impl FnMut(&[&str]) -> Outcome<S
     let file = attribute(element, "href").or(attribute(element, "src"));
     match (attribute(element, "rel"), file) {
         (Some("rust"), _) => Ok(app_links(app)),
-        (Some("copy-dir"), Some(folder)) => Ok(format!("<meta name=\"{folder}\" content=\"./{}/\">", add(&[folder])?)),
+        (Some("copy-dir"), Some(folder)) => {
+            let name = last_part(folder);
+            Ok(format!("<meta name=\"{name}\" content=\"./{}/\">", add(&[folder])?))
+        }
         (_, Some(path)) => {
             let element = element.replacen(MARK, "", 1);
             Ok(element.replacen(path, &format!("./{}", add(&[path])?), 1))
         }
         (_, None) => Err(format!("index.html: {element} names no file in href or src")),
     }
+}
+
+/// The name of a folder in the site: `static/tools` becomes `tools`, as with trunk.
+pub(crate) fn last_part(path: &str) -> &str {
+    path.rsplit_once('/').map_or(path, |(_, name)| name)
 }
 
 /// Writes the links by which `static/start.js` finds the app. Trunk writes the same links (`pattern_script` in
@@ -100,6 +108,7 @@ mod tests {
   <link data-trunk rel="css" href="static/theme.css">
   <link data-trunk rel="css" href="static/start.css">
   <link data-trunk rel="copy-dir" href="scenarios">
+  <link data-trunk rel="copy-dir" href="static/tools">
   <script data-trunk type="module" src="static/start.js"></script>
 </head>
 "#;
@@ -107,6 +116,7 @@ mod tests {
   <link rel="icon" href="./favicon-0.svg">
   <link rel="stylesheet" href="./theme-0.css+start-0.css">
   <meta name="scenarios" content="./scenarios/">
+  <meta name="tools" content="./tools/">
   <script type="module" src="./start-0.js"></script>
 </head>
 "#;

@@ -4,13 +4,13 @@ use crate::session::desk::Desk;
 use crate::session::link::{Link, LinkProblem};
 use crate::session::room::Place;
 use crate::session::{Plan, Session};
+use crate::ui::browser::file_text;
 use crate::ui::notices::Problems;
 use partitura_engine::scenario::{BUILT_IN, Scenario};
 use partitura_engine::world::Selection;
 use std::rc::Rc;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::Response;
 use yew::Callback;
 use yew::platform::spawn_local;
 
@@ -189,25 +189,6 @@ pub(super) async fn load_lesson(id: &str) -> bool {
     if has_lesson(id) {
         return true;
     }
-    let file = text_of(&format!("{}{id}.toml", folder())).await;
+    let file = file_text(&format!("scenarios/{id}.toml")).await;
     file.is_some_and(|file| Scenario::take_in(id, &file))
-}
-
-async fn text_of(address: &str) -> Option<String> {
-    let response = JsFuture::from(gloo::utils::window().fetch_with_str(address))
-        .await
-        .ok()?;
-    let response: Response = response.dyn_into().ok()?;
-    let text = response.text().ok().filter(|_| response.ok())?;
-    JsFuture::from(text).await.ok()?.as_string()
-}
-
-/// The folder of the files. Its name has a hash, so that caches can keep them; the page knows it. Trunk adds no hash.
-fn folder() -> String {
-    let named = gloo::utils::document().query_selector("meta[name=scenarios]");
-    let named = named
-        .ok()
-        .flatten()
-        .and_then(|element| element.get_attribute("content"));
-    named.unwrap_or_else(|| "./scenarios/".to_owned())
 }

@@ -1,7 +1,10 @@
 //! What the page uses of the browser's window.
 
 use gloo::utils::window;
-use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::js_sys::{Array, Error, Promise};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement, MediaQueryList, Storage};
 use yew::{MouseEvent, TargetCast};
 
@@ -24,6 +27,32 @@ pub fn announce(name: &str) {
     if let Ok(event) = web_sys::Event::new(name) {
         let _ = window().dispatch_event(&event);
     }
+}
+
+// `static/start.js` defines these.
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = partitura)]
+    fn call(name: &str, function: &str, arguments: &Array) -> Promise;
+    #[wasm_bindgen(js_namespace = partitura)]
+    fn file(path: &str) -> Promise;
+}
+
+/// Loads the module `static/tools/{name}.js` if necessary, calls a function that it exports, and awaits the result.
+///
+/// `Err` has a sentence for the visitor: the module did not arrive, or the message of the error that it threw.
+#[allow(dead_code)]
+pub async fn call_tool(name: &str, function: &str, arguments: &[JsValue]) -> Result<JsValue, String> {
+    let called = call(name, function, &arguments.iter().collect());
+    JsFuture::from(called).await.map_err(|thrown| {
+        let message = thrown.dyn_ref::<Error>().and_then(|error| error.message().as_string());
+        message.unwrap_or_else(|| "That did not work.".to_owned())
+    })
+}
+
+/// The text of `tools/NAME` or `scenarios/NAME`; `None` if it did not arrive.
+pub async fn file_text(path: &str) -> Option<String> {
+    JsFuture::from(file(path)).await.ok()?.as_string()
 }
 
 /// The place below the clicked button, for a menu.

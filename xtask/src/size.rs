@@ -11,31 +11,45 @@ use std::process::Command;
 /// The largest size of the app, in bytes of brotli. Lessons do not count, because each of them is loaded only when it
 /// is opened.
 const LIMIT: u64 = 832_000;
-const COUNTED: &[&str] = &["wasm", "js", "css"];
+/// The largest size of all files of `static/tools`, in bytes of brotli. The app starts without them.
+const ON_DEMAND_LIMIT: u64 = 100_000;
+const COUNTED: &[&str] = &[".wasm", ".js", ".css"];
 /// Compresses with Node.js, whose brotli has the best quality by default. A Rust library would have to be compiled
 /// first.
 const COMPRESS: &str = "\
 const { brotliCompressSync } = require('zlib'), { readFileSync } = require('fs');
 for (const file of process.argv.slice(1)) console.log(brotliCompressSync(readFileSync(file)).length);";
 
-/// Prints the size of each file and the total. Fails if the total is above the limit.
+/// Prints the size of each file, and the totals of the first download and of the tools. Fails if one is above its limit.
 pub(crate) fn check(dist: &Path) -> Outcome<Tally> {
-    let packed_sum = weigh(dist)?;
-    if packed_sum > LIMIT {
-        return Err(format!(
-            "The download is {packed_sum} bytes, the limit is {LIMIT}: see what has grown, with `cargo xtask build` before and after."
-        ));
+    let first = weigh(dist)?;
+    let on_demand = weigh_files(dist, is_on_demand, "on demand")?;
+    for (what, size, limit) in [("first", first, LIMIT), ("on-demand", on_demand, ON_DEMAND_LIMIT)] {
+        if size > limit {
+            return Err(format!(
+                "The {what} download is {size} bytes, the limit is {limit}: see what has grown, with `cargo xtask build` before and after."
+            ));
+        }
     }
     Ok(Tally::one(true))
 }
 
-/// Prints the size of each file, and returns the total in bytes of brotli.
+/// Prints the size of each file that the app needs to start, and returns the total in bytes of brotli.
 pub(crate) fn weigh(dist: &Path) -> Outcome<u64> {
+    weigh_files(dist, is_first, "in the first download")
+}
+
+fn is_first(name: &str) -> bool {
+    !is_on_demand(name) && COUNTED.iter().any(|extension| name.ends_with(extension))
+}
+
+fn is_on_demand(name: &str) -> bool {
+    name.starts_with("tools-")
+}
+
+fn weigh_files(dist: &Path, counts: fn(&str) -> bool, total: &str) -> Outcome<u64> {
     let mut files = files_in(dist)?;
-    files.retain(|file| {
-        let extension = file.extension().and_then(|extension| extension.to_str());
-        extension.is_some_and(|extension| COUNTED.contains(&extension))
-    });
+    files.retain(|file| counts(&file.to_string_lossy()));
     let packed = read(
         Command::new("node")
             .args(["-e", COMPRESS])
@@ -65,6 +79,6 @@ pub(crate) fn weigh(dist: &Path) -> Outcome<u64> {
         raw_sum += raw.len();
         packed_sum += packed;
     }
-    line(raw_sum, packed_sum, "in all");
+    line(raw_sum, packed_sum, total);
     Ok(packed_sum)
 }
