@@ -10,9 +10,11 @@ mod keys;
 mod keys_room;
 mod lesson;
 mod menus;
+mod outlets;
 mod page;
 mod rooms;
 mod shown;
+mod slides;
 mod update;
 
 use crate::lens::events_view::{EventRow, Listed};
@@ -85,6 +87,7 @@ struct App {
     on_keys: keys_room::OnKeys,
     /// What the open room shows of each side.
     scenes: [Option<rooms::Scene>; 2],
+    slides: slides::Slides,
     refs: Refs,
     /// The field that asks for a file.
     file_field: NodeRef,
@@ -126,6 +129,7 @@ struct Look {
     /// The side that the panel shows.
     side: Side,
     pane: Pane,
+    is_printing: bool,
     /// Narrows the list of events.
     about: Option<Target>,
     /// Narrows the records on the reader's page.
@@ -208,6 +212,7 @@ impl Component for App {
             },
             on_keys: keys_room::OnKeys::of(&desk.borrow(), key_in(Room::Keys), place.encoding),
             scenes: [None, None],
+            slides: slides::Slides::at_start(ctx),
             file_field: NodeRef::default(),
             live: None,
             toast: None,
@@ -223,6 +228,7 @@ impl Component for App {
             desk: desk.clone(),
             refs,
         };
+        outlets::watch_printing(ctx);
         app.make_room();
         app.follow_step();
         app.let_step_lead();

@@ -12,12 +12,14 @@
 mod table;
 
 mod compare;
+mod export;
 mod format;
 mod groups;
 mod lens;
 mod queues;
 mod retries;
 mod session;
+mod slide;
 mod stage;
 mod timeline;
 mod ui;

@@ -58,6 +58,14 @@ pub enum Msg {
     /// Shows that side in the panel.
     Look(Side),
     Pane(Pane),
+    /// Shows another number on a slide.
+    NextNumber,
+    /// Why slides cannot be shown.
+    NoSlides(String),
+    /// The browser starts or ends printing.
+    Printing(bool),
+    /// What came of an export, as a sentence.
+    Outcome(String),
     /// The address bar has another link.
     Address,
     /// Whether the lesson of that link was loaded.
@@ -95,6 +103,7 @@ pub enum MenuOf {
     /// A menu that an entry of another one opens.
     More(Sub),
     Walkthroughs,
+    Outlets,
 }
 
 /// A key with a shortcut.
@@ -109,4 +118,7 @@ pub enum Key {
     /// The answer with that number, from 1.
     Choice(usize),
     Help,
+    Present,
+    /// Moves the keyboard focus into the picture.
+    Picture,
 }

@@ -150,6 +150,7 @@ function openLegend() {
 
 showPlace();
 addEventListener("legend", openLegend);
+addEventListener("picture", () => document.querySelector('.stage-frame [tabindex="0"]')?.focus());
 // The backdrop belongs to the dialog itself; what is in it are its children.
 document.getElementById("legend").addEventListener("click", ({ target, currentTarget }) => {
   if (target === currentTarget || target.closest("button")) currentTarget.close();

@@ -23,7 +23,7 @@ const PANES: [(Pane, &str); 3] = [(Pane::Left, "left"), (Pane::Right, "right"), 
 pub(crate) struct Beside {
     pub(super) on_stage: OnStage,
     pub(super) differences: Rc<[Difference]>,
-    titles: Sides<String>,
+    pub(super) titles: Sides<String>,
     digests: Sides<u64>,
     table: Option<Rc<Table>>,
 }
@@ -132,6 +132,7 @@ impl App {
             <div class="pair" data-pane={name(pane)} data-testid="pair">
                 <div class="panes">{ choice("View", "pane", &panes) }</div>
                 { for Side::ALL.into_iter().map(|side| self.side(ctx, beside, side)) }
+                <details class="fold-figures" open=true><summary data-testid="fold-figures">{ "Figures" }</summary></details>
                 if let Some(table) = &beside.table { <TablePart table={table.clone()} /> }
             </div>
         }

@@ -105,11 +105,15 @@ impl App {
                 if !lab { <span>{ "Legend" }</span> }
             </button>
         };
+        let more = button(if lab { "quiet square" } else { "ghost square" }, "more");
+        let more = more.label("More").title("Present, print, export").menu(None);
+        let more = more.on(link.callback(|event: MouseEvent| Msg::Menu(Some((MenuOf::Outlets, under(&event))))));
+        let more = more.icon(Icon::More);
         if lab {
-            return html! { <>{ compare.html(with_icon(Icon::Beside, "Compare")) }{ share }{ theme }{ legend }</> };
+            return html! { <>{ compare.html(with_icon(Icon::Beside, "Compare")) }{ share }{ theme }{ legend }{ more }</> };
         }
         let to_lab = button("quiet try", "lab").title("Crash brokers, change settings, read every event");
         let to_lab = to_lab.on(link.callback(|_| Msg::Lab(true))).text("Try it yourself");
-        html! { <>{ legend }{ share }{ theme }{ to_lab }</> }
+        html! { <>{ legend }{ share }{ theme }{ more }{ to_lab }</> }
     }
 }

@@ -61,6 +61,8 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
         "ArrowUp" => Key::Faster,
         "ArrowDown" => Key::Slower,
         "?" => Key::Help,
+        "p" | "P" => Key::Present,
+        "g" | "G" => Key::Picture,
         digit @ ("1" | "2" | "3" | "4" | "5") => Key::Choice(digit.parse().unwrap_or(0)),
         _ => return None,
     };
@@ -71,6 +73,8 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
             .is_some_and(|t| t.closest(selector).ok().flatten().is_some())
     };
     let taken = match key {
+        // A remote control works while the field for a guess has the focus.
+        Key::Next | Key::Back if event.key().starts_with("Page") && within(".slide") => false,
         _ if within("input, textarea, select, dialog, [contenteditable]") => true,
         Key::TogglePlay => !is_clicked && within("button, summary, [role=button], a"),
         // These keys scroll there.

@@ -66,6 +66,9 @@ impl App {
 
     /// Remembers in the browser which lesson is open, and which ones are done.
     pub(super) fn keep_progress(&self) {
+        if self.slides.is_embedded {
+            return;
+        }
         let desk = self.desk.borrow();
         let scenario = desk.session().scenario();
         if self.look.at_start || self.file.is_some() || scenario.steps.is_empty() {

@@ -3,6 +3,7 @@
 use super::{App, Msg, address, files};
 use crate::lens::menu_view::MenuPart;
 use crate::lens::menus::{Does, Menu, menu_of, more, walkthroughs};
+use crate::lens::outlets;
 use crate::msg::MenuOf;
 use crate::session::intent::Intent;
 use gloo::timers::callback::Timeout;
@@ -34,6 +35,7 @@ impl App {
                 let side = self.look.side;
                 menu_of(target, &self.stage_of(side).view, self.looked(&desk).focus())
             }
+            MenuOf::Outlets => Some(outlets::menu(self.look.room.is_of_the_run())),
             MenuOf::More(sub) => more(sub, &self.stage_of(self.look.side).view),
             MenuOf::Walkthroughs => {
                 let id = desk.session().scenario().id.as_str();
@@ -90,6 +92,7 @@ impl App {
                 let selection = self.desk.borrow().session().with_group(group);
                 self.want(ctx, Intent::Show(selection));
             }
+            Does::Outlet(outlet) => self.outlet(ctx, outlet),
             Does::Act(command) => self.want(ctx, Intent::Act(command)),
             Does::Events(target) => self.show_events_of(target),
             Does::WhyLeader(partition) => self.why_leader(partition),

@@ -50,10 +50,15 @@ impl App {
                     ondragover={Callback::from(|event: DragEvent| event.prevent_default())}
                     ondrop={on_drop}
                 >
-                    { self.header(ctx, &desk) }
-                    { self.keys_part(ctx) }
-                    if self.look.room.is_of_the_run() { { self.of_the_run(ctx, &desk) } }
+                    if self.slides.on {
+                        { self.slide(ctx, &desk) }
+                    } else {
+                        { self.header(ctx, &desk) }
+                        { self.keys_part(ctx) }
+                        if self.look.room.is_of_the_run() { { self.of_the_run(ctx, &desk) } }
+                    }
                 </div>
+                { self.paper(ctx, &desk) }
                 { self.file_field(ctx) }
                 { self.menu_part(ctx) }
                 { problems }
@@ -81,7 +86,7 @@ impl App {
 
     pub(super) fn stage(&self, ctx: &Context<Self>, side: Side) -> Html {
         let (shown, other) = (self.stage_of(side), self.stage_of(side.other()));
-        let beside = self.beside.as_ref().map(|_| Counts::of(&other.view));
+        let beside = self.beside.as_ref().map(|_| Counts { computes: !self.slides.on, ..Counts::of(&other.view) });
         let summary = match side {
             Side::Left => "stage-summary",
             Side::Right => "stage-summary-right",

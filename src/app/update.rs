@@ -9,6 +9,7 @@ use crate::session::desk::{Answer, Desk};
 use crate::session::intent::Intent;
 use crate::session::room::Room;
 use crate::session::{Side, speed};
+use crate::slide::beat::Beat;
 use crate::stage::Target;
 use crate::ui::browser::announce;
 use crate::ui::notices::Problems;
@@ -112,6 +113,13 @@ impl App {
                 self.refresh_panel();
             }
             Msg::Pane(pane) => self.look.pane = pane,
+            Msg::NextNumber => self.slides.turns += 1,
+            Msg::NoSlides(problem) => {
+                self.slides.on = false;
+                self.say(ctx, problem);
+            }
+            Msg::Printing(is_printing) => self.set_printing(is_printing),
+            Msg::Outcome(text) => self.say(ctx, text),
             Msg::Address | Msg::Arrived(true) => self.open_address(ctx),
             Msg::Arrived(false) => self.lesson_is_missing(ctx),
             Msg::Room(room) => self.enter(ctx, room),
@@ -156,6 +164,10 @@ impl App {
         let intent = match key {
             Key::TogglePlay => Intent::TogglePlay,
             Key::Step => Intent::StepEvent,
+            Key::Next | Key::Back if self.slides.on && !self.look.at_start => {
+                self.turn_slide(ctx, key == Key::Next);
+                return true;
+            }
             Key::Next => Intent::NextStep,
             Key::Back => Intent::PreviousStep,
             Key::Faster => Intent::Speed(speed::faster(speed)),
@@ -164,6 +176,14 @@ impl App {
                 Some(answer) => answer,
                 None => return false,
             },
+            Key::Present => {
+                self.present(ctx);
+                return true;
+            }
+            Key::Picture => {
+                announce("picture");
+                return false;
+            }
             Key::Help => {
                 announce("legend");
                 return false;
@@ -175,6 +195,7 @@ impl App {
 
     pub(super) fn want(&mut self, ctx: &Context<Self>, intent: Intent) {
         self.touched = true;
+        self.slides.beat = Beat::Watch;
         let open = |desk: &Desk| (desk.step_number(), desk.is_asking());
         let before = open(&self.desk.borrow());
         // A problem with a setting is shown beside it.
@@ -209,6 +230,7 @@ impl App {
 
     /// Opens the tab that the open step points at, and narrows the reader's page to the key that it points at.
     pub(super) fn follow_step(&mut self) {
+        self.slides.beat = Beat::Watch;
         self.on_stage = OnStage::of(&self.desk.borrow(), Side::Left, &self.on_stage);
         let pointed = &self.on_stage.pointed;
         if pointed.page {

@@ -47,6 +47,8 @@ pub enum Does {
     WhyLeader(u16),
     /// Opens a submenu in the same place.
     More(Sub),
+    /// Presents, prints or exports the run.
+    Outlet(super::outlets::Outlet),
     /// Shows a group beside the partitions.
     ShowGroup(String),
     /// Opens the scenario with that id.

@@ -10,6 +10,7 @@ pub mod keys;
 pub mod lag;
 pub mod ledger;
 pub mod menus;
+pub mod outlets;
 pub mod scale;
 pub mod setting_forms;
 pub mod setting_sections;

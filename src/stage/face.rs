@@ -50,7 +50,7 @@ impl Face {
                 )
             }
             Detail::Line => {
-                let height = (rect.h - 4.0).clamp(6.0, 18.0);
+                let height = (rect.h - 4.0).clamp(11.0, 18.0);
                 let side = if small { 0.0 } else { 15.0 };
                 let middle = rect.y + rect.h / 2.0;
                 let crown = (!small).then_some((Point::new(rect.x + 10.0, middle), 10.0));

@@ -109,7 +109,7 @@ impl FlightCanvas {
         let (Some((layout, palette)), Some(pen)) = (self.scene.clone(), self.pen.clone()) else {
             return;
         };
-        let clear = || clear(&pen.context, layout.grid.size, layout.scale);
+        let clear = || clear(&pen.context, layout.grid.size, layout.scale * pen.inks.zoom.unwrap_or(1.0));
         let real_ms = now_ms();
         let moved = self.observe(flights, now_us, real_ms);
         if self.still {
@@ -246,7 +246,7 @@ impl Dots {
         context.set_text_align("center");
         if letters {
             context.set_fill_style_str(&inks.soft);
-            context.set_font(&format!("600 9px {}", inks.mono));
+            context.set_font(&format!("600 {}px {}", inks.small(9.0), inks.mono));
             for (at, count) in &self.more {
                 let _ = context.fill_text(&format!("+{count}"), at.x, at.y + 3.2);
             }
@@ -268,11 +268,12 @@ impl Dots {
         if !letters {
             return;
         }
-        context.set_font(&format!("700 {}px {}", if radius > 7.0 { 9.0 } else { 7.5 }, inks.sans));
+        let size = inks.small(if radius > 7.0 { 9.0 } else { 7.5 });
+        context.set_font(&format!("700 {size}px {}", inks.sans));
         for (kind, ink) in [(&self.whole, &inks.on_key), (&self.rings, &inks.ink)] {
             context.set_fill_style_str(ink);
             for dot in kind.iter().flatten() {
-                let _ = context.fill_text(palette.label(dot.key), dot.at.x, dot.at.y + radius * 0.43);
+                let _ = context.fill_text(palette.label(dot.key), dot.at.x, dot.at.y + size * 0.35);
             }
         }
     }
@@ -430,6 +431,8 @@ struct Inks {
     consume: String,
     sans: String,
     mono: String,
+    /// How much a slide is enlarged; `None` on the usual page.
+    zoom: Option<f64>,
 }
 
 impl Inks {
@@ -446,7 +449,13 @@ impl Inks {
             consume: read("--ok", "#777"),
             sans: read("--sans", "sans-serif"),
             mono: read("--mono", "monospace"),
+            zoom: Some(web_sys::js_sys::parse_float(&read("--zoom", ""))).filter(|zoom| *zoom > 0.0),
         }
+    }
+
+    /// The size of small type. A slide has none below 10.
+    fn small(&self, size: f64) -> f64 {
+        self.zoom.map_or(size, |_| 10.0)
     }
 
     fn of(&self, kind: FlightKind) -> &str {

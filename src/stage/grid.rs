@@ -63,6 +63,8 @@ pub struct Grid {
     pub detail: Detail,
     /// Whether the heads have room for whole words.
     pub roomy: bool,
+    /// Whether the room is low, as on a slide or a phone. Gaps then shrink, so that the rows keep their letters.
+    pub low: bool,
     /// Baselines of the captions of columns and rows, if there is room.
     pub captions: Option<(f64, f64)>,
     /// Where the line of the controllers begins, on its baseline; `None` if it would always be empty.
@@ -89,7 +91,11 @@ pub struct Grid {
 }
 
 /// The smallest room that is drawn; less is clipped.
-const LEAST: (f64, f64) = (300.0, 240.0);
+const LEAST: (f64, f64) = (240.0, 200.0);
+/// A room of less height is [low](Grid::low).
+const LOW: f64 = 400.0;
+/// The least pitch at which the rows of a low room have letters.
+const LOW_LINE: f64 = 15.0;
 /// Gaps above and below the strip.
 const BELOW_COLUMNS: f64 = 16.0;
 const BELOW_STRIP: f64 = 14.0;
@@ -102,6 +108,8 @@ impl Grid {
     const WIDEST_COLUMN: f64 = 280.0;
     /// A narrower strip puts its texts below each other.
     pub const STRIP_IN_ONE: f64 = 440.0;
+    /// Height of a strip with one line of text.
+    pub const STRIP_LINE: f64 = 24.0;
 
     pub fn new(counts: Counts, room: (f64, f64)) -> Self {
         let (width, room_height) = (room.0.max(LEAST.0), room.1.max(LEAST.1));
@@ -125,14 +133,19 @@ impl Grid {
         let end = across.columns + across.step() * counts.brokers as f64 - across.gap;
         let strip_left = if wide { across.columns } else { across.heads.0 };
         let strip_width = end - strip_left;
+        let low = room_height < LOW;
+        let (below_columns, below_strip) = if low { (5.0, 3.0) } else { (BELOW_COLUMNS, BELOW_STRIP) };
+        // In a low room, the rows come before the computation.
+        let beside_rows = room_height - top - 18.0 - (LOW_LINE + 2.0) * counts.partitions as f64;
         let strip_height = match strip_width {
+            _ if low && (!counts.computes || beside_rows < 74.0) => Self::STRIP_LINE,
             Self::STRIP_IN_ONE.. => 52.0,
             _ if counts.computes => 74.0,
             _ => 38.0,
         };
         let waiting = counts.consumers.saturating_sub(counts.partitions);
         let bench_height = bench_height(waiting, across.group.1);
-        let foot = BELOW_COLUMNS + bench_height.max(strip_height) + BELOW_STRIP;
+        let foot = below_columns + bench_height.max(strip_height) + below_strip;
 
         let rows = counts.partitions;
         let pitch = ((room_height - top - 10.0 - foot) / rows.max(1) as f64).floor();
@@ -145,7 +158,7 @@ impl Grid {
         let quorum_left = if captioned { across.columns } else { across.heads.0 };
         let quorum = (captioned || counts.controllers > 0).then_some(Point::new(quorum_left, columns_top - 14.0));
         let rows_bottom = top + pitch * rows.max(1) as f64;
-        let strip_top = rows_bottom + 8.0 + BELOW_COLUMNS;
+        let strip_top = rows_bottom + 8.0 + below_columns;
         let columns = (0..counts.brokers)
             .map(|i| {
                 Rect::new(
@@ -158,7 +171,8 @@ impl Grid {
             .collect();
         Self {
             size: (width, (rows_bottom + 8.0 + foot).max(room_height)),
-            detail: detail(pitch),
+            detail: detail(pitch, low),
+            low,
             roomy,
             captions,
             quorum,
@@ -196,7 +210,9 @@ impl Grid {
         self.pitch
             - match self.detail {
                 Detail::Full => 28.0,
+                Detail::Medium if self.low => 14.0,
                 Detail::Medium => 18.0,
+                Detail::Line if self.low => (self.pitch / 3.0 - 3.0).floor().min(9.0),
                 Detail::Line => 9.0,
                 Detail::Strip if self.pitch >= 12.0 => 4.0,
                 Detail::Strip => 2.0,
@@ -242,6 +258,7 @@ impl Grid {
         let room = self.pitch - self.cell_height();
         match self.detail {
             Detail::Full => (below + 8.0, below + 19.0),
+            Detail::Medium if self.low => (below + 4.0, below + 10.0),
             Detail::Medium => (below + 5.5, below + 12.5),
             Detail::Line | Detail::Strip => (below + room / 2.0, below + room / 2.0),
         }
@@ -274,11 +291,11 @@ impl Grid {
     }
 }
 
-fn detail(pitch: f64) -> Detail {
+fn detail(pitch: f64, low: bool) -> Detail {
     match pitch {
         p if p >= 98.0 => Detail::Full,
         p if p >= 54.0 => Detail::Medium,
-        p if p >= 22.0 => Detail::Line,
+        p if p >= 22.0 || low && p >= LOW_LINE => Detail::Line,
         _ => Detail::Strip,
     }
 }

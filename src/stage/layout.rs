@@ -68,7 +68,7 @@ impl Layout {
     /// room, but never wider.
     pub fn beside(view: &View, palette: &Palette, captions: &Captions, room: (f64, f64), other: Counts) -> Self {
         let computes = |counts: Counts| Counts {
-            computes: !captions.no_computation,
+            computes: !captions.no_computation && other.computes,
             ..counts
         };
         let counts = computes(Counts::of(view));

@@ -76,6 +76,9 @@ impl Strip {
         let filled = filled(view, captions);
         let is_shown = |filled: &u64| grid.limited || !troubles.is_empty() || *filled >= BUFFER_TO_SHOW;
         let shown = filled.filter(is_shown);
+        if rect.h <= Grid::STRIP_LINE {
+            return Self::line(rect, captions, &troubles, filled, shown);
+        }
         let name_y = rect.y + if in_one { 22.0 } else { 20.0 };
         let name = Label::new(left, name_y, 12.5, Tone::Ink, "Producers").strong();
         let mut labels = Vec::with_capacity(2);
@@ -108,6 +111,22 @@ impl Strip {
             computation: computation(captions, x, rect.y + first, width, step),
             computation_rect: Rect::new(x - 8.0, rect.y + first - 16.0, width + 12.0, step + 24.0),
             title,
+        }
+    }
+
+    /// One line, without the computation. `shown` is how full the buffer is, if that matters.
+    fn line(rect: Rect, captions: &Captions, troubles: &[String], filled: Option<u64>, shown: Option<u64>) -> Self {
+        let (y, right) = (rect.y + 16.0, rect.right() - 10.0);
+        let name = Label::new(rect.x + 10.0, y, 11.0, Tone::Ink, "Producers").strong();
+        let left = name.bounds().right() + 8.0;
+        let end = right - shown.map_or(0.0, |_| rect.w * 0.3);
+        Self {
+            rect,
+            labels: vec![about(troubles, captions, 11.0, end - left - 4.0).at(left, y), name],
+            buffer: shown.map(|filled| Buffer::beside(filled, end, right, y)),
+            computation: Vec::new(),
+            computation_rect: rect,
+            title: title(captions, troubles, filled),
         }
     }
 }

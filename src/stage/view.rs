@@ -317,7 +317,7 @@ pub fn use_size(element: NodeRef) -> Option<(f64, f64)> {
     *size
 }
 
-/// Reports changes of the theme and of `prefers-reduced-motion` to the canvas.
+/// Reports changes of the theme, of the zoom of a slide and of `prefers-reduced-motion` to the canvas.
 #[hook]
 pub(super) fn use_surroundings(flights: &FlightHandle) {
     use_effect_with(flights.clone(), |flights| {
@@ -327,7 +327,7 @@ pub(super) fn use_surroundings(flights: &FlightHandle) {
         let what = MutationObserverInit::new();
         what.set_attributes(true);
         what.set_attribute_filter(
-            &[JsValue::from_str("data-theme")]
+            &[JsValue::from_str("data-theme"), JsValue::from_str("style")]
                 .into_iter()
                 .collect::<web_sys::js_sys::Array>(),
         );

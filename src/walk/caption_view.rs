@@ -10,15 +10,20 @@ use partitura_engine::base::Micros;
 use partitura_markup::html;
 use yew::{Callback, Html};
 
-pub fn view(desk: &Desk, on_intent: &Callback<Intent>) -> Html {
+/// The last headline, unless it is too old.
+pub fn news(desk: &Desk) -> Option<&Headline> {
     /// Older headlines are left out.
     const NEWS_US: Micros = 15_000_000;
     let (session, now) = (desk.session(), desk.session().now());
     let begun_us = desk.step().map_or(0, |step| step.at_us);
     let is_news = |news: &&Headline| news.at_us >= begun_us || news.is_lasting() && news.at_us + NEWS_US >= now;
+    session.account().headline().filter(is_news)
+}
+
+pub fn view(desk: &Desk, on_intent: &Callback<Intent>) -> Html {
+    let now = desk.session().now();
     // While a question is open, a headline could be the answer.
-    let headline = session.account().headline().filter(is_news);
-    let headline = headline.filter(|_| !desk.is_asking());
+    let headline = news(desk).filter(|_| !desk.is_asking());
     let (tone, text) = match headline {
         Some(headline) => (headline.tone, headline.text.clone()),
         None if desk.is_asking() => (Tone::Plain, "What happens next?".to_owned()),

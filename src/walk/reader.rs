@@ -148,7 +148,7 @@ fn way_on(props: &Props, is_last: bool) -> Html {
     }
 }
 
-fn prose(text: &Text, glossary: &Glossary) -> Html {
+pub fn prose(text: &Text, glossary: &Glossary) -> Html {
     text.0.iter().map(|span| self::span(span, glossary)).collect()
 }
 
@@ -174,7 +174,7 @@ fn span(span: &Span, glossary: &Glossary) -> Html {
     }
 }
 
-fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<Given>) -> Html {
+pub fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<Given>) -> Html {
     let Ask {
         question,
         hint,
@@ -230,7 +230,7 @@ fn number_field(unit: &str, on_answer: &Callback<Given>) -> Html {
     }
 }
 
-fn verdict(verdict: &Verdict, glossary: &Glossary) -> Html {
+pub fn verdict(verdict: &Verdict, glossary: &Glossary) -> Html {
     let (class, head) = match (verdict.right, &verdict.given) {
         (Some(true), Some(given)) => ("right", format!("Right: {given}")),
         (Some(false), Some(given)) => ("wrong", format!("Not quite: {given}")),

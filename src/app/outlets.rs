@@ -1,0 +1,119 @@
+//! Carries out the entries of the menu *More*, and adds the parts that only paper has.
+
+use super::{App, Msg, address};
+use crate::compare::table::Table;
+use crate::compare::view::TablePart;
+use crate::export::{Export, Format};
+use crate::format::moment;
+use crate::lens::outlets::Outlet;
+use crate::session::Side;
+use crate::session::desk::Desk;
+use crate::ui::browser::call_tool;
+use crate::ui::theme::Theme;
+use gloo::events::EventListener;
+use partitura_markup::html;
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::closure::Closure;
+use web_sys::js_sys::Array;
+use yew::platform::spawn_local;
+use yew::{Context, Html};
+
+/// Reports when the browser starts and ends printing, for as long as the page is open.
+pub(super) fn watch_printing(ctx: &Context<App>) {
+    for (event, is_printing) in [("beforeprint", true), ("afterprint", false)] {
+        let link = ctx.link().clone();
+        let report = move |_: &_| link.send_message(Msg::Printing(is_printing));
+        EventListener::new(&gloo::utils::window(), event, report).forget();
+    }
+}
+
+/// Calls a tool, and shows the sentence that it returns or throws.
+fn call(ctx: &Context<App>, tool: &'static str, function: &'static str, arguments: Vec<JsValue>) {
+    let link = ctx.link().clone();
+    spawn_local(async move {
+        let outcome = call_tool(tool, function, &arguments).await;
+        if let Some(text) = outcome.map_or_else(Some, |said| said.as_string()) {
+            link.send_message(Msg::Outcome(text));
+        }
+    });
+}
+
+impl App {
+    pub(super) fn outlet(&mut self, ctx: &Context<Self>, outlet: Outlet) {
+        let name = vec![JsValue::from_str(&self.desk.borrow().session().scenario().id)];
+        let mut outcome = Ok(());
+        match outlet {
+            Outlet::Present => self.present(ctx),
+            Outlet::Print => call(ctx, "export", "printPage", Vec::new()),
+            Outlet::Embed => outcome = self.embed(ctx),
+            Outlet::CopyPicture => call(ctx, "picture", "copy", Vec::new()),
+            Outlet::Svg => call(ctx, "picture", "saveSvg", name),
+            Outlet::Png => call(ctx, "picture", "savePng", name),
+            Outlet::Figures => outcome = self.export(ctx, Format::Figures, "csv"),
+            Outlet::Trace => outcome = self.export(ctx, Format::Trace, "jsonl"),
+            Outlet::Page => call(ctx, "single-file", "save", Vec::new()),
+        }
+        if let Err(problem) = outcome {
+            self.say(ctx, format!("That did not work: {problem}."));
+        }
+    }
+
+    fn embed(&self, ctx: &Context<Self>) -> Result<(), String> {
+        let desk = self.desk.borrow();
+        address::write(&desk, self.place())?;
+        let fragment = gloo::utils::window().location().hash().unwrap_or_default();
+        // Without its moment, a step opens with its question.
+        let parts = fragment.split(';').filter(|part| self.look.lab || !part.starts_with("at="));
+        let fragment = parts.collect::<Vec<_>>().join(";");
+        let title = desk.session().scenario().title.as_str();
+        call(ctx, "export", "copyEmbedCode", vec![fragment.into(), title.into()]);
+        Ok(())
+    }
+
+    /// Saves a file for each run.
+    fn export(&self, ctx: &Context<Self>, format: Format, ending: &str) -> Result<(), String> {
+        let desk = self.desk.borrow();
+        let mut files = Vec::new();
+        for (side, session) in desk.sessions().iter() {
+            let id = &session.scenario().id;
+            let name = match desk.is_comparing() {
+                true => format!("{id}-{}.{ending}", side.word()),
+                false => format!("{id}.{ending}"),
+            };
+            let mut export = Export::of(session, format)?;
+            let next = Closure::<dyn FnMut() -> JsValue>::new(move || match export.piece() {
+                Some(text) => Array::of2(&text.into(), &export.progress().into()).into(),
+                None => JsValue::NULL,
+            });
+            files.push(Array::of2(&name.into(), &next.into_js_value()).into());
+        }
+        call(ctx, "export", "saveFiles", files);
+        Ok(())
+    }
+
+    /// Paper is white, whatever the theme is.
+    pub(super) fn set_printing(&mut self, is_printing: bool) {
+        self.look.is_printing = is_printing;
+        if is_printing { Theme::Light } else { self.look.theme }.apply();
+    }
+
+    /// Title, step and figures, which `static/css/print.css` puts around the picture.
+    pub(super) fn paper(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
+        if !self.look.is_printing || !self.look.room.is_of_the_run() {
+            return Html::default();
+        }
+        let (session, scenario) = (desk.session(), desk.session().scenario());
+        let table = Table::of(session, desk.sessions().or_left(Side::Right));
+        html! {
+            <div class={if desk.is_comparing() { "paper" } else { "paper of-one" }}>
+                <h1>
+                    { scenario.question.as_ref().unwrap_or(&scenario.title) }
+                    <small>{ "Partitura · " }{ moment(session.now()) }</small>
+                </h1>
+                <div class="paper-step">{ self.text(ctx, desk) }</div>
+                <TablePart table={Rc::new(table)} />
+            </div>
+        }
+    }
+}

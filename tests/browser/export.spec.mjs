@@ -1,0 +1,69 @@
+// Files and paper.
+
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { expect, id, open, test } from "./support.mjs";
+
+const inProject = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
+
+async function download(page, name) {
+  await id(page, "more").click();
+  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("menuitem", { name }).click()]);
+  return readFileSync(await file.path());
+}
+
+test("the trace is that of the command line, and the figures count its events", async ({ page }, info) => {
+  await open(page, "./#v1;scenario=broker-dies;at=30.500");
+  const trace = await download(page, "JSON Lines");
+  // `cargo xtask test` has built it for the tests of the command line.
+  execFileSync(inProject("target/debug/partitura"), ["run", inProject("scenarios/broker-dies.toml"), "--trace", info.outputPath("trace")]);
+  expect(trace.equals(readFileSync(info.outputPath("trace")))).toBe(true);
+  const events = String(trace).trimEnd().split("\n").map((line) => JSON.parse(line));
+
+  const [head, ...lines] = String(await download(page, "CSV")).trimEnd().split("\n").map((line) => line.split(","));
+  expect(lines.map((line) => line.filter((value) => /^\d+$/.test(value)).length)).toEqual(Array(42).fill(head.length));
+  expect(Number(lines.at(-1)[head.indexOf("sent")])).toBe(events.filter(({ fact }) => fact === "RecordSent").length);
+});
+
+test("the picture is an SVG that parses, and a PNG with the colours of the keys", async ({ page }) => {
+  for (const [link, words] of [["at=15.000", "Broker 1 now leads P0"], ["at=15.000;room=queue", "Work queue"]]) {
+    await open(page, `./#v1;scenario=broker-dies;${link}`);
+    const files = [String(await download(page, "SVG")), (await download(page, "PNG")).toString("base64")];
+    expect(files[0]).not.toMatch(/var\(|foreignObject|NaN/);
+    const found = await page.evaluate(async ([svg, png]) => {
+      const file = new DOMParser().parseFromString(svg, "image/svg+xml");
+      const image = Object.assign(new Image(), { src: `data:image/png;base64,${png}` });
+      await image.decode();
+      const pen = new OffscreenCanvas(image.width, image.height).getContext("2d");
+      pen.drawImage(image, 0, 0);
+      const pixels = new Uint32Array(pen.getImageData(0, 0, image.width, image.height).data.buffer);
+      return {
+        errors: file.querySelectorAll("parsererror").length,
+        texts: [...file.querySelectorAll("text")].map((text) => text.textContent),
+        ofKeyA: pixels.filter((pixel) => pixel === 0xff009fe6).length,
+      };
+    }, files);
+    expect(found.errors).toBe(0);
+    expect(found.texts).toContain(words);
+    expect(found.ofKeyA).toBeGreaterThan(500);
+  }
+});
+
+test("picture, step and figures print on one page, dark on white", async ({ page }) => {
+  await page.emulateMedia({ colorScheme: "dark" });
+  await open(page, "./#v1;scenario=celebrity-ad;step=2");
+  for (const landscape of [true, false]) {
+    const pdf = await page.pdf({ format: "A4", landscape });
+    expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);
+  }
+  await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
+
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await page.emulateMedia({ media: "print" });
+  const paper = page.locator(".paper");
+  for (const part of [id(page, "consumer-6"), id(paper, "step-title"), id(paper, "left-lag")]) await expect(part).toBeInViewport({ ratio: 0.99 });
+  await expect(id(page, "row-P0").locator("text.ink")).toHaveCSS("fill", "rgb(27, 31, 36)");
+  await expect(page.locator(".panel.right")).toBeHidden();
+  await page.emulateMedia({ media: null });
+});

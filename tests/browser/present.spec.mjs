@@ -1,0 +1,166 @@
+// The page on a projector, in an iframe, and in small windows.
+
+import { measure } from "./slides.mjs";
+import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, id, open, playUntil, test, visit } from "./support.mjs";
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+const PAIR = "./#v1;scenario=celebrity-ad;at=18.000;vs.key=none";
+
+async function present(page, address) {
+  await visit(page, address);
+  await page.keyboard.press("p");
+  await expect(id(page, "slide")).toBeVisible();
+}
+
+/** Presses a key, and waits out a note such as "8 seconds later". */
+async function press(page, key) {
+  await page.keyboard.press(key);
+  await playUntil(page, (expect) => expect(page.locator(".later")).toHaveCount(0));
+  await arrive(page);
+}
+
+/** All type has 1/40 of the height, and nothing is cut off. The picture follows a new size a moment later. */
+const expectReadable = (page, texts = 30) =>
+  expect(async () => {
+    const { count, least, cut } = await measure(page);
+    expect(count).toBeGreaterThan(texts);
+    expect(least).toBeGreaterThanOrEqual((await page.evaluate(() => innerHeight)) / 40);
+    expect(cut).toEqual([]);
+  }).toPass({ timeout: 30_000 });
+
+test("one key of a remote control leads through a lesson, and the answer waits for it", async ({ page }) => {
+  await present(page, "./#v1;scenario=broker-dies");
+  await press(page, "PageDown");
+  await expect(id(page, "slide-point")).toContainText("Producers write to the leader");
+  await press(page, "PageDown");
+  await expect(id(page, "question")).toContainText("When can producers write to P0 again?");
+  await expect(id(page, "slide")).not.toContainText("Nine seconds");
+  await expectReadable(page);
+  await expectAccessible(page);
+  await press(page, "PageDown");
+  await playUntil(page, (expect) => expect(id(page, "play")).toHaveAttribute("data-playing", "false"));
+  await expect(id(page, "caption")).toHaveText("Broker 1 now leads P0");
+  await expect(id(page, "figure")).toContainText(/No writes to P0 for[789]\.\d s/);
+  await expect(id(page, "verdict")).toHaveCount(0);
+  await press(page, "PageDown");
+  await expect(id(page, "verdict")).toContainText("After about 9 seconds");
+  await press(page, "PageUp");
+  await expect(id(page, "play")).toHaveAttribute("data-playing", "true");
+  for (let presses = 0; presses < 8 && !(await id(page, "slide-summary").count()); presses++) {
+    await expectReadable(page);
+    await press(page, "PageDown");
+  }
+  await expect(id(page, "slide-summary")).toContainText("Remember");
+  await expectReadable(page, 3);
+  await press(page, "PageDown");
+  await expect(page).toHaveURL(/what-acks-buys/);
+});
+
+test("pointing opens nothing, the pointer has a halo, and the view is remembered", async ({ page }) => {
+  await present(page, "./#v1;scenario=broker-dies;at=4.000");
+  const { x, y } = await id(page, "broker-B2").boundingBox();
+  await page.mouse.move(x + 40, y + 20, { steps: 4 });
+  await page.mouse.click(x + 40, y + 20);
+  await expect(page.locator(".stage-tip, .menu")).toBeHidden();
+  const halo = await page.locator(".halo").boundingBox();
+  expect(Math.hypot(halo.x + halo.width / 2 - x - 40, halo.y + halo.height / 2 - y - 20)).toBeLessThan(2);
+  await page.mouse.click(x + 40, y + 20, { button: "right" });
+  await page.getByRole("menuitem", { name: /^Crash/ }).first().click();
+  await expect(id(page, "caption")).toHaveText("Broker 2 crashed");
+  await page.reload();
+  await expect(id(page, "slide")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(id(page, "more")).toBeVisible();
+  await expect(page.locator(".halo")).toHaveCount(0);
+});
+
+test("type has 1/40 of the height in each room, and with two runs side by side", async ({ page }) => {
+  await present(page, PAIR);
+  await expectReadable(page);
+  for (const run of await page.locator(".slide-run").all()) await expect(run.locator(".consumer .of-lag")).toHaveCount(6);
+  await page.keyboard.press("n");
+  await expect(id(page, "figure")).toHaveText(["Lost0", "Lost0"]);
+  for (const [step, picture] of [
+    ["twelve-instead-of-six;step=3", '[data-testid^="cell-P11"] .letters'],
+    ["stop-the-world;step=3", ".gantt .owned"],
+    ["retry-topics;step=3", ".journey"],
+    ["queue-or-stream;step=2", ".q-work"],
+    ["queue-or-stream;step=4", ".q-share"],
+  ]) {
+    await visit(page, `./#v1;scenario=${step}`);
+    await expect(id(page, "slide-place")).toContainText(`${step.at(-1)} of`);
+    await arrive(page);
+    if (await id(page, "question").count()) await press(page, "PageDown");
+    await press(page, "PageDown");
+    await expect(id(page, "slide-point")).toBeVisible();
+    await expect(page.locator(picture).first()).toBeVisible();
+    await expectReadable(page);
+  }
+});
+
+test("records in flight have large letters, too", async ({ page }) => {
+  await present(page, "./#v1;scenario=broker-dies;at=4.000");
+  await expectReadable(page);
+  for (const key of ["ArrowDown", "ArrowDown", "ArrowDown", "Space"]) await page.keyboard.press(key);
+  await id(page, "flights").evaluate((canvas) => {
+    const pen = canvas.getContext("2d");
+    const scale = () => (pen.getTransform().a * canvas.getBoundingClientRect().width) / canvas.width;
+    globalThis.sizes = [];
+    pen.fillText = () => sizes.push(pen.font.match(/([\d.]+)px/)[1] * scale());
+  });
+  await playUntil(page, async (expect) => expect(await page.evaluate("sizes.length")).toBeGreaterThan(3));
+  expect(await page.evaluate("Math.min(...sizes)")).toBeCloseTo(18, 1);
+});
+
+test("the embed code makes an iframe of 800x450 that plays, steps and links to the whole run", async ({ page, context, site }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await visit(page, "./#v1;scenario=broker-dies;step=2");
+  await id(page, "more").click();
+  await page.getByRole("menuitem", { name: "embed code" }).click();
+  await expect(id(page, "toast")).toHaveText("Embed code copied.");
+  const body = await page.evaluate(() => navigator.clipboard.readText());
+  await page.route("**/talk.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto(`${site.origin}/talk.html`);
+  const frame = page.frames()[1];
+  await expect(id(frame, "question")).toBeVisible();
+  await arrive(frame);
+  expect(await frame.evaluate(() => [innerWidth, innerHeight])).toEqual([800, 450]);
+  await expectReadable(frame);
+  await id(frame, "answer-2").click();
+  await frames(frame, 3);
+  await id(frame, "play").click();
+  await expect(id(frame, "play")).toHaveAttribute("data-playing", "false");
+  await id(frame, "next").click();
+  await playUntil(frame, (expect) => expect(id(frame, "verdict")).toContainText("Right"));
+  const link = frame.getByRole("link", { name: "Open the whole run" });
+  await link.hover();
+  await visit(page, await link.getAttribute("href"));
+  await expect(id(page, "step-title")).toHaveText("Nine seconds without a leader");
+});
+
+test("small windows keep the picture readable and in view", async ({ page }) => {
+  const height = async () => (await id(page, "cell-P0-B1").first().boundingBox()).height;
+  await open(page, PAIR);
+  await expect(id(page, "side-left").locator(".consumer .of-lag")).toHaveCount(6);
+  const before = await height();
+  await id(page, "fold-figures").click();
+  await expect.poll(height).toBeGreaterThan(before);
+
+  // 1280x720 with a zoom of 150 %: more room does not take the lag away.
+  await page.setViewportSize({ width: 853, height: 480 });
+  await visit(page, "./#v1;scenario=celebrity-ad;step=2");
+  await expect(page.locator(".consumer .of-lag")).toHaveCount(6);
+  await id(page, "fold-reader").click();
+  await expect(id(page, "consumer-1")).toContainText("consumer 1");
+  await expect(page.locator(".consumer .of-lag")).toHaveCount(6);
+  await page.keyboard.press("g");
+  await expect(page.locator(".stage .thing:focus")).toHaveCount(1);
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await id(page, "lab").click();
+  await expectNothingSticksOut(page);
+  if (await page.locator(".right.rail").count()) await id(page, "fold-panel").click();
+  await id(page, "setting-consumers").click();
+  await expect(id(page, "cell-P5-B1").locator(".letters").first()).toBeInViewport();
+});
