@@ -64,8 +64,14 @@ impl Export {
     pub fn piece(&mut self) -> Option<String> {
         let line_us = self.line_us?;
         let mut text = String::new();
-        let action = self.plan.actions.get(self.done).filter(|action| action.at_us <= line_us);
-        let is_there = self.world.run_some(action.map_or(line_us, |action| action.at_us), AT_A_TIME);
+        let action = self
+            .plan
+            .actions
+            .get(self.done)
+            .filter(|action| action.at_us <= line_us);
+        let is_there = self
+            .world
+            .run_some(action.map_or(line_us, |action| action.at_us), AT_A_TIME);
         if let Some(action) = action.filter(|_| is_there) {
             self.world.command(&action.command);
             self.done += 1;
@@ -73,7 +79,11 @@ impl Export {
             if self.format == Format::Figures {
                 text = self.figures();
             }
-            let goal_us = if line_us < self.shown_us { self.shown_us } else { self.end_us };
+            let goal_us = if line_us < self.shown_us {
+                self.shown_us
+            } else {
+                self.end_us
+            };
             self.line_us = (line_us < goal_us).then(|| (line_us + 1).next_multiple_of(LINE_EVERY_US).min(goal_us));
         }
         if self.format == Format::Trace {
@@ -88,7 +98,9 @@ impl Export {
 
     /// The line of this moment. The first one has the header before it.
     fn figures(&self) -> String {
-        let measures: Vec<&Measure> = Measure::all().filter(|measure| !matches!(measure.of, Of::Partition | Of::Key)).collect();
+        let measures: Vec<&Measure> = Measure::all()
+            .filter(|measure| !matches!(measure.of, Of::Partition | Of::Key))
+            .collect();
         let line = Measure::csv_line(&measures, self.world.focus(&self.selection));
         match self.world.now() {
             0 => Measure::csv_head(&measures) + &line,

@@ -64,7 +64,9 @@ impl App {
         address::write(&desk, self.place())?;
         let fragment = gloo::utils::window().location().hash().unwrap_or_default();
         // Without its moment, a step opens with its question.
-        let parts = fragment.split(';').filter(|part| self.look.lab || !part.starts_with("at="));
+        let parts = fragment
+            .split(';')
+            .filter(|part| self.look.lab || !part.starts_with("at="));
         let fragment = parts.collect::<Vec<_>>().join(";");
         let title = desk.session().scenario().title.as_str();
         call(ctx, "export", "copyEmbedCode", vec![fragment.into(), title.into()]);

@@ -86,7 +86,10 @@ impl App {
 
     pub(super) fn stage(&self, ctx: &Context<Self>, side: Side) -> Html {
         let (shown, other) = (self.stage_of(side), self.stage_of(side.other()));
-        let beside = self.beside.as_ref().map(|_| Counts { computes: !self.slides.on, ..Counts::of(&other.view) });
+        let beside = self.beside.as_ref().map(|_| Counts {
+            computes: !self.slides.on,
+            ..Counts::of(&other.view)
+        });
         let summary = match side {
             Side::Left => "stage-summary",
             Side::Right => "stage-summary-right",

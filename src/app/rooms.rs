@@ -2,7 +2,7 @@
 
 use super::{App, Msg};
 use crate::session::intent::Intent;
-use crate::session::room::{Place, Room};
+use crate::session::room::{Place, Reading, Room};
 use crate::session::{On, RecordName, Side};
 use crate::stage::Target;
 use crate::ui::turns::Due;
@@ -31,6 +31,8 @@ impl App {
             Room::Score | Room::Keys => None,
             Room::Groups => {
                 let (reading, window) = self.look.chart;
+                // The lanes of the members are too high for a slide.
+                let reading = if self.slides.on { Reading::Partitions } else { reading };
                 let pointed = stage.pointed.stage.iter().filter_map(|target| match target {
                     Target::Consumer(number) => Some(*number),
                     _ => None,

@@ -12,6 +12,7 @@ use crate::slide::{number, view};
 use crate::stage::aside::Aside;
 use crate::ui::browser::{call_tool, storage};
 use crate::ui::button::button;
+use crate::ui::turns::Due;
 use crate::walk::lessons::next_after;
 use partitura_markup::html;
 use yew::platform::spawn_local;
@@ -34,7 +35,9 @@ impl Slides {
     /// As the address says, or as the person has left it.
     pub(super) fn at_start(ctx: &Context<App>) -> Self {
         let query = gloo::utils::window().location().search().unwrap_or_default();
-        let is_embedded = query.split(['?', '&']).any(|part| part.split('=').next() == Some("embed"));
+        let is_embedded = query
+            .split(['?', '&'])
+            .any(|part| part.split('=').next() == Some("embed"));
         let stored = storage().and_then(|storage| storage.get_item(STORED_AS).ok().flatten());
         let slides = Self {
             on: is_embedded || stored.as_deref() == Some("on"),
@@ -69,6 +72,7 @@ impl App {
             let _ = storage.set_item(STORED_AS, if self.slides.on { "on" } else { "off" });
         }
         self.slides.tell_tool(ctx);
+        self.refresh(Due::All);
     }
 
     /// A key of the remote control.

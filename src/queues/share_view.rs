@@ -59,10 +59,10 @@ fn record(cell_of: &ShareCell, start: u64) -> Html {
     let is_start = cell_of.offset == start;
     let (class, sign) = match cell_of.does {
         ShareDoes::Passed => ("passed", "✓".to_owned()),
-        ShareDoes::Available if is_start => ("available start", String::new()),
+        ShareDoes::Available if is_start => ("available at-start", String::new()),
         ShareDoes::Available => ("available", String::new()),
         ShareDoes::Acquired(member, _) => {
-            let class = if is_start { "acquired start" } else { "acquired" };
+            let class = if is_start { "acquired at-start" } else { "acquired" };
             (class, format!("s{member}"))
         }
         ShareDoes::Acknowledged => ("acknowledged", "✓".to_owned()),

@@ -73,7 +73,10 @@ pub fn foot(desk: &Desk, way_out: Html, on: &Callback<Msg>) -> Html {
     let scenario = desk.session().scenario();
     let key = |id: &'static str, label: &'static str, key: Key, icon: Icon| {
         let press = on.reform(move |_| Msg::Key(key));
-        button(format!("ghost square {id}"), id).label(label).on(press).icon(icon)
+        button(format!("ghost square {id}"), id)
+            .label(label)
+            .on(press)
+            .icon(icon)
     };
     let place = match desk.step().filter(|_| desk.is_lesson()) {
         Some(step) => {

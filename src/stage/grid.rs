@@ -115,25 +115,27 @@ impl Grid {
         let (width, room_height) = (room.0.max(LEAST.0), room.1.max(LEAST.1));
         let wide = width >= 640.0;
         let across = Across::new(width, wide, counts.brokers);
-        let roomy = across.column >= 108.0 && room_height >= 460.0;
+        let low = room_height < LOW;
+        let roomy = across.column >= 108.0 && room_height >= if counts.partitions == 1 { 240.0 } else { 460.0 };
         let captioned = wide && room_height >= 520.0;
         let columns_top = match (captioned, counts.controllers) {
             (true, _) => 40.0,
+            _ if low => 17.0,
             (false, 0) => 10.0,
             (false, _) => 30.0,
         };
         let header = match (roomy, counts.limited) {
             (true, false) => 68.0,
             (true, true) => 86.0,
+            (false, false) if low => 32.0,
             (false, false) => 42.0,
             (false, true) => 58.0,
         };
         let top = columns_top + header + 8.0;
 
         let end = across.columns + across.step() * counts.brokers as f64 - across.gap;
-        let strip_left = if wide { across.columns } else { across.heads.0 };
+        let strip_left = if wide && !low { across.columns } else { across.heads.0 };
         let strip_width = end - strip_left;
-        let low = room_height < LOW;
         let (below_columns, below_strip) = if low { (5.0, 3.0) } else { (BELOW_COLUMNS, BELOW_STRIP) };
         // In a low room, the rows come before the computation.
         let beside_rows = room_height - top - 18.0 - (LOW_LINE + 2.0) * counts.partitions as f64;
@@ -156,7 +158,8 @@ impl Grid {
         let (columns_top, top) = (columns_top + down, top + down);
         let captions = captioned.then_some((columns_top - 14.0, top - if roomy { 46.0 } else { 36.0 }));
         let quorum_left = if captioned { across.columns } else { across.heads.0 };
-        let quorum = (captioned || counts.controllers > 0).then_some(Point::new(quorum_left, columns_top - 14.0));
+        let quorum = Point::new(quorum_left, columns_top - if low { 5.0 } else { 14.0 });
+        let quorum = (captioned || low || counts.controllers > 0).then_some(quorum);
         let rows_bottom = top + pitch * rows.max(1) as f64;
         let strip_top = rows_bottom + 8.0 + below_columns;
         let columns = (0..counts.brokers)

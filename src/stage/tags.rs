@@ -74,7 +74,7 @@ impl Layout {
     /// The upper end of a thing's label: on its upper edge, or higher if its name is right below that edge. Without
     /// room above, the label is on the lower edge.
     fn top_of(&self, about: Rect) -> f64 {
-        let is_tight = about.h < 88.0 || self.grid.size.0 < 600.0;
+        let is_tight = about.h < 88.0 || self.grid.size.0 < 600.0 || self.grid.low;
         let above = about.y - if is_tight { HEIGHT - 3.0 } else { HEIGHT / 2.0 };
         if above < 0.0 {
             about.bottom() - HEIGHT / 2.0
