@@ -58,7 +58,7 @@ pub fn view(desk: &Desk, on_intent: &Callback<Intent>) -> Html {
                 </p>
             }
             // Wide windows have this button on the timeline.
-            if is_watched && !is_over {
+            if is_watched && !is_over || !desk.is_lesson() {
                 { button("quiet square phone-play", "caption-play").label(label).on(play).icon(icon) }
             } else if is_watched {
                 { button("quiet", "watch-again").on(play).html(html! { <>{ sign(Icon::Replay) }{ "Watch again" }</> }) }

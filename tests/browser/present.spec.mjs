@@ -70,9 +70,12 @@ test("pointing opens nothing, the pointer has a halo, and the view is remembered
   await expect(id(page, "caption")).toHaveText("Broker 2 crashed");
   await page.reload();
   await expect(id(page, "slide")).toBeVisible();
+  await arrive(page);
   await page.keyboard.press("Escape");
   await expect(id(page, "more")).toBeVisible();
   await expect(page.locator(".halo")).toHaveCount(0);
+  await arrive(page);
+  await expect(id(page, "clock")).toHaveText("00:04.000");
 });
 
 test("type has 1/40 of the height in each room, and with two runs side by side", async ({ page }) => {
@@ -82,7 +85,7 @@ test("type has 1/40 of the height in each room, and with two runs side by side",
   await page.keyboard.press("n");
   await expect(id(page, "figure")).toHaveText(["Lost0", "Lost0"]);
   for (const [step, picture] of [
-    ["twelve-instead-of-six;step=3", '[data-testid^="cell-P11"] .letters'],
+    ["twelve-instead-of-six;step=3", '[data-testid^="cell-P10"] .letters'],
     ["stop-the-world;step=3", ".gantt .owned"],
     ["retry-topics;step=3", ".journey"],
     ["queue-or-stream;step=2", ".q-work"],
@@ -162,5 +165,5 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
   await expectNothingSticksOut(page);
   if (await page.locator(".right.rail").count()) await id(page, "fold-panel").click();
   await id(page, "setting-consumers").click();
-  await expect(id(page, "cell-P5-B1").locator(".letters").first()).toBeInViewport();
+  await expect(id(page, "cell-P5-B3").locator(".letters").first()).toBeInViewport();
 });
