@@ -62,6 +62,7 @@ struct Drawn {
     runs: u64,
     flow: f32,
     flights: Vec<Flight>,
+    places: [Option<web_sys::Node>; 2],
 }
 
 impl Frames {
@@ -153,8 +154,10 @@ fn draw(refs: &Refs, desk: &Desk, drawn: &mut Drawn) {
         session.focus().flights(&mut drawn.flights);
         flights.draw(&drawn.flights, now as f64, drawn.flow);
     }
-    if drawn.now != Some(now) {
-        drawn.now = Some(now);
+    // Clock and playhead come and go with the lab and with slides, also while the run stands still.
+    let places = [&refs.clock.0, &refs.playhead].map(NodeRef::get);
+    if drawn.now != Some(now) || drawn.places != places {
+        (drawn.now, drawn.places) = (Some(now), places);
         let (moment, micros) = clock(now);
         for (place, text) in [(&refs.clock.0, &moment), (&refs.clock.1, &micros)] {
             if let Some(node) = place.get() {
