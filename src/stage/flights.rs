@@ -109,13 +109,8 @@ impl FlightCanvas {
         let (Some((layout, palette)), Some(pen)) = (self.scene.clone(), self.pen.clone()) else {
             return;
         };
-        let clear = || {
-            clear(
-                &pen.context,
-                layout.grid.size,
-                layout.scale * pen.inks.zoom.unwrap_or(1.0),
-            )
-        };
+        let zoom = layout.scale * pen.inks.zoom.unwrap_or(1.0);
+        let clear = || clear(&pen.context, layout.grid.size, zoom);
         let real_ms = now_ms();
         let moved = self.observe(flights, now_us, real_ms);
         if self.still {
