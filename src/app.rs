@@ -12,6 +12,7 @@ mod lesson;
 mod menus;
 mod outlets;
 mod page;
+mod practice;
 mod rooms;
 mod shown;
 mod slides;

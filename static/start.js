@@ -53,14 +53,14 @@ window.partitura = {
 
 // The start page can be read before the app is there. From then on the app says what is open (`src/app/lesson.rs`).
 function showPlace() {
-  root.dataset.place = location.hash.length > 1 ? "run" : "start";
+  root.dataset.place = location.hash.length > 1 && !isPractice() ? "run" : "start";
   markProgress();
 }
 
 /** What the app has kept in this browser (`src/walk/progress.rs`). */
-function kept(name) {
+function kept(name, storage = "localStorage") {
   try {
-    return localStorage.getItem(name) ?? "";
+    return window[storage].getItem(name) ?? "";
   } catch {
     return ""; // A browser that keeps nothing is no error.
   }
@@ -137,6 +137,29 @@ function showBuildFailure(failed) {
   document.body.append(text);
 }
 
+const isPractice = () => /^#(practice|cheat-sheet)(;|$)/.test(location.hash);
+/** Once the practice was open in this tab, it has to know each new address. */
+let followsPractice = Boolean(kept("partitura.proof", "sessionStorage"));
+
+/** The practice and the cheat sheet take the place of the start page. They work before the app is there. */
+async function showPractice() {
+  if (root.toggleAttribute("data-practice", isPractice())) followsPractice = true;
+  if (!followsPractice) return;
+  try {
+    await partitura.call("practice", "follow", []);
+  } catch (error) {
+    followsPractice = false;
+    if (!isPractice()) return;
+    root.removeAttribute("data-practice");
+    const trouble = document.querySelector("#start .loading-trouble");
+    trouble.querySelector("p").textContent = `The questions could not be opened. ${error.message}`;
+    trouble.querySelector("button").onclick = () => location.reload();
+    trouble.hidden = false;
+    trouble.querySelector("button").focus();
+    addEventListener("hashchange", () => (trouble.hidden = true), { once: true });
+  }
+}
+
 /** Of all marks, the legend explains those that are in the picture. */
 function openLegend() {
   const legend = document.getElementById("legend");
@@ -149,6 +172,8 @@ function openLegend() {
 }
 
 showPlace();
+showPractice();
+addEventListener("hashchange", showPractice);
 addEventListener("legend", openLegend);
 addEventListener("picture", () => document.querySelector('.stage-frame [tabindex="0"]')?.focus());
 // The backdrop belongs to the dialog itself; what is in it are its children.

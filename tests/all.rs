@@ -7,5 +7,6 @@ mod determinism;
 mod kafka_facts;
 mod links;
 mod measured;
+mod practice;
 mod rebalances;
 mod start_page;

@@ -22,9 +22,9 @@ pub(super) struct Opened {
     pub(super) place: Place,
 }
 
-/// Whether the address names no run, so that the start page is shown.
+/// Whether the address names no run, so that the start page or the practice is shown.
 pub(super) fn is_start() -> bool {
-    fragment().len() <= 1
+    fragment().len() <= 1 || super::practice::is_open()
 }
 
 /// The scenario that the address needs. Its file has to be loaded ([`load_lesson`]) before anything else here

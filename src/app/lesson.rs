@@ -1,6 +1,6 @@
 //! A lesson on the page, and the lab, in which everything can be changed.
 
-use super::{App, Msg, address};
+use super::{App, Msg, address, practice};
 use crate::lens::menus::Does;
 use crate::session::desk::Desk;
 use crate::session::guess::Given;
@@ -17,6 +17,9 @@ use yew::{Context, Html, create_portal};
 impl App {
     /// Shows a lesson only if it runs as written. Runs without steps, changed runs and single moments open the lab.
     pub(super) fn choose_mode(&mut self, is_moment: bool) {
+        if practice::is_proof() {
+            self.show_proof(is_moment);
+        }
         let desk = self.desk.borrow();
         let is_unchanged = !desk.is_comparing() && desk.session().plan().changes() == 0;
         let is_lesson = !is_moment && desk.step().is_some() && is_unchanged;
@@ -71,7 +74,7 @@ impl App {
         }
         let desk = self.desk.borrow();
         let scenario = desk.session().scenario();
-        if self.look.at_start || self.file.is_some() || scenario.steps.is_empty() {
+        if self.look.at_start || self.file.is_some() || scenario.steps.is_empty() || practice::is_proof() {
             return;
         }
         if desk.step_number() + 1 == scenario.steps.len() && !desk.is_asking() {
@@ -136,7 +139,7 @@ impl App {
     /// On the start page, the next clip follows after a pause.
     pub(super) fn at_rest(&mut self, ctx: &Context<Self>) {
         let prefers_stillness = media("(prefers-reduced-motion: reduce)").is_some_and(|query| query.matches());
-        if !self.look.at_start || prefers_stillness {
+        if !self.look.at_start || prefers_stillness || practice::is_open() {
             return;
         }
         let link = ctx.link().clone();

@@ -103,6 +103,9 @@ impl App {
                 }
             }
             Does::File => files::ask(&self.file_field),
+            Does::Visit(fragment) => {
+                let _ = gloo::utils::window().location().set_hash(fragment);
+            }
             Does::Where(key) => self.show_key(ctx, key),
         }
     }

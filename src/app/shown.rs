@@ -49,6 +49,7 @@ impl OnStage {
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
         // Before a question is answered, nothing gives the answer away.
         let step = desk.step().filter(|_| !desk.is_asking() && !desk.is_off_the_story());
+        let step = step.filter(|_| !super::practice::is_proof_at_a_moment());
         // What a step points at is in its own topic.
         let step = step.filter(|step| world.focus(&step.selection).topic().name == world.topic().name);
         let targets = step.map_or(&[][..], |step| &step.highlight);

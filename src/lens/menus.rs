@@ -51,6 +51,8 @@ pub enum Does {
     Outlet(super::outlets::Outlet),
     /// Shows a group beside the partitions.
     ShowGroup(String),
+    /// Goes to the page with that fragment.
+    Visit(&'static str),
     /// Opens the scenario with that id.
     Open(&'static str),
     /// Asks for a scenario file.
@@ -314,6 +316,11 @@ pub fn walkthroughs(open: Option<&str>) -> Menu {
             ..entry(question, "", Does::Open(id))
         })
         .collect();
+    entries.push(Entry {
+        heading: Some("On your own"),
+        ..entry("Practise for an interview", "", Does::Visit("#practice"))
+    });
+    entries.push(entry("Cheat sheet", "", Does::Visit("#cheat-sheet")));
     let note = "A scenario of your own. You can also drop it on the page.";
     entries.push(entry("Open a file…", note, Does::File));
     Menu {

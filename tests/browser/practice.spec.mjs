@@ -1,0 +1,139 @@
+// Interview practice and the cheat sheet. `tests/practice.rs` checks the run of every question.
+
+import { readFileSync } from "node:fs";
+import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, id, playUntil, test, visit } from "./support.mjs";
+
+const read = (name) => JSON.parse(readFileSync(new URL(`../../static/tools/${name}.json`, import.meta.url), "utf8"));
+const questions = read("questions").flatMap((subject) => read(`questions-${subject}`).questions);
+
+const link = (page, name) => page.getByRole("link", { name });
+const button = (page, name) => page.getByRole("button", { name });
+const title = (page) => page.getByRole("heading", { level: 1 });
+const asked = (page) => page.locator(".practice-card").getAttribute("data-question");
+
+/** Answers the open question, and returns its id. */
+async function answer(page, isKnown) {
+  const question = await asked(page);
+  await button(page, "Reveal the answer").click();
+  await button(page, isKnown ? "I knew it" : "I missed it").click();
+  return question;
+}
+
+test("a round has a timer, and a missed question comes back until it was known twice", async ({ page }) => {
+  await visit(page);
+  await link(page, "Practise for an interview").click();
+  await page.getByLabel("Level").selectOption("Senior");
+  await page.getByRole("combobox", { name: "Questions" }).selectOption("5");
+  await page.getByLabel("Time for each").selectOption("30 seconds");
+  await expectAccessible(page);
+  await button(page, "Start a round of 5 questions").click();
+
+  await expect(page.getByRole("timer")).toHaveText("0:30");
+  await frames(page, 20);
+  await expect(page.getByRole("timer")).toHaveText("0:28");
+  await page.evaluate("__pwClock.controller.fastForward(30000)");
+  await expect(page.getByText("Time is up")).toBeVisible();
+  await expect(page.getByText("You could say")).toBeHidden();
+
+  const missed = await asked(page);
+  await button(page, "Reveal the answer").click();
+  await link(page, "Show me").click();
+  await link(page, "Back to the question").click();
+  await expect(page.getByText("You took 0:32")).toBeVisible();
+  await button(page, "I missed it").click();
+  const later = [];
+  for (let turn = 0; turn < 5; turn++) later.push(await answer(page, true));
+  expect(later[3]).toBe(missed);
+  expect(questions.filter(({ id, level }) => later.includes(id) && level === "senior")).toHaveLength(5);
+  await expect(title(page)).toHaveText("You knew 4 of 5 questions");
+
+  await page.reload();
+  await expect(button(page, "Repeat the 1 you missed")).toBeVisible();
+  await button(page, "Next round").click();
+  const next = [];
+  for (let turn = 0; turn < 5; turn++) next.push(await answer(page, true));
+  expect(next.filter((question) => later.includes(question))).toEqual([missed]);
+  await expect(button(page, "you missed")).toBeHidden();
+
+  await link(page, "Choose other questions").click();
+  await button(page, "Forget my answers").click();
+  await expect(page.locator("[data-status=known]")).toHaveCount(0);
+  await button(page, "Undo").click();
+  await expect(page.locator("[data-status=known]")).toHaveCount(9);
+});
+
+test("Show me plays the run without another guess, and leads back to the answer, all by keyboard", async ({ page }) => {
+  await visit(page, "./#practice;question=stored-twice");
+  await page.getByRole("textbox").pressSequentially("<b>2 sends</b>");
+  await page.keyboard.press("Control+Enter");
+  await expect(page.getByText("its answer gets lost")).toBeVisible();
+  await expectAccessible(page);
+  await page.keyboard.press("s");
+  await expect(id(page, "step-title")).toHaveText("Five payments are stored twice");
+  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("Five."));
+  await expect(page.locator(".page")).toBeInViewport({ ratio: 0.99 });
+
+  await page.reload();
+  await link(page, "Back to the question").press("Enter");
+  await expect(page.locator(".practice-notes p")).toHaveText("<b>2 sends</b>");
+  await page.keyboard.press("2");
+  await expect(page).toHaveURL(/question=idempotence$/);
+
+  // Opened as a lesson, another step still asks.
+  await visit(page, "./#v1;scenario=said-twice;step=3");
+  await expect(id(page, "question")).toBeVisible();
+  await expect(page.locator(".proof")).toHaveCount(0);
+  await id(page, "walkthroughs").click();
+  await page.getByRole("menuitem", { name: "Cheat sheet" }).click();
+  await expect(title(page)).toHaveText("Kafka cheat sheet");
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 844 }, colorScheme: "dark" });
+
+  test("each line of the cheat sheet has a link, and the sheet prints in black", async ({ page }) => {
+    await visit(page);
+    await link(page, "Cheat sheet").click();
+    const lines = page.locator(".cheat-subjects a");
+    await expect(lines).toHaveCount(questions.length);
+    expect(await lines.evaluateAll((all) => all.map(({ hash }) => hash))).toEqual(questions.map(({ id }) => `#cheat-sheet;show=${id}`));
+    await expectNothingSticksOut(page);
+    await expectAccessible(page);
+
+    const line = link(page, "A leader that is cut off");
+    await line.click();
+    await expect(id(page, "pair")).toBeVisible();
+    await arrive(page);
+    await expect(page.getByRole("row", { name: /^lost/ })).toContainText("517");
+    await expect(id(page, "left-skew")).toBeHidden();
+    await button(page, "All figures").click();
+    await expect(id(page, "left-skew")).toBeVisible();
+    await expectNothingSticksOut(page);
+    await page.goBack();
+    await expect(line).toBeFocused();
+    await expect(line).toBeInViewport();
+
+    await page.getByLabel("Subject").selectOption("When brokers fail");
+    await page.emulateMedia({ media: "print" });
+    await expect(lines).toHaveCount(read("questions-failures").questions.length);
+    await expect(line).toHaveCSS("color", "rgb(0, 0, 0)");
+    await expect(line.getByText("split-brain")).toBeVisible();
+    await expect(button(page, "Print")).toBeHidden();
+    await page.emulateMedia({ media: null });
+    expect((await page.pdf()).includes("#cheat-sheet;show=split-brain"), "a PDF keeps the links").toBe(true);
+  });
+});
+
+test("a missing file, an unknown question and damaged answers do not stop the practice", async ({ page, complaints }) => {
+  complaints.allow(/Failed to load resource/);
+  await page.route(/questions-keys/, (route) => route.abort());
+  await visit(page, "./#practice;question=nothing");
+  await expect(page.getByRole("alert")).toContainText("The questions could not be opened");
+  await page.unroute(/questions-keys/);
+  const damaged = { options: { level: "chief" }, owed: { acks: 2, gone: 1 }, round: { waiting: 7 }, card: null };
+  await page.evaluate((text) => localStorage.setItem("partitura.practice", text), JSON.stringify(damaged));
+  await button(page, "Try again").click();
+  await expect(page.getByRole("alert")).toContainText("There is no question “nothing”");
+  await button(page, "Repeat the 1 you missed").click();
+  expect(await asked(page)).toBe("acks");
+});
