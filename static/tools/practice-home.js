@@ -19,7 +19,7 @@ export function view(context) {
   return h(
     "main",
     heading("Practise for a Kafka interview"),
-    h("p.practice-lead", "Answer random questions aloud. Compare with a model answer. Then watch a run that proves it."),
+    h("p.practice-lead", "Answer aloud, compare with a model answer, and watch the run that proves it."),
     choices(context),
     h("h2", `All ${questions.size} questions`),
     subjects.map((subject) => subjectPart(context, subject)),
