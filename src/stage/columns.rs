@@ -121,14 +121,19 @@ impl BrokerHead {
         let silent_tone = if broker.unfenced { Tone::Warn } else { Tone::Bad };
         let line = |tone: Tone, text: String| Label::new(left, y + 41.0, 11.0, tone, text);
         let second = match (self.standing.word(), &broker.rack) {
-            (Some(word), _) => line(tone, self.said(word, broker)).strong(),
+            (Some(word), _) => line(tone, self.said(word, broker))
+                .strong()
+                .or(line(tone, word.to_owned()).strong(), right - left),
             (None, Some(rack)) if rack.starts_with("rack") => line(Tone::Soft, rack.clone()),
             (None, Some(rack)) => line(Tone::Soft, format!("rack {rack}")),
             (None, None) => line(Tone::Soft, format!("leads {}", broker.leads)),
         };
-        let below = |tone: Tone, text: String| Label::new(left, y + 58.0, 11.0, tone, text).fit(right - left);
+        let below = |tone: Tone, text: String| Label::new(left, y + 58.0, 11.0, tone, text);
         match silent {
-            Some((long, _)) if self.badges.is_empty() => self.labels.push(below(silent_tone, long)),
+            Some((long, short)) if self.badges.is_empty() => {
+                let short = below(silent_tone, format!("silent {short}"));
+                self.labels.push(below(silent_tone, long).or(short, right - left));
+            }
             Some((_, short)) => {
                 let beside = Label::new(right, y + 41.0, 10.5, silent_tone, short);
                 let beside = beside.mono().end().of(Aside::Heartbeats);
@@ -138,7 +143,7 @@ impl BrokerHead {
             }
             None if self.standing.is_gone() && self.badges.is_empty() => {
                 let known = if broker.unfenced { "not noticed yet" } else { "fenced" };
-                self.labels.push(below(Tone::Soft, known.to_owned()));
+                self.labels.push(below(Tone::Soft, known.to_owned()).fit(right - left));
             }
             None => {}
         }
@@ -318,8 +323,9 @@ impl Quorum {
             let short = long.clone().text(LOST_SHORT);
             long.or(short, free - from)
         });
+        let behind = (grid.low && !seats.is_empty() && lost.is_none()).then(|| name.clone().start().at(from, y));
         Self {
-            label: labelled.then_some(name),
+            label: labelled.then_some(name).or(behind),
             seats,
             lost,
         }

@@ -51,6 +51,11 @@ impl ConsumerBox {
             let ink = if gone { Tone::Soft } else { Tone::Ink };
             let long = Label::new(left, rect.y + y, size, ink, format!("consumer {number}")).strong();
             // In a narrow column, all consumers have their short names.
+            let long = if long.width() <= room {
+                long
+            } else {
+                long.size(size.min(11.0))
+            };
             let is_long = rect.w >= 90.0 && long.width() <= room;
             if is_long { long } else { long.text(format!("c{number}")) }
         };
@@ -146,7 +151,8 @@ impl ConsumerBox {
                 beside(&mut labels, when, right);
                 // The partitions are beside the name, if nothing else is.
                 let what = soft(14.0, &partitions).at(right, rect.y + 14.0).end();
-                let has_room = labels.len() == 2 && labels[0].width() + 6.0 + what.width() <= room;
+                let is_free = labels.get(2).is_none_or(|drain| drain.at.y > what.at.y);
+                let has_room = is_free && labels[0].width() + 6.0 + what.width() <= room;
                 labels.extend(Some(what).filter(|_| has_lag && has_room));
             }
             h if h >= 13.0 => {

@@ -101,7 +101,7 @@ impl GroupHead {
         let rect = Rect::new(grid.group.x, top, grid.group.w, grid.header);
         let group = &view.group;
         let (first, second) = if grid.roomy { (24.0, 42.0) } else { (18.0, 33.0) };
-        let name = if grid.group.w >= 100.0 {
+        let name = if grid.group.w >= 100.0 && (!grid.low || group.id.len() <= 10) {
             format!("group {}", group.id)
         } else {
             group.id.clone()

@@ -165,7 +165,7 @@ impl RowHead {
         self.chips = chips(view, palette, Point::new(x + 8.0, rect.y + 70.0), 8.0, w);
         let below = |tone: Tone, text: String| {
             let label = Label::new(x, rect.y + (rect.h - 3.0).min(93.0), 11.0, tone, text);
-            label.strong().fit(w + 8.0)
+            label.clone().strong().or(label.size(10.0), w + 8.0)
         };
         let unavailable = view.unavailable_since_us.map(|since| seen.now_us.saturating_sub(since));
         if let Some(us) = unavailable.filter(|us| *us >= 100_000 && rect.h >= 90.0 && !taken) {
