@@ -167,3 +167,12 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
   await id(page, "setting-consumers").click();
   await expect(id(page, "cell-P5-B3").locator(".letters").first()).toBeInViewport();
 });
+
+test("the speed, the clock and the buttons of the header do not run into each other", async ({ page }) => {
+  await open(page, "./#v1;scenario=twelve-instead-of-six");
+  for (const width of [1130, 1280, 1440, 1510, 1720]) {
+    await page.setViewportSize({ width, height: 720 });
+    const [speed, clock, compare, more] = await Promise.all(["speed", "clock", "compare", "more"].map((name) => id(page, name).boundingBox()));
+    for (const [box, limit] of [[speed, clock.x], [clock, compare.x], [more, width]]) expect(box.x + box.width, `at ${width}`).toBeLessThan(limit);
+  }
+});
