@@ -33,7 +33,12 @@ impl App {
         match of {
             MenuOf::Thing(target) => {
                 let side = self.look.side;
-                menu_of(target, &self.stage_of(side).view, self.looked(&desk).focus())
+                let mut menu = menu_of(target, &self.stage_of(side).view, self.looked(&desk).focus())?;
+                // A slide has no panel that could show these.
+                let needs_panel = |does: &Does| matches!(does, Does::Events(_) | Does::WhyLeader(_) | Does::Where(_));
+                menu.entries
+                    .retain(|entry| !self.slides.on || !needs_panel(&entry.does));
+                Some(menu)
             }
             MenuOf::Outlets => Some(outlets::menu(self.look.room.is_of_the_run())),
             MenuOf::More(sub) => more(sub, &self.stage_of(self.look.side).view),
