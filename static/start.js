@@ -2,13 +2,15 @@
 // because the page's policy refuses inline scripts.
 
 const root = document.documentElement;
-const address = (id) => document.getElementById(id).href;
+/** The address of the site's file `./NAME`. The single file has them all in memory (`static/tools/single-file.js`). */
+const inSite = (name) => window.packedFiles?.get(name) ?? new URL(name, location.href).href;
+const address = (id) => inSite(document.getElementById(id).getAttribute("href"));
 
 /** The address of `tools/NAME` or `scenarios/NAME`. The page knows the hash in the folder's name. Trunk adds none. */
 function locate(path) {
   const [folder, name] = path.split("/");
   const hashed = document.querySelector(`meta[name="${folder}"]`)?.content ?? `./${folder}/`;
-  return new URL(hashed + name, location.href).href;
+  return inSite(hashed + name);
 }
 
 const loads = new Map();
@@ -43,6 +45,8 @@ function addStyle(href) {
 window.partitura = {
   /** The text of `tools/NAME` or `scenarios/NAME`. */
   file: async (path) => (await arrived([fetch(locate(path))]))[0].text(),
+  /** Any file of the site as a Blob, by its name with the hash. */
+  blob: async (name) => (await arrived([fetch(inSite(`./${name}`))]))[0].blob(),
   /** The module `static/tools/NAME.js`. A browser remembers a failed import, so another try needs another address. */
   tool: (name) => once(`tools/${name}.js`, (href) => import(failures ? `${href}#${failures}` : href)),
   /** Adds `static/tools/NAME.css` to the page. */
@@ -112,10 +116,26 @@ function explain(error) {
 // A server for development names itself in a header, with the news that the last change does not build. Trunk's is the same
 // for as long as it serves (Trunk.toml).
 const DEVELOPMENT = /(site|trunk)-serve/;
+const inDevelopment = performance.getEntriesByType("navigation")[0]?.serverTiming?.some(({ name }) => DEVELOPMENT.test(name));
+
+/** Keeps the site for visits without a network. After a failure it tries again, less and less often. */
+async function keepOffline() {
+  const release = document.querySelector("meta[name=release]")?.content;
+  if (!release || inDevelopment || window.packedFiles || !("serviceWorker" in navigator)) return;
+  for (let waitMs = 5000; ; waitMs = Math.min(2 * waitMs, 300_000)) {
+    try {
+      return await partitura.call("offline", "keep", [release]);
+    } catch {
+      await new Promise((again) => {
+        window.ononline = again;
+        setTimeout(again, waitMs);
+      });
+    }
+  }
+}
 
 async function reloadOnChange() {
-  const [visit] = performance.getEntriesByType("navigation");
-  if (!visit?.serverTiming?.some(({ name }) => DEVELOPMENT.test(name))) return;
+  if (!inDevelopment) return;
   const ask = async () => {
     const response = await fetch(location.pathname, { cache: "no-store" });
     showBuildFailure(response.headers.get("Server-Timing")?.includes("failed"));
@@ -184,4 +204,4 @@ addEventListener("lesson-missing", () => explain(new Error("The lesson did not a
 addEventListener("hashchange", () => (document.getElementById("loading") ? showPlace() : markProgress()));
 document.getElementById("open-file")?.addEventListener("click", () => document.querySelector("input[data-testid=file]")?.click());
 reloadOnChange();
-start().catch(explain);
+start().then(keepOffline, explain);

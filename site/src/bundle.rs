@@ -1,8 +1,8 @@
-//! Writes the static site: the page, its styles and scripts, the wasm and its JavaScript. Each file has a hash in its
-//! name.
+//! Writes the static site: the page, its styles and scripts, the wasm and its JavaScript. Each file but the page and
+//! the service worker has a hash in its name.
 
 use crate::page::{self, App};
-use crate::{Outcome, script, shrink, style};
+use crate::{Outcome, release, script, shrink, style};
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 use std::path::Path;
@@ -32,7 +32,7 @@ pub(crate) fn bundle(page: &str, wasm: &Path, dist: &Path, aim: Aim) -> Outcome 
         glue: add(&format!("{APP}.js"), glue, &mut files),
         wasm: add(&format!("{APP}.wasm"), wasm, &mut files),
     };
-    let assembled = page::assemble(&source, &app, |paths| {
+    let mut assembled = page::assemble(&source, &app, |paths| {
         let mut all = Vec::new();
         for path in paths {
             if Path::new(path).is_dir() {
@@ -51,6 +51,11 @@ pub(crate) fn bundle(page: &str, wasm: &Path, dist: &Path, aim: Aim) -> Outcome 
             .unwrap_or_default();
         Ok(add(&name.to_string_lossy(), all, &mut files))
     })?;
+    if page == PAGE {
+        let path = release::WORKER_SOURCE;
+        let worker = fs::read_to_string(path).map_err(|e| format!("{path} cannot be read: {e}."))?;
+        assembled = release::add(&assembled, &worker, &mut files);
+    }
 
     let cannot = |e| format!("{} cannot be written: {e}.", dist.display());
     if dist.exists() {
@@ -66,7 +71,7 @@ pub(crate) fn bundle(page: &str, wasm: &Path, dist: &Path, aim: Aim) -> Outcome 
 }
 
 /// The files of the site: their names and contents.
-type Files = Vec<(String, Vec<u8>)>;
+pub(crate) type Files = Vec<(String, Vec<u8>)>;
 
 /// Adds a file, and returns its name with the hash.
 fn add(name: &str, bytes: Vec<u8>, files: &mut Files) -> String {
@@ -120,7 +125,7 @@ fn bind(wasm: &Path, aim: Aim) -> Outcome<(Vec<u8>, Vec<u8>)> {
 
 /// Adds a hash to a name: `start.js` becomes `start-3f0c5e9b2a7d4c11.js`. A changed file gets another name, so caches
 /// can keep each file forever.
-fn hashed_name(name: &str, content: &impl Hash) -> String {
+pub(crate) fn hashed_name(name: &str, content: &impl Hash) -> String {
     let mut hasher = DefaultHasher::new();
     content.hash(&mut hasher);
     let hash = hasher.finish();

@@ -4,6 +4,7 @@
 
 mod bundle;
 mod page;
+mod release;
 mod script;
 mod serve;
 mod shrink;

@@ -41,7 +41,6 @@ extern "C" {
 /// Loads the module `static/tools/{name}.js` if necessary, calls a function that it exports, and awaits the result.
 ///
 /// `Err` has a sentence for the visitor: the module did not arrive, or the message of the error that it threw.
-#[allow(dead_code)]
 pub async fn call_tool(name: &str, function: &str, arguments: &[JsValue]) -> Result<JsValue, String> {
     let called = call(name, function, &arguments.iter().collect());
     JsFuture::from(called).await.map_err(|thrown| {

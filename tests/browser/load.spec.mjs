@@ -154,7 +154,7 @@ test("each file of the build has a hash in its name, so that a cache cannot retu
   const files = (await readdir(dist, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
   const addresses = files.map((file) => relative(dist, join(file.parentPath, file.name)));
   const plain = addresses.filter((address) => !/-[0-9a-f]{8,}[._/]/.test(address));
-  expect(plain).toEqual(["index.html"]);
+  expect(plain.filter((address) => address !== "partitura.html").sort()).toEqual(["index.html", "service-worker.js"]);
 });
 
 test("the server for these tests serves only the build", async ({ request, site }) => {

@@ -18,9 +18,13 @@ const types = {
   ".wasm": "application/wasm",
 };
 
-/** Serves `root` under the path `base`. Returns the address, and a function that stops the server. */
-export async function serve({ root = dist, base = "/some/where/", port = 0 } = {}) {
+/**
+ * Serves `root` under the path `base`. Returns the address, and a function that stops the server.
+ * `intercept(request, response)` returns whether it has taken a request over.
+ */
+export async function serve({ root = dist, base = "/some/where/", port = 0, intercept } = {}) {
   const server = createServer(async (request, response) => {
+    if (intercept?.(request, response)) return;
     const file = await fileFor(request.url, root, base);
     if (!file) {
       response.writeHead(404, { "Content-Type": "text/plain" }).end("Not found\n");

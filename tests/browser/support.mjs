@@ -33,15 +33,22 @@ export const test = base.extend({
   complaints: async ({}, use) => use(new Complaints()),
 
   context: async ({ context, site, complaints }, use) => {
-    await context.addInitScript(prepare);
-    await context.clock.install({ time: 0 });
-    await context.clock.pauseAt(1);
+    // A service worker would hide requests from the tests, and stay for the next one. offline.spec.mjs has one.
+    await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
+    await stopTime(context);
     // Only now: while Playwright takes the last test's clock out of the tab, it can raise an error there.
     complaints.listen(context, site.origin);
     await use(context);
     expect(complaints.list, "complaints of the page").toEqual([]);
   },
 });
+
+/** Stops the clock and the animations in all pages of a browser context. */
+export async function stopTime(context) {
+  await context.addInitScript(prepare);
+  await context.clock.install({ time: 0 });
+  await context.clock.pauseAt(1);
+}
 
 /** Prepares a page for tests before its own scripts run. */
 function prepare() {

@@ -18,6 +18,23 @@ pub(crate) fn build() -> Outcome<bool> {
     Ok(parts.close())
 }
 
+/// Does the same as [`build`], and packs the site into one HTML file.
+pub(crate) fn with_single_file() -> Outcome<bool> {
+    let mut parts = Parts::default();
+    if run_parts(&mut parts) {
+        parts.run("single file", || {
+            let mut pack = Command::new("node");
+            pack.args(["site/single-file.mjs", DIST, "dist/partitura.html"]);
+            run(
+                &mut pack,
+                "There is no single file: see above. It needs Node.js 20 or later.",
+            )?;
+            Ok(Tally::one(true))
+        });
+    }
+    Ok(parts.close())
+}
+
 /// Runs the build and its checks. Returns whether there is a build to test.
 pub(crate) fn run_parts(parts: &mut Parts) -> bool {
     let built = parts.run("production build", production_build);

@@ -6,6 +6,9 @@ use crate::tally::Tally;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+/// The service worker. Its name has no hash, because browsers look for a new release at this address.
+pub(crate) const WORKER: &str = "service-worker.js";
+
 /// Checks all files in `dist`, and prints the problems.
 pub(crate) fn check(dist: &Path) -> Outcome<Tally> {
     let files = files_in(dist)?;
@@ -13,7 +16,7 @@ pub(crate) fn check(dist: &Path) -> Outcome<Tally> {
     for file in &files {
         let name = file.display().to_string();
         let is_page = name == "index.html";
-        if !is_page && !has_hash(&name) {
+        if !is_page && name != WORKER && !has_hash(&name) {
             wrong.push(format!(
                 "{name} has no hash in its name: let trunk copy it (data-trunk), or it stays in caches"
             ));

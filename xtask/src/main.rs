@@ -28,7 +28,9 @@ The commands of this project. Each installs what it needs, and says what it does
 
 cargo xtask serve [--port N] [--release] [--open]
                      build the app, serve it, and reload the page on every change
-cargo xtask build    the production build, in dist/: checked, and weighed
+cargo xtask build [--single-file]
+                     the production build, in dist/: checked, and weighed;
+                     --single-file adds dist/partitura.html, which opens without a server
 cargo xtask test     all tests: native ones, and the whole page in Chromium
 cargo xtask bench    all benchmarks: native, and wasm in Chromium
 cargo xtask ci       format and lints, then all tests
@@ -60,6 +62,7 @@ fn main() -> ExitCode {
         }
         ["serve", options @ ..] => serve::serve(options).map(|()| true),
         ["build"] => build::build(),
+        ["build", "--single-file"] => build::with_single_file(),
         ["test"] => test::test(),
         ["bench"] => bench::bench().map(|()| true),
         ["ci"] => ci::ci(),

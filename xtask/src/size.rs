@@ -1,7 +1,7 @@
 //! The size of the download: the wasm, the scripts and the styles, compressed as by a host.
 
 use crate::Outcome;
-use crate::dist::files_in;
+use crate::dist::{WORKER, files_in};
 use crate::run::read;
 use crate::tally::Tally;
 use std::fs;
@@ -11,7 +11,7 @@ use std::process::Command;
 /// The largest size of the app, in bytes of brotli. Lessons do not count, because each of them is loaded only when it
 /// is opened.
 const LIMIT: u64 = 832_000;
-/// The largest size of all files of `static/tools`, in bytes of brotli. The app starts without them.
+/// The largest size of `static/tools` and the service worker, in bytes of brotli. The app starts without them.
 const ON_DEMAND_LIMIT: u64 = 100_000;
 const COUNTED: &[&str] = &[".wasm", ".js", ".css"];
 /// Compresses with Node.js, whose brotli has the best quality by default. A Rust library would have to be compiled
@@ -44,7 +44,7 @@ fn is_first(name: &str) -> bool {
 }
 
 fn is_on_demand(name: &str) -> bool {
-    name.starts_with("tools-")
+    name.starts_with("tools-") || name == WORKER
 }
 
 fn weigh_files(dist: &Path, counts: fn(&str) -> bool, total: &str) -> Outcome<u64> {
