@@ -2,6 +2,7 @@
 
 mod address;
 mod asked;
+mod author;
 mod beside;
 mod files;
 mod frames;
@@ -11,9 +12,11 @@ mod keys_room;
 mod lesson;
 mod menus;
 mod outlets;
+mod own;
 mod page;
 mod practice;
 mod rooms;
+mod shelf;
 mod shown;
 mod slides;
 mod update;
@@ -25,6 +28,7 @@ use crate::lens::settings::Values;
 use crate::lens::why_view::Asked;
 use crate::msg::{Msg, Pane};
 use crate::session::desk::Desk;
+use crate::session::link::Origin;
 use crate::session::room::{Reading, Room, Window};
 use crate::session::{RecordName, Side};
 use crate::stage::Target;
@@ -99,8 +103,10 @@ struct App {
     menu: Option<OpenMenu>,
     /// The step whose text is shown, and whether it asks.
     text_shown: Option<(usize, bool)>,
-    /// The file that the run is from.
-    file: Option<String>,
+    /// The file or the task that the run starts from.
+    origin: Option<Rc<Origin>>,
+    /// The editor for lessons, while it is open.
+    editor: Option<web_sys::Node>,
     /// The first ledger, and the trial that is compared with it.
     kept: Option<(Rc<Kept>, Trial)>,
     /// Writes the address bar.
@@ -202,7 +208,6 @@ impl Component for App {
             },
             look: Look {
                 theme: Theme::stored(),
-                reader_folded: desk.borrow().step().is_none(),
                 // Two panels have no room beside the stage.
                 panel_folded: is_narrower(1100.0),
                 room: place.room,
@@ -220,7 +225,8 @@ impl Component for App {
             problems: opened.problems,
             menu: None,
             text_shown: None,
-            file: None,
+            origin: place.origin.clone(),
+            editor: None,
             kept: None,
             written: None,
             touched: false,
@@ -230,6 +236,8 @@ impl Component for App {
             refs,
         };
         outlets::watch_printing(ctx);
+        own::resume_editor(ctx);
+        app.dock(None);
         app.make_room();
         app.follow_step();
         app.let_step_lead();

@@ -3,7 +3,7 @@
 //! State, actions and views are separate: [`session`] is independent of pixels, the pure files of the other rooms turn it into
 //! rows and places, and only the files that are compiled for wasm touch the page.
 
-// Only `main` and the tests use this library, so `pub` means: for the other modules.
+// Only `main`, the command line and the tests use this library, so `pub` means: for the other modules.
 #![allow(unreachable_pub)]
 // Natively, many parts have no caller, because the views that use them are missing.
 #![cfg_attr(not(target_arch = "wasm32"), allow(dead_code, unused_imports))]
@@ -34,7 +34,7 @@ mod msg;
 #[cfg(target_arch = "wasm32")]
 pub use app::mount;
 
-// For the tests.
+// For the command line and the tests.
 pub use groups::described::Printed;
 pub use session::Session;
 pub use session::link::Link;

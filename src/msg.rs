@@ -3,7 +3,9 @@
 use crate::lens::events_view::Listed;
 use crate::lens::ledger::Trial;
 use crate::lens::menus::{Does, Sub};
+use crate::session::desk::Desk;
 use crate::session::intent::Intent;
+use crate::session::link::Origin;
 use crate::session::room::{Reading, Room, Window};
 use crate::session::{RecordName, Side};
 use crate::stage::Target;
@@ -12,6 +14,7 @@ use crate::ui::turns::Due;
 use partitura_engine::base::{EventId, KeyId};
 use partitura_engine::trace::{Event, LedgerColumn};
 use partitura_keys::KeyEncoding;
+use std::rc::Rc;
 
 pub enum Msg {
     /// A part of the page is due to be drawn again.
@@ -21,8 +24,7 @@ pub enum Msg {
     OnStage(Intent),
     Key(Key),
     Share,
-    /// Whether a link was copied.
-    Shared(bool),
+    Own(Own),
     Copy(String),
     /// Whether a text was copied.
     Copied(bool),
@@ -86,6 +88,18 @@ pub enum Msg {
     Lab(bool),
     /// The picture on the start page is due to continue.
     LiveOn,
+}
+
+/// What happens to lessons of one's own.
+pub enum Own {
+    /// Removes a file from the list.
+    Remove(String),
+    /// Plays a draft of the editor.
+    Play(Box<Desk>, Rc<Origin>),
+    /// Shows the editor, or closes it.
+    Dock(Option<web_sys::Node>),
+    /// Why the editor or the Share dialog did not open.
+    Failed(String),
 }
 
 /// What a narrow window shows of two runs.

@@ -1,23 +1,27 @@
 //! `partitura run`: plays a scenario and prints a summary.
 
 mod outcome;
+mod played;
+mod questions;
 mod summary;
 mod text;
 
 use crate::end::Failure;
-use crate::input::read_scenario;
+use partitura::Link;
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::{
-    Scenario, ScopedSetting, apply_all, check_command, check_nodes, parse_action_for, parse_duration, problems,
-    validate,
+    Scenario, ScopedSetting, apply_all, check_command, check_nodes, format_seconds, parse_action_for, parse_duration,
+    problems, validate,
 };
 use partitura_engine::trace::event_json;
-use partitura_engine::world::{Command, World};
+use partitura_engine::world::Command;
+use played::{Playing, Run};
 use std::fs::File;
 use std::io::{self, BufWriter, Write as _};
 use std::path::{Path, PathBuf};
+use summary::Summary;
 
-/// Play a scenario, and say what came of it
+/// Play a scenario or a link, and say what came of it
 ///
 /// The last lines say which records were lost, stored twice, refused, never read or processed again, how long a partition
 /// could not be written, which records are dead letters, and which requests of administrators were refused.
@@ -27,13 +31,13 @@ use std::path::{Path, PathBuf};
                         docs/run.md explains each line, and each field of --json."
 )]
 pub(crate) struct Args {
-    /// The scenario's file
-    #[arg(value_name = "FILE")]
+    /// The scenario's file, or a link of the page in 'quotes'
+    #[arg(value_name = "FILE|LINK")]
     file: PathBuf,
     /// All chance in the run comes from this number, instead of the file's
     #[arg(long, value_name = "N", value_parser = seed, allow_negative_numbers = true)]
     seed: Option<u64>,
-    /// How long the run is, in virtual time: 60s, 1500ms, 2m; the file's length, if not given
+    /// How long the run is, in virtual time: 60s, 1500ms, 2m; the link's moment or the file's length, if not given
     #[arg(long, value_name = "TIME", value_parser = parse_until)]
     until: Option<Micros>,
     /// Change a setting, by its name in the file: acks=1, or payments/acks=1 for one topic or group; can be given more than once
@@ -45,6 +49,9 @@ pub(crate) struct Args {
     /// Write every event of the run to this file, one JSON object a line
     #[arg(long, value_name = "OUT")]
     trace: Option<PathBuf>,
+    /// Add the right answers to the questions of the lesson; a link always has them
+    #[arg(long)]
+    answers: bool,
     /// Write the summary as one JSON object
     #[arg(long)]
     json: bool,
@@ -62,19 +69,14 @@ fn parse_until(text: &str) -> Result<Micros, String> {
 }
 
 pub(crate) fn run(args: &Args) -> Result<(), Failure> {
-    let mut scenario = read_scenario(&args.file)?;
-    if let Some(seed) = args.seed {
-        scenario.setup.seed = seed;
+    let (mut runs, link) = played::read(&args.file)?;
+    let mut summary = play(&mut runs[0], link.as_ref(), args, args.trace.as_deref())?;
+    if let Some(right) = runs.get_mut(1) {
+        summary.right = Some(Box::new(play(right, link.as_ref(), args, None)?));
     }
-    change_settings(&mut scenario, &args.set)?;
-    add_actions(&mut scenario, &args.actions)?;
-    let until = args.until.unwrap_or(scenario.until_us);
-    let mut world = World::new(&scenario.setup);
-    match &args.trace {
-        Some(path) => play_into(&mut world, until, path)?,
-        None => world.run_until(until),
+    if let Some(task) = link.and_then(|link| link.origin?.task.clone()) {
+        (summary.title, summary.task) = (Some(task.title), Some(task.text));
     }
-    let summary = summary::Summary::of(&scenario, &world);
     let text = if args.json {
         serde_json::to_string_pretty(&summary).map_err(|error| Failure::stdout(error.into()))? + "\n"
     } else {
@@ -82,6 +84,37 @@ pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     };
     // Removes the colours if the output is not a terminal.
     anstream::stdout().write_all(text.as_bytes()).map_err(Failure::stdout)
+}
+
+/// Plays a run with the changes of the command line.
+fn play(run: &mut Run, link: Option<&Link>, args: &Args, trace: Option<&Path>) -> Result<Summary, Failure> {
+    let scenario = &mut run.scenario;
+    if let Some(seed) = args.seed {
+        scenario.setup.seed = seed;
+    }
+    change_settings(scenario, &args.set)?;
+    add_actions(scenario, &args.actions)?;
+    let possible = run
+        .actions
+        .iter()
+        .map(|(_, command)| check_nodes(command, &scenario.setup));
+    all(possible.map(|checked| checked.map_err(|problem| problem.message)))?;
+    let end = scenario.until_us.max(run.actions.last().map_or(0, |(at, _)| *at));
+    let until = args.until.or(link.and_then(|link| link.at_us)).unwrap_or(end);
+    let mut playing = Playing::new(run);
+    match trace {
+        Some(path) => play_into(&mut playing, until, path)?,
+        None => playing.run_until(until),
+    }
+    let mut summary = Summary::of(&run.scenario, &playing.world);
+    if args.until.is_none() && until < end {
+        let end = format_seconds(end);
+        summary.notes.push(format!(
+            "this is the moment of the link; --until {end}s plays the whole run"
+        ));
+    }
+    summary.questions = (args.answers || link.is_some()).then(|| questions::of(run));
+    Ok(summary)
 }
 
 /// Changes the settings. An error lists all mistakes in the changes.
@@ -145,7 +178,7 @@ fn all<T>(read: impl Iterator<Item = Result<T, String>>) -> Result<Vec<T>, Failu
 }
 
 /// Plays the scenario, and writes each event to the file before the trace drops the event.
-fn play_into(world: &mut World, until: Micros, path: &Path) -> Result<(), Failure> {
+fn play_into(playing: &mut Playing, until: Micros, path: &Path) -> Result<(), Failure> {
     // This number of inputs never causes more events than the trace keeps.
     const AT_A_TIME: u32 = 100;
     let name = path.display().to_string();
@@ -154,7 +187,8 @@ fn play_into(world: &mut World, until: Micros, path: &Path) -> Result<(), Failur
     let mut out = BufWriter::new(file);
     let mut written = 0;
     loop {
-        let done = world.run_some(until, AT_A_TIME);
+        let done = playing.run_some(until, AT_A_TIME);
+        let world = &playing.world;
         for event in world.trace().since(written) {
             assert_eq!(
                 event.id,

@@ -1,12 +1,13 @@
 //! The address bar: its fragment holds the run.
 
 use crate::session::desk::Desk;
+use crate::session::intent::Intent;
 use crate::session::link::{Link, LinkProblem};
 use crate::session::room::Place;
 use crate::session::{Plan, Session};
 use crate::ui::browser::file_text;
 use crate::ui::notices::Problems;
-use partitura_engine::scenario::{BUILT_IN, Scenario};
+use partitura_engine::scenario::{BUILT_IN, Scenario, Speed};
 use partitura_engine::world::Selection;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -73,9 +74,7 @@ pub(super) fn open(is_first: bool) -> Opened {
     if !problems.is_empty() && !names_a_run && says_nothing() {
         return failed(told(&problems, &format!("It cannot be read: {otherwise}")));
     }
-    let scenario = Scenario::built_in(&link.scenario).map(Rc::new);
-    let scenario = scenario.ok_or_else(|| format!("there is no scenario {}", link.scenario));
-    match scenario.and_then(|scenario| desk_of(&link, scenario)) {
+    match desk_of(&link, link.lesson()) {
         Ok(desk) => Opened {
             desk: Some(desk),
             problems: (!problems.is_empty()).then(|| told(&problems, "The rest is open.")),
@@ -85,6 +84,7 @@ pub(super) fn open(is_first: bool) -> Opened {
                 encoding: link.room_as,
                 before_interview: link.before_interview,
                 is_moment: link.at_us.is_some() && link.step.is_none(),
+                origin: link.origin,
             },
         },
         Err(problem) => failed(Problems {
@@ -97,6 +97,10 @@ pub(super) fn open(is_first: bool) -> Opened {
 /// The run of a link, with the one beside it.
 fn desk_of(link: &Link, scenario: Rc<Scenario>) -> Result<Desk, String> {
     let mut desk = Desk::at(Session::open(link.plan(scenario.clone()))?, link.step, link.at_us);
+    if link.origin.is_some() && desk.step().is_none() {
+        // No step chooses a speed, and the events of a task are seconds away.
+        desk.execute(Intent::Speed(Speed::Permille(1_000)));
+    }
     if link.selection != Selection::default() {
         desk.show(&link.selection);
     }
@@ -114,17 +118,22 @@ fn told(problems: &[LinkProblem], outcome: &str) -> Problems {
     }
 }
 
-/// Writes the link of this moment into the address bar. A run that fits in no link removes the old one, which would
-/// open another run. Returns why there is no link.
-pub(super) fn write(desk: &Desk, place: Place) -> Result<(), String> {
-    let link = Link {
+/// The link of this moment.
+pub(super) fn link(desk: &Desk, place: Place) -> Link {
+    Link {
+        origin: place.origin,
         room: place.room,
         room_key: place.key,
         room_as: place.encoding,
         before_interview: place.before_interview,
         ..desk.link()
-    };
-    let fragment = link.to_fragment().map_err(|problem| problem.to_string());
+    }
+}
+
+/// Writes the link of this moment into the address bar. A run that fits in no link removes the old one, which would
+/// open another run. Returns why there is no link.
+pub(super) fn write(desk: &Desk, place: Place) -> Result<(), String> {
+    let fragment = link(desk, place).to_fragment().map_err(|problem| problem.to_string());
     let address = match &fragment {
         Ok(fragment) => format!("#{fragment}"),
         Err(_) => gloo::utils::window().location().pathname().unwrap_or_default(),
@@ -140,7 +149,7 @@ pub(super) fn keep() {
     push(gloo::utils::window().location().href());
 }
 
-/// Removes the link from the address bar: the run fits in none.
+/// Adds a history entry without a link.
 pub(super) fn clear() {
     push(gloo::utils::window().location().pathname());
 }
@@ -157,11 +166,6 @@ pub(super) fn go_to(scenario: &str, before_interview: bool) -> bool {
     let wanted = format!("#v1;scenario={scenario}{path}");
     let there = fragment() == wanted;
     !there && gloo::utils::window().location().set_hash(&wanted).is_ok()
-}
-
-/// Copies the address, and reports whether that worked.
-pub(super) fn copy(on_done: Callback<bool>) {
-    copy_text(&gloo::utils::window().location().href().unwrap_or_default(), on_done);
 }
 
 /// Reports whether copying worked.

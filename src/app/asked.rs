@@ -1,16 +1,16 @@
 //! Questions to the run: why something happened, what became of the records, and what another setting would change.
 
-use super::{App, files, tab};
+use super::{App, tab};
 use crate::lens::events_view::Listed;
 use crate::lens::ledger::{self, Kept, Trial};
 use crate::lens::why_view::Asked;
 use crate::session::desk::Desk;
 use crate::session::intent::Intent;
+use crate::session::link::Origin;
 use crate::session::{Session, Side};
 use crate::stage::{FlightHandle, Target};
 use crate::ui::browser::focus;
 use crate::ui::tabs;
-use crate::ui::turns::Due;
 use crate::why::{Link, Why, chain};
 use partitura_engine::base::EventId;
 use partitura_engine::scenario::Setting;
@@ -130,33 +130,16 @@ impl App {
         };
     }
 
-    /// Opens the run of a file, or shows what is wrong with the file.
-    pub(super) fn open_file(&mut self, name: String, text: Result<String, String>) {
-        match files::open(&name, text) {
-            Ok(desk) => {
-                super::address::clear();
-                self.put(desk, Some(name));
-                self.look.at_start = false;
-                self.let_step_lead();
-                self.choose_mode(false);
-                self.show_place();
-                self.problems = None;
-                self.refresh(Due::All);
-            }
-            Err(problems) => self.problems = Some(problems),
-        }
-    }
-
     /// Replaces the run on the desk.
-    pub(super) fn put(&mut self, desk: Desk, file: Option<String>) {
+    pub(super) fn put(&mut self, desk: Desk, origin: Option<Rc<Origin>>) {
         let desk = desk.after(&self.desk.borrow());
         *self.desk.borrow_mut() = desk;
-        self.file = file;
+        self.origin = origin;
         self.kept = None;
         self.menu = None;
         self.on_panel.asked = None;
         self.look.about = None;
-        self.look.reader_folded &= self.desk.borrow().step().is_none();
+        self.dock(None);
         self.look.side = Side::Left;
         self.refs.flights.iter().for_each(FlightHandle::clear);
         self.make_room();

@@ -55,7 +55,7 @@ impl App {
         match plan {
             Err(problem) => self.say(ctx, problem),
             Ok(plan) => {
-                if !comparing && self.file.is_none() {
+                if !comparing {
                     // The browser's Back button then leads to the single run.
                     let _ = address::write(&self.desk.borrow(), self.place());
                     address::keep();
@@ -81,9 +81,9 @@ impl App {
     /// Makes room for two runs that a link has opened. The text stays open.
     pub(super) fn make_room(&mut self) {
         if self.desk.borrow().is_comparing() && is_narrower(WIDE) {
-            let has_steps = self.desk.borrow().step().is_some();
-            self.look.panel_folded |= has_steps;
-            self.look.reader_folded |= !has_steps;
+            let has_text = self.has_text();
+            self.look.panel_folded |= has_text;
+            self.look.reader_folded |= !has_text;
         }
     }
 

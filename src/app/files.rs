@@ -1,9 +1,9 @@
-//! Scenarios from files: chosen in a dialog, or dropped on the page. No link can carry one.
+//! Scenarios from files: chosen in a dialog, or dropped on the page.
 
-use crate::session::desk::Desk;
+use crate::session::link::Origin;
 use crate::session::{Plan, Session};
 use crate::ui::notices::Problems;
-use partitura_engine::scenario::{Scenario, ScenarioError, ScenarioErrors};
+use partitura_engine::scenario::{ScenarioError, ScenarioErrors};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
@@ -44,7 +44,7 @@ async fn text_of(file: &File) -> Result<String, String> {
     text.ok_or_else(|| "it cannot be read".to_owned())
 }
 
-pub(super) fn open(name: &str, text: Result<String, String>) -> Result<Desk, Problems> {
+pub(super) fn open(name: &str, text: Result<String, String>) -> Result<(Session, Rc<Origin>), Problems> {
     let problems = |lines: Vec<String>| Problems {
         title: format!("{name} cannot be played."),
         outcome: "The run that was open stays.".to_owned(),
@@ -52,9 +52,9 @@ pub(super) fn open(name: &str, text: Result<String, String>) -> Result<Desk, Pro
     };
     let problem = |line: String| problems(vec![line]);
     let text = text.map_err(problem)?;
-    let scenario = Scenario::parse(&text).map_err(|errors| problems(mistakes(&errors)))?;
-    let session = Session::open(Plan::of(Rc::new(scenario))).map_err(problem)?;
-    Ok(Desk::new(session))
+    let origin = Origin::of_file(&text).map_err(|errors| problems(mistakes(&errors)))?;
+    let session = Session::open(Plan::of(origin.scenario.clone())).map_err(problem)?;
+    Ok((session, Rc::new(origin)))
 }
 
 /// The mistakes in a file, with their places.

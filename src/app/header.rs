@@ -67,9 +67,9 @@ impl App {
             "Play this run twice, with a change in one"
         });
         let (class, title) = if lab {
-            ("quiet share", "Copy a link to exactly this run")
+            ("quiet share", "A link to exactly this run, a task, a QR code")
         } else {
-            ("ghost share", "Copy a link to this step")
+            ("ghost share", "A link to this step, a task, a QR code")
         };
         let share = button(class, "share")
             .label("Share")

@@ -74,7 +74,7 @@ impl App {
         }
         let desk = self.desk.borrow();
         let scenario = desk.session().scenario();
-        if self.look.at_start || self.file.is_some() || scenario.steps.is_empty() || practice::is_proof() {
+        if self.look.at_start || self.origin.is_some() || scenario.steps.is_empty() || practice::is_proof() {
             return;
         }
         if desk.step_number() + 1 == scenario.steps.len() && !desk.is_asking() {
@@ -89,7 +89,7 @@ impl App {
         let link = ctx.link();
         reader::view(&reader::Props {
             desk,
-            is_file: self.file.is_some(),
+            is_file: self.origin.is_some(),
             before_interview: self.look.before_interview,
             on_intent: link.callback(Msg::Intent),
             on_fold: link.callback(|_| Msg::FoldReader(true)),

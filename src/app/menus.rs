@@ -1,6 +1,6 @@
 //! The menus of things on the stage, and of the lessons.
 
-use super::{App, Msg, address, files};
+use super::{App, Msg, address, files, own, shelf};
 use crate::lens::menu_view::MenuPart;
 use crate::lens::menus::{Does, Menu, menu_of, more, walkthroughs};
 use crate::lens::outlets;
@@ -44,7 +44,7 @@ impl App {
             MenuOf::More(sub) => more(sub, &self.stage_of(self.look.side).view),
             MenuOf::Walkthroughs => {
                 let id = desk.session().scenario().id.as_str();
-                Some(walkthroughs(Some(id).filter(|_| self.file.is_none())))
+                Some(self.with_files(walkthroughs(Some(id).filter(|_| self.origin.is_none()))))
             }
         }
     }
@@ -111,6 +111,11 @@ impl App {
             Does::Visit(fragment) => {
                 let _ = gloo::utils::window().location().set_hash(fragment);
             }
+            Does::Reopen(name) => {
+                let text = shelf::text(&name).ok_or_else(|| "the browser no longer has it".to_owned());
+                self.open_file(ctx, &name, text);
+            }
+            Does::Editor(function) => own::open_tool(ctx, "editor", function),
             Does::Where(key) => self.show_key(ctx, key),
         }
     }

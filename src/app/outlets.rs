@@ -61,13 +61,10 @@ impl App {
 
     fn embed(&self, ctx: &Context<Self>) -> Result<(), String> {
         let desk = self.desk.borrow();
-        address::write(&desk, self.place())?;
-        let fragment = gloo::utils::window().location().hash().unwrap_or_default();
+        let mut link = address::link(&desk, self.place());
         // Without its moment, a step opens with its question.
-        let parts = fragment
-            .split(';')
-            .filter(|part| self.look.lab || !part.starts_with("at="));
-        let fragment = parts.collect::<Vec<_>>().join(";");
+        link.at_us = link.at_us.filter(|_| self.look.lab);
+        let fragment = format!("#{}", link.to_fragment().map_err(|problem| problem.to_string())?);
         let title = desk.session().scenario().title.as_str();
         call(ctx, "export", "copyEmbedCode", vec![fragment.into(), title.into()]);
         Ok(())
@@ -113,7 +110,7 @@ impl App {
                     { scenario.question.as_ref().unwrap_or(&scenario.title) }
                     <small>{ "Partitura · " }{ moment(session.now()) }</small>
                 </h1>
-                <div class="paper-step">{ self.text(ctx, desk) }</div>
+                <div class="paper-step">{ self.task_part() }{ self.text(ctx, desk) }</div>
                 <TablePart table={Rc::new(table)} />
             </div>
         }

@@ -26,7 +26,7 @@ impl App {
     pub(super) fn page(&self, ctx: &Context<Self>) -> Html {
         let problems = banner(self.problems.as_ref(), &ctx.link().callback(|_| Msg::CloseProblems));
         if self.look.at_start {
-            return html! { <>{ self.start_page() }{ self.file_field(ctx) }{ problems }</> };
+            return html! { <>{ self.start_page() }{ Self::own_lessons(ctx) }{ self.file_field(ctx) }{ problems }</> };
         }
         let desk = self.desk.borrow();
         let pointed = &self.on_stage.pointed;
@@ -54,8 +54,9 @@ impl App {
                         { self.slide(ctx, &desk) }
                     } else {
                         { self.header(ctx, &desk) }
+                        // Yew cannot insert a node right in front of this component while it is empty.
                         { self.keys_part(ctx) }
-                        if self.look.room.is_of_the_run() { { self.of_the_run(ctx, &desk) } }
+                        if self.look.room.is_of_the_run() { { self.of_the_run(ctx, &desk) } } else { { self.task_part() } }
                     }
                 </div>
                 { self.paper(ctx, &desk) }
@@ -136,13 +137,13 @@ impl App {
 
     fn reader(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
         if !self.look.reader_folded {
-            return html! { <aside class="panel left" aria-label="The lesson">{ self.text(ctx, desk) }</aside> };
+            return html! { <aside class="panel left" aria-label="The lesson">{ self.own_text() }{ self.text(ctx, desk) }</aside> };
         }
         let unfold = button("ghost", "fold-reader").title("Open the text").folded();
         let unfold = unfold.on(ctx.link().callback(|_| Msg::FoldReader(false)));
         html! {
             <aside class="panel left rail" aria-label="Lesson, closed">
-                if desk.step().is_some() {
+                if self.has_text() {
                     { unfold.html(html! { <>{ sign(Icon::FoldRight) }<span>{ "Lesson" }</span></> }) }
                 }
             </aside>

@@ -94,6 +94,7 @@ impl App {
             encoding,
             before_interview: self.look.before_interview,
             is_moment: false,
+            origin: self.origin.clone(),
         }
     }
 

@@ -92,7 +92,7 @@ impl App {
             }
             Move::NextLesson => {
                 let next = next_after(&self.desk.borrow().session().scenario().id, self.look.before_interview);
-                match next.filter(|_| !self.slides.is_embedded && self.file.is_none()) {
+                match next.filter(|_| !self.slides.is_embedded && self.origin.is_none()) {
                     Some(next) => self.does(ctx, Does::Open(next.id)),
                     None => self.say(ctx, "This is the end of the lesson."),
                 }
@@ -139,6 +139,7 @@ impl App {
                 <h1 class="visually-hidden">{ &desk.session().scenario().title }</h1>
                 { topics_view::bar(desk.session(), &on.reform(Msg::Intent)) }
                 <div class="slide-runs">{ for Side::ALL.into_iter().filter_map(run) }</div>
+                if desk.step().is_none() { { self.task_part() } }
                 { view::card(desk, self.slides.beat, &on) }
                 if let Some(later) = desk.later() { <p class="later" role="status">{ later.words() }</p> }
                 { view::foot(desk, way_out, &on) }

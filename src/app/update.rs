@@ -1,7 +1,7 @@
 //! The handling of messages.
 
 use super::shown::{self, OnStage};
-use super::{App, Msg, address, tab};
+use super::{App, Msg, address, own, tab};
 use crate::lens::settings::Values;
 use crate::msg::Key;
 use crate::session::account::reading::Reading;
@@ -41,8 +41,7 @@ impl App {
             Msg::Intent(intent) => self.want(ctx, intent),
             Msg::Key(key) => return self.key(ctx, key),
             Msg::Share => self.share(ctx),
-            Msg::Shared(true) => self.say(ctx, "Link copied. It opens exactly this run."),
-            Msg::Shared(false) => self.say(ctx, "Copy the link from the address bar."),
+            Msg::Own(own) => self.own(ctx, own),
             Msg::Copy(text) => address::copy_text(&text, ctx.link().callback(Msg::Copied)),
             Msg::Copied(true) => self.say(ctx, "Copied."),
             Msg::Copied(false) => {
@@ -104,7 +103,7 @@ impl App {
             }
             Msg::Try(trial) => self.try_with(ctx, trial),
             Msg::CloseTrial => self.kept = None,
-            Msg::File(name, text) => self.open_file(name, text),
+            Msg::File(name, text) => self.open_file(ctx, &name, text),
             Msg::CloseProblems => self.problems = None,
             Msg::ToastOver => self.toast = None,
             Msg::Compare(trial) => self.compare(ctx, trial),
@@ -148,7 +147,7 @@ impl App {
             Msg::Load(settings) => self.play_load(ctx, &settings),
             Msg::Written => {
                 self.written = None;
-                if self.file.is_some() || self.look.at_start {
+                if self.look.at_start {
                     return false;
                 }
                 // If the run does not fit in a link, sharing it reports that.
@@ -213,6 +212,9 @@ impl App {
         if topic(&self.desk.borrow()) != topic_before {
             // They name partitions, keys and records of the other topic.
             (self.look.about, self.look.read_about, self.look.record, self.kept) = (None, None, None, None);
+        }
+        if self.editor.is_some() {
+            announce("run-changed");
         }
         match answer {
             Answer::Said(text) => self.say(ctx, text),
@@ -314,24 +316,16 @@ impl App {
     }
 
     fn share(&mut self, ctx: &Context<Self>) {
-        self.touched = true;
-        if let Some(file) = &self.file {
-            let text = format!("A link cannot hold a file. Send {file} instead.");
-            return self.say(ctx, text);
-        }
-        self.desk.borrow_mut().execute(Intent::Settle);
-        self.refresh(Due::All);
-        let written = address::write(&self.desk.borrow(), self.place());
-        match written {
-            Ok(()) => address::copy(ctx.link().callback(Msg::Shared)),
-            Err(problem) => self.say(ctx, format!("No link: {problem}.")),
-        }
+        // The link is that of this moment, so the run waits while the dialog is open.
+        let is_playing = self.desk.borrow().is_playing();
+        self.want(ctx, if is_playing { Intent::TogglePlay } else { Intent::Settle });
+        own::open_tool(ctx, if self.editor.is_some() { "editor" } else { "share" }, "share");
     }
 
     /// The address bar follows each action at once, and a run that is played now and then. It stays as it is until the
     /// person does something.
     pub(super) fn write_soon(&mut self, ctx: &Context<Self>) {
-        if !self.touched || self.file.is_some() || self.look.at_start {
+        if !self.touched || self.look.at_start {
             return;
         }
         if !self.desk.borrow().is_playing() {
@@ -361,7 +355,7 @@ impl App {
         // If the link could not be opened, the address bar gets the link of the run that stays.
         self.touched = opened.desk.is_none();
         if let Some(desk) = opened.desk {
-            self.put(desk, None);
+            self.put(desk, opened.place.origin.clone());
         }
         self.problems = opened.problems;
         let is_moment = opened.place.is_moment;

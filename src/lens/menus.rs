@@ -57,6 +57,10 @@ pub enum Does {
     Open(&'static str),
     /// Asks for a scenario file.
     File,
+    /// Opens a file that was opened before, by its name.
+    Reopen(String),
+    /// Calls that function of the editor for lessons.
+    Editor(&'static str),
     /// Shows the partition of a key, in the room *Keys*.
     Where(String),
 }
@@ -70,7 +74,7 @@ pub enum Sub {
     Reset,
 }
 
-pub(super) fn entry(label: impl Into<String>, note: impl Into<String>, does: Does) -> Entry {
+pub fn entry(label: impl Into<String>, note: impl Into<String>, does: Does) -> Entry {
     Entry {
         label: label.into(),
         note: note.into(),
@@ -321,6 +325,12 @@ pub fn walkthroughs(open: Option<&str>) -> Menu {
         ..entry("Practise for an interview", "", Does::Visit("#practice"))
     });
     entries.push(entry("Cheat sheet", "", Does::Visit("#cheat-sheet")));
+    entries.push(entry(
+        "Write a lesson",
+        "Start one, or continue your draft.",
+        Does::Editor("open"),
+    ));
+    entries.push(entry("Edit a copy of this lesson", "", Does::Editor("copy")));
     let note = "A scenario of your own. You can also drop it on the page.";
     entries.push(entry("Open a file…", note, Does::File));
     Menu {

@@ -6,12 +6,14 @@
 //! **Invariant:** what comes out of [`Link::parse`] can be played.
 
 mod agree;
+mod origin;
 mod packing;
 mod problem;
 mod read;
 mod versus;
 mod write;
 
+pub use origin::{Origin, Task};
 pub use problem::{LinkProblem, LinkTooLong};
 pub use versus::Versus;
 
@@ -26,8 +28,10 @@ use std::rc::Rc;
 /// A run, and where one looks at it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Link {
-    /// The id of a built-in scenario.
+    /// The id of the scenario. It is a built-in one, unless the origin has a file.
     pub scenario: String,
+    /// The file or the task that the run starts from.
+    pub origin: Option<Rc<Origin>>,
     /// All chance comes from it.
     pub seed: u64,
     /// Settings with another value than in the scenario, by the catalogue's order.
@@ -64,6 +68,7 @@ impl Link {
     pub fn of_scenario(scenario: &Scenario) -> Self {
         Self {
             scenario: scenario.id.clone(),
+            origin: None,
             seed: scenario.setup.seed,
             settings: Vec::new(),
             actions: Vec::new(),
@@ -83,6 +88,7 @@ impl Link {
     pub fn of_plan(plan: &Plan, step: Option<usize>, at_us: Option<Micros>) -> Self {
         Self {
             scenario: plan.scenario.id.clone(),
+            origin: None,
             seed: plan.seed,
             settings: plan.settings.clone(),
             actions: plan.actions.clone(),
@@ -97,7 +103,7 @@ impl Link {
         }
     }
 
-    /// The run that it leads to. `scenario` is the one that [`Link::scenario`] names.
+    /// The run that it leads to. `scenario` is its [`Link::lesson`].
     #[must_use]
     pub fn plan(&self, scenario: Rc<Scenario>) -> Plan {
         Plan {
@@ -118,11 +124,15 @@ impl Link {
         if plain.len() > packing::MOST_BYTES {
             return Err(LinkTooLong { chars: plain.len() });
         }
-        let fragment = if plain.len() > Self::LONG {
-            packing::pack(&plain)
-        } else {
-            format!("v1;{plain}")
-        };
+        let mut fragment = format!("v1;{plain}");
+        let must_pack = plain.len() > Self::LONG || self.origin.as_ref().is_some_and(|origin| origin.file.is_some());
+        if must_pack || self.origin.is_some() {
+            // A handout takes the shorter form, for its QR code.
+            let packed = packing::pack(&plain);
+            if must_pack || packed.len() < fragment.len() {
+                fragment = packed;
+            }
+        }
         if fragment.len() > Self::MOST_CHARS {
             Err(LinkTooLong { chars: fragment.len() })
         } else {
@@ -147,8 +157,12 @@ impl Link {
     }
 }
 
-/// The ids by which the actions of a link name brokers: the value of its `broker.ids`, on both sides.
-fn broker_ids(value: &str) -> BrokerIds {
+/// The ids by which the actions of a link name brokers: the value of its `broker.ids`, on both sides. Without
+/// one, they are those of its origin.
+fn broker_ids(value: &str, link: &Link) -> BrokerIds {
+    if let Some(origin) = link.origin.as_ref().filter(|_| value.is_empty()) {
+        return origin.scenario.setup.broker_ids.clone();
+    }
     let mut setup = Setup::default();
     // A wrong value is reported with the other settings.
     let _ = Setting::named("broker.ids").and_then(|setting| setting.apply(value, &mut setup));

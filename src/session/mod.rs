@@ -17,6 +17,7 @@ pub mod plan;
 pub mod player;
 mod record_name;
 pub mod room;
+mod scripted;
 mod side;
 pub mod speed;
 mod topics;

@@ -121,7 +121,8 @@ impl Plan {
         Ok(())
     }
 
-    /// Whether the scenario has more commands or bursts after that moment.
+    /// Whether the scenario has more commands or bursts after that moment. Only a lesson holds them back: without steps, they
+    /// are the run that the person works on.
     pub fn has_more_script(&self, now: Micros) -> bool {
         let setup = &self.scenario.setup;
         let is_held = self.actions.iter().any(|action| action.command == Command::HoldScript);
@@ -131,7 +132,7 @@ impl Plan {
             .flat_map(|topic| &topic.workload.rate.bursts)
             .map(|burst| burst.from_us);
         let mut script = setup.commands.iter().map(|(at, _)| *at).chain(bursts);
-        !is_held && script.any(|at| at > now)
+        !is_held && !self.scenario.steps.is_empty() && script.any(|at| at > now)
     }
 
     /// Leaves out the rest of the scenario after that moment. Fails if there are too many actions.

@@ -1,7 +1,9 @@
 //! The rooms of the page, which are its tabs.
 
+use super::link::Origin;
 use partitura_engine::base::Micros;
 use partitura_keys::KeyEncoding;
+use std::rc::Rc;
 
 table! {
     /// A room, with its names in links and in the header.
@@ -33,6 +35,8 @@ pub struct Place {
     pub before_interview: bool,
     /// Whether the link names a moment of a run, and no step of a lesson.
     pub is_moment: bool,
+    /// The file or the task that the run starts from.
+    pub origin: Option<Rc<Origin>>,
 }
 
 impl Room {

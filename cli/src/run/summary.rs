@@ -1,6 +1,7 @@
 //! The summary of a run, as data. `docs/run.md` explains each field, and a test checks that no field is missing there.
 
 use super::outcome::{Outcome, Unwritable};
+use super::questions::Question;
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::{Measure, Readings, Scenario, notes};
 use partitura_engine::world::{Focus, World};
@@ -22,6 +23,15 @@ pub(super) struct Summary {
     #[serde(flatten)]
     pub(super) first: Topic,
     pub(super) more_topics: Vec<Topic>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) title: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) task: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) questions: Option<Vec<Question>>,
+    /// The right run, if a link compares two.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) right: Option<Box<Summary>>,
 }
 
 /// The summary of a topic and its first group.
@@ -77,6 +87,10 @@ impl Summary {
             digest: format!("{:016x}", world.trace().digest()),
             first: Topic::of(world.first()),
             more_topics: world.topics().skip(1).map(Topic::of).collect(),
+            title: None,
+            task: None,
+            questions: None,
+            right: None,
         }
     }
 }

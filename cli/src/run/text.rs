@@ -15,6 +15,42 @@ const NOTICED_US: Micros = 100_000;
 
 /// Writes the whole summary, with colours.
 pub(super) fn of(summary: &Summary) -> String {
+    let mut text = String::new();
+    for line in summary
+        .title
+        .iter()
+        .chain(&summary.task)
+        .flat_map(|words| words.lines())
+    {
+        text += &format!("{}\n", printable(line));
+    }
+    if !text.is_empty() {
+        text.push('\n');
+    }
+    text += &figures(summary);
+    for asked in summary.questions.iter().flatten() {
+        let choice = asked
+            .choice
+            .map_or("answer".to_owned(), |choice| format!("choice {choice}"));
+        let answer = printable(asked.answer.as_deref().unwrap_or("no choice is right in this run"));
+        text += &format!(
+            "\nstep {}: {}\n  {choice}: {answer}\n",
+            asked.step,
+            printable(&asked.question)
+        );
+    }
+    if let Some(right) = &summary.right {
+        text += &format!("\n==== the run on the right ====\n\n{}", of(right));
+    }
+    text
+}
+
+/// Anybody can write a link, and a terminal obeys control characters.
+fn printable(text: &str) -> String {
+    text.replace(char::is_control, " ")
+}
+
+fn figures(summary: &Summary) -> String {
     let seconds = format_seconds(summary.until_us);
     let mut text = format!(
         "{}, seed {}, {seconds} s of virtual time\n",

@@ -59,7 +59,7 @@ impl fmt::Display for LinkTooLong {
         let most = Link::MOST_CHARS;
         write!(
             f,
-            "it would have {} characters, but at most {most} are safe: use fewer keys of your own",
+            "it would have {} characters, but at most {most} are safe: use fewer keys of your own, or less text",
             self.chars
         )
     }

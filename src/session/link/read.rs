@@ -1,5 +1,7 @@
 //! Reads a link. Parts that cannot be read are reported and left out.
 
+mod own;
+
 use super::{Link, LinkProblem, Versus, agree, packing, versus};
 use crate::session::room::Room;
 use crate::session::{Action, Plan, RecordName};
@@ -17,7 +19,10 @@ use std::rc::Rc;
 const MOST_PROBLEMS: usize = 50;
 /// The latest virtual time in a link: one day.
 const LATEST_US: Micros = 86_400_000_000;
-const NAMES: [&str; 10] = [
+const NAMES: [&str; 13] = [
+    "file",
+    "title",
+    "task",
     "scenario",
     "seed",
     "step",
@@ -64,7 +69,8 @@ struct Reader {
     right: Option<Right>,
     /// The record that the user follows.
     record: String,
-
+    /// The number of titles and tasks so far.
+    tasks: usize,
     problems: Vec<LinkProblem>,
 }
 
@@ -90,7 +96,7 @@ pub(super) fn read(fragment: &str) -> (Link, Vec<LinkProblem>) {
         seed: None,
         right: None,
         record: String::new(),
-
+        tasks: 0,
         problems: Vec::new(),
     };
     let fragment = fragment.trim();
@@ -169,15 +175,23 @@ impl Reader {
     }
 
     fn parts(&mut self, parts: &str, first: usize) {
-        // Actions need the ids, and may come first.
-        let ids = parts
-            .rsplit(';')
-            .find_map(|part| decoded(part.strip_prefix("broker.ids=")?).ok());
-        self.ids = super::broker_ids(&ids.unwrap_or_default());
-        for (text, number) in parts.split(';').zip(first..) {
-            let part = Part { number, text };
-            if let Err(message) = self.part(part) {
-                self.tell(LinkProblem::of_part(number, text, message));
+        let parts = parts.split(';').zip(first..);
+        let parts: Vec<Part> = parts.map(|(text, number)| Part { number, text }).collect();
+        if let Err(problem) = self.file(&parts) {
+            // The other parts mean nothing without it.
+            return self.tell(problem);
+        }
+        for parts in parts.split_inclusive(own::is_task) {
+            // Actions need the ids, and may come first.
+            let ids = parts
+                .iter()
+                .rev()
+                .find_map(|part| decoded(part.text.strip_prefix("broker.ids=")?).ok());
+            self.ids = super::broker_ids(&ids.unwrap_or_default(), &self.link);
+            for part in parts {
+                if let Err(message) = self.part(*part) {
+                    self.tell(LinkProblem::of_part(part.number, part.text, message));
+                }
             }
         }
     }
@@ -197,6 +211,8 @@ impl Reader {
         match name {
             "vs" if value == "same" => _ = self.right.get_or_insert_default(),
             "vs" => return Err("vs can only be same; write a difference as vs.name=value".to_owned()),
+            "file" => {}
+            "title" | "task" => return self.task(name, &value),
             "scenario" => self.scenario(&value)?,
             "seed" => self.seed = Some(seed(&value)?),
             "step" => {
@@ -267,8 +283,13 @@ impl Reader {
         self.once(name)
     }
 
-    /// Keeps the actions that are possible with the link's settings.
-    fn act(&mut self, scenario: Rc<Scenario>) {
+    /// Takes the seed, the settings that agree, and the actions that are possible with them.
+    fn change(&mut self, scenario: Rc<Scenario>) {
+        self.link.seed = self.seed.unwrap_or(scenario.setup.seed);
+        let (settings, problems) =
+            agree::agreeing(&Vec::new(), std::mem::take(&mut self.chosen), &scenario, self.link.seed);
+        self.link.settings = settings;
+        problems.into_iter().for_each(|problem| self.tell(problem));
         let plan = self.link.plan(scenario);
         let setup = plan.setup().expect("invariant link-can-be-played: its settings agree");
         if let Some(topic) = self
@@ -339,9 +360,7 @@ impl Reader {
 
     /// Completes the link, and leaves out everything that cannot be played.
     fn finish(mut self) -> (Link, Vec<LinkProblem>) {
-        let scenario = Scenario::built_in(&self.link.scenario);
-        let scenario = scenario.expect("invariant scenario-is-valid: the link's scenario was found");
-        self.link.seed = self.seed.unwrap_or(scenario.setup.seed);
+        let scenario = self.link.lesson();
         match self.link.room {
             Room::Keys => {}
             Room::Retries => self.link.room_key = std::mem::take(&mut self.record),
@@ -357,12 +376,7 @@ impl Reader {
                 "there is no step {wanted}: the scenario has {steps}"
             )));
         }
-        let (settings, problems) =
-            agree::agreeing(&Vec::new(), std::mem::take(&mut self.chosen), &scenario, self.link.seed);
-        self.link.settings = settings;
-        problems.into_iter().for_each(|problem| self.tell(problem));
-        let scenario = Rc::new(scenario);
-        self.act(scenario.clone());
+        self.change(scenario.clone());
         if let Some(right) = self.right.take() {
             self.finish_right(right, scenario);
         }

@@ -24,10 +24,22 @@ const PIECE: &AsciiSet = &VALUE.add(b':');
 
 /// Writes all parts after the version.
 pub(super) fn parts(link: &Link) -> String {
-    let mut text = format!("scenario={};seed={}", encoded(&link.scenario, VALUE), link.seed);
-    for (setting, value) in &link.settings {
-        let _ = write!(text, ";{}={}", setting, encoded(value, VALUE));
+    let mut text = match link.origin.as_ref().and_then(|origin| origin.file.as_ref()) {
+        // Such a link is always packed, so all other characters are safe.
+        Some(file) => format!("file={}", file.replace('%', "%25").replace(';', "%3B")),
+        None => format!("scenario={}", encoded(&link.scenario, VALUE)),
+    };
+    if let Some(origin) = &link.origin
+        && let Some(task) = &origin.task
+    {
+        let (title, task) = (encoded(&task.title, VALUE), encoded(&task.text, VALUE));
+        let _ = write!(text, "{};title={title};task={task}", origin.given);
     }
+    settings(
+        &mut text,
+        link,
+        link.origin.as_ref().map(|origin| origin.scenario.setup.seed),
+    );
     if link.before_interview {
         text.push_str(";path=interview");
     }
@@ -63,12 +75,29 @@ pub(super) fn parts(link: &Link) -> String {
     protect_end(text)
 }
 
+/// Writes the parts that change the left run of a scenario with that seed.
+pub(super) fn changes(link: &Link, seed: u64) -> String {
+    let mut text = String::new();
+    settings(&mut text, link, Some(seed));
+    actions(&mut text, "", link, &link.actions);
+    text
+}
+
+fn settings(text: &mut String, link: &Link, known_seed: Option<u64>) {
+    if known_seed != Some(link.seed) {
+        let _ = write!(text, ";seed={}", link.seed);
+    }
+    for (setting, value) in &link.settings {
+        let _ = write!(text, ";{}={}", setting, encoded(value, VALUE));
+    }
+}
+
 fn actions(text: &mut String, side: &str, link: &Link, actions: &[Action]) {
     let chosen = link
         .settings
         .iter()
         .find(|(scoped, _)| scoped.setting.name == "broker.ids");
-    let ids = &super::broker_ids(chosen.map_or("", |(_, ids)| ids));
+    let ids = &super::broker_ids(chosen.map_or("", |(_, ids)| ids), link);
     for Action { at_us, command } in actions {
         let _ = write!(text, ";{side}@{}={}", seconds(*at_us), action(command, ids));
     }

@@ -1,0 +1,43 @@
+//! The right answers to the questions of a lesson, as its run shows them.
+
+use super::played::{Playing, Run};
+use partitura_engine::scenario::{Answers, Solution};
+use serde::Serialize;
+
+/// A question with its right answer.
+#[derive(Debug, Serialize)]
+pub(super) struct Question {
+    /// From 1.
+    pub(super) step: usize,
+    pub(super) question: String,
+    /// `None` if the run was changed so that no choice is right.
+    pub(super) answer: Option<String>,
+    /// The number of the right choice, from 1.
+    pub(super) choice: Option<usize>,
+}
+
+/// Plays the clip of each step that asks.
+pub(super) fn of(run: &Run) -> Vec<Question> {
+    let (mut playing, mut questions) = (Playing::new(run), Vec::new());
+    for (number, step) in (1..).zip(&run.scenario.steps) {
+        let Some(ask) = &step.ask else { continue };
+        playing.run_until(step.at_us);
+        // The next step may begin before this clip ends.
+        let mut clip = playing.clone();
+        clip.run_until(step.until_us());
+        let (answer, choice) = match (ask.solution(&ask.counts(&playing.world), &clip.world), &ask.answers) {
+            (Solution::Choice(right), Answers::Choices(choices)) => {
+                (Some(choices[right].answer.to_string()), Some(right + 1))
+            }
+            (Solution::Number(right), Answers::Number(asked)) => (Some(asked.with_unit(right)), None),
+            _ => (None, None),
+        };
+        questions.push(Question {
+            step: number,
+            question: ask.question.to_string(),
+            answer,
+            choice,
+        });
+    }
+    questions
+}

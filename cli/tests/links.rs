@@ -1,0 +1,85 @@
+//! `partitura run LINK`.
+
+use serde_json::{Value, json};
+use std::process::{Command, Output};
+
+fn run(arguments: &[&str]) -> Output {
+    Command::new(env!("CARGO_BIN_EXE_partitura"))
+        .arg("run")
+        .args(arguments)
+        .output()
+        .unwrap()
+}
+
+fn summary(arguments: &[&str]) -> Value {
+    let output = run(&[arguments, &["--json"]].concat());
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    serde_json::from_slice(&output.stdout).unwrap()
+}
+
+/// The browser tests expect the same digests of the page.
+#[test]
+fn a_link_has_the_digest_of_the_page() {
+    let links: Vec<Value> = serde_json::from_str(include_str!("../../tests/links.json")).unwrap();
+    for link in links {
+        let address = format!("https://example.org/kafka/{}", link["link"].as_str().unwrap());
+        assert_eq!(summary(&[&address])["digest"], link["digest"], "{}", link["about"]);
+    }
+}
+
+#[test]
+fn the_run_decides_the_answers_on_each_side() {
+    let both = summary(&["v1;scenario=broker-dies;at=1.000;vs.@1.000=hold-script"]);
+    let answer = |run: &Value| json!(["step", "choice", "answer"].map(|name| &run["questions"][0][name]));
+    assert_eq!(answer(&both), json!([2, 2, "After about 9 seconds"]));
+    assert_eq!(answer(&both["right"]), json!([2, 1, "At once"]));
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenarios/broker-dies.toml");
+    assert_eq!(summary(&[file, "--answers"])["questions"], both["questions"]);
+}
+
+#[test]
+fn the_text_has_the_task_and_the_answers_but_no_control_characters() {
+    let output = run(&["#v1;scenario=broker-dies;title=Week%203;task=Guess%07first;at=5.000"]);
+    let text = String::from_utf8(output.stdout).unwrap();
+    assert!(text.starts_with("Week 3\nGuess first\n"), "{text}");
+    assert!(
+        text.contains("--until 40s") && text.contains("choice 2: After about 9 seconds"),
+        "{text}"
+    );
+}
+
+#[test]
+fn options_change_the_run_of_a_link() {
+    let changed = summary(&[
+        "v1;scenario=broker-dies;at=1.000;@4.000=rate:9",
+        "--set",
+        "acks=1",
+        "--until",
+        "8s",
+    ]);
+    assert_eq!(
+        changed["digest"],
+        summary(&["v1;scenario=broker-dies;acks=1;at=8.000;@4.000=rate:9"])["digest"]
+    );
+}
+
+#[test]
+fn a_wrong_link_is_refused() {
+    for (arguments, message) in [
+        (&["https://example.org/#v1"][..], "quotes"),
+        (&["v1;partitons=8"], "part 2"),
+        (&["v1z;AAA"], "a character is missing"),
+        (
+            &["v1;scenario=empty-cluster;brokers=4;@1=crash:b4", "--set", "brokers=3"],
+            "4",
+        ),
+    ] {
+        let output = run(arguments);
+        assert_eq!(
+            (output.status.code(), output.stdout.len()),
+            (Some(2), 0),
+            "{arguments:?}"
+        );
+        assert!(String::from_utf8_lossy(&output.stderr).contains(message), "{output:?}");
+    }
+}
