@@ -301,7 +301,7 @@ fn the_trace_has_each_event_once() {
 
 #[test]
 fn run_refuses_bad_input_with_status_2() {
-    assert!(refused(&["run"]).contains("<FILE>"));
+    assert!(refused(&["run"]).contains("<FILE|LINK>"));
     assert!(
         refused(&["run", "no-such-file.toml"])
             .starts_with("partitura: no-such-file.toml: cannot read it: No such file")

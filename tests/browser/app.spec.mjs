@@ -83,8 +83,8 @@ test("a link opened in a new page replays the run with its changes and actions",
   await pause(page);
   const [shared, clock] = [await digest(page), await text(page, "clock")];
   await id(page, "share").click();
-  await expect(id(page, "toast")).toBeVisible();
-  const address = page.url();
+  const address = await page.getByLabel("Link", { exact: true }).inputValue();
+  expect(address).toBe(page.url());
   expect(address).toContain("#v1;scenario=world-cup");
   expect(address).toContain("partitions=6");
   expect(address).toContain("my%20own%20key");

@@ -153,9 +153,6 @@ test("a file replaces the run, but an invalid file is explained and the run stay
 
   await give(worldCup.replace(/^question = .*/m, 'question = "My own run?"'));
   await expect(page.locator("header.top")).toContainText("My own run");
-  await id(page, "share").click();
-  await expect(id(page, "toast")).toContainText("A link cannot hold a file");
-  expect(page.url()).not.toContain("#");
 });
 
 test("a file can be dropped on the page", async ({ page }) => {

@@ -1,0 +1,126 @@
+// The editor for lessons.
+
+import { readFileSync } from "node:fs";
+import { field, partitura, press, saved } from "./handouts.mjs";
+import { arrive, expect, expectAccessible, frames, id, set, test, visit } from "./support.mjs";
+
+const editorOf = (page) => page.getByRole("region", { name: "Editor" });
+const unfold = (page, name) => editorOf(page).locator("summary", { hasText: name }).click();
+const editFile = (page, file) => editorOf(page).locator("[type=file]").setInputFiles(file);
+
+async function write(page, address) {
+  await visit(page, address);
+  await press(page, "Write a lesson");
+  await expect(editorOf(page)).toBeVisible();
+  await arrive(page);
+}
+
+test("a lesson is built, recorded, written, previewed, saved, reopened and handed out", async ({ page }) => {
+  const editor = editorOf(page);
+  await write(page);
+  await field(page, "Title of the lesson").fill('One "less"');
+  await set(page, "brokers", 4);
+  await set(page, "rate", 20);
+  await press(page, "Record a step");
+  await frames(page, 5);
+  await id(page, "broker-B2").click({ position: { x: 30, y: 14 } });
+  await page.getByRole("menuitem", { name: /^Crash/ }).click();
+  await frames(page, 5);
+  await press(page, "End the step");
+  await page.keyboard.type("A crash");
+
+  await press(page, "Preview");
+  await editor.getByRole("button", { name: /step 1: text/i }).click();
+  await page.keyboard.type("The [leader] dies.\n\nIt's 'gone'");
+  await press(page, "Ask with choices");
+  await page.keyboard.type("How many run?");
+  await editor.getByLabel("The number that decides").selectOption("live_brokers");
+  await press(page, "Show the number");
+  await expect(editor).toContainText("The run gives 3.");
+  for (const [index, answer] of ["Four", "Three"].entries()) {
+    await field(page, "Answer").nth(index).fill(answer);
+    await field(page, "Why it is right or wrong").nth(index).fill("One has crashed.");
+    await field(page, "Right if at least").nth(index).fill("3");
+  }
+  await press(page, "Save as a file");
+  await expect(editor).toContainText("2 of its choices are right");
+  await expectAccessible(page);
+  await field(page, "Right if at least").first().fill("4");
+
+  await page.reload();
+  await expect(editor).toContainText("1. A crash");
+  await arrive(page);
+  await press(page, "Record a step");
+  await frames(page, 5);
+  await press(page, "End the step");
+  await field(page, "Title of the step").fill("Before");
+  await field(page, "Text").fill("Records flow.");
+  await press(page, "Ask for a number");
+  await field(page, "Question").fill("How many are lost?");
+  await field(page, "Why it is this number").fill("All is well.");
+  await field(page, "Count only during this step").check();
+  await field(page, "Starts at (s)").fill("2");
+  await page.keyboard.press("Tab");
+  await expect(editor).toContainText("2. A crash");
+
+  const file = await saved(page);
+  expect(partitura("check", file)).toContain("one-less is well: 2 steps");
+  await press(page, "Preview");
+  await expect(id(page, "question")).toHaveText("How many are lost?");
+  await press(page, "Back to the editor");
+  await editFile(page, file);
+  await expect(editor.locator("summary", { hasText: "Drafts" })).toHaveText("Drafts2");
+  expect(readFileSync(await saved(page), "utf8")).toBe(readFileSync(file, "utf8"));
+  await press(page, "Hand out");
+  const { questions } = JSON.parse(partitura("run", await field(page, "Link").inputValue(), "--json"));
+  expect(questions.map(({ answer }) => answer)).toEqual(["0 records", "Three"]);
+});
+
+test("a copy of a lesson keeps its run and what the forms do not show", async ({ page }) => {
+  const report = (file) => partitura("check", file).split("is well")[1];
+  await visit(page, "./#v1;scenario=broker-dies");
+  await id(page, "walkthroughs").click();
+  await page.getByRole("menuitem", { name: "Edit a copy" }).click();
+  await unfold(page, "What happens in the run");
+  await press(page, "Remove crash:b3");
+  await press(page, "Put it back");
+  await id(page, "play").click();
+  expect(report(await saved(page))).toBe(report("scenarios/broker-dies.toml"));
+
+  await unfold(page, "1. Broker 3 is killed");
+  await press(page, "Remove the step");
+  expect(readFileSync(await saved(page), "utf8")).toContain('"acknowledged", since = 2');
+  await editFile(page, { name: "odd.toml", mimeType: "text/plain", buffer: Buffer.from("format = 1\nstep = 3") });
+  await expect(editorOf(page)).toContainText(/odd.toml cannot be edited.*Line 2/s);
+});
+
+test("a draft outlasts a wrong click, a second tab and a full storage", async ({ page, context, site }) => {
+  await write(page);
+  await field(page, "Title of the lesson").fill("First");
+  await id(page, "home").click();
+  await press(page, "Write a lesson");
+  await expect(field(page, "Title of the lesson")).toHaveValue("First");
+
+  const other = await context.newPage();
+  await write(other, site.url);
+  await field(other, "Title of the lesson").fill("There");
+  await other.close();
+  await expect.poll(() => page.evaluate(() => JSON.stringify(localStorage))).toContain("There");
+  await field(page, "Title of the lesson").fill("Here");
+  await unfold(page, "Drafts");
+  await expect(field(page, "Open draft").locator("option")).toHaveText([/Here/, /There/]);
+
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+  });
+  await press(page, "Record a step");
+  await expect(editorOf(page)).toContainText("cannot keep this draft");
+  await press(page, "Save as a file");
+  expect(readFileSync(await saved(page, "Save it unfinished"), "utf8")).toContain("[[step]]");
+  page.once("dialog", (dialog) => dialog.accept());
+  await unfold(page, "Drafts");
+  await press(page, "Delete this draft");
+  await expect(field(page, "Title of the lesson")).toHaveValue("There");
+});

@@ -1,0 +1,119 @@
+// Links with a task or a file, their QR codes, and the list of opened files.
+
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import decodeQR from "qr/decode.js";
+import { field, partitura, press, saved } from "./handouts.mjs";
+import { arrive, expect, expectAccessible, id, open, set, test, visit } from "./support.mjs";
+
+const mine = readFileSync(new URL("../../scenarios/broker-dies.toml", import.meta.url), "utf8").replace(/^question = .*/m, 'question = "Mine?"');
+const give = (page, text) => id(page, "file").setInputFiles({ name: "mine.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
+/** Text that hardly gets shorter when it is packed. */
+const noise = (length) => createHash("shake256", { outputLength: length }).digest("base64url").slice(0, length);
+
+/** Projects the code, and reads it from a picture in which the screen is that many pixels high. */
+async function scan(page, height) {
+  await press(page, "Project the code");
+  const shrink = async ([png, height]) => {
+    const blob = new Blob([Uint8Array.from(atob(png), (letter) => letter.charCodeAt(0))]);
+    const picture = await createImageBitmap(blob, { resizeHeight: height, resizeQuality: "high" });
+    const pen = new OffscreenCanvas(picture.width, height).getContext("2d");
+    pen.drawImage(picture, 0, 0);
+    return { width: picture.width, height, data: new Uint8Array(pen.getImageData(0, 0, picture.width, height).data) };
+  };
+  const picture = await page.evaluate(shrink, [(await page.screenshot()).toString("base64"), height]);
+  await page.keyboard.press("Escape");
+  return decodeQR(picture);
+}
+
+test("a changed lesson is handed out with a task, and the command line plays the same run", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await open(page, "./#v1;scenario=broker-dies;acks=1;step=1;at=5.000;@4.000=rate:50");
+  await id(page, "share").click();
+  await field(page, "Title").fill("Übung 3; <b>acks</b>");
+  await field(page, "Task").fill("Lose nothing.\nWhich [setting] helps?");
+  await press(page, "Copy link");
+  await expect(page.getByRole("dialog")).toContainText("Link copied");
+  await expectAccessible(page);
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  expect(await scan(page, 280)).toBe(link);
+  const file = await saved(page);
+  expect(partitura("check", file)).toContain("is well: 1 steps");
+  await page.keyboard.press("Escape");
+
+  await visit(page, link);
+  await expect(id(page, "task")).toContainText("Übung 3; <b>acks</b>Lose nothing.");
+  await expect(id(page, "step-number").or(id(page, "forget"))).toHaveCount(0);
+  const { digest } = JSON.parse(partitura("run", link, "--json"));
+  await expect(id(page, "digest")).toHaveText(digest);
+  expect(partitura("run", file, "--until", "5s")).toContain(digest);
+
+  for (const room of ["keys", "score"]) {
+    await id(page, `room-${room}`).click();
+    await expect(id(page, "task")).toBeInViewport();
+  }
+  await set(page, "partitions", 5);
+  await page.reload();
+  await expect(id(page, "task")).toBeVisible();
+  await arrive(page);
+  await expect(id(page, "digest")).toHaveText(JSON.parse(partitura("run", page.url(), "--json")).digest);
+  await id(page, "forget").click();
+  await arrive(page);
+  await expect(id(page, "digest")).toHaveText(digest);
+});
+
+test("the densest codes can be read from the back row, and a longer link gets none", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await visit(page, "./#v1;scenario=empty-cluster;title=A;task=B");
+  await id(page, "share").click();
+  const [dialog, link] = [page.getByRole("dialog"), () => field(page, "Link").inputValue()];
+  const rest = (await link()).length - 1;
+  for (const [length, height, words] of [[520, 280, "Short enough"], [1273, 560, "has to zoom in"]]) {
+    await field(page, "Task").fill(`${noise(length - rest - 1)}x`);
+    expect(await link()).toHaveLength(length);
+    await expect(dialog).toContainText(words);
+    expect(await scan(page, height)).toBe(await link());
+  }
+  await field(page, "Task").fill(noise(1274 - rest));
+  await expect(dialog).toContainText("Too long for a QR code");
+  await expect(dialog.getByRole("img")).toHaveCount(0);
+});
+
+test("an opened file is in the link and stays in the list", async ({ page }) => {
+  const header = page.locator("header.top");
+  const choose = async (name) => {
+    await id(page, "walkthroughs").click();
+    await page.getByRole("menuitem", { name }).click();
+  };
+  await visit(page);
+  await give(page, mine);
+  await id(page, "next").click();
+  await arrive(page);
+  const link = page.url();
+  expect(partitura("run", link)).toContain("choice 2: After about 9 seconds");
+  await choose("Empty cluster");
+  await expect(header).toContainText("Empty cluster");
+  await page.goBack();
+  await expect(header).toContainText("Mine?");
+  await expect(id(page, "step-number")).toContainText("Step 2");
+  await visit(page, "./#v1;scenario=empty-cluster");
+  await page.reload();
+  await choose("mine.toml");
+  await expect(header).toContainText("Mine?");
+
+  // This one fits in no link.
+  await give(page, `${mine.replace("Mine?", "Large?")}# ${noise(40_000)}`);
+  await expect(header).toContainText("Large?");
+  await id(page, "share").click();
+  await expect(page.getByRole("dialog")).toContainText("does not fit in a link");
+  await field(page, "Task").fill("Guess first.");
+  expect(partitura("check", await saved(page))).toContain("is well: 5 steps");
+  await page.reload();
+  await press(page, "mine.toml");
+  await expect(header).toContainText("Large?");
+  await id(page, "home").click();
+  await press(page, "Remove mine.toml from this list");
+  await expect(page.locator(".own-file")).toHaveCount(0);
+  await visit(page, link);
+  await expect(header).toContainText("Mine?");
+});
