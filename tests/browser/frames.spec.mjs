@@ -1,7 +1,7 @@
 // Counts the work per frame instead of measuring time, so that the numbers are the same on each computer. `cargo xtask
 // bench` measures the time.
 
-import { expect, id, open, test } from "./support.mjs";
+import { expect, id, open, pass, test } from "./support.mjs";
 import { oneRun, twoRuns } from "./scenes.mjs";
 
 /** Counts the calls of browser functions, the records drawn, and the elements changed. */
@@ -42,7 +42,7 @@ async function playCounted(page, scene) {
   await page.evaluate(() => takeCount());
   const costs = [];
   for (let frame = 0; frame < 60; frame++) {
-    await page.clock.runFor(16);
+    await pass(page, 16);
     costs.push(await page.evaluate(() => takeCount()));
   }
   return costs;
@@ -81,7 +81,7 @@ test("a frame ends at its time limit, even if there is more to simulate", async 
   const speeds = await id(page, "speed").getAttribute("max");
   await id(page, "speed").fill(speeds);
   await id(page, "play").click();
-  await page.clock.runFor(48);
+  for (let frame = 0; frame < 3; frame++) await pass(page, 16);
   await expect(id(page, "clock")).not.toHaveText("00:03.000");
   await expect(id(page, "clock")).toHaveText(/^00:03\./);
 });

@@ -1,6 +1,6 @@
 // A hot partition is shown with its capacity, and a lag that never drains is explained.
 
-import { expect, expectAccessible, id, open, pause, set, test } from "./support.mjs";
+import { expect, expectAccessible, id, open, pass, pause, set, test } from "./support.mjs";
 
 /**
  * One key has four fifths of 400 records per second. A broker can append 300 per second, and a consumer can process
@@ -26,7 +26,7 @@ test("a hot key's partition shows that its leader is over capacity", async ({ pa
   await expect(over).toHaveCount(1);
   await expect(over).toContainText("over");
   await expect(page.locator("[data-testid^='broker-B']").filter({ hasText: /\d{3}\s%/ }).first()).toBeVisible();
-  await page.clock.fastForward(DESCRIBED_EVERY_MS);
+  await pass(page, DESCRIBED_EVERY_MS);
   await expect(id(page, "stage-summary")).toContainText(/hot: load 1\d\d\s%/);
   await expectAccessible(page);
 
@@ -48,7 +48,7 @@ test("a lag that never drains is reported until the consumers are faster", async
   await id(page, "lag").locator("summary").click();
   await expect(id(page, "lag")).toContainText("its consumer is no faster than the producers");
   await expect(id(page, "lag-group")).toContainText("never");
-  await page.clock.fastForward(DESCRIBED_EVERY_MS);
+  await pass(page, DESCRIBED_EVERY_MS);
   await expect(id(page, "stage-summary")).toContainText("never catches up");
   await expectAccessible(page);
 

@@ -1,7 +1,7 @@
 // Interview practice and the cheat sheet. `tests/practice.rs` checks the run of every question.
 
 import { readFileSync } from "node:fs";
-import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, id, playUntil, test, visit } from "./support.mjs";
+import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, id, pass, playUntil, test, visit } from "./support.mjs";
 
 const read = (name) => JSON.parse(readFileSync(new URL(`../../static/tools/${name}.json`, import.meta.url), "utf8"));
 const questions = read("questions").flatMap((subject) => read(`questions-${subject}`).questions);
@@ -31,7 +31,7 @@ test("a round has a timer, and a missed question comes back until it was known t
   await expect(page.getByRole("timer")).toHaveText("0:30");
   await frames(page, 20);
   await expect(page.getByRole("timer")).toHaveText("0:28");
-  await page.evaluate("__pwClock.controller.fastForward(30000)");
+  await pass(page, 30_000);
   await expect(page.getByText("Time is up")).toBeVisible();
   await expect(page.getByText("You could say")).toBeHidden();
 

@@ -6,12 +6,13 @@
 //     await playUntil(page, (expect) => expect(id(page, "group")).toContainText("gen 2"));
 //   });
 //
-// Time stands still on the page unless a test advances it: with `frames`, `playUntil` or `page.clock`. So a test has
+// Time stands still on the page unless a test advances it: with `frames`, `playUntil` or `pass`. So a test has
 // the same frames on each computer, and a slow computer only takes longer. `waitForTimeout` does not change the page.
 
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { test as base, expect } from "@playwright/test";
+import { installClock } from "./clock.mjs";
 import { serve } from "./server.mjs";
 
 export { expect };
@@ -36,7 +37,6 @@ export const test = base.extend({
     // A service worker would hide requests from the tests, and stay for the next one. offline.spec.mjs has one.
     await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
     await stopTime(context);
-    // Only now: while Playwright takes the last test's clock out of the tab, it can raise an error there.
     complaints.listen(context, site.origin);
     await use(context);
     expect(complaints.list, "complaints of the page").toEqual([]);
@@ -45,16 +45,12 @@ export const test = base.extend({
 
 /** Stops the clock and the animations in all pages of a browser context. */
 export async function stopTime(context) {
-  await context.addInitScript(prepare);
-  await context.clock.install({ time: 0 });
-  await context.clock.pauseAt(1);
+  await context.addInitScript(installClock);
+  await context.addInitScript(endAnimations);
 }
 
-/** Prepares a page for tests before its own scripts run. */
-function prepare() {
-  // axe-core waits for timers, but the page's clock stands still. So axe-core gets the real `setTimeout`.
-  globalThis.realSetTimeout = setTimeout.bind(globalThis);
-  // Each animation ends at once. An endless animation would make the browser paint all the time.
+/** Makes each animation end at once. An endless animation would make the browser paint all the time. */
+function endAnimations() {
   const ended = "animation-duration: 1ms !important; animation-iteration-count: 1 !important; transition-duration: 0s !important";
   const style = new CSSStyleSheet();
   style.replaceSync(`*, ::before, ::after { ${ended} }`);
@@ -128,12 +124,17 @@ export async function goOn(page) {
 /** The time between two frames, in milliseconds. The player never advances further in one frame. */
 const FRAME_MS = 100;
 
+/** Lets this time pass on the page in one frame. */
+export const pass = (page, ms) => page.evaluate((ms) => passTime(ms), ms);
+
 /** Lets the page draw this number of frames. Between two frames, its clock stands still. */
-export async function frames(page, count = 1) {
-  // `page.clock.fastForward` makes the same call, but also adds a script to the tab for each frame. That is slow, and
-  // such a script has been seen to run without its clock.
-  for (let frame = 0; frame < count; frame++) await page.evaluate(`__pwClock.controller.fastForward(${FRAME_MS})`);
-}
+export const frames = (page, count = 1) =>
+  page.evaluate(
+    async ([count, ms]) => {
+      for (let frame = 0; frame < count; frame++) await passTime(ms);
+    },
+    [count, FRAME_MS],
+  );
 
 /**
  * Lets the run reach its moment, which takes one frame because the page's clock stands still, and then lets the page
@@ -187,6 +188,7 @@ const axeCore = readFileSync(createRequire(import.meta.url).resolve("axe-core/ax
 
 /** Fails if axe-core finds a violation. */
 export async function expectAccessible(page) {
+  // axe-core waits for timers, but the page's clock stands still. So axe-core gets the real `setTimeout`.
   await page.evaluate(`if (!globalThis.axe) ((setTimeout) => { ${axeCore} })(realSetTimeout)`);
   const lines = await page.evaluate(async () => {
     const { violations } = await axe.run(document, { resultTypes: ["violations"] });

@@ -1,0 +1,44 @@
+// A clock for a page that only the test moves.
+//
+// Playwright has such a clock, but it consists of several scripts. In a tab that is used again, one of them sometimes
+// runs without the others, and throws.
+
+/** Replaces the timers, the frames and `performance.now` of a page. It runs in the page, before the page's scripts. */
+export function installClock() {
+  const FRAME_MS = 16;
+  const timers = new Map();
+  let [now, last] = [1, 0];
+
+  const add = (run, at, every) => {
+    timers.set(++last, { run, at, every });
+    return last;
+  };
+  const remove = (id) => void timers.delete(id);
+  globalThis.realSetTimeout = setTimeout.bind(globalThis);
+  performance.now = () => now;
+  globalThis.setTimeout = (run, ms = 0) => add(run, now + ms);
+  globalThis.setInterval = (run, ms = 0) => add(run, now + ms, ms);
+  globalThis.requestAnimationFrame = (run) => add(() => run(now), now + FRAME_MS);
+  globalThis.clearTimeout = globalThis.clearInterval = globalThis.cancelAnimationFrame = remove;
+
+  /** Waits for the browser's next task, so that the promises of a timer are settled before the next timer. */
+  const nextTask = () =>
+    new Promise((done) => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = done;
+      port2.postMessage(null);
+    });
+
+  /** Moves the clock, and runs each timer that is due once. Timers that these set wait for the next call. */
+  globalThis.passTime = async (ms) => {
+    now += ms;
+    const due = [...timers].filter(([, { at }]) => at <= now).sort(([, one], [, other]) => one.at - other.at);
+    for (const [id, timer] of due) {
+      if (!timers.has(id)) continue;
+      if (timer.every === undefined) timers.delete(id);
+      else timer.at = now + timer.every;
+      timer.run();
+      await nextTask();
+    }
+  };
+}
