@@ -1,20 +1,6 @@
 // The run as a visitor uses it: playing, pausing, steps, settings and links.
 
-import {
-  arrive,
-  expect,
-  expectAccessible,
-  expectNothingSticksOut,
-  frames,
-  goOn,
-  id,
-  looks,
-  open,
-  pause,
-  playUntil,
-  set,
-  test,
-} from "./support.mjs";
+import { arrive, expect, expectAccessibleEverywhere, frames, goOn, id, open, pause, playUntil, set, test } from "./support.mjs";
 
 const text = (page, name) => id(page, name).innerText();
 const digest = async (page) => (await text(page, "digest")).match(/[0-9a-f]{16}/)[0];
@@ -200,17 +186,11 @@ test("Space pauses even after a click, but presses a button that was focused wit
   await expect(id(page, "step-number")).toContainText(/step 3/i);
 });
 
-for (const { name, use } of looks) {
-  test.describe(`on ${name}`, () => {
-    test.use(use);
-    test("the stage is accessible, and the page cannot be scrolled sideways", async ({ page }) => {
-      await open(page);
-      await pause(page);
-      await expectAccessible(page);
-      await expectNothingSticksOut(page);
-    });
-  });
-}
+test("the stage is accessible, and the page cannot be scrolled sideways", async ({ page }) => {
+  await open(page);
+  await pause(page);
+  await expectAccessibleEverywhere(page);
+});
 
 test("help, play and speed work from the keyboard, and the focus is visible", async ({ page }) => {
   await open(page);

@@ -3,7 +3,7 @@
 // Playwright has such a clock, but it consists of several scripts. In a tab that is used again, one of them sometimes
 // runs without the others, and throws.
 
-/** Replaces the timers, the frames and `performance.now` of a page. It runs in the page, before the page's scripts. */
+/** Replaces the timers, the frames and the time of a page. It runs in the page, before the page's scripts. */
 export function installClock() {
   const FRAME_MS = 16;
   const timers = new Map();
@@ -15,7 +15,8 @@ export function installClock() {
   };
   const remove = (id) => void timers.delete(id);
   globalThis.realSetTimeout = setTimeout.bind(globalThis);
-  performance.now = () => now;
+  // Yew reads the date, and leaves the rest of a slow update to a timer.
+  Date.now = performance.now = () => now;
   globalThis.setTimeout = (run, ms = 0) => add(run, now + ms);
   globalThis.setInterval = (run, ms = 0) => add(run, now + ms, ms);
   globalThis.requestAnimationFrame = (run) => add(() => run(now), now + FRAME_MS);
@@ -29,14 +30,14 @@ export function installClock() {
       port2.postMessage(null);
     });
 
-  /** Moves the clock, and runs each timer that is due once. Timers that these set wait for the next call. */
+  /** Moves the clock in one leap, and runs the timers that are due, the earliest first. A frame comes only once. */
   globalThis.passTime = async (ms) => {
     now += ms;
-    const due = [...timers].filter(([, { at }]) => at <= now).sort(([, one], [, other]) => one.at - other.at);
-    for (const [id, timer] of due) {
-      if (!timers.has(id)) continue;
+    for (;;) {
+      const [id, timer] = [...timers].sort(([, one], [, other]) => one.at - other.at)[0] ?? [];
+      if (!(timer?.at <= now)) return;
       if (timer.every === undefined) timers.delete(id);
-      else timer.at = now + timer.every;
+      else timer.at = now + Math.max(timer.every, 1);
       timer.run();
       await nextTask();
     }

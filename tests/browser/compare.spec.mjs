@@ -4,12 +4,13 @@ import {
   arrive,
   expect,
   expectAccessible,
+  expectAccessibleInBothThemes,
   expectNothingSticksOut,
   frames,
   id,
-  looks,
   open,
   pause,
+  phone,
   playUntil,
   set,
   test,
@@ -153,20 +154,16 @@ test("a damaged setting of the right side is reported, and the others are used",
   await expect(id(page, "title-right")).toHaveText("acks = 1");
 });
 
-for (const { name, use } of looks.filter(({ use }) => use.viewport.width < 500)) {
-  test.describe(`on ${name}`, () => {
-    test.use(use);
-    test("a phone shows one part at a time: the left run, the right run or the table", async ({ page }) => {
-      await arrived(page, `${plan};at=5.000;vs.partitions=12`, "00:05.000");
-      await expect(side(page, "left")).toBeVisible();
-      await expect(side(page, "right")).toBeHidden();
-      await id(page, "pane-right").click();
-      await expect(side(page, "right").getByTestId("row-P11")).toBeVisible();
-      await expect(side(page, "left")).toBeHidden();
-      await id(page, "pane-table").click();
-      await expect(id(page, "right-sent")).toBeVisible();
-      await expectNothingSticksOut(page);
-      await expectAccessible(page);
-    });
-  });
-}
+test("a phone shows one part at a time: the left run, the right run or the table", async ({ page }) => {
+  await page.setViewportSize(phone);
+  await arrived(page, `${plan};at=5.000;vs.partitions=12`, "00:05.000");
+  await expect(side(page, "left")).toBeVisible();
+  await expect(side(page, "right")).toBeHidden();
+  await id(page, "pane-right").click();
+  await expect(side(page, "right").getByTestId("row-P11")).toBeVisible();
+  await expect(side(page, "left")).toBeHidden();
+  await id(page, "pane-table").click();
+  await expect(id(page, "right-sent")).toBeVisible();
+  await expectNothingSticksOut(page);
+  await expectAccessibleInBothThemes(page);
+});

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import {
   arrive,
   expect,
-  expectAccessible,
+  expectAccessibleInBothThemes,
   expectNothingSticksOut,
   frames,
   id,
@@ -169,19 +169,15 @@ test("a file can be dropped on the page", async ({ page }) => {
 
 test("menus, the chain of causes and the ledger are accessible in both themes", async ({ page }) => {
   await crashed(page);
-  for (const colorScheme of ["dark", "light"]) {
-    await page.emulateMedia({ colorScheme });
-    await id(page, "broker-B3").click(header);
-    await expectAccessible(page);
-    await page.keyboard.press("Escape");
-    await id(page, "row-P0").click({ position: { x: 8, y: 8 } });
-    await choose(page, /^Why does/);
-    await expectAccessible(page);
-    await id(page, "panel-tab-3").click();
-    await id(page, "ledger-acknowledged").click();
-    await expectAccessible(page);
-    await id(page, "ledger-acknowledged").click();
-  }
+  await id(page, "broker-B3").click(header);
+  await expectAccessibleInBothThemes(page);
+  await page.keyboard.press("Escape");
+  await id(page, "row-P0").click({ position: { x: 8, y: 8 } });
+  await choose(page, /^Why does/);
+  await expectAccessibleInBothThemes(page);
+  await id(page, "panel-tab-3").click();
+  await id(page, "ledger-acknowledged").click();
+  await expectAccessibleInBothThemes(page);
 });
 
 test.describe("by touch, in a narrow window", () => {

@@ -1,18 +1,7 @@
 // The Keys tab: a single key, the user's own data, and another number of partitions. No data leaves the page.
 
 import { readFile, writeFile } from "node:fs/promises";
-import {
-  arrive,
-  expect,
-  expectAccessible,
-  expectNothingSticksOut,
-  id,
-  looks,
-  open,
-  playUntil,
-  test,
-  value,
-} from "./support.mjs";
+import { arrive, expect, expectAccessibleEverywhere, id, open, playUntil, test, value } from "./support.mjs";
 import { millionRows } from "./scenes.mjs";
 
 const room = "./#v1;scenario=world-cup;room=keys";
@@ -242,19 +231,13 @@ test("a million rows are read in short turns, without a request to the network",
   expect(asked).toEqual([]);
 });
 
-for (const { name, use } of looks) {
-  test.describe(`on ${name}`, () => {
-    test.use(use);
-    test("the Keys tab is accessible, and the page cannot be scrolled sideways", async ({ page }) => {
-      await open(page, room);
-      await id(page, "keys-own").click();
-      await id(page, "keys-paste").fill("a\na\na\nb\n");
-      await playUntil(page, (expect) => expect(id(page, "keys-summary")).toBeVisible());
-      await expectAccessible(page);
-      await expectNothingSticksOut(page);
-    });
-  });
-}
+test("the Keys tab is accessible, and the page cannot be scrolled sideways", async ({ page }) => {
+  await open(page, room);
+  await id(page, "keys-own").click();
+  await id(page, "keys-paste").fill("a\na\na\nb\n");
+  await playUntil(page, (expect) => expect(id(page, "keys-summary")).toBeVisible());
+  await expectAccessibleEverywhere(page);
+});
 
 test("the Keys tab works from the keyboard", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup");

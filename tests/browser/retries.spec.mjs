@@ -1,17 +1,6 @@
 // The Retries tab: retry topics, dead letters, the journey of a record, and the cost of each policy.
 
-import {
-  arrive,
-  expect,
-  expectAccessible,
-  expectNothingSticksOut,
-  id,
-  looks,
-  open,
-  playUntil,
-  test,
-  value,
-} from "./support.mjs";
+import { arrive, expect, expectAccessibleEverywhere, id, open, playUntil, test, value } from "./support.mjs";
 
 const run = "./#v1;scenario=world-cup;partitions=2;rate=60;processing.ms=1";
 const topics = `${run};failure.policy=retry-topics;retry.delays.ms=2000,5000`;
@@ -143,15 +132,9 @@ test("the open tab is in the link, and works from the keyboard", async ({ page }
   await expect(id(page, "journey-state")).toContainText("due in");
 });
 
-for (const { name, use } of looks) {
-  test.describe(`on ${name}`, () => {
-    test.use(use);
-    test("the Retries tab is accessible, and the page cannot be scrolled sideways", async ({ page }) => {
-      await room(page, `${topics};poison=offset:1:20`, 16, ";@15.000=downstream:down");
-      await id(page, "dead-letter").first().locator(".retries-record").click();
-      await expect(id(page, "journey-place")).toHaveCount(4);
-      await expectAccessible(page);
-      await expectNothingSticksOut(page);
-    });
-  });
-}
+test("the Retries tab is accessible, and the page cannot be scrolled sideways", async ({ page }) => {
+  await room(page, `${topics};poison=offset:1:20`, 16, ";@15.000=downstream:down");
+  await id(page, "dead-letter").first().locator(".retries-record").click();
+  await expect(id(page, "journey-place")).toHaveCount(4);
+  await expectAccessibleEverywhere(page);
+});

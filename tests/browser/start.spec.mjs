@@ -84,8 +84,8 @@ test("the path for an interview connects the most frequent questions", async ({ 
 test("an empty cluster has no records yet, and all its settings can be changed", async ({ page }) => {
   await visit(page);
   await question(page, "Start with an empty cluster").click();
-  await arrive(page);
   await expect(id(page, "setting-rate")).toHaveValue("0");
+  await arrive(page);
   await expect(id(page, "row-P2")).toBeVisible();
 });
 

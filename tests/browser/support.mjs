@@ -142,10 +142,10 @@ export const frames = (page, count = 1) =>
  */
 export const arrive = (page) => frames(page, 4);
 
-/** Draws frames until the check passes. The check must use the `expect` that it receives, which does not wait. */
+/** Draws frames, three at a time, until the check passes. The check must use the `expect` that it receives, which does not wait. */
 export async function playUntil(page, check) {
   await expect(async () => {
-    await frames(page);
+    await frames(page, 3);
     await check(atOnce);
   }).toPass({ intervals: [0], timeout: 60_000 });
 }
@@ -176,25 +176,42 @@ async function playAt(page, stop, spoken) {
 export const playInRealTime = (page) => playAt(page, 6, "real time");
 export const playFast = (page) => playAt(page, 9, "10 times real time");
 
-/** The sizes and themes for accessibility checks: the large screen and the phone, each in both themes. */
-export const looks = [
-  ["a large screen", { width: 1440, height: 900 }],
-  ["a phone", { width: 390, height: 844 }],
-].flatMap(([screen, viewport]) =>
-  ["dark", "light"].map((colorScheme) => ({ name: `${screen}, ${colorScheme}`, use: { viewport, colorScheme } })),
-);
-
 const axeCore = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-/** Fails if axe-core finds a violation. */
-export async function expectAccessible(page) {
+/** Fails if axe-core finds a violation of any rule, or of one of `rules`. */
+export async function expectAccessible(page, rules) {
   // axe-core waits for timers, but the page's clock stands still. So axe-core gets the real `setTimeout`.
   await page.evaluate(`if (!globalThis.axe) ((setTimeout) => { ${axeCore} })(realSetTimeout)`);
-  const lines = await page.evaluate(async () => {
-    const { violations } = await axe.run(document, { resultTypes: ["violations"] });
+  const lines = await page.evaluate(async (runOnly) => {
+    const { violations } = await axe.run(document, { resultTypes: ["violations"], ...(runOnly && { runOnly }) });
     return violations.flatMap(({ id, help, nodes }) => nodes.map((node) => `${id}: ${help}: ${node.target.join(" ")}`));
-  });
+  }, rules);
   expect(lines, "violations found by axe-core").toEqual([]);
+}
+
+/** Checks the light theme, and then the dark one, in which only the colours differ. It ends with the light theme. */
+export async function expectAccessibleInBothThemes(page) {
+  await expectAccessible(page);
+  await setTheme(page, "dark");
+  await expectAccessible(page, ["color-contrast", "link-in-text-block"]);
+  await setTheme(page, "light");
+}
+
+async function setTheme(page, colorScheme) {
+  await page.emulateMedia({ colorScheme });
+  await expect(page.locator("html")).toHaveAttribute("data-theme", colorScheme);
+}
+
+export const phone = { width: 390, height: 844 };
+
+/** Checks both themes, and that nothing sticks out: first on a large screen, and then on a phone. */
+export async function expectAccessibleEverywhere(page) {
+  for (const size of [page.viewportSize(), phone]) {
+    await page.setViewportSize(size);
+    await arrive(page);
+    await expectAccessibleInBothThemes(page);
+    await expectNothingSticksOut(page);
+  }
 }
 
 /** Fails if the page can be scrolled sideways. */
