@@ -2,10 +2,8 @@
 
 use crate::Outcome;
 use crate::cargo_build::Build;
-use crate::run::cargo;
 use crate::rust::{self, WASM};
 use std::path::PathBuf;
-use std::process::{Child, Stdio};
 
 /// The users for whom the app is built.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -59,18 +57,6 @@ pub(crate) fn build(audience: For) -> Outcome<PathBuf> {
         slow: audience.slow(),
     };
     build.run()
-}
-
-/// Starts to compile the app for visitors, without output. [`build`] then finds the work done, or reports what failed.
-pub(crate) fn start_build() -> Option<Child> {
-    rust::ensure_wasm_target().ok()?;
-    let mut command = cargo(["build"]);
-    command
-        .args(For::Visitors.arguments())
-        .stdin(Stdio::null())
-        .stderr(Stdio::null())
-        .spawn()
-        .ok()
 }
 
 /// Builds the tool `site`, and returns its executable.

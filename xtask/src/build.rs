@@ -49,8 +49,9 @@ pub(crate) fn run_parts(parts: &mut Parts) -> bool {
 
 /// Builds the app for visitors, in [`DIST`].
 pub(crate) fn production_build() -> Outcome<Tally> {
-    let site = app::site_tool()?;
+    // The app first: beside the native tests, cargo makes the tool wait for their build.
     let wasm = app::build(For::Visitors)?;
+    let site = app::site_tool()?;
     run(
         Command::new(site).args(["bundle", "index.html"]).arg(wasm).arg(DIST),
         "There is no site of the app: see above.",

@@ -1,7 +1,7 @@
 //! Runs `cargo build` with an estimate of the remaining time, because the first build takes minutes.
 
-use crate::Outcome;
 use crate::run::{cargo, say};
+use crate::{Outcome, inlining};
 use serde_json::Value;
 use std::io::{BufRead, BufReader, IsTerminal, Read, Write};
 use std::path::PathBuf;
@@ -40,6 +40,7 @@ impl Build<'_> {
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
             .stderr(Stdio::piped());
+        inlining::limit(&mut command, self.arguments);
         if std::io::stderr().is_terminal() {
             command.env("CARGO_TERM_COLOR", "always");
         }

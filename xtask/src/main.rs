@@ -2,12 +2,14 @@
 
 mod app;
 mod bench;
+mod beside;
 mod browser;
 mod build;
 mod cargo_build;
 mod chromium;
 mod ci;
 mod dist;
+mod inlining;
 mod measure;
 mod modules;
 mod node;
@@ -31,7 +33,8 @@ cargo xtask serve [--port N] [--release] [--open]
 cargo xtask build [--single-file]
                      the production build, in dist/: checked, and weighed;
                      --single-file adds dist/partitura.html, which opens without a server
-cargo xtask test     all tests: native ones, and the whole page in Chromium
+cargo xtask test [native | page]
+                     all tests: native ones, and the whole page in Chromium; or only one of the two
 cargo xtask bench    all benchmarks: native, and wasm in Chromium
 cargo xtask ci       format and lints, then all tests
 cargo xtask measure [--quick | --against COMMIT]
@@ -48,6 +51,9 @@ type Outcome<T = ()> = Result<T, String>;
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let rest: Vec<&str> = arguments.iter().map(String::as_str).collect();
+    if let Some(code) = inlining::compile(&rest) {
+        return code;
+    }
     if let Err(reason) = run::enter_project() {
         return sorry(&reason);
     }
@@ -63,7 +69,9 @@ fn main() -> ExitCode {
         ["serve", options @ ..] => serve::serve(options).map(|()| true),
         ["build"] => build::build(),
         ["build", "--single-file"] => build::with_single_file(),
-        ["test"] => test::test(),
+        ["test"] => test::all(),
+        ["test", "native"] => test::only_native(),
+        ["test", "page"] => test::only_page(),
         ["bench"] => bench::bench().map(|()| true),
         ["ci"] => ci::ci(),
         ["measure"] => measure::all(measure::BASELINE).map(|()| true),

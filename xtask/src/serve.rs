@@ -2,7 +2,7 @@
 
 use crate::app::{self, For};
 use crate::run::{cargo_program, run};
-use crate::{Outcome, rust};
+use crate::{Outcome, inlining, rust};
 use std::net::{Ipv4Addr, TcpListener};
 use std::process::Command;
 
@@ -31,6 +31,7 @@ pub(crate) fn serve(arguments: &[&str]) -> Outcome {
         .arg(cargo_program())
         .args(["build", "--quiet"])
         .args(options.audience.arguments());
+    inlining::limit(&mut serve, options.audience.arguments());
     run(&mut serve, "The site is no longer served: see above.")
 }
 

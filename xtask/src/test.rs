@@ -1,52 +1,65 @@
 //! `test`: runs all tests in parts. The next part runs even if one part fails.
 
+use crate::beside::Beside;
 use crate::cargo_build::Build;
 use crate::part::Parts;
 use crate::run::{cargo, watch};
 use crate::tally::Tally;
-use crate::{Outcome, app, browser, build, chromium};
+use crate::{Outcome, browser, build, chromium, rust};
 use std::process::Command;
 
+const APP: &str = "partitura";
 const ENGINE: &str = "partitura-engine";
 const SITE: &str = "partitura-site";
 /// Incremental compilation would make the first build slower.
 const NOT_INCREMENTAL: &str = "--config=build.incremental=false";
 
 /// Runs all tests. Returns whether all of them passed.
-pub(crate) fn test() -> Outcome<bool> {
+pub(crate) fn all() -> Outcome<bool> {
     let mut parts = Parts::default();
     run_parts(&mut parts);
     Ok(parts.close())
 }
 
-/// Runs the parts of `test`.
-pub(crate) fn run_parts(parts: &mut Parts) {
-    // Most of the app's build uses one core, and so do long parts of the native one.
-    let app = app::start_build();
+/// Runs only the tests that need no browser.
+pub(crate) fn only_native() -> Outcome<bool> {
+    let mut parts = Parts::default();
     parts.run("native tests", native);
-    let built = build::run_parts(parts);
-    if let Some(mut app) = app {
-        let _ = app.wait();
-    }
+    Ok(parts.close())
+}
+
+/// Builds the page, and runs only its tests.
+pub(crate) fn only_page() -> Outcome<bool> {
+    let mut parts = Parts::default();
+    let built = build::run_parts(&mut parts);
     parts.run("browser tests of the whole page", || {
         if !built {
             return Err("Not run: there is no production build to open.".into());
         }
         browser::run_specs(&chromium::ensure()?)
     });
+    Ok(parts.close())
+}
+
+/// Runs the parts of `test`. Both use one core for long stretches, so they run at the same time.
+pub(crate) fn run_parts(parts: &mut Parts) {
+    // These may ask for a password, or install what both parts need. The page's part reports what is still missing.
+    let _ = (chromium::ensure(), rust::ensure_wasm_target());
+    let page = Beside::start(&["test", "page"]);
+    parts.run("native tests", native);
+    parts.run("the page: build, size, browser tests", || page?.finish());
 }
 
 fn native() -> Outcome<Tally> {
     // Alone, so that the production build finds the tool's dependencies compiled.
     let mut tally = cargo_test(&["--package", SITE])?;
-    tally.add(cargo_test(&["--workspace", "--exclude", ENGINE, "--exclude", SITE])?);
-    // To optimise the code of the engine's tests would take much longer than it saves.
-    tally.add(cargo_test(&[
-        "--package",
-        ENGINE,
-        "--lib",
-        "--config=profile.dev.package.partitura-engine.opt-level=0",
-    ])?);
+    // To optimise the code of most tests would take much longer than it saves.
+    let others = ["--workspace", "--exclude", ENGINE, "--exclude", SITE];
+    tally.add(cargo_test(&[&others[..], &["--lib"]].concat())?);
+    let plain = format!("--config=profile.test.package.{APP}.opt-level=0");
+    tally.add(cargo_test(&[&others[..], &["--bins", "--test=*", &plain]].concat())?);
+    let plain = format!("--config=profile.dev.package.{ENGINE}.opt-level=0");
+    tally.add(cargo_test(&["--package", ENGINE, "--lib", &plain])?);
     // These use the optimised engine. Only `cargo rustc` can give one target of a package another level.
     let integration = Build {
         what: "the engine's integration tests",
