@@ -11,13 +11,29 @@ const CHUNK: usize = 256;
 /// A partition's log on one broker: batches with consecutive offsets.
 ///
 /// Its size is bounded by the limit on produced records ([`crate::world::Limits`]).
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Default)]
 pub struct Log {
     chunks: Vec<Rc<Vec<LogEntry>>>,
     start: Offset,
     end: Offset,
     epochs: LeaderEpochs,
     producers: ProducerStates,
+}
+
+/// Copies the last chunk at once, and not at the next append, so that a keyframe can be weighed when it is made.
+impl Clone for Log {
+    fn clone(&self) -> Self {
+        let mut chunks = self.chunks.clone();
+        if let Some(last) = chunks.last_mut() {
+            Rc::make_mut(last);
+        }
+        Self {
+            chunks,
+            epochs: self.epochs.clone(),
+            producers: self.producers.clone(),
+            ..*self
+        }
+    }
 }
 
 /// The records removed by a truncation.

@@ -3,9 +3,11 @@
 //! Checkpoints, questions, `partitura run --json`, the comparison of two runs and the panels of the page use it. A new
 //! measure is one entry in [`table`]. Values are integers, so they are the same on every machine.
 
+mod condition;
 mod readings;
 mod table;
 
+pub use condition::Condition;
 pub use readings::Readings;
 
 use super::error::did_you_mean;

@@ -47,7 +47,7 @@ pub use decimal::{format_seconds, parse_duration, parse_seconds, thousands};
 pub use error::{Place, ScenarioError, ScenarioErrors, did_you_mean};
 pub use figure::Figure;
 pub use glossary::Glossary;
-pub use measure::{Better, Compared, Measure, Of, Readings, Unit};
+pub use measure::{Better, Compared, Condition, Measure, Of, Readings, Unit};
 pub(crate) use setting::OF_CLASSIC_GROUPS;
 pub use setting::{Area, Form, Kind, MAX_KEY_BYTES, MAX_KEYS, ScopedSetting, Setting, apply_all};
 pub use shown_event::ShownEvent;

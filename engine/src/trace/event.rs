@@ -5,6 +5,7 @@ use super::latest::Latest;
 use super::ledger::SentLine;
 use super::{Counters, Fact, Groups, digest::Digest};
 use crate::base::{EventId, Micros, NodeId};
+use std::ops::Range;
 
 /// An event: a fact, with its time, its node and its cause.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -32,6 +33,9 @@ pub struct Trace {
     pub(crate) accounts: Accounts,
     pub(crate) groups: Groups,
 }
+
+/// The kept events, while they are out of their trace.
+pub(crate) struct Events(Latest<Event>);
 
 impl Trace {
     /// An empty trace that keeps the last `limit` events.
@@ -163,6 +167,34 @@ impl Trace {
     /// Number of the oldest event that is kept, or of the next event if none is.
     fn first(&self) -> EventId {
         self.next - self.events.len() as EventId
+    }
+
+    /// The numbers of the events that are missing although the limit has room for them, because the run has continued
+    /// from a keyframe.
+    #[must_use]
+    pub fn missing(&self) -> Option<Range<EventId>> {
+        let oldest = self.next.saturating_sub(self.events.limit() as EventId).max(1);
+        Some(oldest..self.first()).filter(|missing| !missing.is_empty())
+    }
+
+    /// Takes the events out, and leaves a copy of the last `keep`.
+    pub(crate) fn take_events(&mut self, keep: usize) -> Events {
+        let mut last = Latest::new(self.events.limit());
+        let newest = self.events.from(self.events.len().saturating_sub(keep));
+        newest.for_each(|event| last.push(*event));
+        Events(std::mem::replace(&mut self.events, last))
+    }
+
+    pub(crate) fn put_events(&mut self, events: Events) {
+        self.events = events.0;
+    }
+
+    /// Puts the older events of the same run in front of the kept ones.
+    pub(crate) fn recall(&mut self, earlier: &Self) {
+        let mut all = Latest::new(self.events.limit());
+        let events = earlier.before(self.first()).chain(self.since(0));
+        events.for_each(|event| all.push(*event));
+        self.events = all;
     }
 
     /// The event with this number, if it is still kept.

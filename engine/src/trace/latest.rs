@@ -35,6 +35,10 @@ impl<T> Latest<T> {
         }
     }
 
+    pub(super) fn limit(&self) -> usize {
+        self.limit
+    }
+
     pub(super) fn len(&self) -> usize {
         self.elements.len()
     }

@@ -18,6 +18,7 @@ mod groups;
 mod health;
 mod heat;
 mod inspect;
+mod keyframe;
 mod link;
 mod look;
 mod merge;
@@ -80,7 +81,7 @@ use std::sync::Arc;
 
 /// A run: all nodes, the messages between them, and the trace.
 ///
-/// A clone is a keyframe: it shares batches and full log chunks with the original, and then runs independently.
+/// A clone shares batches and full log chunks with the original, and then runs independently.
 #[derive(Debug, Clone)]
 pub struct World {
     setup: Arc<Setup>,
