@@ -3,6 +3,9 @@
 #[cfg(target_arch = "wasm32")]
 mod million;
 
+// For the allocator of the page.
+use partitura as _;
+
 #[cfg(target_arch = "wasm32")]
 fn main() {
     let Some(window) = web_sys::window() else { return };

@@ -3,7 +3,7 @@
 use crate::lens::events_view::Listed;
 use crate::lens::ledger::Trial;
 use crate::lens::menus::{Does, Sub};
-use crate::session::desk::Desk;
+use crate::session::desk::{Desk, Way};
 use crate::session::intent::Intent;
 use crate::session::link::Origin;
 use crate::session::room::{Reading, Room, Window};
@@ -125,6 +125,10 @@ pub enum MenuOf {
 pub enum Key {
     TogglePlay,
     Step,
+    StepBack,
+    /// Five seconds forward, or back.
+    Skip(bool),
+    Revert(Way),
     Next,
     Back,
     Faster,

@@ -42,7 +42,7 @@ pub(super) fn scenario() -> &'static str {
 
 /// The run on the start page.
 pub(super) fn live() -> Desk {
-    let mut desk = plain();
+    let mut desk = plain().without_scouts();
     desk.set_lesson(true);
     desk
 }

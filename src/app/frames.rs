@@ -13,6 +13,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::scenario::Speed;
 use partitura_engine::world::Flight;
 use std::cell::{Cell, RefCell};
+use std::fmt::Display;
 use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::{Callback, NodeRef};
@@ -113,20 +114,20 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
         refs.flights.iter().for_each(FlightHandle::clear);
     }
     draw(refs, &desk, &mut drawn);
-    let comparing = desk.is_comparing();
-    drop(desk);
-    let due = drawn.turns.next(moving, comparing, wall_ms);
+    let due = drawn.turns.next(moving, desk.is_comparing(), wall_ms);
     let sum_up = wall_ms - drawn.summed_ms >= SUMMED_EVERY_MS;
     if sum_up {
         drawn.summed_ms = wall_ms;
+        publish("data-keyframe-bytes", desk.session().keyframe_bytes());
+        publish("data-scouting", desk.session().has_to_scout(desk.span()));
     }
-    drop(drawn);
+    drop((desk, drawn));
 
     let times = state.times.clone();
     let took = move || {
         times.borrow_mut().add((now_ms() - started) as f32);
-        if sum_up {
-            publish(&times.borrow());
+        if let Some(p95) = sum_up.then(|| times.borrow().p95()).flatten() {
+            publish("data-frame-p95", format_args!("{:.1}", f64::from(p95)));
         }
     };
     match due {
@@ -175,9 +176,7 @@ fn wanted_flow(speed: Speed, latency_us: Micros) -> f32 {
     (1.0 - (lasts_ms - UNSEEN_MS) / (SEEN_MS - UNSEEN_MS)).clamp(0.0, 1.0) as f32
 }
 
-/// Writes the frame time in milliseconds on the root element, for measurements.
-fn publish(times: &FrameTimes) {
-    if let (Some(p95), Some(root)) = (times.p95(), gloo::utils::document().document_element()) {
-        let _ = root.set_attribute("data-frame-p95", &format!("{:.1}", f64::from(p95)));
-    }
+/// Writes a figure on the root element, for measurements. The frame time is in milliseconds.
+fn publish(name: &str, figure: impl Display) {
+    let _ = gloo::utils::document_element().set_attribute(name, &figure.to_string());
 }

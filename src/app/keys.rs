@@ -1,6 +1,7 @@
 //! Keyboard shortcuts of the page. They do not apply where the focused element uses the key itself.
 
 use crate::msg::Key;
+use crate::session::desk::Way;
 use gloo::events::{EventListener, EventListenerOptions};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -49,12 +50,19 @@ fn leave_button() {
 }
 
 fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
-    if event.ctrl_key() || event.alt_key() || event.meta_key() || event.default_prevented() {
+    if event.alt_key() || event.default_prevented() {
         return None;
     }
+    let is_command = event.ctrl_key() || event.meta_key();
     let key = match event.key().as_str() {
+        "z" | "Z" if is_command && !event.shift_key() => Key::Revert(Way::Undo),
+        "z" | "Z" if is_command => Key::Revert(Way::Redo),
+        "y" if event.ctrl_key() => Key::Revert(Way::Redo),
+        _ if is_command => return None,
         " " => Key::TogglePlay,
         "." => Key::Step,
+        "," => Key::StepBack,
+        arrow @ ("ArrowRight" | "ArrowLeft") if event.shift_key() => Key::Skip(arrow == "ArrowRight"),
         // Remote controls for presentations send Page Down and Page Up.
         "ArrowRight" | "PageDown" => Key::Next,
         "ArrowLeft" | "PageUp" => Key::Back,
@@ -75,6 +83,10 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
     let taken = match key {
         // A remote control works while the field for a guess has the focus.
         Key::Next | Key::Back if event.key().starts_with("Page") && within(".slide") => false,
+        // The slider of the timeline keeps its keys only for a person who has come to it by keyboard.
+        _ if within(".scrubber") => !is_clicked && matches!(key, Key::Next | Key::Back | Key::Faster | Key::Slower),
+        // Only a text has an undo of its own.
+        Key::Revert(_) if within("select, [type=range], [type=checkbox]") && !within("dialog") => false,
         _ if within("input, textarea, select, dialog, [contenteditable]") => true,
         Key::TogglePlay => !is_clicked && within("button, summary, [role=button], a"),
         // These keys scroll there.
@@ -82,6 +94,10 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
         _ => false,
     };
     // A key that is held down repeats steps, but not play and pause.
-    let repeated = event.repeat() && !matches!(key, Key::Step | Key::Faster | Key::Slower);
+    let repeated = event.repeat()
+        && !matches!(
+            key,
+            Key::Step | Key::StepBack | Key::Skip(_) | Key::Faster | Key::Slower
+        );
     (!taken && !repeated).then_some(key)
 }

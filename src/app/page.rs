@@ -8,7 +8,7 @@ use crate::lens::why_view::WhyPanel;
 use crate::lens::{events_view, ledger_view, reading_view, topics_view};
 use crate::msg::MenuOf;
 use crate::session::Side;
-use crate::session::desk::{Desk, Seek};
+use crate::session::desk::Desk;
 use crate::session::intent::Intent;
 use crate::stage::{Counts, Stage};
 use crate::timeline::Timeline;
@@ -127,7 +127,7 @@ impl App {
                         { caption_view::view(desk, &ctx.link().callback(Msg::Intent)) }
                         <div class="stage-frame">{ self.scene(ctx, Side::Left) }</div>
                     }
-                    { seeking(ctx, desk.seek(), desk.session().now()) }
+                    { seeking(ctx, desk) }
                 </main>
                 if self.shows_panel() { { self.panel(ctx, desk) } }
                 { self.timeline(ctx, desk) }
@@ -254,17 +254,21 @@ impl App {
 }
 
 /// While the run runs ahead: its progress, and a button to stop it.
-fn seeking(ctx: &Context<App>, seek: Option<Seek>, now: Micros) -> Html {
+fn seeking(ctx: &Context<App>, desk: &Desk) -> Html {
     /// A shorter way takes only a few frames.
     const SHORT_US: Micros = 500_000;
-    let Some(seek) = seek.filter(|seek| seek.to.saturating_sub(seek.from) > SHORT_US) else {
+    let Some(seek) = desk.seek().filter(|seek| seek.to.saturating_sub(seek.from) > SHORT_US) else {
         return Html::default();
     };
-    let (done, whole) = (now.saturating_sub(seek.from), seek.to - seek.from);
+    let (done, whole) = (desk.session().now().saturating_sub(seek.from), seek.to - seek.from);
     let stop = ctx.link().callback(|_| Msg::Intent(Intent::StopSeeking));
     html! {
         <div class="seeking" role="status">
-            <span>{ "Going to " }<span class="mono">{ moment(seek.to) }</span></span>
+            if let Some(sought) = desk.sought() {
+                <span>{ format!("Looking for {sought}") }</span>
+            } else {
+                <span>{ "Going to " }<span class="mono">{ moment(seek.to) }</span></span>
+            }
             <progress max={whole.to_string()} value={done.to_string()} aria-label="Progress"></progress>
             { button("quiet", "").on(stop).text("Stop here") }
         </div>

@@ -6,9 +6,8 @@ use crate::lens::captions::captions;
 use crate::lens::events_view::{EventRow, Listed};
 use crate::lens::reading_view::ReadRow;
 use crate::retries;
-use crate::session::account::milestones::command_words;
 use crate::session::account::reading::Reading;
-use crate::session::desk::Desk;
+use crate::session::desk::{Desk, Way};
 use crate::session::history::Mark;
 use crate::session::{RecordName, Session, Side};
 use crate::stage::aside::{Aside, spoken_of};
@@ -17,7 +16,7 @@ use crate::stage::{Captions, Palette, Tagged, Target};
 use crate::timeline::{Shown, layout};
 use crate::walk::points::{Pointed, pointed};
 use crate::why::{Words, sentence, subject};
-use partitura_engine::base::{KeyId, Micros, NodeId, sort_short_by_key};
+use partitura_engine::base::{KeyId, NodeId, sort_short_by_key};
 use partitura_engine::scenario::Scenario;
 use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_engine::world::{Focus, View};
@@ -101,15 +100,15 @@ fn kept_or_new<T: PartialEq>(before: &Rc<T>, now: T) -> Rc<T> {
 /// What the timeline shows, with the journey of a record.
 pub(super) fn timeline(desk: &Desk, followed: Option<&RecordName>) -> Shown {
     let session = desk.session();
-    let (world, history, now) = (session.focus(), &session.account().history, session.now());
-    let planned = last_moment(session);
-    let span_us = layout::span(now, planned);
+    let (world, now, span_us) = (session.focus(), session.now(), desk.span());
+    let history = desk.history(Side::Left).unwrap_or(&session.account().history);
+    let furthest = desk.furthest();
     let last_event = world.trace().get(world.trace().count());
-    let to_come = session.plan().actions.iter().filter(|action| action.at_us > now);
+    let to_come = session.plan().actions.iter().filter(|action| action.at_us > furthest);
     let to_come = to_come.map(|action| Mark {
         at_us: action.at_us,
         kind: MarkKind::You,
-        label: command_words(&action.command, &words(world)),
+        label: session.words_for(&action.command),
         event: None,
     });
     let mut marks: Vec<Mark> = history.marks().iter().cloned().chain(to_come).collect();
@@ -117,9 +116,9 @@ pub(super) fn timeline(desk: &Desk, followed: Option<&RecordName>) -> Shown {
         marks.extend(retries::followed::marks(session, name));
         sort_short_by_key(&mut marks, |mark| mark.at_us);
     }
-    let mut curves = layout::curves(history, now, span_us);
-    let beside = desk.sessions().right.as_ref().map(|right| {
-        let mut beside = layout::curves(&right.account().history, now, span_us);
+    let mut curves = layout::curves(history, furthest, span_us);
+    let beside = desk.history(Side::Right).map(|right| {
+        let mut beside = layout::curves(right, furthest, span_us);
         layout::to_one_scale(&mut curves, &mut beside);
         Rc::new(beside)
     });
@@ -127,7 +126,7 @@ pub(super) fn timeline(desk: &Desk, followed: Option<&RecordName>) -> Shown {
         seed: session.plan().seed,
         events: world.trace().count(),
         digest: world.trace().digest(),
-        per_second: history.recent_per_second(now),
+        per_second: session.account().history.recent_per_second(now),
         lag: session.account().lag(),
         last_event: last_event.map(|event| said(event, session)).unwrap_or_default(),
         now_us: now,
@@ -135,13 +134,9 @@ pub(super) fn timeline(desk: &Desk, followed: Option<&RecordName>) -> Shown {
         curves: Rc::new(curves),
         beside,
         marks: marks.into(),
+        lanes: desk.lanes().into(),
+        changes: [Way::Undo, Way::Redo].map(|way| desk.next_change(way).map(str::to_owned)),
     }
-}
-
-/// The last moment that the run is known to reach: the end of the scenario, or the last action of the person.
-fn last_moment(session: &Session) -> Micros {
-    let actions = session.plan().actions.iter().map(|action| action.at_us);
-    actions.chain([session.scenario().until_us]).max().unwrap_or(0)
 }
 
 /// In the order of reading.

@@ -30,6 +30,8 @@ impl App {
     pub(super) fn handle(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Due(due) => {
+                let news = self.desk.borrow_mut().take_news();
+                news.into_iter().for_each(|news| self.say(ctx, news));
                 self.refresh(due);
                 self.write_soon(ctx);
                 if due == Due::All {
@@ -163,6 +165,9 @@ impl App {
         let intent = match key {
             Key::TogglePlay => Intent::TogglePlay,
             Key::Step => Intent::StepEvent,
+            Key::StepBack => Intent::StepBack,
+            Key::Skip(forward) => Intent::Skip { forward },
+            Key::Revert(way) => Intent::Revert(way),
             Key::Next | Key::Back if self.slides.on && !self.look.at_start => {
                 self.turn_slide(ctx, key == Key::Next);
                 return true;
@@ -199,6 +204,7 @@ impl App {
         let before = open(&self.desk.borrow());
         // A problem with a setting is shown beside it.
         let is_setting = matches!(intent, Intent::Set(..));
+        let is_revert = matches!(intent, Intent::Revert(_) | Intent::Return(_));
         // A change of the run leaves the lesson.
         if matches!(
             intent,
@@ -209,6 +215,13 @@ impl App {
         let topic = |desk: &Desk| desk.session().focus().topic().name.clone();
         let topic_before = topic(&self.desk.borrow());
         let answer = self.desk.borrow_mut().execute(intent);
+        // Undo and redo can lead to a changed run, too.
+        if is_revert && (self.desk.borrow().is_off_the_story() || self.desk.borrow().is_comparing()) {
+            self.open_lab();
+        }
+        if is_revert {
+            self.kept = None;
+        }
         if topic(&self.desk.borrow()) != topic_before {
             // They name partitions, keys and records of the other topic.
             (self.look.about, self.look.read_about, self.look.record, self.kept) = (None, None, None, None);

@@ -9,6 +9,7 @@ pub mod tally;
 use super::headline::Headline;
 use super::history::{History, Mark};
 use super::lag::Lag;
+use super::landmark::{Landmark, Landmarks};
 use crate::format::counted;
 use crate::why::Words;
 use milestones::{Milestones, mark_of};
@@ -29,6 +30,7 @@ pub struct Account {
     pub milestones: Milestones,
     pub retries: Tally,
     pub reasons: Reasons,
+    pub landmarks: Landmarks,
     /// The last election of each partition, because the trace forgets old events.
     elections: ShortMap<u16, Event>,
     fenced: Vec<BrokerId>,
@@ -76,6 +78,9 @@ impl Account {
             }
             self.milestones.absorb(event, topic);
             self.reasons.absorb(event, world.trace());
+            if let Some(landmark) = Landmark::of(&event.fact, topic, group) {
+                self.landmarks.note(landmark, event.at);
+            }
             let headline = Headline::of(event, world, topic, shown);
             if headline
                 .as_ref()
@@ -102,6 +107,8 @@ impl Account {
                     self.elections.insert(partition.index, *event);
                     may_lose = Some(*event);
                 }
+                // The log of a new leader counts from the moment at which it learns of its election.
+                Fact::BecameLeader { partition, .. } if Some(partition.topic) == topic => may_lose = Some(*event),
                 Fact::Truncated { .. } | Fact::DiskLost => may_lose = Some(*event),
                 Fact::BrokerFenced { broker, .. } if !self.fenced.contains(&broker) => self.fenced.push(broker),
                 Fact::BrokerUnfenced { broker } => self.back(event, broker, words.names.brokers),
@@ -129,6 +136,7 @@ impl Account {
     fn count_lost(&mut self, world: Focus, event: &Event) {
         let lost = world.ledger().lost;
         if lost > self.lost {
+            self.landmarks.note(Landmark::Loss, event.at);
             self.mark(
                 event,
                 MarkKind::Trouble,

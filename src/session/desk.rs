@@ -1,10 +1,16 @@
 //! The run or two runs on the desk, the player, and the position in the lesson. It carries out every [`Intent`].
 
+mod branch;
 mod lesson;
+mod search;
 mod sides;
+mod time;
 mod topics;
+mod undo;
 
+pub use branch::Lane;
 pub use lesson::Later;
+pub use undo::Way;
 
 use super::guess::Guess;
 use super::headline::Headline;
@@ -15,6 +21,9 @@ use super::player::Player;
 use super::{Change, On, Session, Sides, pair};
 use partitura_engine::base::{Micros, ShortMap};
 use partitura_engine::scenario::{Speed, Step};
+use std::rc::Rc;
+
+const SKIP_US: Micros = 5_000_000;
 
 pub struct Desk {
     /// With a right one while two runs are compared. Both are always at the same moment.
@@ -42,6 +51,20 @@ pub struct Desk {
     problems: ShortMap<&'static str, String>,
     /// Counts the runs. Nothing that was drawn of one holds for the next.
     runs: u64,
+    /// What lies ahead after a jump back.
+    seen: Option<Rc<time::Seen>>,
+    /// The oldest first.
+    branches: Vec<branch::Branch>,
+    /// By [`Way`]: the versions that it leads to, the next one last.
+    versions: [Vec<undo::Version>; 2],
+    /// What `seek` looks for, if it does not know its moment.
+    search: Option<search::Search>,
+    /// Why the last search has found nothing.
+    news: Option<String>,
+    /// Whether the runs are played ahead in spare time.
+    scouts: bool,
+    /// The first frame after the last change, on the wall clock.
+    touched_us: Option<u64>,
 }
 
 /// A fast run to a moment, in slices.
@@ -84,7 +107,8 @@ impl Desk {
         desk
     }
 
-    fn empty(session: Session) -> Self {
+    fn empty(mut session: Session) -> Self {
+        session.keep_keyframes();
         Self {
             sessions: Sides::alone(session),
             on: On::Both,
@@ -100,6 +124,13 @@ impl Desk {
             ahead: None,
             problems: ShortMap::new(),
             runs: 0,
+            seen: None,
+            branches: Vec::new(),
+            versions: Default::default(),
+            search: None,
+            news: None,
+            scouts: true,
+            touched_us: None,
         }
     }
 
@@ -162,16 +193,16 @@ impl Desk {
     pub fn frame(&mut self, wall_us: u64, mut may_go_on: impl FnMut() -> bool) -> bool {
         let is_telling = self.tells_of_waiting(wall_us);
         if let Some(seek) = self.seek {
-            if self.run(seek.to, may_go_on) && !is_telling {
-                self.seek = None;
-                self.player.set_playing(seek.play);
-                self.begin_clip();
+            if let Some(search) = self.search.take() {
+                self.search_on(search, seek.to, &mut may_go_on);
+            } else if self.run(seek.to, may_go_on) && !is_telling {
+                self.arrive(seek);
             }
             return true;
         }
         let now = self.now();
         let Some(target) = self.player.frame(wall_us, now) else {
-            return self.look_ahead(may_go_on);
+            return self.look_ahead(&mut may_go_on) | self.prepare(wall_us, &mut may_go_on);
         };
         let target = self.pause_at.map_or(target, |pause| pause.max(now).min(target));
         let skip = self.next_skip().filter(|skip| skip.start <= target);
@@ -183,13 +214,22 @@ impl Desk {
             self.player.set_playing(false);
             self.end_clip();
         } else {
-            self.look_ahead(may_go_on);
+            self.look_ahead(&mut may_go_on);
+            self.prepare(wall_us, &mut may_go_on);
         }
         true
     }
 
     /// Carries out an intent, or says why not.
     pub fn execute(&mut self, intent: Intent) -> Answer {
+        self.touched_us = None;
+        if self.search.take().is_some() {
+            self.seek = None;
+        }
+        self.carry_out_and_keep(intent)
+    }
+
+    fn carry_out(&mut self, intent: Intent) -> Answer {
         match intent {
             Intent::TogglePlay if self.is_lesson => return self.toggle_clip(),
             Intent::TogglePlay => {
@@ -207,6 +247,7 @@ impl Desk {
                 }
                 self.settle();
             }
+            Intent::StepBack => return self.step_back(),
             Intent::Restart => {
                 self.pause_at = None;
                 self.go_to(0, self.is_playing());
@@ -226,20 +267,30 @@ impl Desk {
             Intent::GoToStep(step) => self.go_to_step(step),
             Intent::Set(name, value) => return self.set(name, &value, self.on()),
             Intent::Act(command) => {
-                let act = |session: &mut Session| session.act(command.clone()).map(|()| Change::Live);
+                // Actions that the person has seen belong to the old future. Those that a link has planned stay.
+                let seen_us = self.furthest();
+                let act = |session: &mut Session| session.act_instead(command.clone(), seen_us).map(|()| Change::Live);
                 let answer = self.change(On::Both, act, "");
                 if !matches!(answer, Answer::Refused(_)) {
                     self.await_result(&command);
                 }
                 return answer;
             }
-            Intent::Show(selection) => self.show_at_once(&selection),
+            Intent::Show(selection) => {
+                self.show(&selection);
+                self.arrive_soon();
+            }
             Intent::AddTopic => return self.add_topic(),
             Intent::RemoveTopic => return self.remove_topic(),
-            Intent::GoTo(at_us) => {
-                self.pause_at = None;
-                self.go_to(at_us, false);
-            }
+            Intent::GoTo(at_us) => self.jump(at_us),
+            Intent::Scrub(place) => self.scrub(self.moment_at(place)),
+            Intent::Skip { forward: true } => self.scrub(self.moment() + SKIP_US),
+            Intent::Skip { forward: false } => self.scrub(self.moment().saturating_sub(SKIP_US)),
+            Intent::Next(landmark) => self.go_to_next(landmark),
+            Intent::Previous(landmark) => return self.go_to_previous(landmark),
+            Intent::RunUntil(condition) => return self.run_until(&condition),
+            Intent::Return(branch) => return self.return_to(branch),
+            Intent::Revert(way) => return self.revert(way),
             Intent::Play(plan, what) => {
                 let play = |session: &mut Session| session.play((*plan).clone());
                 return self.change(On::Left, play, &format!("with {what}"));
@@ -260,40 +311,27 @@ impl Desk {
 
     /// Opens a step: goes to its moment, and plays its clip. Does nothing beyond the last step.
     fn go_to_step(&mut self, step: usize) {
-        let Some(Step {
-            at_us,
-            run_us,
-            speed,
-            selection,
-            ..
-        }) = self.session().scenario().steps.get(step)
-        else {
+        let Some((at, run)) = self.session().scenario().steps.get(step).map(|s| (s.at_us, s.run_us)) else {
             return;
         };
-        let (at, run, speed, selection) = (*at_us, *run_us, *speed, selection.clone());
-        self.open_step(step);
-        if let Some(speed) = speed {
-            self.player.set_speed(speed);
-        }
+        // The speed that the person has chosen stays when a clip is played again.
+        let speed = Some(self.speed()).filter(|_| step == self.step && self.now() > at);
+        self.tell_of_waiting(at);
+        self.enter_step(step);
+        speed.into_iter().for_each(|speed| self.player.set_speed(speed));
         // Nothing is shown before the question is answered.
         let plays = run.is_some() && !self.is_asking();
         self.pause_at = run.filter(|_| plays).map(|run| at + run);
-        self.tell_of_waiting(at);
-        self.show(&selection);
         self.go_to(at, plays);
     }
 
-    /// Goes forward to a moment, or restarts the run to go back.
-    pub fn go_to(&mut self, to: Micros, play: bool) {
-        if to < self.now() {
-            self.restart();
+    /// Opens a step with its speed, its topic and its group.
+    fn enter_step(&mut self, step: usize) {
+        self.open_step(step);
+        if let Some((speed, selection)) = self.step().map(|step| (step.speed, step.selection.clone())) {
+            speed.into_iter().for_each(|speed| self.player.set_speed(speed));
+            self.show(&selection);
         }
-        self.player.set_playing(false);
-        self.seek = Some(Seek {
-            from: self.now(),
-            to,
-            play,
-        });
     }
 
     fn restart(&mut self) {
@@ -338,8 +376,11 @@ impl Desk {
 
     /// The link to the run, or to both, at this step and moment.
     pub fn link(&self) -> Link {
-        let at_us = self.seek.map_or(self.now(), |seek| seek.to);
-        let mut link = Link::of_plan(self.session().plan(), self.step().map(|_| self.step), Some(at_us));
+        let mut link = Link::of_plan(
+            self.session().plan(),
+            self.step().map(|_| self.step),
+            Some(self.moment()),
+        );
         link.selection.clone_from(self.session().selection());
         match &self.sessions.right {
             Some(right) => link.beside(right.plan()),
@@ -347,3 +388,6 @@ impl Desk {
         }
     }
 }
+
+#[cfg(test)]
+mod tests;

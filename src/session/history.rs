@@ -13,13 +13,21 @@ pub struct Bucket {
     pub lag: u64,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone)]
 pub struct Mark {
     pub at_us: Micros,
     pub kind: MarkKind,
     pub label: String,
     /// `None` for an action that is still to come.
     pub event: Option<Event>,
+}
+
+/// Compares events by their ids, because the code to compare all kinds of facts is large.
+impl PartialEq for Mark {
+    fn eq(&self, other: &Self) -> bool {
+        let key = |mark: &Self| (mark.at_us, mark.kind, mark.event.map(|event| event.id));
+        key(self) == key(other) && self.label == other.label
+    }
 }
 
 #[derive(Debug, Clone, Default)]

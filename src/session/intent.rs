@@ -1,6 +1,8 @@
 //! What a person can do with the run on the screen.
 
+use super::desk::Way;
 use super::guess::Given;
+use super::landmark::Landmark;
 use super::{On, Plan, Side};
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::Speed;
@@ -12,6 +14,8 @@ pub enum Intent {
     TogglePlay,
     /// Pauses, and goes on to the next event.
     StepEvent,
+    /// Pauses, and goes back one event.
+    StepBack,
     /// Back to the start. The actions of the person are repeated.
     Restart,
     Speed(Speed),
@@ -34,7 +38,22 @@ pub enum Intent {
     AddTopic,
     /// Removes the topic that is shown.
     RemoveTopic,
+    /// Pauses at that moment.
     GoTo(Micros),
+    /// Pauses at a place of the timeline, from 0 to 1.
+    Scrub(f64),
+    /// Pauses five seconds later, or earlier.
+    Skip {
+        forward: bool,
+    },
+    Next(Landmark),
+    Previous(Landmark),
+    /// Runs to the first moment at which a condition holds: `lag > 100`.
+    RunUntil(String),
+    /// Goes to the branch with that number, from 0.
+    Return(usize),
+    /// Undoes the last change, or makes it again.
+    Revert(Way),
     /// Plays another run up to this moment. The text says what is different in it.
     Play(Box<Plan>, String),
     /// Puts another run beside this one: of that plan, or the same again.

@@ -7,9 +7,12 @@ pub mod account;
 pub mod desk;
 pub mod guess;
 pub mod headline;
+mod heap;
 pub mod history;
 pub mod intent;
+mod keyframes;
 pub mod lag;
+pub mod landmark;
 pub mod link;
 pub mod outlook;
 pub mod pair;
@@ -19,24 +22,29 @@ mod record_name;
 pub mod room;
 mod scripted;
 mod side;
+mod span;
 pub mod speed;
 mod topics;
+mod travel;
 
 use partitura_engine::base::sort_short_by_key;
 pub use plan::{Action, Plan};
 pub use record_name::RecordName;
 pub use side::{On, Side, Sides};
 
+use crate::why::Words;
 use account::Account;
+use account::milestones::command_words;
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::{Scenario, ScopedSetting, Setting, check_command, check_nodes};
 use partitura_engine::world::{Command, Selection, Setup, World};
 use std::rc::Rc;
+use travel::Travel;
 
 /// A run: its plan, and the world that the plan has led to.
 pub struct Session {
     plan: Plan,
-    setup: Setup,
+    setup: Rc<Setup>,
     world: World,
     /// Number of the plan's actions that are done.
     done: usize,
@@ -45,6 +53,7 @@ pub struct Session {
     /// The topic and the group that are shown. The account is kept for them.
     selection: Selection,
     account: Account,
+    travel: Travel,
 }
 
 /// Inputs that the world handles between two looks at the wall clock and at new events.
@@ -53,7 +62,7 @@ const SLICE: u32 = 256;
 impl Session {
     /// Starts the run of a plan, or says why that is impossible.
     pub fn open(plan: Plan) -> Result<Self, String> {
-        let setup = plan.setup()?;
+        let setup = Rc::new(plan.setup()?);
         let world = World::new(&setup);
         Ok(Self {
             plan,
@@ -63,12 +72,34 @@ impl Session {
             step: 0,
             selection: Selection::default(),
             account: Account::default(),
+            travel: Travel::default(),
         })
     }
 
     /// The events of that step get its own captions.
     pub fn open_step(&mut self, step: usize) {
         self.step = step;
+    }
+
+    /// The step of the lesson that a moment belongs to, from 0. The open step wins over others of the same moment.
+    fn step_at(&self, at_us: Micros) -> usize {
+        let steps = &self.plan.scenario.steps;
+        let last = steps.iter().rposition(|step| step.at_us <= at_us).unwrap_or(0);
+        let start = |step: usize| steps.get(step).map(|step| step.at_us);
+        if start(last) == start(self.step) {
+            self.step
+        } else {
+            last
+        }
+    }
+
+    /// A command as the timeline names it: `crash broker 3`.
+    pub fn words_for(&self, command: &Command) -> String {
+        let words = Words {
+            names: self.world.names(),
+            topic: self.focus().topic_id(),
+        };
+        command_words(command, &words)
     }
 
     fn absorb(&mut self, yours: bool) {
@@ -102,26 +133,32 @@ impl Session {
         self.world.now()
     }
 
-    /// Back to the start. The actions will be repeated at their times.
-    pub fn restart(&mut self) {
-        self.world = World::new(&self.setup);
-        self.done = 0;
-        self.account = Account::default();
-    }
-
     /// Advances the run up to `target`, inclusive, while `may_go_on` allows. Returns whether it got there.
     pub fn run(&mut self, target: Micros, mut may_go_on: impl FnMut() -> bool) -> bool {
         loop {
-            let stop = self.next_action().map_or(target, |at| at.min(target));
-            let reached = self.world.run_some(stop, SLICE);
-            self.absorb(false);
-            if reached && !self.do_next_action(target) {
-                return true;
+            let is_there = self.run_slice(target);
+            if self.travel.keyframes.is_due(&self.world) {
+                let keyframe = self.settled_keyframe();
+                self.travel.keyframes.push(keyframe);
             }
-            if !may_go_on() {
-                return false;
+            if is_there || !may_go_on() {
+                return is_there;
             }
         }
+    }
+
+    /// Advances the run by one slice, or up to the next action or keyframe. Returns whether it is at `target`.
+    fn run_slice(&mut self, target: Micros) -> bool {
+        let keyframe = self.travel.keyframes.split(self.now()).1.first();
+        let stop = self.next_action().map_or(target, |at| at.min(target));
+        let stop = keyframe.map_or(stop, |keyframe| keyframe.at_us().min(stop));
+        let is_at_stop = self.world.run_some(stop, SLICE);
+        // An action of that moment has not been done yet, but the keyframe has it.
+        if let Some(same) = keyframe.filter(|same| is_at_stop && (same.at_us(), same.done) == (stop, self.done)) {
+            self.world.share_memory_with(&same.world);
+        }
+        self.absorb(false);
+        is_at_stop && !self.do_next_action(stop) && stop == target
     }
 
     /// Advances the run to the next event. Returns `false` at the end of the run.
@@ -148,6 +185,11 @@ impl Session {
     /// Executes a command now, and adds it to the run. It is for the topic or the group that is shown.
     /// On an error, nothing has changed.
     pub fn act(&mut self, command: Command) -> Result<(), String> {
+        self.act_instead(command, 0)
+    }
+
+    /// The same, in place of the later actions up to that moment.
+    fn act_instead(&mut self, command: Command, until_us: Micros) -> Result<(), String> {
         let command = match self.name_in_front(command.fact().scope()) {
             Some(name) => command.given_to(name),
             None => command,
@@ -156,6 +198,11 @@ impl Session {
         check_nodes(&command, &self.setup).map_err(|problem| problem.message)?;
         // An action comes after everything else in its microsecond, so that a replay finds the same place.
         self.settle();
+        let now = self.now();
+        self.travel.forget_from(now);
+        self.plan
+            .actions
+            .retain(|action| action.at_us <= now || action.at_us > until_us);
         self.hold_script()?;
         self.insert(command)
     }
@@ -240,7 +287,7 @@ impl Session {
         let setup = if setting.of.is_some() {
             self.world.setup()
         } else {
-            &self.setup
+            &*self.setup
         };
         last_value(setting, &commands, setup)
     }
@@ -260,10 +307,11 @@ impl Session {
     }
 
     fn replace(&mut self, plan: Plan) -> Result<Change, String> {
-        if plan == self.plan {
+        let Some(parts_us) = plan.parts_from(&self.plan) else {
             return Ok(Change::None);
-        }
-        self.setup = plan.setup()?;
+        };
+        self.setup = Rc::new(plan.setup()?);
+        self.travel.forget_from(parts_us);
         self.plan = plan;
         self.restart();
         Ok(Change::Restarted)

@@ -1,5 +1,4 @@
-//! What a change will lead to. The same run is played out of sight until there is a result. (A copy of the world would
-//! be there at once, but the code to copy it is 30 KB of the download.)
+//! What a change will lead to. A copy of the run is played out of sight until there is a result.
 
 use super::Session;
 use super::headline::Headline;
@@ -13,8 +12,8 @@ pub struct Outlook {
     awaited: Awaited,
     /// The time of the change.
     since_us: Micros,
-    /// The last event before the change, once the run is there.
-    seen: Option<EventId>,
+    /// The last event that was looked at.
+    seen: EventId,
     found: Option<Headline>,
 }
 
@@ -58,16 +57,14 @@ impl Outlook {
     const HORIZON_US: Micros = 120_000_000;
     /// An earlier result is not reported.
     const SOON_US: Micros = 500_000;
-    /// `None` if the change has no late result. The plan of `shown` includes the change.
-    pub fn new(shown: &Session, command: &Command) -> Option<Self> {
-        let awaited = Awaited::of(command)?;
-        let mut session = Session::open(shown.plan().clone()).ok()?;
-        session.select(shown.selection());
+
+    /// `None` if the change has no late result. `shown` has just made the change.
+    pub fn new(shown: &mut Session, command: &Command) -> Option<Self> {
         Some(Self {
-            awaited,
-            session,
+            awaited: Awaited::of(command)?,
+            session: shown.fork(),
             since_us: shown.now(),
-            seen: None,
+            seen: shown.world().trace().count(),
             found: None,
         })
     }
@@ -81,13 +78,6 @@ impl Outlook {
     pub fn play(&mut self, mut may_go_on: impl FnMut() -> bool) -> bool {
         /// Virtual time between two looks at new events.
         const SLICE_US: Micros = 50_000;
-        if self.seen.is_none() {
-            if !self.session.run(self.since_us, &mut may_go_on) {
-                return true;
-            }
-            self.session.settle();
-            self.seen = Some(self.session.world().trace().count());
-        }
         let end = self.since_us + Self::HORIZON_US;
         while self.session.now() < end {
             let slice_end = (self.session.now() / SLICE_US + 1) * SLICE_US;
@@ -95,7 +85,7 @@ impl Outlook {
                 return true;
             }
             let (world, topic) = (self.session.focus(), self.session.focus().topic_id());
-            let mut news = world.trace().since(self.seen.unwrap_or_default());
+            let mut news = world.trace().since(self.seen);
             if let Some(event) = news.find(|event| self.awaited.is(event, topic) && world.concerns(event)) {
                 // An earlier result is visible without help.
                 if event.at >= self.since_us + Self::SOON_US {
@@ -103,7 +93,7 @@ impl Outlook {
                 }
                 return false;
             }
-            self.seen = Some(world.trace().count());
+            self.seen = world.trace().count();
             if !may_go_on() {
                 return true;
             }
@@ -125,7 +115,7 @@ mod tests {
         session.run(at_us, || true);
         let command = parse_action(action).unwrap();
         session.act(command.clone()).unwrap();
-        let mut outlook = Outlook::new(&session, &command)?;
+        let mut outlook = Outlook::new(&mut session, &command)?;
         while outlook.play(|| false) {}
         let found = outlook.found()?;
         session.run(found.at_us, || true);

@@ -17,7 +17,7 @@ pub struct Action {
 }
 
 /// A scenario, and the differences from it.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone)]
 pub struct Plan {
     pub scenario: Rc<Scenario>,
     pub seed: u64,
@@ -25,6 +25,12 @@ pub struct Plan {
     pub settings: Vec<(ScopedSetting, String)>,
     /// The actions of the person, by time.
     pub actions: Vec<Action>,
+}
+
+impl PartialEq for Plan {
+    fn eq(&self, other: &Self) -> bool {
+        self.parts_from(other).is_none()
+    }
 }
 
 impl Plan {
@@ -148,6 +154,27 @@ impl Plan {
             command: Command::HoldScript,
         };
         self.insert(done, action)
+    }
+
+    /// Whether both plans have the same seed and settings, and share their scenario. To compare two scenarios would add
+    /// much code to the download.
+    pub fn starts_like(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.scenario, &other.scenario) && self.seed == other.seed && self.settings == other.settings
+    }
+
+    /// The first moment at which the runs of two plans differ. `None` if they are the same.
+    pub fn parts_from(&self, other: &Self) -> Option<Micros> {
+        if !self.starts_like(other) {
+            return Some(0);
+        }
+        let same = self
+            .actions
+            .iter()
+            .zip(&other.actions)
+            .take_while(|(a, b)| a == b)
+            .count();
+        let next = [self, other].into_iter().filter_map(|plan| plan.actions.get(same));
+        next.map(|action| action.at_us).min()
     }
 
     /// Number of differences from the scenario.

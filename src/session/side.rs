@@ -113,6 +113,15 @@ impl<T> Sides<T> {
         Side::ALL.into_iter().filter_map(|side| Some((side, self.get(side)?)))
     }
 
+    /// Another value for each side.
+    #[must_use]
+    pub fn map<U>(&self, to: impl Fn(&T) -> U) -> Sides<U> {
+        Sides {
+            left: to(&self.left),
+            right: self.right.as_ref().map(to),
+        }
+    }
+
     /// The mutable version of [`Sides::iter`].
     pub fn iter_mut(&mut self) -> impl Iterator<Item = (Side, &mut T)> {
         let right = self.right.as_mut().map(|right| (Side::Right, right));

@@ -25,6 +25,10 @@ impl Session {
     pub fn select(&mut self, selection: &Selection) -> Change {
         let setup = self.world.setup();
         let is_same = selection.find(setup) == self.selection.find(setup);
+        // A group that is created later is not found yet, but later keyframes have it.
+        if !is_same || selection.group != self.selection.group {
+            self.travel.forget_from(0);
+        }
         self.selection.clone_from(selection);
         if is_same {
             return Change::None;

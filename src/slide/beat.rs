@@ -26,9 +26,6 @@ pub enum Move {
     NextLesson,
 }
 
-/// How far the back key goes outside of a lesson.
-const BACK_US: Micros = 5_000_000;
-
 impl Beat {
     /// The forward key. Outside of a lesson it plays and pauses.
     pub fn forward(self, desk: &Desk) -> Move {
@@ -51,7 +48,7 @@ impl Beat {
     /// The back key. From the point of a step, it plays the clip again.
     pub fn back(self, desk: &Desk) -> Move {
         match self {
-            _ if !desk.is_lesson() => Move::Do(Intent::GoTo(desk.session().now().saturating_sub(BACK_US))),
+            _ if !desk.is_lesson() => Move::Do(Intent::Skip { forward: false }),
             Self::Watch => Move::Do(Intent::PreviousStep),
             Self::Point => Move::Do(Intent::GoToStep(desk.step_number())),
             Self::Remember => Move::Show(Self::Point),

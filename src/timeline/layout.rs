@@ -6,25 +6,6 @@ use partitura_engine::trace::MarkKind;
 
 const SECOND: Micros = 1_000_000;
 
-/// Possible lengths of the axis: round times, so that it changes seldom.
-const SPANS_S: [Micros; 22] = [
-    10, 12, 15, 20, 25, 30, 40, 50, 60, 90, 120, 180, 240, 300, 600, 900, 1_200, 1_800, 3_600, 7_200, 21_600, 86_400,
-];
-
-/// Length of the axis: up to `planned`, and after that a little more than `now`.
-pub fn span(now: Micros, planned: Micros) -> Micros {
-    let least = if now < planned {
-        planned
-    } else {
-        now.saturating_add(now / 50)
-    };
-    if let Some(span) = SPANS_S.iter().map(|s| s * SECOND).find(|span| *span >= least) {
-        return span;
-    }
-    let day = 86_400 * SECOND;
-    least.div_ceil(day) * day
-}
-
 /// The moments below the axis, from 0 on.
 pub fn ticks(span: Micros, most: u64) -> Vec<Micros> {
     const STEPS_S: [Micros; 15] = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 21_600];
@@ -41,6 +22,11 @@ pub fn place(at: Micros, span: Micros) -> f64 {
     } else {
         (at.min(span) as f64) / (span as f64)
     }
+}
+
+/// The same in percent, for a style.
+pub fn percent(at: Micros, span: Micros) -> f64 {
+    place(at, span) * 100.0
 }
 
 /// The two curves as points from 0 to 1, y upwards.
@@ -266,18 +252,6 @@ mod tests {
         to_one_scale(&mut low, &mut high);
         assert_eq!((low.throughput[0].1, high.throughput[0].1), (0.2, 0.5));
         assert_eq!((low.lag[0].1, low.most_per_second), (0.8, 400));
-    }
-
-    #[test]
-    fn the_axis_is_longer_than_the_run_and_the_plan() {
-        assert_eq!(span(0, 0), 10 * SECOND);
-        assert_eq!(span(9_000_000, 0), 10 * SECOND);
-        assert_eq!(span(9_900_000, 0), 12 * SECOND);
-        assert_eq!(span(0, 28 * SECOND), 30 * SECOND);
-        assert_eq!(span(0, 30 * SECOND), 30 * SECOND);
-        assert_eq!(span(89 * SECOND, 90 * SECOND), 90 * SECOND);
-        assert_eq!(span(90 * SECOND, 90 * SECOND), 120 * SECOND);
-        assert_eq!(span(200_000 * SECOND, 0), 3 * 86_400 * SECOND);
     }
 
     #[test]

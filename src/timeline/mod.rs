@@ -5,6 +5,10 @@
 pub mod layout;
 
 #[cfg(target_arch = "wasm32")]
+mod lanes_view;
+#[cfg(target_arch = "wasm32")]
+mod tools_view;
+#[cfg(target_arch = "wasm32")]
 mod view;
 
 #[cfg(target_arch = "wasm32")]

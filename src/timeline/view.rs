@@ -1,7 +1,9 @@
 //! The timeline on the page.
 
-use super::layout::{Curves, PlacedMark, place, place_marks, ticks};
+use super::layout::{Curves, PlacedMark, percent, place, place_marks, ticks};
+use super::{lanes_view, tools_view};
 use crate::format::{counted, grouped, moment, rate, short_moment};
+use crate::session::desk::Lane;
 use crate::session::history::Mark;
 use crate::session::intent::Intent;
 use crate::ui::browser::{clear, context_of, theme_values};
@@ -16,8 +18,8 @@ use partitura_markup::html;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::js_sys::Array;
-use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement};
-use yew::{Callback, Component, Context, Html, MouseEvent, NodeRef, Properties};
+use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement, HtmlInputElement};
+use yew::{Callback, Component, Context, Html, InputEvent, MouseEvent, NodeRef, Properties, TargetCast};
 
 /// What the timeline shows of the run.
 #[derive(Clone, PartialEq, Default)]
@@ -40,6 +42,9 @@ pub struct Shown {
     pub beside: Option<Rc<Curves>>,
     /// What happened, and the actions of the person that are still to come.
     pub marks: Rc<[Mark]>,
+    pub lanes: Rc<[Lane]>,
+    /// The changes that would be undone and redone next.
+    pub changes: [Option<String>; 2],
 }
 
 #[derive(PartialEq, Properties)]
@@ -72,7 +77,10 @@ pub fn move_playhead(playhead: &NodeRef, now: Micros, span: Micros) {
 pub struct Timeline {
     box_ref: NodeRef,
     canvas: NodeRef,
+    condition: NodeRef,
     width: f64,
+    /// Whether `width` was measured below a lesson, where the axis is shorter.
+    was_plain: Option<bool>,
     inks: Inks,
     _on_resize: EventListener,
 }
@@ -90,7 +98,9 @@ impl Component for Timeline {
         Self {
             box_ref: NodeRef::default(),
             canvas: NodeRef::default(),
+            condition: NodeRef::default(),
             width: 0.0,
+            was_plain: None,
             inks: Inks::default(),
             _on_resize: listener,
         }
@@ -101,8 +111,9 @@ impl Component for Timeline {
         true
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        if first {
+    fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
+        let plain = ctx.props().plain;
+        if self.was_plain.replace(plain) != Some(plain) {
             self.measure();
             // After the room of the keys, the page gets its columns later.
             let link = ctx.link().clone();
@@ -130,16 +141,22 @@ impl Component for Timeline {
         let placed = place_marks(&marks, shown.span_us, self.width);
         html! {
             <section class={if props.plain { "timeline plain" } else { "timeline" }} aria-label="Timeline">
-                if props.plain { { play(props.playing, &props.on_intent) } } else { { head(shown) } }
+                if props.plain {
+                    { play(props.playing, &props.on_intent) }
+                } else {
+                    { head(shown, tools_view::view(&shown.changes, &self.condition, &props.on_intent)) }
+                }
                 <div class="timeline-box" ref={self.box_ref.clone()}>
                     <canvas class="timeline-curves" ref={self.canvas.clone()} aria-hidden="true"></canvas>
                     { self.axis(shown.span_us) }
+                    { scrubber(props) }
                     <ol class="marks" aria-label="Events">
                         { for placed.iter().map(|placed| mark(placed, props)) }
                     </ol>
                     <div class="playhead" ref={props.playhead.clone()} aria-hidden="true"><i></i></div>
                     { self.steps(props) }
                 </div>
+                if !props.plain { { lanes_view::view(&shown.lanes, shown.span_us, &props.on_intent) } }
             </section>
         }
     }
@@ -155,7 +172,7 @@ impl Timeline {
     fn axis(&self, span: Micros) -> Html {
         const TICK_PX: f64 = 74.0;
         let tick = |at: Micros| {
-            let place = format!("left: {:.3}%", place(at, span) * 100.0);
+            let place = format!("left: {:.3}%", percent(at, span));
             html! { <li key={at} style={place}>{ short_moment(at) }</li> }
         };
         let ticks = ticks(span, (self.width / TICK_PX) as u64);
@@ -190,13 +207,33 @@ impl Timeline {
     }
 }
 
-fn head(figures: &Shown) -> Html {
+/// An invisible slider over the axis. The browser makes it follow a mouse, a finger and the arrow keys.
+fn scrubber(props: &Props) -> Html {
+    let on_input = props.on_intent.reform(|event: InputEvent| {
+        Intent::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() / 100.0)
+    });
+    html! {
+        <input
+            class="scrubber"
+            type="range"
+            step="any"
+            value={percent(props.shown.now_us, props.shown.span_us).to_string()}
+            aria-label="Moment of the run"
+            aria-valuetext={moment(props.shown.now_us)}
+            data-testid="scrubber"
+            oninput={on_input}
+        />
+    }
+}
+
+fn head(figures: &Shown, tools: Html) -> Html {
     let curve = |class: &'static str, name: &'static str, value: String| {
         html! { <><span {class} aria-hidden="true"></span>{ name }<span class="mono figure">{ value }</span></> }
     };
     html! {
         <div class="timeline-head">
             <h2>{ "Timeline" }</h2>
+            { tools }
             <p class="ticker mono" title={figures.last_event.clone()}>{ figures.last_event.clone() }</p>
             <p class="legend">
                 { curve("key area", "throughput ", rate(figures.per_second) + "/s") }
@@ -221,9 +258,9 @@ fn head(figures: &Shown) -> Html {
     }
 }
 
-fn mark(placed: &PlacedMark, props: &Props) -> Html {
-    let mark = &placed.mark;
-    let (icon, word, class) = match mark.kind {
+/// The icon, the word and the class of a kind of mark.
+pub(super) fn look_of(kind: MarkKind) -> (Icon, &'static str, &'static str) {
+    match kind {
         MarkKind::You => (Icon::Hand, "you", "you"),
         MarkKind::Scenario => (Icon::Score, "scenario", "scenario"),
         MarkKind::Fault => (Icon::Close, "fault", "fault"),
@@ -234,22 +271,31 @@ fn mark(placed: &PlacedMark, props: &Props) -> Html {
         MarkKind::Rebalance => (Icon::Swap, "group", "rebalance"),
         MarkKind::Stable => (Icon::Check, "group", "stable"),
         MarkKind::Trouble => (Icon::Alert, "problem", "trouble"),
-    };
+    }
+}
+
+fn mark(placed: &PlacedMark, props: &Props) -> Html {
+    let mark = &placed.mark;
+    let (icon, word, class) = look_of(mark.kind);
     let more = if placed.more > 0 {
         format!(", and {} more", placed.more)
     } else {
         String::new()
     };
     let title = format!("{}: {}{more} ({word})", moment(mark.at_us), mark.label);
-    let planned = if mark.at_us > props.shown.now_us { "planned" } else { "" };
-    let event = mark.event;
-    let onclick = event.map(|event| props.on_why.reform(move |_: MouseEvent| event));
+    // What has not happened yet has no causes, so a click goes there.
+    let (planned, at_us) = (mark.at_us > props.shown.now_us, mark.at_us);
+    let onclick = match mark.event {
+        _ if planned => Some(props.on_intent.reform(move |_: MouseEvent| Intent::GoTo(at_us))),
+        event => event.map(|event| props.on_why.reform(move |_| event)),
+    };
+    let planned = if planned { "planned" } else { "" };
     html! {
         <li
             class={format!("mark {class} row-{} {planned}", placed.row)}
             style={format!("left: {:.3}%", placed.x * 100.0)}
         >
-            <button type="button" {title} disabled={event.is_none()} {onclick}>
+            <button type="button" {title} disabled={onclick.is_none()} {onclick}>
                 <i>{ sign(icon) }</i>
                 <span class={(!placed.labelled).then_some("visually-hidden")}>{ &mark.label }</span>
             </button>

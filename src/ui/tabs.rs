@@ -57,6 +57,7 @@ pub fn tabs(props: &Props, inner: Html) -> Html {
     html! {
         <>
             <div class="side-head">
+                <h2 class="visually-hidden">{ "Panel" }</h2>
                 <div class="tabs" role="tablist" aria-label="Panel" onkeydown={on_key}>
                     { for props.titles.iter().enumerate().map(tab) }
                 </div>

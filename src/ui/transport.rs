@@ -19,9 +19,13 @@ pub fn view(desk: &Desk, clock: &(NodeRef, NodeRef), on_intent: &Callback<Intent
         .title("Next event (.)")
         .label("Next event");
     let step = step.disabled(desk.seek().is_some());
+    let back = button("ghost square", "step-back")
+        .title("Previous event (,)")
+        .label("Previous event");
     html! {
         <div class="transport" role="group" aria-label="Playback">
             { restart.on(on_intent.reform(|_| Intent::Restart)).icon(Icon::Restart) }
+            { back.on(on_intent.reform(|_| Intent::StepBack)).icon(Icon::StepBack) }
             { play(desk.is_playing(), on_intent) }
             { step.on(on_intent.reform(|_| Intent::StepEvent)).icon(Icon::Step) }
             { speed_slider(desk.speed(), on_intent) }

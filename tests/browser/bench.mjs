@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
+import { lastStep, randomJumps } from "./jumps.mjs";
 import { millionRows, oneRun, twoRuns } from "./scenes.mjs";
 import { serve } from "./server.mjs";
 
@@ -107,6 +108,10 @@ async function measureAll(engine) {
   tell("the first text, at 1.6 Mbit/s with 150 ms latency", told(texts, 0), "1000 ms");
   tell("script time of a frame, p95", told(await rounds(oneRun, frameTime), 1), "8 ms");
   tell("the same with two runs side by side", told(await rounds(twoRuns, frameTime), 1), "12 ms");
+  const { times, keyframes } = await randomJumps(browser, site.url);
+  tell("a jump in ten minutes of a million records, p95", `${times.sort((a, b) => a - b)[94].toFixed(0)} ms`, "100 ms");
+  tell("the keyframes of that run", `${keyframes.toFixed(1)} MB`, "64 MB");
+  tell("a jump to the last step of Compound keys", told([await lastStep(browser, site.url)], 0), "100 ms");
   const file = join(folder, "million.csv");
   await writeFile(file, millionRows());
   const imports = await rounds("#v1;scenario=world-cup;room=keys", (page) => importTime(page, file));

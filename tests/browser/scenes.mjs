@@ -1,4 +1,4 @@
-// The largest workloads of the page: two scenes and a file. The specs count their work, and `bench.mjs` measures their
+// The largest workloads of the page: three scenes and a file. The specs count their work, and `bench.mjs` measures their
 // time.
 
 /**
@@ -9,6 +9,9 @@ export const oneRun =
 
 /** The same scene twice, side by side, with about 400 records in flight on each side. */
 export const twoRuns = `${oneRun.replace("rate=10000", "rate=13000")};vs.key=none`;
+
+/** A million records in ten minutes. The last action makes the timeline that long. */
+export const tenMinutes = "#v1;scenario=empty-cluster;rate=1667;processing.ms=0;@599.5=rate:0";
 
 /** The text of a file with a million rows and 200 003 different keys. */
 export function millionRows() {

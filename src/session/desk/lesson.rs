@@ -216,8 +216,7 @@ impl Desk {
     /// Looks for the result of a change.
     pub(super) fn await_result(&mut self, command: &Command) {
         self.ahead = None;
-        let session = &self.sessions.left;
-        self.outlook = Outlook::new(session, command);
+        self.outlook = Outlook::new(&mut self.sessions.left, command);
     }
 
     /// Plays ahead in spare time. Returns whether there is a result.

@@ -37,7 +37,7 @@ impl Desk {
         change: impl Fn(&mut Session) -> Result<Change, String>,
         said: &str,
     ) -> Answer {
-        let (now, playing) = (self.seek.map_or(self.now(), |seek| seek.to), self.is_playing());
+        let (now, playing) = (self.moment(), self.is_playing());
         let comparing = self.is_comparing();
         let (mut restarted, mut done) = (false, false);
         let mut refusal: Option<(Side, String)> = None;
@@ -77,7 +77,7 @@ impl Desk {
         match right {
             Err(problem) => Answer::Refused(problem),
             Ok(right) => {
-                let (now, playing) = (self.seek.map_or(self.now(), |seek| seek.to), self.is_playing());
+                let (now, playing) = (self.moment(), self.is_playing());
                 self.sessions.right = Some(right);
                 self.on = On::Right;
                 self.pause_at = None;

@@ -8,7 +8,7 @@ use partitura_engine::world::{Limits, Selection};
 impl Desk {
     /// Shows another topic or group, at the same moment.
     pub fn show(&mut self, selection: &Selection) {
-        let (now, playing) = (self.seek.map_or(self.now(), |seek| seek.to), self.is_playing());
+        let (now, playing) = (self.moment(), self.is_playing());
         let mut restarted = false;
         for (_, session) in self.sessions.iter_mut() {
             restarted |= session.select(selection) == Change::Restarted;
@@ -16,25 +16,15 @@ impl Desk {
         if restarted {
             self.restart();
             self.problems.clear();
-            (self.ahead, self.outlook) = (None, None);
+            (self.ahead, self.outlook, self.seen) = (None, None, None);
             self.go_to(now, playing);
-        }
-    }
-
-    /// The same, and replays a short run before it returns. Otherwise the page would show the start of the run for a frame.
-    pub(super) fn show_at_once(&mut self, selection: &Selection) {
-        /// About 50,000 inputs, which take a few frames' time. Later frames replay the rest.
-        const SLICES: u32 = 200;
-        self.show(selection);
-        if let Some(seek) = self.seek {
-            let mut slices = 0..SLICES;
-            self.run(seek.to, || slices.next().is_some());
         }
     }
 
     /// Opens a run that shows the same topic and group as the left one.
     pub(super) fn open_beside(&self, plan: Plan) -> Result<Session, String> {
         let mut session = Session::open(plan)?;
+        session.keep_keyframes();
         session.select(self.session().selection());
         Ok(session)
     }
@@ -65,10 +55,11 @@ impl Desk {
         if let Answer::Refused(problem) = answer {
             return Answer::Refused(format!("The topics stay as they are: {problem}."));
         }
-        self.show_at_once(&Selection {
+        self.show(&Selection {
             topic: topic.map(str::to_owned),
             group: None,
         });
+        self.arrive_soon();
         answer
     }
 }

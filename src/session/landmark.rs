@@ -1,0 +1,64 @@
+//! The kinds of events that a person can jump between, and when each last happened.
+
+use partitura_engine::base::{KeyId, Micros, TopicId};
+use partitura_engine::trace::{Fact, GroupStateName};
+
+table! {
+    /// A kind of event, with its name.
+    pub enum Landmark: &'static str {
+        /// A partition gets another leader.
+        Election = "election",
+        Rebalance = "rebalance",
+        /// The coordinator stores an offset of the group.
+        Commit = "commit",
+        /// Acknowledged records are gone.
+        Loss = "loss",
+    }
+}
+
+impl Landmark {
+    /// The landmark of a fact about that topic or group. A loss is no fact of its own, and is found by counting.
+    pub(super) fn of(fact: &Fact, topic: Option<TopicId>, shown: Option<KeyId>) -> Option<Self> {
+        match *fact {
+            Fact::LeaderElected { partition, epoch, .. } if epoch > 0 && Some(partition.topic) == topic => {
+                Some(Self::Election)
+            }
+            Fact::GroupState {
+                group,
+                state: GroupStateName::PreparingRebalance,
+                ..
+            }
+            | Fact::GroupEpochBumped { group, .. }
+                if group == shown =>
+            {
+                Some(Self::Rebalance)
+            }
+            Fact::OffsetCommitted { group, partition, .. } if group == shown && Some(partition.topic) == topic => {
+                Some(Self::Commit)
+            }
+            _ => None,
+        }
+    }
+}
+
+/// For each landmark, the last two moments at which it happened. `None` is less than any moment.
+#[derive(Debug, Clone, Default)]
+pub struct Landmarks([[Option<Micros>; 2]; Landmark::ALL.len()]);
+
+impl Landmarks {
+    pub(super) fn note(&mut self, landmark: Landmark, at_us: Micros) {
+        let [before, last] = &mut self.0[landmark as usize];
+        if *last != Some(at_us) {
+            *before = last.replace(at_us);
+        }
+    }
+
+    pub(super) fn last(&self, landmark: Landmark) -> Option<Micros> {
+        self.0[landmark as usize][1]
+    }
+
+    /// The last one before `now`, which is the moment of the run.
+    pub(super) fn before(&self, landmark: Landmark, now: Micros) -> Option<Micros> {
+        self.0[landmark as usize].into_iter().flatten().rfind(|at| *at < now)
+    }
+}

@@ -1,0 +1,59 @@
+//! The length of the timeline.
+
+use partitura_engine::base::Micros;
+
+const SECOND: Micros = 1_000_000;
+
+/// Possible lengths: round times, so that the length changes seldom.
+const SPANS_S: [Micros; 22] = [
+    10, 12, 15, 20, 25, 30, 40, 50, 60, 90, 120, 180, 240, 300, 600, 900, 1_200, 1_800, 3_600, 7_200, 21_600, 86_400,
+];
+
+/// Up to `planned`, and after that a little more than `now`.
+pub(super) fn span(now: Micros, planned: Micros) -> Micros {
+    let least = if now < planned {
+        planned
+    } else {
+        now.saturating_add(now / 50)
+    };
+    if let Some(span) = SPANS_S.iter().map(|s| s * SECOND).find(|span| *span >= least) {
+        return span;
+    }
+    let day = 86_400 * SECOND;
+    least.div_ceil(day) * day
+}
+
+/// The moment at a place from 0 to 1, in whole milliseconds. It stays before the moment at which the timeline grows:
+/// otherwise the timeline would run away from a finger at its end.
+pub(super) fn moment_at(place: f64, span: Micros, planned: Micros) -> Micros {
+    let last = (span / 51 * 50).max(planned.saturating_sub(1));
+    // A cast of a float stops at 0, also for NaN.
+    ((place * span as f64 + 500.0) as Micros).min(last) / 1_000 * 1_000
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_timeline_is_longer_than_the_run_and_the_plan() {
+        assert_eq!(span(0, 0), 10 * SECOND);
+        assert_eq!(span(9_000_000, 0), 10 * SECOND);
+        assert_eq!(span(9_900_000, 0), 12 * SECOND);
+        assert_eq!(span(0, 28 * SECOND), 30 * SECOND);
+        assert_eq!(span(0, 30 * SECOND), 30 * SECOND);
+        assert_eq!(span(89 * SECOND, 90 * SECOND), 90 * SECOND);
+        assert_eq!(span(90 * SECOND, 90 * SECOND), 120 * SECOND);
+        assert_eq!(span(200_000 * SECOND, 0), 3 * 86_400 * SECOND);
+    }
+
+    #[test]
+    fn a_click_at_the_end_does_not_make_the_timeline_longer() {
+        for planned in [0, 28, 30, 90, 600].map(|seconds| seconds * SECOND) {
+            let length = span(0, planned);
+            assert_eq!(span(moment_at(1.0, length, planned), planned), length);
+            assert_eq!(moment_at(0.5, length, planned), length / 2);
+            assert_eq!(moment_at(f64::NAN, length, planned), 0);
+        }
+    }
+}
