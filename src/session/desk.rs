@@ -107,8 +107,7 @@ impl Desk {
         desk
     }
 
-    fn empty(mut session: Session) -> Self {
-        session.keep_keyframes();
+    fn empty(session: Session) -> Self {
         Self {
             sessions: Sides::alone(session),
             on: On::Both,
@@ -262,9 +261,9 @@ impl Desk {
                 return self.change(On::Both, Session::release_script, "with all events of the lesson");
             }
             Intent::GoToOutlook => self.go_to_outlook(),
-            Intent::NextStep => self.go_to_step(self.step + 1),
-            Intent::PreviousStep => self.go_to_step(self.step.saturating_sub(1)),
-            Intent::GoToStep(step) => self.go_to_step(step),
+            Intent::NextStep => self.turn_to(self.step + 1),
+            Intent::PreviousStep => self.turn_to(self.step.saturating_sub(1)),
+            Intent::GoToStep(step) => self.turn_to(step),
             Intent::Set(name, value) => return self.set(name, &value, self.on()),
             Intent::Act(command) => {
                 // Actions that the person has seen belong to the old future. Those that a link has planned stay.
@@ -309,6 +308,11 @@ impl Desk {
         Answer::Done
     }
 
+    fn turn_to(&mut self, step: usize) {
+        self.go_to_step(step);
+        self.arrive_soon();
+    }
+
     /// Opens a step: goes to its moment, and plays its clip. Does nothing beyond the last step.
     fn go_to_step(&mut self, step: usize) {
         let Some((at, run)) = self.session().scenario().steps.get(step).map(|s| (s.at_us, s.run_us)) else {
@@ -345,6 +349,7 @@ impl Desk {
     }
 
     fn run(&mut self, target: Micros, may_go_on: impl FnMut() -> bool) -> bool {
+        self.keep_keyframes();
         let Sides { left, right } = &mut self.sessions;
         match right {
             Some(right) => pair::run(left, right, target, may_go_on),

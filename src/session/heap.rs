@@ -1,10 +1,9 @@
 //! The allocator of the page, and the weight of what is made on it.
 
-/// Smaller and faster than the standard allocator for wasm. `Cap` counts its bytes.
+/// The standard allocator, with a count of its bytes.
 #[cfg(target_arch = "wasm32")]
 #[global_allocator]
-static HEAP: cap::Cap<talc::wasm::WasmDynamicTalc> =
-    cap::Cap::new(talc::wasm::new_wasm_dynamic_allocator(), usize::MAX);
+static HEAP: cap::Cap<std::alloc::System> = cap::Cap::new(std::alloc::System, usize::MAX);
 
 /// Makes something, and returns it with the bytes that it has allocated.
 #[cfg(target_arch = "wasm32")]

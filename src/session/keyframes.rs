@@ -24,22 +24,31 @@ impl Keyframe {
     }
 }
 
-/// Keyframes in the order of time. They are an equal number of events apart, so each jump is about the same work.
+/// Keyframes in the order of time. They are about an equal number of events apart, so each jump is about the same work.
 #[derive(Default)]
 pub(super) struct Keyframes {
     all: Vec<Keyframe>,
-    /// Events between two keyframes. `None` if none are kept.
-    spacing: Option<u64>,
+    /// The memory that they may take. 0 if none are kept.
+    most_bytes: usize,
+    /// The memory has to last up to this moment.
+    until_us: Micros,
+    /// The number of events at which the next one is made.
+    next: u64,
 }
 
 impl Keyframes {
-    /// A browser plays this many events in about one frame.
-    pub(super) const FIRST_SPACING: u64 = 20_000;
-    /// The most memory of one run's keyframes. Two runs and their scouts then stay below 64 MB.
-    pub(super) const MOST_BYTES: usize = 22_000_000;
+    /// The least number of events between two keyframes. A browser plays them in about one frame.
+    pub(super) const LEAST_SPACING: u64 = 20_000;
+    /// The most memory of all keyframes of the page. With the events of a scout, that stays below 64 MB.
+    pub(super) const MOST_BYTES: usize = 40_000_000;
 
-    pub(super) fn start(&mut self) {
-        self.spacing.get_or_insert(Self::FIRST_SPACING);
+    /// Spreads that much memory over the run up to that moment.
+    pub(super) fn allow(&mut self, most_bytes: usize, until_us: Micros) {
+        let has_less = most_bytes < self.most_bytes;
+        (self.most_bytes, self.until_us) = (most_bytes, until_us);
+        if has_less {
+            self.thin_out();
+        }
     }
 
     pub(super) fn all(&self) -> &[Keyframe] {
@@ -58,29 +67,39 @@ impl Keyframes {
 
     /// Whether that world is far enough beyond the last keyframe for another one.
     pub(super) fn is_due(&self, world: &World) -> bool {
-        let last = self.all.last().map_or(0, Keyframe::events);
-        self.spacing
-            .is_some_and(|spacing| world.trace().count() >= last + spacing)
+        self.most_bytes > 0 && world.trace().count() >= self.next.max(Self::LEAST_SPACING)
     }
 
-    /// Adds the newest keyframe. If the memory is used up, every other one is dropped, and the spacing doubles.
+    /// Adds the newest keyframe, and plans the next one as if the run continued at the same pace.
     pub(super) fn push(&mut self, keyframe: Keyframe) {
+        let pace = self.until_us as f64 / keyframe.at_us().max(1) as f64;
+        // A tenth of the memory is for errors of this estimate.
+        let part = keyframe.bytes as f64 / (self.most_bytes as f64 * 0.9);
+        let spacing = keyframe.events() as f64 * pace.clamp(1.0, 1_000.0) * part;
+        self.next = keyframe.events() + (spacing as u64).max(Self::LEAST_SPACING);
         self.all.push(keyframe);
-        while self.bytes() > Self::MOST_BYTES {
+        self.thin_out();
+    }
+
+    /// Drops every other keyframe until they fit.
+    fn thin_out(&mut self) {
+        while self.bytes() > self.most_bytes {
             let mut stays = true;
             self.all.retain(|_| {
                 stays = !stays;
                 stays
             });
-            self.spacing = self.spacing.map(|spacing| spacing * 2);
         }
     }
 
     /// Drops the keyframes from that moment on, because the run is another one from there.
     pub(super) fn forget_from(&mut self, at_us: Micros) {
-        self.all.retain(|keyframe| keyframe.at_us() < at_us);
+        if let Some(first) = self.all.iter().position(|keyframe| keyframe.at_us() >= at_us) {
+            self.next = self.all[first].events();
+            self.all.truncate(first);
+        }
         if self.all.is_empty() {
-            self.spacing = self.spacing.map(|_| Self::FIRST_SPACING);
+            self.next = 0;
         }
     }
 }

@@ -29,9 +29,9 @@ impl Travel {
 }
 
 impl Session {
-    /// Keeps keyframes from now on.
-    pub(super) fn keep_keyframes(&mut self) {
-        self.travel.keyframes.start();
+    /// Keeps keyframes for a timeline of that length. `runs` share the memory.
+    pub(super) fn keep_keyframes(&mut self, span: Micros, runs: usize) {
+        self.travel.keyframes.allow(Keyframes::MOST_BYTES / runs, span);
     }
 
     /// The memory that the keyframes take, in bytes.
@@ -109,7 +109,7 @@ impl Session {
             Box::new(self.copy_with(self.state_at(before)))
         });
         if earlier.run_slice(self.now()) || earlier.world.trace().count() >= missing.end {
-            self.world.recall_events(&earlier.world);
+            self.world.recall_events(earlier.world);
         } else {
             self.travel.recall = Some(earlier);
         }

@@ -86,7 +86,7 @@ export async function lastStep(browser, url) {
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const sites = { now: await serve(), earlier: await serve({ root: resolve(process.argv[2]) }) };
   const browser = await chromium.launch(launchOptions);
-  for (let round = 0; round < 3; round++) {
+  for (let round = 0; round < 2; round++) {
     for (const [name, { url }] of Object.entries(sites)) {
       const [step, [whole, memory]] = [await lastStep(browser, url), await wholeRun(browser, url)];
       console.log(`${name}: last step ${step.toFixed(0)} ms; ten minutes from the start ${whole.toFixed(0)} ms, ${memory.toFixed(0)} MB`);

@@ -190,10 +190,11 @@ impl Trace {
     }
 
     /// Puts the older events of the same run in front of the kept ones.
-    pub(crate) fn recall(&mut self, earlier: &Self) {
-        let mut all = Latest::new(self.events.limit());
-        let events = earlier.before(self.first()).chain(self.since(0));
-        events.for_each(|event| all.push(*event));
+    pub(crate) fn recall(&mut self, earlier: Self) {
+        let older = earlier.before(self.first()).count();
+        let mut all = earlier.events;
+        all.truncate(older);
+        self.since(0).for_each(|event| all.push(*event));
         self.events = all;
     }
 

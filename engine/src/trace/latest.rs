@@ -35,6 +35,12 @@ impl<T> Latest<T> {
         }
     }
 
+    /// Keeps only the oldest `len` elements.
+    pub(super) fn truncate(&mut self, len: usize) {
+        self.elements.rotate_left(std::mem::take(&mut self.oldest));
+        self.elements.truncate(len);
+    }
+
     pub(super) fn limit(&self) -> usize {
         self.limit
     }

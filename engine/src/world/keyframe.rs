@@ -29,7 +29,7 @@ impl World {
 
     /// Adds the older events that a keyframe had left out. `earlier` is the same run, played at least to the oldest
     /// event of this world, and not beyond its newest.
-    pub fn recall_events(&mut self, earlier: &Self) {
-        self.trace.recall(&earlier.trace);
+    pub fn recall_events(&mut self, earlier: Self) {
+        self.trace.recall(earlier.trace);
     }
 }

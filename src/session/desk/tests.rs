@@ -115,20 +115,32 @@ fn after_a_rest_no_jump_is_longer_than_the_way_between_two_keyframes() {
     let mut desk = open(BUSY);
     rest(&mut desk);
     let events = straight(desk.session().plan(), 40 * SECOND).world().trace().count();
-    assert!(
-        events > 5 * Keyframes::FIRST_SPACING,
-        "{events} events are too few to drop keyframes"
-    );
     assert!(desk.session().keyframe_bytes() <= Keyframes::MOST_BYTES);
     for second in [39, 3, 22, 21, 35] {
         desk.go_to(second * SECOND, false);
         let from = desk.session().world().trace().count();
         arrive(&mut desk);
         let played = desk.session().world().trace().count() - from;
-        assert!(
-            played < 2 * Keyframes::FIRST_SPACING + 1_000,
-            "{played} of {events} events"
-        );
+        assert!(played < Keyframes::LEAST_SPACING + 1_000, "{played} of {events} events");
+    }
+}
+
+#[test]
+fn keyframes_stay_within_their_memory_when_the_run_grows_or_gets_a_neighbour() {
+    let mut desk = open(BUSY);
+    let bytes = |desk: &Desk| {
+        desk.sessions()
+            .iter()
+            .map(|(_, run)| run.keyframe_bytes())
+            .sum::<usize>()
+    };
+    for intent in [
+        Intent::GoTo(39 * SECOND),
+        Intent::GoTo(110 * SECOND),
+        Intent::Compare(None),
+    ] {
+        does(&mut desk, intent);
+        assert!((Keyframes::MOST_BYTES / 4..=Keyframes::MOST_BYTES).contains(&bytes(&desk)));
     }
 }
 

@@ -161,6 +161,13 @@ impl Desk {
         self
     }
 
+    pub(super) fn keep_keyframes(&mut self) {
+        let (span, runs) = (self.span(), self.sessions.iter().count());
+        self.sessions
+            .iter_mut()
+            .for_each(|(_, session)| session.keep_keyframes(span, runs));
+    }
+
     /// Uses the rest of a frame to prepare jumps. Returns whether the run has got its older events back.
     pub(super) fn prepare(&mut self, wall_us: u64, may_go_on: &mut dyn FnMut() -> bool) -> bool {
         /// A person who is busy changing the run would throw the work away.
@@ -170,6 +177,7 @@ impl Desk {
         let is_calm = wall_us >= *self.touched_us.get_or_insert(wall_us) + CALM_US;
         let (span, mut slices) = (self.span(), 0..SLICES[usize::from(!self.is_playing())]);
         let mut has_recalled = false;
+        self.keep_keyframes();
         for (_, session) in self.sessions.iter_mut() {
             while session.lacks_events() && may_go_on() {
                 session.recall();

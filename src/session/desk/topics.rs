@@ -24,7 +24,6 @@ impl Desk {
     /// Opens a run that shows the same topic and group as the left one.
     pub(super) fn open_beside(&self, plan: Plan) -> Result<Session, String> {
         let mut session = Session::open(plan)?;
-        session.keep_keyframes();
         session.select(self.session().selection());
         Ok(session)
     }
