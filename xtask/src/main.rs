@@ -33,8 +33,8 @@ cargo xtask serve [--port N] [--release] [--open]
 cargo xtask build [--single-file]
                      the production build, in dist/: checked, and weighed;
                      --single-file adds dist/partitura.html, which opens without a server
-cargo xtask test [native | page]
-                     all tests: native ones, and the whole page in Chromium; or only one of the two
+cargo xtask test [engine | page]
+                     all tests: native ones, and the whole page in Chromium; or only those of the engine or the page
 cargo xtask bench    all benchmarks: native, and wasm in Chromium
 cargo xtask ci       format and lints, then all tests
 cargo xtask measure [--quick | --against COMMIT]
@@ -70,7 +70,7 @@ fn main() -> ExitCode {
         ["build"] => build::build(),
         ["build", "--single-file"] => build::with_single_file(),
         ["test"] => test::all(),
-        ["test", "native"] => test::only_native(),
+        ["test", "engine"] => test::only_engine(),
         ["test", "page"] => test::only_page(),
         ["bench"] => bench::bench().map(|()| true),
         ["ci"] => ci::ci(),
