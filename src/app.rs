@@ -113,6 +113,8 @@ struct App {
     written: Option<Timeout>,
     /// Whether the person has changed anything since a link was opened. Before that, the address bar stays as it is.
     touched: bool,
+    /// Whether the last intent is of a kind that comes many times a second.
+    is_dragged: bool,
     _frames: Frames,
     _listeners: (keys::Keyboard, EventListener, SystemWatch),
 }
@@ -230,6 +232,7 @@ impl Component for App {
             kept: None,
             written: None,
             touched: false,
+            is_dragged: false,
             _frames: Frames::start(desk.clone(), refs.clone(), ctx.link().callback(Msg::Due)),
             _listeners: listeners,
             desk: desk.clone(),

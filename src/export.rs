@@ -39,7 +39,7 @@ const LINE_EVERY_US: Micros = 1_000_000;
 impl Export {
     /// From the start to the end of the scenario, or further if the person has played or acted beyond that.
     /// `Err` says why the run cannot be played.
-    pub fn of(session: &Session, format: Format) -> Result<Self, String> {
+    pub fn of(session: &Session, furthest_us: Micros, format: Format) -> Result<Self, String> {
         let plan = session.plan().clone();
         let acted_us = plan.actions.last().map_or(0, |action| action.at_us);
         Ok(Self {
@@ -49,7 +49,7 @@ impl Export {
             done: 0,
             written: 0,
             shown_us: session.now(),
-            end_us: plan.scenario.until_us.max(session.now()).max(acted_us),
+            end_us: plan.scenario.until_us.max(furthest_us).max(acted_us),
             line_us: Some(0),
             plan,
         })
@@ -125,7 +125,7 @@ mod tests {
     }
 
     fn file(session: &Session, format: Format) -> String {
-        let mut export = Export::of(session, format).unwrap();
+        let mut export = Export::of(session, session.now(), format).unwrap();
         std::iter::from_fn(|| export.piece()).collect()
     }
 

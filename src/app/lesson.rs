@@ -155,6 +155,7 @@ impl App {
         let step = (desk.step_number() + 1) % LIVE_STEPS;
         desk.execute(Intent::GoToStep(step));
         desk.execute(Intent::Answer(Given::Pass));
+        desk.forget_versions();
     }
 
     /// The picture, in its place in `index.html`.

@@ -80,7 +80,7 @@ impl App {
                 true => format!("{id}-{}.{ending}", side.word()),
                 false => format!("{id}.{ending}"),
             };
-            let mut export = Export::of(session, format)?;
+            let mut export = Export::of(session, desk.furthest(), format)?;
             let next = Closure::<dyn FnMut() -> JsValue>::new(move || match export.piece() {
                 Some(text) => Array::of2(&text.into(), &export.progress().into()).into(),
                 None => JsValue::NULL,

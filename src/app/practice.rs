@@ -35,6 +35,7 @@ impl App {
             (self.look.tab, self.look.pane) = (tab::LEDGER, Pane::Right);
         } else {
             self.desk.borrow_mut().execute(Intent::Answer(Given::Pass));
+            self.desk.borrow_mut().forget_versions();
             self.follow_step();
             self.follow_to_room();
         }

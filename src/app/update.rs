@@ -204,6 +204,7 @@ impl App {
         let before = open(&self.desk.borrow());
         // A problem with a setting is shown beside it.
         let is_setting = matches!(intent, Intent::Set(..));
+        self.is_dragged = matches!(intent, Intent::Scrub(_) | Intent::Skip { .. } | Intent::StepBack);
         let is_revert = matches!(intent, Intent::Revert(_) | Intent::Return(_));
         // A change of the run leaves the lesson.
         if matches!(
@@ -335,13 +336,13 @@ impl App {
         own::open_tool(ctx, if self.editor.is_some() { "editor" } else { "share" }, "share");
     }
 
-    /// The address bar follows each action at once, and a run that is played now and then. It stays as it is until the
-    /// person does something.
+    /// The address bar follows each action at once, and a run that is played or dragged now and then: browsers refuse
+    /// many changes in a short time. It stays as it is until the person does something.
     pub(super) fn write_soon(&mut self, ctx: &Context<Self>) {
         if !self.touched || self.look.at_start {
             return;
         }
-        if !self.desk.borrow().is_playing() {
+        if !self.desk.borrow().is_playing() && !self.is_dragged {
             self.written = None;
             let _ = address::write(&self.desk.borrow(), self.place());
         } else if self.written.is_none() {

@@ -222,7 +222,7 @@ impl Desk {
     /// Carries out an intent, or says why not.
     pub fn execute(&mut self, intent: Intent) -> Answer {
         self.touched_us = None;
-        if self.search.take().is_some() {
+        if !matches!(intent, Intent::Speed(_) | Intent::On(_)) && self.search.take().is_some() {
             self.seek = None;
         }
         self.carry_out_and_keep(intent)
@@ -246,6 +246,8 @@ impl Desk {
                 }
                 self.settle();
             }
+            // On the way to a moment, these would count from the wrong one.
+            Intent::StepBack | Intent::Previous(_) if self.moment() != self.now() => {}
             Intent::StepBack => return self.step_back(),
             Intent::Restart => {
                 self.pause_at = None;
@@ -282,6 +284,7 @@ impl Desk {
             Intent::AddTopic => return self.add_topic(),
             Intent::RemoveTopic => return self.remove_topic(),
             Intent::GoTo(at_us) => self.jump(at_us),
+            Intent::GoToMark(at_us) => self.scrub(at_us),
             Intent::Scrub(place) => self.scrub(self.moment_at(place)),
             Intent::Skip { forward: true } => self.scrub(self.moment() + SKIP_US),
             Intent::Skip { forward: false } => self.scrub(self.moment().saturating_sub(SKIP_US)),

@@ -40,6 +40,8 @@ pub enum Intent {
     RemoveTopic,
     /// Pauses at that moment.
     GoTo(Micros),
+    /// The same for a mark of the timeline. In a lesson the text follows.
+    GoToMark(Micros),
     /// Pauses at a place of the timeline, from 0 to 1.
     Scrub(f64),
     /// Pauses five seconds later, or earlier.

@@ -286,7 +286,7 @@ fn mark(placed: &PlacedMark, props: &Props) -> Html {
     // What has not happened yet has no causes, so a click goes there.
     let (planned, at_us) = (mark.at_us > props.shown.now_us, mark.at_us);
     let onclick = match mark.event {
-        _ if planned => Some(props.on_intent.reform(move |_: MouseEvent| Intent::GoTo(at_us))),
+        _ if planned => Some(props.on_intent.reform(move |_: MouseEvent| Intent::GoToMark(at_us))),
         event => event.map(|event| props.on_why.reform(move |_| event)),
     };
     let planned = if planned { "planned" } else { "" };

@@ -19,7 +19,8 @@ const digestsAt = (page, places) =>
     for (const place of places) {
       slider.value = place;
       slider.dispatchEvent(new Event("input", { bubbles: true }));
-      await new Promise((done) => realSetTimeout(done));
+      // Yew draws in a microtask.
+      for (let turn = 0; turn < 10; turn++) await null;
       digests[place] = digest.textContent;
     }
     return digests;
@@ -113,13 +114,12 @@ test("in a lesson the text follows the timeline, and an open question keeps its 
   await frames(page, 10);
   const openStep = page.locator(".station.on");
   await page.mouse.click(...(await point(page, 0.5)));
-  await expect(openStep).toHaveText("3");
-  await page.mouse.click(...(await point(page, 0.3)));
   await expect(openStep).toHaveText("2");
   await expect(id(page, "show-me")).toBeVisible();
-  await expect(page.locator(".mark.planned")).toHaveCount(0);
   await page.keyboard.press("1");
-  await expect(id(page, "show-me")).toHaveCount(0);
+  await page.mouse.click(...(await point(page, 0.52)));
+  await expect(openStep).toHaveText("3");
   await page.keyboard.press("Control+z");
   await expect(id(page, "show-me")).toBeVisible();
+  await expect(page.locator(".mark.planned")).toHaveCount(0);
 });

@@ -3,7 +3,7 @@
 use super::time::Seen;
 use super::{Answer, Desk};
 use crate::session::history::Mark;
-use crate::session::{Action, Plan, Sides};
+use crate::session::{Action, Plan, Session, Sides};
 use partitura_engine::base::Micros;
 use partitura_engine::world::Command;
 use std::rc::Rc;
@@ -36,7 +36,7 @@ impl Desk {
         let own = self.session().plan();
         let lane = |branch: &Branch| {
             let (other, until_us) = (&branch.plans.left, branch.seen.until_us);
-            let from_us = own.parts_from(other).unwrap_or(0).min(until_us);
+            let from_us = self.parts_from(branch).unwrap_or(0).min(until_us);
             let only_in = |one: &Plan, other: &Plan| {
                 let is_own =
                     |action: &&Action| action.command != Command::HoldScript && !other.actions.contains(action);
@@ -57,6 +57,12 @@ impl Desk {
             }
         };
         self.branches.iter().map(lane).collect()
+    }
+
+    /// The first moment at which one of the runs differs from its side of the branch.
+    pub(super) fn parts_from(&self, branch: &Branch) -> Option<Micros> {
+        let parts = |(side, session): (_, &Session)| session.plan().parts_from(branch.plans.get(side)?);
+        self.sessions.iter().filter_map(parts).min()
     }
 
     /// Goes to the end of a branch.

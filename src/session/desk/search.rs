@@ -58,7 +58,7 @@ impl Desk {
         };
         if let Some((_, session)) = self.sessions.iter().find(|(_, run)| condition.holds(run.focus())) {
             let value = condition.value(session.focus());
-            return Answer::Said(format!("{text} is true already. The value is {value}."));
+            return Answer::Said(format!("“{text}” is true already. The value is {value}."));
         }
         self.start_search(Goal::Holds(condition), text.to_owned());
         Answer::Done
@@ -114,7 +114,7 @@ impl Desk {
         let until = moment(end);
         self.news = Some(match search.goal {
             Goal::Next(landmark) => format!("There is no {} from here to {until}.", landmark.row()),
-            Goal::Holds(_) => format!("{} does not become true from here to {until}.", search.words),
+            Goal::Holds(_) => format!("From here to {until}, “{}” is never true.", search.words),
         });
         self.leap(search.from_us);
         self.go_to(search.from_us, false);

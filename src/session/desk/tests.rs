@@ -8,8 +8,9 @@ use crate::session::landmark::Landmark;
 use crate::session::link::Link;
 use crate::session::{Plan, Session, Side};
 use partitura_engine::base::{Micros, Random};
-use partitura_engine::scenario::{Measure, parse_action};
+use partitura_engine::scenario::{Measure, Solution, Step, parse_action};
 use partitura_engine::trace::{Event, Fact};
+use partitura_engine::world::Selection;
 
 const SECOND: Micros = 1_000_000;
 /// Broker 3 crashes after 6 s, and starts again after 24 s.
@@ -244,7 +245,7 @@ fn the_run_stops_at_the_first_event_that_makes_a_condition_true() {
     assert_eq!(until(&mut desk, "sent >= 777"), Answer::Done);
     assert_eq!(desk.session().focus().writes().sent, 777);
     assert_as_if_straight(&desk);
-    let said = "sent > 5 is true already. The value is 777.";
+    let said = "“sent > 5” is true already. The value is 777.";
     assert_eq!(until(&mut desk, "sent > 5"), Answer::Said(said.into()));
     assert!(matches!(until(&mut desk, "sent"), Answer::Refused(_)));
 
@@ -329,24 +330,53 @@ fn each_kind_of_change_can_be_undone_and_redone() {
 }
 
 #[test]
+fn a_branch_starts_on_either_side_and_after_another_topic_was_shown() {
+    let mut desk = open("v1;scenario=empty-cluster;rate=20;more.topics=payments");
+    does(&mut desk, Intent::Compare(None));
+    does(&mut desk, Intent::GoTo(9 * SECOND));
+    does(&mut desk, Intent::GoTo(4 * SECOND));
+    let topic = Some("payments".to_owned());
+    does(&mut desk, Intent::Show(Selection { topic, group: None }));
+    does(&mut desk, Intent::Set("rate", "5".into()));
+    let [lane] = &desk.lanes()[..] else { panic!() };
+    assert_eq!((lane.from_us, lane.until_us), (4 * SECOND, 9 * SECOND));
+}
+
+#[test]
 fn in_a_lesson_the_text_follows_the_timeline_and_an_answer_can_be_taken_back() {
     let mut desk = open("v1;scenario=broker-dies");
     desk.set_lesson(true);
     does(&mut desk, Intent::Scrub(0.5));
-    assert_eq!((desk.step_number(), desk.moment()), (2, 20 * SECOND));
-    does(&mut desk, Intent::Scrub(0.25));
-    assert!(desk.is_asking());
-    assert_eq!(
-        (desk.step_number(), desk.moment()),
-        (1, 6_250_000),
-        "the answer is kept back"
-    );
-    let marks = desk.history(Side::Left).unwrap().marks();
-    assert!(marks.iter().all(|mark| mark.at_us <= desk.moment()));
+    assert!(desk.is_asking(), "the question stops the way");
+    assert_eq!((desk.step_number(), desk.moment()), (1, 6_250_000));
 
     does(&mut desk, Intent::Answer(Given::Choice(0)));
     does(&mut desk, Intent::Scrub(0.25));
-    assert_eq!(desk.moment(), 10 * SECOND);
+    let figure = desk.figure().map(|(_, value)| value);
+    assert!(figure.is_some() && desk.moment() == 10 * SECOND);
+    does(&mut desk, Intent::Scrub(0.5));
+    assert_eq!((desk.step_number(), desk.moment()), (2, 20 * SECOND));
+    does(&mut desk, Intent::Scrub(0.25));
+    assert_eq!(desk.figure().map(|(_, value)| value), figure);
+
     does(&mut desk, Intent::Revert(Way::Undo));
     assert!(desk.is_asking() && desk.moment() == 6_250_000);
+    let marks = desk.history(Side::Left).unwrap().marks();
+    assert!(marks.iter().all(|mark| mark.at_us <= desk.moment()));
+}
+
+#[test]
+fn a_guess_gets_its_verdict_when_the_clip_is_skipped() {
+    let mut desk = open("v1;scenario=poison-record");
+    desk.set_lesson(true);
+    let steps = &desk.session().scenario().clone().steps;
+    let has_a_gap = |two: &[Step]| two[0].ask.is_some() && two[0].until_us() < two[1].at_us;
+    let step = steps.windows(2).position(has_a_gap).unwrap();
+    does(&mut desk, Intent::GoToStep(step));
+    does(&mut desk, Intent::Answer(Given::Choice(0)));
+    does(&mut desk, Intent::GoToMark(steps[step + 1].at_us - 1));
+    assert!(matches!(
+        desk.guess().unwrap().solution,
+        Some(Solution::Choice(_) | Solution::Number(_))
+    ));
 }

@@ -4,6 +4,7 @@ use super::{Answer, Desk, Seek};
 use crate::session::history::History;
 use crate::session::{Session, Side, Sides, span};
 use partitura_engine::base::Micros;
+use partitura_engine::world::Selection;
 use std::rc::Rc;
 
 /// The furthest moment that the person has reached, with the timeline up to there. What only a scout has played is not
@@ -11,6 +12,8 @@ use std::rc::Rc;
 pub struct Seen {
     pub until_us: Micros,
     pub(super) histories: Sides<History>,
+    /// The topic and the group that the histories are about.
+    selection: Selection,
 }
 
 impl Desk {
@@ -61,19 +64,44 @@ impl Desk {
         self.begin_clip();
     }
 
-    /// Pauses at a moment that the person has chosen. In a lesson the text follows, and a question that is still open
-    /// keeps its answer back.
+    /// Pauses at a moment that the person has chosen. In a lesson the text follows, and the next open question stops
+    /// the way.
     pub(super) fn scrub(&mut self, mut to: Micros) {
         if self.is_lesson && !self.is_off_the_story() {
-            let step = self.session().step_at(to);
+            let last = self.session().step_at(to);
+            let step = (self.step.min(last)..last)
+                .find(|step| !self.is_told(*step))
+                .unwrap_or(last);
             if step != self.step {
                 self.enter_step(step);
             }
-            if let Some(step) = self.step().filter(|_| self.is_asking()) {
-                to = to.min(step.at_us);
+            match self.step() {
+                Some(step) if self.is_asking() => to = to.min(step.at_us),
+                _ => self.count_clip_until(to),
             }
         }
         self.jump(to);
+    }
+
+    /// Visits the start and the end of the clip on the way to a moment, if its figure or its verdict needs them.
+    fn count_clip_until(&mut self, to: Micros) {
+        let Some(step) = self.step().filter(|step| step.at_us <= to) else {
+            return;
+        };
+        let (at, until) = (step.at_us, step.until_us());
+        let needs_verdict = to >= until && self.guess().is_some_and(|guess| guess.solution.is_none());
+        let visit = |desk: &mut Self, moment| {
+            desk.go_to(moment, false);
+            desk.run(moment, || true);
+        };
+        if needs_verdict || (step.figure.is_some() && self.counted.is_none()) {
+            visit(self, at);
+            self.begin_clip();
+        }
+        if needs_verdict {
+            visit(self, until);
+            self.end_clip();
+        }
     }
 
     /// Pauses at a moment.
@@ -100,7 +128,7 @@ impl Desk {
             return Answer::Said("This is the start of the run.".to_owned());
         };
         // Just after a jump, the trace may have only the events of one moment.
-        self.jump(last_before(newest).unwrap_or(newest - 1));
+        self.scrub(last_before(newest).unwrap_or(newest - 1));
         Answer::Done
     }
 
@@ -118,10 +146,12 @@ impl Desk {
 
     /// The data of the timeline up to there. While a question is open, it ends at this moment.
     pub fn history(&self, side: Side) -> Option<&History> {
+        let is_shown = |seen: &&Rc<Seen>| seen.until_us > self.now() && seen.selection == *self.session().selection();
         match self
             .seen
             .as_ref()
-            .filter(|seen| seen.until_us > self.now() && !self.is_asking())
+            .filter(is_shown)
+            .filter(|_| !(self.is_lesson && self.is_asking()))
         {
             Some(seen) => seen.histories.get(side),
             None => Some(&self.sessions.get(side)?.account().history),
@@ -134,6 +164,7 @@ impl Desk {
             Rc::new(Seen {
                 until_us: self.now(),
                 histories: self.sessions.map(|session| session.account().history.clone()),
+                selection: self.session().selection().clone(),
             })
         })
     }

@@ -9,14 +9,14 @@ impl Desk {
     /// Shows another topic or group, at the same moment.
     pub fn show(&mut self, selection: &Selection) {
         let (now, playing) = (self.moment(), self.is_playing());
-        let mut restarted = false;
+        let (mut restarted, seen) = (false, self.seen_so_far());
         for (_, session) in self.sessions.iter_mut() {
             restarted |= session.select(selection) == Change::Restarted;
         }
         if restarted {
             self.restart();
             self.problems.clear();
-            (self.ahead, self.outlook, self.seen) = (None, None, None);
+            (self.ahead, self.outlook, self.seen) = (None, None, Some(seen));
             self.go_to(now, playing);
         }
     }

@@ -19,6 +19,7 @@ pub(super) struct Version {
     at_us: Micros,
     selection: Selection,
     step: usize,
+    counted: Option<u64>,
     guesses: Vec<Guess>,
     branches: Vec<Branch>,
 }
@@ -36,18 +37,23 @@ impl Desk {
         self.versions[way as usize].last().map(|version| &*version.change)
     }
 
+    /// Makes the changes so far final, because the page has made them, and not the person.
+    pub fn forget_versions(&mut self) {
+        self.versions = Default::default();
+    }
+
     /// Carries out an intent. If it changes the run or answers a question, it can be undone.
     pub(super) fn carry_out_and_keep(&mut self, intent: Intent) -> Answer {
         let Some(change) = self.words_for(&intent) else {
             return self.carry_out(intent);
         };
-        let before = self.version(change);
+        let (before, now) = (self.version(change), self.now());
         let is_return = matches!(intent, Intent::Return(_));
         let is_reset = matches!(intent, Intent::Forget | Intent::BackToLesson);
         let answer = self.carry_out(intent);
         if self.plans() != before.run.plans {
-            let parts_us = self.session().plan().parts_from(&before.run.plans.left);
-            let is_in_the_past = parts_us.is_some_and(|at| (before.at_us..before.run.seen.until_us).contains(&at));
+            let parts_us = self.parts_from(&before.run);
+            let is_in_the_past = parts_us.is_some_and(|at| (now..before.run.seen.until_us).contains(&at));
             self.branch_off((is_return || is_in_the_past).then(|| before.run.clone()));
             if is_reset {
                 self.branches.clear();
@@ -78,6 +84,7 @@ impl Desk {
         self.versions[other as usize].push(left);
         (self.guesses, self.branches) = (version.guesses, version.branches);
         self.open_step(version.step);
+        self.counted = version.counted;
         self.load(&version.run.plans);
         self.show(&version.selection);
         self.seen = Some(version.run.seen);
@@ -125,6 +132,7 @@ impl Desk {
             at_us: self.moment(),
             selection: self.session().selection().clone(),
             step: self.step,
+            counted: self.counted,
             guesses: self.guesses.clone(),
             branches: self.branches.clone(),
         }
@@ -140,7 +148,7 @@ impl Desk {
             Intent::AddTopic => "the new topic",
             Intent::RemoveTopic => "the removal of the topic",
             Intent::BackToLesson => "the return to the lesson",
-            Intent::ReleaseScript => "the events of the lesson",
+            Intent::ReleaseScript => "Play them anyway",
             Intent::Compare(_) => "the start of the comparison",
             Intent::Keep(_) => "the end of the comparison",
             Intent::Forget => "Reset all",
