@@ -204,7 +204,7 @@ impl Desk {
         /// A person who is busy changing the run would throw the work away.
         const CALM_US: u64 = 500_000;
         /// The most slices of a frame while the run plays, and while it stands still.
-        const SLICES: [u32; 2] = [4, 128];
+        const SLICES: [u32; 2] = [2, 128];
         let is_calm = wall_us >= *self.touched_us.get_or_insert(wall_us) + CALM_US;
         let (span, mut slices) = (self.span(), 0..SLICES[usize::from(!self.is_playing())]);
         let mut has_recalled = false;
