@@ -350,7 +350,7 @@ fn values_may_contain_line_ends() {
 
 #[test]
 fn many_kinds_of_keys_are_read() {
-    type Names = [(&'static str, fn(usize) -> String); 9];
+    type Names = [(&'static str, fn(usize) -> String); 13];
     let names: Names = [
         ("with spaces", |key| format!("New York {key}")),
         ("with colons", |key| format!("user:{key}:eu")),
@@ -360,6 +360,10 @@ fn many_kinds_of_keys_are_read() {
         ("UUIDs", |key| format!("3f2504e0-4f89-11d3-9a0c-0305e82c33{key:02}")),
         ("other letters", |key| format!("köln-{key}")),
         ("paths", |key| format!("/orders/{key}/items")),
+        ("braces", |key| format!("{{{key}}}")),
+        ("an index", |key| format!("cart[{key}]")),
+        ("a call", |key| format!("cart({key})")),
+        ("brackets", |key| format!("[{key}]")),
         ("long", |key| "x".repeat(300) + &key.to_string()),
     ];
     for (what, name) in names {
@@ -682,4 +686,17 @@ fn each_charset_is_detected() {
         (import.keys.len(), import.keys.find("köln-0".as_bytes()).is_some()),
         (5, true)
     );
+}
+
+#[test]
+fn lines_that_are_lists_are_keys_with_a_question() {
+    for text in ["[1]\n[2]\n[1]\n", "[\"eu\",1]\n[\"eu\",2]\n[\"eu\",1]\n"] {
+        let (guess, import) = read(text.as_bytes());
+        assert_eq!(
+            (guess.layout.format, import.rows),
+            (partitura_keys::Format::List, 3),
+            "{text}"
+        );
+        assert!(guess.doubt.is_some(), "{text}");
+    }
 }

@@ -51,12 +51,14 @@ fn or_a_list(assumed: String) -> Option<FormatDoubt> {
 impl Found {
     pub(super) fn in_start(start: &Start) -> Self {
         match start.separator.map(Format::Delimited).or_else(|| json::format(start)) {
-            Some(Format::JsonLines) if json::are_keys(start) => {
+            Some(format @ (Format::JsonLines | Format::Json(1)))
+                if json::are_lists(start) || format == Format::JsonLines && json::are_keys(start) =>
+            {
                 let doubt = FormatDoubt {
                     ask: Some("is the whole line the key, or a field of it?"),
                     assumed: "the whole line is the key".to_owned(),
                     otherwise: "a field of it is the key".to_owned(),
-                    format: Format::JsonLines,
+                    format,
                 };
                 return Self {
                     doubt: Some(doubt),

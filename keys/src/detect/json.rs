@@ -48,6 +48,12 @@ pub(super) fn are_keys(start: &Start) -> bool {
     is_of_connect || come_again && !fields.iter().any(|(path, _)| names::is_key(path))
 }
 
+/// Returns whether each line is a list of plain values, such as `["eu",42]`. That is mostly a key of several parts.
+pub(super) fn are_lists(start: &Start) -> bool {
+    let is_list = |line: &str| line.starts_with('[') && line.trim_end().ends_with(']') && !line.contains('{');
+    start.lines().nth(1).is_some() && start.lines().take(LOOKED_AT).all(is_list)
+}
+
 /// Returns whether the text is a JSON list, or the start of one. `[4] cart-1` is not.
 fn is_list(text: &str) -> bool {
     match value_end(text.as_bytes()) {

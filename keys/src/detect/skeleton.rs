@@ -75,6 +75,19 @@ pub(super) fn marks_in_front(text: &str) -> usize {
     text.len() - rest.len()
 }
 
+/// Returns the length of the brackets at the start of `marks` that close brackets of `field`, in bytes. They belong to
+/// the field, and not to the separator behind it: `cart[1]`.
+pub(super) fn closing_brackets(field: &str, marks: &str) -> usize {
+    let mut open = Vec::new();
+    for char in field.chars() {
+        match "([{<".find(char) {
+            Some(kind) => open.push([')', ']', '}', '>'][kind]),
+            None => _ = open.pop_if(|closer| *closer == char),
+        }
+    }
+    marks.chars().take_while(|char| open.pop() == Some(*char)).count()
+}
+
 pub(super) fn common_start<'a>(one: &'a str, other: &str) -> &'a str {
     let alike = one.chars().zip(other.chars()).take_while(|(one, other)| one == other);
     &one[..alike.map(|(char, _)| char.len_utf8()).sum()]

@@ -1,7 +1,7 @@
 //! Output of a tool with a custom format, such as kcat with `-f 'Topic %t [%p] at offset %o: key %k: %s\n'`.
 
 use super::metadata;
-use super::skeleton::{JSON, is_mark, marks_in_front};
+use super::skeleton::{JSON, closing_brackets, is_mark, marks_in_front};
 use super::split::{Parts, headers_key_and_numbers, only_numbers};
 use super::text::separator;
 use crate::pattern::{Pattern, What};
@@ -42,9 +42,32 @@ struct Found {
 
 /// Finds the pattern of these records, which end with `end`; `None` if the records do not show their fields.
 pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
+    // A number in brackets is mostly a partition. It is a part of the key if nothing else tells the keys apart.
+    let with_partition = best_pattern(records, end, true).filter(|pattern| !splits_a_key(pattern, records));
+    with_partition.or_else(|| best_pattern(records, end, false))
+}
+
+/// Returns whether the pattern finds only one key, with different numbers right behind it: `cart[1]`, `cart[2]`.
+fn splits_a_key(pattern: &Pattern, records: &[&str]) -> bool {
+    let columns = columns(pattern, records);
+    let key = pattern.fields().position(|what| what == What::Key);
+    let Some([keys, numbers]) = key.and_then(|key| columns.get(key..key + 2)) else {
+        return false;
+    };
+    let is_alike = |texts: &[String]| texts.iter().all(|text| *text == texts[0]);
+    let is_joined = |key: &String| {
+        records
+            .iter()
+            .any(|record| record.contains(&format!("{key}[{}]", numbers[0])))
+    };
+    is_alike(keys) && !is_alike(numbers) && keys.first().is_some_and(is_joined)
+}
+
+fn best_pattern(records: &[&str], end: &str, brackets_are_fields: bool) -> Option<Pattern> {
     let mut best = (0, None);
     for example in records.iter().take(EXAMPLES) {
-        let found = found_in(example);
+        let mut found = found_in(example);
+        found.retain(|found| brackets_are_fields || found.what != What::Other);
         if !is_telling(&found) {
             continue;
         }
@@ -216,7 +239,9 @@ fn parts(example: &str, found: &[Found], records: &[&str], words_are_text: bool)
         // field's start.
         let gap = &example[end..next.map_or(example.len(), |next| next.label)];
         let marks_behind = if next.is_some() {
-            gap.len() - gap.trim_end_matches(is_mark).len()
+            let (field, marks) = gap.split_at(gap.trim_end_matches(is_mark).len());
+            let start = if open || end == 0 { 0 } else { marks_in_front(field) };
+            marks.len() - closing_brackets(&field[start..], marks)
         } else {
             0
         };

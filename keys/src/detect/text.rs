@@ -1,7 +1,7 @@
 //! Lines with a key and a value that can be any text.
 
 use super::format::FormatDoubt;
-use super::skeleton::is_mark;
+use super::skeleton::{closing_brackets, is_mark};
 use super::split::{Parts, key_and_numbers};
 use crate::layout::Format;
 use crate::pattern::{Pattern, What};
@@ -62,8 +62,8 @@ pub(super) fn separator<'a>(texts: &[&'a str]) -> Option<&'a str> {
         let length = first[start..]
             .find(|char| !is_mark(char))
             .unwrap_or(first.len() - start);
-        let marks = &first[start..start + length];
         at = start + length;
+        let marks = &first[start + closing_brackets(&first[..start], &first[start..at])..at];
         let is_made_for_it = marks.contains(['\t', '|', '\u{1}', '\u{1f}'])
             || marks.len() > 1
                 && marks.contains([':', '=', '>', '~', '#'])
