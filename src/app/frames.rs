@@ -60,7 +60,8 @@ struct Drawn {
     turns: Turns,
     summed_ms: f64,
     now: Option<Micros>,
-    runs: u64,
+    /// The numbers of the run and of the last jump.
+    runs: (u64, u64),
     flow: f32,
     flights: Vec<Flight>,
     places: [Option<web_sys::Node>; 2],
@@ -144,8 +145,8 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
 fn draw(refs: &Refs, desk: &Desk, drawn: &mut Drawn) {
     let world = desk.session().focus();
     let now = world.now();
-    if drawn.runs != desk.runs() {
-        drawn.runs = desk.runs();
+    if drawn.runs != (desk.runs(), desk.jumps()) {
+        drawn.runs = (desk.runs(), desk.jumps());
         refs.flights.iter().for_each(FlightHandle::clear);
     }
     let latency_us = world.setup().network.client.latency_us;

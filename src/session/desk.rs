@@ -51,6 +51,7 @@ pub struct Desk {
     problems: ShortMap<&'static str, String>,
     /// Counts the runs. Nothing that was drawn of one holds for the next.
     runs: u64,
+    jumps: u64,
     /// What lies ahead after a jump back.
     seen: Option<Rc<time::Seen>>,
     /// The oldest first.
@@ -123,6 +124,7 @@ impl Desk {
             ahead: None,
             problems: ShortMap::new(),
             runs: 0,
+            jumps: 0,
             seen: None,
             branches: Vec::new(),
             versions: Default::default(),

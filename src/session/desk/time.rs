@@ -33,6 +33,7 @@ impl Desk {
 
     /// Goes to the nearest keyframe before a moment, without remembering the moment that is left.
     pub(super) fn leap(&mut self, to: Micros) {
+        self.jumps += 1;
         self.runs += u64::from(to < self.now());
         self.sessions.iter_mut().for_each(|(_, session)| session.leap(to));
         // Two runs have their keyframes at different moments.
@@ -43,6 +44,11 @@ impl Desk {
                 session.run(both, || true);
             }
         }
+    }
+
+    /// Counts the jumps. When it changes, what was in flight says nothing about this moment.
+    pub fn jumps(&self) -> u64 {
+        self.jumps
     }
 
     /// Plays a short way before it returns. Otherwise the page would show the keyframe for a frame.
