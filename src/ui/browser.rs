@@ -10,7 +10,11 @@ use yew::{MouseEvent, TargetCast};
 
 /// The wall clock, in milliseconds since the page was opened.
 pub fn now_ms() -> f64 {
-    window().performance().map_or(0.0, |performance| performance.now())
+    thread_local! {
+        // Kept, because a frame asks for the time after each slice of the run.
+        static CLOCK: Option<web_sys::Performance> = window().performance();
+    }
+    CLOCK.with(|clock| clock.as_ref().map_or(0.0, web_sys::Performance::now))
 }
 
 /// Storage of this browser. Without it, nothing is remembered.
