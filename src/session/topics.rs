@@ -68,7 +68,7 @@ impl Session {
         let first = || {
             setting
                 .is_overridden(&self.setup, 0)
-                .then(|| self.setup.names(scope)[0])
+                .then(|| self.setup.default_name(scope))
         };
         let of = self.name_in_front(scope).or_else(first).filter(|_| !setting.is_name());
         ScopedSetting {

@@ -78,6 +78,7 @@ pub(super) struct Partition {
 
 impl Summary {
     pub(super) fn of(scenario: &Scenario, world: &World) -> Self {
+        let mut topics = world.topics().map(Topic::of);
         Self {
             scenario: scenario.id.clone(),
             seed: scenario.setup.seed,
@@ -85,8 +86,8 @@ impl Summary {
             notes: notes(&scenario.setup),
             events: world.trace().count(),
             digest: format!("{:016x}", world.trace().digest()),
-            first: Topic::of(world.first()),
-            more_topics: world.topics().skip(1).map(Topic::of).collect(),
+            first: topics.next().expect("invariant a-run-has-a-topic"),
+            more_topics: topics.collect(),
             title: None,
             task: None,
             questions: None,

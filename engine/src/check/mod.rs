@@ -5,13 +5,13 @@
 //! engine does not know about the checks.
 
 mod checker;
-#[cfg(test)]
-pub(crate) mod doctored;
 mod history;
 mod invariant;
 mod promise;
 mod snapshot;
 pub mod storm;
+#[cfg(test)]
+pub(crate) mod tests;
 mod violation;
 
 use checker::{Checker, GroupInvariant, Invariant, Moment};

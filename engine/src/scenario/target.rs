@@ -142,11 +142,7 @@ impl<'a> Known<'a> {
 
     /// The commands of the script for the topic.
     fn commands(&self) -> impl Iterator<Item = (Micros, &'a Command)> {
-        let (first, own) = (&self.setup.topics[0].name, &self.topic().name);
-        self.setup.commands.iter().filter_map(move |(at, command)| {
-            let (name, command) = command.split();
-            (name.unwrap_or(first) == own).then_some((*at, command))
-        })
+        self.setup.commands_for(self.selection.find(self.setup).0)
     }
 
     pub(super) fn setup(&self) -> &'a Setup {

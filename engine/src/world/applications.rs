@@ -104,7 +104,7 @@ pub(super) fn consumer_config(setup: &Setup, group: usize, role: Role) -> Consum
     let topics = setup.topics_of(group).into_iter();
     config.role = role;
     config.topics = topics.map(|topic| setup.topics[topic].name.as_str().into()).collect();
-    config.original_topic = config.topics[0].clone();
+    config.original_topic = setup.topic_for(group, Role::Main).into();
     if role != Role::Main {
         config.topics = vec![setup.topic_for(group, role).into()];
         config.group = setup.groups[group].name_for(role).into();

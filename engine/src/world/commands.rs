@@ -21,10 +21,7 @@ impl World {
         let (name, action) = command.split();
         let scope = action.fact().scope();
         let named = name.map_or(0, |name| self.note_address(name));
-        let found = name.map_or(Some(0), |name| {
-            self.setup.names(scope).iter().position(|known| *known == name)
-        });
-        let Some(index) = found else {
+        let Some(index) = self.setup.addressee(scope, name) else {
             return self.had_no_effect(command, "there is no such topic or group");
         };
         let (topic, group) = if scope == Scope::Group { (0, index) } else { (index, 0) };

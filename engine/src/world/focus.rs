@@ -177,10 +177,14 @@ impl<'w> Focus<'w> {
     /// The name that a command or a setting needs in front to reach this topic or this group. `None` for the first.
     #[must_use]
     pub fn address(self, scope: Scope) -> Option<&'w str> {
+        self.world.setup.address(scope, self.index(scope))
+    }
+
+    fn index(self, scope: Scope) -> usize {
         match scope {
-            Scope::Topic if self.topic > 0 => Some(&self.topic().name),
-            Scope::Group if self.group > 0 => Some(self.group().name()),
-            _ => None,
+            Scope::Run => 0,
+            Scope::Topic => self.topic,
+            Scope::Group => self.group,
         }
     }
 
@@ -219,8 +223,8 @@ impl<'w> Focus<'w> {
                 };
                 match command.scope() {
                     Scope::Run => true,
-                    Scope::Topic => name.map_or(self.topic == 0, |name| name == self.topic().name),
-                    Scope::Group => is_shown(name.unwrap_or(self.setup.groups[0].name())),
+                    Scope::Topic => self.setup.addressee(Scope::Topic, name) == Some(self.topic),
+                    Scope::Group => is_shown(name.unwrap_or(self.setup.default_name(Scope::Group))),
                 }
             }
             Fact::GroupState { group: Some(group), .. }

@@ -1,5 +1,6 @@
 //! The setup of a run. The same setup gives the same trace.
 
+mod address;
 mod group;
 mod list;
 mod topic;
@@ -94,7 +95,8 @@ impl Setup {
             seed,
             ..Self::default()
         };
-        topic.clone_into(&mut setup.topics[0].name);
+        setup.topics.clear();
+        setup.topics.add(topic);
         setup
     }
 

@@ -300,7 +300,7 @@ impl Reader {
         {
             self.tell(LinkProblem::whole(format!(
                 "there is no topic {topic}; {} is shown",
-                setup.topics[0].name
+                setup.topics[self.link.selection.find(&setup).0].name
             )));
         }
         let wanted = std::mem::take(&mut self.wanted);

@@ -105,7 +105,7 @@ fn is_it(base_offset: Offset, stored: &crate::log::Batch, wanted: &Acknowledged)
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn a_lost_acknowledged_record_is_noticed() {

@@ -52,7 +52,7 @@ fn look(group: &Group, moment: &Moment) -> Result<(), Broken> {
 mod tests {
     use super::*;
     use crate::base::NodeId;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
     use crate::trace::GroupStateName;
 
     #[test]

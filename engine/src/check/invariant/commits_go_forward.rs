@@ -167,7 +167,7 @@ impl Invariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn a_commit_that_goes_back_is_noticed() {

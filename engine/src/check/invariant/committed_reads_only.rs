@@ -42,7 +42,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
 #[cfg(test)]
 mod tests {
     use crate::base::NodeId;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn a_read_of_uncommitted_records_is_noticed() {

@@ -50,7 +50,7 @@ impl Invariant for Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn a_commit_beyond_the_high_watermark_is_noticed() {

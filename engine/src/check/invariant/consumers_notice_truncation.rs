@@ -136,7 +136,7 @@ fn epoch_of(node: NodeId, partition: PartitionId, moment: &Moment) -> Option<Lea
 mod tests {
     use super::*;
     use crate::base::NodeSet;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
     use crate::node::Bug;
     use crate::trace::ProcessFault;
     use crate::world::Command;

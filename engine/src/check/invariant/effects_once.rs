@@ -41,7 +41,7 @@ impl GroupInvariant for Rule {
 mod tests {
     use super::*;
     use crate::base::NodeId;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn a_missing_effect_is_noticed() {

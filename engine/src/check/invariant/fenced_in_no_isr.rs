@@ -28,7 +28,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
 #[cfg(test)]
 mod tests {
     use crate::base::NodeId;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
     use crate::node::Bug;
     use crate::trace::ProcessFault;
     use crate::world::Command;

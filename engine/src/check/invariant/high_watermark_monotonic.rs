@@ -23,7 +23,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
 
 #[cfg(test)]
 mod tests {
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn a_high_watermark_that_goes_back_is_noticed() {

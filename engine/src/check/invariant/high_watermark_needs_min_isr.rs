@@ -73,7 +73,7 @@ impl Invariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn a_high_watermark_that_advances_below_min_isr_is_noticed() {

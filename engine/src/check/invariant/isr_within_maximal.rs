@@ -48,7 +48,7 @@ fn compare(id: PartitionId, state: &PartitionState, moment: &Moment) -> Result<(
 
 #[cfg(test)]
 mod tests {
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn an_electable_replica_outside_the_maximal_isr_is_noticed() {

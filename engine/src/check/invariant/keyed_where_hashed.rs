@@ -79,7 +79,7 @@ impl Invariant for Rule {
 mod tests {
     use super::*;
     use crate::base::PartitionId;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn a_key_in_the_wrong_partition_is_noticed() {

@@ -89,7 +89,7 @@ impl GroupInvariant for Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
     use crate::log::Record;
 
     #[test]

@@ -64,7 +64,7 @@ impl Invariant for Rule {
 #[cfg(test)]
 mod tests {
     use crate::base::NodeId;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
     use crate::node::Bug;
     use crate::trace::ProcessFault;
     use crate::world::Command;

@@ -73,7 +73,7 @@ fn candidates_have_all(id: PartitionId, state: &PartitionState, moment: &Moment)
 
 #[cfg(test)]
 mod tests {
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
     use crate::log::Log;
 
     #[test]

@@ -74,7 +74,7 @@ fn mismatch(history: &PartitionHistory, replica: &Replica, from: Offset) -> Opti
 
 #[cfg(test)]
 mod tests {
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
     use crate::log::Log;
 
     #[test]

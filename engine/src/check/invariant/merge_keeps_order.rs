@@ -70,7 +70,7 @@ impl GroupInvariant for Rule {
 mod tests {
     use super::*;
     use crate::base::NodeId;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     /// Processes a later record of the first subject: the next one for `ahead` 1.
     fn comes(patient: &mut Patient, ahead: u32) {

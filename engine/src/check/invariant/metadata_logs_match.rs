@@ -86,7 +86,7 @@ impl Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn a_different_record_at_an_offset_is_noticed() {

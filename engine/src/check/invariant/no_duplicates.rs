@@ -30,7 +30,7 @@ impl Invariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn a_duplicate_batch_is_noticed() {

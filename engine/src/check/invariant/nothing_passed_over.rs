@@ -117,7 +117,7 @@ fn commits_after_processing(group: &str, moment: &Moment) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn a_commit_past_an_unprocessed_record_is_noticed() {

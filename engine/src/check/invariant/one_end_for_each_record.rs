@@ -162,7 +162,7 @@ impl Invariant for Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     /// Skips the reader's next record, or one that is `ahead` of it.
     fn skipped(patient: &mut Patient, ahead: Offset) {

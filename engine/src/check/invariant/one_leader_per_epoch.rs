@@ -30,7 +30,7 @@ impl Invariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn two_leaders_of_one_epoch_are_noticed() {

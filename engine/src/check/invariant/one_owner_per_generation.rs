@@ -124,7 +124,7 @@ impl Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn two_owners_in_one_generation_are_noticed() {

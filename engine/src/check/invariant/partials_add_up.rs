@@ -30,7 +30,7 @@ impl GroupInvariant for Rule {
 #[cfg(test)]
 mod tests {
     use crate::base::NodeId;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
     use crate::workload::KeyRule;
 
     #[test]

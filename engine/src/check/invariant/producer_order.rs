@@ -31,7 +31,7 @@ impl Invariant for Rule {
 
 #[cfg(test)]
 mod tests {
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
     use crate::log::Batch;
 
     #[test]

@@ -63,7 +63,7 @@ impl Invariant for Rule {
 mod tests {
     use super::*;
     use crate::base::NodeId;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     fn patient() -> Patient {
         Patient::with(|setup| setup.work_queue.workers = 2)

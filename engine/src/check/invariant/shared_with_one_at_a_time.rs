@@ -120,7 +120,7 @@ impl Invariant for Rule {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
     use crate::share::ShareGroupSetup;
 
     fn patient() -> Patient {

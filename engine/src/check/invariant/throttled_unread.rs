@@ -19,7 +19,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
 
 #[cfg(test)]
 mod tests {
-    use crate::check::doctored::Patient;
+    use crate::check::tests::Patient;
 
     #[test]
     fn a_read_from_a_throttled_connection_is_noticed() {

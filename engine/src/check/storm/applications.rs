@@ -2,7 +2,6 @@
 //! Drawn from a random stream of its own, so that the rest of the storm does not change.
 
 use super::draw::Draw;
-use super::topics::addressed;
 use crate::application::{CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays};
 use crate::base::{Micros, NodeId, ServerAssignor};
 use crate::consumer::Protocol;
@@ -39,7 +38,7 @@ impl Applications {
         if !draw.percent(SHARE_PERCENT) {
             return None;
         }
-        setup.groups[0].consumers = setup.groups[0].consumers.max(draw.small(1, 3));
+        setup.stormy_group_mut().consumers = setup.stormy_group().consumers.max(draw.small(1, 3));
         let (fails, rewinds, dies) = (draw.percent(75), draw.percent(25), draw.percent(60));
         let mut applications = Self {
             draw,
@@ -58,7 +57,7 @@ impl Applications {
         if !draw.percent(40) {
             return;
         }
-        setup.groups[0].consumer.protocol = Protocol::Consumer;
+        setup.stormy_group_mut().consumer.protocol = Protocol::Consumer;
         for (name, _) in OF_CLASSIC_GROUPS {
             let put_back = Setting::find(name).map(|setting| setting.apply(&setting.default(), setup));
             debug_assert_eq!(
@@ -67,7 +66,7 @@ impl Applications {
                 "invariant storm-is-within-the-settings is broken"
             );
         }
-        setup.groups[0].consumer.remote_assignor =
+        setup.stormy_group_mut().consumer.remote_assignor =
             draw.one_of(&[None, Some(ServerAssignor::Uniform), Some(ServerAssignor::Range)]);
         let groups = &mut setup.broker.groups;
         groups.consumer_heartbeat_interval_us = draw.millis(200, 600);
@@ -77,7 +76,8 @@ impl Applications {
 
     fn commits(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
-        let application = &mut setup.groups[0].consumer.application;
+        let is_slow = setup.network.client.latency_us + setup.network.client.jitter_us > 3_000;
+        let application = &mut setup.stormy_group_mut().consumer.application;
         application.commit = draw.one_of(&[
             CommitStrategy::EachPoll,
             CommitStrategy::EachPoll,
@@ -85,21 +85,20 @@ impl Applications {
             CommitStrategy::BeforeProcessing,
         ]);
         // Committing each record over a slow network takes longer than [`super::Storm::PATIENCE_US`].
-        let is_slow = setup.network.client.latency_us + setup.network.client.jitter_us > 3_000;
         if is_slow && application.commit == CommitStrategy::EachRecord {
             application.commit = CommitStrategy::EachPoll;
         }
         application.auto_commit = draw.percent(15);
         application.auto_commit_interval_us = draw.millis(100, 2_000);
-        setup.groups[0].downstream.dedup = draw.percent(50);
+        setup.stormy_group_mut().downstream.dedup = draw.percent(50);
         if draw.percent(10) {
-            setup.groups[0].consumer.auto_offset_reset = draw.one_of(&[Some(OffsetSpec::Latest), None]);
+            setup.stormy_group_mut().consumer.auto_offset_reset = draw.one_of(&[Some(OffsetSpec::Latest), None]);
         }
     }
 
     fn failures(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
-        let application = &mut setup.groups[0].consumer.application;
+        let application = &mut setup.stormy_group_mut().consumer.application;
         application.policy = draw.one_of(&[
             FailurePolicy::Stop,
             FailurePolicy::Skip,
@@ -124,8 +123,8 @@ impl Applications {
         // With small batches, an application may fail to forward all records of one `poll()` within
         // `max.poll.interval.ms`. The group would remove it again and again, in Kafka too, so that the storm
         // could not end well.
-        if application.policy == FailurePolicy::RetryTopics && setup.topics[0].producer.batch_size < SMALL_BATCH {
-            setup.groups[0].consumer.max_poll_records = setup.groups[0].consumer.max_poll_records.min(20);
+        if application.policy == FailurePolicy::RetryTopics && setup.stormy_topic().producer.batch_size < SMALL_BATCH {
+            setup.stormy_group_mut().consumer.max_poll_records = setup.stormy_group().consumer.max_poll_records.min(20);
         }
     }
 
@@ -209,7 +208,7 @@ impl Applications {
             2 => ResetTo::All(OffsetSpec::Timestamp(self.draw.millis(1_000, 20_000))),
             _ => ResetTo::Offset { partition, offset },
         };
-        let chosen = setup.groups.get(1).unwrap_or(&setup.groups[0]);
+        let chosen = setup.groups.get(1).unwrap_or(setup.stormy_group());
         let (group, members) = (chosen.name().to_owned(), chosen.consumers);
         let resize = |consumers| Command::Group {
             group: group.clone(),
@@ -301,5 +300,5 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
 /// Sends the dead letters back, once all records can be processed.
 pub(super) fn redrive(setup: &Setup) -> impl Iterator<Item = Command> {
     let groups = (0..setup.groups.len()).filter(|group| setup.groups[*group].consumer.application.has_dead_letters());
-    groups.map(|group| addressed(Command::Redrive(None), group, setup))
+    groups.map(|group| setup.addressed(Command::Redrive(None), group))
 }

@@ -14,10 +14,9 @@ use std::collections::BTreeMap;
 /// stable and caught up.
 pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
     let image = world.authoritative_image();
-    let view = world.first().view();
-    if let Some(broker) = view
-        .brokers
-        .iter()
+    if let Some(broker) = world
+        .topics()
+        .flat_map(|topic| topic.view().brokers)
         .find(|b| b.process != ProcessState::Running || !b.unfenced)
     {
         return Some(format!(
@@ -200,7 +199,7 @@ fn has_forgotten(world: &World, checker: &Checker) -> bool {
 /// Whether applications may start behind records that they have not committed.
 fn skips(world: Focus) -> bool {
     let setup = world.setup();
-    let seeks = |(_, command): &(Micros, Command)| matches!(command, Command::Seek { .. });
+    let seeks = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::Seek { .. });
     world.group().consumer.auto_offset_reset != Some(OffsetSpec::Earliest) || setup.commands.iter().any(seeks)
 }
 

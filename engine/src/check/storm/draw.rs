@@ -4,7 +4,7 @@ use super::applications::Applications;
 use super::groups::Groups;
 use super::keys::Keys;
 use super::sharing::Sharing;
-use super::{Storm, faults, topics};
+use super::{Storm, aim, faults, topics};
 use crate::assignor::Strategy;
 use crate::base::{Micros, Random, named};
 use crate::scenario::Setting;
@@ -76,7 +76,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     } else {
         draw.one_of(&Theme::ALL)
     };
-    let mut setup = Setup::new(seed, "storm");
+    let mut setup = Setup::new(seed, aim::TOPIC);
     cluster(&mut setup, theme, &mut draw);
     timing(&mut setup, &mut draw);
     producers(&mut setup, theme, &mut draw);
@@ -114,7 +114,7 @@ pub(super) fn storm(seed: u64) -> Storm {
 
 /// The setup with only the settings that a scenario file can hold, so that every storm opens in the app.
 fn expressible(setup: &Setup) -> Setup {
-    let mut written = Setup::new(setup.seed, &setup.topics[0].name);
+    let mut written = Setup::new(setup.seed, aim::TOPIC);
     for setting in Setting::all() {
         let applied = setting.apply(&setting.read(setup), &mut written);
         debug_assert!(
@@ -145,13 +145,13 @@ fn cluster(setup: &mut Setup, theme: Theme, draw: &mut Draw) {
             .map(|n| char::from(b'a' + n % racks).to_string())
             .collect();
     }
-    setup.topics[0].partitions = draw.between(1, 3) as u16;
-    setup.topics[0].replication_factor = match draw.below(10) {
+    setup.stormy_topic_mut().partitions = draw.between(1, 3) as u16;
+    setup.stormy_topic_mut().replication_factor = match draw.below(10) {
         0 => draw.small(1, setup.brokers),
         1..4 => setup.brokers.min(2),
         _ => setup.brokers.min(3),
     };
-    let most = setup.topics[0].replication_factor;
+    let most = setup.stormy_topic().replication_factor;
     let min_isr = if draw.percent(60) {
         most.min(2)
     } else {
@@ -201,9 +201,9 @@ fn timing(setup: &mut Setup, draw: &mut Draw) {
 }
 
 fn producers(setup: &mut Setup, theme: Theme, draw: &mut Draw) {
-    setup.topics[0].producers = draw.small(1, 3);
-    setup.topics[0].producers_start_us = draw.millis(1_000, 2_500);
-    let producer = &mut setup.topics[0].producer;
+    setup.stormy_topic_mut().producers = draw.small(1, 3);
+    setup.stormy_topic_mut().producers_start_us = draw.millis(1_000, 2_500);
+    let producer = &mut setup.stormy_topic_mut().producer;
     producer.acks = match draw.below(10) {
         0 => Acks::None,
         1 | 2 => Acks::Leader,
@@ -224,12 +224,12 @@ fn producers(setup: &mut Setup, theme: Theme, draw: &mut Draw) {
 }
 
 fn consumers(setup: &mut Setup, draw: &mut Draw) {
-    setup.groups[0].consumers = draw.small(0, 3);
-    setup.groups[0].consumers_start_us = draw.millis(500, 3_000);
+    setup.stormy_group_mut().consumers = draw.small(0, 3);
+    setup.stormy_group_mut().consumers_start_us = draw.millis(500, 3_000);
     let groups = &mut setup.broker.groups;
     groups.initial_rebalance_delay_us = draw.millis(0, 500);
     groups.min_session_timeout_us = 1_000;
-    let consumer = &mut setup.groups[0].consumer;
+    let consumer = &mut setup.stormy_group_mut().consumer;
     consumer.heartbeat_interval_us = draw.millis(200, 600);
     consumer.session_timeout_us = consumer.heartbeat_interval_us * draw.between(3, 8);
     consumer.max_poll_interval_us = draw.millis(3_000, 6_000);
@@ -245,26 +245,26 @@ fn consumers(setup: &mut Setup, draw: &mut Draw) {
 /// storm does not change.
 fn membership(setup: &mut Setup) {
     let mut draw = Draw::named(setup.seed, "storm membership");
-    setup.groups[0].consumer.strategies = match draw.below(5) {
+    setup.stormy_group_mut().consumer.strategies = match draw.below(5) {
         0 => vec![Strategy::CooperativeSticky],
         1 => vec![Strategy::CooperativeSticky, Strategy::Sticky],
         2 => vec![Strategy::RoundRobin],
         _ => return,
     };
     if draw.percent(40) {
-        setup.groups[0].consumer.instance_id = "worker".into();
+        setup.stormy_group_mut().consumer.instance_id = "worker".into();
     }
 }
 
 fn workload(setup: &mut Setup, draw: &mut Draw) {
-    setup.topics[0].workload.keys = (1..=8).map(|number| format!("key-{number}")).collect();
-    setup.topics[0].workload.key = if draw.percent(80) {
+    setup.stormy_topic_mut().workload.keys = (1..=8).map(|number| format!("key-{number}")).collect();
+    setup.stormy_topic_mut().workload.key = if draw.percent(80) {
         KeyRule::Subject
     } else {
         KeyRule::None
     };
-    setup.topics[0].workload.value_bytes = draw.one_of(&[10, 100, 400]);
-    setup.topics[0].workload.rate = Rate {
+    setup.stormy_topic_mut().workload.value_bytes = draw.one_of(&[10, 100, 400]);
+    setup.stormy_topic_mut().workload.rate = Rate {
         per_second: draw.one_of(&[5, 15, 30, 60]),
         bursts: Vec::new(),
     };

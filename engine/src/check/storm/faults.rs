@@ -73,7 +73,7 @@ pub(super) fn draw(setup: &Setup, theme: Theme, calm_us: Micros, draw: &mut Draw
         setup,
         draw,
         list: Vec::new(),
-        partitions: setup.topics[0].partitions,
+        partitions: setup.stormy_topic().partitions,
     };
     while at < calm_us {
         let mut drawn = faults.draw.below(sum);
@@ -143,7 +143,7 @@ impl Faults<'_> {
             Kind::Impair => self.impair(at),
             Kind::CutClients => {
                 let clients = NodeSet::only(NodeId::Producer(
-                    self.draw.small(1, self.setup.topics[0].producers.max(1)),
+                    self.draw.small(1, self.setup.stormy_topic().producers.max(1)),
                 ));
                 let broker = NodeSet::only(self.broker());
                 // The response is lost: the retry is a duplicate.
@@ -287,7 +287,7 @@ impl Faults<'_> {
         if self.setup.controller.unclean_leader_election && self.draw.percent(40) {
             Command::Unclean(self.draw.percent(50))
         } else {
-            Command::MinInsyncReplicas(self.draw.small(1, self.setup.topics[0].replication_factor))
+            Command::MinInsyncReplicas(self.draw.small(1, self.setup.stormy_topic().replication_factor))
         }
     }
 }

@@ -22,7 +22,7 @@ impl Groups {
         if !draw.percent(SHARE_PERCENT) {
             return None;
         }
-        setup.groups[0].consumers = draw.small(1, 4);
+        setup.stormy_group_mut().consumers = draw.small(1, 4);
         for name in ["billing", "audit"] {
             if draw.percent(40) {
                 let group = setup.groups.add(name, draw.small(1, 2));

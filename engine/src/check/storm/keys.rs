@@ -55,8 +55,8 @@ impl Keys {
     fn producers(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
         let classes = (0..draw.small(1, 3)).filter_map(|_| PartitionerClass::parse(draw.one_of(&CLASSES)));
-        setup.topics[0].producer.partitioners = classes.collect();
-        let producer = &mut setup.topics[0].producer;
+        setup.stormy_topic_mut().producer.partitioners = classes.collect();
+        let producer = &mut setup.stormy_topic_mut().producer;
         producer.partitioner_ignore_keys = draw.percent(15);
         producer.partitioner_availability_timeout_us = draw.one_of(&[0, 0, 200_000, 2_000_000]);
     }
@@ -73,7 +73,7 @@ impl Keys {
         if setup.broker.bytes_per_s > 0 {
             // A full batch must reach the disks of the leader and its followers before its request times out. Otherwise
             // the producer sends it again and again, and each copy takes capacity.
-            let producer = &setup.topics[0].producer;
+            let producer = &setup.stormy_topic().producer;
             let least = 4 * u64::from(producer.batch_size) * 1_000_000 / producer.request_timeout_us.max(1);
             setup.broker.bytes_per_s = setup.broker.bytes_per_s.max(least);
         }
@@ -87,7 +87,7 @@ impl Keys {
     fn workload(&mut self, setup: &mut Setup) {
         let rule = self.rule();
         let draw = &mut self.draw;
-        let TopicSetup { workload, producer, .. } = &mut setup.topics[0];
+        let TopicSetup { workload, producer, .. } = setup.stormy_topic_mut();
         workload.key = rule;
         if draw.percent(40) {
             workload.subjects = Dealing::All;
@@ -103,11 +103,11 @@ impl Keys {
             workload.distribution = KeyDistribution::Hot { percent: 60 };
         }
         if draw.percent(40) {
-            setup.groups[0].order_repair = true;
-            setup.groups[0].order_timeout_us = draw.one_of(&[300_000, 3_000_000, 30_000_000]);
+            setup.stormy_group_mut().order_repair = true;
+            setup.stormy_group_mut().order_timeout_us = draw.one_of(&[300_000, 3_000_000, 30_000_000]);
         }
         if self.limits {
-            setup.topics[0].workload.limits = self.limits();
+            setup.stormy_topic_mut().workload.limits = self.limits();
         }
     }
 
@@ -146,7 +146,7 @@ impl Keys {
 
     /// Adds changes of these settings before `calm_us` to the faults.
     pub(super) fn add_changes(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
-        let mut at = setup.topics[0].producers_start_us + self.draw.millis(500, 4_000);
+        let mut at = setup.stormy_topic().producers_start_us + self.draw.millis(500, 4_000);
         while at < calm_us {
             let change = self.change();
             faults.push((at, change));
@@ -186,7 +186,7 @@ fn other_clients(seed: u64, setup: &mut Setup) {
     if draw.percent(OTHER_CLIENTS_PERCENT) {
         let all: Vec<NamedPartitioner> = NamedPartitioner::all().collect();
         let classes = (0..draw.small(1, 3)).map(|_| PartitionerClass::Named(draw.one_of(&all)));
-        setup.topics[0].producer.partitioners = classes.collect();
+        setup.stormy_topic_mut().producer.partitioners = classes.collect();
     }
 }
 

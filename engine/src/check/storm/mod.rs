@@ -1,5 +1,6 @@
 //! Storms: random clusters, settings and faults, followed by a calm in which the cluster must recover.
 
+mod aim;
 mod applications;
 mod converge;
 mod draw;
@@ -95,13 +96,10 @@ impl Storm {
         }
         // After a change of `min.insync.replicas` a partition may have no eligible leader. Then an administrator has
         // to force an election.
-        for (topic, own) in self.calm_setup.topics.iter().enumerate() {
-            let is_configured = |(_, command): &(Micros, Command)| match command.split() {
-                (name, Command::MinInsyncReplicas(_)) => name.map_or(topic == 0, |name| name == own.name),
-                _ => false,
-            };
-            if self.faults.iter().any(is_configured) {
-                let elect = topics::addressed(Command::ElectLeaders { unclean: true }, topic, &setup);
+        for topic in 0..setup.topics.len() {
+            let configures = |(_, command): (Micros, &Command)| matches!(command, Command::MinInsyncReplicas(_));
+            if setup.commands_for(topic).any(configures) {
+                let elect = setup.addressed(Command::ElectLeaders { unclean: true }, topic);
                 setup.commands.push((self.calm_us + Self::HELPED_AFTER_US, elect));
             }
         }
@@ -109,14 +107,8 @@ impl Storm {
         // response was lost. It then does not notice the new partitions. The next rebalance assigns them.
         let adds = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
         if self.faults.iter().any(adds) {
-            let further = setup.groups[1..].iter().map(|group| group.name().to_owned());
-            let more: Vec<Command> = further
-                .map(|group| Command::Group {
-                    group,
-                    consumers: Self::HELPED_TO,
-                })
-                .chain([Command::Consumers(Self::HELPED_TO)])
-                .collect();
+            let resize = |group| setup.addressed(Command::Consumers(Self::HELPED_TO), group);
+            let more: Vec<Command> = (0..setup.groups.len()).map(resize).collect();
             let at = self.calm_us + Self::HELPED_AFTER_US;
             setup.commands.extend(more.into_iter().map(|command| (at, command)));
         }
@@ -126,7 +118,7 @@ impl Storm {
 
     /// Ends all trouble.
     fn relief(&self) -> Vec<Command> {
-        let stop = |topic| topics::addressed(Command::Rate(0), topic, &self.calm_setup);
+        let stop = |topic| self.calm_setup.addressed(Command::Rate(0), topic);
         let mut relief: Vec<Command> = (0..self.calm_setup.topics.len()).map(stop).collect();
         relief.push(Command::Heal);
         relief.extend(self.processes(&[ProcessFault::Resume, ProcessFault::Start]));
@@ -144,9 +136,11 @@ impl Storm {
     fn lifted(&self) -> Vec<Command> {
         let setup = &self.calm_setup;
         let mut lifted = Vec::new();
-        let limits = |(_, command): &(Micros, Command)| matches!(command, Command::SendLimits(_));
-        if !setup.topics[0].workload.limits.is_empty() || self.faults.iter().any(limits) {
-            lifted.push(Command::SendLimits(Vec::new()));
+        let limits = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::SendLimits(_));
+        for (index, topic) in setup.topics.iter().enumerate() {
+            if !topic.workload.limits.is_empty() || self.faults.iter().any(limits) {
+                lifted.push(setup.addressed(Command::SendLimits(Vec::new()), index));
+            }
         }
         let from_start = [
             (QuotaType::Produce, setup.broker.producer_byte_rate),

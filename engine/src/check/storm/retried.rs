@@ -21,7 +21,7 @@ fn unread_beside(world: &World, group: &str, reads_count: bool) -> Option<String
         .filter(|(number, _)| world.is_there(NodeId::Consumer(*number)))
         .collect();
     let (_, first) = there.first()?;
-    let (topic, partitions) = partitions_of(world, &first.config().topics[0])?;
+    let (topic, partitions) = partitions_of(world, first.config().topics.first()?)?;
     for index in 0..partitions {
         let id = topic.partition_at(index);
         let end = end_of(world, id);

@@ -63,13 +63,14 @@ impl Sharing {
 fn share_groups(setup: &mut Setup, draw: &mut Draw) {
     for name in ["workers", "helpers"] {
         if name == "workers" || draw.percent(30) {
-            setup.topics[0].share_groups.push(ShareGroupSetup {
+            setup.stormy_topic_mut().share_groups.push(ShareGroupSetup {
                 name: name.to_owned(),
                 consumers: draw.small(1, 3),
             });
         }
     }
-    setup.topics[0].acknowledgement_mode = draw.one_of(&[AcknowledgementMode::Implicit, AcknowledgementMode::Explicit]);
+    setup.stormy_topic_mut().acknowledgement_mode =
+        draw.one_of(&[AcknowledgementMode::Implicit, AcknowledgementMode::Explicit]);
     let sharing = &mut setup.broker.sharing;
     sharing.record_lock_duration_us = draw.millis(500, 4_000);
     sharing.delivery_count_limit = draw.one_of(&[2, 3, 5]);

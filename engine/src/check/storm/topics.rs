@@ -1,21 +1,16 @@
 //! More topics in a storm, with settings, groups and faults of their own. Drawn from a random stream of its own, so that
 //! the rest of the storm does not change.
 
+use super::aim;
 use super::applications::consumers;
 use super::draw::Draw;
 use crate::base::Micros;
 use crate::scenario::{ScopedSetting, parse_action};
-use crate::world::{Command, Setup};
+use crate::world::{Command, Scope, Setup};
 
 /// Percentage of storms with several topics.
 const PERCENT: u32 = 30;
 const TOPICS: [&str; 3] = ["payments", "clicks", "refunds"];
-
-/// The command for the topic or the group with that index.
-pub(super) fn addressed(command: Command, index: usize, setup: &Setup) -> Command {
-    let name = setup.names(command.fact().scope())[index];
-    if index == 0 { command } else { command.given_to(name) }
-}
 
 /// Adds topics and their groups to some storms, and their faults before `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
@@ -40,6 +35,25 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         }
     }
     faults.sort_by_key(|(at, _)| *at);
+    if draw.percent(50) {
+        move_to_the_end(setup, faults);
+    }
+}
+
+/// Puts the stormy topic and group behind the others, which shows whether any code treats the first ones differently.
+fn move_to_the_end(setup: &mut Setup, faults: &mut [(Micros, Command)]) {
+    for (_, command) in faults.iter_mut().filter(|(_, command)| command.split().0.is_none()) {
+        match command.fact().scope() {
+            Scope::Run => {}
+            scope => *command = command.clone().given_to(setup.default_name(scope)),
+        }
+    }
+    for group in setup.groups.iter_mut().filter(|group| group.consumer.topics.is_empty()) {
+        group.consumer.topics = vec![aim::TOPIC.into()];
+    }
+    aim::TOPIC.clone_into(&mut setup.work_queue.topic);
+    setup.topics.rotate_left(1);
+    setup.groups.rotate_left(1);
 }
 
 fn set(setup: &mut Setup, of: &str, setting: &str, value: &impl ToString) {
@@ -55,7 +69,7 @@ fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
     set(setup, topic, "replication.factor", &copies);
     set(setup, topic, "producers", &draw.small(1, 2));
     set(setup, topic, "acks", &draw.one_of(&["0", "1", "all", "all", "all"]));
-    // The brokers' capacity was drawn for the first topic, so the others add little load.
+    // The brokers' capacity was drawn for the stormy topic, so the others add little load.
     set(setup, topic, "rate", &draw.one_of(&[2, 5, 10]));
     set(setup, topic, "value.bytes", &10);
     set(setup, topic, "send.limit", &"");

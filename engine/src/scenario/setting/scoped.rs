@@ -120,7 +120,7 @@ impl ScopedSetting {
             }
             (name, command) => (name, self.setting.value_of(command)?),
         };
-        let first = setup.names(self.setting.scope())[0];
+        let first = setup.default_name(self.setting.scope());
         (name.unwrap_or(first) == self.of.as_deref().unwrap_or(first)).then_some(value)
     }
 
@@ -144,9 +144,9 @@ impl ScopedSetting {
         if self.of.is_some() {
             return self.value_of(command, setup).is_some();
         }
-        let ((name, action), names) = (command.split(), setup.names(self.setting.scope()));
-        let is_named = |index: usize| name.map_or(index == 0, |name| name == names[index]);
-        self.setting.value_of(action).is_some() && self.reached(setup).into_iter().any(is_named)
+        let (name, action) = command.split();
+        let addressee = setup.addressee(self.setting.scope(), name);
+        self.setting.value_of(action).is_some() && addressee.is_some_and(|index| self.reached(setup).contains(&index))
     }
 
     /// Sets the value for the whole run. The script loses its changes of this setting, and its commands for topics and
@@ -154,7 +154,7 @@ impl ScopedSetting {
     fn choose(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
         let scope = self.setting.scope();
         if self.of.is_none() && self.reached(setup).is_empty() {
-            let (kind, example) = (scope.name(), setup.names(scope)[0]);
+            let (kind, example) = (scope.name(), setup.default_name(scope));
             return Err(format!(
                 "each {kind} has its own {self}: write the {kind} in front, as {example}/{self}"
             ));

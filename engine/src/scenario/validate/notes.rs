@@ -29,9 +29,9 @@ pub fn notes(setup: &Setup) -> Vec<String> {
 /// `Partition.effectiveMinIsr`).
 fn minimum_above_copies(setup: &Setup, topic: &TopicSetup) -> Option<String> {
     let copies = topic.replication_factor;
-    let is_for_it = |name: Option<&str>| name.unwrap_or(&setup.topics[0].name) == topic.name;
-    let commanded = setup.commands.iter().filter_map(|(_, command)| match command.split() {
-        (name, Command::MinInsyncReplicas(minimum)) if is_for_it(name) => Some(*minimum),
+    let commands = setup.commands_for(setup.find_topic(&topic.name)?);
+    let commanded = commands.filter_map(|(_, command)| match command {
+        Command::MinInsyncReplicas(minimum) => Some(*minimum),
         _ => None,
     });
     let at_first = topic.min_insync_replicas.unwrap_or(setup.broker.min_insync_replicas);
