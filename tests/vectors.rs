@@ -12,6 +12,8 @@ mod batch_sizes;
 mod builtin_partitioner;
 #[path = "vectors_harness/clients.rs"]
 mod clients;
+#[path = "vectors_harness/compaction.rs"]
+mod compaction;
 #[path = "vectors_harness/files.rs"]
 mod files;
 #[path = "vectors_harness/key_bytes.rs"]
@@ -20,6 +22,8 @@ mod key_bytes;
 mod leader_epochs;
 #[path = "vectors_harness/librdkafka.rs"]
 mod librdkafka;
+#[path = "vectors_harness/log_segments.rs"]
+mod log_segments;
 #[path = "vectors_harness/murmur2.rs"]
 mod murmur2;
 #[path = "vectors_harness/offsets_partition.rs"]

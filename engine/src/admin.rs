@@ -223,7 +223,11 @@ impl AdminClient {
         for (leader, partitions) in missing.iter() {
             if self.requests.can_ask(*leader, Api::ListOffsets, ctx.now()) {
                 let partitions = partitions.clone();
-                let body = RequestBody::ListOffsets(ListOffsetsRequest { spec, partitions });
+                let body = RequestBody::ListOffsets(ListOffsetsRequest {
+                    isolation: crate::wire::IsolationLevel::ReadUncommitted,
+                    spec,
+                    partitions,
+                });
                 self.requests.send(*leader, self.round, body, ctx);
             }
         }

@@ -176,9 +176,10 @@ const QUEUE: [Section; 3] = [
 ];
 
 /// The headings of the remaining settings, in display order.
-const AREAS: [(Area, &str); 8] = [
+const AREAS: [(Area, &str); 9] = [
     (Area::Cluster, "Brokers"),
     (Area::Topic, "Topic"),
+    (Area::Log, "Log"),
     (Area::Workload, "Traffic"),
     (Area::Producers, "Producers"),
     (Area::Consumers, "Consumers"),

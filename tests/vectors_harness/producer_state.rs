@@ -1,90 +1,15 @@
-//! What a log remembers of idempotent producers: duplicates, gaps, epochs, expiry, truncation.
-//!
-//! There are no transactions yet. A scenario is replayed up to its first step that needs one; what is left of it is named.
+//! What a log knows of its producers: duplicates, gaps, epochs, transactions, expiry, truncation.
 
-use partitura_engine::base::{Dictionary, Micros, NodeId};
-use partitura_engine::log::{Batch, BatchBuilder, BatchSequence, LogEntry, ProducerStates, Record};
-use serde::Deserialize;
-use std::rc::Rc;
+use partitura_engine::base::{ErrorCode, Micros, NodeId};
+use partitura_engine::log::{Batch, BatchFormat, Log};
+use serde_json::{Value, json};
 
 use crate::files;
-use crate::tally::{Tally, say};
+use crate::records::{builder, marker, sequence};
+use crate::tally::Tally;
 
 /// `producer.id.expiration.ms`, Kafka's default.
 const EXPIRATION_US: Micros = 86_400_000_000;
-
-#[derive(Deserialize)]
-struct Scenario {
-    id: String,
-    ops: Vec<Step>,
-}
-
-#[derive(Deserialize)]
-struct Step {
-    #[serde(flatten)]
-    op: Op,
-    state: State,
-}
-
-#[derive(Deserialize)]
-#[serde(tag = "op", rename_all = "snake_case")]
-enum Op {
-    Append(Append),
-    SetHw,
-    TruncateTo {
-        offset: u64,
-    },
-    #[serde(rename = "advance_ms_then_expire_idle_producers")]
-    Expire {
-        ms: u64,
-    },
-    EndTxnMarker,
-}
-
-#[derive(Deserialize)]
-struct Append {
-    /// −1 for a producer without an id.
-    pid: i64,
-    epoch: i32,
-    base_seq: i64,
-    records: u32,
-    transactional: bool,
-    verification: Option<serde_json::Value>,
-    result: Outcome,
-}
-
-#[derive(Debug, Clone, PartialEq, Deserialize)]
-struct Outcome {
-    outcome: String,
-    error: Option<String>,
-    base_offset: Option<u64>,
-    last_offset: Option<u64>,
-}
-
-#[derive(Debug, PartialEq, Deserialize)]
-struct State {
-    leo: u64,
-    producers: Vec<Producer>,
-}
-
-#[derive(Debug, PartialEq, Deserialize)]
-struct Producer {
-    pid: u64,
-    epoch: u16,
-    last_seq: i64,
-    last_data_offset: i64,
-    cached_batches: usize,
-}
-
-impl Op {
-    fn needs_transactions(&self) -> bool {
-        match self {
-            Op::Append(append) => append.transactional || append.verification.is_some(),
-            Op::EndTxnMarker => true,
-            Op::SetHw | Op::TruncateTo { .. } | Op::Expire { .. } => false,
-        }
-    }
-}
 
 #[test]
 fn a_log_knows_its_producers_as_kafkas_does() {
@@ -92,139 +17,115 @@ fn a_log_knows_its_producers_as_kafkas_does() {
         return;
     }
     let mut tally = Tally::new("producer_state");
-    let (mut replayed, mut whole, mut left) = (0, 0, Vec::new());
-    let (mut steps_left, mut scenarios_left) = (0, 0);
-    for scenario in files::json::<Scenario>("producer_state.json") {
-        let stands_alone = scenario.ops.iter().take_while(|step| !step.op.needs_transactions());
-        let count = stands_alone.count();
-        let rest = scenario.ops.len() - count;
-        let mut log = LittleLog::default();
-        for (place, step) in scenario.ops.iter().take(count).enumerate() {
-            let (expected, got) = log.replay(&step.op);
-            let step_id = format!("{} step {place}", scenario.id);
-            tally.case(&step_id, &(expected, &step.state), &(got, &log.state()));
-        }
-        replayed += count;
-        steps_left += rest;
-        match (count, rest) {
-            (_, 0) => whole += 1,
-            (0, _) => {
-                scenarios_left += 1;
-                left.push(format!("{} all {rest}", scenario.id));
+    for scenario in files::json::<Value>("producer_state.json") {
+        let mut leader = Leader::default();
+        for (place, op) in scenario["ops"].as_array().expect("a list").iter().enumerate() {
+            let mut expected = op["result"].clone();
+            if let Some(fields) = expected.as_object_mut() {
+                fields.retain(|field, _| !["code", "retriable", "exception"].contains(&field.as_str()));
             }
-            _ => left.push(format!("{} last {rest}", scenario.id)),
+            let got = leader.replay(op, place as u64);
+            let got = got.unwrap_or_else(|error| json!({ "outcome": "error", "error": error.name() }));
+            let id = format!("{} step {place}", scenario["id"]);
+            tally.case(&id, &(expected, &op["state"]), &(got, &leader.state()));
         }
     }
-    say(&format!(
-        "producer_state, left for transactions: {steps_left} steps, {scenarios_left} scenarios of them whole: {}\n",
-        left.join(", ")
-    ));
-    let begun = left.len() - scenarios_left;
-    tally.finish_with(&format!(
-        " steps (of {} with those that need transactions; {whole} scenarios whole, {begun} begun)",
-        replayed + steps_left
-    ));
+    tally.finish_with(" steps");
 }
 
-/// A log with nothing but its batches and what it knows of their producers.
 #[derive(Default)]
-struct LittleLog {
+struct Leader {
     now_us: Micros,
-    entries: Vec<LogEntry>,
-    end: u64,
-    states: ProducerStates,
+    log: Log,
+    high_watermark: u64,
 }
 
-impl LittleLog {
-    /// What was expected of an append, and what came of it; nothing for the other steps.
-    fn replay(&mut self, op: &Op) -> (Option<Outcome>, Option<Outcome>) {
-        match op {
-            Op::Append(append) => return (Some(append.result.clone()), Some(self.append(append))),
-            Op::SetHw | Op::EndTxnMarker => {}
-            Op::Expire { ms } => {
-                self.now_us += ms * 1000;
-                self.states.expire(self.now_us, EXPIRATION_US);
+impl Leader {
+    fn replay(&mut self, op: &Value, number: u64) -> Result<Value, ErrorCode> {
+        let number_in = |field: &str| op[field].as_u64().expect("a number");
+        match op["op"].as_str().expect("a name") {
+            "append" => return self.append(op, number),
+            "end_txn_marker" => {
+                self.log
+                    .producers()
+                    .check_marker(marker(op), op["transaction_version"] == 2)?;
+                let base_offset = self
+                    .log
+                    .append(Batch::of_marker(marker(op), NodeId::Broker(1), self.now_us), 0);
+                return Ok(json!({ "outcome": "appended", "base_offset": base_offset }));
             }
-            // A batch that lies across the offset goes as a whole, but the log ends at the offset.
-            Op::TruncateTo { offset } if *offset < self.end => {
-                self.end = *offset;
-                self.entries.retain(|entry| entry.end_offset() <= *offset);
-                self.states.rebuild(self.entries.iter());
+            "set_hw" => self.set_high_watermark(number_in("to")),
+            "advance_ms_then_expire_idle_producers" => {
+                self.now_us += number_in("ms") * 1000;
+                self.log.producers_mut().expire(self.now_us, EXPIRATION_US);
             }
-            Op::TruncateTo { .. } => {}
+            "truncate_to" => {
+                self.log.truncate_to(number_in("offset"));
+                if self.high_watermark >= self.log.end() {
+                    self.set_high_watermark(self.log.end());
+                }
+            }
+            other => panic!("no such step: {other}"),
         }
-        (None, None)
+        Ok(Value::Null)
     }
 
-    fn append(&mut self, append: &Append) -> Outcome {
-        let sequence = u64::try_from(append.pid).ok().map(|producer_id| BatchSequence {
-            producer_id,
-            epoch: append.epoch.try_into().expect("an epoch"),
-            base: append.base_seq.try_into().expect("a sequence number"),
-        });
-        let found = sequence.map_or(Ok(None), |sequence| self.states.check(sequence, append.records));
-        let (outcome, base_offset) = match found {
-            Err(error) => {
-                return Outcome {
-                    outcome: "error".to_owned(),
-                    error: Some(error.name().to_owned()),
-                    base_offset: None,
-                    last_offset: None,
-                };
-            }
-            Ok(Some(kept)) => ("duplicate", kept.base_offset),
-            Ok(None) => ("appended", self.push(sequence, append.records)),
+    fn set_high_watermark(&mut self, to: u64) {
+        self.high_watermark = to;
+        self.log.producers_mut().on_high_watermark(to);
+    }
+
+    fn append(&mut self, op: &Value, number: u64) -> Result<Value, ErrorCode> {
+        let records = op["records"].as_u64().expect("a count");
+        let format = BatchFormat {
+            is_transactional: op["transactional"] == true,
+            ..BatchFormat::default()
         };
-        Outcome {
-            outcome: outcome.to_owned(),
-            error: None,
-            base_offset: Some(base_offset),
-            last_offset: Some(base_offset + u64::from(append.records) - 1),
+        let done =
+            |outcome, base: u64| json!({ "outcome": outcome, "base_offset": base, "last_offset": base + records - 1 });
+        if let Some(sequence) = sequence(op) {
+            let producers = self.log.producers_mut();
+            let guard = match op["verification"].as_str() {
+                None | Some("not verified") => None,
+                Some(how) => {
+                    // A refused verification leaves the write without a guard.
+                    let started = producers.start_verification(sequence, how.contains("supports epoch bump"), number);
+                    started.unwrap_or(None)
+                }
+            };
+            if let Some(kept) = producers.duplicate(sequence, records as u32) {
+                return Ok(done("duplicate", kept.base_offset));
+            }
+            if format.is_transactional && op["verification"].is_string() {
+                producers.check_verified(sequence, guard)?;
+            }
+            producers.check(sequence, records as u32, format.is_transactional)?;
         }
+        let batch = builder(records as u32, self.now_us, format).build(NodeId::Producer(1), 0, sequence(op));
+        Ok(done("appended", self.log.append(batch, 0)))
     }
 
-    fn push(&mut self, sequence: Option<BatchSequence>, records: u32) -> u64 {
-        let base_offset = self.end;
-        let batch = batch(sequence, records, self.now_us);
-        self.states.note(&batch, base_offset);
-        self.end += u64::from(records);
-        self.entries.push(LogEntry {
-            base_offset,
-            leader_epoch: 0,
-            batch,
+    fn state(&self) -> Value {
+        let producers = self.log.producers().iter().map(|(pid, state)| {
+            let mut fields = json!({
+                "pid": pid,
+                "epoch": state.epoch,
+                "last_seq": state.last().map_or(-1, |last| i64::from(last.last_sequence)),
+                "last_data_offset": state.last().map_or(-1, |last| last.last_offset.cast_signed()),
+                "cached_batches": state.kept().len(),
+                "coordinator_epoch": state.coordinator_epoch.map_or(-1, i64::from),
+            });
+            if let Some(offset) = state.open_from {
+                fields["txn_first_offset"] = offset.into();
+            }
+            fields
         });
-        base_offset
+        json!({
+            "leo": self.log.end(),
+            "hw": self.high_watermark,
+            "lso": self.log.last_stable(self.high_watermark),
+            "log_start": self.log.start(),
+            "producers": producers.collect::<Value>(),
+        })
     }
-
-    fn state(&self) -> State {
-        let producers = self.states.iter().map(|(pid, state)| Producer {
-            pid,
-            epoch: state.epoch,
-            last_seq: state.last().last_sequence.into(),
-            last_data_offset: state.last().last_offset.cast_signed(),
-            cached_batches: state.kept().len(),
-        });
-        State {
-            leo: self.end,
-            producers: producers.collect(),
-        }
-    }
-}
-
-fn batch(sequence: Option<BatchSequence>, records: u32, now_us: Micros) -> Rc<Batch> {
-    let mut dictionary = Dictionary::default();
-    let subject = dictionary.key("k").expect("there is room");
-    let mut builder = BatchBuilder::new(now_us, u32::MAX);
-    for number in 1..=records {
-        let record = Record {
-            key: None,
-            subject,
-            sequence: number,
-            value: None,
-            value_bytes: 1,
-            timestamp_delta_us: 0,
-        };
-        assert!(builder.try_add(record, now_us, &dictionary));
-    }
-    builder.build(NodeId::Producer(1), 0, sequence)
 }

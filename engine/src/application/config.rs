@@ -37,6 +37,10 @@ config! {
         /// crash repeats at most one, but each record costs a request; or before processing, so a crash loses some.
         #[setting(900, "commit", Consumers, Choice(&["each-poll", "each-record", "before-processing"]))]
         pub commit: CommitStrategy = CommitStrategy::EachPoll,
+        /// Which offset the application commits: the one after its last record, or the consumer's position. They differ
+        /// after a transaction, whose marker takes an offset: then the first leaves a lag of 1.
+        #[setting(885, "committed.offset", Consumers, Choice(&["last-record", "position"]))]
+        pub commits_position: bool = false,
         /// Whether the consumer itself commits, inside poll(), what earlier polls returned. Kafka's default is true;
         /// here the application commits, as commit says. Records since the last commit are processed again after a
         /// crash.

@@ -21,6 +21,9 @@ impl KeyId {
 }
 
 impl ValueId {
+    /// No value at all, which is not the same as an empty one. Its text is `null`.
+    pub const NULL: Self = Self(NonZeroU32::MAX);
+
     fn index(self) -> usize {
         self.0.get() as usize - 1
     }
@@ -65,6 +68,9 @@ impl Dictionary {
 
     /// Adds a value. Returns `None` at the limit.
     pub fn value(&mut self, text: &str) -> Option<ValueId> {
+        if text == "null" {
+            return Some(ValueId::NULL);
+        }
         let id = ValueId(next_id(self.values.len())?);
         self.values.push(text.into());
         Some(id)
@@ -91,8 +97,8 @@ impl Dictionary {
     }
 
     /// The value's text.
-    pub fn value_text(&self, id: ValueId) -> &Arc<str> {
-        &self.values[id.index()]
+    pub fn value_text(&self, id: ValueId) -> &str {
+        self.values.get(id.index()).map_or("null", |text| text)
     }
 
     /// The key with this index, from 0.

@@ -134,6 +134,34 @@ errors! {
     StaleMemberEpoch = 113, "STALE_MEMBER_EPOCH", false, false;
     /// A share consumer acknowledged a record that it does not hold (KIP-932).
     InvalidRecordState = 121, "INVALID_RECORD_STATE", false, false;
+    /// An error without a code of its own.
+    UnknownServerError = -1, "UNKNOWN_SERVER_ERROR", false, false;
+    /// A batch is larger than a segment.
+    RecordListTooLarge = 18, "RECORD_LIST_TOO_LARGE", false, false;
+    /// A record's timestamp is too far from the broker's clock.
+    InvalidTimestamp = 32, "INVALID_TIMESTAMP", false, false;
+    /// The topic's settings forbid the request.
+    PolicyViolation = 44, "POLICY_VIOLATION", false, false;
+    /// A setting is invalid.
+    InvalidConfig = 40, "INVALID_CONFIG", false, false;
+    /// The state of the transaction does not allow the request.
+    InvalidTxnState = 48, "INVALID_TXN_STATE", false, false;
+    /// The producer id is not that of the transactional id.
+    InvalidProducerIdMapping = 49, "INVALID_PRODUCER_ID_MAPPING", false, false;
+    /// The timeout is above `transaction.max.timeout.ms`.
+    InvalidTransactionTimeout = 50, "INVALID_TRANSACTION_TIMEOUT", false, false;
+    /// The last change of the transaction is not finished yet.
+    ConcurrentTransactions = 51, "CONCURRENT_TRANSACTIONS", true, false;
+    /// A newer coordinator has written a marker for this producer.
+    TransactionCoordinatorFenced = 52, "TRANSACTION_COORDINATOR_FENCED", false, false;
+    /// A record is invalid, such as one without a key in a compacted topic.
+    InvalidRecord = 87, "INVALID_RECORD", false, false;
+    /// An open transaction has offsets for the partition (KIP-447).
+    UnstableOffsetCommit = 88, "UNSTABLE_OFFSET_COMMIT", true, false;
+    /// A newer producer has the same transactional id.
+    ProducerFenced = 90, "PRODUCER_FENCED", false, false;
+    /// The transaction has failed, but the producer can abort it and continue.
+    TransactionAbortable = 120, "TRANSACTION_ABORTABLE", false, false;
 }
 
 impl fmt::Display for ErrorCode {

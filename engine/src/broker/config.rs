@@ -86,6 +86,15 @@ config! {
         /// Length of each sample of a client's rate. Longer ones allow a larger burst, but remember it longer.
         #[setting(430, "quota.window.size.seconds", Cluster, number(1, 3_600))]
         pub quota_window_size_s: u32 = 1,
+        /// How often a broker looks for segments to delete. Records stay up to this much longer than retention.ms says.
+        #[setting(1470, "log.retention.check.interval.ms", Log, millis(100, HOUR_MS))]
+        pub log_retention_check_interval_us: Micros = 300_000_000,
+        /// How long after its start a broker first looks for segments to delete.
+        #[setting(1480, "log.initial.task.delay.ms", Log, millis(0, HOUR_MS))]
+        pub log_initial_task_delay_us: Micros = 30_000_000,
+        /// How long the cleaner sleeps when no log is dirty enough.
+        #[setting(1490, "log.cleaner.backoff.ms", Log, millis(100, HOUR_MS))]
+        pub log_cleaner_backoff_us: Micros = 15_000_000,
         /// The group coordinator's settings.
         pub groups: GroupCoordinatorConfig = GroupCoordinatorConfig::default(),
         /// The settings of share groups.

@@ -63,7 +63,7 @@ impl Broker {
             let entries = replica.log.entries_from(replica.log.start());
             let event = CoordinatorEvent::Elected {
                 partition,
-                log: &mut entries.flat_map(|entry| entry.batch.group_records()),
+                log: &mut entries.flat_map(|entry| entry.batch.coordinator_records()),
                 uncommitted_end: Some(replica.log.end()).filter(|end| *end > replica.high_watermark),
             };
             self.coordinator.on(event, &self.image, ctx)

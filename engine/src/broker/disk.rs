@@ -6,6 +6,7 @@
 
 use super::{Broker, BrokerConfig};
 use crate::base::{BrokerId, EventId, Micros};
+use crate::log::Codec;
 use crate::node::{Alarm, Ctx, ReplyTo, Timer};
 use crate::trace::Fact;
 use crate::wire::{FetchResponse, ProduceRequest};
@@ -208,6 +209,7 @@ impl Broker {
             return self.done(work, ctx);
         }
         let (bytes, records) = work.size();
+        let records = records + self.recompression(&work);
         if self.disk.is_full() && records > 0 {
             return self.fail_log_dir(ctx);
         }
@@ -221,6 +223,22 @@ impl Broker {
         if self.disk.queue.len() == 1 {
             self.disk.begin_first(ctx);
         }
+    }
+
+    /// The cost of compressing batches again, counted in records. A real broker needs about 1.4 times the processor time
+    /// where its topic compresses what came plain.
+    fn recompression(&self, work: &Work) -> u64 {
+        let Work::Produce(_, request) = work else { return 0 };
+        let is_compressed = |partition| {
+            let codec = self
+                .replicas
+                .get(partition)
+                .and_then(|replica| replica.log.config().compression);
+            codec.is_some_and(|codec| codec != Codec::None)
+        };
+        let plain = request.batches.iter().filter(|(_, batch)| batch.codec() == Codec::None);
+        let again = plain.filter(|(partition, _)| is_compressed(*partition));
+        again.map(|(_, batch)| u64::from(batch.len())).sum::<u64>() * 2 / 5
     }
 
     /// The only log directory cannot be written, so the process halts without a controlled shutdown

@@ -7,8 +7,8 @@ use super::replica::Replica;
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
 use crate::node::{Bug, Ctx, ReplyTo};
 use crate::wire::{
-    FetchRequest, FetchResponse, FetchedPartition, ListOffsetsRequest, ListOffsetsResponse, OffsetSpec,
-    ProducedPartition, ResponseBody,
+    FetchRequest, FetchResponse, FetchedPartition, IsolationLevel, ListOffsetsRequest, ListOffsetsResponse, OffsetSpec,
+    ProducedPartition, ResponseBody, UNKNOWN_OFFSET,
 };
 
 /// The result of a read.
@@ -69,26 +69,43 @@ impl Broker {
                 && wanted.is_idle
                 && wanted.fetch_offset == end
                 && replica.high_watermark == end
+                && replica.log.start() == 0
             {
                 read.response.unchanged += 1;
                 continue;
             }
             let mut fetched = without_records(wanted.partition, ErrorCode::None);
+            fetched.fetch_offset = wanted.fetch_offset;
             match found {
                 Ok((replica, readable)) => {
+                    fetched.last_stable = replica.log.last_stable(replica.high_watermark);
                     fetched.high_watermark = replica.high_watermark;
                     fetched.log_start = replica.log.start();
                     match readable {
                         Readable::UpTo(up_to) if wanted.fetch_offset < up_to => {
                             let limit = u32::try_from(left).unwrap_or(u32::MAX).min(wanted.max_bytes);
+                            let up_to = visible(replica, up_to, request.isolation, bug);
                             // Only the first partition with data may exceed the limits (KIP-74).
                             fetched.entries = replica.log.read(wanted.fetch_offset, up_to, limit, read.bytes == 0);
+                            if let (IsolationLevel::ReadCommitted, Some(last)) =
+                                (request.isolation, fetched.entries.last())
+                            {
+                                let producers = replica.log.producers();
+                                fetched.aborted = producers.aborted_between(wanted.fetch_offset, last.end_offset());
+                            }
                         }
                         Readable::UpTo(_) => {}
                         Readable::Diverging(end) => fetched.diverging = Some(end),
                     }
                 }
-                Err(error) => fetched.error = error,
+                Err(error) => {
+                    // A follower of Kafka asks for the log start offset with ListOffsets.
+                    fetched.log_start = self
+                        .replicas
+                        .get(wanted.partition)
+                        .map_or(0, |replica| replica.log.start());
+                    fetched.error = error;
+                }
             }
             let bytes: u64 = fetched.entries.iter().map(|e| u64::from(e.batch.size_bytes())).sum();
             left = left.saturating_sub(bytes);
@@ -171,6 +188,7 @@ impl Broker {
             let Ok(Readable::UpTo(up_to)) = replica.readable(wanted, follower, bug) else {
                 return true;
             };
+            let up_to = visible(replica, up_to, parked.request.isolation, bug);
             let available = replica.log.bytes_between(wanted.fetch_offset, up_to, enough);
             bytes += available.min(u64::from(wanted.max_bytes.max(1)));
             if bytes >= enough {
@@ -192,7 +210,7 @@ impl Broker {
     /// Answers ListOffsets: the start of a log, its high watermark, or the offset for a timestamp.
     pub(super) fn list_offsets(&mut self, to: ReplyTo, request: &ListOffsetsRequest, ctx: &mut Ctx) {
         let partitions = request.partitions.iter().map(|partition| {
-            let (error, base_offset) = match self.offset_of(*partition, request.spec) {
+            let (error, base_offset) = match self.offset_of(*partition, request, ctx.now()) {
                 Ok(offset) => (ErrorCode::None, offset),
                 Err(error) => (error, 0),
             };
@@ -206,17 +224,49 @@ impl Broker {
         self.answer(to, ResponseBody::ListOffsets(ListOffsetsResponse { partitions }), ctx);
     }
 
-    fn offset_of(&self, partition: PartitionId, spec: OffsetSpec) -> Result<Offset, ErrorCode> {
+    fn offset_of(
+        &self,
+        partition: PartitionId,
+        request: &ListOffsetsRequest,
+        now: Micros,
+    ) -> Result<Offset, ErrorCode> {
         let replica = self.replicas.get(partition).ok_or_else(|| self.not_here(partition))?;
-        if !replica.is_leader() {
+        replica.list_offset(request.spec, request.isolation, now)
+    }
+}
+
+impl Replica {
+    /// The answer of ListOffsets (`Partition.fetchOffsetForTimestamp`). A timestamp counts only for records that the
+    /// client may read.
+    ///
+    /// # Errors
+    /// `NOT_LEADER_OR_FOLLOWER`, and `OFFSET_NOT_AVAILABLE` at a new leader.
+    pub fn list_offset(&self, spec: OffsetSpec, isolation: IsolationLevel, now: Micros) -> Result<Offset, ErrorCode> {
+        if !self.is_leader() {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
-        match spec {
-            OffsetSpec::Earliest => Ok(replica.log.start()),
-            OffsetSpec::Latest if replica.knows_latest_offset() => Ok(replica.high_watermark),
-            OffsetSpec::Timestamp(from_us) if replica.knows_latest_offset() => Ok(offset_for(replica, from_us)),
-            OffsetSpec::Latest | OffsetSpec::Timestamp(_) => Err(ErrorCode::OffsetNotAvailable),
-        }
+        let end = self.readable_end(isolation);
+        let readable = |found: Option<(Offset, _)>| found.map(|(offset, _)| offset).filter(|offset| *offset < end);
+        let since = |timestamp| readable(self.log.offset_for_timestamp(timestamp));
+        let found = match spec {
+            OffsetSpec::Earliest => Some(self.log.start()),
+            _ if !self.knows_latest_offset() => return Err(ErrorCode::OffsetNotAvailable),
+            OffsetSpec::Latest => Some(end),
+            OffsetSpec::Timestamp(from_us) => since(from_us.cast_signed()).or(Some(end)),
+            OffsetSpec::Since(timestamp) => since(timestamp),
+            OffsetSpec::ByDuration(us) => since(now.cast_signed().saturating_sub_unsigned(us)),
+            OffsetSpec::MaxTimestamp => readable(self.log.offset_of_max_timestamp()),
+        };
+        Ok(found.unwrap_or(UNKNOWN_OFFSET))
+    }
+}
+
+/// Limits a read to the last stable offset, for `read_committed`.
+#[inline]
+fn visible(replica: &Replica, up_to: Offset, isolation: IsolationLevel, bug: Option<Bug>) -> Offset {
+    match isolation {
+        IsolationLevel::ReadCommitted if bug != Some(Bug::ReadsBeyondHighWatermark) => replica.log.last_stable(up_to),
+        _ => up_to,
     }
 }
 
@@ -225,23 +275,11 @@ fn without_records(partition: PartitionId, error: ErrorCode) -> FetchedPartition
         partition,
         error,
         high_watermark: 0,
+        fetch_offset: 0,
+        last_stable: 0,
+        aborted: Vec::new(),
         log_start: 0,
         diverging: None,
         entries: Vec::new(),
     }
-}
-
-/// Offset of the first committed record with at least that timestamp, or else the high watermark
-/// (`UnifiedLog.fetchOffsetByTimestamp`). Timestamps come from producers and need not ascend.
-pub(super) fn offset_for(replica: &Replica, from_us: Micros) -> Offset {
-    let entries = replica.log.entries_from(replica.log.start());
-    let mut offsets = entries.flat_map(|entry| {
-        let (batch, base) = (&entry.batch, entry.base_offset);
-        let at = |delta_us: u32| batch.base_timestamp_us + u64::from(delta_us);
-        let records = batch.records().iter().zip(base..);
-        records.filter_map(move |(record, offset)| (at(record.timestamp_delta_us) >= from_us).then_some(offset))
-    });
-    offsets
-        .next()
-        .map_or(replica.high_watermark, |offset| offset.min(replica.high_watermark))
 }

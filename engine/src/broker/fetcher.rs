@@ -8,7 +8,8 @@ use crate::log::EpochEnd;
 use crate::node::{Alarm, Bug, Ctx, Timer};
 use crate::trace::Fact;
 use crate::wire::{
-    Channel, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, FetchingReplica, RequestBody,
+    Channel, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, FetchingReplica, IsolationLevel,
+    RequestBody,
 };
 
 /// Fetches from one leader, one request at a time (`ReplicaFetcherThread`; `num.replica.fetchers` is 1).
@@ -153,6 +154,7 @@ impl Broker {
                 broker: self.id,
                 epoch: self.controller.broker_epoch().unwrap_or(0),
             }),
+            isolation: IsolationLevel::ReadUncommitted,
             max_wait_us: self.config.replica_fetch_wait_max_us,
             min_bytes: self.config.replica_fetch_min_bytes,
             max_bytes: self.config.replica_fetch_response_max_bytes,
@@ -276,6 +278,9 @@ impl Broker {
                 }
             }
             ErrorCode::FencedLeaderEpoch => following.fenced = true,
+            ErrorCode::OffsetOutOfRange if fetched.log_start > fetched.fetch_offset => {
+                self.restart_log(fetched.partition, fetched.log_start, ctx);
+            }
             _ => following.delayed_until = until,
         }
     }
@@ -303,6 +308,17 @@ impl Broker {
         ctx.set_cause(cause);
     }
 
+    /// Drops a log whose next record the leader has deleted, and continues at the leader's log start offset
+    /// (`AbstractFetcherThread.fetchOffsetAndTruncate`).
+    fn restart_log(&mut self, partition: PartitionId, to: Offset, ctx: &mut Ctx) {
+        if let Some(replica) = self.replicas.get_mut(partition) {
+            let from = replica.log.end();
+            replica.log.restart_at(to, ctx.now());
+            replica.high_watermark = to;
+            ctx.record(Fact::LogRestarted { partition, from, to });
+        }
+    }
+
     fn truncate(&mut self, partition: PartitionId, to: Offset, ctx: &mut Ctx) {
         let Some(replica) = self.replicas.get_mut(partition) else {
             return;
@@ -326,6 +342,7 @@ impl Broker {
         let FetchedPartition {
             partition,
             high_watermark,
+            log_start,
             entries,
             ..
         } = fetched;
@@ -346,6 +363,7 @@ impl Broker {
         if let Some(to) = replica.follow_high_watermark(high_watermark) {
             ctx.record(Fact::HighWatermarkMoved { partition, to });
         }
+        replica.log.delete_records_before(log_start.min(replica.high_watermark));
         ctx.set_cause(cause);
     }
 }

@@ -34,6 +34,7 @@ impl Replica {
         let reached = self.reached(around)?;
         (reached > self.high_watermark).then(|| {
             self.high_watermark = reached;
+            self.log.producers_mut().on_high_watermark(reached);
             reached
         })
     }
@@ -83,6 +84,7 @@ impl Replica {
     /// watermark if it has changed.
     pub fn follow_high_watermark(&mut self, leader: Offset) -> Option<Offset> {
         let to = leader.clamp(self.log.start(), self.log.end());
+        self.log.producers_mut().on_high_watermark(to);
         (to != self.high_watermark).then(|| {
             self.high_watermark = to;
             to

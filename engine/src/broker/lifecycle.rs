@@ -23,6 +23,7 @@ impl Broker {
     pub(super) fn start_tasks(&mut self, ctx: &mut Ctx) {
         self.arm_isr_check(ctx);
         self.arm_checkpoint(ctx);
+        self.start_log_tasks(ctx);
     }
 
     fn arm_checkpoint(&mut self, ctx: &mut Ctx) {
@@ -74,6 +75,7 @@ impl Broker {
         self.appended.clear();
         self.isr_check = Alarm::default();
         self.checkpoint = Alarm::default();
+        self.log_tasks = super::log_manager::LogTasks::default();
         self.has_caught_up = false;
         self.lives += 1;
         self.stopped_in_order = clean;

@@ -21,6 +21,15 @@ impl Broker {
                 MetadataRecord::Partition { partition, because, .. } => {
                     changed.insert(*partition, *because);
                 }
+                MetadataRecord::LogConfig { topic, config } => {
+                    let replicas = self.replicas.iter().map(|(partition, _)| partition);
+                    for partition in replicas
+                        .filter(|partition| partition.topic == *topic)
+                        .collect::<Vec<_>>()
+                    {
+                        self.replicas.or_default(partition).log.configure(config);
+                    }
+                }
                 MetadataRecord::ShareGroupConfig { group, config } => self.configure_share_group(group, config),
                 _ => {}
             }
@@ -89,8 +98,10 @@ impl Broker {
 
     /// Applies one partition state. The change remains the cause of later events.
     fn apply_partition(&mut self, partition: PartitionId, state: &PartitionState, ctx: &mut Ctx) {
+        let config = self.log_config(partition.topic);
         let around = surroundings!(self, partition, ctx);
         let replica = self.replicas.or_default(partition);
+        replica.log.configure(&config);
         let was_leader = replica.is_leader();
         let isr_before: BrokerSet = replica.isr().into_iter().flatten().copied().collect();
         let epoch = state.leader_epoch;

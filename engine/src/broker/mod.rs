@@ -29,6 +29,7 @@ mod fetcher;
 mod high_watermark;
 mod isr;
 mod lifecycle;
+mod log_manager;
 mod metadata;
 mod produce;
 mod producer_ids;
@@ -83,6 +84,7 @@ pub struct Broker {
     throttle_alarm: Alarm,
     isr_check: Alarm,
     checkpoint: Alarm,
+    log_tasks: log_manager::LogTasks,
     /// Whether this process has applied its own registration and acts on metadata.
     has_caught_up: bool,
     /// Number of earlier processes.
@@ -124,6 +126,7 @@ impl Broker {
             throttle_alarm: Alarm::default(),
             isr_check: Alarm::default(),
             checkpoint: Alarm::default(),
+            log_tasks: log_manager::LogTasks::default(),
             has_caught_up: false,
             lives: 0,
             stopped_in_order: false,
@@ -164,6 +167,9 @@ impl Broker {
             Input::Timer(Timer::Disk) => self.on_disk_timer(ctx),
             Input::Timer(Timer::Throttle) => self.on_throttle_timer(ctx),
             Input::Timer(Timer::HighWatermarkCheckpoint) => self.on_checkpoint_timer(ctx),
+            Input::Timer(Timer::LogRetention) => self.on_retention_timer(ctx),
+            Input::Timer(Timer::LogCleaner) => self.on_cleaner_timer(ctx),
+            Input::Timer(Timer::OffsetsRetention) => self.on_offsets_retention_timer(ctx),
             Input::Timer(Timer::ParkedShareFetch) => self.on_share_fetch_timeout(ctx),
             Input::Timer(Timer::ShareLocks) => self.on_share_locks(ctx),
             Input::Timer(timer @ Timer::ShareSession) => self.coordinate(CoordinatorEvent::Timer(timer), ctx),
@@ -176,6 +182,9 @@ impl Broker {
                 ..
             } => {}
             Input::Command(NodeCommand::SetDisk(bytes_per_s)) => self.set_disk(bytes_per_s, ctx),
+            Input::Command(NodeCommand::DeleteRecords(partition, before)) => {
+                self.delete_records(partition, before, ctx)
+            }
             Input::Command(NodeCommand::ShutDown) => self.shut_down(ctx),
             Input::Command(_) | Input::Handover(_) => {}
         }

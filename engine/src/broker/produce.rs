@@ -15,10 +15,12 @@ impl Broker {
     pub(super) fn append_produced(&mut self, to: ReplyTo, request: ProduceRequest, ctx: &mut Ctx) {
         let bytes = request.wire_bytes();
         let mut partitions = Vec::with_capacity(request.batches.len());
-        let mut waits = Vec::new();
+        let (mut waits, mut record_errors) = (Vec::with_capacity(request.batches.len()), Vec::new());
         for (partition, batch) in request.batches {
             let records = u64::from(batch.len());
-            let (error, base_offset) = match self.append(partition, batch, request.acks, ctx) {
+            let admitted = self.admit(partition, batch, &mut record_errors, ctx.now());
+            let (error, base_offset) = match admitted.and_then(|batch| self.append(partition, batch, request.acks, ctx))
+            {
                 Ok(base_offset) => (ErrorCode::None, base_offset),
                 Err(error) => {
                     ctx.record(Fact::AppendRefused { partition, error });
@@ -36,6 +38,7 @@ impl Broker {
         }
         let response = ProduceResponse {
             partitions,
+            record_errors,
             throttle_ms: 0,
         };
         match request.acks {
@@ -53,6 +56,24 @@ impl Broker {
             }
         }
         self.complete_delayed(ctx);
+    }
+
+    /// Checks a producer's batch against the settings of its topic, and returns it as it will be stored.
+    fn admit(
+        &mut self,
+        partition: PartitionId,
+        batch: Rc<Batch>,
+        record_errors: &mut Vec<(PartitionId, u32)>,
+        now: Micros,
+    ) -> Result<Rc<Batch>, ErrorCode> {
+        let max_bytes = self.config.message_max_bytes;
+        let config = self.leader_of(partition)?.log.config();
+        config.admit(batch.clone(), max_bytes, now).inspect_err(|error| {
+            if matches!(error, ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp) {
+                let refused = (0..batch.len()).filter(|place| config.refuses(&batch, *place as usize, now).is_some());
+                record_errors.extend(refused.map(|place| (partition, place)));
+            }
+        })
     }
 
     /// Completes requests that waited for this request's appends. Runs after all appends are done, so that a follower's
@@ -83,12 +104,9 @@ impl Broker {
         acks: Acks,
         ctx: &mut Ctx,
     ) -> Result<Offset, ErrorCode> {
-        let (min_insync, max_bytes) = (self.min_insync_replicas(partition), self.config.message_max_bytes);
+        let min_insync = self.min_insync_replicas(partition);
         let expiration_us = self.config.producer_id_expiration_us;
         let replica = self.leader_of(partition)?;
-        if batch.size_bytes() > max_bytes {
-            return Err(ErrorCode::MessageTooLarge);
-        }
         let in_sync = replica.isr().map_or(0, <[_]>::len);
         if acks == Acks::All && in_sync < replica.effective_min_isr(min_insync) {
             return Err(ErrorCode::NotEnoughReplicas);
@@ -96,8 +114,11 @@ impl Broker {
         if let Some(base_offset) = replica.find_duplicate(partition, &batch, expiration_us, ctx)? {
             return Ok(base_offset);
         }
-        let records = batch.len();
+        let (records, segments) = (batch.offsets(), replica.log.segments().len());
         let base_offset = replica.append(batch);
+        if replica.log.segments().len() > segments {
+            ctx.record(Fact::SegmentRolled { partition, base_offset });
+        }
         let cause = ctx.cause();
         ctx.record_as_cause(Fact::Appended {
             partition,
@@ -218,7 +239,10 @@ impl Replica {
         {
             self.log.producers_mut().expire(ctx.now(), expiration_us);
         }
-        let duplicate = self.log.producers().check(sequence, batch.len())?;
+        let duplicate = self
+            .log
+            .producers()
+            .check(sequence, batch.len(), batch.transaction().is_some())?;
         let Some(kept) = duplicate.filter(|_| !ctx.has_bug(Bug::DuplicatesAppended)) else {
             return Ok(None);
         };

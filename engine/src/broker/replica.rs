@@ -7,7 +7,7 @@ use super::isr::{Follower, Leading};
 use crate::base::{BrokerId, BrokerSet, ErrorCode, LeaderEpoch, Micros, Offset, ShortMap};
 use crate::log::{Batch, EpochEnd, Log, LogEntry};
 use crate::node::Bug;
-use crate::wire::{BrokerState, FetchPartition, PartitionState};
+use crate::wire::{BrokerState, FetchPartition, IsolationLevel, PartitionState};
 use std::rc::Rc;
 
 /// One broker's copy of a partition (`Partition`).
@@ -91,17 +91,18 @@ impl Replica {
         self.log.append(batch, self.leader_epoch)
     }
 
-    /// Appends fetched batches until one does not continue the log, which a correct leader never sends. Returns the
-    /// number of records.
+    /// Appends fetched batches, and returns the number of their offsets.
     pub fn append_as_follower(&mut self, entries: Vec<LogEntry>) -> u32 {
-        let before = self.log.end();
-        for entry in entries {
-            if entry.base_offset != self.log.end() {
-                break;
-            }
-            self.log.append_as_follower(entry);
+        self.log.append_as_follower(entries)
+    }
+
+    /// The end of what a consumer may read.
+    #[inline]
+    pub fn readable_end(&self, isolation: IsolationLevel) -> Offset {
+        match isolation {
+            IsolationLevel::ReadUncommitted => self.high_watermark,
+            IsolationLevel::ReadCommitted => self.log.last_stable(self.high_watermark),
         }
-        u32::try_from(self.log.end() - before).unwrap_or(u32::MAX)
     }
 
     /// What is stored.
@@ -241,6 +242,7 @@ impl Replica {
             leading.epoch_start = epoch_start;
         }
         self.role = Role::Leader(leading);
+        self.log.producers_mut().on_high_watermark(self.high_watermark);
         if is_new_epoch || !was_leader {
             Change::BecameLeader
         } else {

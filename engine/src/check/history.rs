@@ -5,12 +5,11 @@ use super::promise::Promise;
 use super::snapshot::{Change, Snapshot};
 use crate::base::{BrokerId, BrokerSet, EventId, LeaderEpoch, NodeId, NodeSet, Offset, PartitionId};
 use crate::broker::{Broker, Replica};
-use crate::log::{LogEntry, Record};
+use crate::log::{Batch, LogEntry, Record};
 use crate::trace::Fact;
 use crate::wire::PartitionState;
 use crate::world::{Setup, World};
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
 
 /// The history of all partitions.
 #[derive(Debug, Clone)]
@@ -70,9 +69,7 @@ impl PartitionHistory {
 
     /// The committed record at an offset.
     pub(super) fn record_at(&self, offset: Offset) -> Option<&Record> {
-        let entry = self.committed_at(offset)?;
-        let place = usize::try_from(offset - entry.base_offset).ok()?;
-        entry.batch.records().get(place)
+        Some(self.committed_at(offset)?.record_at(offset)?.1)
     }
 
     /// Whether committed records were lost, or may be lost from now on.
@@ -98,26 +95,45 @@ impl PartitionHistory {
 
     /// Number of committed batches at the start of the replica's log.
     pub(super) fn agreed_with(&self, replica: &Replica) -> usize {
-        let pairs = self.committed.iter().zip(replica.log.entries_from(0));
-        pairs.take_while(|(ours, theirs)| is_same(ours, theirs)).count()
+        let mut theirs = replica.log.entries_from(0).peekable();
+        let agrees = |ours: &&LogEntry| {
+            while theirs.next_if(|entry| entry.end_offset() <= ours.base_offset).is_some() {}
+            stands_for(theirs.peek().copied(), ours, replica)
+        };
+        self.committed.iter().take_while(agrees).count()
     }
 
     /// Whether the replica has all committed batches, judged by the last one.
     pub(super) fn is_complete(&self, replica: &Replica) -> bool {
-        match self.committed.last() {
-            None => true,
-            Some(last) => replica
-                .log
-                .entries_from(last.base_offset)
-                .next()
-                .is_some_and(|entry| is_same(entry, last)),
-        }
+        self.committed.last().is_none_or(|last| has(replica, last))
     }
 }
 
-/// Whether both entries are the same batch with the same offset and epoch.
+/// Whether the replica has the batch, or has removed it by retention or compaction.
+pub(super) fn has(replica: &Replica, entry: &LogEntry) -> bool {
+    stands_for(replica.log.entries_from(entry.base_offset).next(), entry, replica)
+}
+
+/// `next` is the replica's first batch that ends after the start of `entry`.
+fn stands_for(next: Option<&LogEntry>, entry: &LogEntry, replica: &Replica) -> bool {
+    match next.filter(|next| next.base_offset < entry.end_offset()) {
+        Some(next) => is_same(next, entry),
+        None => replica.log.may_have_removed(entry.end_offset() - 1),
+    }
+}
+
+/// Whether both entries are the same batch with the same offset and epoch. Compaction may have removed records of one.
 pub(super) fn is_same(a: &LogEntry, b: &LogEntry) -> bool {
-    a.base_offset == b.base_offset && a.leader_epoch == b.leader_epoch && Rc::ptr_eq(&a.batch, &b.batch)
+    let origin = |batch: &Batch| {
+        (
+            batch.producer,
+            batch.ordinal,
+            batch.sequence,
+            batch.base_timestamp_us,
+            batch.offsets(),
+        )
+    };
+    (a.base_offset, a.leader_epoch) == (b.base_offset, b.leader_epoch) && origin(&a.batch) == origin(&b.batch)
 }
 
 impl History {
@@ -370,13 +386,8 @@ impl PartitionHistory {
     fn commit_late(&mut self, former: &Replica, high_watermark: Offset, successor: Option<&Replica>) {
         let new = former.log.entries_from(self.committed_end());
         let mut new = new.take_while(|entry| entry.end_offset() <= high_watermark);
-        let is_lost = !self.promise.holds()
-            && successor.is_some_and(|successor| {
-                new.any(|entry| {
-                    let there = successor.log.entries_from(entry.base_offset).next();
-                    !there.is_some_and(|there| is_same(there, entry))
-                })
-            });
+        let is_lost =
+            !self.promise.holds() && successor.is_some_and(|successor| new.any(|entry| !has(successor, entry)));
         if is_lost {
             (self.cut, self.has_lost) = (true, true);
             self.promise.break_off();

@@ -6,7 +6,7 @@ use crate::assignor::Strategy;
 use crate::base::{GroupId, InstanceId, Micros, ServerAssignor};
 use crate::client::{Backoff, ClientConfig, ClientKind};
 use crate::config::config;
-use crate::wire::OffsetSpec;
+use crate::wire::{IsolationLevel, OffsetSpec};
 use std::sync::Arc;
 
 config! {
@@ -61,8 +61,12 @@ config! {
         pub max_poll_records: u32 = 500,
         /// Where a group starts to read if it has no committed offset. Kafka's default is latest, which skips older
         /// records; here it is earliest. With none, the consumer stops with an exception.
-        #[setting(820, "auto.offset.reset", Consumers, Choice(&["earliest", "latest", "none"]))]
+        #[setting(820, "auto.offset.reset", Consumers, form::<Option<OffsetSpec>>())]
         pub auto_offset_reset: Option<OffsetSpec> = Some(OffsetSpec::Earliest),
+        /// With read_committed, a consumer gets no aborted record, and nothing behind an open transaction. With
+        /// read_uncommitted it gets everything, and sooner.
+        #[setting(825, "isolation.level", Consumers, Choice(&["read_uncommitted", "read_committed"]))]
+        pub isolation: IsolationLevel = IsolationLevel::ReadUncommitted,
         /// How many bytes a fetch waits for. More saves requests, but delays records when few come.
         #[setting(830, "fetch.min.bytes", Consumers, number(1, INT))]
         pub fetch_min_bytes: u32 = 1,

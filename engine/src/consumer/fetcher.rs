@@ -2,6 +2,7 @@
 //! `FetchBuffer`, `FetchCollector`).
 
 use super::Consumer;
+use super::gaps::Aborted;
 use super::owned::{Owned, Place};
 use super::poll::Run;
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId, sort_short_by_key};
@@ -19,6 +20,7 @@ use std::collections::VecDeque;
 struct Completed {
     slot: usize,
     entries: Vec<LogEntry>,
+    aborted: Aborted,
     /// Index of the first entry with records left.
     next: usize,
     why: EventId,
@@ -122,7 +124,12 @@ impl Fetcher {
 
     /// Takes up to `max_records` from the buffers, one partition after the other, in the order in which the fetches
     /// arrived. Returns the number of records, and the event that recorded the first fetch.
-    pub(super) fn collect(&mut self, max_records: u32, into: &mut VecDeque<Run>) -> Option<(u32, EventId)> {
+    pub(super) fn collect(
+        &mut self,
+        max_records: u32,
+        into: &mut VecDeque<Run>,
+        ctx: &mut Ctx,
+    ) -> Option<(u32, EventId)> {
         let why = self.completed.front()?.why;
         let mut left = max_records;
         while left > 0
@@ -132,15 +139,18 @@ impl Fetcher {
             while left > 0
                 && let Some(entry) = fetch.entries.get(fetch.next)
             {
-                let records = entry.batch.len();
                 // A batch may begin before the position: brokers send whole batches.
-                let skip = owned.position.saturating_sub(entry.base_offset);
-                let from = u32::try_from(skip).unwrap_or(records).min(records);
-                let to = records.min(from.saturating_add(left));
+                let from = entry.place_of(owned.position);
+                let records = if fetch.aborted.has(entry) {
+                    0
+                } else {
+                    entry.stretch_from(from) as u32
+                };
+                let (from, to) = (from as u32, from as u32 + records.min(left));
                 left -= to - from;
-                fetch.next += usize::from(to == records);
                 if from < to {
-                    owned.position = entry.base_offset + u64::from(to);
+                    owned.skip_to(entry.offset_at(from as usize), ctx);
+                    (owned.position, owned.skipped_from) = (entry.offset_at(to as usize - 1) + 1, None);
                     into.push_back(Run {
                         slot: fetch.slot,
                         entry: entry.clone(),
@@ -148,12 +158,14 @@ impl Fetcher {
                         to,
                     });
                 }
+                fetch.next += usize::from(records == 0 || owned.position >= entry.end_offset());
             }
             if fetch.next == fetch.entries.len() {
+                owned.skip_to(owned.fetched, ctx);
                 self.completed.pop_front();
             }
         }
-        Some((max_records - left, why))
+        (left < max_records).then_some((max_records - left, why))
     }
 
     /// The partitions that can be fetched now, by leader. A partition is fetched only when its buffer is empty.
@@ -205,6 +217,7 @@ impl Consumer {
         for (leader, partitions) in fetches {
             let fetch = FetchRequest {
                 replica: None,
+                isolation: self.config.isolation,
                 max_wait_us: self.config.fetch_max_wait_us,
                 min_bytes: self.config.fetch_min_bytes,
                 max_bytes: self.config.fetch_max_bytes,
@@ -232,7 +245,17 @@ impl Consumer {
                 ErrorCode::None | ErrorCode::OffsetOutOfRange if is_stale => {}
                 ErrorCode::None if fetched.diverging.is_some() => self.rewind(slot, &fetched, ctx),
                 ErrorCode::None => self.buffer(slot, fetched, ctx),
-                ErrorCode::OffsetOutOfRange => self.fetcher.owned[slot].place = Place::Reset,
+                ErrorCode::OffsetOutOfRange => {
+                    let (partition, offset, start) = (owned.id, owned.position, fetched.log_start);
+                    if offset < start {
+                        ctx.record_as_cause(Fact::PositionDeleted {
+                            partition,
+                            offset,
+                            start,
+                        });
+                    }
+                    self.fetcher.owned[slot].place = Place::Reset;
+                }
                 error => {
                     self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
                     if error.refreshes_metadata() {
@@ -261,7 +284,7 @@ impl Consumer {
 
     fn buffer(&mut self, slot: usize, fetched: FetchedPartition, ctx: &mut Ctx) {
         let owned = &mut self.fetcher.owned[slot];
-        owned.high_watermark = fetched.high_watermark;
+        (owned.high_watermark, owned.last_stable) = (fetched.high_watermark, fetched.last_stable);
         if owned.paused_until > ctx.now() {
             return; // The fetch was sent before the pause.
         }
@@ -269,7 +292,7 @@ impl Consumer {
             return;
         };
         let (end, last_epoch) = (last.end_offset(), last.leader_epoch);
-        if end <= owned.position || first.base_offset > owned.position {
+        if end <= owned.position || first.base_offset.min(fetched.fetch_offset) > owned.position {
             return; // The fetch was sent before the position moved.
         }
         let base_offset = first.base_offset.max(owned.position);
@@ -286,6 +309,7 @@ impl Consumer {
         self.fetcher.completed.push_back(Completed {
             slot,
             entries: fetched.entries,
+            aborted: Aborted(fetched.aborted),
             next: 0,
             why,
         });

@@ -16,6 +16,7 @@ mod coordinator_link;
 mod dead_letters;
 mod failing;
 mod fetcher;
+mod gaps;
 mod heartbeat;
 mod membership;
 mod modern;

@@ -34,10 +34,13 @@ pub(super) struct Owned {
     pub(super) fetched: Offset,
     /// The next offset that the application will process.
     pub(super) processed: Offset,
+    /// The offset after the last record that was handed out, if the position has moved on from there.
+    pub(super) skipped_from: Option<Offset>,
     pub(super) committed: Option<Offset>,
     /// Whether a rebalance has delayed the commit of processed records.
     pub(super) owes_commit: bool,
     pub(super) high_watermark: Offset,
+    pub(super) last_stable: Offset,
     /// Order of the partitions in a fetch: those that returned records most recently come last.
     pub(super) turn: u64,
     /// End of the backoff after an error.
@@ -59,6 +62,8 @@ impl Owned {
             last_epoch: None,
             fetched: 0,
             processed: 0,
+            skipped_from: None,
+            last_stable: 0,
             committed: None,
             owes_commit: false,
             high_watermark: 0,
@@ -76,6 +81,7 @@ impl Owned {
         self.last_epoch = None;
         self.fetched = offset;
         self.processed = offset;
+        self.skipped_from = None;
     }
 }
 

@@ -119,6 +119,7 @@ impl Consumer {
                 _ => self.config.is_cooperative() && self.membership.generation.is_some(),
             }
         };
+        self.catch_up();
         if !goes_on || self.pay_commit(ctx) {
             return;
         }
@@ -135,7 +136,7 @@ impl Consumer {
         }
         let polled = self
             .fetcher
-            .collect(self.config.max_poll_records, &mut self.application.work);
+            .collect(self.config.max_poll_records, &mut self.application.work, ctx);
         if let Some((records, fetched)) = polled {
             ctx.set_cause(fetched);
             ctx.record_as_cause(Fact::Polled { records });
@@ -143,7 +144,22 @@ impl Consumer {
         self.send_fetches(ctx);
         if polled.is_some() {
             self.start_processing(ctx);
+        } else if self.catch_up() {
+            self.pay_commit(ctx);
         }
+    }
+
+    /// Counts the skipped offsets at the end of the last poll as processed. Returns whether they have to be committed.
+    fn catch_up(&mut self) -> bool {
+        let application = &self.config.application;
+        let commits = application.commits_position && !application.auto_commit && self.config.role == super::Role::Main;
+        let mut owes = false;
+        for owned in &mut self.fetcher.owned {
+            if owned.catch_up() && commits {
+                (owned.owes_commit, owes) = (true, true);
+            }
+        }
+        owes
     }
 
     fn start_processing(&mut self, ctx: &mut Ctx) {

@@ -7,7 +7,9 @@ use crate::base::{BrokerId, ErrorCode, PartitionId};
 use crate::client::InFlight;
 use crate::node::Ctx;
 use crate::trace::Fact;
-use crate::wire::{Api, ListOffsetsRequest, ListOffsetsResponse, OffsetFetchResponse, OffsetSpec, RequestBody};
+use crate::wire::{
+    Api, ListOffsetsRequest, ListOffsetsResponse, OffsetFetchResponse, OffsetSpec, RequestBody, UNKNOWN_OFFSET,
+};
 
 impl Consumer {
     /// Requests the positions that are missing.
@@ -83,6 +85,7 @@ impl Consumer {
                 .collect();
             let list = ListOffsetsRequest {
                 spec: reset.or(spec).unwrap_or(OffsetSpec::Earliest),
+                isolation: self.config.isolation,
                 partitions,
             };
             let round = self.membership.round;
@@ -119,7 +122,11 @@ impl Consumer {
             if owned.place != Place::Reset {
                 continue;
             }
-            if listed.error == ErrorCode::None {
+            if listed.base_offset == UNKNOWN_OFFSET {
+                // No record is young enough. The client takes that for a lost response (`OffsetFetcher`,
+                // `SubscriptionState.setNextAllowedRetry`), and may miss records until it asks again.
+                self.fetcher.back_off(slot, self.config.request_timeout_us, ctx);
+            } else if listed.error == ErrorCode::None {
                 let offset = listed.base_offset;
                 // Otherwise the application has requested the reset (`seekToEnd`).
                 if owned.reset.is_none() {

@@ -118,9 +118,9 @@ impl Consumer {
         Some(InHand {
             slot: run.slot,
             partition: self.fetcher.owned[run.slot].id,
-            offset: run.entry.base_offset + u64::from(run.from),
+            offset: run.entry.offset_at(run.from as usize),
             record,
-            sent_us: batch.base_timestamp_us + u64::from(record.timestamp_delta_us),
+            sent_us: batch.sent_us(run.from as usize),
             headers: batch.headers().get(run.from as usize).copied(),
         })
     }
@@ -170,12 +170,13 @@ impl Consumer {
         let owned = &mut self.fetcher.owned[run.slot];
         let batch = &run.entry.batch;
         let age_us = ctx.now().saturating_sub(batch.base_timestamp_us);
-        let first = run.entry.base_offset + u64::from(run.from);
+        let first = run.entry.offset_at(run.from as usize);
         let mut offset = first;
         let counts = ctx.counts_partials();
         let records = &batch.records()[run.from as usize..run.to as usize];
+        let headers = batch.headers();
         for (place, record) in (run.from as usize..).zip(records) {
-            let latency_us = match batch.headers().get(place) {
+            let latency_us = match headers.get(place) {
                 Some(headers) => ctx.now().saturating_sub(headers.sent_us),
                 None => age_us.saturating_sub(u64::from(record.timestamp_delta_us)),
             };

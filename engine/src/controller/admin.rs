@@ -6,7 +6,7 @@ use super::partitions::Occasion;
 use crate::base::{BrokerId, ErrorCode, PartitionId, TopicId};
 use crate::node::Ctx;
 use crate::trace::Fact;
-use crate::wire::{AdminRequest, MetadataRecord, PartitionState, QuotaType};
+use crate::wire::{AdminRequest, LogChange, MetadataRecord, PartitionState, QuotaType};
 use std::sync::Arc;
 
 impl Controller {
@@ -26,6 +26,7 @@ impl Controller {
                 unclean,
                 min_insync_replicas,
             } => self.alter_configs(topic, *unclean, *min_insync_replicas, ctx),
+            AdminRequest::AlterLogConfig { topic, change } => self.alter_log_config(topic, change, ctx),
             AdminRequest::UnregisterBroker(broker) => self.unregister(*broker, ctx),
             AdminRequest::EligibleLeaderReplicas(on) => {
                 ctx.record_as_cause(Fact::EligibleLeadersChanged { on: *on });
@@ -138,6 +139,23 @@ impl Controller {
         if min_insync_replicas.is_some() {
             self.clear_eligible(topic, ctx);
         }
+        Ok(())
+    }
+
+    fn alter_log_config(&mut self, topic: &str, change: &LogChange, ctx: &mut Ctx) -> Result<(), ErrorCode> {
+        let topic = self.topic_named(topic)?;
+        let known = self.image.topics.get(&topic).and_then(|known| known.log.clone());
+        let mut config = known.unwrap_or_default();
+        match change {
+            LogChange::Retention(time) => Arc::make_mut(&mut config).retention = *time,
+            LogChange::Cleanup(policy) => Arc::make_mut(&mut config).cleanup = *policy,
+            LogChange::All(all) => config = all.clone(),
+        }
+        if config.has_conflicting_lags() {
+            return Err(ErrorCode::InvalidConfig);
+        }
+        ctx.record_as_cause(Fact::TopicConfigured { topic });
+        self.write(MetadataRecord::LogConfig { topic, config }, ctx.cause());
         Ok(())
     }
 

@@ -3,6 +3,7 @@
 use super::Controller;
 use super::striped_replica_placer::{PlacementError, UsableBroker, place};
 use crate::base::{BrokerId, ErrorCode, Micros, TopicId};
+use crate::log::LogConfig;
 use crate::node::{Ctx, NewTopic, Timer};
 use crate::trace::{Election, Fact};
 use crate::wire::{MetadataRecord, PartitionState};
@@ -73,6 +74,10 @@ impl Controller {
                 min_insync_replicas,
             };
             self.write(config, created);
+        }
+        if new.log != LogConfig::default() {
+            let config = new.log.clone().into();
+            self.write(MetadataRecord::LogConfig { topic, config }, created);
         }
         self.add_partitions(topic, 0, assignments, ctx);
         ctx.set_cause(cause);

@@ -43,5 +43,15 @@ config! {
         /// down.
         #[setting(200, "offsets.topic.replication.factor", Group, number(1, Limits::MAX_BROKERS as u64))]
         pub offsets_topic_replication_factor: u8 = 3,
+        /// Size of a segment of __consumer_offsets. Only closed segments are compacted, and a new coordinator has to read
+        /// the rest.
+        #[setting(202, "offsets.topic.segment.bytes", Group, number(10_000, INT))]
+        pub offsets_topic_segment_bytes: u32 = 100 << 20,
+        /// How long a group without members keeps its committed offsets. After that, auto.offset.reset decides again.
+        #[setting(204, "offsets.retention.minutes", Group, number(1, INT))]
+        pub offsets_retention_minutes: u32 = 10_080,
+        /// How often a coordinator looks for committed offsets that have expired.
+        #[setting(206, "offsets.retention.check.interval.ms", Group, millis(100, HOUR_MS))]
+        pub offsets_retention_check_interval_us: Micros = 600_000_000,
     }
 }

@@ -41,6 +41,10 @@ pub struct Group {
     pub(super) last_member: u32,
     /// The next offset to read, by partition.
     pub(super) offsets: ShortMap<PartitionId, Offset>,
+    /// The time of each commit.
+    pub(super) committed_at: ShortMap<PartitionId, Micros>,
+    /// When the state of a classic group last changed.
+    pub(super) state_since_us: Micros,
     /// The state of the consumer group protocol (KIP-848), if the group uses it. Then `members` is empty.
     pub(super) consumer_protocol: Option<Box<ConsumerGroup>>,
 }
@@ -97,6 +101,8 @@ impl Group {
             lost_sync: false,
             last_member: 0,
             offsets: ShortMap::new(),
+            committed_at: ShortMap::new(),
+            state_since_us: 0,
             consumer_protocol: None,
         }
     }
@@ -157,7 +163,7 @@ impl Group {
     /// Changes the state. The change becomes the cause of later events in this turn.
     pub(super) fn transition(&mut self, to: GroupStateName, turn: &mut Turn) {
         self.previous_state = self.state;
-        self.state = to;
+        (self.state, self.state_since_us) = (to, turn.ctx.now());
         let members = u32::try_from(self.members.len()).unwrap_or(u32::MAX);
         let fact = Fact::GroupState {
             group: turn.ctx.dictionary().find_key(&self.id),

@@ -7,7 +7,7 @@ use super::records::{Stored, tombstone_bytes};
 use super::responses::{error_response, join_error, offsets_answer};
 use super::runtime::{OFFSETS_TOPIC, Shard, Turn, Write};
 use crate::base::{ErrorCode, GroupId, Offset, PartitionId};
-use crate::log::GroupRecord;
+use crate::log::CoordinatorRecord;
 use crate::node::{ReplyTo, Timer};
 use crate::trace::{Fact, GroupStateName};
 use crate::wire::{JOIN_EPOCH, MetadataImage, RequestBody, ResponseBody};
@@ -82,6 +82,7 @@ impl Shard for GroupShard {
                 self.learn_topics(turn.image);
                 group
             }
+            Timer::OffsetsRetention => return self.all.iter_mut().for_each(|group| group.expire_offsets(turn)),
             _ => return,
         };
         match (timer, numbered(&mut self.all, group)) {
@@ -93,7 +94,7 @@ impl Shard for GroupShard {
         }
     }
 
-    fn load(&mut self, partition: PartitionId, log: &[&GroupRecord], turn: &mut Turn) {
+    fn load(&mut self, partition: PartitionId, log: &[&CoordinatorRecord], turn: &mut Turn) {
         let found = replay(log);
         // Most of the fifty partitions have no group.
         if found.is_empty() {
@@ -201,9 +202,9 @@ impl GroupShard {
         let (id, bytes) = (|| group.id.clone(), tombstone_bytes(&group.id));
         let mut records = Vec::new();
         for (partition, _) in group.offsets().chain(pending.copied()) {
-            records.push((GroupRecord::OffsetTombstone { group: id(), partition }, bytes));
+            records.push((CoordinatorRecord::OffsetTombstone { group: id(), partition }, bytes));
         }
-        records.push((GroupRecord::GroupTombstone { group: id() }, bytes));
+        records.push((CoordinatorRecord::GroupTombstone { group: id() }, bytes));
         let response = Some((reply_to, ResponseBody::DeleteGroups(ErrorCode::None)));
         group.store(records, Stored::Deletion(Box::new(group.clone())), response, turn);
         group.transition(GroupStateName::Dead, turn);

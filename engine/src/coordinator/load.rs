@@ -5,8 +5,8 @@ use super::group::{Group, Member};
 use super::responses::{join_error, sync_error};
 use super::runtime::Turn;
 use super::session::Session;
-use crate::base::{ErrorCode, GroupId, Offset, PartitionId, ShortMap, Subscription};
-use crate::log::{GroupMetadata, GroupRecord};
+use crate::base::{ErrorCode, GroupId, Micros, Offset, PartitionId, ShortMap, Subscription};
+use crate::log::{CoordinatorRecord, GroupMetadata};
 use crate::trace::GroupStateName;
 use crate::wire::GroupProtocol;
 use std::sync::Arc;
@@ -15,7 +15,7 @@ use std::sync::Arc;
 #[derive(Debug, Default)]
 pub(super) struct Found<'a> {
     metadata: Option<&'a GroupMetadata>,
-    offsets: ShortMap<PartitionId, Offset>,
+    offsets: ShortMap<PartitionId, (Offset, Micros)>,
     consumer_protocol: Option<Box<ConsumerGroup>>,
 }
 
@@ -27,23 +27,24 @@ impl Found<'_> {
 
 /// The groups in a log. A group in the middle of a rebalance returns to its previous generation, and its members get
 /// `ILLEGAL_GENERATION`.
-pub(super) fn replay<'a>(log: &[&'a GroupRecord]) -> ShortMap<&'a GroupId, Found<'a>> {
+pub(super) fn replay<'a>(log: &[&'a CoordinatorRecord]) -> ShortMap<&'a GroupId, Found<'a>> {
     let mut found: ShortMap<&GroupId, Found> = ShortMap::new();
     for record in log {
         match record {
-            GroupRecord::Metadata(metadata) => {
+            CoordinatorRecord::Metadata(metadata) => {
                 let found = found.or_default(&metadata.group);
                 found.metadata = Some(metadata);
                 found.consumer_protocol = None;
             }
-            GroupRecord::Offset {
+            CoordinatorRecord::Offset {
                 group,
                 partition,
                 offset,
+                at_us,
             } => {
-                found.or_default(group).offsets.insert(*partition, *offset);
+                found.or_default(group).offsets.insert(*partition, (*offset, *at_us));
             }
-            GroupRecord::Consumer { group, record } => {
+            CoordinatorRecord::Consumer { group, record } => {
                 let found = found.or_default(group);
                 found.metadata = None;
                 let consumer_protocol = found
@@ -51,10 +52,10 @@ pub(super) fn replay<'a>(log: &[&'a GroupRecord]) -> ShortMap<&'a GroupId, Found
                     .get_or_insert_with(|| Box::new(ConsumerGroup::new(group.clone())));
                 consumer_protocol.replay(record);
             }
-            GroupRecord::OffsetTombstone { group, partition } => {
+            CoordinatorRecord::OffsetTombstone { group, partition } => {
                 found.or_default(group).offsets.remove(partition);
             }
-            GroupRecord::GroupTombstone { group } => {
+            CoordinatorRecord::GroupTombstone { group } => {
                 let found = found.or_default(group);
                 (found.metadata, found.consumer_protocol) = (None, None);
             }
@@ -68,13 +69,16 @@ impl Group {
     /// Restores the stored state (`GroupMetadataManager.replay`, `onLoaded`). Every member gets a full session timeout.
     pub(super) fn restore(&mut self, found: Found, turn: &mut Turn) {
         self.state_event = turn.ctx.cause();
-        self.offsets = found.offsets;
+        for (partition, (offset, at_us)) in found.offsets {
+            self.offsets.insert(partition, offset);
+            self.committed_at.insert(partition, at_us);
+        }
         if let Some(mut consumer_protocol) = found.consumer_protocol {
             consumer_protocol.start(self.number, turn);
             self.consumer_protocol = Some(consumer_protocol);
         }
         let Some(metadata) = found.metadata else { return };
-        self.generation = metadata.generation;
+        (self.generation, self.state_since_us) = (metadata.generation, turn.ctx.now());
         self.protocol = metadata.protocol.clone();
         for stored in &metadata.members {
             self.last_member += 1;

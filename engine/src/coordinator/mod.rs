@@ -17,6 +17,7 @@
 
 mod config;
 mod consumer_protocol;
+mod expiration;
 mod group;
 mod group_shard;
 mod join;
@@ -38,4 +39,4 @@ pub(crate) mod tests;
 pub use config::GroupCoordinatorConfig;
 pub(crate) use config::coordinator_settings;
 pub use group::Group;
-pub use runtime::{Coordinator, CoordinatorEvent, Effect, OFFSETS_TOPIC, partition_of};
+pub use runtime::{Coordinator, CoordinatorEvent, Effect, OFFSETS_TOPIC, is_internal_topic, partition_of};

@@ -5,7 +5,7 @@ use super::records::Stored;
 use super::responses::{commit_answer, offsets_answer};
 use super::runtime::Turn;
 use crate::base::{ErrorCode, Offset, PartitionId};
-use crate::log::GroupRecord;
+use crate::log::CoordinatorRecord;
 use crate::node::{Bug, ReplyTo};
 use crate::trace::{Fact, GroupStateName};
 use crate::wire::{Api, OffsetCommitRequest};
@@ -31,10 +31,11 @@ impl Group {
         let bytes = self.offset_record_bytes();
         let record = |&(partition, offset): &(PartitionId, Offset)| {
             let group = self.id.clone();
-            let record = GroupRecord::Offset {
+            let record = CoordinatorRecord::Offset {
                 group,
                 partition,
                 offset,
+                at_us: turn.ctx.now(),
             };
             (record, bytes)
         };
@@ -73,6 +74,7 @@ impl Group {
         let group = turn.ctx.dictionary().find_key(&self.id);
         for &(partition, offset) in offsets {
             self.offsets.insert(partition, offset);
+            self.committed_at.insert(partition, turn.ctx.now());
             turn.ctx.record(Fact::OffsetCommitted {
                 group,
                 partition,

@@ -5,8 +5,8 @@ use super::consumer_protocol::ConsumerGroup;
 use super::group::Group;
 use super::runtime::{Turn, Write};
 use super::static_member::Former;
-use crate::base::{Offset, PartitionId};
-use crate::log::{Batch, BatchBuilder, GroupMetadata, GroupRecord, MemberMetadata, Record};
+use crate::base::{Offset, PartitionId, ValueId};
+use crate::log::{Batch, BatchBuilder, CoordinatorRecord, GroupMetadata, MemberMetadata, Record};
 use crate::node::ReplyTo;
 use crate::wire::{Assignment, ResponseBody};
 use std::rc::Rc;
@@ -34,7 +34,7 @@ impl Group {
     }
 
     /// The group's metadata record with these assignments, and its size.
-    pub(super) fn metadata_record(&self, assignments: &[Assignment]) -> (GroupRecord, u32) {
+    pub(super) fn metadata_record(&self, assignments: &[Assignment]) -> (CoordinatorRecord, u32) {
         let leader = self.leader().map(|leader| leader.id.clone());
         let partitions: usize = assignments.iter().map(|own| own.partitions.len()).sum();
         let mut bytes = GROUP + length(&self.id) + leader.as_deref().map_or(0, length);
@@ -59,13 +59,13 @@ impl Group {
             members: members.collect(),
             leader,
         };
-        (GroupRecord::Metadata(metadata), bytes)
+        (CoordinatorRecord::Metadata(metadata), bytes)
     }
 
     /// Stores these records, each with its size. When they are committed, `then` happens and the response is sent.
     pub(super) fn store(
         &self,
-        records: Vec<(GroupRecord, u32)>,
+        records: Vec<(CoordinatorRecord, u32)>,
         then: Stored,
         response: Option<(ReplyTo, ResponseBody)>,
         turn: &mut Turn,
@@ -85,26 +85,26 @@ impl Group {
         self.store(Vec::new(), Stored::Read, Some((reply_to, body)), turn);
     }
 
-    fn batch(&self, records: Vec<(GroupRecord, u32)>, turn: &Turn) -> Rc<Batch> {
+    fn batch(&self, records: Vec<(CoordinatorRecord, u32)>, turn: &Turn) -> Rc<Batch> {
         let dictionary = turn.ctx.dictionary();
         let Some(subject) = dictionary.find_key(&self.id) else {
             panic!("invariant group-ids-are-in-the-dictionary is broken by {}", self.id);
         };
         let now = turn.ctx.now();
         let mut batch = BatchBuilder::new(now, u32::MAX);
-        for (_, value_bytes) in &records {
+        for (content, value_bytes) in &records {
             let record = Record {
                 key: None,
                 subject,
                 sequence: 0,
-                value: None,
+                value: content.is_tombstone().then_some(ValueId::NULL),
                 value_bytes: *value_bytes,
                 timestamp_delta_us: 0,
             };
             batch.try_add(record, now, dictionary);
         }
         let records = records.into_iter().map(|(record, _)| record).collect();
-        batch.with_group_records(records).build(turn.ctx.me(), 0, None)
+        batch.with_coordinator_records(records).build(turn.ctx.me(), 0, None)
     }
 }
 

@@ -8,7 +8,7 @@ use super::responses::{as_group_error, error_response};
 use super::share_shard::ShareShard;
 use super::{Group, GroupCoordinatorConfig};
 use crate::base::{ErrorCode, Offset, PartitionId, ShortMap};
-use crate::log::{Batch, GroupRecord};
+use crate::log::{Batch, CoordinatorRecord};
 use crate::node::{Ctx, ReplyTo, Timer};
 use crate::share::ShareGroup;
 use crate::wire::{MetadataImage, RequestBody, ResponseBody, ShareConfig};
@@ -16,6 +16,11 @@ use std::rc::Rc;
 
 /// The topic whose leaders coordinate the groups.
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
+
+/// Whether a topic is one of Kafka's own.
+pub fn is_internal_topic(name: &str) -> bool {
+    name == OFFSETS_TOPIC
+}
 
 /// One kind of state that moves with the leaders of an internal topic (`CoordinatorShard`). Kafka has a shard for each
 /// partition. Here one shard holds the state of all partitions that the broker leads.
@@ -31,7 +36,7 @@ pub(super) trait Shard {
     /// Handles a timer, or ignores it if it belongs to another shard.
     fn on_timer(&mut self, timer: Timer, turn: &mut Turn);
     /// Restores the state of a partition from its records.
-    fn load(&mut self, _partition: PartitionId, _log: &[&GroupRecord], _turn: &mut Turn) {}
+    fn load(&mut self, _partition: PartitionId, _log: &[&CoordinatorRecord], _turn: &mut Turn) {}
     /// Drops the state of a partition. A shard that writes must call [`Turn::fail_writes`].
     fn unload(&mut self, partition: PartitionId, turn: &mut Turn);
     /// Handles the result of a write to the shard's topic, before the response is sent.
@@ -50,7 +55,7 @@ pub enum CoordinatorEvent<'a, 'log> {
         /// Ignored if no shard uses its topic.
         partition: PartitionId,
         /// All records, committed or not (`CoordinatorLoaderImpl.doLoad` reads to the log end).
-        log: &'a mut dyn Iterator<Item = &'log GroupRecord>,
+        log: &'a mut dyn Iterator<Item = &'log CoordinatorRecord>,
         /// The log end, if that is above the high watermark. Responses wait until it is committed.
         uncommitted_end: Option<Offset>,
     },
@@ -134,7 +139,7 @@ impl Coordinator {
                     if let Some(end) = uncommitted_end {
                         turn.writes.unsettled.insert(partition, end);
                     }
-                    let log: Vec<&GroupRecord> = log.collect();
+                    let log: Vec<&CoordinatorRecord> = log.collect();
                     shards.for_each(|shard| shard.load(partition, &log, &mut turn));
                 }
             }

@@ -1,12 +1,8 @@
 //! Batches: Kafka stores, sends and replicates records only in batches.
 
-use super::size::{
-    NO_HEADER_BYTES, RECORD_BATCH_OVERHEAD, estimate_upper_bound, has_room_for, is_full, record_bytes, write_limit,
-};
-use super::{GroupRecord, RetryHeaders};
-use crate::base::{
-    Dictionary, KeyId, LeaderEpoch, Micros, NodeId, Offset, ProducerEpoch, ProducerId, Sequence, ValueId,
-};
+use super::size::{NO_HEADER_BYTES, RECORD_BATCH_OVERHEAD, record_bytes};
+use super::{BatchFormat, Codec, Content, CoordinatorRecord, Marker, Record, RetryHeaders, Timestamp};
+use crate::base::{Dictionary, Micros, NodeId, ProducerEpoch, ProducerId, Sequence};
 use std::rc::Rc;
 
 /// An immutable batch of records. The replicas of a partition, the retries of a producer and the clones of
@@ -20,14 +16,33 @@ pub struct Batch {
     pub ordinal: u32,
     /// Sequence number of an idempotent producer.
     pub sequence: Option<BatchSequence>,
-    /// Timestamp of the first record.
+    /// When `send()` took the first record. That is its timestamp, unless it has one of its own.
     pub base_timestamp_us: Micros,
-    /// Timestamp of the last record.
+    /// When `send()` took the last record.
     pub max_timestamp_us: Micros,
-    records: Box<[Record]>,
-    group_records: Box<[GroupRecord]>,
-    headers: Box<[RetryHeaders]>,
-    size_bytes: u32,
+    pub(super) records: Box<[Record]>,
+    pub(super) offsets: u32,
+    pub(super) size_bytes: u32,
+    pub(super) plain_bytes: u32,
+    pub(super) codec: Codec,
+    pub(super) content: Content,
+    pub(super) is_transactional: bool,
+    pub(super) extras: Option<Box<Extras>>,
+}
+
+/// What most batches do not have. Each list has one item for each record, or none.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Extras {
+    pub(super) coordinator_records: Vec<CoordinatorRecord>,
+    pub(super) headers: Vec<RetryHeaders>,
+    pub(super) timestamps: Vec<Timestamp>,
+    /// Offsets relative to the batch, after compaction.
+    offset_deltas: Vec<u32>,
+    /// The largest timestamp, if it does not follow from the records: `LogAppendTime`, or all records are gone.
+    timestamp: Option<Timestamp>,
+    is_control: bool,
+    marker: Option<Marker>,
+    delete_horizon: Option<Timestamp>,
 }
 
 /// The producer id and sequence number of a batch (KIP-98).
@@ -42,29 +57,220 @@ pub struct BatchSequence {
 }
 
 impl Batch {
-    /// The records, in order.
+    /// A control batch, as the broker `by` writes it.
+    pub fn of_marker(marker: Marker, by: NodeId, now: Micros) -> Rc<Self> {
+        let extras = Extras {
+            is_control: true,
+            marker: Some(marker),
+            ..Extras::default()
+        };
+        Rc::new(Self {
+            producer: by,
+            ordinal: 0,
+            sequence: Some(BatchSequence {
+                producer_id: marker.producer_id,
+                epoch: marker.epoch,
+                base: 0,
+            }),
+            base_timestamp_us: now,
+            max_timestamp_us: now,
+            records: Box::default(),
+            offsets: 1,
+            size_bytes: Marker::BYTES,
+            plain_bytes: Marker::BYTES,
+            codec: Codec::None,
+            content: Content::default(),
+            is_transactional: true,
+            extras: Some(Box::new(extras)),
+        })
+    }
+
+    /// The records, in order. A control batch has none, and neither has a batch that compaction has emptied.
+    #[inline]
     pub fn records(&self) -> &[Record] {
         &self.records
     }
 
-    /// The contents of a group coordinator's records, one per record; empty for other producers.
-    pub fn group_records(&self) -> &[GroupRecord] {
-        &self.group_records
+    /// The contents of a coordinator's records, one per record; empty for other producers.
+    pub fn coordinator_records(&self) -> &[CoordinatorRecord] {
+        self.extras.as_ref().map_or(&[], |extras| &extras.coordinator_records)
     }
 
     /// The headers, one per record, if an application wrote any; otherwise empty.
+    #[inline]
     pub fn headers(&self) -> &[RetryHeaders] {
-        &self.headers
+        self.extras.as_ref().map_or(&[], |extras| &extras.headers)
     }
 
     /// Number of records.
+    #[inline]
     pub fn len(&self) -> u32 {
-        u32::try_from(self.records.len()).unwrap_or(u32::MAX)
+        self.records.len() as u32
     }
 
-    /// Always `false`: a batch has at least one record. Clippy wants it beside `len`.
+    /// Whether it has no records.
     pub fn is_empty(&self) -> bool {
         self.records.is_empty()
+    }
+
+    /// Number of offsets that it takes: that of its records before compaction, and 1 for a marker.
+    #[inline]
+    pub fn offsets(&self) -> u32 {
+        self.offsets
+    }
+
+    /// The place that a record had before compaction.
+    #[inline]
+    pub fn offset_delta(&self, place: usize) -> u32 {
+        self.offset_deltas().get(place).map_or(place as u32, |delta| *delta)
+    }
+
+    #[inline]
+    pub(super) fn place_of(&self, offset_delta: u32) -> usize {
+        match self.offset_deltas() {
+            [] => self.records.len().min(offset_delta as usize),
+            deltas => deltas.partition_point(|delta| *delta < offset_delta),
+        }
+    }
+
+    #[inline]
+    fn offset_deltas(&self) -> &[u32] {
+        self.extras.as_ref().map_or(&[], |extras| &extras.offset_deltas)
+    }
+
+    /// When `send()` took the record at that place.
+    pub fn sent_us(&self, place: usize) -> Micros {
+        self.base_timestamp_us + u64::from(self.records[place].timestamp_delta_us)
+    }
+
+    /// The timestamp of the record at that place.
+    pub fn timestamp_at(&self, place: usize) -> Timestamp {
+        let own = |extras: &Extras| extras.timestamp.or(extras.timestamps.get(place).copied());
+        self.extras
+            .as_deref()
+            .and_then(own)
+            .unwrap_or(self.sent_us(place).cast_signed())
+    }
+
+    /// The largest timestamp of its records.
+    #[inline]
+    pub fn max_timestamp(&self) -> Timestamp {
+        let own = |extras: &Extras| extras.timestamp.or(extras.timestamps.iter().max().copied());
+        self.extras
+            .as_deref()
+            .and_then(own)
+            .unwrap_or(self.max_timestamp_us.cast_signed())
+    }
+
+    /// Whether the application has set timestamps.
+    pub fn has_own_timestamps(&self) -> bool {
+        self.extras.as_ref().is_some_and(|extras| !extras.timestamps.is_empty())
+    }
+
+    /// The producer id, if the batch is a part of a transaction or ends one.
+    #[inline]
+    pub fn transaction(&self) -> Option<ProducerId> {
+        self.sequence
+            .filter(|_| self.is_transactional)
+            .map(|sequence| sequence.producer_id)
+    }
+
+    /// Whether it is a control batch. Consumers do not pass these to applications.
+    #[inline]
+    pub fn is_control(&self) -> bool {
+        self.extras.as_ref().is_some_and(|extras| extras.is_control)
+    }
+
+    /// The marker of a control batch, until compaction removes it.
+    pub fn marker(&self) -> Option<Marker> {
+        self.extras.as_ref()?.marker
+    }
+
+    /// The time from which the cleaner removes its tombstones or its marker (KIP-534).
+    pub fn delete_horizon(&self) -> Option<Timestamp> {
+        self.extras.as_ref()?.delete_horizon
+    }
+
+    /// Its compression.
+    pub fn codec(&self) -> Codec {
+        self.codec
+    }
+
+    /// Its format, for the parts of a batch that is split. Kafka resets its estimate for them.
+    pub fn format(&self) -> BatchFormat {
+        BatchFormat {
+            codec: self.codec,
+            content: self.content,
+            is_transactional: self.is_transactional,
+            ..BatchFormat::default()
+        }
+    }
+
+    /// A copy with another compression.
+    pub(super) fn recompressed(&self, codec: Codec) -> Rc<Self> {
+        let size_bytes = codec.batch_bytes(self.content, self.plain_bytes);
+        let same = self.clone();
+        Rc::new(Self {
+            size_bytes,
+            codec,
+            ..same
+        })
+    }
+
+    /// A copy whose records all have the time of the append.
+    pub(super) fn appended_at(&self, now: Timestamp) -> Rc<Self> {
+        let mut batch = self.clone();
+        batch.extras.get_or_insert_default().timestamp = Some(now);
+        Rc::new(batch)
+    }
+
+    /// A copy with only the records at these places (`MemoryRecords.buildRetainedRecordsInto`). Timestamps are stored
+    /// relative to the delete horizon, so a batch can grow by it.
+    pub(super) fn cleaned(
+        &self,
+        places: &[usize],
+        has_marker: bool,
+        delete_horizon: Option<Timestamp>,
+        dictionary: &Dictionary,
+    ) -> Rc<Self> {
+        let mut extras = Extras {
+            timestamp: places.is_empty().then(|| self.max_timestamp()),
+            is_control: self.is_control(),
+            marker: self.marker().filter(|_| has_marker),
+            delete_horizon,
+            ..Extras::default()
+        };
+        let first = places
+            .first()
+            .map_or(self.max_timestamp(), |first| self.timestamp_at(*first));
+        let delta_ms = |timestamp: Timestamp| (timestamp - delete_horizon.unwrap_or(first)) / 1000;
+        let mut plain_bytes = RECORD_BATCH_OVERHEAD;
+        if has_marker {
+            plain_bytes += record_bytes(0, delta_ms(first), Some(4), Some(6), NO_HEADER_BYTES);
+        }
+        for &place in places {
+            let (record, headers) = (&self.records[place], self.headers().get(place));
+            extras
+                .coordinator_records
+                .extend(self.coordinator_records().get(place).cloned());
+            extras.headers.extend(headers);
+            extras.timestamps.push(self.timestamp_at(place));
+            extras.offset_deltas.push(self.offset_delta(place));
+            plain_bytes += record_bytes(
+                self.offset_delta(place),
+                delta_ms(self.timestamp_at(place)),
+                record.key.map(|key| dictionary.key_bytes(key)),
+                Some(record.value_bytes),
+                headers.map_or(NO_HEADER_BYTES, |headers| headers.bytes),
+            );
+        }
+        Rc::new(Self {
+            records: places.iter().map(|place| self.records[*place]).collect(),
+            size_bytes: self.codec.batch_bytes(self.content, plain_bytes),
+            plain_bytes,
+            extras: Some(Box::new(extras)),
+            ..*self
+        })
     }
 
     /// A copy with another sequence number, for an idempotent producer that has bumped
@@ -74,186 +280,16 @@ impl Batch {
         Rc::new(Batch { sequence, ..same })
     }
 
-    /// Uncompressed size in Kafka's message format v2.
-    pub fn size_bytes(&self) -> u32 {
-        self.size_bytes
-    }
-}
-
-/// An open batch that still accepts records.
-#[derive(Debug, Clone)]
-pub struct BatchBuilder {
-    base_timestamp_us: Micros,
-    max_timestamp_us: Micros,
-    records: Vec<Record>,
-    group_records: Box<[GroupRecord]>,
-    headers: Vec<RetryHeaders>,
-    size_bytes: u32,
-    batch_size: u32,
-    write_limit: u32,
-}
-
-impl BatchBuilder {
-    /// An empty batch that accepts up to `batch_size` bytes. `now` becomes its base timestamp.
-    pub fn new(now: Micros, batch_size: u32) -> Self {
-        Self {
-            base_timestamp_us: now,
-            max_timestamp_us: now,
-            records: Vec::new(),
-            group_records: Box::default(),
-            headers: Vec::new(),
-            size_bytes: RECORD_BATCH_OVERHEAD,
-            batch_size,
-            write_limit: batch_size,
-        }
-    }
-
-    /// Reserves space for that many records, which avoids moving the list while it grows.
-    #[must_use]
-    pub fn with_room_for(mut self, records: usize) -> Self {
-        self.records.reserve_exact(records);
-        self
-    }
-
-    /// By how many bytes the record makes the batch larger.
-    #[inline(always)]
-    fn record_size(&self, record: &Record, header_bytes: u32, now: Micros, dictionary: &Dictionary) -> u32 {
-        record_bytes(
-            self.count(),
-            i64::try_from((now - self.base_timestamp_us) / 1000).unwrap_or(i64::MAX),
-            record.key.map(|key| dictionary.key_bytes(key)),
-            Some(record.value_bytes),
-            header_bytes,
-        )
-    }
-
-    /// Adds a record with the timestamp `now` if it fits; the first one always does
-    /// (`MemoryRecordsBuilder.hasRoomFor`). Returns whether it was added.
-    pub fn try_add(&mut self, record: Record, now: Micros, dictionary: &Dictionary) -> bool {
-        self.try_add_sized(record, NO_HEADER_BYTES, now, dictionary)
-    }
-
-    /// Like [`BatchBuilder::try_add`], with headers. Either all records of a batch have headers or none.
-    pub fn try_add_with(
-        &mut self,
-        record: Record,
-        headers: RetryHeaders,
-        now: Micros,
-        dictionary: &Dictionary,
-    ) -> bool {
-        let added = self.try_add_sized(record, headers.bytes, now, dictionary);
-        if added {
-            self.headers.push(headers);
-        }
-        added
-    }
-
-    /// The same with the size of the headers. Inlined, for the caller that runs once per record.
-    #[inline(always)]
-    pub(crate) fn try_add_sized(
-        &mut self,
-        mut record: Record,
-        header_bytes: u32,
-        now: Micros,
-        dictionary: &Dictionary,
-    ) -> bool {
-        let size = self.record_size(&record, header_bytes, now, dictionary);
-        if self.records.is_empty() {
-            self.open_for(record.key, record.value_bytes, header_bytes, dictionary);
-        } else if !has_room_for(self.write_limit, self.size_bytes, self.count(), size) {
-            return false;
-        }
-        record.timestamp_delta_us = u32::try_from(now - self.base_timestamp_us).unwrap_or(u32::MAX);
-        self.size_bytes = self.size_bytes.saturating_add(size);
-        self.max_timestamp_us = now;
-        self.records.push(record);
-        true
-    }
-
-    /// Sets the size limit, which depends on the first record.
-    #[cold]
-    fn open_for(&mut self, key: Option<KeyId>, value_bytes: u32, header_bytes: u32, dictionary: &Dictionary) {
-        let bound = estimate_upper_bound(
-            key.map(|key| dictionary.key_bytes(key)),
-            Some(value_bytes),
-            header_bytes,
-        );
-        self.write_limit = write_limit(self.batch_size, bound);
-    }
-
-    /// Sets the contents of a group coordinator's records, one per record.
-    #[must_use]
-    pub fn with_group_records(mut self, group_records: Box<[GroupRecord]>) -> Self {
-        self.group_records = group_records;
-        self
-    }
-
-    /// Number of records so far.
-    pub fn count(&self) -> u32 {
-        u32::try_from(self.records.len()).unwrap_or(u32::MAX)
-    }
-
-    /// Size so far, in bytes.
+    /// Size in Kafka's message format v2, as it is sent and stored.
+    #[inline]
     pub fn size_bytes(&self) -> u32 {
         self.size_bytes
     }
 
-    /// Whether the batch is full, so that not even a small record fits.
-    pub fn is_full(&self) -> bool {
-        is_full(self.write_limit, self.size_bytes, self.count())
+    /// Size without compression.
+    pub fn plain_bytes(&self) -> u32 {
+        self.plain_bytes
     }
-
-    /// Closes the batch.
-    #[must_use]
-    pub fn build(self, producer: NodeId, ordinal: u32, sequence: Option<BatchSequence>) -> Rc<Batch> {
-        Rc::new(Batch {
-            producer,
-            ordinal,
-            sequence,
-            base_timestamp_us: self.base_timestamp_us,
-            max_timestamp_us: self.max_timestamp_us,
-            // A copy: shrinking the list in place would leave many small holes in the heap.
-            records: self.records.as_slice().into(),
-            group_records: self.group_records,
-            headers: self.headers.into(),
-            size_bytes: self.size_bytes,
-        })
-    }
-}
-
-/// A batch in a log. The leader sets offset and epoch, and followers copy them.
-#[derive(Debug, Clone)]
-pub struct LogEntry {
-    /// Offset of the first record.
-    pub base_offset: Offset,
-    /// The epoch of the leader that appended it.
-    pub leader_epoch: LeaderEpoch,
-    /// The batch.
-    pub batch: Rc<Batch>,
-}
-
-impl LogEntry {
-    /// The offset after its last record.
-    pub fn end_offset(&self) -> Offset {
-        self.base_offset + u64::from(self.batch.len())
-    }
-}
-
-/// A record in a batch: 24 bytes, whatever the size of its value is.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Record {
-    /// The key, which selects the partition.
-    pub key: Option<KeyId>,
-    /// The topic of the record's content, with or without a key. Readers use it to detect lost order.
-    pub subject: KeyId,
-    /// 1-based sequence number within its subject, across producers.
-    pub sequence: u32,
-    /// The value's text, if the scenario or the user gave one.
-    pub value: Option<ValueId>,
-    /// Size of the value.
-    pub value_bytes: u32,
-    /// Time of `send()`, relative to the batch's base timestamp.
-    pub timestamp_delta_us: u32,
 }
 
 #[cfg(test)]
@@ -262,7 +298,7 @@ impl Batch {
     pub(crate) fn sample(ordinal: u32, records: u32) -> Rc<Self> {
         let mut dictionary = Dictionary::default();
         let key = dictionary.key("k").unwrap();
-        let mut builder = BatchBuilder::new(0, u32::MAX);
+        let mut builder = super::BatchBuilder::new(0, u32::MAX);
         for sequence in 1..=records {
             let record = Record {
                 key: Some(key),

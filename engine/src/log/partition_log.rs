@@ -1,38 +1,40 @@
 //! The log of one replica.
 
-use super::{Batch, LeaderEpochs, LogEntry, ProducerStates};
+use super::entries::Entries;
+use super::{Batch, DeletedSegment, Indexes, LeaderEpochs, LogConfig, LogEntry, ProducerStates, Segment, Timestamp};
 use crate::base::{LeaderEpoch, Micros, Offset};
 use crate::log::EpochEnd;
 use std::rc::Rc;
+use std::sync::Arc;
 
-/// Entries per chunk. Clones of a world share full chunks; only the last one is ever copied.
-const CHUNK: usize = 256;
-
-/// A partition's log on one broker: batches with consecutive offsets.
+/// A partition's log on one broker (`UnifiedLog`): batches with ascending offsets, in segments.
 ///
 /// Its size is bounded by the limit on produced records ([`crate::world::Limits`]).
-#[derive(Debug, Default)]
+#[derive(Debug, Clone)]
 pub struct Log {
-    chunks: Vec<Rc<Vec<LogEntry>>>,
-    start: Offset,
+    pub(super) config: Arc<LogConfig>,
+    pub(super) entries: Entries,
+    /// Ascending, and never empty. The last one is the active segment.
+    pub(super) segments: Vec<Segment>,
+    pub(super) deleted: Vec<DeletedSegment>,
+    pub(super) start: Offset,
     end: Offset,
+    /// The cleaner's checkpoint.
+    pub(super) cleaned_to: Offset,
+    /// Offsets before this one may have been compacted, here or at the leader.
+    pub(super) gaps_before: Offset,
+    pub(super) rewrites: u32,
     epochs: LeaderEpochs,
-    producers: ProducerStates,
+    pub(super) producers: ProducerStates,
+    /// The producers as they were before the first segment. Kafka has this in a snapshot file.
+    pub(super) snapshot: ProducerStates,
+    /// The ends of earlier truncations, ascending. Kafka writes a snapshot after each, and at each roll.
+    snapshot_offsets: Vec<Offset>,
 }
 
-/// Copies the last chunk at once, and not at the next append, so that a keyframe can be weighed when it is made.
-impl Clone for Log {
-    fn clone(&self) -> Self {
-        let mut chunks = self.chunks.clone();
-        if let Some(last) = chunks.last_mut() {
-            Rc::make_mut(last);
-        }
-        Self {
-            chunks,
-            epochs: self.epochs.clone(),
-            producers: self.producers.clone(),
-            ..*self
-        }
+impl Default for Log {
+    fn default() -> Self {
+        Self::new(Arc::default(), 0)
     }
 }
 
@@ -51,6 +53,85 @@ impl Removed {
 }
 
 impl Log {
+    /// An empty log that starts at this offset.
+    pub fn new(config: Arc<LogConfig>, start: Offset) -> Self {
+        Self {
+            config,
+            entries: Entries::default(),
+            segments: vec![Segment::at(start)],
+            deleted: Vec::new(),
+            start,
+            end: start,
+            cleaned_to: 0,
+            gaps_before: 0,
+            rewrites: 0,
+            epochs: LeaderEpochs::default(),
+            producers: ProducerStates::default(),
+            snapshot: ProducerStates::default(),
+            snapshot_offsets: Vec::new(),
+        }
+    }
+
+    /// The topic's settings.
+    pub fn config(&self) -> &Arc<LogConfig> {
+        &self.config
+    }
+
+    /// Takes over new settings of the topic.
+    pub fn configure(&mut self, config: &Arc<LogConfig>) {
+        self.config = config.clone();
+    }
+
+    /// The segments, the active one last.
+    pub fn segments(&self) -> &[Segment] {
+        &self.segments
+    }
+
+    /// The offset after the segment at that place.
+    pub fn segment_end(&self, place: usize) -> Offset {
+        self.segments.get(place + 1).map_or(self.end, |next| next.base)
+    }
+
+    /// The place of the segment that an offset belongs to.
+    #[inline]
+    pub fn segment_of(&self, offset: Offset) -> usize {
+        self.segments.partition_point(|segment| segment.base <= offset).max(1) - 1
+    }
+
+    /// The indexes of the segment at that place.
+    pub fn indexes(&self, place: usize) -> Indexes {
+        self.reread_segment(place).1
+    }
+
+    fn reread_segment(&self, place: usize) -> (Segment, Indexes) {
+        let (base, is_closed) = (self.segments[place].base, place + 1 < self.segments.len());
+        let mut entries = self.entries_between(base, self.segment_end(place));
+        Segment::of(base, &mut entries, is_closed, &self.config)
+    }
+
+    /// Size of all segments.
+    pub fn bytes(&self) -> u64 {
+        self.segments.iter().map(|segment| u64::from(segment.bytes)).sum()
+    }
+
+    /// How often retention or compaction has changed the log.
+    pub fn rewrites(&self) -> u32 {
+        self.rewrites
+    }
+
+    /// Whether retention or compaction may have removed the record at this offset.
+    pub fn may_have_removed(&self, offset: Offset) -> bool {
+        offset < self.start.max(self.gaps_before)
+    }
+
+    /// The last stable offset (LSO): the high watermark, or the start of the first transaction whose marker is not
+    /// committed yet (`UnifiedLog.lastStableOffset`).
+    #[inline]
+    pub fn last_stable(&self, high_watermark: Offset) -> Offset {
+        let unstable = self.producers.first_unstable;
+        unstable.map_or(high_watermark, |offset| offset.max(self.start).min(high_watermark))
+    }
+
     /// Kafka's log start offset.
     pub fn start(&self) -> Offset {
         self.start
@@ -104,6 +185,7 @@ impl Log {
     /// Appends as leader and assigns offsets. Returns the first one.
     pub fn append(&mut self, batch: Rc<Batch>, leader_epoch: LeaderEpoch) -> Offset {
         let base_offset = self.end;
+        self.maybe_roll(batch.size_bytes(), batch.max_timestamp(), base_offset);
         self.push(LogEntry {
             base_offset,
             leader_epoch,
@@ -112,14 +194,54 @@ impl Log {
         base_offset
     }
 
-    /// Appends a fetched entry with the leader's offsets.
-    ///
-    /// # Panics
-    /// If the entry does not start at the log end. A follower fetches from its log end, so this would be a bug in the
-    /// simulation (`UnexpectedAppendOffsetException` in Kafka).
-    pub fn append_as_follower(&mut self, entry: LogEntry) {
-        assert_eq!(entry.base_offset, self.end); // invariant follower-appends-at-log-end is broken
-        self.push(entry);
+    /// Appends fetched batches with the leader's offsets, all to one segment. A compacted leader leaves gaps. Stops at a
+    /// batch that begins before the log end, which a correct leader never sends. Returns the number of offsets.
+    pub fn append_as_follower(&mut self, entries: Vec<LogEntry>) -> u32 {
+        let Some(first) = entries.first().map(|entry| entry.base_offset) else {
+            return 0;
+        };
+        // The leader's log start offset can be inside a batch (`Partition.appendRecordsToFollowerOrFutureReplica`).
+        if first < self.end && self.start == self.end && self.bytes() == 0 {
+            (self.segments, self.start, self.end) = (vec![Segment::at(first)], first, first);
+        }
+        if first < self.end {
+            return 0;
+        }
+        let (mut bytes, mut timestamp) = (0u32, Timestamp::MIN);
+        for entry in &entries {
+            bytes = bytes.saturating_add(entry.batch.size_bytes());
+            timestamp = timestamp.max(entry.batch.max_timestamp());
+        }
+        self.maybe_roll(bytes, timestamp, first);
+        let before = self.end;
+        for entry in entries {
+            if entry.base_offset > self.end || entry.batch.len() < entry.batch.offsets() && !entry.batch.is_control() {
+                self.gaps_before = entry.end_offset();
+            }
+            self.push(entry);
+        }
+        u32::try_from(self.end - before).unwrap_or(u32::MAX)
+    }
+
+    #[inline]
+    fn maybe_roll(&mut self, bytes: u32, timestamp: Timestamp, base: Offset) {
+        let is_due = |active: &Segment| active.should_roll(bytes, timestamp, &self.config);
+        if self.segments.last().is_some_and(is_due) {
+            self.roll_at(base);
+        }
+    }
+
+    /// Begins a new segment at the log end, unless the active one begins there (`UnifiedLog.roll`).
+    pub fn roll(&mut self) {
+        self.roll_at(self.end);
+    }
+
+    #[cold]
+    fn roll_at(&mut self, base: Offset) {
+        if let Some(active) = self.segments.last_mut().filter(|active| active.base < base) {
+            active.index_time();
+            self.segments.push(Segment::at(base));
+        }
     }
 
     /// The idempotent producers that have written to this log.
@@ -142,9 +264,22 @@ impl Log {
         }
     }
 
+    /// Kafka loads the latest snapshot, and reads the log from there.
     fn rebuild_producers(&mut self) {
-        let mut producers = std::mem::take(&mut self.producers);
-        producers.rebuild(self.entries_from(self.start));
+        let rolled = self.segments[self.segments.len() - 1].base;
+        let latest = self
+            .snapshot_offsets
+            .last()
+            .map_or(rolled, |offset| rolled.max(*offset));
+        let mut producers = self.snapshot.clone();
+        for entry in self.entries_between(0, latest) {
+            producers.note(&entry.batch, entry.base_offset);
+        }
+        producers.keep_last_batches();
+        for entry in self.entries.from(latest) {
+            producers.note(&entry.batch, entry.base_offset);
+        }
+        producers.first_unstable = self.producers.first_unstable;
         self.producers = producers;
     }
 
@@ -168,18 +303,31 @@ impl Log {
             }
             removed.records += u64::from(entry.batch.len());
         }
-        let goes = |entry: &LogEntry| entry.end_offset() > offset;
-        while self.chunks.pop_if(|chunk| chunk.first().is_none_or(goes)).is_some() {}
-        if let Some(last) = self.chunks.last_mut()
-            && last.last().is_some_and(goes)
-        {
-            let kept = last.partition_point(|entry| !goes(entry));
-            Rc::make_mut(last).truncate(kept);
+        self.entries.truncate(offset);
+        if offset < self.segments[0].base {
+            (self.segments, self.snapshot) = (vec![Segment::at(offset)], ProducerStates::default());
         }
+        let active = self.segment_of(offset);
+        self.segments.truncate(active + 1);
+        self.segments[active] = self.reread_segment(active).0;
+        self.cleaned_to = self.cleaned_to.min(self.segments[active].base);
+        self.gaps_before = self.gaps_before.min(offset);
         self.end = offset;
         self.start = self.start.min(offset);
+        self.snapshot_offsets.retain(|earlier| *earlier <= offset);
         self.rebuild_producers();
+        self.snapshot_offsets.push(offset);
         Some(removed)
+    }
+
+    /// Drops all records, and continues at an offset (`UnifiedLog.truncateFullyAndStartAt`).
+    pub fn restart_at(&mut self, offset: Offset, now: Micros) {
+        self.remove_segments(self.segments.len(), now);
+        *self = Self {
+            deleted: std::mem::take(&mut self.deleted),
+            rewrites: self.rewrites,
+            ..Self::new(self.config.clone(), offset)
+        };
     }
 
     /// Moves the log start offset forward, at most to the log end. Earlier offsets are then
@@ -196,23 +344,22 @@ impl Log {
         self.epochs.assign(entry.leader_epoch, entry.base_offset);
         self.end = entry.end_offset();
         self.producers.note(&entry.batch, entry.base_offset);
-        match self.chunks.last_mut() {
-            Some(last) if last.len() < CHUNK => Rc::make_mut(last).push(entry),
-            _ => {
-                let mut chunk = Vec::with_capacity(CHUNK);
-                chunk.push(entry);
-                self.chunks.push(Rc::new(chunk));
-            }
+        if let Some(active) = self.segments.last_mut() {
+            active.add(&entry, &self.config);
         }
+        self.entries.push(entry);
     }
 
-    /// Reads whole batches below `up_to`, starting with the one that contains `from`, up to `max_bytes`. With
+    /// Reads whole batches of one segment below `up_to`, from the one that contains `from`, up to `max_bytes`. With
     /// `at_least_one` the first batch may be larger, so that it cannot block its reader (`LogSegment.read`, KIP-74).
-    pub fn read(&self, from: Offset, up_to: Offset, max_bytes: u32, at_least_one: bool) -> Vec<LogEntry> {
+    pub fn read(&self, from: Offset, mut up_to: Offset, max_bytes: u32, at_least_one: bool) -> Vec<LogEntry> {
         let mut taken = Vec::new();
         let mut bytes = 0u64;
         for entry in self.entries_from(from) {
             let size = u64::from(entry.batch.size_bytes());
+            if taken.is_empty() && self.segments.len() > 1 {
+                up_to = up_to.min(self.segment_end(self.segment_of(entry.base_offset)));
+            }
             let may_exceed = at_least_one && taken.is_empty();
             let full = !may_exceed && bytes + size > u64::from(max_bytes);
             if entry.end_offset() > up_to || full {
@@ -239,28 +386,20 @@ impl Log {
         bytes
     }
 
-    /// The entries, starting with the one that contains `offset`.
+    /// The entries, starting with the one that contains `offset`, or with the next one after a gap. The first segment
+    /// can have entries before the log start offset.
     pub fn entries_from(&self, offset: Offset) -> impl Iterator<Item = &LogEntry> {
-        // Readers are mostly near the end. Offsets are compared by the first of each batch: its length is elsewhere.
-        let begins_before = |chunk: &Rc<Vec<LogEntry>>| chunk.first().is_some_and(|e| e.base_offset <= offset);
-        let place = self.chunks.iter().rposition(begins_before).unwrap_or(0);
-        let (first, later) = match self.chunks[place..].split_first() {
-            Some((chunk, later)) => {
-                let near_end = chunk.len().saturating_sub(4);
-                let is_near = chunk.get(near_end).is_some_and(|e| e.base_offset <= offset);
-                let skipped = if is_near { near_end } else { 0 };
-                let after = skipped + chunk[skipped..].partition_point(|e| e.base_offset <= offset);
-                let is_in_last = after > 0 && chunk[after - 1].end_offset() > offset;
-                (&chunk[after - usize::from(is_in_last)..], later)
-            }
-            None => Default::default(),
-        };
-        first.iter().chain(later.iter().flat_map(|chunk| chunk.iter()))
+        self.entries.from(offset)
+    }
+
+    /// The entries that have offsets from `from` to before `to`.
+    pub fn entries_between(&self, from: Offset, to: Offset) -> impl Iterator<Item = &LogEntry> {
+        self.entries.from(from).take_while(move |entry| entry.base_offset < to)
     }
 
     /// The entries, newest first.
     pub fn entries_backwards(&self) -> impl Iterator<Item = &LogEntry> {
-        self.chunks.iter().rev().flat_map(|c| c.iter().rev())
+        self.entries.backwards()
     }
 }
 
@@ -277,150 +416,4 @@ impl Log {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::log::BatchSequence;
-
-    #[test]
-    fn a_read_starts_with_the_batch_that_contains_the_offset() {
-        let log = Log::sample(&[2; 600]);
-        for from in [0, 1, 511, 512, 513, 1023] {
-            let read = log.read(from, log.end(), 1, true);
-            assert_eq!(read.len(), 1, "the first batch always fits");
-            assert_eq!(read[0].base_offset, from / 2 * 2);
-        }
-        assert!(log.read(log.end(), log.end(), 1, true).is_empty());
-    }
-
-    #[test]
-    fn a_read_ends_at_the_high_watermark_and_at_the_limit() {
-        let log = Log::sample(&[2; 10]);
-        let size = log.read(0, 2, 1, true)[0].batch.size_bytes();
-        assert_eq!(log.read(0, 7, u32::MAX, true).len(), 3); // the batch that holds offset 7 is not whole below it
-        assert_eq!(log.read(4, log.end(), 2 * size, true).len(), 2);
-        assert!(log.read(4, log.end(), size - 1, false).is_empty());
-        assert_eq!(log.bytes_between(4, log.end(), u64::MAX), u64::from(size) * 8);
-    }
-
-    #[test]
-    fn clones_share_full_chunks() {
-        let log = Log::sample(&[2; CHUNK + 1]);
-        let mut copy = log.clone();
-        copy.append(log.read(0, 2, 1, true)[0].batch.clone(), 1);
-        assert!(Rc::ptr_eq(&log.chunks[0], &copy.chunks[0]));
-        assert_eq!((log.end(), copy.end()), (514, 516));
-    }
-
-    #[test]
-    fn a_truncation_removes_whole_batches_and_returns_the_first_ones() {
-        let mut log = Log::sample(&[2; 600]);
-        let original = log.clone();
-        let removed = log.truncate_to(514).expect("there is something to cut");
-        assert_eq!((log.end(), removed.records), (514, 1200 - 514));
-        let first: Vec<Offset> = removed.first.iter().map(|entry| entry.base_offset).collect();
-        assert_eq!(first, [514, 516, 518, 520], "eight records");
-        assert!(Rc::ptr_eq(&log.chunks[0], &original.chunks[0]), "what stays is shared");
-        assert_eq!(log.entries_backwards().next().unwrap().base_offset, 512);
-
-        let removed = log.truncate_to(511).expect("in the middle of a batch");
-        assert_eq!((log.end(), removed.records), (511, 4));
-        assert_eq!(log.entries_backwards().next().unwrap().end_offset(), 510);
-        assert!(log.truncate_to(511).is_none(), "there is nothing more to cut");
-    }
-
-    #[test]
-    fn a_truncated_log_forgets_the_producers_of_removed_batches() {
-        let mut log = Log::default();
-        let numbered = |producer_id, base| {
-            let sequence = BatchSequence {
-                producer_id,
-                epoch: 0,
-                base,
-            };
-            (Batch::sample(0, 2).renumbered(Some(sequence)), sequence)
-        };
-        let (first, sequence) = numbered(1, 0);
-        log.append(first, 0);
-        log.append(numbered(1, 2).0, 0);
-        log.append(numbered(2, 0).0, 0);
-        log.truncate_to(2);
-        let known: Vec<_> = log
-            .producers()
-            .iter()
-            .map(|(id, state)| (id, state.kept().len()))
-            .collect();
-        assert_eq!(known, [(1, 1)]);
-        let again = log.producers().check(sequence, 2).unwrap().unwrap();
-        assert_eq!((again.base_offset, again.last_offset), (0, 1));
-    }
-
-    #[test]
-    fn a_truncated_log_continues_under_the_next_leader() {
-        let mut log = Log::sample(&[2; 3]);
-        log.truncate_to(2);
-        log.assign_epoch(4);
-        assert_eq!(log.append(Batch::sample(0, 2), 4), 2);
-        assert_eq!(log.epochs().starts(), [(0, 0), (4, 2)]);
-        assert_eq!(
-            log.end_offset_for(3),
-            Some(EpochEnd {
-                epoch: 0,
-                end_offset: 2
-            })
-        );
-        let read = log.read(0, log.end(), u32::MAX, true);
-        assert_eq!(read.iter().map(|e| e.leader_epoch).collect::<Vec<_>>(), [0, 4]);
-    }
-
-    #[test]
-    fn logs_diverge_where_their_epochs_do() {
-        /// A log with that many records from the leader of each epoch.
-        fn written(by: &[(LeaderEpoch, u32)]) -> Log {
-            let mut log = Log::default();
-            for (epoch, count) in by {
-                log.assign_epoch(*epoch);
-                log.append(Batch::sample(0, *count), *epoch);
-            }
-            log
-        }
-        let parts_at = |own: &[_], leader: &[_]| written(own).parts_at(&written(leader));
-        assert_eq!(parts_at(&[(0, 3)], &[(0, 5)]), 3, "it is only behind");
-        assert_eq!(parts_at(&[(0, 5)], &[(0, 3), (1, 4)]), 3); // the next leader lacked two records
-        assert_eq!(parts_at(&[(0, 3), (1, 2)], &[(0, 3), (2, 1)]), 3); // it has led itself, alone
-        assert_eq!(parts_at(&[(0, 2), (1, 2), (3, 2)], &[(0, 2), (2, 9), (4, 1)]), 2);
-        assert_eq!(parts_at(&[(0, 3)], &[(4, 1)]), 0, "the leader had nothing");
-        assert_eq!(parts_at(&[(2, 3)], &[(0, 1)]), 3, "the leader is yet to begin");
-        assert_eq!(parts_at(&[], &[(0, 1)]), 0);
-    }
-
-    #[test]
-    fn deleting_records_moves_the_log_start() {
-        let mut log = Log::sample(&[2; 3]);
-        log.delete_records_before(3);
-        assert_eq!((log.start(), log.epochs().starts()), (3, [(0, 3)].as_slice()));
-        log.delete_records_before(1);
-        assert_eq!(log.start(), 3, "never back");
-        log.delete_records_before(100);
-        assert_eq!(log.start(), 6, "not beyond the end");
-    }
-
-    proptest::proptest! {
-        #[test]
-        fn repeated_reads_return_every_record_once(
-            sizes in proptest::collection::vec(1u32..6, 1..400),
-            limit in 1u32..3_000,
-            from in 0u64..2_000,
-        ) {
-            let log = Log::sample(&sizes);
-            let mut next = from.min(log.end());
-            while next < log.end() {
-                let read = log.read(next, log.end(), limit, true);
-                proptest::prop_assert!(!read.is_empty(), "a read always comes on");
-                proptest::prop_assert!(read[0].base_offset <= next && next < read[0].end_offset());
-                proptest::prop_assert!(read.windows(2).all(|pair| pair[0].end_offset() == pair[1].base_offset));
-                next = read[read.len() - 1].end_offset();
-            }
-            proptest::prop_assert_eq!(next, log.end());
-        }
-    }
-}
+mod tests;

@@ -1,6 +1,6 @@
-//! A log's state of idempotent producers (KIP-98). It detects duplicate batches and gaps.
+//! A log's state of its producers (KIP-98). It detects duplicate batches and gaps, and follows transactions.
 
-use super::{Batch, BatchSequence, LogEntry};
+use super::{Batch, BatchSequence, CoordinatorEpoch, Marker};
 use crate::base::{ErrorCode, Micros, Offset, ProducerEpoch, ProducerId, Sequence, ShortMap};
 
 /// Number of recent batches per producer that a log recognizes as duplicates
@@ -19,6 +19,37 @@ const LARGEST: Sequence = 0x7fff_ffff;
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ProducerStates {
     producers: ShortMap<ProducerId, ProducerState>,
+    /// The first offset of each transaction that is not stable yet, ascending, with the offset of its marker if it has
+    /// one (`ongoingTxns`, `unreplicatedTxns`).
+    unstable: Vec<(Offset, Option<Offset>)>,
+    /// The first of these as of the last append or the last move of the high watermark. A truncation does not update
+    /// it (`UnifiedLog.firstUnstableOffsetMetadata`).
+    pub(super) first_unstable: Option<Offset>,
+    /// The transaction index, ascending by marker. Bounded by the log.
+    aborted: Vec<AbortedTransaction>,
+    verifications: ShortMap<ProducerId, Verification>,
+}
+
+/// An entry of the transaction index (`AbortedTxn`).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct AbortedTransaction {
+    /// The transaction's producer.
+    pub producer_id: ProducerId,
+    /// The offset of its first record.
+    pub first_offset: Offset,
+    /// The offset of its marker.
+    pub marker_offset: Offset,
+}
+
+/// A question to the coordinator whether a transaction may write here (KIP-890, `VerificationStateEntry`). A marker ends
+/// it, so that a late answer cannot open a transaction that has ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Verification {
+    guard: u64,
+    epoch: ProducerEpoch,
+    /// Batches that wait for their answers must not overtake each other.
+    lowest_sequence: Sequence,
+    supports_epoch_bump: bool,
 }
 
 /// A log's state of one producer (`ProducerStateEntry`).
@@ -28,6 +59,10 @@ pub struct ProducerState {
     pub epoch: ProducerEpoch,
     /// Timestamp of the last record. The producer expires `producer.id.expiration.ms` later.
     pub last_timestamp_us: Micros,
+    /// The first offset of its open transaction.
+    pub open_from: Option<Offset>,
+    /// The epoch of the coordinator that wrote its last marker.
+    pub coordinator_epoch: Option<CoordinatorEpoch>,
     kept: [KeptBatch; BATCHES_KEPT],
     len: u8,
 }
@@ -46,20 +81,22 @@ pub struct KeptBatch {
 }
 
 impl ProducerState {
-    /// The recognized batches, oldest first; at least one.
+    /// The recognized batches, oldest first. None after a marker has begun a new epoch.
     pub fn kept(&self) -> &[KeptBatch] {
         &self.kept[..usize::from(self.len)]
     }
 
     /// The last batch.
-    pub fn last(&self) -> KeptBatch {
-        self.kept[usize::from(self.len.max(1)) - 1]
+    pub fn last(&self) -> Option<KeptBatch> {
+        self.kept().last().copied()
     }
 
     fn of(epoch: ProducerEpoch) -> Self {
         Self {
             epoch,
             last_timestamp_us: 0,
+            open_from: None,
+            coordinator_epoch: None,
             kept: [KeptBatch::default(); BATCHES_KEPT],
             len: 0,
         }
@@ -75,7 +112,7 @@ impl ProducerState {
     }
 
     fn is_expired(&self, now: Micros, expiration_us: Micros) -> bool {
-        now.saturating_sub(self.last_timestamp_us) >= expiration_us
+        self.open_from.is_none() && now.saturating_sub(self.last_timestamp_us) >= expiration_us
     }
 }
 
@@ -88,54 +125,226 @@ impl ProducerStates {
     ///
     /// # Errors
     /// `INVALID_PRODUCER_EPOCH` for an older epoch. `OUT_OF_ORDER_SEQUENCE_NUMBER` for a gap, for a batch that is no
-    /// longer kept, and for one that overlaps another.
-    pub fn check(&self, sequence: BatchSequence, records: u32) -> Result<Option<KeptBatch>, ErrorCode> {
-        let Some(known) = self.producers.get(&sequence.producer_id) else {
-            return Ok(None);
-        };
-        let last_sequence = last_sequence(sequence.base, records);
-        if sequence.epoch < known.epoch {
-            return Err(ErrorCode::InvalidProducerEpoch);
+    /// longer kept, and for one that overlaps another. `INVALID_TXN_STATE` for a plain batch in an open transaction.
+    pub fn check(
+        &self,
+        sequence: BatchSequence,
+        records: u32,
+        is_transactional: bool,
+    ) -> Result<Option<KeptBatch>, ErrorCode> {
+        let known = self.producers.get(&sequence.producer_id);
+        if let Some(duplicate) = self.duplicate(sequence, records) {
+            return Ok(Some(duplicate));
         }
-        let expected = if sequence.epoch == known.epoch {
-            let same = |kept: &&KeptBatch| kept.first_sequence == sequence.base && kept.last_sequence == last_sequence;
-            if let Some(duplicate) = known.kept().iter().find(same) {
-                return Ok(Some(*duplicate));
-            }
-            sequence_after(known.last().last_sequence, 1)
-        } else {
-            0
-        };
-        if sequence.base == expected {
-            Ok(None)
-        } else {
+        self.check_epoch(sequence)?;
+        let last = known.and_then(ProducerState::last);
+        let is_ahead = self.verifications.get(&sequence.producer_id).is_some_and(|asked| {
+            sequence.base > asked.lowest_sequence || (asked.supports_epoch_bump && sequence.base != 0 && last.is_none())
+        });
+        let expected = known.map_or(sequence.base, |known| match last {
+            Some(last) if known.epoch == sequence.epoch => sequence_after(last.last_sequence, 1),
+            _ => 0,
+        });
+        if is_ahead || sequence.base != expected {
             Err(ErrorCode::OutOfOrderSequenceNumber)
+        } else if !is_transactional && known.is_some_and(|known| known.open_from.is_some()) {
+            Err(ErrorCode::InvalidTxnState)
+        } else {
+            Ok(None)
+        }
+    }
+
+    /// The earlier copy of a batch, if it is still recognized.
+    pub fn duplicate(&self, sequence: BatchSequence, records: u32) -> Option<KeptBatch> {
+        let known = self
+            .get(sequence.producer_id)
+            .filter(|known| known.epoch == sequence.epoch)?;
+        let numbers = (sequence.base, last_sequence(sequence.base, records));
+        known
+            .kept()
+            .iter()
+            .copied()
+            .find(|kept| (kept.first_sequence, kept.last_sequence) == numbers)
+    }
+
+    fn check_epoch(&self, sequence: BatchSequence) -> Result<(), ErrorCode> {
+        match self.get(sequence.producer_id) {
+            Some(known) if sequence.epoch < known.epoch => Err(ErrorCode::InvalidProducerEpoch),
+            _ => Ok(()),
+        }
+    }
+
+    fn is_open(&self, sequence: BatchSequence) -> bool {
+        let known = self.get(sequence.producer_id);
+        known.is_some_and(|known| known.open_from.is_some() && known.epoch == sequence.epoch)
+    }
+
+    /// Begins to verify a transaction's first write here (`UnifiedLog.maybeStartTransactionVerification`). Returns the
+    /// guard for [`ProducerStates::check_verified`], or `None` if the transaction is open here already. `fresh_guard`
+    /// must be a number that was never used.
+    ///
+    /// # Errors
+    /// `INVALID_PRODUCER_EPOCH` for an older epoch.
+    pub fn start_verification(
+        &mut self,
+        sequence: BatchSequence,
+        supports_epoch_bump: bool,
+        fresh_guard: u64,
+    ) -> Result<Option<u64>, ErrorCode> {
+        self.check_epoch(sequence)?;
+        if self.is_open(sequence) {
+            return Ok(None);
+        }
+        let asked = self
+            .verifications
+            .or_insert_with(sequence.producer_id, || Verification {
+                guard: fresh_guard,
+                epoch: sequence.epoch,
+                lowest_sequence: sequence.base,
+                supports_epoch_bump,
+            });
+        if sequence.epoch > asked.epoch || (sequence.epoch == asked.epoch && sequence.base < asked.lowest_sequence) {
+            (asked.epoch, asked.lowest_sequence) = (sequence.epoch, sequence.base);
+        }
+        Ok(Some(asked.guard))
+    }
+
+    /// Checks that a transaction is open here, or that no marker has come since its verification began.
+    ///
+    /// # Errors
+    /// `INVALID_PRODUCER_EPOCH` for an older epoch, and else `INVALID_TXN_STATE`.
+    pub fn check_verified(&self, sequence: BatchSequence, guard: Option<u64>) -> Result<(), ErrorCode> {
+        self.check_epoch(sequence)?;
+        let asked = self.verifications.get(&sequence.producer_id);
+        let is_verified = self.is_open(sequence) || asked.is_some_and(|asked| Some(asked.guard) == guard);
+        is_verified.then_some(()).ok_or(ErrorCode::InvalidTxnState)
+    }
+
+    /// Checks a marker (`ProducerAppendInfo.appendEndTxnMarker`). With `bumps_epoch` (`transaction.version` 2) it must
+    /// have a newer epoch than the open transaction; otherwise it is a late copy of an earlier marker.
+    ///
+    /// # Errors
+    /// `INVALID_PRODUCER_EPOCH` and `TRANSACTION_COORDINATOR_FENCED`.
+    pub fn check_marker(&self, marker: Marker, bumps_epoch: bool) -> Result<(), ErrorCode> {
+        let Some(known) = self.get(marker.producer_id) else {
+            return Ok(());
+        };
+        if marker.epoch < known.epoch || (bumps_epoch && marker.epoch == known.epoch && known.open_from.is_some()) {
+            Err(ErrorCode::InvalidProducerEpoch)
+        } else if known.coordinator_epoch > Some(marker.coordinator_epoch) {
+            Err(ErrorCode::TransactionCoordinatorFenced)
+        } else {
+            Ok(())
         }
     }
 
     /// Records an appended batch without checks: a follower accepts what its leader has
     /// accepted (`AppendOrigin.REPLICATION`).
+    #[inline]
     pub fn note(&mut self, batch: &Batch, base_offset: Offset) {
-        if let Some(sequence) = batch.sequence {
-            self.note_appended(sequence, batch.len(), base_offset, batch.max_timestamp_us);
+        self.update_first_unstable();
+        let Some(sequence) = batch.sequence else { return };
+        let timestamp_us = batch.max_timestamp().max(0).cast_unsigned();
+        // A group coordinator writes the offsets of a transaction without sequence numbers.
+        if !batch.is_control() && batch.coordinator_records().is_empty() {
+            self.note_appended(sequence, batch.offsets(), base_offset, timestamp_us);
+        }
+        if batch.transaction().is_some() {
+            self.note_transactional(batch, sequence, base_offset, timestamp_us);
+            self.update_first_unstable();
+        }
+    }
+
+    fn in_epoch(&mut self, sequence: BatchSequence, timestamp_us: Micros) -> &mut ProducerState {
+        let new = || ProducerState::of(sequence.epoch);
+        let state = self.producers.or_insert_with(sequence.producer_id, new);
+        if state.epoch != sequence.epoch {
+            (state.epoch, state.len) = (sequence.epoch, 0);
+        }
+        state.last_timestamp_us = timestamp_us;
+        state
+    }
+
+    #[inline(never)]
+    fn note_transactional(&mut self, batch: &Batch, sequence: BatchSequence, offset: Offset, timestamp_us: Micros) {
+        self.verifications.remove(&sequence.producer_id);
+        let state = self.in_epoch(sequence, timestamp_us);
+        let Some(marker) = batch.marker() else {
+            if state.open_from.is_none() && !batch.is_control() {
+                state.open_from = Some(offset);
+                self.unstable.push((offset, None));
+            }
+            return;
+        };
+        state.coordinator_epoch = Some(marker.coordinator_epoch);
+        let Some(first_offset) = state.open_from.take() else {
+            return;
+        };
+        if let Some(place) = self.unstable.iter().rposition(|(first, _)| *first == first_offset) {
+            self.unstable[place].1 = Some(offset);
+        }
+        if !marker.commit {
+            self.aborted.push(AbortedTransaction {
+                producer_id: marker.producer_id,
+                first_offset,
+                marker_offset: offset,
+            });
         }
     }
 
     /// Like [`ProducerStates::note`], without the batch.
     pub fn note_appended(&mut self, sequence: BatchSequence, records: u32, base_offset: Offset, timestamp_us: Micros) {
-        let state = self
-            .producers
-            .or_insert_with(sequence.producer_id, || ProducerState::of(sequence.epoch));
-        if state.epoch != sequence.epoch {
-            *state = ProducerState::of(sequence.epoch);
-        }
-        state.last_timestamp_us = timestamp_us;
-        state.keep(KeptBatch {
+        self.in_epoch(sequence, timestamp_us).keep(KeptBatch {
             first_sequence: sequence.base,
             last_sequence: last_sequence(sequence.base, records),
             base_offset,
             last_offset: base_offset + u64::from(records.max(1)) - 1,
         });
+    }
+
+    #[inline]
+    fn update_first_unstable(&mut self) {
+        self.first_unstable = self.unstable.first().map(|(first, _)| *first);
+    }
+
+    /// Drops the transactions that have become stable (`onHighWatermarkUpdated`).
+    #[inline]
+    pub fn on_high_watermark(&mut self, high_watermark: Offset) {
+        if !self.unstable.is_empty() {
+            self.unstable
+                .retain(|(_, marker)| marker.is_none_or(|marker| marker >= high_watermark));
+        }
+        self.update_first_unstable();
+    }
+
+    /// The aborted transactions, ascending by their markers.
+    pub fn aborted(&self) -> &[AbortedTransaction] {
+        &self.aborted
+    }
+
+    /// The aborted transactions that have offsets from `from` to before `to`.
+    pub fn aborted_between(&self, from: Offset, to: Offset) -> Vec<AbortedTransaction> {
+        let later = &self.aborted[self.aborted.partition_point(|aborted| aborted.marker_offset < from)..];
+        later
+            .iter()
+            .copied()
+            .filter(|aborted| aborted.first_offset < to)
+            .collect()
+    }
+
+    pub(super) fn retain_aborted(&mut self, keep: &dyn Fn(&AbortedTransaction) -> bool) {
+        self.aborted.retain(keep);
+    }
+
+    /// Drops the transactions that have ended in deleted segments. An open one stays open without its records.
+    pub(super) fn forget_transactions_before(&mut self, offset: Offset) {
+        self.on_high_watermark(offset);
+        self.retain_aborted(&|aborted| aborted.marker_offset >= offset);
+    }
+
+    /// The state of one producer.
+    pub fn get(&self, producer: ProducerId) -> Option<&ProducerState> {
+        self.producers.get(&producer)
     }
 
     /// Whether the producer is known, but has not written for `producer.id.expiration.ms`.
@@ -149,22 +358,20 @@ impl ProducerStates {
         self.producers.retain(|_, state| !state.is_expired(now, expiration_us));
     }
 
-    /// Rebuilds the state from the log after a truncation (`truncateAndReload`, `UnifiedLog.rebuildProducerState`).
-    /// Expired producers return until the next check.
-    pub fn rebuild<'l>(&mut self, entries: impl Iterator<Item = &'l LogEntry>) {
-        self.producers.clear();
-        for entry in entries {
-            self.note(&entry.batch, entry.base_offset);
-        }
-    }
-
     /// Restores the state after a clean shutdown. The snapshot holds only the last batch of each producer
     /// (`ProducerStateManager.writeSnapshot`), and expired producers are skipped.
     pub fn reload_from_snapshot(&mut self, now: Micros, expiration_us: Micros) {
         self.expire(now, expiration_us);
+        self.keep_last_batches();
+    }
+
+    /// Drops what a snapshot does not hold.
+    pub(super) fn keep_last_batches(&mut self) {
+        self.verifications.clear();
         for state in self.producers.values_mut() {
-            let last = state.last();
-            (state.len, state.kept[0]) = (1, last);
+            if let Some(last) = state.last() {
+                (state.len, state.kept[0]) = (1, last);
+            }
         }
     }
 
@@ -195,7 +402,7 @@ mod tests {
         let mut states = ProducerStates::default();
         for batch in 0..batches {
             let base = sequence_after(first, batch * 2);
-            assert_eq!(states.check(numbers(0, base), 2), Ok(None));
+            assert_eq!(states.check(numbers(0, base), 2, false), Ok(None));
             states.note_appended(numbers(0, base), 2, u64::from(batch) * 2, 0);
         }
         states
@@ -206,7 +413,7 @@ mod tests {
         let states = log_of(7, 0);
         let offset = |base| {
             states
-                .check(numbers(0, base), 2)
+                .check(numbers(0, base), 2, false)
                 .map(|found| found.map(|kept| kept.base_offset))
         };
         assert_eq!((offset(12), offset(4)), (Ok(Some(12)), Ok(Some(4))));
@@ -216,10 +423,10 @@ mod tests {
     #[test]
     fn a_gap_and_a_part_of_another_batch_are_refused() {
         let states = log_of(2, 0);
-        assert_eq!(states.check(numbers(0, 4), 1), Ok(None));
+        assert_eq!(states.check(numbers(0, 4), 1, false), Ok(None));
         for (base, records) in [(5, 1), (2, 3), (3, 1)] {
             assert_eq!(
-                states.check(numbers(0, base), records),
+                states.check(numbers(0, base), records, false),
                 Err(ErrorCode::OutOfOrderSequenceNumber)
             );
         }
@@ -228,30 +435,42 @@ mod tests {
     #[test]
     fn a_new_epoch_starts_at_0_and_ends_the_old_one() {
         let mut states = log_of(2, 0);
-        assert_eq!(states.check(numbers(1, 4), 1), Err(ErrorCode::OutOfOrderSequenceNumber));
-        assert_eq!(states.check(numbers(1, 0), 1), Ok(None));
+        assert_eq!(
+            states.check(numbers(1, 4), 1, false),
+            Err(ErrorCode::OutOfOrderSequenceNumber)
+        );
+        assert_eq!(states.check(numbers(1, 0), 1, false), Ok(None));
         states.note_appended(numbers(1, 0), 1, 4, 0);
-        assert_eq!(states.check(numbers(0, 4), 1), Err(ErrorCode::InvalidProducerEpoch));
-        assert_eq!(states.check(numbers(1, 1), 1), Ok(None));
+        assert_eq!(
+            states.check(numbers(0, 4), 1, false),
+            Err(ErrorCode::InvalidProducerEpoch)
+        );
+        assert_eq!(states.check(numbers(1, 1), 1, false), Ok(None));
     }
 
     #[test]
     fn an_unknown_producer_may_start_anywhere_and_so_may_one_that_has_expired() {
         let mut states = log_of(1, 100);
-        assert_eq!(states.check(numbers(0, 0), 1), Err(ErrorCode::OutOfOrderSequenceNumber));
+        assert_eq!(
+            states.check(numbers(0, 0), 1, false),
+            Err(ErrorCode::OutOfOrderSequenceNumber)
+        );
         states.expire(10, 10);
-        assert_eq!(states.check(numbers(0, 0), 1), Ok(None));
+        assert_eq!(states.check(numbers(0, 0), 1, false), Ok(None));
     }
 
     #[test]
     fn sequence_numbers_wrap_around() {
         let states = log_of(3, 2_147_483_644);
         assert_eq!(
-            states.iter().next().map(|(_, state)| state.last().last_sequence),
+            states
+                .iter()
+                .next()
+                .map(|(_, state)| state.last().unwrap().last_sequence),
             Some(1)
         );
-        assert_eq!(states.check(numbers(0, 2), 1), Ok(None));
-        assert!(matches!(states.check(numbers(0, 2_147_483_646), 2), Ok(Some(_))));
+        assert_eq!(states.check(numbers(0, 2), 1, false), Ok(None));
+        assert!(matches!(states.check(numbers(0, 2_147_483_646), 2, false), Ok(Some(_))));
         assert_eq!(sequence_after(2_147_483_647, 1), 0);
     }
 
@@ -259,8 +478,11 @@ mod tests {
     fn a_snapshot_has_only_the_last_batch() {
         let mut states = log_of(3, 0);
         states.reload_from_snapshot(5, 10);
-        assert!(matches!(states.check(numbers(0, 4), 2), Ok(Some(_))));
-        assert_eq!(states.check(numbers(0, 2), 2), Err(ErrorCode::OutOfOrderSequenceNumber));
+        assert!(matches!(states.check(numbers(0, 4), 2, false), Ok(Some(_))));
+        assert_eq!(
+            states.check(numbers(0, 2), 2, false),
+            Err(ErrorCode::OutOfOrderSequenceNumber)
+        );
         states.reload_from_snapshot(10, 10);
         assert_eq!(states.iter().count(), 0);
     }

@@ -19,6 +19,11 @@ impl Alarm {
         }
     }
 
+    /// When it will ring.
+    pub fn due(&self) -> Option<Micros> {
+        self.armed
+    }
+
     /// Whether it will ring after that moment.
     pub fn is_armed_beyond(&self, now: Micros) -> bool {
         self.armed.is_some_and(|armed| armed > now)

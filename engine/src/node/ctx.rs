@@ -3,9 +3,11 @@
 use super::{Bug, Timer};
 use crate::application::{Downstream, Handover};
 use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId, PartitionId, Random};
+use crate::log::Batch;
 use crate::share::ShareStates;
 use crate::trace::{Fact, Sent, Trace};
 use crate::wire::{Channel, Message, Request, RequestBody, Response, ResponseBody, WorkMessage};
+use std::ops::Range;
 
 /// A node's requests to the world.
 #[derive(Debug, Clone, Default)]
@@ -143,6 +145,13 @@ impl<'w> Ctx<'w> {
         self.trace
             .accounts
             .acknowledged(self.me, partition.index, sent_us, self.now);
+    }
+
+    /// Reports records of a batch that a log has removed as its settings say, so that they do not count as lost. `places`
+    /// are those before any compaction.
+    pub fn expired(&mut self, partition: PartitionId, batch: &Batch, places: Range<u32>) {
+        let ordinals = batch.ordinal.saturating_add(places.start)..batch.ordinal.saturating_add(places.end);
+        self.trace.accounts.expired(batch.producer, partition, ordinals);
     }
 
     /// Whether consumers' applications count records by key.

@@ -16,7 +16,8 @@ pub use bug::Bug;
 pub use ctx::{Ctx, Outbox, ReplyTo, Subjects};
 
 use crate::application::Handover;
-use crate::base::{KeyId, Micros, NodeId, Offset, TopicId, ValueId};
+use crate::base::{KeyId, Micros, NodeId, Offset, PartitionId, TopicId, ValueId};
+use crate::log::LogConfig;
 use crate::share::ShareCall;
 use crate::wire::{AdminRequest, Message, SeekTo};
 use crate::workload::{Interval, KeySampler, Keying};
@@ -148,6 +149,12 @@ pub enum Timer {
     ShareLocks,
     /// Coordinator: sessions of share group members may have expired.
     ShareSession,
+    /// Broker: delete old segments.
+    LogRetention,
+    /// Broker: compact logs.
+    LogCleaner,
+    /// Coordinator: delete old committed offsets.
+    OffsetsRetention,
 }
 
 /// A command of the user or the scenario for a node.
@@ -190,6 +197,8 @@ pub enum NodeCommand {
     ShutDown,
     /// Broker: limit the disk to that many bytes per second; `None` means no limit.
     SetDisk(Option<u64>),
+    /// Broker as leader: move the log start offset of a partition.
+    DeleteRecords(PartitionId, Offset),
     /// Controller: an administrator's request. Ignored by controllers that are not active.
     Admin(AdminRequest),
     /// Controller: create a topic once enough brokers are active, like an administrator who waits for the cluster.
@@ -209,6 +218,8 @@ pub struct NewTopic {
     pub min_insync_replicas: Option<u8>,
     /// Its own `unclean.leader.election.enable`.
     pub unclean: Option<bool>,
+    /// The settings of its logs.
+    pub log: LogConfig,
     /// Number of brokers to wait for.
     pub when_brokers: u8,
 }

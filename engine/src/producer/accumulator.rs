@@ -3,7 +3,7 @@
 use super::queued_batch::{BatchState, QueuedBatch};
 use crate::base::{Dictionary, EventId, LeaderEpoch, Micros};
 use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
-use crate::log::{BatchBuilder, Record, RetryHeaders};
+use crate::log::{BatchBuilder, BatchFormat, Record, RetryHeaders, Timestamp};
 use crate::trace::BatchWhy;
 use std::collections::VecDeque;
 
@@ -18,6 +18,8 @@ pub(super) struct Accumulator {
     left: Vec<u32>,
     /// Whether the partition has ever had a batch. Kafka creates its queue at that moment.
     opened: Vec<bool>,
+    /// How new batches are written.
+    pub(super) format: BatchFormat,
     buffered_bytes: u64,
     /// Whether memory was released since the last call of `take_released`.
     released: bool,
@@ -44,6 +46,13 @@ pub(super) enum Readiness {
 }
 
 impl Accumulator {
+    pub(super) fn new(format: BatchFormat) -> Self {
+        Self {
+            format,
+            ..Self::default()
+        }
+    }
+
     /// Adds queues until there are `partitions` of them. The number never shrinks.
     pub(super) fn resize(&mut self, partitions: u32) {
         let partitions = partitions as usize;
@@ -107,7 +116,9 @@ impl Accumulator {
         if self.buffered_bytes > 0 && self.buffered_bytes + u64::from(held_bytes) > buffer_memory {
             return None;
         }
-        let mut builder = BatchBuilder::new(now, batch_size).with_room_for(USUAL_RECORDS);
+        let mut builder = BatchBuilder::new(now, batch_size)
+            .with_format(self.format)
+            .with_room_for(USUAL_RECORDS);
         builder.try_add(record, now, dictionary);
         let (bytes, all_full) = (builder.size_bytes(), builder.is_full());
         self.buffered_bytes += u64::from(held_bytes);
@@ -127,7 +138,7 @@ impl Accumulator {
     pub(super) fn append_relayed(
         &mut self,
         partition: u32,
-        (record, headers): (Record, RetryHeaders),
+        (record, headers): (Record, (Option<RetryHeaders>, Option<Timestamp>)),
         now: Micros,
         batch_size: u32,
         buffer_memory: u64,
@@ -151,11 +162,12 @@ impl Accumulator {
             tail.state = BatchState::Closed(closed);
         }
         let key_bytes = record.key.map(|key| dictionary.key_bytes(key));
-        let held_bytes = batch_size.max(estimate_upper_bound(key_bytes, Some(record.value_bytes), headers.bytes));
+        let header_bytes = headers.0.map_or(NO_HEADER_BYTES, |headers| headers.bytes);
+        let held_bytes = batch_size.max(estimate_upper_bound(key_bytes, Some(record.value_bytes), header_bytes));
         if self.buffered_bytes > 0 && self.buffered_bytes + u64::from(held_bytes) > buffer_memory {
             return None;
         }
-        let mut builder = BatchBuilder::new(now, batch_size);
+        let mut builder = BatchBuilder::new(now, batch_size).with_format(self.format);
         builder.try_add_with(record, headers, now, dictionary);
         let (bytes, all_full) = (builder.size_bytes(), builder.is_full());
         self.buffered_bytes += u64::from(held_bytes);
@@ -226,6 +238,11 @@ impl Accumulator {
     pub(super) fn pop(&mut self, partition: u32) -> Option<QueuedBatch> {
         let batch = self.queues[partition as usize].pop_front()?;
         self.records -= u64::from(batch.records());
+        if let BatchState::Open(builder) | BatchState::Closed(builder) = &batch.state {
+            self.format
+                .estimate
+                .update(builder.size_bytes(), builder.compressed_bytes());
+        }
         let left = &mut self.left[partition as usize];
         *left = (*left).max(batch.ordinal + batch.records());
         Some(batch)

@@ -249,7 +249,8 @@ impl Producer {
         partition: Option<u16>,
         ctx: &mut Ctx,
     ) {
-        let bytes = value.map_or(0, |value| ctx.dictionary().value_text(value).len());
+        let text = value.filter(|value| *value != ValueId::NULL);
+        let bytes = text.map_or(0, |value| ctx.dictionary().value_text(value).len());
         let value = (value, u32::try_from(bytes).unwrap_or(u32::MAX));
         self.send(key, subject, value, partition, ctx);
     }

@@ -4,6 +4,7 @@ use super::partitioner_class::PartitionerClass;
 use crate::base::Micros;
 use crate::client::{Backoff, ClientConfig, ClientKind};
 use crate::config::config;
+use crate::log::{BatchFormat, Codec, Content};
 use crate::wire::Acks;
 use std::sync::Arc;
 
@@ -25,6 +26,13 @@ config! {
         /// this many bytes are sent.
         #[setting(630, "batch.size", Producers, number(0, 100_000_000))]
         pub batch_size: u32 = 16_384,
+        /// How the producer compresses each batch. It saves network and disk, but only in batches of many records.
+        #[setting(632, "compression.type", Producers, Choice(&["none", "gzip", "snappy", "lz4", "zstd"]))]
+        pub compression: Codec = Codec::None,
+        /// What the values look like, which decides how well they compress: small JSON events, large JSON orders, lines
+        /// of a log, random bytes, or one repeated letter.
+        #[setting(472, "value.content", Workload, Choice(&["event", "order", "log", "random", "repeated"]))]
+        pub content: Content = Content::Event,
         /// How many bytes may wait in the producer. When the memory is full, send() blocks.
         #[setting(640, "buffer.memory", Producers, number(0, 1 << 40))]
         pub buffer_memory: u64 = 33_554_432,
@@ -136,6 +144,14 @@ impl ProducerConfig {
     const DELIVERY_TIMEOUT_US: Micros = 120_000_000;
 
     /// Settings for the producer's network client.
+    pub(super) fn format(&self) -> BatchFormat {
+        BatchFormat {
+            codec: self.compression,
+            content: self.content,
+            ..BatchFormat::default()
+        }
+    }
+
     pub(super) fn client(&self) -> ClientConfig {
         let kind = ClientKind::Producer;
         ClientConfig {

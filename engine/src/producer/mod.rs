@@ -69,7 +69,7 @@ impl Producer {
             application: Application::default(),
             metadata: ProducerMetadata::new(bootstrap, config.metadata_max_age_us),
             partitioner: Partitioner::new(&config, config.partitioner_of(number)),
-            accumulator: Accumulator::default(),
+            accumulator: Accumulator::new(config.format()),
             sender: Sender::default(),
             idempotence: Idempotence::default(),
             requests: NetworkClient::new(config.client()),

@@ -76,7 +76,7 @@ impl QueuedBatch {
 
     pub(super) fn size_bytes(&self) -> u32 {
         match &self.state {
-            BatchState::Open(builder) | BatchState::Closed(builder) => builder.size_bytes(),
+            BatchState::Open(builder) | BatchState::Closed(builder) => builder.compressed_bytes(),
             BatchState::Built(batch) => batch.size_bytes(),
         }
     }
@@ -140,20 +140,17 @@ impl QueuedBatch {
         let sequence = self.sequence();
         let batch = self.build(producer, sequence);
         let mut parts: Vec<QueuedBatch> = Vec::new();
-        let mut headers = batch.headers().iter();
-        for (ordinal, record) in (self.ordinal..).zip(batch.records()) {
-            let headers = headers.next();
-            let add = |builder: &mut BatchBuilder, sent_us| match headers {
-                Some(headers) => builder.try_add_with(*record, *headers, sent_us, dictionary),
-                None => builder.try_add(*record, sent_us, dictionary),
-            };
-            let sent_us = batch.base_timestamp_us + u64::from(record.timestamp_delta_us);
+        for (place, (ordinal, record)) in (self.ordinal..).zip(batch.records()).enumerate() {
+            let timestamp = batch.has_own_timestamps().then(|| batch.timestamp_at(place));
+            let more = (batch.headers().get(place).copied(), timestamp);
+            let add = |builder: &mut BatchBuilder, sent_us| builder.try_add_with(*record, more, sent_us, dictionary);
+            let sent_us = batch.sent_us(place);
             let added = parts.last_mut().is_some_and(|part| match &mut part.state {
                 BatchState::Open(builder) => add(builder, sent_us),
                 BatchState::Closed(_) | BatchState::Built(_) => false,
             });
             if !added {
-                let mut builder = BatchBuilder::new(sent_us, batch_size);
+                let mut builder = BatchBuilder::new(sent_us, batch_size).with_format(batch.format());
                 add(&mut builder, sent_us);
                 parts.push(QueuedBatch {
                     state: BatchState::Open(builder),

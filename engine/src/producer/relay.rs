@@ -85,9 +85,14 @@ impl Producer {
             return Attempt::NoMetadata;
         };
         let (now, batch_size, memory) = (ctx.now(), self.config.batch_size, self.config.buffer_memory);
-        let appended =
-            self.accumulator
-                .append_relayed(place, (record, headers), now, batch_size, memory, ctx.dictionary());
+        let appended = self.accumulator.append_relayed(
+            place,
+            (record, (Some(headers), None)),
+            now,
+            batch_size,
+            memory,
+            ctx.dictionary(),
+        );
         let Some((appended, ordinal)) = appended else {
             return Attempt::NoMemory;
         };

@@ -71,6 +71,7 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
         (Scope::Topic, copies),
         (Scope::Run, |setup, _| racks(setup)),
         (Scope::Run, |setup, _| controllers(setup)),
+        (Scope::Topic, compaction_lags),
         (Scope::Topic, delivery),
         (Scope::Topic, idempotence),
         (Scope::Group, group_protocol),
@@ -130,6 +131,16 @@ fn copies(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
         return problem(["replication.factor", "brokers"], message);
     }
     Ok(())
+}
+
+fn compaction_lags(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    if !setup.topics[topic].log.has_conflicting_lags() {
+        return Ok(());
+    }
+    problem(
+        ["min.compaction.lag.ms", "max.compaction.lag.ms"],
+        "min.compaction.lag.ms must not be above max.compaction.lag.ms".to_owned(),
+    )
 }
 
 fn racks(setup: &Setup) -> Result<(), SetupProblem> {

@@ -174,21 +174,52 @@ impl SharePartition {
             AcquireMode::BatchOptimized => usize::MAX,
             AcquireMode::RecordLimit => max_records,
         };
-        let mut acquired: Vec<Offset> = Vec::new();
+        let (mut acquired, mut passed) = (Vec::new(), self.next_fetch_offset());
         for entry in entries {
             if acquired.len() >= max_records {
                 break;
             }
-            let (first, end) = (entry.base_offset.max(self.start), entry.end_offset().min(limits.up_to));
-            if !self.acquire_again(member, (first, end), now, most, &mut acquired) {
-                break;
+            for offsets in entry.stretches() {
+                self.archive_missing(passed..offsets.start);
+                passed = offsets.end;
+                let (first, end) = (offsets.start.max(self.start), offsets.end.min(limits.up_to));
+                let has_room = self.acquire_again(member, (first, end), now, most, &mut acquired)
+                    && (end <= self.end()
+                        || self.acquire_new(member, (first.max(self.end()), end), now, most, &mut acquired));
+                if !has_room {
+                    return self.ranges(&acquired);
+                }
             }
-            let new = (first.max(self.end()), end);
-            if end > self.end() && !self.acquire_new(member, new, now, most, &mut acquired) {
-                break;
-            }
+            self.archive_missing(passed..entry.end_offset().min(limits.up_to));
+            passed = entry.end_offset();
         }
         self.ranges(&acquired)
+    }
+
+    /// Archives offsets that have no record: markers, gaps of compaction, and what retention has deleted
+    /// (`SharePartition.updateCacheAndOffsets`). Records that a member holds stay as they are.
+    pub fn archive_missing(&mut self, offsets: std::ops::Range<Offset>) {
+        if offsets.end <= offsets.start.max(self.start) {
+            return;
+        }
+        for offset in offsets.start.max(self.start)..offsets.end.min(self.end()) {
+            let record = self.record_mut(offset);
+            if record.state == RecordState::Available {
+                record.state = RecordState::Archived;
+            }
+        }
+        self.move_start();
+        match self.records.back().copied() {
+            None => self.start = self.start.max(offsets.end),
+            Some(last) => {
+                let archived = SharedRecord {
+                    state: RecordState::Archived,
+                    ..last
+                };
+                let length = (offsets.end.max(self.end()) - self.start) as usize;
+                self.records.resize(length, archived);
+            }
+        }
     }
 
     /// Acquires released records, up to `most` in total. Returns `false` if a limit was reached.

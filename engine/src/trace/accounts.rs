@@ -175,6 +175,13 @@ impl Accounts {
         }
     }
 
+    /// Reports records that retention or compaction has removed.
+    pub(crate) fn expired(&mut self, producer: NodeId, partition: PartitionId, ordinals: Range<u32>) {
+        if let Some(writes) = self.writes_of(producer) {
+            writes.ledger.expire(producer, partition.index, ordinals);
+        }
+    }
+
     /// Books an event. A relay sends records that were counted before, so its events count nowhere.
     #[inline]
     pub(super) fn add(&mut self, event: &Event) {

@@ -118,6 +118,8 @@ pub(crate) struct Lane {
     pub(crate) acknowledged: Intervals,
     pub(crate) refused: Intervals,
     pub(crate) retried: Intervals,
+    /// Removed by retention, compaction or DeleteRecords.
+    pub(crate) expired: Intervals,
     /// By ordinal: the index of the record's line, as far as there are lines.
     lines: Chunked<u32>,
 }
@@ -261,6 +263,12 @@ impl Ledger {
         self.lanes
             .get(usize::from(number).checked_sub(1)?)?
             .get(usize::from(partition))
+    }
+
+    pub(crate) fn expire(&mut self, producer: NodeId, partition: u16, ordinals: Range<u32>) {
+        if let Some(lane) = lane_of(&mut self.lanes, producer, partition) {
+            lane.expired.add(ordinals);
+        }
     }
 
     /// All lanes, with their producers and partitions.

@@ -5,7 +5,7 @@ use super::reason::Reason;
 use super::{CommandFact, Sent, ShareFact, WorkFact};
 use crate::application::Destination;
 use crate::base::{BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, PartitionId, TopicId};
-use crate::log::FailureWhy;
+use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis};
 use crate::wire::{Acks, Api, QuorumRole, QuotaType};
 
 /// The value of a field, for texts.
@@ -119,6 +119,9 @@ fields! {
     &'static str: Value::Text;
     ErrorCode: |error| Value::Text(error.name());
     Api: |api| Value::Text(api.name());
+    Breach: |breach| Value::Text(breach.name());
+    CleanupPolicy: |policy| Value::Text(policy.as_str());
+    MaxMillis: |limit| limit.0.map_or(Value::Text("-1"), |us| Value::Number(us / 1000));
     QuorumRole: |role| Value::Text(role.name());
     QuotaType: |quota| Value::Text(quota.name());
     Option<Acks>: |acks| Value::Text(acks.map_or("", Acks::as_str));

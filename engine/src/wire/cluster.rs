@@ -4,6 +4,7 @@ use super::LeaderRecovery;
 use crate::base::{
     BrokerEpoch, BrokerId, ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId, ProducerEpoch, ProducerId, named,
 };
+use crate::log::{CleanupPolicy, LogConfig, MaxMillis};
 use crate::wire::ShareConfig;
 use std::sync::Arc;
 
@@ -176,6 +177,13 @@ pub enum AdminRequest {
         /// `min.insync.replicas`; `None` keeps it.
         min_insync_replicas: Option<u8>,
     },
+    /// `IncrementalAlterConfigs` of the settings of a topic's logs.
+    AlterLogConfig {
+        /// The topic's name.
+        topic: Arc<str>,
+        /// The settings that change.
+        change: LogChange,
+    },
     /// `UnregisterBroker`: removes a broker that will not return.
     UnregisterBroker(BrokerId),
     /// `UpdateFeatures`: sets `eligible.leader.replicas.version` to 1 or 0.
@@ -194,6 +202,17 @@ pub enum AdminRequest {
         /// Bytes per second for each client; 0 removes the quota.
         bytes_per_s: u64,
     },
+}
+
+/// A change of the settings of a topic's logs.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum LogChange {
+    /// `retention.ms`.
+    Retention(MaxMillis),
+    /// `cleanup.policy`.
+    Cleanup(CleanupPolicy),
+    /// All of them.
+    All(Arc<LogConfig>),
 }
 
 named! {

@@ -5,6 +5,7 @@ use crate::base::{
     BrokerEpoch, BrokerId, EventId, GroupId, LeaderEpoch, Offset, PartitionId, ProducerId, QuorumEpoch, ShortMap,
     TopicId,
 };
+use crate::log::LogConfig;
 use crate::wire::ShareConfig;
 use std::sync::Arc;
 
@@ -64,6 +65,13 @@ pub enum MetadataRecord {
         /// `min.insync.replicas`; `None` uses the cluster's.
         min_insync_replicas: Option<u8>,
     },
+    /// `ConfigRecord` of a topic, with all settings of its logs.
+    LogConfig {
+        /// The topic.
+        topic: TopicId,
+        /// The new settings.
+        config: Arc<LogConfig>,
+    },
     /// `ConfigRecord` of a share group, with all of its settings.
     ShareGroupConfig {
         /// The share group.
@@ -122,6 +130,8 @@ pub struct TopicState {
     pub unclean: Option<bool>,
     /// `min.insync.replicas`, if the topic overrides it.
     pub min_insync_replicas: Option<u8>,
+    /// The settings of its logs, unless they are all Kafka's defaults.
+    pub log: Option<Arc<LogConfig>>,
 }
 
 /// Whether a leader has recovered from its unclean election (KIP-704).
@@ -249,6 +259,11 @@ impl MetadataImage {
                     state.min_insync_replicas = *min_insync_replicas;
                 }
             }
+            MetadataRecord::LogConfig { topic, config } => {
+                if let Some(state) = self.topics.get_mut(topic) {
+                    state.log = Some(config.clone());
+                }
+            }
             MetadataRecord::ShareGroupConfig { group, config } => {
                 self.share_groups.insert(group.clone(), config.clone());
             }
@@ -263,6 +278,7 @@ impl MetadataImage {
                         partitions: 0,
                         unclean: None,
                         min_insync_replicas: None,
+                        log: None,
                     },
                 );
             }

@@ -15,7 +15,7 @@ mod work;
 pub use cluster::{
     AdminRequest, AllocateProducerIdsRequest, AllocateProducerIdsResponse, AlterPartition, AlterPartitionRequest,
     AlterPartitionResponse, AlteredPartition, BrokerHeartbeatRequest, BrokerHeartbeatResponse,
-    BrokerRegistrationRequest, BrokerRegistrationResponse, InitProducerIdResponse, QuorumRole, QuotaType,
+    BrokerRegistrationRequest, BrokerRegistrationResponse, InitProducerIdResponse, LogChange, QuorumRole, QuotaType,
 };
 pub use consumer_group::{
     ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH,
@@ -28,8 +28,9 @@ pub use group::{
 pub use message::{Api, CONNECTION_SETUP_TIMEOUT_US, Channel, Message, Request, RequestBody, Response, ResponseBody};
 pub use metadata::{BrokerState, LeaderRecovery, MetadataImage, MetadataRecord, PartitionState, TopicState};
 pub use produce_fetch::{
-    Acks, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, FetchingReplica, ListOffsetsRequest,
-    ListOffsetsResponse, OffsetSpec, ProduceRequest, ProduceResponse, ProducedPartition, ResetTo, SeekTo,
+    Acks, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, FetchingReplica, IsolationLevel,
+    ListOffsetsRequest, ListOffsetsResponse, OffsetSpec, ProduceRequest, ProduceResponse, ProducedPartition, ResetTo,
+    SeekTo, UNKNOWN_OFFSET,
 };
 pub use quorum::{
     FetchMetadataRequest, FetchMetadataResponse, MetadataEntry, QuorumEpochRequest, QuorumEpochResponse, VoteRequest,

@@ -2,7 +2,7 @@
 
 use crate::base::{BrokerEpoch, BrokerId, ErrorCode, LeaderEpoch, Micros, Offset, PartitionId};
 use crate::log::EpochEnd;
-use crate::log::{Batch, LogEntry};
+use crate::log::{AbortedTransaction, Batch, LogEntry, Timestamp};
 use std::rc::Rc;
 
 /// Which acknowledgements a producer waits for.
@@ -27,6 +27,19 @@ impl Acks {
     }
 }
 
+/// `isolation.level`: how far a consumer reads.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum IsolationLevel {
+    /// Up to the high watermark, including open and aborted transactions.
+    #[default]
+    ReadUncommitted,
+    /// Up to the last stable offset, without aborted transactions.
+    ReadCommitted,
+}
+
+/// The answer of ListOffsets when no record has such a timestamp. Kafka says -1.
+pub const UNKNOWN_OFFSET: Offset = Offset::MAX;
+
 /// A produce request with at most one batch per partition (`Sender.sendProduceRequest`).
 #[derive(Debug, Clone)]
 pub struct ProduceRequest {
@@ -43,6 +56,8 @@ pub struct ProduceRequest {
 pub struct ProduceResponse {
     /// The results, in the order of the batches.
     pub partitions: Vec<ProducedPartition>,
+    /// The records because of which their batch was refused: partition, and place in the batch (KIP-467).
+    pub record_errors: Vec<(PartitionId, u32)>,
     /// `throttle_time_ms`: how long the client must not send requests, because it is over its quota.
     pub throttle_ms: u64,
 }
@@ -63,6 +78,8 @@ pub struct ProducedPartition {
 pub struct FetchRequest {
     /// The follower; `None` for a consumer.
     pub replica: Option<FetchingReplica>,
+    /// How far a consumer reads.
+    pub isolation: IsolationLevel,
     /// How long the leader may park the request while fewer than `min_bytes` are available.
     pub max_wait_us: Micros,
     /// Enough bytes to respond at once.
@@ -120,6 +137,12 @@ pub struct FetchedPartition {
     pub error: ErrorCode,
     /// The leader's high watermark from *before* this fetch counted (`Partition.fetchRecords`).
     pub high_watermark: Offset,
+    /// The offset that the request has asked for. Kafka's clients remember it themselves.
+    pub fetch_offset: Offset,
+    /// The leader's last stable offset.
+    pub last_stable: Offset,
+    /// The aborted transactions among the batches, for `read_committed`.
+    pub aborted: Vec<AbortedTransaction>,
     /// The leader's log start offset.
     pub log_start: Offset,
     /// The last epoch end that both logs can share, if the follower's log diverges. Then there are
@@ -134,10 +157,16 @@ pub struct FetchedPartition {
 pub enum OffsetSpec {
     /// The log start offset.
     Earliest,
-    /// The high watermark.
+    /// The high watermark, or the last stable offset for `read_committed`.
     Latest,
-    /// The first record with at least this timestamp (`offsetsForTimes`), or else the high watermark.
+    /// The first record with at least this timestamp, or else the latest offset, as `--to-datetime` takes it.
     Timestamp(Micros),
+    /// The first record with at least this timestamp (`offsetsForTimes`), or else [`UNKNOWN_OFFSET`].
+    Since(Timestamp),
+    /// The same for the time that was this long ago (KIP-1106).
+    ByDuration(Micros),
+    /// The record with the largest timestamp (KIP-734).
+    MaxTimestamp,
 }
 
 /// The new offsets of a group (`kafka-consumer-groups --reset-offsets`).
@@ -175,6 +204,8 @@ pub enum SeekTo {
 pub struct ListOffsetsRequest {
     /// The requested offset.
     pub spec: OffsetSpec,
+    /// How far the client reads.
+    pub isolation: IsolationLevel,
     /// The requested partitions.
     pub partitions: Vec<PartitionId>,
 }

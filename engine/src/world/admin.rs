@@ -4,7 +4,7 @@
 use super::queue::Due;
 use super::{Command, Node, World};
 use crate::admin::{API_TIMEOUT_US, Call, RETRY_BACKOFF_US};
-use crate::base::{ErrorCode, EventId, Micros, NodeId};
+use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId};
 use crate::node::NodeCommand;
 use crate::trace::Fact;
 use crate::wire::{AdminRequest, ResetTo};
@@ -59,18 +59,35 @@ impl World {
         });
     }
 
+    /// Gives an administrator's request to a running node, which answers immediately.
+    pub(super) fn ask_at_once(&mut self, node: NodeId, request: NodeCommand, cause: EventId) -> Result<(), ErrorCode> {
+        let before = self.trace.count();
+        self.order(node, request, cause);
+        let refusal = self.trace.since(before).find_map(|event| match event.fact {
+            Fact::AdminRefused { error } => Some(error),
+            _ => None,
+        });
+        refusal.map_or(Ok(()), Err)
+    }
+
+    /// Asks the leader of a partition to move its log start offset. `cause` is the event of the command, or 0.
+    ///
+    /// # Errors
+    /// `LEADER_NOT_AVAILABLE`, `OFFSET_OUT_OF_RANGE` above the high watermark, and `POLICY_VIOLATION` for a topic that is
+    /// only compacted.
+    pub fn delete_records(&mut self, partition: PartitionId, before: Offset, cause: EventId) -> Result<(), ErrorCode> {
+        let leader = self.image().leader(partition).map(NodeId::from);
+        let leader = leader
+            .filter(|leader| self.is_running(*leader))
+            .ok_or(ErrorCode::LeaderNotAvailable)?;
+        self.ask_at_once(leader, NodeCommand::DeleteRecords(partition, before), cause)
+    }
+
     /// Sends the request to the active controller, or schedules a retry if there is none.
     pub(super) fn administer(&mut self, call: ControllerCall) {
         if let Some(controller) = self.active_controller() {
             let request = NodeCommand::Admin(call.request);
-            let before = self.trace.count();
-            self.order(NodeId::Controller(controller), request, call.cause);
-            // An active controller is running, and answers immediately.
-            let refusal = self.trace.since(before).find_map(|event| match event.fact {
-                Fact::AdminRefused { error } => Some(error),
-                _ => None,
-            });
-            if let Some(error) = refusal {
+            if let Err(error) = self.ask_at_once(NodeId::Controller(controller), request, call.cause) {
                 self.refused(&call.command, error);
             }
         } else if self.now < call.until_us {

@@ -6,6 +6,7 @@ use super::{Setup, TopicSetup, World};
 use crate::application::{CommitStrategy, Poison, PoisonWhat};
 use crate::base::{EventId, KeyId, NodeId, Offset, Random};
 use crate::consumer::{ConsumerConfig, Role};
+use crate::log::LogConfig;
 use crate::node::{NewTopic, NodeCommand};
 use crate::producer::Producer;
 use crate::wire::{Acks, OffsetSpec};
@@ -22,6 +23,12 @@ impl World {
             replication_factor: like.replication_factor,
             min_insync_replicas: like.min_insync_replicas,
             unclean: like.unclean_leader_election,
+            // A retry topic must keep every record until it is read.
+            log: if name == like.name {
+                like.log.clone()
+            } else {
+                LogConfig::default()
+            },
             when_brokers: setup.brokers,
         };
         let mut wanted: Vec<NewTopic> = setup.topics.iter().map(|topic| new(&topic.name, topic)).collect();

@@ -18,6 +18,8 @@ pub(super) struct Audit {
 struct Shelf {
     speaker: Option<Speaker>,
     read_to: Offset,
+    /// [`Log::rewrites`] at that time.
+    rewrites: u32,
     /// By producer.
     lanes: Vec<Found>,
 }
@@ -59,7 +61,7 @@ impl Audit {
             match (shelf, world.speaker(id, state)) {
                 (_, None) => true,
                 (None, Some(_)) => false,
-                (Some(shelf), Some((speaker, log))) => shelf.speaker == Some(speaker) && shelf.read_to == log.end(),
+                (Some(shelf), Some((speaker, log))) => shelf.has_read(speaker, log),
             }
         })
     }
@@ -75,14 +77,22 @@ impl Audit {
 }
 
 impl Shelf {
+    fn has_read(&self, speaker: Speaker, log: &Log) -> bool {
+        (self.speaker, self.read_to, self.rewrites) == (Some(speaker), log.end(), log.rewrites())
+    }
+
     fn read(&mut self, speaker: Speaker, log: &Log) {
-        if self.speaker == Some(speaker) && self.read_to == log.end() {
+        if self.has_read(speaker, log) {
             return;
         }
         // A leader only appends. A different log, or one that may have been truncated, is read again from its start.
-        if self.speaker != Some(speaker) || !speaker.leads || log.end() < self.read_to {
+        if self.speaker != Some(speaker)
+            || !speaker.leads
+            || log.end() < self.read_to
+            || self.rewrites != log.rewrites()
+        {
             self.lanes.clear();
-            self.read_to = log.start();
+            (self.read_to, self.rewrites) = (0, log.rewrites());
             self.speaker = Some(speaker);
         }
         for entry in log.entries_from(self.read_to) {
@@ -94,11 +104,14 @@ impl Shelf {
                 self.lanes.resize_with(lane + 1, Found::default);
             }
             let (found, first) = (&mut self.lanes[lane], entry.batch.ordinal);
-            let ordinals = first..first.saturating_add(entry.batch.len());
-            for again in found.stored.common(&ordinals) {
-                found.twice.add(again);
+            let ordinal = |offset: Offset| first.saturating_add((offset - entry.base_offset) as u32);
+            for offsets in entry.stretches() {
+                let ordinals = ordinal(offsets.start)..ordinal(offsets.end);
+                for again in found.stored.common(&ordinals) {
+                    found.twice.add(again);
+                }
+                found.stored.add(ordinals);
             }
-            found.stored.add(ordinals);
         }
         self.read_to = log.end();
     }

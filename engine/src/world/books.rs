@@ -3,7 +3,7 @@
 use super::audit::Audit;
 use super::queue::Due;
 use super::{Focus, World};
-use crate::base::{EventId, NodeId, Offset, PartitionId, ShortMap};
+use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, ShortMap};
 use crate::trace::{LedgerColumn, LedgerFigures, LedgerLine};
 use crate::wire::{Acks, Message, RequestBody};
 use std::borrow::Cow;
@@ -120,10 +120,15 @@ impl Focus<'_> {
         let Some(lane) = self.writes().ledger.lane(producer, partition) else {
             return Vec::new();
         };
-        let mut missing: Vec<Range<u32>> = match audit.found(producer, partition) {
-            Some(found) => lane.acknowledged.without(&found.stored).collect(),
-            None => lane.acknowledged.iter().collect(),
-        };
+        let mut gone = Intervals::default();
+        match audit.found(producer, partition) {
+            Some(found) => lane
+                .acknowledged
+                .without(&found.stored)
+                .for_each(|range| _ = gone.add(range)),
+            None => gone.clone_from(&lane.acknowledged),
+        }
+        let mut missing: Vec<Range<u32>> = gone.without(&lane.expired).collect();
         if self.topic().producer.acks == Acks::None {
             for arriving in self.on_their_way(producer, partition) {
                 missing = missing.into_iter().flat_map(|range| cut(range, &arriving)).collect();
@@ -198,9 +203,14 @@ impl Focus<'_> {
             for entry in log.entries_from(log.start()) {
                 let first = entry.batch.ordinal;
                 let from = (id.index, entry.batch.producer, first);
-                let to = (id.index, entry.batch.producer, first.saturating_add(entry.batch.len()));
+                let to = (
+                    id.index,
+                    entry.batch.producer,
+                    first.saturating_add(entry.batch.offsets()),
+                );
                 for ((_, _, ordinal), offset) in offsets.range_mut(from..to) {
-                    offset.get_or_insert(entry.base_offset + u64::from(ordinal - first));
+                    let there = entry.base_offset + u64::from(ordinal - first);
+                    *offset = offset.or(entry.record_at(there).map(|_| there));
                 }
             }
         }

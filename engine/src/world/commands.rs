@@ -2,11 +2,11 @@
 
 use super::network::Impairment;
 use super::{Command, Limits, Scope, World};
-use crate::base::{BrokerId, EventId, KeyId, Micros, NodeId};
+use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId};
 use crate::consumer::Role;
 use crate::node::NodeCommand;
 use crate::trace::{CommandFact, Fact};
-use crate::wire::AdminRequest;
+use crate::wire::{AdminRequest, LogChange};
 use std::sync::Arc;
 
 impl World {
@@ -111,6 +111,16 @@ impl World {
             Command::FailurePercent(percent) => return self.downstreams[group].set_failure_percent(*percent),
             Command::Downstream { down } => return self.downstreams[group].set_down(*down),
             Command::Redrive(only) => return self.redrive(group, *only, cause),
+            Command::DeleteRecords { partition, offset } => {
+                let id = self.trace.accounts.id(topic).map(|id| id.partition_at(*partition));
+                if let Err(error) = id
+                    .ok_or(ErrorCode::UnknownTopicOrPartition)
+                    .and_then(|id| self.delete_records(id, *offset, cause))
+                {
+                    self.refused(command, error);
+                }
+                return;
+            }
             // The remaining commands are requests to the active controller.
             Command::ElectLeaders { unclean } => AdminRequest::ElectLeaders {
                 topic: topic_name,
@@ -139,6 +149,14 @@ impl World {
                 topic: topic_name,
                 unclean: None,
                 min_insync_replicas: Some(*n),
+            },
+            Command::Retention(time) => AdminRequest::AlterLogConfig {
+                topic: topic_name,
+                change: LogChange::Retention(*time),
+            },
+            Command::CleanupPolicy(policy) => AdminRequest::AlterLogConfig {
+                topic: topic_name,
+                change: LogChange::Cleanup(*policy),
             },
             Command::ClientQuota(quota, bytes_per_s) => AdminRequest::AlterClientQuotas {
                 quota: *quota,

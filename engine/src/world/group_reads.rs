@@ -2,7 +2,7 @@
 
 use super::Focus;
 use crate::application::NeverRead;
-use crate::base::{NodeId, Offset, PartitionId};
+use crate::base::{NodeId, PartitionId};
 use crate::consumer::{OwnedPartition, Role};
 
 /// Totals of what a group has processed, repeated and missed, over the run so far.
@@ -49,8 +49,7 @@ impl Focus<'_> {
             let name = group.name.as_str().into();
             let counted = self.writes().share.group(place);
             let skipped = self.topic_partitions().map(|(id, _)| {
-                let began = self.share_states.began(id, &name).unwrap_or(0);
-                let records = began.saturating_sub(self.log_start(id));
+                let records = self.share_states.began(id, &name).unwrap_or(0);
                 NeverRead {
                     records,
                     skipped_by_reset: records,
@@ -93,7 +92,7 @@ impl Focus<'_> {
         // Records that the owner has fetched are not lost yet.
         let owner = self.placed_owner(group, id);
         let next = owner.map_or(resumes, |owned| owned.processed.min(resumes));
-        handled.never_read(id, self.log_start(id), next)
+        handled.never_read(id, 0, next)
     }
 
     /// The partition as its owner sees it, if the owner has a position. If two consumers claim the partition, the one
@@ -108,9 +107,5 @@ impl Focus<'_> {
         });
         let latest = owners.max_by_key(|(generation, _)| *generation);
         latest.map(|(_, owned)| owned).filter(|owned| owned.is_placed)
-    }
-
-    fn log_start(&self, id: PartitionId) -> Offset {
-        self.leader_replica(id).map_or(0, |replica| replica.log().start())
     }
 }

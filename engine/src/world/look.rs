@@ -54,9 +54,10 @@ impl Focus<'_> {
             .log
             .entries_from(offset)
             .next()
-            .filter(|entry| entry.base_offset <= offset)?;
-        let place = usize::try_from(offset - entry.base_offset).ok()?;
-        (place < entry.batch.records().len()).then(|| self.record_view(id, entry, place))
+            .filter(|_| offset >= replica.log.start())?;
+        entry
+            .record_at(offset)
+            .map(|(place, _)| self.record_view(id, entry, place))
     }
 
     /// Finds the partition of a record by its subject and its sequence number within the subject, from 1. Reads the

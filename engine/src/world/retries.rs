@@ -201,8 +201,7 @@ impl Focus<'_> {
             };
             for entry in replica.log().entries_from(from) {
                 let batch = &entry.batch;
-                for ((record, headers), offset) in batch.records().iter().zip(batch.headers()).zip(entry.base_offset..)
-                {
+                for ((offset, record), headers) in entry.records().zip(batch.headers()) {
                     if offset >= from && view.first.len() < most {
                         view.first.push(failed_view(id, offset, record, *headers));
                     }

@@ -3,14 +3,13 @@
 use super::super::Broker;
 use super::ParkedShareFetch;
 use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId};
-use crate::broker::fetch::offset_for;
 use crate::log::Record;
 use crate::node::{Bug, Ctx, ReplyTo, Timer};
 use crate::share::{AcquireLimits, DeadLetter, GivenUp, SharePartition, Transition};
 use crate::trace::{Fact, ShareFact, ShareStep};
 use crate::wire::{
-    AcknowledgementBatch, AcquiredRecords, Channel, OffsetSpec, ResponseBody, ShareFetchRequest, ShareFetchResponse,
-    ShareMember, SharePartitionRequest, SharePartitionResponse,
+    AcknowledgementBatch, AcquiredRecords, Channel, IsolationLevel, ResponseBody, ShareFetchRequest,
+    ShareFetchResponse, ShareMember, SharePartitionRequest, SharePartitionResponse,
 };
 
 impl Broker {
@@ -156,14 +155,10 @@ impl Broker {
             let written = written.map_err(|_| ErrorCode::NotLeaderOrFollower)?;
             let fresh = match (written, config.auto_offset_reset) {
                 (Some(written), _) => SharePartition::restored(config.clone(), epoch, written),
-                (None, OffsetSpec::Earliest) => SharePartition::new(config.clone(), epoch, replica.log.start()),
-                (None, OffsetSpec::Latest) if replica.knows_latest_offset() => {
-                    SharePartition::new(config.clone(), epoch, replica.high_watermark)
+                (None, spec) => {
+                    let start = replica.list_offset(spec, IsolationLevel::ReadUncommitted, ctx.now())?;
+                    SharePartition::new(config.clone(), epoch, start.min(replica.high_watermark))
                 }
-                (None, OffsetSpec::Timestamp(from_us)) if replica.knows_latest_offset() => {
-                    SharePartition::new(config.clone(), epoch, offset_for(replica, from_us))
-                }
-                (None, OffsetSpec::Latest | OffsetSpec::Timestamp(_)) => return Err(ErrorCode::OffsetNotAvailable),
             };
             ctx.share_states().write(partition, group, &fresh);
             self.sharing.partitions.insert(key.clone(), fresh);
@@ -210,9 +205,12 @@ impl Broker {
         if !shared.can_acquire() {
             return Ok(None);
         }
+        let start = self.replicas.get(partition).map_or(0, |replica| replica.log.start());
+        let shared = self.shared(group, partition, ctx)?;
+        shared.archive_missing(0..start);
         let from = shared.next_fetch_offset();
         let replica = self.replicas.get(partition).ok_or_else(|| self.not_here(partition))?;
-        let (from, up_to) = (from.max(replica.log.start()), replica.high_watermark);
+        let (from, up_to) = (from.max(start), replica.high_watermark);
         if from >= up_to {
             return Ok(None);
         }

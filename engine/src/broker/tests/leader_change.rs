@@ -85,6 +85,7 @@ fn a_parked_fetch_is_released_when_the_leader_changes() {
     lab.ask(
         1,
         RequestBody::Fetch(FetchRequest {
+            isolation: crate::wire::IsolationLevel::ReadUncommitted,
             replica: None,
             max_wait_us: 10 * SECOND,
             min_bytes: 1,

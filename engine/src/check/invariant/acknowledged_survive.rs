@@ -40,7 +40,9 @@ impl Invariant for Rule {
             let acknowledged = self.acknowledged.get(&change.partition);
             for batch in acknowledged.into_iter().flatten() {
                 let entry = replica.log.entries_from(batch.base_offset).next();
-                if !entry.is_some_and(|entry| is_it(entry.base_offset, &entry.batch, batch)) {
+                if !replica.log.may_have_removed(batch.base_offset)
+                    && !entry.is_some_and(|entry| is_it(entry.base_offset, &entry.batch, batch))
+                {
                     return Err(Broken::new(format!(
                         "{} leads {} in epoch {} without {}@{}, {} records, which was acknowledged",
                         change.broker,

@@ -105,8 +105,7 @@ fn compare(event: &Event, id: PartitionId, before: Processed, now: Processed, mo
     };
     let has = |record: Processed| {
         let entry = history.committed_at(record.offset)?;
-        let place = usize::try_from(record.offset - entry.base_offset).ok()?;
-        let stored = entry.batch.records().get(place)?;
+        let (_, stored) = entry.record_at(record.offset)?;
         let is_later = record.epoch.is_some_and(|epoch| entry.leader_epoch > epoch);
         Some((stored.subject, stored.sequence) == (record.subject, record.sequence) && !is_later)
     };

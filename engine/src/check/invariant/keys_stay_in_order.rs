@@ -39,8 +39,8 @@ impl Rule {
 /// Key, original partition and original offset of a record; `None` for a redriven one.
 fn origin(moment: &Moment, partition: PartitionId, offset: Offset) -> Option<(KeyId, u16, Offset)> {
     let entry = moment.history.partition(partition)?.committed_at(offset)?;
-    let place = usize::try_from(offset - entry.base_offset).ok()?;
-    let key = entry.batch.records().get(place)?.key?;
+    let (place, record) = entry.record_at(offset)?;
+    let key = record.key?;
     match entry.batch.headers().get(place) {
         None => Some((key, partition.index, offset)),
         Some(headers) if headers.redrives == 0 => {

@@ -62,6 +62,7 @@ impl Invariant for Rule {
                 Fact::RecordProcessed { partition, offset, .. } | Fact::RecordSkipped { partition, offset, .. } => {
                     self.mark(group, partition, offset, offset + 1);
                 }
+                Fact::OffsetsSkipped { partition, from, to } => self.mark(group, partition, from, to),
                 Fact::RecordSentOn {
                     partition,
                     offset,

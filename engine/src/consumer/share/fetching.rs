@@ -108,7 +108,7 @@ impl ShareConsumer {
         for range in &part.acquired {
             let entries = part.entries.iter();
             for entry in entries.filter(|entry| entry.base_offset <= range.last && entry.end_offset() > range.first) {
-                for (offset, record) in (entry.base_offset..).zip(entry.batch.records()) {
+                for (offset, record) in entry.records() {
                     if (range.first..=range.last).contains(&offset) {
                         records += 1;
                         self.buffer.push_back(Fetched {

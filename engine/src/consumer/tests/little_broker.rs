@@ -35,7 +35,7 @@ impl LittleWorld {
             RequestBody::ListOffsets(list) => {
                 let end = |id| match list.spec {
                     OffsetSpec::Earliest => self.logs[&id].start(),
-                    OffsetSpec::Latest | OffsetSpec::Timestamp(_) => self.logs[&id].end(),
+                    _ => self.logs[&id].end(),
                 };
                 let listed = |id: &PartitionId| ProducedPartition {
                     partition: *id,
@@ -131,6 +131,9 @@ impl LittleWorld {
             Vec::new()
         };
         FetchedPartition {
+            fetch_offset: u64::MAX,
+            last_stable: 0,
+            aborted: Vec::new(),
             partition: id,
             error,
             high_watermark: log.end(),
@@ -180,7 +183,7 @@ impl LittleWorld {
                     self.respond(self.coordinating, to.node, response);
                 }
                 Effect::Store(token, _, batch) => {
-                    self.offsets_log.extend_from_slice(batch.group_records());
+                    self.offsets_log.extend_from_slice(batch.coordinator_records());
                     self.coordinator.appended(token, self.offsets_log.len() as u64);
                     if !self.hold_stores {
                         self.coordinate(CoordinatorEvent::Stored(token, Ok(())));

@@ -9,7 +9,7 @@ use crate::consumer::{Consumer, ConsumerConfig};
 use crate::coordinator::partition_for::partition_for;
 use crate::coordinator::tests::desk::coordinator;
 use crate::coordinator::{Coordinator, CoordinatorEvent, GroupCoordinatorConfig};
-use crate::log::{BatchBuilder, GroupRecord, Log, Record};
+use crate::log::{BatchBuilder, CoordinatorRecord, Log, Record};
 use crate::node::{Ctx, Input, NodeCommand, Outbox, Subjects, Timer};
 use crate::trace::{Fact, Trace};
 use crate::wire::{Api, BrokerState, Channel, Message, MetadataImage, Request, TopicState};
@@ -46,7 +46,7 @@ pub(super) struct LittleWorld {
     /// The group's coordinator.
     pub(super) coordinating: BrokerId,
     /// The records in `__consumer_offsets`.
-    pub(super) offsets_log: Vec<GroupRecord>,
+    pub(super) offsets_log: Vec<CoordinatorRecord>,
     /// Whether writes to `__consumer_offsets` stay uncommitted.
     pub(super) hold_stores: bool,
     /// Nodes that neither receive nor send anything. Their connections stay open.
@@ -91,6 +91,7 @@ impl LittleWorld {
         image.topics.insert(
             TOPIC,
             TopicState {
+                log: None,
                 name: "matches".into(),
                 partitions,
                 unclean: None,
@@ -170,7 +171,7 @@ impl LittleWorld {
         let old = self.logs.insert(partition(index), Log::default()).expect("it exists");
         let log = self.logs.get_mut(&partition(index)).expect("it exists");
         for entry in old.entries_from(0).filter(|entry| entry.end_offset() <= to) {
-            log.append_as_follower(entry.clone());
+            log.append_as_follower(vec![entry.clone()]);
         }
     }
 

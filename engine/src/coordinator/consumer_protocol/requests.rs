@@ -7,7 +7,7 @@ use crate::coordinator::group::Group;
 use crate::coordinator::records::{Stored, length};
 use crate::coordinator::responses::{heartbeat_error, join_error};
 use crate::coordinator::runtime::Turn;
-use crate::log::{ConsumerGroupRecord, GroupRecord};
+use crate::log::{ConsumerGroupRecord, CoordinatorRecord};
 use crate::node::ReplyTo;
 use crate::wire::{ConsumerGroupHeartbeatRequest, JoinGroupRequest, ResponseBody};
 
@@ -113,7 +113,10 @@ impl Group {
         let key_bytes = length(&self.id);
         let record = |(record, bytes): (ConsumerGroupRecord, u32)| {
             let group = self.id.clone();
-            (GroupRecord::Consumer { group, record }, bytes.saturating_add(key_bytes))
+            (
+                CoordinatorRecord::Consumer { group, record },
+                bytes.saturating_add(key_bytes),
+            )
         };
         self.store(changes.records.into_iter().map(record).collect(), then, response, turn);
     }

@@ -3,7 +3,7 @@
 use crate::base::{ErrorCode, MemberId, Micros, NodeId, Offset, PartitionId, Random, Subscription, TopicId};
 use crate::coordinator::partition_for::partition_for;
 use crate::coordinator::{Coordinator, CoordinatorEvent, Effect, GroupCoordinatorConfig, OFFSETS_TOPIC};
-use crate::log::GroupRecord;
+use crate::log::CoordinatorRecord;
 use crate::node::{Bench, ReplyTo, Timer};
 use crate::trace::Fact;
 use crate::wire::{
@@ -28,7 +28,7 @@ pub(super) struct Desk {
     pub(super) hold: bool,
     held: Vec<u64>,
     /// The records in `__consumer_offsets`, for the next coordinator.
-    pub(super) log: Vec<GroupRecord>,
+    pub(super) log: Vec<CoordinatorRecord>,
     /// Responses that the test has not taken yet, by request number.
     pub(super) answers: BTreeMap<u32, ResponseBody>,
     pub(super) bench: Bench,
@@ -103,10 +103,10 @@ impl Desk {
             match effect {
                 Effect::Reply(to, body) => drop(self.answers.insert(to.correlation, body)),
                 Effect::Store(token, partition, batch) => {
-                    assert_eq!(batch.records().len(), batch.group_records().len());
+                    assert_eq!(batch.records().len(), batch.coordinator_records().len());
                     assert_eq!(partition, offsets_partition());
                     if matches!(self.log_says, Ok(()) | Err(ErrorCode::RequestTimedOut)) {
-                        self.log.extend_from_slice(batch.group_records());
+                        self.log.extend_from_slice(batch.coordinator_records());
                         self.coordinator.appended(token, self.log.len() as u64);
                     }
                     self.settle(token);
@@ -330,6 +330,7 @@ pub(crate) fn coordinator(config: GroupCoordinatorConfig) -> Coordinator {
 /// Metadata with `__consumer_offsets`, and with topics of these numbers of partitions.
 pub(crate) fn image_with(topics: impl IntoIterator<Item = (TopicId, u16)>) -> MetadataImage {
     let topic = |name: &str, partitions| TopicState {
+        log: None,
         name: name.into(),
         partitions,
         unclean: None,

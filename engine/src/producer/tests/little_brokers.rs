@@ -349,6 +349,7 @@ impl LittleBrokers {
             });
         }
         ProduceResponse {
+            record_errors: Vec::new(),
             partitions,
             throttle_ms: 0,
         }
@@ -364,7 +365,7 @@ impl LittleBrokers {
         let epoch = self.image.partitions[&partition].leader_epoch;
         let log = self.logs.get_mut(&partition).unwrap();
         if let Some(sequence) = batch.sequence
-            && let Some(duplicate) = log.producers().check(sequence, batch.len())?
+            && let Some(duplicate) = log.producers().check(sequence, batch.len(), false)?
         {
             return Ok(duplicate.base_offset);
         }

@@ -99,7 +99,7 @@ fn commands_keep_their_digest() {
     for (_, command) in commands() {
         trace.record(0, NodeId::User, 0, Fact::Commanded(command.fact()));
     }
-    assert_eq!(format!("{:016x}", trace.digest()), "ae1efeb6245df007");
+    assert_eq!(format!("{:016x}", trace.digest()), "f5f3ba0443abf1b9");
 }
 
 #[test]

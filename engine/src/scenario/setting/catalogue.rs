@@ -13,11 +13,12 @@ use crate::consumer::consumer_settings;
 use crate::controller::controller_settings;
 use crate::coordinator::coordinator_settings;
 use crate::limits::limits_settings;
+use crate::log::{CleanupPolicy, MaxBytes, MaxMillis, Ratio, log_settings};
 use crate::producer::partitioner_class::PartitionerClass;
 use crate::producer::producer_settings;
 use crate::share::ShareGroupSetup;
-use crate::wire::QuotaType;
 use crate::wire::share_settings;
+use crate::wire::{OffsetSpec, QuotaType};
 use crate::work_queue::{WorkQueueConfig, work_queue_settings};
 use crate::workload::{KeyRule, SendLimit, rate_settings, workload_settings};
 use crate::world::{Command, Limits, LinkConfig, Scope, Setup, group_settings};
@@ -25,6 +26,8 @@ use crate::world::{link_settings, setup_settings, topic_settings};
 use std::sync::{Arc, OnceLock};
 
 const HOUR_MS: u64 = 3_600_000;
+/// A hundred years.
+const YEARS_MS: u64 = 100 * 365 * 24 * HOUR_MS;
 const INT: u64 = i32::MAX as u64;
 
 /// Accesses a field in a part of the setup. `$index` selects the topic or the group.
@@ -80,6 +83,7 @@ static PARTS: &[&[&[Setting]]] = &[
     coordinator_settings!([Run broker groups]),
     share_settings!([Run broker sharing]),
     controller_settings!([Run controller]),
+    log_settings!([Topic(topics) log]),
     producer_settings!([Topic(topics) producer]),
     consumer_settings!([Group(groups) consumer]),
     application_settings!([Group(groups) consumer application]),

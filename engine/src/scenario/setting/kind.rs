@@ -4,10 +4,11 @@ use super::forms::{Written, canonical};
 use crate::application::{CommitStrategy, FailurePolicy};
 use crate::base::{Micros, ServerAssignor};
 use crate::consumer::Protocol;
+use crate::log::{Codec, Content};
 use crate::scenario::decimal;
 use crate::share::AcknowledgementMode;
 use crate::wire::AcquireMode;
-use crate::wire::{Acks, OffsetSpec};
+use crate::wire::{Acks, IsolationLevel, OffsetSpec};
 use crate::workload::{Dealing, KeyDistribution, SourceKind};
 use std::sync::Arc;
 
@@ -18,6 +19,8 @@ pub enum Area {
     Cluster,
     /// The topic.
     Topic,
+    /// Segments, retention and compaction.
+    Log,
     /// The records that are sent.
     Workload,
     /// The producers.
@@ -253,7 +256,10 @@ choices! {
     // The broker's default assignor is uniform already, so no value is needed for it.
     Option<ServerAssignor>: None, Some(ServerAssignor::Range);
     OffsetSpec: OffsetSpec::Earliest, OffsetSpec::Latest;
-    Option<OffsetSpec>: Some(OffsetSpec::Earliest), Some(OffsetSpec::Latest), None;
+    IsolationLevel: IsolationLevel::ReadUncommitted, IsolationLevel::ReadCommitted;
+    Codec: Codec::None, Codec::Gzip, Codec::Snappy, Codec::Lz4, Codec::Zstd;
+    Option<Codec>: None, Some(Codec::None), Some(Codec::Gzip), Some(Codec::Snappy), Some(Codec::Lz4), Some(Codec::Zstd);
+    Content: Content::Event, Content::Order, Content::Log, Content::Random, Content::Repeated;
     CommitStrategy: CommitStrategy::EachPoll, CommitStrategy::EachRecord, CommitStrategy::BeforeProcessing;
     FailurePolicy: FailurePolicy::Stop, FailurePolicy::Skip, FailurePolicy::InPlace, FailurePolicy::RetryTopics;
     Dealing: Dealing::Dealt, Dealing::All;

@@ -7,6 +7,7 @@ mod catalogue;
 mod forms;
 mod kind;
 mod lists;
+mod log_forms;
 mod scoped;
 mod spelling;
 

@@ -5,6 +5,7 @@ use crate::application::Poison;
 use crate::base::{BrokerId, BrokerList, KeyId, Micros, NodeId, NodeSet, Offset};
 use crate::config::Scope;
 use crate::limits::Limits;
+use crate::log::{CleanupPolicy, MaxMillis};
 use crate::trace::text::{Field, Value};
 use crate::wire::{OffsetSpec, QuotaType, ResetTo, SeekTo};
 use crate::workload::{KeyDistribution, KeyRule, SendLimit};
@@ -403,6 +404,24 @@ commands! {
         | (count) [count]
             trace "min.insync.replicas={count}" page "set min.insync.replicas to {count}" mark "min ISR {count}";
 
+    /// Sets `retention.ms` of the topic.
+    32 Retention(time: MaxMillis) for Topic
+        | (time) [time] trace "retention.ms={time}" page "set retention.ms to {time}" mark "retention {time} ms";
+
+    /// Sets `cleanup.policy` of the topic.
+    33 CleanupPolicy(policy: CleanupPolicy) for Topic
+        | (policy) [policy] trace "cleanup.policy={policy}" page "set cleanup.policy to {policy}" mark "policy {policy}";
+
+    /// Makes the records of a partition before an offset unreadable (`kafka-delete-records`).
+    34 DeleteRecords { partition: u16, offset: Offset } for Topic
+        | { partition, offset } [partition, offset]
+            file "delete-records:{partition}:{offset}" "delete-records:1:17"
+                "runs `kafka-delete-records`: the log of partition 1 then starts at offset 17"
+            limit partition 0..=LAST_PARTITION, "delete-records must name a partition of {}, not {}"
+            trace "delete records of partition {partition} before {offset}"
+            page "asked to delete the records of partition {partition} before offset {offset}"
+            mark "delete records";
+
     /// Sets `producer_byte_rate` or `consumer_byte_rate` of every client-id, in bytes per second; 0 for no quota.
     17 ClientQuota(quota: QuotaType, bytes_per_s: u64)
         | (quota, bytes_per_s) [quota, bytes_per_s]
@@ -521,6 +540,10 @@ commands! {
             file "reset-offsets:{group}:time:{since_us}"
             trace "reset offsets of {group} to what came from {since_us} µs on"
             page "asked to reset the offsets of {group} to the time {since_us:ms} ms"
+            mark "reset offsets"
+        | { group, to: ResetTo::All(OffsetSpec::Since(_) | OffsetSpec::ByDuration(_) | OffsetSpec::MaxTimestamp) } [group]
+            trace "reset offsets of {group} by timestamp"
+            page "asked to reset the offsets of {group} by the timestamps of records"
             mark "reset offsets"
         | { group, to: ResetTo::Offset { partition, offset } } [group, partition, offset]
             file "reset-offsets:{group}:{partition}:{offset}"

@@ -111,16 +111,10 @@ impl Focus<'_> {
 
     /// The age of the record at an offset.
     fn age_of(&self, replica: &Replica, offset: Offset) -> Micros {
-        let Some(entry) = replica.log.entries_from(offset).next() else {
-            return 0;
-        };
-        let place = usize::try_from(offset.saturating_sub(entry.base_offset)).unwrap_or(usize::MAX);
-        let delta_us = entry
-            .batch
-            .records()
-            .get(place)
-            .map_or(0, |record| record.timestamp_delta_us);
-        self.now
-            .saturating_sub(entry.batch.base_timestamp_us + u64::from(delta_us))
+        let mut entries = replica.log.entries_from(offset);
+        let oldest = entries.find(|entry| entry.place_of(offset) < entry.batch.records().len());
+        oldest.map_or(0, |entry| {
+            self.now.saturating_sub(entry.batch.sent_us(entry.place_of(offset)))
+        })
     }
 }

@@ -119,6 +119,7 @@ fn places(entry: &LogEntry) -> impl DoubleEndedIterator<Item = (&LogEntry, usize
 impl Focus<'_> {
     fn last_records(&self, id: PartitionId, replica: &Replica) -> Vec<RecordView> {
         let newest_first = replica.log.entries_backwards().flat_map(|entry| places(entry).rev());
+        let newest_first = newest_first.take_while(|(entry, place)| entry.offset_at(*place) >= replica.log.start());
         let newest_first = newest_first.map(|(entry, place)| self.record_view(id, entry, place));
         let mut last: Vec<RecordView> = newest_first.take(ReplicaView::LAST).collect();
         last.reverse();
@@ -128,7 +129,7 @@ impl Focus<'_> {
     fn truncation_view(&self, id: PartitionId, truncation: &Truncation) -> TruncationView {
         let records = truncation.first.iter().flat_map(places);
         // A batch may start before the offset to which the log was truncated.
-        let gone = records.filter(|(entry, place)| entry.base_offset + *place as u64 >= truncation.to);
+        let gone = records.filter(|(entry, place)| entry.offset_at(*place) >= truncation.to);
         let gone = gone.map(|(entry, place)| self.record_view(id, entry, place));
         TruncationView {
             at_us: truncation.at_us,
@@ -140,15 +141,15 @@ impl Focus<'_> {
 
     pub(super) fn record_view(&self, id: PartitionId, entry: &LogEntry, place: usize) -> RecordView {
         let record = &entry.batch.records()[place];
-        let ordinal = entry.batch.ordinal.wrapping_add(place as u32);
+        let ordinal = entry.batch.ordinal.wrapping_add(entry.batch.offset_delta(place));
         RecordView {
-            offset: entry.base_offset + place as u64,
+            offset: entry.offset_at(place),
             key: record.key,
             subject: record.subject,
             sequence: record.sequence,
             value: record.value,
             acknowledged: self.is_acknowledged(id, entry.batch.producer, ordinal),
-            sent_us: entry.batch.base_timestamp_us + u64::from(record.timestamp_delta_us),
+            sent_us: entry.batch.sent_us(place),
         }
     }
 }

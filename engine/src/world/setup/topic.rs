@@ -3,6 +3,7 @@
 use super::List;
 use crate::base::Micros;
 use crate::config::config;
+use crate::log::LogConfig;
 use crate::producer::ProducerConfig;
 use crate::share::{AcknowledgementMode, ShareGroupSetup};
 use crate::wire::AcquireMode;
@@ -25,6 +26,8 @@ config! {
         /// Number of producers. Each key belongs to one of them, which sends all its records.
         #[setting(600, "producers", Producers, number(1, Limits::MAX_PRODUCERS as u64))]
         pub producers: u8 = 2,
+        /// The settings of its logs.
+        pub log: LogConfig = LogConfig::default(),
         /// The producers' settings.
         pub producer: ProducerConfig = ProducerConfig::default(),
         /// Producers with settings of their own, by their number among those of the topic.

@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 /// The content of one record in `__consumer_offsets` (`GroupCoordinatorRecordHelpers`).
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum GroupRecord {
+pub enum CoordinatorRecord {
     /// `OffsetCommitKey` and `OffsetCommitValue`: a committed offset.
     Offset {
         /// The group.
@@ -20,6 +20,8 @@ pub enum GroupRecord {
         partition: PartitionId,
         /// The next offset to read.
         offset: Offset,
+        /// The time of the commit.
+        at_us: Micros,
     },
     /// `GroupMetadataKey` and `GroupMetadataValue`: a classic group and its members.
     Metadata(GroupMetadata),
@@ -42,6 +44,76 @@ pub enum GroupRecord {
         /// The group.
         group: GroupId,
     },
+}
+
+/// The key of a [`CoordinatorRecord`], for compaction.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct CoordinatorKey {
+    id: GroupId,
+    member: Option<MemberId>,
+    part: Part,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Part {
+    Whole,
+    Offset(PartitionId),
+    Metadata,
+    Target,
+    Current,
+}
+
+impl CoordinatorKey {
+    /// The keys whose records replace this one, too. One record here stands for the several tombstones with which Kafka
+    /// removes a member or a group.
+    pub(super) fn wider(&self) -> Vec<Self> {
+        let whole = |member| Self {
+            id: self.id.clone(),
+            member,
+            part: Part::Whole,
+        };
+        match self.part {
+            Part::Offset(_) => Vec::new(),
+            _ => vec![whole(None), whole(self.member.clone())],
+        }
+    }
+}
+
+impl CoordinatorRecord {
+    pub(super) fn key(&self) -> CoordinatorKey {
+        let (id, member, part) = match self {
+            Self::Offset { group, partition, .. } | Self::OffsetTombstone { group, partition } => {
+                (group, None, Part::Offset(*partition))
+            }
+            Self::Metadata(GroupMetadata { group, .. }) | Self::GroupTombstone { group } => (group, None, Part::Whole),
+            Self::Consumer { group, record } => match record {
+                ConsumerGroupRecord::Epoch { .. } => (group, None, Part::Metadata),
+                ConsumerGroupRecord::TargetEpoch { .. } => (group, None, Part::Target),
+                ConsumerGroupRecord::Member { member, .. } => (group, Some(member), Part::Metadata),
+                ConsumerGroupRecord::Target { member, .. } => (group, Some(member), Part::Target),
+                ConsumerGroupRecord::Current { member, .. } => (group, Some(member), Part::Current),
+                ConsumerGroupRecord::Removed { member } => (group, Some(member), Part::Whole),
+            },
+        };
+        CoordinatorKey {
+            id: id.clone(),
+            member: member.cloned(),
+            part,
+        }
+    }
+
+    /// Whether its value is null.
+    pub fn is_tombstone(&self) -> bool {
+        matches!(
+            self,
+            Self::OffsetTombstone { .. }
+                | Self::GroupTombstone { .. }
+                | Self::Consumer {
+                    record: ConsumerGroupRecord::Removed { .. },
+                    ..
+                }
+        )
+    }
 }
 
 /// A record of a consumer group. Later records replace earlier ones with the same key.

@@ -1,0 +1,45 @@
+//! Committed offsets expire after `offsets.retention.minutes` (KIP-211, `OffsetMetadataManager.cleanupExpiredOffsets`).
+
+use super::group::Group;
+use super::records::{Stored, tombstone_bytes};
+use super::runtime::Turn;
+use crate::base::PartitionId;
+use crate::log::CoordinatorRecord;
+use crate::trace::{Fact, GroupStateName};
+
+impl Group {
+    /// Writes tombstones for the expired offsets of a group without members. The time counts from the commit, or from
+    /// when the last member of a classic group left. So a consumer that uses `assign()` loses its offset while it runs.
+    pub(super) fn expire_offsets(&mut self, turn: &mut Turn) {
+        let retention_us = u64::from(turn.config.offsets_retention_minutes) * 60_000_000;
+        let Some(until_us) = turn.ctx.now().checked_sub(retention_us) else {
+            return;
+        };
+        if self.state() != GroupStateName::Empty || self.state_since_us > until_us {
+            return;
+        }
+        let is_old = |(_, at_us): &(&PartitionId, &u64)| **at_us <= until_us;
+        let old = self.committed_at.iter().filter(is_old).map(|(partition, _)| *partition);
+        let expired: Vec<PartitionId> = old.filter(|partition| !self.is_pending(*partition)).collect();
+        let (mut records, cause) = (Vec::new(), turn.ctx.cause());
+        for partition in expired {
+            self.offsets.remove(&partition);
+            self.committed_at.remove(&partition);
+            let group = turn.ctx.dictionary().find_key(&self.id);
+            turn.ctx.record_as_cause(Fact::OffsetExpired { group, partition });
+            let group = self.id.clone();
+            records.push((
+                CoordinatorRecord::OffsetTombstone { group, partition },
+                tombstone_bytes(&self.id),
+            ));
+        }
+        if !records.is_empty() {
+            self.store(records, Stored::Nothing, None, turn);
+        }
+        turn.ctx.set_cause(cause);
+    }
+
+    fn is_pending(&self, _: PartitionId) -> bool {
+        false
+    }
+}

@@ -1,0 +1,272 @@
+//! Compaction: the cleaner keeps the last record of each key (`Cleaner`, `LogCleanerManager`).
+
+use super::coordinator_record::CoordinatorKey;
+use super::{AbortedTransaction, Batch, Log, LogEntry, Segment, Timestamp};
+use crate::base::{Dictionary, KeyId, Micros, Offset, ProducerId, ShortMap};
+use std::collections::BTreeMap;
+
+/// The part of a log that the cleaner may work on (`LogToClean`).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Cleanable {
+    /// Below this offset each key has at most one record.
+    pub first_dirty: Offset,
+    /// The base of the first segment that must stay as it is: the active one, one with an open transaction, or one that
+    /// is younger than `min.compaction.lag.ms`.
+    pub first_uncleanable: Offset,
+    /// Size of the segments before the first dirty offset.
+    pub clean_bytes: u64,
+    /// Size of the segments from there to the first uncleanable one.
+    pub dirty_bytes: u64,
+    /// Whether the cleaner starts: by `min.cleanable.dirty.ratio`, or by `max.compaction.lag.ms`.
+    pub is_due: bool,
+}
+
+impl Cleanable {
+    /// The dirty share, in thousandths.
+    pub fn dirty_permille(&self) -> u64 {
+        (self.dirty_bytes * 1_000)
+            .checked_div(self.clean_bytes + self.dirty_bytes)
+            .unwrap_or(0)
+    }
+}
+
+/// A record that the cleaner has removed: its batch before the pass, and its place there.
+pub type RemovedRecord<'a> = (&'a Batch, usize);
+
+impl Log {
+    /// `LogCleanerManager.cleanableOffsets` and `grabFilthiestCompactedLog`.
+    pub fn cleanable(&self, high_watermark: Offset, now: Timestamp) -> Cleanable {
+        let config = &self.config;
+        let first_dirty = self.first_dirty();
+        let (active, dirty_from) = (self.segments.len() - 1, self.segment_of(first_dirty));
+        let dirty = &self.segments[dirty_from..active];
+        let lag_us = config.min_compaction_lag_us.cast_signed();
+        let young = dirty
+            .iter()
+            .find(|segment| lag_us > 0 && segment.largest_timestamp() > now - lag_us);
+        let limit = young.map_or(Offset::MAX, |segment| segment.base);
+        let until = self.segment_of(limit.min(self.last_stable(high_watermark)).max(first_dirty));
+        let bytes = |segments: &[Segment]| segments.iter().map(|segment| u64::from(segment.bytes)).sum::<u64>();
+        let clean = self.segments.partition_point(|segment| segment.base < first_dirty);
+        let (clean_bytes, dirty_bytes) = (bytes(&self.segments[..clean]), bytes(&self.segments[dirty_from..until]));
+        let oldest = dirty.iter().filter_map(|segment| segment.first_timestamp).min();
+        let lags = oldest.zip(config.max_compaction_lag.0);
+        let is_late = lags.is_some_and(|(oldest, most_us)| now - oldest > most_us.cast_signed());
+        let is_dirty = dirty_bytes * 1_000 > (clean_bytes + dirty_bytes) * u64::from(config.min_dirty_ratio.0);
+        Cleanable {
+            first_dirty,
+            first_uncleanable: self.segments[until].base,
+            clean_bytes,
+            dirty_bytes,
+            is_due: config.cleanup.compact && dirty_bytes > 0 && (is_late || is_dirty),
+        }
+    }
+
+    /// The offset up to which the cleaner has come.
+    pub fn first_dirty(&self) -> Offset {
+        self.cleaned_to.max(self.start)
+    }
+
+    /// Makes one pass over everything before the first uncleanable segment (`Cleaner.doClean`), and calls `removed` for
+    /// each record that goes. Offsets stay the same, so gaps remain.
+    pub fn clean(
+        &mut self,
+        cleanable: &Cleanable,
+        now: Micros,
+        dictionary: &Dictionary,
+        removed: &mut dyn FnMut(RemovedRecord),
+    ) {
+        // With nothing dirty Kafka's map of offsets is empty, so the pass ends at 0, and so does the checkpoint.
+        let has_dirty = cleanable.first_dirty < cleanable.first_uncleanable;
+        let end = if has_dirty { cleanable.first_uncleanable } else { 0 };
+        let mut pass = Pass {
+            log: self,
+            dictionary,
+            end,
+            now: now.cast_signed(),
+            latest: self.latest_offsets(cleanable),
+            transactions: Transactions::of(self),
+        };
+        let (mut kept, mut segments) = (Vec::new(), Vec::new());
+        let count = self.segment_of(end);
+        let mut first = 0;
+        while first < count {
+            let last = self.last_of_group(first, count);
+            let (base, from) = (self.segments[first].base, kept.len());
+            let entries = self.entries_between(base, self.segment_end(last));
+            kept.extend(entries.filter_map(|entry| pass.filter(entry, removed)));
+            let (mut segment, _) = Segment::of(base, &mut kept[from..].iter(), true, &self.config);
+            segment.modified = self.segments[last].largest_timestamp();
+            segments.push(segment);
+            first = last + 1;
+        }
+        let still_needed = pass.transactions.still_needed;
+        let keep = |aborted: &AbortedTransaction| aborted.marker_offset >= end || still_needed.contains(aborted);
+        self.producers.retain_aborted(&keep);
+        self.entries.replace_before(end, kept);
+        self.remove_segments(count, now);
+        segments.append(&mut self.segments);
+        self.segments = segments;
+        self.cleaned_to = end;
+        self.gaps_before = self.gaps_before.max(end);
+    }
+
+    /// The last offset of each key in the dirty part, without aborted records (`Cleaner.buildOffsetMap`).
+    fn latest_offsets(&self, cleanable: &Cleanable) -> BTreeMap<Key, Offset> {
+        let (mut latest, mut transactions) = (BTreeMap::new(), Transactions::of(self));
+        for entry in self.entries_between(cleanable.first_dirty, cleanable.first_uncleanable) {
+            if transactions.can_discard(entry) {
+                continue;
+            }
+            for (place, (offset, _)) in entry.records().enumerate() {
+                if let Some(key) = Key::of(&entry.batch, place).filter(|_| offset >= cleanable.first_dirty) {
+                    latest.insert(key, offset);
+                }
+            }
+        }
+        latest
+    }
+
+    /// The last of the segments that become one: as many as fit, by their sizes before the pass
+    /// (`Cleaner.groupSegmentsBySize`).
+    fn last_of_group(&self, first: usize, end: usize) -> usize {
+        let limits = [
+            self.config.segment_size(),
+            self.config.index_bytes,
+            self.config.index_bytes,
+        ];
+        let mut sums = [0u32; 3];
+        let fits = |segment: &&Segment| {
+            let [offsets, times] = segment.index_bytes();
+            for (sum, size) in sums.iter_mut().zip([segment.bytes, offsets, times]) {
+                *sum = sum.saturating_add(size);
+            }
+            sums.iter().zip(limits).all(|(sum, limit)| *sum <= limit)
+        };
+        first + self.segments[first..end].iter().take_while(fits).count().max(1) - 1
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Key {
+    Text(KeyId),
+    Coordinator(CoordinatorKey),
+}
+
+impl Key {
+    fn of(batch: &Batch, place: usize) -> Option<Self> {
+        match batch.coordinator_records().get(place) {
+            Some(record) => Some(Self::Coordinator(record.key())),
+            None => batch.records()[place].key.map(Self::Text),
+        }
+    }
+}
+
+/// One pass of the cleaner.
+struct Pass<'a> {
+    log: &'a Log,
+    dictionary: &'a Dictionary,
+    end: Offset,
+    now: Timestamp,
+    latest: BTreeMap<Key, Offset>,
+    transactions: Transactions<'a>,
+}
+
+impl Pass<'_> {
+    /// What is left of a batch (`Cleaner.cleanInto`, `MemoryRecords.filterTo`). A tombstone, or a marker without records,
+    /// needs two passes: the first sets the batch's delete horizon, and a later one removes it (KIP-534).
+    fn filter(&mut self, entry: &LogEntry, removed: &mut dyn FnMut(RemovedRecord)) -> Option<LogEntry> {
+        let batch = &*entry.batch;
+        let can_discard = self.transactions.can_discard(entry);
+        let is_past_horizon = batch.delete_horizon().is_some_and(|horizon| self.now >= horizon);
+        let mut places = Vec::new();
+        for (place, (offset, record)) in entry.records().enumerate() {
+            if !can_discard && self.is_latest(batch, place, offset) && !(record.is_tombstone() && is_past_horizon) {
+                places.push(place);
+            } else {
+                removed((batch, place));
+            }
+        }
+        let has_marker = batch.marker().is_some() && !(can_discard && is_past_horizon);
+        let is_empty = places.is_empty() && !has_marker;
+        if is_empty && !self.keeps_header(entry) {
+            return None;
+        }
+        let waits = (has_marker && can_discard) || places.iter().any(|place| batch.records()[*place].is_tombstone());
+        let horizon = self.now.saturating_add_unsigned(self.log.config.delete_retention_us);
+        let horizon = batch
+            .delete_horizon()
+            .or(waits.then_some(horizon))
+            .filter(|_| !is_empty);
+        let is_same = places.len() == batch.records().len() && horizon == batch.delete_horizon();
+        let mut entry = entry.clone();
+        if !is_same {
+            entry.batch = batch.cleaned(&places, has_marker, horizon, self.dictionary);
+        }
+        Some(entry)
+    }
+
+    fn is_latest(&self, batch: &Batch, place: usize, offset: Offset) -> bool {
+        let is_replaced = |key: &Key| self.latest.get(key).is_some_and(|latest| *latest > offset);
+        let Some(key) = Key::of(batch, place) else {
+            return false;
+        };
+        let wider = match &key {
+            Key::Coordinator(key) => key.wider(),
+            Key::Text(_) => Vec::new(),
+        };
+        !is_replaced(&key) && !wider.into_iter().any(|key| is_replaced(&Key::Coordinator(key)))
+    }
+
+    /// Whether a batch stays without its records. The last one of a producer has its sequence number or its epoch, and
+    /// the last one of the pass shows readers where the log continues.
+    fn keeps_header(&self, entry: &LogEntry) -> bool {
+        let is_last_of_producer = entry.batch.sequence.is_some_and(|sequence| {
+            let state = self.log.producers.get(sequence.producer_id);
+            state.is_some_and(|state| match state.last() {
+                Some(last) => last.last_offset + 1 == entry.end_offset(),
+                None => entry.batch.is_control() && state.epoch == sequence.epoch,
+            })
+        });
+        is_last_of_producer || entry.end_offset() == self.end
+    }
+}
+
+/// Follows the transactions during a pass (`CleanedTransactionMetadata`).
+struct Transactions<'a> {
+    aborted: &'a [AbortedTransaction],
+    /// The producers that have had a batch since their last marker.
+    with_batches: ShortMap<ProducerId, ()>,
+    /// Aborted transactions of which the pass has seen a batch. Readers still need them.
+    still_needed: Vec<AbortedTransaction>,
+}
+
+impl<'a> Transactions<'a> {
+    fn of(log: &'a Log) -> Self {
+        Self {
+            aborted: log.producers.aborted(),
+            with_batches: ShortMap::new(),
+            still_needed: Vec::new(),
+        }
+    }
+
+    /// Whether the batch is aborted, or is a marker whose transaction has no batch left.
+    fn can_discard(&mut self, entry: &LogEntry) -> bool {
+        let batch = &entry.batch;
+        let Some(id) = batch.transaction() else {
+            return false;
+        };
+        let later = &self.aborted[self
+            .aborted
+            .partition_point(|aborted| aborted.marker_offset < entry.base_offset)..];
+        let aborted = later.iter().find(|aborted| aborted.producer_id == id);
+        let aborted = aborted.filter(|aborted| aborted.first_offset < entry.end_offset());
+        if !batch.is_control() {
+            self.with_batches.insert(id, ());
+            return aborted.is_some();
+        }
+        let has_batches = batch.marker().is_some() && self.with_batches.remove(&id).is_some();
+        self.still_needed.extend(aborted.filter(|_| has_batches));
+        !has_batches
+    }
+}

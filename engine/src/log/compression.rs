@@ -1,0 +1,130 @@
+//! Sizes of compressed batches. The simulation has no bytes to compress, so it looks the sizes up in measurements.
+
+use super::size::RECORD_BATCH_OVERHEAD;
+use crate::base::named;
+
+named! {
+    /// `compression.type` of a producer, each codec at its default level.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+    pub enum Codec {
+        /// No compression.
+        #[default]
+        None = "none",
+        /// Small, but slow.
+        Gzip = "gzip",
+        /// Fast, but larger.
+        Snappy = "snappy",
+        /// Fast, but larger.
+        Lz4 = "lz4",
+        /// As small as gzip, and faster.
+        Zstd = "zstd",
+    }
+}
+
+named! {
+    /// What the values of records look like, which decides how well they compress.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+    pub enum Content {
+        /// Small JSON events of about 105 bytes.
+        #[default]
+        Event = "event",
+        /// JSON orders of about 960 bytes.
+        Order = "order",
+        /// Lines of an access log.
+        Log = "log",
+        /// Random bytes, like encrypted or compressed data.
+        Random = "random",
+        /// One letter, repeated.
+        Repeated = "repeated",
+    }
+}
+
+impl Content {
+    /// Batches that the Java client 4.4.0 has built, ascending: their sizes in bytes, in the order of [`Codec`].
+    #[rustfmt::skip]
+    fn measured(self) -> &'static [[u32; 5]] {
+        match self {
+            Self::Event => &[
+                [182, 183, 201, 197, 189], [304, 228, 257, 247, 226],
+                [673, 340, 407, 399, 339], [1_283, 468, 622, 612, 462],
+                [6_208, 1_461, 2_243, 2_201, 1_294], [12_435, 2_706, 4_264, 4_188, 2_357],
+                [62_485, 12_713, 21_056, 19_912, 11_583], [125_051, 25_191, 42_110, 39_809, 23_875],
+            ],
+            Self::Order => &[
+                [1_034, 503, 687, 671, 519], [2_014, 779, 1_108, 1_111, 787],
+                [4_945, 1_558, 2_294, 2_391, 1_551], [9_843, 2_801, 4_269, 4_479, 2_746],
+                [48_921, 12_067, 20_049, 20_548, 12_084], [97_823, 23_398, 39_694, 41_115, 23_683],
+                [489_294, 113_781, 198_178, 204_419, 117_313], [978_904, 226_821, 395_997, 407_983, 235_276],
+            ],
+            Self::Log => &[
+                [201, 215, 225, 216, 213], [333, 255, 275, 271, 250],
+                [735, 360, 417, 416, 365], [1_402, 487, 620, 624, 502],
+                [6_777, 1_420, 2_068, 2_107, 1_412], [13_546, 2_606, 3_901, 3_986, 2_645],
+                [68_125, 11_721, 18_861, 18_838, 12_440], [136_517, 23_131, 37_477, 37_473, 25_046],
+            ],
+            Self::Random => &[
+                [279, 302, 303, 294, 291], [497, 520, 519, 512, 509],
+                [1_151, 1_174, 1_174, 1_157, 1_163], [2_241, 2_259, 2_264, 2_231, 2_209],
+                [10_961, 10_705, 10_991, 10_819, 10_572], [21_933, 21_354, 21_958, 21_587, 21_110],
+                [109_933, 106_337, 109_987, 107_861, 105_599], [219_933, 212_544, 219_898, 215_671, 211_148],
+            ],
+            Self::Repeated => &[
+                [571, 96, 120, 97, 91], [5_161, 156, 356, 155, 125],
+                [51_097, 616, 2_723, 700, 322], [510_997, 4_750, 26_430, 6_333, 2_219],
+            ],
+        }
+    }
+}
+
+impl Codec {
+    /// The size of a batch that has `plain_bytes` without compression. Between two measured batches it lies on the line
+    /// between them; beyond the largest, on the line of the last two.
+    pub fn batch_bytes(self, content: Content, plain_bytes: u32) -> u32 {
+        if self == Self::None {
+            return plain_bytes;
+        }
+        let rows = content.measured();
+        let next = rows.partition_point(|row| row[0] < plain_bytes).min(rows.len() - 1);
+        let point = |row: &[u32; 5]| (u64::from(row[0]), u64::from(row[self as usize]));
+        let from = point(
+            &next
+                .checked_sub(1)
+                .map_or([RECORD_BATCH_OVERHEAD; 5], |before| rows[before]),
+        );
+        let to = point(&rows[next]);
+        let more = u64::from(plain_bytes).saturating_sub(from.0) * (to.1 - from.1) / (to.0 - from.0);
+        u32::try_from(from.1 + more).unwrap_or(u32::MAX)
+    }
+}
+
+/// A producer's guess of how well its records compress (`CompressionRatioEstimator`). It begins with "not at all" and
+/// improves slowly, so the first batches are far smaller than `batch.size`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct CompressionEstimate {
+    permille: u32,
+}
+
+impl Default for CompressionEstimate {
+    fn default() -> Self {
+        Self { permille: 1_000 }
+    }
+}
+
+impl CompressionEstimate {
+    /// How many uncompressed bytes are expected to fit into `bytes`. Kafka keeps a reserve of 5 %
+    /// (`MemoryRecordsBuilder.estimatedBytesWritten`).
+    pub(super) fn plain_bytes_in(self, bytes: u32) -> u32 {
+        u32::try_from(u64::from(bytes) * 100_000 / (u64::from(self.permille) * 105)).unwrap_or(u32::MAX)
+    }
+
+    /// Learns from a finished batch: by 0.5 % if it is smaller than expected, and by at least 5 % if it is larger.
+    pub fn update(&mut self, plain_bytes: u32, compressed_bytes: u32) {
+        let records = |bytes: u32| u64::from(bytes.saturating_sub(RECORD_BATCH_OVERHEAD)).max(1);
+        let seen = (records(compressed_bytes) * 1_000 / records(plain_bytes)).clamp(1, 10_000) as u32;
+        self.permille = if seen > self.permille {
+            seen.max(self.permille + 50)
+        } else {
+            seen.max(self.permille.saturating_sub(5))
+        };
+    }
+}

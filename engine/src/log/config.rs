@@ -1,0 +1,145 @@
+//! A topic's settings for its logs, by Kafka's names and with Kafka's defaults (`LogConfig`).
+
+use super::Codec;
+use crate::base::Micros;
+use crate::config::config;
+
+const DAY_US: Micros = 86_400_000_000;
+
+config! {
+    /// The settings of a topic's logs.
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    pub struct LogConfig as log_settings {
+        /// What happens to old records. delete: they go after a time or at a size. compact: the last record of each key
+        /// stays. With both, the last record goes too when it is old enough.
+        #[setting(1300, "cleanup.policy", Log, form::<CleanupPolicy>(), live(policy => Command::CleanupPolicy(policy)))]
+        pub cleanup: CleanupPolicy = CleanupPolicy::DELETE,
+        /// How long records stay at least; -1 for ever. Only whole segments are deleted, so most stay longer. It does
+        /// not matter whether a consumer has read them.
+        #[setting(1310, "retention.ms", Log, form::<MaxMillis>(), live(time => Command::Retention(time)))]
+        pub retention: MaxMillis = MaxMillis(Some(7 * DAY_US)),
+        /// How many bytes of each partition stay at least; -1 for no limit. The oldest segment goes if the rest is still
+        /// that large.
+        #[setting(1320, "retention.bytes", Log, form::<MaxBytes>())]
+        pub retention_bytes: MaxBytes = MaxBytes(None),
+        /// Size of a segment, which is one file of the log. Smaller segments are deleted and compacted sooner, but need
+        /// more open files.
+        #[setting(1330, "segment.bytes", Log, number(1_048_576, INT))]
+        pub segment_bytes: u32 = 1 << 30,
+        /// A smaller size of a segment than segment.bytes allows, for experiments; 0 for none.
+        #[setting(1340, "internal.segment.bytes", Log, number(0, INT))]
+        pub internal_segment_bytes: u32 = 0,
+        /// A new segment begins with the first record that is this much younger than the first of the last segment.
+        /// Without a new record, no segment begins.
+        #[setting(1350, "segment.ms", Log, millis(1, YEARS_MS))]
+        pub segment_us: Micros = 7 * DAY_US,
+        /// Size of each index of a segment. When an index is full, a new segment begins.
+        #[setting(1360, "segment.index.bytes", Log, number(24, INT))]
+        pub index_bytes: u32 = 10 << 20,
+        /// Bytes of records between two entries of an index. With fewer, a read finds its offset sooner, but the index
+        /// is larger.
+        #[setting(1370, "index.interval.bytes", Log, number(0, INT))]
+        pub index_interval_bytes: u32 = 4_096,
+        /// The share of a log that must be uncompacted before the cleaner starts. Less keeps the log smaller, but
+        /// rewrites it more often.
+        #[setting(1380, "min.cleanable.dirty.ratio", Log, form::<Ratio>())]
+        pub min_dirty_ratio: Ratio = Ratio(500),
+        /// How long a record stays at least, although its key has a newer one.
+        #[setting(1390, "min.compaction.lag.ms", Log, millis(0, YEARS_MS))]
+        pub min_compaction_lag_us: Micros = 0,
+        /// After this time the cleaner starts, however little is dirty; -1 for never. It still needs a new record, which
+        /// ends the segment.
+        #[setting(1400, "max.compaction.lag.ms", Log, form::<MaxMillis>())]
+        pub max_compaction_lag: MaxMillis = MaxMillis(None),
+        /// How long a tombstone stays after the cleaner has first seen it. A reader that needs longer for the log can
+        /// miss it, and keeps the deleted key.
+        #[setting(1410, "delete.retention.ms", Log, millis(0, YEARS_MS))]
+        pub delete_retention_us: Micros = DAY_US,
+        /// The topic's compression.type. With producer, batches are stored as they come. With any other, the broker
+        /// compresses them again, which takes its time.
+        #[setting(
+            1420, "log.compression.type", Log, Choice(&["producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"])
+        )]
+        pub compression: Option<Codec> = None,
+        /// Largest batch of this topic, as it is stored; -1 for the message.max.bytes of the brokers.
+        #[setting(1430, "max.message.bytes", Log, form::<MaxBytes>())]
+        pub max_message_bytes: MaxBytes = MaxBytes(None),
+        /// Who sets the timestamp of a record: the producer, or the leader when it appends. Retention goes by it.
+        #[setting(1440, "message.timestamp.type", Log, Choice(&["CreateTime", "LogAppendTime"]))]
+        pub log_append_time: bool = false,
+        /// How far a producer's timestamp may be behind the broker's clock; -1 for any time.
+        #[setting(1450, "message.timestamp.before.max.ms", Log, form::<MaxMillis>())]
+        pub timestamp_before_max: MaxMillis = MaxMillis(None),
+        /// How far a producer's timestamp may be ahead of the broker's clock; -1 for any time. One record from the
+        /// future keeps its whole segment.
+        #[setting(1460, "message.timestamp.after.max.ms", Log, form::<MaxMillis>())]
+        pub timestamp_after_max: MaxMillis = MaxMillis(Some(3_600_000_000)),
+    }
+}
+
+/// `cleanup.policy`. With neither part, a log keeps everything.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct CleanupPolicy {
+    /// Whether only the last record of each key stays.
+    pub compact: bool,
+    /// Whether retention deletes old segments.
+    pub delete: bool,
+}
+
+impl CleanupPolicy {
+    /// `delete`.
+    pub const DELETE: Self = Self {
+        compact: false,
+        delete: true,
+    };
+    /// `compact`.
+    pub const COMPACT: Self = Self {
+        compact: true,
+        delete: false,
+    };
+
+    /// The value of the setting.
+    pub fn as_str(self) -> &'static str {
+        match (self.compact, self.delete) {
+            (true, true) => "compact,delete",
+            (true, false) => "compact",
+            (false, true) => "delete",
+            (false, false) => "",
+        }
+    }
+}
+
+/// A limit of time in µs, which is written in milliseconds; `None` (-1) for no limit.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct MaxMillis(pub Option<Micros>);
+
+/// A limit in bytes; `None` (-1) for no limit.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct MaxBytes(pub Option<u64>);
+
+/// A share from 0 to 1, in thousandths.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Ratio(pub u16);
+
+impl LogConfig {
+    /// The size at which a segment rolls (`LogConfig.segmentSize`).
+    pub fn segment_size(&self) -> u32 {
+        match self.internal_segment_bytes {
+            0 => self.segment_bytes,
+            bytes => bytes,
+        }
+    }
+
+    /// The age at which a segment rolls (`LogConfig.maxSegmentMs`).
+    pub fn max_segment_us(&self) -> Micros {
+        let lag = self.max_compaction_lag.0.filter(|lag| self.cleanup.compact && *lag > 0);
+        lag.map_or(self.segment_us, |lag| lag.min(self.segment_us))
+    }
+
+    /// Whether the two lags of compaction contradict each other (`LogConfig.validateValues`).
+    pub fn has_conflicting_lags(&self) -> bool {
+        self.max_compaction_lag
+            .0
+            .is_some_and(|max| self.min_compaction_lag_us > max)
+    }
+}

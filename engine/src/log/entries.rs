@@ -1,0 +1,103 @@
+//! The batches of a log, in chunks that the clones of a world share.
+
+use super::LogEntry;
+use crate::base::Offset;
+use std::rc::Rc;
+
+/// Entries per chunk. Only the last chunk is ever copied.
+const CHUNK: usize = 256;
+
+/// Batches with ascending offsets. No chunk is empty.
+#[derive(Debug, Default)]
+pub(super) struct Entries {
+    chunks: Vec<Rc<Vec<LogEntry>>>,
+}
+
+/// Copies the last chunk at once, and not at the next append, so that a keyframe can be weighed when it is made.
+impl Clone for Entries {
+    fn clone(&self) -> Self {
+        let mut chunks = self.chunks.clone();
+        if let Some(last) = chunks.last_mut() {
+            Rc::make_mut(last);
+        }
+        Self { chunks }
+    }
+}
+
+impl Entries {
+    #[inline]
+    pub(super) fn push(&mut self, entry: LogEntry) {
+        match self.chunks.last_mut() {
+            Some(last) if last.len() < CHUNK => Rc::make_mut(last).push(entry),
+            _ => {
+                let mut chunk = Vec::with_capacity(CHUNK);
+                chunk.push(entry);
+                self.chunks.push(Rc::new(chunk));
+            }
+        }
+    }
+
+    /// Removes the batches that end after `offset`.
+    pub(super) fn truncate(&mut self, offset: Offset) {
+        let goes = |entry: &LogEntry| entry.end_offset() > offset;
+        while self.chunks.pop_if(|chunk| chunk.first().is_none_or(goes)).is_some() {}
+        if let Some(last) = self.chunks.last_mut()
+            && last.last().is_some_and(goes)
+        {
+            let kept = last.partition_point(|entry| !goes(entry));
+            Rc::make_mut(last).truncate(kept);
+        }
+    }
+
+    /// Replaces the batches that begin before `offset`.
+    pub(super) fn replace_before(&mut self, offset: Offset, mut entries: Vec<LogEntry>) {
+        let touched = self.chunks.partition_point(|chunk| chunk[0].base_offset < offset);
+        if let Some(last) = self.chunks[..touched].last() {
+            entries.extend_from_slice(&last[last.partition_point(|entry| entry.base_offset < offset)..]);
+        }
+        let rest = self.chunks.split_off(touched);
+        self.chunks = entries.chunks(CHUNK).map(|chunk| Rc::new(chunk.to_vec())).collect();
+        self.chunks.extend(rest);
+    }
+
+    /// The batches that end after `offset`.
+    pub(super) fn from(&self, offset: Offset) -> impl Iterator<Item = &LogEntry> {
+        // Readers are mostly near the end. Offsets are compared by the first of each batch: its length is elsewhere.
+        let begins_before = |chunk: &Rc<Vec<LogEntry>>| chunk.first().is_some_and(|e| e.base_offset <= offset);
+        let place = self.chunks.iter().rposition(begins_before).unwrap_or(0);
+        let (first, later) = match self.chunks[place..].split_first() {
+            Some((chunk, later)) => {
+                let near_end = chunk.len().saturating_sub(4);
+                let is_near = chunk.get(near_end).is_some_and(|e| e.base_offset <= offset);
+                let skipped = if is_near { near_end } else { 0 };
+                let after = skipped + chunk[skipped..].partition_point(|e| e.base_offset <= offset);
+                let is_in_last = after > 0 && chunk[after - 1].end_offset() > offset;
+                (&chunk[after - usize::from(is_in_last)..], later)
+            }
+            None => Default::default(),
+        };
+        first.iter().chain(later.iter().flat_map(|chunk| chunk.iter()))
+    }
+
+    /// The batches, newest first.
+    pub(super) fn backwards(&self) -> impl Iterator<Item = &LogEntry> {
+        self.chunks.iter().rev().flat_map(|chunk| chunk.iter().rev())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::log::Log;
+
+    #[test]
+    fn clones_share_full_chunks_until_these_change() {
+        let entries = Log::sample(&[2; 3 * CHUNK]).entries;
+        let mut copy = entries.clone();
+        copy.truncate(1_100);
+        copy.replace_before(10, Vec::new());
+        assert!(Rc::ptr_eq(&entries.chunks[1], &copy.chunks[1]));
+        assert!(copy.from(0).map(|entry| entry.base_offset).eq((10..1_100).step_by(2)));
+        assert_eq!(entries.from(0).count(), 3 * CHUNK);
+    }
+}

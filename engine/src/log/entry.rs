@@ -1,0 +1,71 @@
+//! A batch with its place in a log. Only this file computes the offsets of records.
+
+use super::{Batch, Record};
+use crate::base::{LeaderEpoch, Offset};
+use std::rc::Rc;
+
+/// A batch in a log. The leader sets offset and epoch, and followers copy them.
+#[derive(Debug, Clone)]
+pub struct LogEntry {
+    /// The first offset of the batch. Compaction may have removed the record there.
+    pub base_offset: Offset,
+    /// The epoch of the leader that appended it.
+    pub leader_epoch: LeaderEpoch,
+    /// The batch.
+    pub batch: Rc<Batch>,
+}
+
+impl LogEntry {
+    /// The offset after the batch.
+    #[inline]
+    pub fn end_offset(&self) -> Offset {
+        self.base_offset + u64::from(self.batch.offsets())
+    }
+
+    /// The offset of the record at that place of [`Batch::records`].
+    #[inline]
+    pub fn offset_at(&self, place: usize) -> Offset {
+        self.base_offset + u64::from(self.batch.offset_delta(place))
+    }
+
+    /// The place of the first record at or after an offset; the number of records if there is none.
+    #[inline]
+    pub fn place_of(&self, offset: Offset) -> usize {
+        let delta = u32::try_from(offset.saturating_sub(self.base_offset)).unwrap_or(u32::MAX);
+        self.batch.place_of(delta)
+    }
+
+    /// The record at an offset, with its place.
+    pub fn record_at(&self, offset: Offset) -> Option<(usize, &Record)> {
+        let place = self.place_of(offset);
+        let record = self.batch.records().get(place)?;
+        (self.offset_at(place) == offset).then_some((place, record))
+    }
+
+    /// The number of records from a place on whose offsets follow each other without a gap.
+    #[inline]
+    pub fn stretch_from(&self, place: usize) -> usize {
+        let records = self.batch.records().len();
+        if self.batch.len() == self.batch.offsets() {
+            return records.saturating_sub(place);
+        }
+        let follows = |next: &usize| self.offset_at(*next) == self.offset_at(place) + (next - place) as u64;
+        (place..records).take_while(follows).count()
+    }
+
+    /// The offsets that have records, as ranges without gaps.
+    pub fn stretches(&self) -> impl Iterator<Item = std::ops::Range<Offset>> {
+        let mut place = 0;
+        std::iter::from_fn(move || {
+            let (first, length) = (self.offset_at(place), self.stretch_from(place));
+            place += length;
+            (length > 0).then(|| first..first + length as u64)
+        })
+    }
+
+    /// The records with their offsets. A marker is no record.
+    pub fn records(&self) -> impl Iterator<Item = (Offset, &Record)> {
+        let places = self.batch.records().iter().enumerate();
+        places.map(|(place, record)| (self.offset_at(place), record))
+    }
+}

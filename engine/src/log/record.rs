@@ -1,0 +1,30 @@
+//! A record.
+
+use crate::base::{KeyId, ValueId};
+
+/// A record's timestamp, in µs from the start of the run. A producer can set any time, also one before the start.
+pub type Timestamp = i64;
+
+/// A record in a batch: 24 bytes, whatever the size of its value is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Record {
+    /// The key, which selects the partition.
+    pub key: Option<KeyId>,
+    /// The topic of the record's content, with or without a key. Readers use it to detect lost order.
+    pub subject: KeyId,
+    /// 1-based sequence number within its subject, across producers.
+    pub sequence: u32,
+    /// The value's text, if the scenario or the user gave one.
+    pub value: Option<ValueId>,
+    /// Size of the value.
+    pub value_bytes: u32,
+    /// Time of `send()`, relative to the batch's base timestamp.
+    pub timestamp_delta_us: u32,
+}
+
+impl Record {
+    /// Whether the value is null. In a compacted topic such a record deletes its key.
+    pub fn is_tombstone(&self) -> bool {
+        self.value == Some(ValueId::NULL)
+    }
+}

@@ -1,0 +1,112 @@
+//! Retention: deletes whole segments from the start of a log (`UnifiedLog.deleteOldSegments`).
+
+use super::{Log, LogEntry, Segment, Timestamp};
+use crate::base::{Micros, Offset, named};
+
+named! {
+    /// The limit that a segment has passed.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    pub enum Breach {
+        /// All its records are before the log start offset.
+        StartOffset = "the log start offset",
+        /// The log is large enough without it.
+        Size = "retention.bytes",
+        /// Its youngest record is too old.
+        Time = "retention.ms",
+    }
+}
+
+/// Segments that retention has deleted.
+#[derive(Debug, Clone)]
+pub struct Deletion {
+    /// Number of segments.
+    pub segments: u32,
+    /// Their batches.
+    pub entries: Vec<LogEntry>,
+}
+
+/// A segment whose files have the suffix `.deleted`. Reads that have begun can still end.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct DeletedSegment {
+    /// The segment as it was.
+    pub segment: Segment,
+    /// When the files are removed.
+    pub until_us: Micros,
+}
+
+/// `file.delete.delay.ms`.
+const FILE_DELETE_DELAY_US: Micros = 60_000_000;
+
+impl Log {
+    /// The number of old segments that have passed this limit. A segment with uncommitted records stays, and so does
+    /// every later one. The active segment can go, too (`UnifiedLog.deletableSegments`).
+    pub fn deletable(&self, breach: Breach, high_watermark: Offset, now: Timestamp) -> usize {
+        let config = &self.config;
+        let mut spare = config
+            .retention_bytes
+            .0
+            .and_then(|limit| self.bytes().checked_sub(limit));
+        let is_due = |(place, segment): &(usize, &Segment)| {
+            let is_active = place + 1 == self.segments.len();
+            let end = self.segment_end(*place);
+            let has_passed = match breach {
+                Breach::StartOffset => !is_active && end <= self.start,
+                _ if !config.cleanup.delete => false,
+                Breach::Size => {
+                    spare = spare.and_then(|spare| spare.checked_sub(segment.bytes.into()));
+                    spare.is_some()
+                }
+                Breach::Time => self.expires_at(segment).is_some_and(|at| now > at),
+            };
+            has_passed && end <= high_watermark && !(is_active && segment.bytes == 0)
+        };
+        self.segments.iter().enumerate().take_while(is_due).count()
+    }
+
+    /// The moment after which `retention.ms` lets a segment go.
+    pub fn expires_at(&self, segment: &Segment) -> Option<Timestamp> {
+        let retention_us = self.config.retention.0.filter(|_| self.config.cleanup.delete)?;
+        Some(segment.largest_timestamp().saturating_add_unsigned(retention_us))
+    }
+
+    /// Deletes the segments that have passed a limit, and moves the log start offset to the first one that is left.
+    /// Kafka checks the limits in the order of [`Breach::ALL`].
+    pub fn delete_old_segments(&mut self, breach: Breach, high_watermark: Offset, now: Micros) -> Option<Deletion> {
+        self.deleted.retain(|deleted| deleted.until_us > now);
+        let count = self.deletable(breach, high_watermark, now.cast_signed());
+        if count == 0 {
+            return None;
+        }
+        if count == self.segments.len() {
+            self.roll();
+        }
+        let base = self.segments[count].base;
+        let entries: Vec<LogEntry> = self.entries_between(0, base).cloned().collect();
+        for entry in &entries {
+            self.snapshot.note(&entry.batch, entry.base_offset);
+        }
+        self.entries.replace_before(base, Vec::new());
+        self.remove_segments(count, now);
+        self.delete_records_before(base);
+        self.snapshot.forget_transactions_before(base);
+        self.producers.forget_transactions_before(base);
+        Some(Deletion {
+            segments: count as u32,
+            entries,
+        })
+    }
+
+    /// Removes the first segments from the list. Their batches must be gone already.
+    pub(super) fn remove_segments(&mut self, count: usize, now: Micros) {
+        let until_us = now + FILE_DELETE_DELAY_US;
+        let gone = self.segments.drain(..count);
+        self.deleted
+            .extend(gone.map(|segment| DeletedSegment { segment, until_us }));
+        self.rewrites += 1;
+    }
+
+    /// The segments whose files are still on the disk, although they are deleted.
+    pub fn deleted_segments(&self, now: Micros) -> impl Iterator<Item = &DeletedSegment> {
+        self.deleted.iter().filter(move |deleted| deleted.until_us > now)
+    }
+}

@@ -1,0 +1,45 @@
+//! Finds offsets by the timestamps of records (`UnifiedLog.fetchOffsetByTimestamp`).
+
+use super::{Log, Timestamp};
+use crate::base::Offset;
+
+impl Log {
+    /// The first record with at least that timestamp, and its timestamp. Timestamps come from producers and need not
+    /// ascend. Kafka searches only the first segment that has such a record, even if that record is deleted.
+    pub fn offset_for_timestamp(&self, from: Timestamp) -> Option<(Offset, Timestamp)> {
+        let place = self
+            .segments
+            .iter()
+            .position(|segment| segment.largest_timestamp() >= from)?;
+        self.search_segment(place, from, self.start)
+    }
+
+    /// The first record with the largest timestamp (KIP-734). It can be before the log start offset.
+    pub fn offset_of_max_timestamp(&self) -> Option<(Offset, Timestamp)> {
+        let largest = self
+            .segments
+            .iter()
+            .filter_map(|segment| Some(segment.largest?.0))
+            .max()?;
+        let place = self
+            .segments
+            .iter()
+            .position(|segment| segment.largest_timestamp() == largest)?;
+        self.search_segment(place, largest, 0)
+    }
+
+    fn search_segment(&self, place: usize, from: Timestamp, start: Offset) -> Option<(Offset, Timestamp)> {
+        let entries = self.entries_between(self.segments[place].base.max(start), self.segment_end(place));
+        for entry in entries.filter(|entry| entry.batch.max_timestamp() >= from) {
+            if entry.batch.marker().is_some() {
+                return Some((entry.base_offset, entry.batch.max_timestamp()));
+            }
+            for place in entry.place_of(start)..entry.batch.records().len() {
+                if entry.batch.timestamp_at(place) >= from {
+                    return Some((entry.offset_at(place), entry.batch.timestamp_at(place)));
+                }
+            }
+        }
+        None
+    }
+}

@@ -1,0 +1,57 @@
+//! Checks a producer's batch against the settings of its topic (`LogValidator`).
+
+use super::{Batch, LogConfig};
+use crate::base::{ErrorCode, Micros};
+use std::rc::Rc;
+
+impl LogConfig {
+    /// The reason why the topic refuses one record of a batch: `INVALID_RECORD` without a key in a compacted topic, or
+    /// `INVALID_TIMESTAMP`. Then the whole batch is refused (KIP-467).
+    pub fn refuses(&self, batch: &Batch, place: usize, now: Micros) -> Option<ErrorCode> {
+        if self.cleanup.compact && batch.records()[place].key.is_none() {
+            return Some(ErrorCode::InvalidRecord);
+        }
+        let ahead_us = batch.timestamp_at(place) - now.cast_signed();
+        let limit = if ahead_us > 0 {
+            self.timestamp_after_max
+        } else {
+            self.timestamp_before_max
+        };
+        let is_off = !self.log_append_time && limit.0.is_some_and(|limit| ahead_us.unsigned_abs() > limit);
+        is_off.then_some(ErrorCode::InvalidTimestamp)
+    }
+
+    /// The batch as the leader stores it: with the topic's compression and the topic's kind of timestamp.
+    /// `message_max_bytes` is the broker's limit.
+    ///
+    /// # Errors
+    /// `MESSAGE_TOO_LARGE` as it comes or as it would be stored, `RECORD_LIST_TOO_LARGE` for more than a segment, and
+    /// those of [`LogConfig::refuses`].
+    #[inline]
+    pub fn admit(&self, mut batch: Rc<Batch>, message_max_bytes: u32, now: Micros) -> Result<Rc<Batch>, ErrorCode> {
+        let most = self.max_message_bytes.0.unwrap_or(message_max_bytes.into());
+        if u64::from(batch.size_bytes()) > most {
+            return Err(ErrorCode::MessageTooLarge);
+        }
+        if self.cleanup.compact || batch.has_own_timestamps() || self.timestamp_before_max.0.is_some() {
+            let errors = (0..batch.records().len()).filter_map(|place| self.refuses(&batch, place, now));
+            // `INVALID_TIMESTAMP` has the lower code, and wins as in Kafka.
+            if let Some(error) = errors.min() {
+                return Err(error);
+            }
+        }
+        if let Some(codec) = self.compression.filter(|codec| *codec != batch.codec()) {
+            batch = batch.recompressed(codec);
+        }
+        if self.log_append_time {
+            batch = batch.appended_at(now.cast_signed());
+        }
+        if u64::from(batch.size_bytes()) > most {
+            Err(ErrorCode::MessageTooLarge)
+        } else if batch.size_bytes() > self.segment_size() {
+            Err(ErrorCode::RecordListTooLarge)
+        } else {
+            Ok(batch)
+        }
+    }
+}
