@@ -3,6 +3,7 @@
 //! `cargo test --test all links::` runs the tests of one file. `vectors` and `stories` are separate
 //! because they print a report.
 
+mod compression;
 mod determinism;
 mod kafka_facts;
 mod links;

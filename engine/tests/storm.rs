@@ -262,4 +262,8 @@ noticed! {
     commits_before_the_record_is_stored: CommittedBeforeStored by "nothing-passed-over";
     a_sink_that_forgets: DedupForgets by "effects-once";
     locks_that_nobody_minds: LockIgnored by "shared-with-one-at-a-time";
+    reads_of_open_transactions: ReadsOpenTransactions by "stable-before-open", "aborted-stays-unread";
+    aborted_records_that_are_delivered: AbortedDelivered by "aborted-stays-unread";
+    a_marker_that_is_given_up: MarkerNotRetried by "transactions-are-atomic";
+    no_fencing_of_producers: ProducerNotFenced by "fenced-writes-abort", "transactions-are-atomic", "no-duplicates";
 }

@@ -23,7 +23,8 @@ const OF_THE_STORY: &str = "\
     TopicConfigured AdminRefused ConnectionLost ProducerIdAssigned ProducerEpochBumped QuotaAltered Throttled \
     SendBlocked SendTimedOut SourceQueued SourceDropped LeaderElected LeaderLost IsrChanged AlterPartitionRefused \
     BecameLeader BecameFollower BecameLeaderless IsrProposed IsrUpdated Diverged Truncated AppendRefused \
-    DuplicateDropped BatchRetried RecordsFailed LogTruncationDetected";
+    DuplicateDropped BatchRetried RecordsFailed LogTruncationDetected \
+    SegmentsDeleted LogCleaned TransactionChanged ProducerFenced MarkerWritten CallThrew KilledAfter";
 
 /// The lines of a story. For some facts, consecutive events at the same node are counted after the first one. Of
 /// repeated connection failures, only the first one appears until the next command.

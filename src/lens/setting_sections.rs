@@ -176,7 +176,7 @@ const QUEUE: [Section; 3] = [
 ];
 
 /// The headings of the remaining settings, in display order.
-const AREAS: [(Area, &str); 9] = [
+const AREAS: [(Area, &str); 10] = [
     (Area::Cluster, "Brokers"),
     (Area::Topic, "Topic"),
     (Area::Log, "Log"),
@@ -184,6 +184,7 @@ const AREAS: [(Area, &str); 9] = [
     (Area::Producers, "Producers"),
     (Area::Consumers, "Consumers"),
     (Area::Group, "Group"),
+    (Area::Transactions, "Transactions"),
     (Area::Network, "Network"),
     (Area::Run, "Run"),
 ];

@@ -143,7 +143,7 @@ fn line(step: &JourneyStep) -> Line {
         JourneyWhat::SentOn { to, due_us, .. } => {
             let wait = delay_words(due_us.saturating_sub(step.at_us));
             let what = match to {
-                Destination::Main => "sent back by hand".to_owned(),
+                Destination::Main | Destination::Output(_) => "sent back by hand".to_owned(),
                 Destination::Tier(tier) => format!("sent to retry topic {tier}{wait}"),
                 Destination::DeadLetters => "given up: sent to the dead letters".to_owned(),
             };
@@ -202,7 +202,7 @@ pub fn marks(session: &Session, name: &RecordName) -> Vec<Mark> {
         let (kind, what) = match step.what {
             JourneyWhat::Failed { .. } | JourneyWhat::Stored | JourneyWhat::DeadLetter => return None,
             JourneyWhat::SentOn { to, .. } => match to {
-                Destination::Main => (MarkKind::You, "sent back".to_owned()),
+                Destination::Main | Destination::Output(_) => (MarkKind::You, "sent back".to_owned()),
                 Destination::Tier(tier) => (MarkKind::Retry, format!("to retry {tier}")),
                 Destination::DeadLetters => (MarkKind::Trouble, "a dead letter".to_owned()),
             },

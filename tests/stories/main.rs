@@ -7,9 +7,12 @@
 mod cluster;
 mod elections;
 mod file;
+mod log;
 mod measured;
+mod program;
 mod replication;
 mod share;
+mod transactions;
 
 use file::{Kind, Recorded};
 use std::collections::BTreeMap;
@@ -69,8 +72,8 @@ fn play(story: &Recorded) -> Played {
     match story.kind {
         Kind::Replication => replication::play(&story.content),
         Kind::Share => share::play(&story.content),
-        Kind::Log => Played::Needs("segments, retention and compaction".to_owned()),
-        Kind::Transactions => Played::Needs("transactions".to_owned()),
+        Kind::Log => log::play(&story.content),
+        Kind::Transactions => transactions::play(&story.content),
     }
 }
 

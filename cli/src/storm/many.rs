@@ -51,30 +51,28 @@ pub(super) fn play_many(seeds: Range<u64>, minutes: Option<u64>, bug: Option<Bug
     let (next, sum) = (AtomicU64::new(seeds.start), Mutex::new(Sum::default()));
     let count = seeds.end - seeds.start;
     let threads = thread::available_parallelism().map_or(1, usize::from);
-    thread::scope(|scope| {
-        for _ in 0..threads {
-            scope.spawn(|| {
-                while deadline.is_none_or(|deadline| Instant::now() < deadline) {
-                    let seed = next.fetch_add(1, Ordering::Relaxed);
-                    if seed >= seeds.end {
-                        break;
-                    }
-                    let outcome = Storm::run(seed, bug);
-                    tell_failure(&outcome, &sum);
-                    lock(&sum).add(outcome);
-                }
-            });
-        }
-        scope.spawn(|| {
-            let mut told = began;
-            while lock(&sum).storms < count && deadline.is_none_or(|deadline| Instant::now() < deadline) {
-                thread::sleep(Duration::from_millis(50));
-                if told.elapsed() >= TELL_EVERY {
-                    told = Instant::now();
-                    tell_progress(&lock(&sum), count);
-                }
+    let play = || {
+        while deadline.is_none_or(|deadline| Instant::now() < deadline) {
+            let seed = next.fetch_add(1, Ordering::Relaxed);
+            if seed >= seeds.end {
+                break;
             }
-        });
+            let outcome = Storm::run(seed, bug);
+            tell_failure(&outcome, &sum);
+            lock(&sum).add(outcome);
+        }
+    };
+    thread::scope(|scope| {
+        let players: Vec<_> = (0..threads).map(|_| scope.spawn(play)).collect();
+        let mut told = began;
+        // A player also ends if it panics while it draws a storm.
+        while !players.iter().all(thread::ScopedJoinHandle::is_finished) {
+            thread::sleep(Duration::from_millis(50));
+            if told.elapsed() >= TELL_EVERY {
+                told = Instant::now();
+                tell_progress(&lock(&sum), count);
+            }
+        }
     });
     let mut sum = sum.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner);
     sum.failures.sort_by_key(|outcome| outcome.seed);

@@ -1,5 +1,6 @@
 //! Settings of an application: when it commits, and how it handles records that it cannot process.
 
+use crate::base::named;
 use crate::base::{Micros, Offset};
 use crate::config::config;
 
@@ -29,6 +30,34 @@ pub enum FailurePolicy {
     RetryTopics,
 }
 
+/// `processing.guarantee`: how an application keeps its results and its offsets together.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Guarantee {
+    /// It commits its offsets after its results are stored.
+    AtLeastOnce,
+    /// Results and offsets are in one transaction (KIP-447).
+    ExactlyOnce,
+    /// It writes each result to its database once, and publishes it from there.
+    Outbox,
+}
+
+named! {
+    /// A call of an application after which a person can kill it.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    pub enum CallName {
+        /// It has records.
+        Poll = "poll",
+        /// Its transaction has begun.
+        Begin = "begin",
+        /// Its results are stored.
+        Send = "send",
+        /// Its offsets are a part of the transaction.
+        SendOffsets = "send-offsets",
+        /// Its transaction is committed.
+        Commit = "commit",
+    }
+}
+
 config! {
     /// An application's own settings.
     #[derive(Debug, Clone, PartialEq, Eq)]
@@ -41,6 +70,18 @@ config! {
         /// after a transaction, whose marker takes an offset: then the first leaves a lag of 1.
         #[setting(885, "committed.offset", Consumers, Choice(&["last-record", "position"]))]
         pub commits_position: bool = false,
+        /// The topic to which the application writes a result for each record. Empty for none.
+        #[setting(1700, "output.topic", Transactions, OPTIONAL_NAME, inherited(false))]
+        pub output_topic: String = String::new(),
+        /// How results and offsets stay together. at_least_once: it commits after the results are stored, so a crash
+        /// repeats some. exactly_once_v2: both are in one transaction. outbox: results go to a table of its database
+        /// first, and are published from there, at least once.
+        #[setting(1710, "processing.guarantee", Transactions, Choice(&["at_least_once", "exactly_once_v2", "outbox"]))]
+        pub guarantee: Guarantee = Guarantee::AtLeastOnce,
+        /// Whether a restarted application keeps its transactional.id. With the same id it aborts its old transaction at
+        /// once. With a new one, readers wait until that has timed out.
+        #[setting(1720, "restart.transactional.id", Transactions, Choice(&["same", "new"]))]
+        pub has_new_id_at_restart: bool = false,
         /// Whether the consumer itself commits, inside poll(), what earlier polls returned. Kafka's default is true;
         /// here the application commits, as commit says. Records since the last commit are processed again after a
         /// crash.

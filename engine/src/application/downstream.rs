@@ -51,6 +51,8 @@ config! {
 /// The service that processing calls, the sinks, and the store of keys in retry.
 #[derive(Debug, Clone, Default)]
 pub struct Downstream {
+    /// The table from which the application publishes its results, with `processing.guarantee=outbox`.
+    pub outbox: super::OutboxTable,
     failure_percent: u8,
     down: bool,
     dedup: bool,

@@ -1,7 +1,8 @@
 //! Calls between a consumer and the producer in its own process, without a network.
 
-use crate::base::{ErrorCode, Offset, PartitionId};
-use crate::log::{Record, RetryHeaders};
+use super::{Exception, ProducerCall, Thrown};
+use crate::base::{Offset, PartitionId};
+use crate::log::{Record, RetryHeaders, Timestamp};
 
 /// The topic that a relay sends a record to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -12,6 +13,8 @@ pub enum Destination {
     Tier(u8),
     /// The dead-letter topic.
     DeadLetters,
+    /// A topic for results, by its place among the relay's further topics.
+    Output(u8),
 }
 
 /// A record that the application sends on unchanged. Subject and sequence, its identity, stay the same.
@@ -27,7 +30,9 @@ pub struct RelayedRecord {
     /// The record.
     pub record: Record,
     /// The headers that the application adds.
-    pub headers: RetryHeaders,
+    pub headers: Option<RetryHeaders>,
+    /// The timestamp, if the application sets one.
+    pub timestamp: Option<Timestamp>,
 }
 
 /// A call between a consumer and its relay: `send()` and its callback.
@@ -40,6 +45,17 @@ pub enum Handover {
         /// Identifies the `send()`.
         ticket: u32,
         /// Partition and offset, or the error.
-        stored: Result<(PartitionId, Offset), ErrorCode>,
+        stored: Result<(PartitionId, Offset), Exception>,
     },
+    /// From the relay: `send()` itself has thrown.
+    Refused {
+        /// Identifies the `send()`.
+        ticket: u32,
+        /// The exception.
+        thrown: Thrown,
+    },
+    /// To the relay: make this call.
+    Call(ProducerCall),
+    /// From a producer: a call has returned, or has thrown.
+    Returned(ProducerCall, Result<(), Thrown>),
 }

@@ -6,18 +6,23 @@
 //!
 //! **Invariant:** this module knows records and settings, but no brokers.
 
+mod call;
 mod config;
 mod downstream;
 mod handled;
 mod handover;
 mod keys_in_retry;
+mod outbox;
 mod sink;
 
+pub use call::{Exception, ProducerCall, Thrown};
 pub(crate) use config::application_settings;
 pub use config::{ApplicationConfig, CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays};
+pub use config::{CallName, Guarantee};
 pub(crate) use downstream::downstream_settings;
 pub use downstream::{Downstream, DownstreamConfig, Outcome};
 pub use handled::{Handled, NeverRead};
 pub use handover::{Destination, Handover, RelayedRecord};
 pub use keys_in_retry::{KeysInRetry, RecordId};
+pub use outbox::OutboxTable;
 pub use sink::{Sink, SinkFigures};

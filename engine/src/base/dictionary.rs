@@ -14,6 +14,9 @@ pub struct KeyId(NonZeroU32);
 pub struct ValueId(NonZeroU32);
 
 impl KeyId {
+    /// The first key of a dictionary, for records that are about nothing.
+    pub const FIRST: Self = Self(NonZeroU32::MIN);
+
     /// Index in the dictionary, from 0.
     pub fn index(self) -> usize {
         self.0.get() as usize - 1

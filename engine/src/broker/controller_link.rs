@@ -28,7 +28,7 @@ pub(super) struct ControllerLink {
     observer: Observer,
     lifecycle: Lifecycle,
     asks: Asks,
-    pub(super) creating_offsets_topic: bool,
+    pub(super) is_creating_topic: bool,
     correlation: u32,
     /// The event that started the process: the cause of registrations and heartbeats.
     since: EventId,
@@ -58,7 +58,7 @@ impl ControllerLink {
             observer: Observer::default(),
             lifecycle: Lifecycle::default(),
             asks: Asks::default(),
-            creating_offsets_topic: false,
+            is_creating_topic: false,
             correlation: 0,
             since: 0,
             alarm: Alarm::default(),

@@ -4,7 +4,7 @@
 use super::Broker;
 use super::purgatory::Completion;
 use crate::base::{BrokerId, ErrorCode, GroupId, Offset, PartitionId};
-use crate::coordinator::{CoordinatorEvent, Effect, OFFSETS_TOPIC, partition_of};
+use crate::coordinator::{CoordinatorEvent, Effect, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, partition_of};
 use crate::node::{Ctx, ReplyTo};
 use crate::wire::{Acks, FindCoordinatorResponse, RequestBody, ResponseBody};
 
@@ -18,39 +18,59 @@ impl Broker {
         self.image.leader(partition).ok_or(ErrorCode::CoordinatorNotAvailable)
     }
 
-    /// Creates `__consumer_offsets` on the first request (`AutoTopicCreationManager`).
     pub(super) fn find_coordinator(&mut self, to: ReplyTo, group: &GroupId, ctx: &mut Ctx) {
-        let (error, coordinator) = match self.coordinator_for(group) {
-            Ok(broker) => (ErrorCode::None, Some(broker)),
-            Err(ErrorCode::UnknownTopicOrPartition) => {
-                self.create_offsets_topic(ctx);
-                (ErrorCode::CoordinatorNotAvailable, None)
-            }
-            Err(error) => (error, None),
-        };
-        self.answer(
-            to,
-            ResponseBody::FindCoordinator(FindCoordinatorResponse { error, coordinator }),
-            ctx,
+        let config = &self.config.groups;
+        let size = (
+            config.offsets_topic_partitions,
+            config.offsets_topic_replication_factor,
+            None,
         );
+        let found = self.find_leader(group, OFFSETS_TOPIC, size, ctx);
+        self.answer(to, ResponseBody::FindCoordinator(found), ctx);
     }
 
-    fn create_offsets_topic(&mut self, ctx: &mut Ctx) {
-        if self.controller.creating_offsets_topic {
-            return;
+    pub(super) fn find_transaction_coordinator(&mut self, to: ReplyTo, id: &str, ctx: &mut Ctx) {
+        let config = &self.config.groups.transactions;
+        let size = (
+            config.partitions,
+            config.replication_factor,
+            Some(config.min_insync_replicas),
+        );
+        let found = self.find_leader(id, TRANSACTIONS_TOPIC, size, ctx);
+        self.answer(to, ResponseBody::FindTransactionCoordinator(found), ctx);
+    }
+
+    /// The leader of an id's partition of an internal topic. The first request creates the topic
+    /// (`AutoTopicCreationManager`).
+    fn find_leader(
+        &mut self,
+        id: &str,
+        topic: &str,
+        (partitions, replication_factor, min_insync_replicas): (u16, u8, Option<u8>),
+        ctx: &mut Ctx,
+    ) -> FindCoordinatorResponse {
+        let partition = partition_of(id, topic, &self.image);
+        if partition.is_none() && !std::mem::replace(&mut self.controller.is_creating_topic, true) {
+            let name = topic.into();
+            self.ask_controller(
+                RequestBody::CreateTopics {
+                    name,
+                    partitions,
+                    replication_factor,
+                    min_insync_replicas,
+                },
+                ctx,
+            );
         }
-        self.controller.creating_offsets_topic = true;
-        let body = RequestBody::CreateTopics {
-            name: OFFSETS_TOPIC.into(),
-            partitions: self.config.groups.offsets_topic_partitions,
-            replication_factor: self.config.groups.offsets_topic_replication_factor,
-        };
-        self.ask_controller(body, ctx);
+        let coordinator = partition.and_then(|partition| self.image.leader(partition));
+        let error = coordinator.map_or(ErrorCode::CoordinatorNotAvailable, |_| ErrorCode::None);
+        FindCoordinatorResponse { error, coordinator }
     }
 
     pub(super) fn coordinate(&mut self, event: CoordinatorEvent, ctx: &mut Ctx) {
         let effects = self.coordinator.on(event, &self.image, ctx);
         self.carry_out(effects, ctx);
+        self.send_markers(ctx);
     }
 
     /// Lets the coordinator load a partition that this broker now leads (`BrokerMetadataPublisher.updateCoordinator`).
@@ -60,10 +80,10 @@ impl Broker {
             return;
         };
         let effects = {
-            let entries = replica.log.entries_from(replica.log.start());
+            let mut entries = replica.log.entries_from(replica.log.start());
             let event = CoordinatorEvent::Elected {
                 partition,
-                log: &mut entries.flat_map(|entry| entry.batch.coordinator_records()),
+                log: &mut entries,
                 uncommitted_end: Some(replica.log.end()).filter(|end| *end > replica.high_watermark),
             };
             self.coordinator.on(event, &self.image, ctx)

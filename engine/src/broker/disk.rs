@@ -4,6 +4,7 @@
 //! with it the request handlers. All appends share one queue, so a busy partition delays every other partition of the
 //! broker. Reads come from the cache and are not slowed.
 
+use super::verification::Guards;
 use super::{Broker, BrokerConfig};
 use crate::base::{BrokerId, EventId, Micros};
 use crate::log::Codec;
@@ -81,8 +82,8 @@ struct Write {
 /// The work that follows a finished write.
 #[derive(Debug, Clone)]
 pub(super) enum Work {
-    /// Append a producer's batches.
-    Produce(ReplyTo, ProduceRequest),
+    /// Append a producer's batches. Those of a transaction have guards.
+    Produce(ReplyTo, ProduceRequest, Guards),
     /// Append the batches fetched from this leader.
     Fetched(BrokerId, FetchResponse),
 }
@@ -93,7 +94,7 @@ impl Work {
         let add =
             |sum: (u64, u64), (bytes, records): (u32, u32)| (sum.0 + u64::from(bytes), sum.1 + u64::from(records));
         match self {
-            Work::Produce(_, request) => {
+            Work::Produce(_, request, _) => {
                 let batches = request.batches.iter();
                 batches.map(|(_, b)| (b.size_bytes(), b.len())).fold((0, 0), add)
             }
@@ -228,7 +229,7 @@ impl Broker {
     /// The cost of compressing batches again, counted in records. A real broker needs about 1.4 times the processor time
     /// where its topic compresses what came plain.
     fn recompression(&self, work: &Work) -> u64 {
-        let Work::Produce(_, request) = work else { return 0 };
+        let Work::Produce(_, request, _) = work else { return 0 };
         let is_compressed = |partition| {
             let codec = self
                 .replicas
@@ -273,7 +274,7 @@ impl Broker {
 
     fn done(&mut self, work: Work, ctx: &mut Ctx) {
         match work {
-            Work::Produce(to, request) => self.append_produced(to, request, ctx),
+            Work::Produce(to, request, guards) => self.append_produced(to, request, &guards, ctx),
             Work::Fetched(leader, response) => self.append_fetched(leader, response, ctx),
         }
     }

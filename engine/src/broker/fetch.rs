@@ -265,7 +265,7 @@ impl Replica {
 #[inline]
 fn visible(replica: &Replica, up_to: Offset, isolation: IsolationLevel, bug: Option<Bug>) -> Offset {
     match isolation {
-        IsolationLevel::ReadCommitted if bug != Some(Bug::ReadsBeyondHighWatermark) => replica.log.last_stable(up_to),
+        IsolationLevel::ReadCommitted if bug != Some(Bug::ReadsOpenTransactions) => replica.log.last_stable(up_to),
         _ => up_to,
     }
 }

@@ -21,6 +21,11 @@ impl Broker {
                 MetadataRecord::Partition { partition, because, .. } => {
                     changed.insert(*partition, *because);
                 }
+                MetadataRecord::RemoveTopic(topic) => {
+                    for (partition, _) in self.replicas.iter().filter(|(partition, _)| partition.topic == *topic) {
+                        changed.insert(partition, ctx.cause());
+                    }
+                }
                 MetadataRecord::LogConfig { topic, config } => {
                     let replicas = self.replicas.iter().map(|(partition, _)| partition);
                     for partition in replicas

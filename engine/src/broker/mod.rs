@@ -30,7 +30,9 @@ mod high_watermark;
 mod isr;
 mod lifecycle;
 mod log_manager;
+mod markers;
 mod metadata;
+mod peers;
 mod produce;
 mod producer_ids;
 mod purgatory;
@@ -39,6 +41,7 @@ mod replica;
 mod share;
 #[cfg(test)]
 mod tests;
+mod verification;
 
 pub use config::BrokerConfig;
 pub(crate) use config::broker_settings;
@@ -85,6 +88,7 @@ pub struct Broker {
     isr_check: Alarm,
     checkpoint: Alarm,
     log_tasks: log_manager::LogTasks,
+    peers: peers::Peers,
     /// Whether this process has applied its own registration and acts on metadata.
     has_caught_up: bool,
     /// Number of earlier processes.
@@ -127,6 +131,7 @@ impl Broker {
             isr_check: Alarm::default(),
             checkpoint: Alarm::default(),
             log_tasks: log_manager::LogTasks::default(),
+            peers: peers::Peers::new(&config),
             has_caught_up: false,
             lives: 0,
             stopped_in_order: false,
@@ -167,6 +172,9 @@ impl Broker {
             Input::Timer(Timer::Disk) => self.on_disk_timer(ctx),
             Input::Timer(Timer::Throttle) => self.on_throttle_timer(ctx),
             Input::Timer(Timer::HighWatermarkCheckpoint) => self.on_checkpoint_timer(ctx),
+            Input::Timer(timer @ (Timer::Peers | Timer::RequestTimeout | Timer::Reconnect)) => {
+                self.on_peer_timer(timer, ctx);
+            }
             Input::Timer(Timer::LogRetention) => self.on_retention_timer(ctx),
             Input::Timer(Timer::LogCleaner) => self.on_cleaner_timer(ctx),
             Input::Timer(Timer::OffsetsRetention) => self.on_offsets_retention_timer(ctx),
@@ -183,7 +191,10 @@ impl Broker {
             } => {}
             Input::Command(NodeCommand::SetDisk(bytes_per_s)) => self.set_disk(bytes_per_s, ctx),
             Input::Command(NodeCommand::DeleteRecords(partition, before)) => {
-                self.delete_records(partition, before, ctx)
+                self.delete_records(partition, before, ctx);
+            }
+            Input::Command(NodeCommand::AbortTransaction(partition, from)) => {
+                self.abort_transaction(partition, from, ctx);
             }
             Input::Command(NodeCommand::ShutDown) => self.shut_down(ctx),
             Input::Command(_) | Input::Handover(_) => {}
@@ -220,7 +231,19 @@ impl Broker {
         } = request;
         let to = self.connections.reply_to(from, channel, correlation);
         match body {
-            RequestBody::Produce(produce) => self.write(Work::Produce(to, produce), ctx),
+            RequestBody::Produce(produce) if produce.transaction.is_none() => {
+                self.write(Work::Produce(to, produce, Vec::new()), ctx);
+            }
+            RequestBody::Produce(_) | RequestBody::TxnOffsetCommit(_) => self.verify(to, body, ctx),
+            RequestBody::WriteTxnMarkers(request) => self.write_markers(to, &request, ctx),
+            RequestBody::FindTransactionCoordinator(id) => self.find_transaction_coordinator(to, &id, ctx),
+            RequestBody::InitTransactions(_)
+            | RequestBody::AddPartitionsToTxn(_)
+            | RequestBody::AddOffsetsToTxn(_)
+            | RequestBody::EndTxn(_) => {
+                self.reserve_producer_id(ctx);
+                self.coordinate(CoordinatorEvent::Request(to, body), ctx);
+            }
             RequestBody::Fetch(fetch) => self.fetch(to, fetch, ctx),
             RequestBody::ListOffsets(list) => self.list_offsets(to, &list, ctx),
             RequestBody::Metadata => {
@@ -273,7 +296,10 @@ impl Broker {
             }
             Some(ResponseBody::BrokerHeartbeat(r)) => self.on_heartbeat(r, ctx),
             Some(ResponseBody::FetchMetadataLog(r)) => self.on_metadata_log(from, &r, ctx),
-            Some(ResponseBody::CreateTopics(_)) => self.controller.creating_offsets_topic = false,
+            Some(ResponseBody::AddPartitionsToTxn(_) | ResponseBody::WriteTxnMarkers(_)) => {
+                self.on_peer_response(correlation, body, ctx);
+            }
+            Some(ResponseBody::CreateTopics(_)) => self.controller.is_creating_topic = false,
             Some(ResponseBody::AlterPartition(r)) => self.on_alter_partition(&r, ctx),
             Some(ResponseBody::AllocateProducerIds(r)) => self.on_producer_ids(&r, ctx),
             _ => {}
@@ -286,7 +312,8 @@ impl Broker {
     fn on_disconnect(&mut self, from: NodeId, channel: Channel, ctx: &mut Ctx) {
         self.connections.close(from, channel);
         match from {
-            NodeId::Broker(leader) => self.on_leader_lost(BrokerId(leader), ctx),
+            NodeId::Broker(leader) if channel == Channel::Data => self.on_leader_lost(BrokerId(leader), ctx),
+            NodeId::Broker(peer) => self.on_peer_disconnect(BrokerId(peer), channel, ctx),
             NodeId::Controller(_) => self.on_controller_disconnect(from, ctx),
             NodeId::ShareConsumer(_) => self.on_share_disconnect(from, channel, ctx),
             _ => {}

@@ -1,8 +1,9 @@
 //! Produce: appends batches, and answers when `acks` is satisfied.
 
 use super::purgatory::{Completion, ParkedProduce};
+use super::verification::Guards;
 use super::{Appended, Broker, Replica};
-use crate::base::{ErrorCode, Micros, Offset, PartitionId};
+use crate::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
 use crate::coordinator::CoordinatorEvent;
 use crate::log::Batch;
 use crate::node::{Bug, Ctx, ReplyTo};
@@ -12,13 +13,19 @@ use std::rc::Rc;
 
 impl Broker {
     /// `ReplicaManager.appendRecords`, after the disk has taken the data.
-    pub(super) fn append_produced(&mut self, to: ReplyTo, request: ProduceRequest, ctx: &mut Ctx) {
+    pub(super) fn append_produced(&mut self, to: ReplyTo, request: ProduceRequest, guards: &Guards, ctx: &mut Ctx) {
         let bytes = request.wire_bytes();
         let mut partitions = Vec::with_capacity(request.batches.len());
         let (mut waits, mut record_errors) = (Vec::with_capacity(request.batches.len()), Vec::new());
-        for (partition, batch) in request.batches {
+        for (place, (partition, batch)) in request.batches.into_iter().enumerate() {
             let records = u64::from(batch.len());
-            let admitted = self.admit(partition, batch, &mut record_errors, ctx.now());
+            let verified = match (guards.get(place), batch.sequence) {
+                (Some(guard), Some(sequence)) if !ctx.has_bug(Bug::ProducerNotFenced) => {
+                    self.check_verified(partition, sequence, *guard)
+                }
+                _ => Ok(()),
+            };
+            let admitted = verified.and_then(|()| self.admit(partition, &batch, &mut record_errors, ctx.now()));
             let (error, base_offset) = match admitted.and_then(|batch| self.append(partition, batch, request.acks, ctx))
             {
                 Ok(base_offset) => (ErrorCode::None, base_offset),
@@ -62,7 +69,7 @@ impl Broker {
     fn admit(
         &mut self,
         partition: PartitionId,
-        batch: Rc<Batch>,
+        batch: &Rc<Batch>,
         record_errors: &mut Vec<(PartitionId, u32)>,
         now: Micros,
     ) -> Result<Rc<Batch>, ErrorCode> {
@@ -70,7 +77,7 @@ impl Broker {
         let config = self.leader_of(partition)?.log.config();
         config.admit(batch.clone(), max_bytes, now).inspect_err(|error| {
             if matches!(error, ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp) {
-                let refused = (0..batch.len()).filter(|place| config.refuses(&batch, *place as usize, now).is_some());
+                let refused = (0..batch.len()).filter(|place| config.refuses(batch, *place as usize, now).is_some());
                 record_errors.extend(refused.map(|place| (partition, place)));
             }
         })
@@ -115,16 +122,25 @@ impl Broker {
             return Ok(base_offset);
         }
         let (records, segments) = (batch.offsets(), replica.log.segments().len());
+        let marker = batch.marker();
         let base_offset = replica.append(batch);
         if replica.log.segments().len() > segments {
             ctx.record(Fact::SegmentRolled { partition, base_offset });
         }
         let cause = ctx.cause();
-        ctx.record_as_cause(Fact::Appended {
-            partition,
-            base_offset,
-            records,
-            as_leader: true,
+        ctx.record_as_cause(match marker {
+            Some(marker) => Fact::MarkerWritten {
+                partition,
+                offset: base_offset,
+                producer_id: marker.producer_id,
+                commit: marker.commit,
+            },
+            None => Fact::Appended {
+                partition,
+                base_offset,
+                records,
+                as_leader: true,
+            },
         });
         let is_committed = self.move_high_watermark(partition, ctx).is_some();
         self.appended.push(Appended {
@@ -206,6 +222,7 @@ impl Broker {
     fn complete(&mut self, parked: ParkedProduce, ctx: &mut Ctx) {
         match parked.completion {
             Completion::Produce(to, response, bytes) => self.answer_produce(to, response, bytes, ctx),
+            Completion::Markers(to, marker, results) => self.answer_markers(to, marker, results, ctx),
             Completion::Stored(token) => {
                 let result = match parked.error {
                     ErrorCode::None => Ok(()),
@@ -229,7 +246,17 @@ impl Replica {
         expiration_us: Micros,
         ctx: &mut Ctx,
     ) -> Result<Option<Offset>, ErrorCode> {
-        let Some(sequence) = batch.sequence.filter(|_| !ctx.has_bug(Bug::NoSequenceCheck)) else {
+        // Markers and a coordinator's records have no sequence numbers.
+        let is_unchecked = matches!(batch.producer, NodeId::Broker(_))
+            || ctx.has_bug(Bug::NoSequenceCheck)
+            || (ctx.has_bug(Bug::ProducerNotFenced)
+                && batch.transaction().is_some_and(|id| {
+                    self.log
+                        .producers()
+                        .get(id)
+                        .is_some_and(|known| Some(known.epoch) > batch.sequence.map(|own| own.epoch))
+                }));
+        let Some(sequence) = batch.sequence.filter(|_| !is_unchecked) else {
             return Ok(None);
         };
         if self

@@ -1,8 +1,9 @@
 //! The purgatory: acks=all produces wait for followers, fetches for records.
 
 use crate::base::{ErrorCode, EventId, Micros, Offset, PartitionId};
+use crate::log::Marker;
 use crate::node::{Alarm, Ctx, ReplyTo, Timer};
-use crate::wire::{FetchRequest, ProduceResponse};
+use crate::wire::{FetchRequest, ProduceResponse, ProducedPartition};
 
 /// Parked requests (`DelayedOperationPurgatory`). Bounded: at most one per connection, and one commit per member of a
 /// coordinated group.
@@ -41,10 +42,13 @@ impl ParkedProduce {
             if *first_error == ErrorCode::None {
                 *first_error = error;
             }
-            if let Completion::Produce(_, response, _) = completion {
-                let of_partition = response.partitions.iter_mut().filter(|p| p.partition == *partition);
-                of_partition.for_each(|produced| produced.error = error);
-            }
+            let results = match completion {
+                Completion::Produce(_, response, _) => &mut response.partitions[..],
+                Completion::Markers(_, _, results) => results,
+                Completion::Stored(_) => &mut [],
+            };
+            let of_partition = results.iter_mut().filter(|p| p.partition == *partition);
+            of_partition.for_each(|produced| produced.error = error);
             false
         });
     }
@@ -55,6 +59,8 @@ impl ParkedProduce {
 pub(super) enum Completion {
     /// Answer the producer. The last field is the request's size in bytes.
     Produce(ReplyTo, ProduceResponse, u32),
+    /// Answer the transaction coordinator.
+    Markers(ReplyTo, Marker, Vec<ProducedPartition>),
     /// Report to the group coordinator, by its token.
     Stored(u64),
 }

@@ -8,6 +8,7 @@ use crate::base::{BrokerId, EventId, NodeId, NodeSet, PartitionId};
 use crate::broker::{Broker, Replica};
 use crate::producer::ProducerConfig;
 use crate::trace::Event;
+use crate::wire::IsolationLevel;
 use crate::world::{Focus, World};
 
 /// A condition that must always hold.
@@ -76,6 +77,15 @@ impl Moment<'_> {
             .topic_of(node)
             .or_else(|| Some(setup.topics_of(world.application_of(node)?)[0]));
         &setup.topics[topic.unwrap_or(0)].producer
+    }
+
+    /// Whether a node is a consumer with `isolation.level=read_committed`.
+    pub(super) fn reads_committed(&self, node: NodeId) -> bool {
+        let group = self
+            .world
+            .application_of(node)
+            .filter(|_| matches!(node, NodeId::Consumer(_)));
+        group.is_some_and(|group| self.world.setup().groups[group].consumer.isolation == IsolationLevel::ReadCommitted)
     }
 
     /// The events of the step.

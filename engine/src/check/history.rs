@@ -3,6 +3,7 @@
 
 use super::promise::Promise;
 use super::snapshot::{Change, Snapshot};
+use super::transactions::Transactions;
 use crate::base::{BrokerId, BrokerSet, EventId, LeaderEpoch, NodeId, NodeSet, Offset, PartitionId};
 use crate::broker::{Broker, Replica};
 use crate::log::{Batch, LogEntry, Record};
@@ -19,6 +20,7 @@ pub(super) struct History {
     /// Replicas whose log was lost, until they are complete again.
     emptied: BTreeSet<(BrokerId, PartitionId)>,
     changes: Vec<Change>,
+    transactions: Transactions,
     image_version: (u8, Offset),
     image_changed: bool,
     eligible_leaders: bool,
@@ -36,6 +38,8 @@ pub(super) struct PartitionHistory {
     cut: bool,
     /// Whether committed records were ever lost.
     has_lost: bool,
+    /// Whether committed batches are missing here, because their leader had deleted them already.
+    has_unseen: bool,
     /// The highest epoch with a leader.
     epoch: LeaderEpoch,
     promise: Promise,
@@ -60,6 +64,11 @@ impl PartitionHistory {
     /// Whether committed records of this partition were ever lost.
     pub(super) fn has_lost(&self) -> bool {
         self.has_lost
+    }
+
+    /// Whether committed batches are missing here, because their leader had deleted them already.
+    pub(super) fn has_unseen(&self) -> bool {
+        self.has_unseen
     }
 
     /// The offset after the last committed record.
@@ -143,6 +152,7 @@ impl History {
             replicas: BTreeMap::new(),
             emptied: BTreeSet::new(),
             changes: Vec::new(),
+            transactions: Transactions::default(),
             image_version: (0, 0),
             image_changed: false,
             eligible_leaders: setup.controller.eligible_leader_replicas,
@@ -153,6 +163,11 @@ impl History {
     /// The replicas that the last step has changed.
     pub(super) fn changes(&self) -> &[Change] {
         &self.changes
+    }
+
+    /// The transactions in the committed records.
+    pub(super) fn transactions(&self) -> &Transactions {
+        &self.transactions
     }
 
     /// Whether the last step has changed the authoritative metadata.
@@ -193,6 +208,7 @@ impl History {
             self.changes.push(change);
         }
         self.renew_promises(world);
+        self.transactions.update(&self.partitions);
     }
 
     fn note_events(&mut self, world: &World, seen: EventId) {
@@ -297,6 +313,7 @@ impl History {
                 known: 0,
                 cut: false,
                 has_lost: false,
+                has_unseen: false,
                 epoch: 0,
                 promise: Promise::new(eligible_leaders, min_isr),
             });
@@ -375,6 +392,11 @@ impl PartitionHistory {
         let end = self.committed_end();
         if high_watermark <= end {
             return;
+        }
+        if leader.log.may_have_removed(end) {
+            // A broker that was paused can commit records and delete them in one step, so that they are never seen here.
+            self.has_unseen = true;
+            self.promise.break_off();
         }
         let new = leader.log.entries_from(end);
         self.committed

@@ -12,6 +12,7 @@ mod snapshot;
 pub mod storm;
 #[cfg(test)]
 pub(crate) mod tests;
+mod transactions;
 mod violation;
 
 use checker::{Checker, GroupInvariant, Invariant, Moment};

@@ -3,7 +3,7 @@
 use super::{Checker, GroupInvariant, Invariant, Moment};
 use crate::base::{BrokerId, EventId, KeyId, NodeId, NodeSet, Offset, PartitionId};
 use crate::broker::Replica;
-use crate::log::{Batch, LogEntry, Record};
+use crate::log::{Batch, LogEntry, Marker, Record};
 use crate::trace::Fact;
 use crate::workload::Rate;
 use crate::world::{Setup, World};
@@ -61,6 +61,27 @@ impl Patient {
         }
         assert!(world.first().writes().acknowledged > 20, "it does something");
         Self { world, checker }
+    }
+
+    /// A cluster whose only producer has an open transaction with all records.
+    pub(crate) fn in_transaction() -> Self {
+        Self::with(|setup| {
+            let topic = &mut setup.topics[0];
+            (topic.producers, topic.producer.transactional_id) = (1, "patient".into());
+            topic.producer.transaction_interval_us = 30_000_000;
+        })
+    }
+
+    /// Commits a marker for that transaction, whose epoch is higher by `bump`.
+    pub(crate) fn end_transaction(&mut self, bump: u16, commit: bool) {
+        let open = self.batches(self.leader())[0].batch.sequence.unwrap();
+        let marker = Marker {
+            producer_id: open.producer_id,
+            epoch: open.epoch + bump,
+            commit,
+            coordinator_epoch: 0,
+        };
+        self.commit(Batch::of_marker(marker, self.leader().into(), self.world.now()));
     }
 
     pub(crate) fn partition(&self) -> PartitionId {

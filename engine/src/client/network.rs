@@ -61,7 +61,7 @@ pub(crate) struct InFlight {
     pub(crate) round: u32,
     /// The event that recorded the request.
     pub(crate) cause: EventId,
-    channel: Channel,
+    pub(crate) channel: Channel,
     sent_us: Micros,
     timeout_us: Micros,
     /// Whether the request opens the connection, and so has the shorter timeout for that.
@@ -357,7 +357,13 @@ fn channel_of(api: Api) -> Channel {
         | Api::OffsetCommit
         | Api::OffsetFetch
         | Api::ConsumerGroupHeartbeat
+        | Api::InitTransactions
+        | Api::AddPartitionsToTxn
+        | Api::AddOffsetsToTxn
+        | Api::TxnOffsetCommit
+        | Api::EndTxn
         | Api::ShareGroupHeartbeat => Channel::Coordinator,
+        Api::WriteTxnMarkers => Channel::Markers,
         _ => Channel::Data,
     }
 }

@@ -99,14 +99,11 @@ impl Consumer {
     /// The positions of all owned partitions. Empty if the consumer is not a member.
     fn uncommitted_positions(&self) -> Vec<(PartitionId, Offset)> {
         let owned = self.fetcher.owned.iter().filter(|owned| owned.place == Place::Known);
-        let owned = owned.filter(|_| self.membership.generation.is_some());
+        let owned = owned.filter(|_| self.membership.generation.is_some() || self.is_outside_group());
         owned.map(|owned| (owned.id, owned.position)).collect()
     }
 
     fn send_auto_commit(&mut self, ctx: &mut Ctx) -> bool {
-        let Some(generation) = self.membership.generation else {
-            return false;
-        };
         let offsets = self.uncommitted_positions();
         let may_ask = self.ready_coordinator(ctx.now()).is_some() && !self.requests.is_waiting(Api::OffsetCommit);
         if offsets.is_empty() || !may_ask {
@@ -118,11 +115,8 @@ impl Consumer {
         });
         self.application.auto.under_way = Some(offsets.clone());
         let commit = OffsetCommitRequest {
-            group: self.config.group.clone(),
-            member: self.membership.member.clone(),
-            instance: self.membership.instance.clone(),
-            generation: Some(generation),
             offsets,
+            ..self.group_metadata()
         };
         self.ask_coordinator(RequestBody::OffsetCommit(commit), ctx);
         ctx.set_cause(cause);

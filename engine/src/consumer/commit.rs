@@ -42,12 +42,12 @@ impl Consumer {
 
     /// Sends the commit, if possible. Returns whether the application waits for it.
     pub(super) fn commit(&mut self, ctx: &mut Ctx) -> bool {
-        let Some(generation) = self.membership.generation else {
+        if self.membership.generation.is_none() && !self.is_outside_group() {
             // The consumer is no longer a member: `CommitFailedException`. The new owners of the partitions read the
             // records again.
             self.throw_commit();
             return false;
-        };
+        }
         if self.application.commit.is_empty() {
             self.after_commit(ctx);
             return false;
@@ -67,11 +67,8 @@ impl Consumer {
             return true;
         }
         let commit = OffsetCommitRequest {
-            group: self.config.group.clone(),
-            member: self.membership.member.clone(),
-            instance: self.membership.instance.clone(),
-            generation: Some(generation),
             offsets: self.application.commit.clone(),
+            ..self.group_metadata()
         };
         self.application.is_commit_sent = true;
         self.ask_coordinator(RequestBody::OffsetCommit(commit), ctx);
@@ -96,7 +93,9 @@ impl Consumer {
 
     /// `commitSync` returns. The application continues with the records in hand, or polls again.
     fn after_commit(&mut self, ctx: &mut Ctx) {
-        if self.application.work.is_empty() {
+        if self.by_hand.is_some() && self.life == Life::Open {
+            self.return_to_caller(ctx);
+        } else if self.application.work.is_empty() {
             self.application.poll_again();
         } else {
             self.application.phase = Phase::Processing;
@@ -150,7 +149,9 @@ impl Consumer {
         if asked.round != self.membership.round {
             return;
         }
-        if self.config.application.auto_commit {
+        if self.config.application.auto_commit
+            && !(self.by_hand.is_some() && self.application.phase() == Phase::Committing)
+        {
             return self.on_auto_commit_answer(error, ctx);
         }
         // A response to a commit that has timed out says nothing about the current one.

@@ -141,7 +141,7 @@ impl Fetcher {
             {
                 // A batch may begin before the position: brokers send whole batches.
                 let from = entry.place_of(owned.position);
-                let records = if fetch.aborted.has(entry) {
+                let records = if fetch.aborted.has(entry, ctx) {
                     0
                 } else {
                     entry.stretch_from(from) as u32

@@ -3,7 +3,7 @@
 use super::owned::Owned;
 use crate::base::Offset;
 use crate::log::{AbortedTransaction, LogEntry};
-use crate::node::Ctx;
+use crate::node::{Bug, Ctx};
 use crate::trace::Fact;
 
 /// The aborted transactions that a fetch has reported to a `read_committed` consumer.
@@ -13,13 +13,13 @@ pub(super) struct Aborted(pub(super) Vec<AbortedTransaction>);
 impl Aborted {
     /// Whether the batch belongs to one of them. The broker sends such batches, and the client drops them.
     #[inline]
-    pub(super) fn has(&self, entry: &LogEntry) -> bool {
+    pub(super) fn has(&self, entry: &LogEntry, ctx: &Ctx) -> bool {
         let has_it = |aborted: &AbortedTransaction| {
             entry.batch.transaction() == Some(aborted.producer_id)
                 && aborted.first_offset < entry.end_offset()
                 && entry.base_offset < aborted.marker_offset
         };
-        self.0.iter().any(has_it)
+        self.0.iter().any(has_it) && !ctx.has_bug(Bug::AbortedDelivered)
     }
 }
 

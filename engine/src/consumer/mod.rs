@@ -9,6 +9,7 @@
 //! **Invariant:** partitions are assigned and revoked only while the application is in `poll()`.
 
 mod auto_commit;
+mod by_hand;
 mod call_timeout;
 mod commit;
 mod config;
@@ -35,7 +36,9 @@ mod state;
 mod stopped;
 #[cfg(test)]
 mod tests;
+mod transform;
 
+pub use by_hand::{PolledRecord, Results};
 pub use config::ConsumerConfig;
 pub(crate) use config::consumer_settings;
 pub use dead_letters::DeadLetter;
@@ -45,7 +48,7 @@ pub use role::Role;
 pub use share::{Acknowledged, Delivered, Hand, IllegalCall, ShareConsumer, ShareConsumerConfig};
 pub use state::ConsumerState;
 
-use crate::application::Handover;
+use crate::application::{Exception, Handover, ProducerCall};
 use crate::base::{BrokerId, NodeId};
 use crate::client::{Coordinator, InFlight, Metadata, NetworkClient};
 use crate::node::{Alarm, Ctx, Input, NodeCommand, Timer};
@@ -76,6 +79,8 @@ pub struct Consumer {
     call_alarm: Alarm,
     /// Set with `group.protocol=consumer`.
     modern: Option<Modern>,
+    /// Set if its application is driven from outside.
+    by_hand: Option<Box<by_hand::ByHand>>,
 }
 
 impl Consumer {
@@ -89,6 +94,7 @@ impl Consumer {
             modern: (config.protocol == Protocol::Consumer).then(Modern::new),
             config,
             life: Life::Open,
+            by_hand: None,
             metadata: Metadata::new(bootstrap),
             coordinator: Coordinator::default(),
             coordinator_alarm: Alarm::default(),
@@ -114,6 +120,7 @@ impl Consumer {
             Input::Start => {
                 ctx.record_as_cause(Fact::ConsumerStarted);
                 self.metadata.request_update();
+                self.start_transform(ctx);
             }
             Input::Message {
                 message: Message::Response(response),
@@ -129,8 +136,17 @@ impl Consumer {
             Input::Command(NodeCommand::Stall(stalled)) => self.stall(stalled, ctx),
             Input::Command(NodeCommand::Slow(processing_us)) => self.application.pace.processing_us = processing_us,
             Input::Command(NodeCommand::Seek(to, topic)) => self.seek(to, topic),
-            Input::Handover(Handover::Sent { ticket, stored }) => self.on_sent_on(ticket, stored, ctx),
-            Input::Message { .. } | Input::Command(_) | Input::Handover(Handover::Send(_)) => return,
+            Input::Command(NodeCommand::Call(call)) => self.on_call(call, ctx),
+            Input::Command(NodeCommand::CrashAfter(call)) => self.application.transform.dies_after = Some(call),
+            Input::Handover(handover) if self.by_hand.is_some() => self.keep_result(handover),
+            Input::Handover(Handover::Returned(call, result)) => self.on_returned(call, result, ctx),
+            Input::Handover(Handover::Sent { ticket, stored }) if self.guarantee().is_none() => {
+                self.on_sent_on(ticket, stored.map_err(Exception::code), ctx);
+            }
+            Input::Handover(Handover::Sent { stored: Err(_), .. } | Handover::Refused { .. }) => {
+                self.on_result_failed();
+            }
+            Input::Message { .. } | Input::Command(_) | Input::Handover(_) => return,
         }
         self.go_on(ctx);
     }
@@ -182,6 +198,7 @@ impl Consumer {
             Timer::FetchRetry => self.fetcher.on_timer(ctx),
             Timer::Processed(number) => self.on_processed(number, ctx),
             Timer::AutoCommit => self.on_auto_commit_timer(ctx),
+            Timer::Reopen => self.call_next(ProducerCall::Reopen),
             Timer::CallTimeout => self.on_call_timer(ctx),
             _ => {}
         }
@@ -199,7 +216,9 @@ impl Consumer {
         if self.metadata.knows(&self.config.topics) {
             self.coordinator
                 .find(&self.config.group, 0, &self.metadata, &mut self.requests, ctx);
-            self.send_heartbeat(ctx);
+            if !self.is_outside_group() {
+                self.send_heartbeat(ctx);
+            }
         } else if self.life == Life::Open {
             return;
         }
@@ -207,6 +226,7 @@ impl Consumer {
             let was_committing = self.application.phase() == Phase::Committing;
             match self.application.phase() {
                 Phase::Processing | Phase::Flushing => return,
+                Phase::Producing => return self.call_producer(ctx),
                 Phase::Committing if self.commit(ctx) => return,
                 Phase::Committing => {}
                 Phase::Polling => self.poll(ctx),

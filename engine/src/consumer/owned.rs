@@ -24,6 +24,8 @@ pub(super) struct Owned {
     pub(super) leader: Option<BrokerId>,
     pub(super) leader_epoch: LeaderEpoch,
     pub(super) place: Place,
+    /// Whether it has ever had a position.
+    pub(super) was_placed: bool,
     /// Reset position that the application has requested; `None` for that of `auto.offset.reset`.
     pub(super) reset: Option<OffsetSpec>,
     /// The next offset to hand to the application.
@@ -57,6 +59,7 @@ impl Owned {
             leader: None,
             leader_epoch: 0,
             place: Place::Unknown,
+            was_placed: false,
             reset: None,
             position: 0,
             last_epoch: None,
@@ -75,7 +78,7 @@ impl Owned {
 
     /// Continues to read at `offset`.
     pub(super) fn seek(&mut self, offset: Offset) {
-        self.place = Place::Known;
+        (self.place, self.was_placed) = (Place::Known, true);
         self.reset = None;
         self.position = offset;
         self.last_epoch = None;

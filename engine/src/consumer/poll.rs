@@ -8,7 +8,7 @@ use super::pace::Pace;
 use super::sending_on::SendingOn;
 use super::state::Life;
 use super::stopped::Stopped;
-use crate::application::CommitStrategy;
+use crate::application::{CommitStrategy, Guarantee, ProducerCall};
 use crate::base::{Micros, Offset, PartitionId, TopicId};
 use crate::log::LogEntry;
 use crate::node::Ctx;
@@ -26,6 +26,8 @@ pub(super) enum Phase {
     Processing,
     /// Waits until the records that it has sent on are stored (`KafkaProducer.flush`). Only then may it commit.
     Flushing,
+    /// In a call of the producer that writes its results.
+    Producing,
     /// In `commitSync()`.
     Committing,
 }
@@ -63,6 +65,7 @@ pub(super) struct Application {
     pub(super) letters: DeadLetters,
     pub(super) auto: AutoCommit,
     pub(super) pace: Pace,
+    pub(super) transform: super::transform::Transform,
     /// Seeks to carry out in the next `poll()`.
     pub(super) seeks: Vec<(SeekTo, Option<TopicId>)>,
 }
@@ -108,7 +111,9 @@ impl Consumer {
         if self.life != Life::Open {
             return; // The response has ended the consumer.
         }
-        let goes_on = if self.modern.is_some() {
+        let goes_on = if self.is_outside_group() {
+            true
+        } else if self.modern.is_some() {
             self.poll_modern(ctx)
         } else {
             if self.membership.must_join() {
@@ -134,9 +139,8 @@ impl Consumer {
         if self.application.phase() != Phase::Polling {
             return; // `poll()` has thrown, and the application's thread has ended.
         }
-        let polled = self
-            .fetcher
-            .collect(self.config.max_poll_records, &mut self.application.work, ctx);
+        let most = self.max_poll_records();
+        let polled = self.fetcher.collect(most, &mut self.application.work, ctx);
         if let Some((records, fetched)) = polled {
             ctx.set_cause(fetched);
             ctx.record_as_cause(Fact::Polled { records });
@@ -153,6 +157,7 @@ impl Consumer {
     fn catch_up(&mut self) -> bool {
         let application = &self.config.application;
         let commits = application.commits_position && !application.auto_commit && self.config.role == super::Role::Main;
+        let commits = commits && self.guarantee() != Some(Guarantee::ExactlyOnce);
         let mut owes = false;
         for owned in &mut self.fetcher.owned {
             if owned.catch_up() && commits {
@@ -163,6 +168,9 @@ impl Consumer {
     }
 
     fn start_processing(&mut self, ctx: &mut Ctx) {
+        if self.hand_out(ctx) {
+            return;
+        }
         self.application.phase = Phase::Processing;
         self.application.polled_at = ctx.now();
         self.expect_poll(ctx);
@@ -173,6 +181,9 @@ impl Consumer {
             .polled
             .extend(partitions.map(|owned| (owned.id, owned.processed)));
         self.application.polled.dedup();
+        if !self.begin_transform(ctx) {
+            return;
+        }
         if self.commits_by_itself(CommitStrategy::BeforeProcessing) {
             self.commit_positions();
         } else {
@@ -190,7 +201,9 @@ impl Consumer {
     /// Starts the commit of the processed offsets, once all records that were sent on are stored.
     pub(super) fn settle(&mut self) {
         let application = &self.application;
-        if !application.sending.is_empty() {
+        if self.guarantee().is_some() {
+            self.call_next(ProducerCall::Flush);
+        } else if !application.sending.is_empty() {
             self.application.phase = Phase::Flushing;
         } else if self.config.application.auto_commit
             || self.config.application.commit == CommitStrategy::BeforeProcessing

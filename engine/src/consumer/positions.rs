@@ -2,7 +2,7 @@
 //! (`updateFetchPositions`).
 
 use super::Consumer;
-use super::owned::Place;
+use super::owned::{Owned, Place};
 use crate::base::{BrokerId, ErrorCode, PartitionId};
 use crate::client::InFlight;
 use crate::node::Ctx;
@@ -33,6 +33,15 @@ impl Consumer {
             return;
         }
         self.coordinator.succeeded();
+        self.results()
+            .into_iter()
+            .for_each(|results| results.committed = Some(answer.clone()));
+        // An open transaction has offsets: the position is known only when it has ended (KIP-447).
+        let waits = |owned: &&Owned| owned.place == Place::Unknown && answer.unstable.contains(&owned.id);
+        if let Some(partition) = self.fetcher.owned.iter().find(waits).map(|owned| owned.id) {
+            ctx.record_as_cause(Fact::OffsetUnstable { partition });
+            return self.back_off_coordinator(ctx);
+        }
         for owned in self
             .fetcher
             .owned
@@ -104,7 +113,9 @@ impl Consumer {
             return false;
         };
         ctx.record_as_cause(Fact::NoOffsetForPartition { partition });
-        if self.config.application.closes_on_exception {
+        if let Some(slot) = self.fetcher.slot(partition).filter(|_| self.by_hand.is_some()) {
+            self.throw_for_reset(slot, ctx);
+        } else if self.config.application.closes_on_exception {
             self.close();
         } else {
             self.application.hang(ctx.now());

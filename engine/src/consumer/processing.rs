@@ -196,11 +196,15 @@ impl Consumer {
         let subscription = self.metadata.place_of(owned.id.topic, &self.config.topics);
         let forgets = ctx.has_bug(Bug::DedupForgets);
         ctx.downstream.apply(subscription, records, forgets);
-        ctx.downstream.handled.done(owned.id, first..offset);
+        let partition = owned.id;
+        ctx.downstream.handled.done(partition, first..offset);
+        if self.guarantee().is_some() {
+            self.write_results(partition, records, ctx);
+        }
     }
 
     /// Kills the process. It sends no requests and finishes nothing.
-    fn die(&mut self, ctx: &mut Ctx) {
+    pub(super) fn die(&mut self, ctx: &mut Ctx) {
         self.membership.round += 1;
         self.fetcher.give_up();
         self.application = super::poll::Application::default();

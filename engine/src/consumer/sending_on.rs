@@ -65,7 +65,9 @@ impl Consumer {
             let id = (hand.record.subject, hand.record.sequence);
             match to {
                 Destination::Tier(tier) => ctx.downstream.keys.enter(key, tier, id),
-                Destination::Main | Destination::DeadLetters => ctx.downstream.keys.leave(key, id),
+                Destination::Output(_) | Destination::Main | Destination::DeadLetters => {
+                    ctx.downstream.keys.leave(key, id);
+                }
             }
         }
         self.hand_to_relay(hand, to, headers, ctx);
@@ -82,7 +84,8 @@ impl Consumer {
             to,
             partition: headers.original_partition.index,
             record: hand.record,
-            headers: headers.sized(&self.config.original_topic),
+            headers: Some(headers.sized(&self.config.original_topic)),
+            timestamp: None,
         };
         sending.under_way.push(UnderWay {
             from: hand.partition,

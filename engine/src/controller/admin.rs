@@ -15,6 +15,17 @@ impl Controller {
         let cause = ctx.cause();
         let done = match request {
             AdminRequest::ElectLeaders { topic, unclean } => self.elect_leaders(topic, *unclean, ctx),
+            AdminRequest::CreateTopic(topic) => match self.create_topic(topic, ctx) {
+                ErrorCode::None => Ok(()),
+                error => Err(error),
+            },
+            AdminRequest::DeleteTopic(name) => self.topic_named(name).map(|topic| {
+                self.write(MetadataRecord::RemoveTopic(topic), cause);
+            }),
+            AdminRequest::TransactionVersion(version) => {
+                self.write(MetadataRecord::TransactionVersion(*version), cause);
+                Ok(())
+            }
             AdminRequest::CreatePartitions { topic, count } => self.create_partitions(topic, *count, ctx),
             AdminRequest::Reassign {
                 topic,

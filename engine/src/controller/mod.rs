@@ -157,11 +157,13 @@ impl Controller {
                 name,
                 partitions,
                 replication_factor,
+                min_insync_replicas,
             } => {
                 let topic = NewTopic {
                     name,
                     partitions,
                     replication_factor,
+                    min_insync_replicas,
                     ..NewTopic::default()
                 };
                 let error = self.create_topic(&topic, ctx);

@@ -52,12 +52,22 @@ impl Controller {
         if partitions == 0 {
             return ErrorCode::InvalidPartitions;
         }
-        let Ok(assignments) = self.place_replicas(u32::from(partitions), usize::from(replication_factor)) else {
+        if new.log.has_conflicting_lags() {
+            return ErrorCode::InvalidConfig;
+        }
+        let placed = if new.replicas.is_empty() {
+            self.place_replicas(u32::from(partitions), usize::from(replication_factor))
+        } else {
+            Ok(new
+                .replicas
+                .iter()
+                .map(|list| list.iter().map(|broker| broker.0.into()).collect())
+                .collect())
+        };
+        let Ok(assignments) = placed else {
             return ErrorCode::InvalidReplicationFactor;
         };
-
-        // Topics are never deleted, so the next id is unused.
-        let topic = TopicId(self.image.topics.last_key_value().map_or(0, |(last, _)| last.0 + 1));
+        let topic = TopicId(self.image.next_topic_id);
         let cause = ctx.cause();
         let created = ctx.record_as_cause(Fact::TopicCreated { topic, partitions });
         self.write(

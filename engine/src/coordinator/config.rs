@@ -1,5 +1,6 @@
 //! The group coordinator's settings, by Kafka's names and with Kafka's defaults (`GroupCoordinatorConfig`).
 
+use super::TransactionConfig;
 use crate::base::{Micros, ServerAssignor};
 use crate::config::config;
 
@@ -53,5 +54,7 @@ config! {
         /// How often a coordinator looks for committed offsets that have expired.
         #[setting(206, "offsets.retention.check.interval.ms", Group, millis(100, HOUR_MS))]
         pub offsets_retention_check_interval_us: Micros = 600_000_000,
+        /// The settings of the transaction coordinator, which shares its runtime.
+        pub transactions: TransactionConfig = TransactionConfig::default(),
     }
 }

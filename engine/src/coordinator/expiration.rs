@@ -20,7 +20,9 @@ impl Group {
         }
         let is_old = |(_, at_us): &(&PartitionId, &u64)| **at_us <= until_us;
         let old = self.committed_at.iter().filter(is_old).map(|(partition, _)| *partition);
-        let expired: Vec<PartitionId> = old.filter(|partition| !self.is_pending(*partition)).collect();
+        let expired: Vec<PartitionId> = old
+            .filter(|partition| !self.unstable_partitions().contains(partition))
+            .collect();
         let (mut records, cause) = (Vec::new(), turn.ctx.cause());
         for partition in expired {
             self.offsets.remove(&partition);
@@ -37,9 +39,5 @@ impl Group {
             self.store(records, Stored::Nothing, None, turn);
         }
         turn.ctx.set_cause(cause);
-    }
-
-    fn is_pending(&self, _: PartitionId) -> bool {
-        false
     }
 }

@@ -41,6 +41,8 @@ pub struct Group {
     pub(super) last_member: u32,
     /// The next offset to read, by partition.
     pub(super) offsets: ShortMap<PartitionId, Offset>,
+    /// Offsets of transactions that have not ended, in the order of the log.
+    pub(super) pending_offsets: Vec<super::pending_offsets::PendingOffset>,
     /// The time of each commit.
     pub(super) committed_at: ShortMap<PartitionId, Micros>,
     /// When the state of a classic group last changed.
@@ -103,6 +105,7 @@ impl Group {
             offsets: ShortMap::new(),
             committed_at: ShortMap::new(),
             state_since_us: 0,
+            pending_offsets: Vec::new(),
             consumer_protocol: None,
         }
     }

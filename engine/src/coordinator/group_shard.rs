@@ -7,7 +7,7 @@ use super::records::{Stored, tombstone_bytes};
 use super::responses::{error_response, join_error, offsets_answer};
 use super::runtime::{OFFSETS_TOPIC, Shard, Turn, Write};
 use crate::base::{ErrorCode, GroupId, Offset, PartitionId};
-use crate::log::CoordinatorRecord;
+use crate::log::{CoordinatorRecord, LogEntry, Marker};
 use crate::node::{ReplyTo, Timer};
 use crate::trace::{Fact, GroupStateName};
 use crate::wire::{JOIN_EPOCH, MetadataImage, RequestBody, ResponseBody};
@@ -52,7 +52,7 @@ impl Shard for GroupShard {
             let error = match body {
                 _ if creates => ErrorCode::CoordinatorNotAvailable,
                 RequestBody::OffsetFetch(_) => ErrorCode::None,
-                RequestBody::OffsetCommit(_) => ErrorCode::IllegalGeneration,
+                RequestBody::OffsetCommit(_) | RequestBody::TxnOffsetCommit(_) => ErrorCode::IllegalGeneration,
                 RequestBody::ConsumerGroupHeartbeat(_) | RequestBody::DeleteGroups(_) => ErrorCode::GroupIdNotFound,
                 _ => ErrorCode::UnknownMemberId,
             };
@@ -65,6 +65,7 @@ impl Shard for GroupShard {
             RequestBody::Heartbeat(request) => group.heartbeat(reply_to, &request, turn),
             RequestBody::LeaveGroup(request) => group.leave(reply_to, &request, turn),
             RequestBody::OffsetCommit(request) => group.commit(reply_to, request, turn),
+            RequestBody::TxnOffsetCommit(request) => group.commit_in_transaction(reply_to, *request, turn),
             RequestBody::OffsetFetch(_) => group.fetch_offsets(reply_to, turn),
             RequestBody::DeleteGroups(_) => self.delete(place, reply_to, turn),
             RequestBody::ConsumerGroupHeartbeat(request) => {
@@ -94,7 +95,7 @@ impl Shard for GroupShard {
         }
     }
 
-    fn load(&mut self, partition: PartitionId, log: &[&CoordinatorRecord], turn: &mut Turn) {
+    fn load(&mut self, partition: PartitionId, log: &[&LogEntry], turn: &mut Turn) {
         let found = replay(log);
         // Most of the fifty partitions have no group.
         if found.is_empty() {
@@ -113,7 +114,8 @@ impl Shard for GroupShard {
     /// `GroupMetadataManager.onUnloaded`.
     fn unload(&mut self, partition: PartitionId, turn: &mut Turn) {
         let late = self.late.extract_if(.., |write| write.partition == partition).count();
-        let has_writes = late > 0 || turn.writes(partition).next().is_some();
+        let is_own = |write: &Write| !matches!(write.then, Stored::Transaction { .. });
+        let has_writes = late > 0 || turn.writes(partition).any(is_own);
         if has_writes || self.all.iter().any(|group| group.partition == partition) {
             turn.ctx.record(Fact::CoordinatorUnloaded { partition });
         }
@@ -147,10 +149,16 @@ impl Shard for GroupShard {
             (Stored::Offsets(offsets), Some(group)) if result.is_ok() => group.offsets_stored(offsets, turn),
             (Stored::Offsets(_), Some(_)) if !is_undone => self.keep_late(write),
             (Stored::Consumer { before, revision }, Some(group)) if is_undone => group.undo(before, *revision, turn),
+            // Only an append that is refused at once fails like this, so these are the last ones.
+            (Stored::PendingOffsets(count), Some(group)) if is_undone && write.end == 0 => {
+                group
+                    .pending_offsets
+                    .truncate(group.pending_offsets.len().saturating_sub(*count));
+            }
             (Stored::Deletion(group), _) if is_undone => self.restore_deleted(group, turn),
             (Stored::Read, group) => {
                 if let Some((_, body @ ResponseBody::OffsetFetch(_))) = &mut write.response {
-                    *body = offsets_answer(group.map(|group| group.offsets().collect()).unwrap_or_default());
+                    *body = offsets_answer(group.as_deref());
                 }
             }
             _ => {}
@@ -159,6 +167,12 @@ impl Shard for GroupShard {
 }
 
 impl GroupShard {
+    /// Notes a marker in a partition that this broker leads.
+    pub(crate) fn on_marker_appended(&mut self, partition: PartitionId, marker: Marker) {
+        let groups = self.all.iter_mut().filter(|group| group.partition == partition);
+        groups.for_each(|group| group.on_marker_appended(marker));
+    }
+
     /// Adds an empty group, and returns its index.
     fn create(&mut self, id: &GroupId, partition: PartitionId) -> usize {
         self.last_group = self.last_group.wrapping_add(1);
@@ -244,6 +258,7 @@ fn group_of(body: &RequestBody) -> Option<(&GroupId, bool)> {
     Some(match body {
         RequestBody::JoinGroup(request) => (&request.group, request.member.is_empty()),
         RequestBody::OffsetCommit(request) => (&request.group, request.generation.is_none()),
+        RequestBody::TxnOffsetCommit(request) => (&request.commit.group, request.commit.generation.is_none()),
         RequestBody::SyncGroup(request) => (&request.group, false),
         RequestBody::Heartbeat(request) => (&request.group, false),
         RequestBody::LeaveGroup(request) => (&request.group, false),

@@ -2,11 +2,12 @@
 
 use super::consumer_protocol::ConsumerGroup;
 use super::group::{Group, Member};
+use super::pending_offsets::PendingOffset;
 use super::responses::{join_error, sync_error};
 use super::runtime::Turn;
 use super::session::Session;
-use crate::base::{ErrorCode, GroupId, Micros, Offset, PartitionId, ShortMap, Subscription};
-use crate::log::{CoordinatorRecord, GroupMetadata};
+use crate::base::{ErrorCode, GroupId, Micros, Offset, PartitionId, ProducerId, ShortMap, Subscription};
+use crate::log::{CoordinatorRecord, GroupMetadata, LogEntry, Marker};
 use crate::trace::GroupStateName;
 use crate::wire::GroupProtocol;
 use std::sync::Arc;
@@ -16,59 +17,110 @@ use std::sync::Arc;
 pub(super) struct Found<'a> {
     metadata: Option<&'a GroupMetadata>,
     offsets: ShortMap<PartitionId, (Offset, Micros)>,
+    pending_offsets: Vec<(PendingOffset, Micros)>,
     consumer_protocol: Option<Box<ConsumerGroup>>,
 }
 
 impl Found<'_> {
     fn is_there(&self) -> bool {
-        self.metadata.is_some() || self.consumer_protocol.is_some() || !self.offsets.is_empty()
+        self.metadata.is_some()
+            || self.consumer_protocol.is_some()
+            || !self.offsets.is_empty()
+            || !self.pending_offsets.is_empty()
+    }
+
+    /// Applies an offset. Pending ones before it can no longer count.
+    fn commit(&mut self, partition: PartitionId, offset: Offset, at_us: Micros) {
+        self.offsets.insert(partition, (offset, at_us));
+        for (pending, _) in self
+            .pending_offsets
+            .iter_mut()
+            .filter(|(pending, _)| pending.partition == partition)
+        {
+            pending.offset = None;
+        }
+    }
+
+    fn end_transaction(&mut self, marker: Marker) {
+        let ended = self
+            .pending_offsets
+            .extract_if(.., |(pending, _)| pending.producer_id == marker.producer_id);
+        for (pending, at_us) in ended {
+            if let Some(offset) = pending.offset.filter(|_| marker.commit) {
+                self.offsets.insert(pending.partition, (offset, at_us));
+            }
+        }
     }
 }
 
 /// The groups in a log. A group in the middle of a rebalance returns to its previous generation, and its members get
 /// `ILLEGAL_GENERATION`.
-pub(super) fn replay<'a>(log: &[&'a CoordinatorRecord]) -> ShortMap<&'a GroupId, Found<'a>> {
+pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> ShortMap<&'a GroupId, Found<'a>> {
     let mut found: ShortMap<&GroupId, Found> = ShortMap::new();
-    for record in log {
-        match record {
-            CoordinatorRecord::Metadata(metadata) => {
-                let found = found.or_default(&metadata.group);
-                found.metadata = Some(metadata);
-                found.consumer_protocol = None;
-            }
-            CoordinatorRecord::Offset {
-                group,
-                partition,
-                offset,
-                at_us,
-            } => {
-                found.or_default(group).offsets.insert(*partition, (*offset, *at_us));
-            }
-            CoordinatorRecord::Consumer { group, record } => {
-                let found = found.or_default(group);
-                found.metadata = None;
-                let consumer_protocol = found
-                    .consumer_protocol
-                    .get_or_insert_with(|| Box::new(ConsumerGroup::new(group.clone())));
-                consumer_protocol.replay(record);
-            }
-            CoordinatorRecord::OffsetTombstone { group, partition } => {
-                found.or_default(group).offsets.remove(partition);
-            }
-            CoordinatorRecord::GroupTombstone { group } => {
-                let found = found.or_default(group);
-                (found.metadata, found.consumer_protocol) = (None, None);
-            }
+    for batch in log.iter().map(|entry| &entry.batch) {
+        if let Some(marker) = batch.marker() {
+            found.values_mut().for_each(|group| group.end_transaction(marker));
+        }
+        for record in batch.coordinator_records() {
+            replay_record(record, batch.transaction(), &mut found);
         }
     }
     found.retain(|_, group| group.is_there());
     found
 }
 
+fn replay_record<'a>(
+    record: &'a CoordinatorRecord,
+    transaction: Option<ProducerId>,
+    found: &mut ShortMap<&'a GroupId, Found<'a>>,
+) {
+    match record {
+        CoordinatorRecord::Transaction { .. } => {}
+        CoordinatorRecord::Metadata(metadata) => {
+            let found = found.or_default(&metadata.group);
+            found.metadata = Some(metadata);
+            found.consumer_protocol = None;
+        }
+        CoordinatorRecord::Offset {
+            group,
+            partition,
+            offset,
+            at_us,
+        } => {
+            let Some(producer_id) = transaction else {
+                return found.or_default(group).commit(*partition, *offset, *at_us);
+            };
+            let pending = PendingOffset {
+                producer_id,
+                partition: *partition,
+                offset: Some(*offset),
+                decision: None,
+            };
+            found.or_default(group).pending_offsets.push((pending, *at_us));
+        }
+        CoordinatorRecord::Consumer { group, record } => {
+            let found = found.or_default(group);
+            found.metadata = None;
+            let consumer_protocol = found
+                .consumer_protocol
+                .get_or_insert_with(|| Box::new(ConsumerGroup::new(group.clone())));
+            consumer_protocol.replay(record);
+        }
+        CoordinatorRecord::OffsetTombstone { group, partition } => {
+            found.or_default(group).offsets.remove(partition);
+        }
+        CoordinatorRecord::GroupTombstone { group } => {
+            let found = found.or_default(group);
+            (found.metadata, found.consumer_protocol) = (None, None);
+        }
+    }
+}
+
 impl Group {
     /// Restores the stored state (`GroupMetadataManager.replay`, `onLoaded`). Every member gets a full session timeout.
     pub(super) fn restore(&mut self, found: Found, turn: &mut Turn) {
         self.state_event = turn.ctx.cause();
+        self.pending_offsets = found.pending_offsets.into_iter().map(|(pending, _)| pending).collect();
         for (partition, (offset, at_us)) in found.offsets {
             self.offsets.insert(partition, offset);
             self.committed_at.insert(partition, at_us);

@@ -1,8 +1,7 @@
 //! The coordinator: state that belongs to the leader of a partition of an internal topic.
 //!
-//! `runtime` is the common part. Each kind of state is a shard: `group_shard` has groups and their offsets, and
-//! `share_shard` has share groups. Another kind, such as transactions, implements `Shard` and joins the list in
-//! [`Coordinator::on`].
+//! `runtime` is the common part. Each kind of state is a shard: `group_shard` has groups and their offsets,
+//! `share_shard` has share groups, and `transactions` has transactions.
 //!
 //! In the classic protocol (`GroupMetadataManager`) a rebalance has two phases. In the *join* phase (`rebalance`) the
 //! coordinator waits until every member has joined. In the *sync* phase (`sync`) it waits for the assignment, which one
@@ -24,6 +23,7 @@ mod join;
 mod load;
 mod offsets;
 pub mod partition_for;
+mod pending_offsets;
 mod protocol;
 mod rebalance;
 mod records;
@@ -35,8 +35,13 @@ mod static_member;
 mod sync;
 #[cfg(test)]
 pub(crate) mod tests;
+mod transactions;
 
 pub use config::GroupCoordinatorConfig;
 pub(crate) use config::coordinator_settings;
 pub use group::Group;
-pub use runtime::{Coordinator, CoordinatorEvent, Effect, OFFSETS_TOPIC, is_internal_topic, partition_of};
+pub use runtime::{
+    Coordinator, CoordinatorEvent, Effect, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal_topic, partition_of,
+};
+pub use transactions::TransactionConfig;
+pub(crate) use transactions::transaction_settings;

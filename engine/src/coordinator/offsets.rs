@@ -47,7 +47,7 @@ impl Group {
     /// `ClassicGroup.validateOffsetCommit`: only members of the current generation may commit. A removed member must
     /// not move offsets of partitions that others now read. Clients outside the group, such as an administrator who
     /// resets offsets, may commit while the group is empty.
-    fn check_commit(&self, reply_to: ReplyTo, request: &OffsetCommitRequest, turn: &mut Turn) -> ErrorCode {
+    pub(super) fn check_commit(&self, reply_to: ReplyTo, request: &OffsetCommitRequest, turn: &mut Turn) -> ErrorCode {
         if request.generation.is_none() && self.state == GroupStateName::Empty {
             return ErrorCode::None;
         }
@@ -69,8 +69,17 @@ impl Group {
         }
     }
 
-    /// Applies committed offsets.
+    /// Applies committed offsets. They replace those of transactions that came before them in the log.
     pub(super) fn offsets_stored(&mut self, offsets: &[(PartitionId, Offset)], turn: &mut Turn) {
+        for pending in &mut self.pending_offsets {
+            pending
+                .offset
+                .take_if(|_| offsets.iter().any(|(partition, _)| *partition == pending.partition));
+        }
+        self.apply_offsets(offsets, turn);
+    }
+
+    pub(super) fn apply_offsets(&mut self, offsets: &[(PartitionId, Offset)], turn: &mut Turn) {
         let group = turn.ctx.dictionary().find_key(&self.id);
         for &(partition, offset) in offsets {
             self.offsets.insert(partition, offset);
@@ -86,6 +95,6 @@ impl Group {
     /// Answers an OffsetFetch. It waits for uncommitted offsets, so that the new owner of a partition does not read
     /// records again (`requireStable`, KIP-447; `GroupCoordinatorService.fetchOffsets`).
     pub(super) fn fetch_offsets(&mut self, reply_to: ReplyTo, turn: &mut Turn) {
-        self.reply_when_committed(reply_to, offsets_answer(self.offsets().collect()), turn);
+        self.reply_when_committed(reply_to, offsets_answer(Some(self)), turn);
     }
 }

@@ -5,10 +5,13 @@ use super::consumer_protocol::ConsumerGroup;
 use super::group::Group;
 use super::runtime::{Turn, Write};
 use super::static_member::Former;
-use crate::base::{Offset, PartitionId, ValueId};
-use crate::log::{Batch, BatchBuilder, CoordinatorRecord, GroupMetadata, MemberMetadata, Record};
+use crate::base::{KeyId, Offset, PartitionId, ValueId};
+use crate::log::{
+    Batch, BatchBuilder, BatchFormat, BatchSequence, CoordinatorRecord, GroupMetadata, MemberMetadata, Record,
+    TransactionMetadata,
+};
 use crate::node::ReplyTo;
-use crate::wire::{Assignment, ResponseBody};
+use crate::wire::{Assignment, ResponseBody, TransactionalId};
 use std::rc::Rc;
 
 /// Length of a topic name; the coordinator knows topics only by id.
@@ -77,35 +80,42 @@ impl Group {
             writer: self.number,
             then,
         };
-        turn.write(write, (!records.is_empty()).then(|| self.batch(records, turn)));
+        turn.write(write, (!records.is_empty()).then(|| batch_of(records, None, turn)));
     }
 
     /// Sends a response once all earlier writes are committed.
     pub(super) fn reply_when_committed(&self, reply_to: ReplyTo, body: ResponseBody, turn: &mut Turn) {
         self.store(Vec::new(), Stored::Read, Some((reply_to, body)), turn);
     }
+}
 
-    fn batch(&self, records: Vec<(CoordinatorRecord, u32)>, turn: &Turn) -> Rc<Batch> {
-        let dictionary = turn.ctx.dictionary();
-        let Some(subject) = dictionary.find_key(&self.id) else {
-            panic!("invariant group-ids-are-in-the-dictionary is broken by {}", self.id);
+/// A batch of records, each with its size. With a producer, it belongs to that producer's transaction.
+pub(super) fn batch_of(
+    records: Vec<(CoordinatorRecord, u32)>,
+    producer: Option<BatchSequence>,
+    turn: &Turn,
+) -> Rc<Batch> {
+    let (dictionary, now) = (turn.ctx.dictionary(), turn.ctx.now());
+    let format = BatchFormat {
+        is_transactional: producer.is_some(),
+        ..BatchFormat::default()
+    };
+    let mut batch = BatchBuilder::new(now, u32::MAX).with_format(format);
+    for (content, value_bytes) in &records {
+        let record = Record {
+            key: None,
+            subject: KeyId::FIRST, // No application reads it.
+            sequence: 0,
+            value: content.is_tombstone().then_some(ValueId::NULL),
+            value_bytes: *value_bytes,
+            timestamp_delta_us: 0,
         };
-        let now = turn.ctx.now();
-        let mut batch = BatchBuilder::new(now, u32::MAX);
-        for (content, value_bytes) in &records {
-            let record = Record {
-                key: None,
-                subject,
-                sequence: 0,
-                value: content.is_tombstone().then_some(ValueId::NULL),
-                value_bytes: *value_bytes,
-                timestamp_delta_us: 0,
-            };
-            batch.try_add(record, now, dictionary);
-        }
-        let records = records.into_iter().map(|(record, _)| record).collect();
-        batch.with_coordinator_records(records).build(turn.ctx.me(), 0, None)
+        batch.try_add(record, now, dictionary);
     }
+    let records = records.into_iter().map(|(record, _)| record).collect();
+    batch
+        .with_coordinator_records(records)
+        .build(turn.ctx.me(), 0, producer)
 }
 
 /// Size of a tombstone, which is a key without a value.
@@ -137,4 +147,11 @@ pub(super) enum Stored {
     Consumer { before: Box<ConsumerGroup>, revision: u64 },
     /// After a failure the deleted group is restored.
     Deletion(Box<Group>),
+    /// After a failure, so many of the last pending offsets are dropped.
+    PendingOffsets(usize),
+    /// A transactional id gets its next state, or is removed.
+    Transaction {
+        id: TransactionalId,
+        next: Option<Box<TransactionMetadata>>,
+    },
 }

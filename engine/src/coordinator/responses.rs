@@ -1,9 +1,10 @@
 //! Responses to group requests.
 
-use crate::base::{ErrorCode, MemberId, Offset, PartitionId};
+use super::Group;
+use crate::base::{ErrorCode, MemberId};
 use crate::wire::{
     Api, ConsumerGroupHeartbeatResponse, JoinGroupResponse, OffsetCommitResponse, OffsetFetchResponse, ResponseBody,
-    SyncGroupResponse,
+    SyncGroupResponse, TransactionResponse,
 };
 
 pub(super) fn join_error(error: ErrorCode, member: MemberId) -> ResponseBody {
@@ -29,10 +30,11 @@ pub(super) fn commit_answer(error: ErrorCode) -> ResponseBody {
     ResponseBody::OffsetCommit(OffsetCommitResponse { error })
 }
 
-pub(super) fn offsets_answer(offsets: Vec<(PartitionId, Offset)>) -> ResponseBody {
+pub(super) fn offsets_answer(group: Option<&Group>) -> ResponseBody {
     ResponseBody::OffsetFetch(OffsetFetchResponse {
         error: ErrorCode::None,
-        offsets,
+        offsets: group.into_iter().flat_map(Group::offsets).collect(),
+        unstable: group.map(Group::unstable_partitions).unwrap_or_default(),
     })
 }
 
@@ -49,9 +51,15 @@ pub(super) fn error_response(api: Api, error: ErrorCode) -> ResponseBody {
         Api::OffsetFetch => ResponseBody::OffsetFetch(OffsetFetchResponse {
             error,
             offsets: Vec::new(),
+            unstable: Vec::new(),
         }),
         Api::ConsumerGroupHeartbeat => heartbeat_error(error),
         Api::DeleteGroups => ResponseBody::DeleteGroups(error),
+        Api::InitTransactions => ResponseBody::InitTransactions(TransactionResponse::refused(error)),
+        Api::EndTxn => ResponseBody::EndTxn(TransactionResponse::refused(error)),
+        Api::AddPartitionsToTxn => ResponseBody::AddPartitionsToTxn(error),
+        Api::AddOffsetsToTxn => ResponseBody::AddOffsetsToTxn(error),
+        Api::TxnOffsetCommit => ResponseBody::TxnOffsetCommit(error),
         _ => ResponseBody::Heartbeat(error),
     }
 }

@@ -6,20 +6,23 @@ use super::partition_for::partition_for;
 use super::records::Stored;
 use super::responses::{as_group_error, error_response};
 use super::share_shard::ShareShard;
+use super::transactions::TransactionShard;
 use super::{Group, GroupCoordinatorConfig};
-use crate::base::{ErrorCode, Offset, PartitionId, ShortMap};
-use crate::log::{Batch, CoordinatorRecord};
+use crate::base::{ErrorCode, EventId, Offset, PartitionId, ProducerId, ShortMap};
+use crate::log::{Batch, LogEntry, TransactionMetadata};
 use crate::node::{Ctx, ReplyTo, Timer};
 use crate::share::ShareGroup;
-use crate::wire::{MetadataImage, RequestBody, ResponseBody, ShareConfig};
+use crate::wire::{MetadataImage, RequestBody, ResponseBody, ShareConfig, TransactionalId};
 use std::rc::Rc;
 
 /// The topic whose leaders coordinate the groups.
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
+/// The topic whose leaders coordinate the transactions.
+pub const TRANSACTIONS_TOPIC: &str = "__transaction_state";
 
 /// Whether a topic is one of Kafka's own.
 pub fn is_internal_topic(name: &str) -> bool {
-    name == OFFSETS_TOPIC
+    name == OFFSETS_TOPIC || name == TRANSACTIONS_TOPIC
 }
 
 /// One kind of state that moves with the leaders of an internal topic (`CoordinatorShard`). Kafka has a shard for each
@@ -36,7 +39,7 @@ pub(super) trait Shard {
     /// Handles a timer, or ignores it if it belongs to another shard.
     fn on_timer(&mut self, timer: Timer, turn: &mut Turn);
     /// Restores the state of a partition from its records.
-    fn load(&mut self, _partition: PartitionId, _log: &[&CoordinatorRecord], _turn: &mut Turn) {}
+    fn load(&mut self, _partition: PartitionId, _log: &[&LogEntry], _turn: &mut Turn) {}
     /// Drops the state of a partition. A shard that writes must call [`Turn::fail_writes`].
     fn unload(&mut self, partition: PartitionId, turn: &mut Turn);
     /// Handles the result of a write to the shard's topic, before the response is sent.
@@ -55,7 +58,7 @@ pub enum CoordinatorEvent<'a, 'log> {
         /// Ignored if no shard uses its topic.
         partition: PartitionId,
         /// All records, committed or not (`CoordinatorLoaderImpl.doLoad` reads to the log end).
-        log: &'a mut dyn Iterator<Item = &'log CoordinatorRecord>,
+        log: &'a mut dyn Iterator<Item = &'log LogEntry>,
         /// The log end, if that is above the high watermark. Responses wait until it is committed.
         uncommitted_end: Option<Offset>,
     },
@@ -63,6 +66,10 @@ pub enum CoordinatorEvent<'a, 'log> {
     Resigned(PartitionId),
     /// The effect with this token is committed, has failed or has timed out.
     Stored(u64, Result<(), ErrorCode>),
+    /// These partitions have the marker of a transaction. The event is that of its decision.
+    Marked(TransactionalId, EventId, Vec<PartitionId>),
+    /// A producer's marker is committed in a partition that this broker leads.
+    MarkerCommitted(PartitionId, ProducerId),
 }
 
 /// A request to the coordinator's broker. If it has a token, the broker answers with [`CoordinatorEvent::Stored`].
@@ -84,12 +91,14 @@ pub struct Coordinator {
     writes: Writes,
     pub(crate) groups: GroupShard,
     pub(crate) share_groups: ShareShard,
+    pub(crate) transactions: TransactionShard,
 }
 
 impl Coordinator {
     /// A coordinator without partitions. `sharing` applies to share groups without settings of their own.
     pub fn new(config: GroupCoordinatorConfig, sharing: ShareConfig) -> Self {
         Self {
+            transactions: TransactionShard::new(config.transactions.clone()),
             config,
             loaded: Vec::new(),
             writes: Writes::default(),
@@ -103,7 +112,7 @@ impl Coordinator {
     /// # Panics
     /// On a request that no shard handles.
     pub fn on(&mut self, event: CoordinatorEvent, image: &MetadataImage, ctx: &mut Ctx) -> Vec<Effect> {
-        let shards: [&mut dyn Shard; _] = [&mut self.groups, &mut self.share_groups];
+        let shards: [&mut dyn Shard; _] = [&mut self.groups, &mut self.share_groups, &mut self.transactions];
         let mut shards = shards.into_iter();
         let uses = |shard: &dyn Shard, partition: PartitionId| {
             let topic = image.topics.get(&partition.topic);
@@ -126,6 +135,15 @@ impl Coordinator {
                     None => turn.reply(reply_to, shard.refusal(&body, ErrorCode::NotCoordinator)),
                 }
             }
+            CoordinatorEvent::Marked(id, decision, partitions) => {
+                drop(shards);
+                self.transactions.marked(&id, decision, &partitions, &mut turn);
+            }
+            CoordinatorEvent::MarkerCommitted(partition, producer_id) => {
+                drop(shards);
+                let groups = self.groups.all.iter_mut().filter(|group| group.partition == partition);
+                groups.for_each(|group| group.on_marker_committed(producer_id, &mut turn));
+            }
             CoordinatorEvent::Timer(timer) => shards.for_each(|shard| shard.on_timer(timer, &mut turn)),
             CoordinatorEvent::Elected {
                 partition,
@@ -139,7 +157,7 @@ impl Coordinator {
                     if let Some(end) = uncommitted_end {
                         turn.writes.unsettled.insert(partition, end);
                     }
-                    let log: Vec<&CoordinatorRecord> = log.collect();
+                    let log: Vec<&LogEntry> = log.collect();
                     shards.for_each(|shard| shard.load(partition, &log, &mut turn));
                 }
             }
@@ -180,6 +198,11 @@ impl Coordinator {
     /// The classic group or consumer group with that `group.id`.
     pub fn group(&self, name: &str) -> Option<&Group> {
         self.groups().find(|group| **group.id() == *name)
+    }
+
+    /// The transactional ids, with their committed states.
+    pub fn transactions(&self) -> impl Iterator<Item = (&TransactionalId, &TransactionMetadata)> {
+        self.transactions.all()
     }
 
     /// The share group with that `group.id`.

@@ -1,15 +1,16 @@
-//! The contents of the records in `__consumer_offsets`.
+//! The contents of the records in `__consumer_offsets` and `__transaction_state`.
 //!
 //! A [`Record`](super::Record) has no space for them, and nodes cannot add texts to the dictionary. So a batch of the
 //! group coordinator carries the contents beside its records. The next coordinator learns everything from them.
 
+use super::TransactionMetadata;
 use crate::base::{
     GroupId, InstanceId, MemberId, MemberState, Micros, NodeId, Offset, PartitionId, ServerAssignor, Subscription,
     TopicId,
 };
 use std::sync::Arc;
 
-/// The content of one record in `__consumer_offsets` (`GroupCoordinatorRecordHelpers`).
+/// The content of one record of a coordinator (`GroupCoordinatorRecordHelpers`, `TransactionLog`).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CoordinatorRecord {
     /// `OffsetCommitKey` and `OffsetCommitValue`: a committed offset.
@@ -38,6 +39,13 @@ pub enum CoordinatorRecord {
         group: GroupId,
         /// The partition of the offset.
         partition: PartitionId,
+    },
+    /// `TransactionLogKey` and `TransactionLogValue`.
+    Transaction {
+        /// The transactional id.
+        id: Arc<str>,
+        /// Its state; `None` deletes the id.
+        metadata: Option<TransactionMetadata>,
     },
     /// The group's other keys without values: deletes the group.
     GroupTombstone {
@@ -86,6 +94,7 @@ impl CoordinatorRecord {
                 (group, None, Part::Offset(*partition))
             }
             Self::Metadata(GroupMetadata { group, .. }) | Self::GroupTombstone { group } => (group, None, Part::Whole),
+            Self::Transaction { id, .. } => (id, None, Part::Whole),
             Self::Consumer { group, record } => match record {
                 ConsumerGroupRecord::Epoch { .. } => (group, None, Part::Metadata),
                 ConsumerGroupRecord::TargetEpoch { .. } => (group, None, Part::Target),
@@ -108,6 +117,7 @@ impl CoordinatorRecord {
             self,
             Self::OffsetTombstone { .. }
                 | Self::GroupTombstone { .. }
+                | Self::Transaction { metadata: None, .. }
                 | Self::Consumer {
                     record: ConsumerGroupRecord::Removed { .. },
                     ..

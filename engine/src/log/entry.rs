@@ -69,3 +69,16 @@ impl LogEntry {
         places.map(|(place, record)| (self.offset_at(place), record))
     }
 }
+
+#[cfg(test)]
+impl LogEntry {
+    /// A batch with these contents, for a coordinator to load.
+    pub(crate) fn of_coordinator(records: Vec<super::CoordinatorRecord>) -> Self {
+        let builder = super::BatchBuilder::new(0, u32::MAX).with_coordinator_records(records);
+        Self {
+            base_offset: 0,
+            leader_epoch: 0,
+            batch: builder.build(crate::base::NodeId::Broker(1), 0, None),
+        }
+    }
+}

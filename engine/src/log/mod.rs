@@ -18,6 +18,7 @@ mod retry_headers;
 mod segment;
 pub mod size;
 mod timestamps;
+mod transaction_metadata;
 mod validator;
 
 pub use batch::{Batch, BatchSequence};
@@ -36,3 +37,4 @@ pub use record::{Record, Timestamp};
 pub use retention::{Breach, DeletedSegment, Deletion};
 pub use retry_headers::{FailureWhy, RetryHeaders};
 pub use segment::{Indexes, Segment};
+pub use transaction_metadata::{TransactionMetadata, TransactionState};

@@ -65,4 +65,12 @@ bugs! {
     DedupForgets,
     /// A share group's record is given to another member while it is locked.
     LockIgnored,
+    /// A `read_committed` consumer may read beyond the last stable offset.
+    ReadsOpenTransactions,
+    /// A `read_committed` consumer passes aborted records to its application.
+    AbortedDelivered,
+    /// A transaction coordinator gives up a marker that a leader has refused.
+    MarkerNotRetried,
+    /// A leader appends transactional batches without asking the coordinator, and whatever their epoch.
+    ProducerNotFenced,
 }

@@ -15,9 +15,10 @@ pub(crate) use bench::Bench;
 pub use bug::Bug;
 pub use ctx::{Ctx, Outbox, ReplyTo, Subjects};
 
-use crate::application::Handover;
+pub use crate::wire::NewTopic;
+
+use crate::application::{CallName, Handover, ProducerCall};
 use crate::base::{KeyId, Micros, NodeId, Offset, PartitionId, TopicId, ValueId};
-use crate::log::LogConfig;
 use crate::share::ShareCall;
 use crate::wire::{AdminRequest, Message, SeekTo};
 use crate::workload::{Interval, KeySampler, Keying};
@@ -155,6 +156,16 @@ pub enum Timer {
     LogCleaner,
     /// Coordinator: delete old committed offsets.
     OffsetsRetention,
+    /// Transaction coordinator: abort transactions that have timed out.
+    TransactionTimeouts,
+    /// Transaction coordinator: forget ids that were not used for long.
+    TransactionalIdExpiration,
+    /// Transaction coordinator: write again what could not be written.
+    TransactionRetry,
+    /// Broker: repeat requests to other brokers about transactions.
+    Peers,
+    /// Any application: replace a producer that has failed for good.
+    Reopen,
 }
 
 /// A command of the user or the scenario for a node.
@@ -197,6 +208,14 @@ pub enum NodeCommand {
     ShutDown,
     /// Broker: limit the disk to that many bytes per second; `None` means no limit.
     SetDisk(Option<u64>),
+    /// Consumer that is driven from outside: make this call.
+    Call(ConsumerCall),
+    /// Producer with transactions: make this call.
+    Transaction(ProducerCall),
+    /// Consumer: the process dies when this call returns the next time.
+    CrashAfter(CallName),
+    /// Broker as leader: abort the transaction that begins at this offset.
+    AbortTransaction(PartitionId, Offset),
     /// Broker as leader: move the log start offset of a partition.
     DeleteRecords(PartitionId, Offset),
     /// Controller: an administrator's request. Ignored by controllers that are not active.
@@ -205,21 +224,23 @@ pub enum NodeCommand {
     CreateTopic(NewTopic),
 }
 
-/// A topic to create (`NewTopic` of Kafka's admin client).
-#[derive(Debug, Clone, Default)]
-pub struct NewTopic {
-    /// The topic's name.
-    pub name: Arc<str>,
-    /// Number of partitions.
-    pub partitions: u16,
-    /// Number of replicas of each partition.
-    pub replication_factor: u8,
-    /// Its own `min.insync.replicas`.
-    pub min_insync_replicas: Option<u8>,
-    /// Its own `unclean.leader.election.enable`.
-    pub unclean: Option<bool>,
-    /// The settings of its logs.
-    pub log: LogConfig,
-    /// Number of brokers to wait for.
-    pub when_brokers: u8,
+/// A method of a consumer that is driven from outside.
+#[derive(Debug, Clone)]
+pub enum ConsumerCall {
+    /// `subscribe()`.
+    Subscribe(Vec<Arc<str>>),
+    /// `assign()`: the names of the topics, and their partitions.
+    Assign(Vec<Arc<str>>, Vec<PartitionId>),
+    /// `seek()` in a topic.
+    Seek(SeekTo, TopicId),
+    /// `poll()`, until there are records.
+    Poll,
+    /// `position()`: works as `poll()` does, but takes no records.
+    Position,
+    /// `commitSync()`, of these offsets or of the positions.
+    Commit(Option<Vec<(PartitionId, Offset)>>),
+    /// One attempt of `committed()`.
+    Committed,
+    /// The caller stops waiting for the current call.
+    Return,
 }

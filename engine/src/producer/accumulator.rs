@@ -205,7 +205,7 @@ impl Accumulator {
         leader_epoch: LeaderEpoch,
         now: Micros,
         linger_us: Micros,
-        exhausted: bool,
+        hurry: Option<BatchWhy>,
     ) -> Readiness {
         let queue = &self.queues[partition as usize];
         let Some(head) = queue.front() else {
@@ -223,8 +223,8 @@ impl Accumulator {
             Readiness::Now(BatchWhy::Full)
         } else if lingered <= now {
             Readiness::Now(BatchWhy::Linger)
-        } else if exhausted {
-            Readiness::Now(BatchWhy::MemoryExhausted)
+        } else if let Some(why) = hurry {
+            Readiness::Now(why)
         } else {
             Readiness::At(lingered)
         }

@@ -64,6 +64,11 @@ impl Producer {
             return Attempt::NoMemory;
         };
         let sent = self.note_appended(placed, record, ctx);
+        if self.transactions.is_some() {
+            // The application does not look at an exception here: its commit will throw, too.
+            _ = self.add_to_transaction(placed.partition, ctx);
+            self.on_sent_in_transaction(ctx);
+        }
         if choice == Some(Choice::Sticky) {
             self.switch_sticky(placed.appended.bytes, placed.appended.all_full, ctx);
         }

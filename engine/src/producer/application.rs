@@ -3,6 +3,7 @@
 
 use super::Producer;
 use super::source::Limits;
+use crate::application::Exception;
 use crate::base::{ErrorCode, EventId, KeyId, Micros, ValueId};
 use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
 use crate::node::{Alarm, Ctx, Timer};
@@ -209,7 +210,7 @@ impl Producer {
         let subject = sampler.draw(ctx.random());
         let key = app.keying.key(subject, ctx.random());
         let value_bytes = app.value_bytes;
-        let is_usual = app.is_free() && !app.stopped && !ctx.is_record_limit_reached();
+        let is_usual = app.is_free() && !app.stopped && !ctx.is_record_limit_reached() && self.transactions.is_none();
         if is_usual
             && let Some(key) = key
             && self.append_at_once(key, subject, ctx)
@@ -294,7 +295,8 @@ impl Producer {
 
     /// Calls `send()`, or queues the record if `send()` is blocked.
     pub(super) fn hand_over(&mut self, mut pending: Pending, ctx: &mut Ctx) {
-        if self.application.is_blocked() {
+        if self.application.is_blocked() || self.source.is_calling {
+            self.source.has_queued |= !self.application.is_blocked();
             self.application.blocked.push_back(pending);
         } else if self.blocks(&mut pending, ctx) {
             self.application.blocked.push_back(pending);
@@ -320,6 +322,7 @@ impl Producer {
         let too_large = bytes > self.config.max_request_size || u64::from(bytes) > self.config.buffer_memory;
         if too_large {
             ctx.record(Fact::RecordTooLarge { key, bytes });
+            self.fail_transaction(ErrorCode::MessageTooLarge, ctx);
         }
         too_large
     }
@@ -346,9 +349,12 @@ impl Producer {
 
     /// Sends the blocked records in order until one of them blocks again.
     pub(super) fn send_blocked(&mut self, ctx: &mut Ctx) {
+        if self.source.is_calling {
+            return;
+        }
         let first = self.application.blocks;
         let cause = ctx.cause();
-        let mut went = false;
+        let mut went = std::mem::take(&mut self.source.has_queued);
         while let Some(mut pending) = self.application.blocked.pop_front() {
             ctx.set_cause(pending.cause);
             if self.blocks(&mut pending, ctx) {
@@ -377,7 +383,7 @@ impl Producer {
             return;
         };
         match pending.ticket {
-            Some(ticket) => self.tell_relayed(ticket, Err(ErrorCode::RequestTimedOut), ctx),
+            Some(ticket) => self.tell_relayed(ticket, Err(Exception::Of(ErrorCode::RequestTimedOut)), ctx),
             None => ctx.never_sent(pending.subject, pending.sequence),
         }
         ctx.set_cause(self.application.blocked_by);

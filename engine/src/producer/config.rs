@@ -99,6 +99,25 @@ config! {
         /// records for its partitions fill the memory.
         #[setting(1040, "partitioner.availability.timeout.ms", Producers, millis(0, HOUR_MS))]
         pub partitioner_availability_timeout_us: Micros = 0,
+        /// With an id, the producers write in transactions; each adds its number to it. A new producer with the same id
+        /// fences the old one. Empty for no transactions.
+        #[setting(1500, "transactional.id", Transactions, OPTIONAL_NAME, inherited(false))]
+        pub transactional_id: Arc<str> = "".into(),
+        /// How long a transaction may be open, from its first record. Then the coordinator aborts it. Until then,
+        /// read_committed consumers wait for it.
+        #[setting(1510, "transaction.timeout.ms", Transactions, millis(1, YEARS_MS))]
+        pub transaction_timeout_us: Micros = 60_000_000,
+        /// Meant for transactions that another system decides (KIP-939). Kafka 4.4 accepts it, and it changes nothing:
+        /// the transaction still times out.
+        #[setting(1515, "transaction.two.phase.commit.enable", Transactions, Switch)]
+        pub two_phase_commit: bool = false,
+        /// How long after its first record the application ends a transaction. Longer needs fewer markers, but readers
+        /// wait. With 0 you begin and end transactions yourself.
+        #[setting(1520, "transaction.interval.ms", Transactions, millis(0, HOUR_MS))]
+        pub transaction_interval_us: Micros = 100_000,
+        /// Percentage of its transactions that the application aborts instead of committing them.
+        #[setting(1530, "transaction.abort.percent", Transactions, number(0, 100))]
+        pub abort_percent: u8 = 0,
     }
 }
 
@@ -148,6 +167,7 @@ impl ProducerConfig {
         BatchFormat {
             codec: self.compression,
             content: self.content,
+            is_transactional: !self.transactional_id.is_empty(),
             ..BatchFormat::default()
         }
     }

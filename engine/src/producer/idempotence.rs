@@ -1,7 +1,7 @@
 //! Sequence numbers of an idempotent producer (KIP-98, KIP-360): which batch has which number, which batches may or may
 //! not be written, and when a new epoch is needed.
 //!
-//! Covers `TransactionManager`, `TxnPartitionMap` and `TxnPartitionEntry` for producers without transactions. The
+//! Covers `TransactionManager`, `TxnPartitionMap` and `TxnPartitionEntry`. The
 //! module only keeps state and sends nothing. Batches are identified by their ordinal in their partition.
 
 use crate::base::{ErrorCode, ProducerEpoch, ProducerId, Sequence};
@@ -25,6 +25,8 @@ pub(super) struct Idempotence {
     partitions: Vec<Numbers>,
     /// Whether the next call of `turn` begins a new epoch.
     bump_required: bool,
+    /// Whether only the transaction coordinator begins new epochs.
+    is_transactional: bool,
 }
 
 /// Sequence numbers of one partition (`TxnPartitionEntry`).
@@ -96,6 +98,13 @@ impl Numbers {
 }
 
 impl Idempotence {
+    pub(super) fn new(is_transactional: bool) -> Self {
+        Self {
+            is_transactional,
+            ..Self::default()
+        }
+    }
+
     /// The producer's id and epoch, or `None` until a broker has assigned them.
     pub(super) fn identity(&self) -> Option<Identity> {
         self.identity
@@ -250,7 +259,9 @@ impl Idempotence {
             },
             _ => return None,
         };
-        if bump {
+        if bump && self.is_transactional {
+            return Some(false);
+        } else if bump {
             self.require_bump(partition);
         }
         Some(open.is_some())
@@ -278,7 +289,7 @@ impl Idempotence {
                 }
             }
         }
-        if !std::mem::take(&mut self.bump_required) {
+        if !std::mem::take(&mut self.bump_required) || self.is_transactional {
             return None;
         }
         self.identity = self.identity.and_then(|identity| {

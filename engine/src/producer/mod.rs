@@ -26,14 +26,15 @@ mod sender;
 mod source;
 #[cfg(test)]
 mod tests;
+mod transaction;
 
 pub use config::ProducerConfig;
 pub(crate) use config::producer_settings;
 
-use crate::application::Handover;
+use crate::application::{Handover, ProducerCall};
 use crate::base::{BrokerId, Micros, NodeId};
 use crate::client::NetworkClient;
-use crate::node::{Ctx, Input, NodeCommand, Timer};
+use crate::node::{Alarm, Ctx, Input, NodeCommand, Timer};
 use crate::wire::{Message, Response, ResponseBody};
 use accumulator::Accumulator;
 use application::Application;
@@ -43,8 +44,10 @@ use partitioner::Partitioner;
 use relay::Relay;
 use sender::Sender;
 use std::sync::Arc;
+use transaction::{Calling, TransactionalSource, Transactions};
 
 pub use application::{LastSent, ListedRecord};
+pub use transaction::ProducerTransactionState;
 
 /// A simulated Kafka producer, including the application that uses it.
 #[derive(Debug, Clone)]
@@ -59,19 +62,28 @@ pub struct Producer {
     requests: NetworkClient,
     /// State of a producer that sends records for the consumer in the same process.
     relay: Relay,
+    transactions: Option<Box<Transactions>>,
+    calling: Option<Calling>,
+    call_alarm: Alarm,
+    source: TransactionalSource,
 }
 
 impl Producer {
     /// Creates the producer with that number, from 1, and its bootstrap servers.
     #[must_use]
     pub fn new(number: u8, config: Arc<ProducerConfig>, bootstrap: Arc<[BrokerId]>) -> Self {
+        let id = &config.transactional_id;
         Self {
             application: Application::default(),
             metadata: ProducerMetadata::new(bootstrap, config.metadata_max_age_us),
             partitioner: Partitioner::new(&config, config.partitioner_of(number)),
             accumulator: Accumulator::new(config.format()),
             sender: Sender::default(),
-            idempotence: Idempotence::default(),
+            idempotence: Idempotence::new(!id.is_empty()),
+            transactions: (!id.is_empty()).then(|| Box::new(Transactions::new(id.clone()))),
+            calling: None,
+            call_alarm: Alarm::default(),
+            source: TransactionalSource::default(),
             requests: NetworkClient::new(config.client()),
             relay: Relay::default(),
             config,
@@ -81,6 +93,9 @@ impl Producer {
     /// Handles one input.
     pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
+            Input::Start if self.transactions.is_some() && matches!(ctx.me(), NodeId::Producer(_)) => {
+                self.call_for_source(ProducerCall::Init, ctx);
+            }
             Input::Start => self.run_sender(ctx),
             Input::Message {
                 from: NodeId::Broker(from),
@@ -101,6 +116,10 @@ impl Producer {
             Input::Timer(Timer::Delivery) => self.on_delivery_timer(ctx),
             Input::Timer(Timer::Reconnect) => self.on_reconnect_timer(ctx),
             Input::Timer(Timer::ProducerId) => self.on_producer_id_timer(ctx),
+            Input::Timer(Timer::CallTimeout) => self.on_call_timer(ctx),
+            Input::Timer(Timer::GroupRetry) => self.on_transaction_timer(ctx),
+            Input::Timer(Timer::AutoCommit) => self.on_commit_timer(ctx),
+            Input::Timer(Timer::Reopen) => self.call(ProducerCall::Reopen, ctx),
             Input::Timer(_) => {}
             Input::Command(NodeCommand::SetSource(source)) => self.set_source(source, ctx),
             Input::Command(NodeCommand::SetKeying(keying)) => self.application.keying = keying,
@@ -115,15 +134,19 @@ impl Producer {
             // Only a relay gets this command: it ends together with its consumer.
             Input::Command(NodeCommand::ShutDown) => ctx.exit(),
             Input::Handover(Handover::Send(relayed)) => self.send_on(*relayed, ctx),
-            Input::Command(_) | Input::Handover(Handover::Sent { .. }) => {}
+            Input::Command(NodeCommand::Transaction(call)) => self.call_for_source(call, ctx),
+            Input::Handover(Handover::Call(call)) => self.call(call, ctx),
+            Input::Handover(Handover::Returned(call, result)) => self.on_returned(call, result, ctx),
+            Input::Command(_) | Input::Handover(_) => {}
         }
         self.wake_blocked(ctx);
+        self.check_flush(ctx);
     }
 
     fn on_message(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
         match message {
             Message::Response(response) => self.on_response(response, ctx),
-            Message::Disconnect(_) => self.on_disconnect(from, ctx),
+            Message::Disconnect(channel) => self.on_disconnect(from, channel, ctx),
             Message::Request(_) | Message::Work(_) => {}
         }
     }
@@ -136,6 +159,10 @@ impl Producer {
             ResponseBody::Metadata(image) => self.on_metadata(&image, ctx),
             ResponseBody::Produce(produced) => self.on_produced(asked, &produced, ctx),
             ResponseBody::InitProducerId(answer) => self.on_producer_id(answer, ctx),
+            body if self.transactions.is_some() => {
+                self.on_transaction_response(asked.correlation, Some(body), ctx);
+                self.run_sender(ctx);
+            }
             _ => {}
         }
     }

@@ -14,6 +14,7 @@ impl Producer {
             self.requests.throttle(asked.to, produced.throttle_ms, ctx);
         }
         let batches = self.sender.take_batches(asked.correlation);
+        self.relay.record_errors.clone_from(&produced.record_errors);
         for ((partition, batch), result) in batches.into_iter().zip(&produced.partitions) {
             self.complete(partition, batch, result.error, result.base_offset, ctx);
         }
@@ -73,6 +74,11 @@ impl Producer {
     }
 
     pub(super) fn fail(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
+        self.report_failure(partition, batch, error, ctx);
+        self.fail_transaction(error, ctx);
+    }
+
+    pub(super) fn report_failure(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
         if let Some(id) = self.metadata.partition_id(partition) {
             ctx.record(Fact::RecordsFailed {
                 partition: id,

@@ -5,9 +5,9 @@ use super::Producer;
 use super::append::Placed;
 use super::application::{Attempt, Pending};
 use super::queued_batch::QueuedBatch;
-use crate::application::{Destination, Handover, RelayedRecord};
+use crate::application::{Destination, Exception, Handover, RelayedRecord, Thrown};
 use crate::base::{ErrorCode, NodeId, Offset, PartitionId};
-use crate::log::size::estimate_upper_bound;
+use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
 use crate::node::Ctx;
 use crate::trace::Fact;
 use std::sync::Arc;
@@ -22,6 +22,8 @@ pub(super) struct Relay {
     batched: Vec<(u32, u32, u32)>,
     /// Index of the dead-letter topic, which is the last of the further topics.
     dead_letters: usize,
+    /// The records that the last response has named as invalid.
+    pub(super) record_errors: Vec<(PartitionId, u32)>,
 }
 
 impl Producer {
@@ -42,10 +44,15 @@ impl Producer {
             ..
         } = relayed;
         let key_bytes = record.key.map(|key| ctx.dictionary().key_bytes(key));
-        let bytes = estimate_upper_bound(key_bytes, Some(record.value_bytes), headers.bytes);
+        let bytes = estimate_upper_bound(
+            key_bytes,
+            Some(record.value_bytes),
+            headers.map_or(NO_HEADER_BYTES, |headers| headers.bytes),
+        );
         if bytes > self.config.max_request_size || u64::from(bytes) > self.config.buffer_memory {
             ctx.record(Fact::RecordTooLarge { key: record.key, bytes });
-            return self.tell_relayed(ticket, Err(ErrorCode::MessageTooLarge), ctx);
+            self.fail_transaction(ErrorCode::MessageTooLarge, ctx);
+            return self.tell_relayed(ticket, Err(Exception::Of(ErrorCode::MessageTooLarge)), ctx);
         }
         self.relay.waiting.push(relayed);
         let pending = Pending {
@@ -73,11 +80,13 @@ impl Producer {
             partition,
             record,
             headers,
+            timestamp,
             ..
         } = waiting[index].clone();
         let topic = match to {
             Destination::Main => 0,
             Destination::Tier(tier) => usize::from(tier),
+            Destination::Output(place) => usize::from(place) + 1,
             Destination::DeadLetters => self.relay.dead_letters,
         };
         let Some(place) = self.metadata.place(topic, partition) else {
@@ -87,7 +96,7 @@ impl Producer {
         let (now, batch_size, memory) = (ctx.now(), self.config.batch_size, self.config.buffer_memory);
         let appended = self.accumulator.append_relayed(
             place,
-            (record, (Some(headers), None)),
+            (record, (headers, timestamp)),
             now,
             batch_size,
             memory,
@@ -97,7 +106,18 @@ impl Producer {
             return Attempt::NoMemory;
         };
         self.relay.waiting.remove(index);
-        self.relay.batched.push((place, ordinal, ticket));
+        match self.add_to_transaction(place, ctx) {
+            Ok(()) => self.relay.batched.push((place, ordinal, ticket)),
+            // `send()` throws only what is no `ApiException`.
+            Err(Thrown {
+                class: class @ Exception::Of(_),
+                ..
+            }) => self.tell_relayed(ticket, Err(class), ctx),
+            Err(thrown) => ctx.hand_over(
+                NodeId::Consumer(ctx.me().number()),
+                Handover::Refused { ticket, thrown },
+            ),
+        }
         let placed = Placed {
             partition: place,
             appended,
@@ -127,8 +147,16 @@ impl Producer {
     }
 
     pub(super) fn relayed_have_failed(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
-        for (_, ticket) in self.take_batched(partition, batch) {
-            self.tell_relayed(ticket, Err(error), ctx);
+        let is_aborted = self.transactions.as_ref().is_some_and(|own| own.is_aborting());
+        let id = self.metadata.partition_id(partition);
+        for (ordinal, ticket) in self.take_batched(partition, batch) {
+            let is_named = id.is_some_and(|id| self.relay.record_errors.contains(&(id, ordinal - batch.ordinal)));
+            let exception = match error {
+                ErrorCode::TransactionAbortable if is_aborted => Exception::TransactionAborted,
+                ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp if !is_named => Exception::Kafka,
+                error => Exception::Of(error),
+            };
+            self.tell_relayed(ticket, Err(exception), ctx);
         }
     }
 
@@ -147,7 +175,7 @@ impl Producer {
     pub(super) fn tell_relayed(
         &mut self,
         ticket: u32,
-        stored: Result<(PartitionId, Offset), ErrorCode>,
+        stored: Result<(PartitionId, Offset), Exception>,
         ctx: &mut Ctx,
     ) {
         self.relay.waiting.retain(|relayed| relayed.ticket != ticket);

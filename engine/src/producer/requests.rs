@@ -10,8 +10,8 @@ use crate::wire::{Api, Channel, InitProducerIdResponse, MetadataImage, RequestBo
 
 impl Producer {
     /// Sends a request to any broker. If the only candidate has a lost connection, tests that connection first; the
-    /// sender's next round then sends the request.
-    fn ask_any(&mut self, body: RequestBody, ctx: &mut Ctx) {
+    /// sender's next round then sends the request. Returns the correlation id of a request that was sent.
+    pub(super) fn ask_any(&mut self, body: RequestBody, ctx: &mut Ctx) -> Option<u32> {
         let known = self.metadata.brokers();
         let mut found = self.requests.least_loaded(known, ctx);
         if found.is_none() && !known.iter().any(|broker| self.requests.is_ready(*broker)) {
@@ -19,12 +19,11 @@ impl Producer {
             found = self.requests.least_loaded(self.metadata.bootstrap(), ctx);
         }
         match found {
-            Some(broker) if self.requests.is_ready(broker) => {
-                self.requests.send(broker, 0, body, ctx);
-            }
+            Some(broker) if self.requests.is_ready(broker) => return Some(self.requests.send(broker, 0, body, ctx)),
             Some(broker) => self.test_connection(broker, ctx),
             None => {}
         }
+        None
     }
 
     /// Sends a Metadata request on a lost connection, to test whether the broker is back.
@@ -64,7 +63,8 @@ impl Producer {
     /// transactions no coordinator is needed (`Sender.runOnce`,
     /// `TransactionManager.bumpIdempotentEpochAndResetIdIfNeeded`).
     pub(super) fn has_producer_id(&mut self, ctx: &mut Ctx) -> bool {
-        if !self.config.is_idempotent() || self.idempotence.identity().is_some() {
+        // A producer with transactions gets its id from its coordinator. Until then its batches only grow older.
+        if !self.config.is_idempotent() || self.transactions.is_some() || self.idempotence.identity().is_some() {
             return true;
         }
         if !self.requests.is_waiting(Api::InitProducerId) && self.sender.id_not_before_us <= ctx.now() {
@@ -98,9 +98,9 @@ impl Producer {
 
     /// Handles a connection that the broker has closed: its process has ended or never ran, or an `acks=0` request has
     /// failed.
-    pub(super) fn on_disconnect(&mut self, broker: BrokerId, ctx: &mut Ctx) {
+    pub(super) fn on_disconnect(&mut self, broker: BrokerId, channel: Channel, ctx: &mut Ctx) {
         let was_connected = self.requests.is_connected(broker);
-        if let Some(lost) = self.requests.disconnected(broker, Channel::Data, ctx) {
+        if let Some(lost) = self.requests.disconnected(broker, channel, ctx) {
             self.on_lost(&lost, was_connected, ErrorCode::NetworkException, ctx);
         }
     }
@@ -114,7 +114,7 @@ impl Producer {
         while let Some(late) = self.requests.overdue(ctx.now()) {
             ctx.set_cause(late.cause);
             let was_connected = self.requests.is_connected(late.to);
-            let lost = self.requests.close(late.to, Channel::Data, ctx);
+            let lost = self.requests.close(late.to, late.channel, ctx);
             self.on_lost(&lost, was_connected, ErrorCode::RequestTimedOut, ctx);
             ctx.set_cause(trigger);
         }
@@ -127,6 +127,7 @@ impl Producer {
     /// established connection (`Metadata.failedUpdate`), and at once otherwise.
     fn on_lost(&mut self, lost: &[InFlight], was_connected: bool, error: ErrorCode, ctx: &mut Ctx) {
         for request in lost {
+            self.on_transaction_response(request.correlation, None, ctx);
             for (partition, batch) in self.sender.take_batches(request.correlation) {
                 self.complete(partition, batch, error, 0, ctx);
             }

@@ -6,7 +6,7 @@ use super::availability::NodeLatencies;
 use super::queued_batch::QueuedBatch;
 use crate::base::{BrokerId, Micros};
 use crate::node::{Alarm, Ctx, Timer};
-use crate::trace::Fact;
+use crate::trace::{BatchWhy, Fact};
 use crate::wire::{Acks, ProduceRequest, RequestBody};
 
 /// The sender's state (`Sender`).
@@ -48,6 +48,11 @@ impl Sender {
         u32::try_from(self.requests.len()).unwrap_or(u32::MAX)
     }
 
+    /// Schedules a round for this moment.
+    pub(super) fn wake(&mut self, ctx: &mut Ctx) {
+        self.alarm.arm(ctx.now(), Timer::Sender, ctx);
+    }
+
     pub(super) fn has_in_flight(&self, partition: u32) -> bool {
         self.requests
             .iter()
@@ -83,6 +88,9 @@ impl Producer {
             ctx.record_as_cause(Fact::ProducerEpochBumped { epoch });
         }
         self.maybe_ask_metadata(ctx);
+        if self.transactions.is_some() {
+            self.run_transaction(ctx);
+        }
         if self.has_producer_id(ctx) {
             self.send_ready(ctx);
             self.watch_delivery(ctx);
@@ -140,9 +148,14 @@ impl Producer {
     }
 
     /// Returns whether the partition is muted. With a maximum of one request in flight, a partition is muted during its
-    /// request, so that no batch can overtake a retry (`RecordAccumulator.mutePartition`).
+    /// request, so that no batch can overtake a retry (`RecordAccumulator.mutePartition`). A partition outside the
+    /// transaction waits in the same way.
     pub(super) fn is_muted(&self, partition: u32) -> bool {
-        self.config.max_in_flight == 1 && self.sender.has_in_flight(partition)
+        (self.config.max_in_flight == 1 && self.sender.has_in_flight(partition))
+            || self
+                .transactions
+                .as_ref()
+                .is_some_and(|own| !own.has_partition(partition))
     }
 
     /// Notes that batches are ready for the broker, and whether they can be sent now
@@ -158,9 +171,13 @@ impl Producer {
     #[inline]
     pub(super) fn readiness(&self, partition: u32, now: Micros) -> Readiness {
         let leader_epoch = self.metadata.leader_epoch(partition);
-        let exhausted = self.application.waits_for_memory();
+        let hurry = if self.application.waits_for_memory() {
+            Some(BatchWhy::MemoryExhausted)
+        } else {
+            self.is_flushing().then_some(BatchWhy::Flush)
+        };
         self.accumulator
-            .readiness(partition, leader_epoch, now, self.config.linger_us, exhausted)
+            .readiness(partition, leader_epoch, now, self.config.linger_us, hurry)
     }
 
     fn rebuild_load(&mut self) {
@@ -204,7 +221,7 @@ impl Producer {
     }
 
     fn send_request(&mut self, broker: BrokerId, mut batches: Vec<(u32, QueuedBatch)>, ctx: &mut Ctx) {
-        let me = ctx.me();
+        let (me, transaction) = (ctx.me(), self.transactional().map(Box::new));
         let built = batches.iter_mut().filter_map(|(partition, batch)| {
             batch.attempts += 1;
             batch.sent_in_epoch = self.metadata.leader_epoch(*partition);
@@ -213,6 +230,7 @@ impl Producer {
         });
         let request = ProduceRequest {
             acks: self.config.acks,
+            transaction,
             timeout_us: self.config.request_timeout_us,
             batches: built.collect(),
         };

@@ -8,6 +8,7 @@ use super::decimal::{self, shorten};
 use super::error::{meaning, nearest};
 use super::nodes::{parse_node, parse_node_set, too_high};
 use super::setting::Setting;
+use crate::application::CallName;
 use crate::base::{BrokerId, NodeId, NodeSet};
 use crate::trace::{ActionForm, Argument, Parts};
 use crate::world::Command;
@@ -134,6 +135,12 @@ fn read_number(text: &str, name: &str, action: &str) -> Result<u64, String> {
             _ => Err(format!("{} is no consumer", shown(text))),
         };
     }
+    if name == "producer" {
+        return match parse_node(text) {
+            Some(NodeId::Producer(number)) => Ok(number.into()),
+            _ => Err(format!("{} is no producer", shown(text))),
+        };
+    }
     if name.ends_with("_us") {
         return decimal::parse(text, 3);
     }
@@ -177,6 +184,17 @@ impl Argument for String {
 
     fn write(&self, _: &str) -> String {
         self.clone()
+    }
+}
+
+impl Argument for CallName {
+    fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {
+        let found = Self::ALL.into_iter().find(|call| call.name() == text);
+        found.ok_or_else(|| format!("{} is none of poll, begin, send, send-offsets and commit", shown(text)))
+    }
+
+    fn write(&self, _: &str) -> String {
+        self.name().to_owned()
     }
 }
 

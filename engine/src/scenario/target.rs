@@ -25,6 +25,8 @@ pub enum Target {
     Leader(Row),
     /// `high watermark of 2`: the line in the leader's cell.
     HighWatermark(Row),
+    /// `offset 0:17`: offset 17 of partition 0, in the room of the logs.
+    Offset(Row, u64),
     /// `broker 1`: the column of a broker.
     Broker(u8),
     /// `coordinator`: the column of the broker that coordinates the group.
@@ -250,7 +252,9 @@ impl Target {
     fn check(&self, known: &Known) -> Result<(), String> {
         let setup = known.setup;
         match self {
-            Target::Partition(row) | Target::Leader(row) | Target::HighWatermark(row) => known.check_row(row),
+            Target::Partition(row) | Target::Leader(row) | Target::HighWatermark(row) | Target::Offset(row, _) => {
+                known.check_row(row)
+            }
             Target::Replica(row, broker) => {
                 known.check_row(row)?;
                 known.check_number("broker", *broker, setup.brokers, "brokers")
@@ -275,7 +279,7 @@ impl Target {
     }
 }
 
-const WORDS: [(&str, Target); 12] = [
+const WORDS: [(&str, Target); 13] = [
     ("coordinator", Target::Coordinator),
     ("producers", Target::Producers),
     ("consumers", Target::Consumers),
@@ -286,15 +290,17 @@ const WORDS: [(&str, Target); 12] = [
     ("clock", Target::Clock),
     ("room groups", Target::Room("groups")),
     ("room retries", Target::Room("retries")),
+    ("room log", Target::Room("log")),
     ("room queue", Target::Room("queue")),
     ("share groups", Target::ShareGroups),
 ];
 
-const FORMS: [&str; 10] = [
+const FORMS: [&str; 11] = [
     "partition 2",
     "replica 2@1",
     "leader of 2",
     "high watermark of 2",
+    "offset 0:17",
     "broker 1",
     "producer 1",
     "consumer 1",
@@ -308,7 +314,7 @@ type ReadRest = fn(&str) -> Result<Target, String>;
 
 /// Readers of the targets with a value, by their first words. If one beginning contains another, the longer one comes
 /// first.
-const READERS: [(&str, ReadRest); 11] = [
+const READERS: [(&str, ReadRest); 12] = [
     ("partition of ", |rest| Ok(Target::Partition(row(rest)))),
     ("partition ", |rest| Ok(Target::Partition(row(rest)))),
     ("leader of ", |rest| Ok(Target::Leader(row(rest)))),
@@ -318,6 +324,11 @@ const READERS: [(&str, ReadRest); 11] = [
             .rsplit_once('@')
             .ok_or("a replica is written as replica 2@1, partition and broker")?;
         Ok(Target::Replica(row(of), number(broker)?))
+    }),
+    ("offset ", |rest| {
+        let read = |(of, offset): (&str, &str)| Some(Target::Offset(row(of), offset.parse().ok()?));
+        let found = rest.rsplit_once(':').and_then(read);
+        found.ok_or_else(|| "an offset is written as offset 0:17, partition and offset".to_owned())
     }),
     ("broker ", |rest| number(rest).map(Target::Broker)),
     ("producer ", |rest| number(rest).map(Target::Producer)),
@@ -384,6 +395,7 @@ impl fmt::Display for Target {
             Target::Replica(row, broker) => write!(f, "replica {row}@{broker}"),
             Target::Leader(row) => write!(f, "leader of {row}"),
             Target::HighWatermark(row) => write!(f, "high watermark of {row}"),
+            Target::Offset(row, offset) => write!(f, "offset {row}:{offset}"),
             Target::Broker(n) => write!(f, "broker {n}"),
             Target::Producer(n) => write!(f, "producer {n}"),
             Target::Consumer(n) => write!(f, "consumer {n}"),

@@ -4,6 +4,7 @@ mod command;
 mod keying;
 mod lists;
 mod notes;
+mod transactions;
 
 pub use command::{MAX_SENT_BYTES, check_command, check_nodes};
 pub(super) use lists::{all_groups, check_group, find_in, find_named, groups_made};
@@ -74,6 +75,8 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
         (Scope::Topic, compaction_lags),
         (Scope::Topic, delivery),
         (Scope::Topic, idempotence),
+        (Scope::Topic, transactions::producers),
+        (Scope::Group, transactions::output),
         (Scope::Group, group_protocol),
         (Scope::Run, |setup, _| replica_lag(setup)),
         (Scope::Group, sessions),

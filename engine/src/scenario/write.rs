@@ -51,7 +51,19 @@ fn settings(text: &mut String, setup: &Setup) {
 
 fn line(setting: &Setting, value: String) -> String {
     let bare = matches!(setting.kind, Kind::Number { .. } | Kind::Millis { .. } | Kind::Switch);
-    format!("{} = {}\n", setting.name, if bare { value } else { quoted(&value) })
+    // In TOML, `a = 1` and `a.b = 2` cannot both exist, but `"a"` and `"a.b"` can.
+    let continues = |other: &Setting| {
+        setting
+            .name
+            .strip_prefix(other.name)
+            .is_some_and(|rest| rest.starts_with('.'))
+    };
+    let name = if Setting::all().any(continues) {
+        quoted(setting.name)
+    } else {
+        setting.name.to_owned()
+    };
+    format!("{name} = {}\n", if bare { value } else { quoted(&value) })
 }
 
 fn script(text: &mut String, setup: &Setup) {

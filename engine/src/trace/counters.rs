@@ -2,6 +2,7 @@
 
 use super::{Event, Fact, WorkCounters};
 use crate::base::NodeId;
+use crate::log::TransactionState;
 
 /// Sums over all topics and groups.
 #[derive(Debug, Clone, Default)]
@@ -16,6 +17,10 @@ pub struct Counters {
     pub throttled_ms: u64,
     /// Number of times that a broker learned of another leader or ISR.
     pub leader_changes: u64,
+    /// Transactions that are complete with a commit.
+    pub transactions_committed: u64,
+    /// Transactions that are complete with an abort.
+    pub transactions_aborted: u64,
     /// Sums for the work queue.
     pub work: WorkCounters,
 }
@@ -34,6 +39,10 @@ impl Counters {
             | Fact::BecameFollower { .. }
             | Fact::BecameLeaderless { .. }
             | Fact::IsrUpdated { .. } => self.leader_changes += 1,
+            Fact::TransactionChanged { state, .. } => {
+                self.transactions_committed += u64::from(state == TransactionState::CompleteCommit);
+                self.transactions_aborted += u64::from(state == TransactionState::CompleteAbort);
+            }
             Fact::Work(work) => self.work.add(&work),
             _ => {}
         }

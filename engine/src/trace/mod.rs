@@ -41,7 +41,8 @@ pub use merge::MergeFigures;
 pub use readable::{Names, readable, readable_time};
 pub use reads::{PartitionReads, Reads, RetryCounters, SubjectReads};
 pub use reason::{
-    BatchWhy, Election, EpochWhy, FenceWhy, GroupStateName, PauseWhy, Reason, ReconcileStep, ShareStep, WorkStep,
+    BatchWhy, Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, Reason, ReconcileStep,
+    ShareStep, WorkStep,
 };
 pub use sent::Sent;
 pub use share::{ShareCounters, ShareFact, ShareGroupCounters};

@@ -160,7 +160,7 @@ impl Reads {
             Fact::RecordSkipped { .. } => self.retries.skipped += 1,
             Fact::DeadLetterTaken { .. } => self.retries.dead_letters += 1,
             Fact::RecordSentOn { to, .. } => match to {
-                Destination::Main => self.retries.redriven += 1,
+                Destination::Main | Destination::Output(_) => self.retries.redriven += 1,
                 Destination::Tier(_) => self.retries.sent_to_retry += 1,
                 Destination::DeadLetters => self.retries.sent_to_dead_letters += 1,
             },

@@ -99,6 +99,7 @@ reasons! {
         Split: "was split", "it was part of a batch that was too large" ["batch.size"];
         MemoryExhausted: "buffer.memory is exhausted", "buffer.memory is used up" ["buffer.memory"];
         Along: "goes along", "another batch goes to the same broker" ["batch.size"];
+        Flush: "flush", "the application waits for all its records" [];
     }
 
     /// The state of a group, by Kafka's name (`ClassicGroupState`).
@@ -189,5 +190,16 @@ reasons! {
         Processed: "processed", "processed record {sequence} about {subject}, and acknowledges it";
         Failed: "failed on",
             "failed on record {sequence} about {subject}: it does not acknowledge it, so it comes back";
+    }
+}
+
+crate::base::named! {
+    /// Why a coordinator aborts a transaction and fences its producer.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    pub enum FenceProducerWhy {
+        /// `transaction.timeout.ms` is over.
+        Timeout = "transaction.timeout.ms is over",
+        /// Another producer has called `initTransactions()`.
+        NewProducer = "a new producer has the same transactional.id",
     }
 }

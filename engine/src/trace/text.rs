@@ -1,11 +1,13 @@
 //! Texts about facts: templates with the names of fields in braces, and the format of each type of field.
 
+use super::FenceProducerWhy;
 use super::readable::{Names, readable_time};
 use super::reason::Reason;
 use super::{CommandFact, Sent, ShareFact, WorkFact};
+use crate::application::CallName;
 use crate::application::Destination;
 use crate::base::{BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, PartitionId, TopicId};
-use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis};
+use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis, TransactionState};
 use crate::wire::{Acks, Api, QuorumRole, QuotaType};
 
 /// The value of a field, for texts.
@@ -119,6 +121,9 @@ fields! {
     &'static str: Value::Text;
     ErrorCode: |error| Value::Text(error.name());
     Api: |api| Value::Text(api.name());
+    TransactionState: |state| Value::Text(state.name());
+    FenceProducerWhy: |why| Value::Text(why.name());
+    CallName: |call| Value::Text(call.name());
     Breach: |breach| Value::Text(breach.name());
     CleanupPolicy: |policy| Value::Text(policy.as_str());
     MaxMillis: |limit| limit.0.map_or(Value::Text("-1"), |us| Value::Number(us / 1000));

@@ -152,6 +152,12 @@ pub enum AdminRequest {
         /// Whether a replica outside the ISR may be elected if none in it is alive.
         unclean: bool,
     },
+    /// `CreateTopics`.
+    CreateTopic(Box<NewTopic>),
+    /// `DeleteTopics`.
+    DeleteTopic(Arc<str>),
+    /// `UpdateFeatures`: sets `transaction.version`.
+    TransactionVersion(u8),
     /// `CreatePartitions`.
     CreatePartitions {
         /// The topic's name.
@@ -238,4 +244,25 @@ named! {
         Leader = "Leader",
         Resigned = "Resigned",
     }
+}
+
+/// A topic to create (`NewTopic` of Kafka's admin client).
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct NewTopic {
+    /// The topic's name.
+    pub name: Arc<str>,
+    /// Number of partitions.
+    pub partitions: u16,
+    /// Number of replicas of each partition.
+    pub replication_factor: u8,
+    /// The replicas of each partition, if the administrator places them.
+    pub replicas: Vec<Vec<BrokerId>>,
+    /// Its own `min.insync.replicas`.
+    pub min_insync_replicas: Option<u8>,
+    /// Its own `unclean.leader.election.enable`.
+    pub unclean: Option<bool>,
+    /// The settings of its logs.
+    pub log: LogConfig,
+    /// Number of brokers to wait for.
+    pub when_brokers: u8,
 }

@@ -129,7 +129,7 @@ pub struct LeaveGroupRequest {
 }
 
 /// OffsetCommit: stores offsets, each the *next* one to read.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OffsetCommitRequest {
     /// The group.
     pub group: GroupId,
@@ -157,4 +157,6 @@ pub struct OffsetFetchResponse {
     pub error: ErrorCode,
     /// The next offset to read, for each partition with a committed one.
     pub offsets: Vec<(PartitionId, Offset)>,
+    /// The partitions with offsets in an open transaction. The client must ask again (`UNSTABLE_OFFSET_COMMIT`).
+    pub unstable: Vec<PartitionId>,
 }

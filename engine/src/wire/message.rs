@@ -17,7 +17,11 @@ use super::quorum::{
     FetchMetadataRequest, FetchMetadataResponse, QuorumEpochRequest, QuorumEpochResponse, VoteRequest, VoteResponse,
 };
 use super::share::{ShareFetchRequest, ShareFetchResponse, ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse};
-use super::{MetadataImage, WorkMessage};
+use super::transaction::{
+    AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, TransactionResponse,
+    TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,
+};
+use super::{MetadataImage, ProducedPartition, WorkMessage};
 use crate::base::{ErrorCode, GroupId, Micros};
 use std::sync::Arc;
 
@@ -47,8 +51,11 @@ macro_rules! apis {
         impl Api {
             /// Kafka's name. A fetch of the metadata log also names its topic.
             pub fn name(self) -> &'static str {
-                if self == Api::FetchMetadataLog {
-                    return "Fetch __cluster_metadata";
+                match self {
+                    Api::FetchMetadataLog => return "Fetch __cluster_metadata",
+                    Api::FindTransactionCoordinator => return "FindCoordinator",
+                    Api::InitTransactions => return "InitProducerId",
+                    _ => {}
                 }
                 match self { $(Api::$api => stringify!($api),)* }
             }
@@ -86,7 +93,7 @@ apis! {
     LeaveGroup(LeaveGroupRequest) => ErrorCode;
     SyncGroup(SyncGroupRequest) => SyncGroupResponse;
     /// Creates one topic.
-    CreateTopics { name: Arc<str>, partitions: u16, replication_factor: u8 } => ErrorCode;
+    CreateTopics { name: Arc<str>, partitions: u16, replication_factor: u8, min_insync_replicas: Option<u8> } => ErrorCode;
     BrokerRegistration(BrokerRegistrationRequest) => BrokerRegistrationResponse;
     BrokerHeartbeat(BrokerHeartbeatRequest) => BrokerHeartbeatResponse;
     /// A fetch of `__cluster_metadata`, which Kafka sends as an ordinary Fetch.
@@ -103,6 +110,16 @@ apis! {
     ShareGroupHeartbeat(ShareGroupHeartbeatRequest) => ShareGroupHeartbeatResponse;
     /// Deletes one group.
     DeleteGroups(GroupId) => ErrorCode;
+    /// FindCoordinator for a transactional id.
+    FindTransactionCoordinator(TransactionalId) => FindCoordinatorResponse;
+    /// InitProducerId with a transactional id.
+    InitTransactions(InitTransactionsRequest) => TransactionResponse;
+    AddPartitionsToTxn(AddPartitionsRequest) => ErrorCode;
+    AddOffsetsToTxn(AddOffsetsRequest) => ErrorCode;
+    /// Boxed, like JoinGroup.
+    TxnOffsetCommit(Box<TransactionalCommitRequest>) => ErrorCode;
+    EndTxn(EndTransactionRequest) => TransactionResponse;
+    WriteTxnMarkers(WriteMarkersRequest) => Vec<ProducedPartition>;
 }
 
 /// `socket.connection.setup.timeout.ms`: how long a client waits until a connection opens.
@@ -115,8 +132,10 @@ pub const CONNECTION_SETUP_TIMEOUT_US: Micros = 10_000_000;
 pub enum Channel {
     /// Produce, fetch and metadata.
     Data,
-    /// The group coordinator.
+    /// The group coordinator or the transaction coordinator.
     Coordinator,
+    /// Markers from a transaction coordinator.
+    Markers,
 }
 
 /// A message from one node to another.
@@ -161,12 +180,17 @@ impl ResponseBody {
             ResponseBody::Produce(r) => first_error(r.partitions.iter().map(|p| p.error)),
             ResponseBody::Fetch(r) => first_error(r.partitions.iter().map(|p| p.error)),
             ResponseBody::ListOffsets(r) => first_error(r.partitions.iter().map(|p| p.error)),
-            ResponseBody::FindCoordinator(r) => r.error,
+            ResponseBody::FindCoordinator(r) | ResponseBody::FindTransactionCoordinator(r) => r.error,
+            ResponseBody::InitTransactions(r) | ResponseBody::EndTxn(r) => r.error,
+            ResponseBody::WriteTxnMarkers(r) => first_error(r.iter().map(|p| p.error)),
             ResponseBody::JoinGroup(r) => r.error,
             ResponseBody::SyncGroup(r) => r.error,
             ResponseBody::Heartbeat(e)
             | ResponseBody::LeaveGroup(e)
             | ResponseBody::CreateTopics(e)
+            | ResponseBody::AddPartitionsToTxn(e)
+            | ResponseBody::AddOffsetsToTxn(e)
+            | ResponseBody::TxnOffsetCommit(e)
             | ResponseBody::DeleteGroups(e) => *e,
             ResponseBody::OffsetCommit(r) => r.error,
             ResponseBody::OffsetFetch(r) => r.error,

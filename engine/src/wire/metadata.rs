@@ -37,6 +37,10 @@ pub enum MetadataRecord {
     },
     /// `FeatureLevelRecord` of `eligible.leader.replicas.version`.
     EligibleLeaderReplicas(bool),
+    /// `FeatureLevelRecord` of `transaction.version`.
+    TransactionVersion(u8),
+    /// `RemoveTopicRecord`.
+    RemoveTopic(TopicId),
     /// `TopicRecord`.
     Topic {
         /// The topic id.
@@ -207,6 +211,10 @@ pub struct MetadataImage {
     pub next_producer_id: ProducerId,
     /// `eligible.leader.replicas.version`, if it was changed during the run.
     pub eligible_leader_replicas: Option<bool>,
+    /// `transaction.version`, if it was changed during the run.
+    pub transaction_version: Option<u8>,
+    /// The id of the next topic. Ids of deleted topics are not used again.
+    pub next_topic_id: u16,
     /// Changed quotas for every client-id, in bytes per second; 0 for a removed quota.
     pub client_quotas: ShortMap<QuotaType, u64>,
     /// Share groups with settings of their own.
@@ -247,6 +255,11 @@ impl MetadataImage {
                 self.brokers.remove(broker);
             }
             MetadataRecord::EligibleLeaderReplicas(on) => self.eligible_leader_replicas = Some(*on),
+            MetadataRecord::TransactionVersion(version) => self.transaction_version = Some(*version),
+            MetadataRecord::RemoveTopic(topic) => {
+                self.topics.remove(topic);
+                self.partitions.retain(|partition, _| partition.topic != *topic);
+            }
             MetadataRecord::LeaderChange { .. } => {}
             MetadataRecord::ProducerIds { next } => self.next_producer_id = *next,
             MetadataRecord::TopicConfig {
@@ -271,6 +284,7 @@ impl MetadataImage {
                 self.client_quotas.insert(*quota, *bytes_per_s);
             }
             MetadataRecord::Topic { topic, name } => {
+                self.next_topic_id = topic.0 + 1;
                 self.topics.insert(
                     *topic,
                     TopicState {
@@ -298,6 +312,11 @@ impl MetadataImage {
             .iter()
             .find(|(_, t)| &*t.name == name)
             .map(|(id, t)| (*id, t))
+    }
+
+    /// Whether the topic has existed, and no longer does.
+    pub fn is_deleted(&self, topic: TopicId) -> bool {
+        topic.0 < self.next_topic_id && !self.topics.contains_key(&topic)
     }
 
     /// The partition's current leader.

@@ -9,13 +9,15 @@ mod produce_fetch;
 mod quorum;
 mod share;
 mod share_config;
+mod transaction;
 mod wire_size;
 mod work;
 
 pub use cluster::{
     AdminRequest, AllocateProducerIdsRequest, AllocateProducerIdsResponse, AlterPartition, AlterPartitionRequest,
     AlterPartitionResponse, AlteredPartition, BrokerHeartbeatRequest, BrokerHeartbeatResponse,
-    BrokerRegistrationRequest, BrokerRegistrationResponse, InitProducerIdResponse, LogChange, QuorumRole, QuotaType,
+    BrokerRegistrationRequest, BrokerRegistrationResponse, InitProducerIdResponse, LogChange, NewTopic, QuorumRole,
+    QuotaType,
 };
 pub use consumer_group::{
     ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH,
@@ -43,4 +45,8 @@ pub use share::{
 };
 pub(crate) use share_config::share_settings;
 pub use share_config::{AcquireMode, ShareConfig};
+pub use transaction::{
+    AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, TransactionResponse,
+    Transactional, TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,
+};
 pub use work::{Receipt, WorkItem, WorkMessage};

@@ -1,5 +1,6 @@
 //! Produce, Fetch and ListOffsets: the requests for records.
 
+use super::Transactional;
 use crate::base::{BrokerEpoch, BrokerId, ErrorCode, LeaderEpoch, Micros, Offset, PartitionId};
 use crate::log::EpochEnd;
 use crate::log::{AbortedTransaction, Batch, LogEntry, Timestamp};
@@ -47,6 +48,8 @@ pub struct ProduceRequest {
     pub acks: Acks,
     /// The longest wait for followers: the producer's `request.timeout.ms`.
     pub timeout_us: Micros,
+    /// The producer, if the batches belong to a transaction.
+    pub transaction: Option<Box<Transactional>>,
     /// The batches, shared with the producer, which keeps them for retries.
     pub batches: Vec<(PartitionId, Rc<Batch>)>,
 }

@@ -79,7 +79,14 @@ fn request_bytes(body: &RequestBody) -> u32 {
                     .sum::<u32>()
         }
         RequestBody::JoinGroup(r) => r.protocols.iter().map(|p| named_bytes(&p.metadata)).sum(),
+        RequestBody::AddPartitionsToTxn(r) => NAMED + elements(r.partitions.len(), 4),
+        RequestBody::TxnOffsetCommit(r) => 2 * NAMED + elements(r.commit.offsets.len(), ELEMENT),
+        RequestBody::WriteTxnMarkers(r) => ELEMENT + elements(r.partitions.len(), 4),
         RequestBody::Heartbeat(_)
+        | RequestBody::FindTransactionCoordinator(_)
+        | RequestBody::InitTransactions(_)
+        | RequestBody::AddOffsetsToTxn(_)
+        | RequestBody::EndTxn(_)
         | RequestBody::LeaveGroup(_)
         | RequestBody::FindCoordinator(_)
         | RequestBody::DeleteGroups(_)
@@ -125,8 +132,14 @@ fn response_bytes(body: &ResponseBody) -> u32 {
         }
         ResponseBody::FetchMetadataLog(r) => ELEMENT + elements(r.records.len(), NAMED),
         ResponseBody::AlterPartition(r) => elements(r.partitions.len(), NAMED),
-        ResponseBody::FindCoordinator(_) => NAMED,
+        ResponseBody::FindCoordinator(_) | ResponseBody::FindTransactionCoordinator(_) => NAMED,
+        ResponseBody::WriteTxnMarkers(r) => elements(r.len(), 8),
         ResponseBody::Heartbeat(_)
+        | ResponseBody::InitTransactions(_)
+        | ResponseBody::AddPartitionsToTxn(_)
+        | ResponseBody::AddOffsetsToTxn(_)
+        | ResponseBody::TxnOffsetCommit(_)
+        | ResponseBody::EndTxn(_)
         | ResponseBody::LeaveGroup(_)
         | ResponseBody::OffsetCommit(_)
         | ResponseBody::CreateTopics(_)

@@ -76,11 +76,15 @@ impl World {
     /// `LEADER_NOT_AVAILABLE`, `OFFSET_OUT_OF_RANGE` above the high watermark, and `POLICY_VIOLATION` for a topic that is
     /// only compacted.
     pub fn delete_records(&mut self, partition: PartitionId, before: Offset, cause: EventId) -> Result<(), ErrorCode> {
-        let leader = self.image().leader(partition).map(NodeId::from);
-        let leader = leader
-            .filter(|leader| self.is_running(*leader))
-            .ok_or(ErrorCode::LeaderNotAvailable)?;
+        let leader = self.running_leader(partition)?;
         self.ask_at_once(leader, NodeCommand::DeleteRecords(partition, before), cause)
+    }
+
+    pub(super) fn running_leader(&self, partition: PartitionId) -> Result<NodeId, ErrorCode> {
+        let leader = self.image().leader(partition).map(NodeId::from);
+        leader
+            .filter(|leader| self.is_running(*leader))
+            .ok_or(ErrorCode::LeaderNotAvailable)
     }
 
     /// Sends the request to the active controller, or schedules a retry if there is none.

@@ -3,12 +3,12 @@
 
 use super::start::bootstrap;
 use super::{Setup, TopicSetup, World};
-use crate::application::{CommitStrategy, Poison, PoisonWhat};
+use crate::application::{CommitStrategy, Guarantee, Poison, PoisonWhat};
 use crate::base::{EventId, KeyId, NodeId, Offset, Random};
 use crate::consumer::{ConsumerConfig, Role};
 use crate::log::LogConfig;
 use crate::node::{NewTopic, NodeCommand};
-use crate::producer::Producer;
+use crate::producer::{Producer, ProducerConfig};
 use crate::wire::{Acks, OffsetSpec};
 use std::sync::Arc;
 
@@ -20,6 +20,7 @@ impl World {
         let new = |name: &str, like: &TopicSetup| NewTopic {
             name: name.into(),
             partitions: like.partitions,
+            replicas: Vec::new(),
             replication_factor: like.replication_factor,
             min_insync_replicas: like.min_insync_replicas,
             unclean: like.unclean_leader_election,
@@ -48,18 +49,36 @@ impl World {
     pub(super) fn relay_of(&self, number: u8) -> Option<(Producer, Random)> {
         let group = self.application_of(NodeId::Relay(number))?;
         let config = &self.setup.groups[group].consumer;
-        if !config.application.sends_on() {
+        let output = &config.application.output_topic;
+        if !config.application.sends_on() && output.is_empty() {
             return None;
         }
         let mut producer = self.setup.topics[self.setup.topics_of(group)[0]].producer.clone();
         producer.topic = self.setup.topic_for(group, Role::Main).into();
         producer.acks = Acks::All;
-        producer.linger_us = 0;
+        producer.transactional_id = "".into();
+        if output.is_empty() {
+            producer.linger_us = 0;
+        } else if config.application.guarantee == Guarantee::ExactlyOnce {
+            // A process that has ended is replaced at once, so the time of that tells the starts apart.
+            let start = if config.application.has_new_id_at_restart {
+                format!("-{}", self.now / 1000)
+            } else {
+                String::new()
+            };
+            producer.transactional_id = format!("{}-c{number}{start}", config.group).into();
+            (producer.enable_idempotence, producer.retries) = (true, producer.retries.max(1));
+            producer.max_in_flight = producer.max_in_flight.min(ProducerConfig::MOST_IN_FLIGHT);
+        }
         let mut relay = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
         let topic = |role| self.setup.topic_for(group, role).into();
         let tiers = (1..=config.application.tiers()).map(|tier| topic(Role::Retry(tier)));
         relay.make_relay(
-            tiers.collect(),
+            if output.is_empty() {
+                tiers.collect()
+            } else {
+                vec![output.as_str().into()]
+            },
             Some(topic(Role::DeadLetter)).filter(|_| config.application.has_dead_letters()),
         );
         let random = Random::named(self.setup.seed, &NodeId::Relay(number).to_string());
@@ -112,6 +131,10 @@ pub(super) fn consumer_config(setup: &Setup, group: usize, role: Role) -> Consum
     config.role = role;
     config.topics = topics.map(|topic| setup.topics[topic].name.as_str().into()).collect();
     config.original_topic = setup.topic_for(group, Role::Main).into();
+    if !config.application.output_topic.is_empty() {
+        // Its results must be stored before any of its offsets.
+        (config.application.commit, config.application.auto_commit) = (CommitStrategy::EachPoll, false);
+    }
     if role != Role::Main {
         config.topics = vec![setup.topic_for(group, role).into()];
         config.group = setup.groups[group].name_for(role).into();

@@ -2,6 +2,7 @@
 
 use super::network::Impairment;
 use super::{Command, Limits, Scope, World};
+use crate::application::ProducerCall;
 use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId};
 use crate::consumer::Role;
 use crate::node::NodeCommand;
@@ -62,6 +63,21 @@ impl World {
             Command::DeleteGroup { group } => return self.ask_coordinator(group, None, command, cause),
             Command::Stall { consumer, stalled } => {
                 return self.order_consumer(*consumer, NodeCommand::Stall(*stalled), command, cause);
+            }
+            Command::CrashAfter { consumer, call } => {
+                return self.order_consumer(*consumer, NodeCommand::CrashAfter(*call), command, cause);
+            }
+            Command::Transaction { producer, end } => {
+                let found = self.nodes.producers.get(usize::from(*producer).wrapping_sub(1));
+                if found.is_none_or(|(producer, _)| producer.transaction().is_none()) {
+                    return self.had_no_effect(command, "the producer has no transactional.id");
+                }
+                let call = match end {
+                    None => ProducerCall::Begin,
+                    Some(true) => ProducerCall::Commit,
+                    Some(false) => ProducerCall::Abort,
+                };
+                return self.order(NodeId::Producer(*producer), NodeCommand::Transaction(call), cause);
             }
             Command::Slow {
                 consumer,

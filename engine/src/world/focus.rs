@@ -197,6 +197,12 @@ impl<'w> Focus<'w> {
         }
     }
 
+    /// Returns whether a node belongs to an application that writes its results to the topic.
+    fn gets_results_of(self, node: NodeId) -> bool {
+        let group = self.trace.accounts.group_of(node);
+        group.is_some_and(|group| self.setup.groups[group].consumer.application.output_topic == self.topic().name)
+    }
+
     /// Returns whether a partition belongs to another topic of the setup.
     pub(super) fn is_foreign(self, partition: PartitionId) -> bool {
         self.trace
@@ -237,7 +243,7 @@ impl<'w> Focus<'w> {
             | Fact::PartitionsAdded { topic, .. } => !self.is_foreign(topic.partition_at(0)),
             Fact::Sent(sent) => self.shows(event.node) && self.shows(sent.to),
             fact => {
-                self.shows(event.node)
+                (self.shows(event.node) || self.gets_results_of(event.node))
                     && !fact.partition().is_some_and(|partition| self.is_foreign(partition))
                     && (!fact.is_milestone() || fact.client().is_none_or(|client| self.shows(client)))
             }

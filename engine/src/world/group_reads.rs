@@ -2,7 +2,7 @@
 
 use super::Focus;
 use crate::application::NeverRead;
-use crate::base::{NodeId, PartitionId};
+use crate::base::{NodeId, Offset, PartitionId};
 use crate::consumer::{OwnedPartition, Role};
 
 /// Totals of what a group has processed, repeated and missed, over the run so far.
@@ -41,6 +41,22 @@ impl Focus<'_> {
             }
         });
         groups.chain(self.share_group_reads()).collect()
+    }
+
+    /// Whether the group has got the record at an offset, or has passed an offset without a record for it.
+    #[must_use]
+    pub fn has_handled(&self, partition: PartitionId, offset: Offset) -> bool {
+        self.downstreams[self.group]
+            .handled
+            .never_read(partition, offset, offset + 1)
+            .records
+            == 0
+    }
+
+    /// Number of results in the outbox of the group's application that are not published yet.
+    #[must_use]
+    pub fn outbox_rows(&self) -> usize {
+        self.downstreams[self.group].outbox.rows().len()
     }
 
     fn share_group_reads(&self) -> impl Iterator<Item = GroupReads> {

@@ -6,7 +6,7 @@ mod groups;
 mod rows;
 
 use super::{Focus, RecordView, View, World};
-use crate::base::{BrokerId, KeyId, NodeId, Offset, PartitionId};
+use crate::base::{BrokerId, KeyId, Micros, NodeId, Offset, PartitionId};
 use crate::broker::{Broker, Replica};
 
 impl Focus<'_> {
@@ -40,6 +40,12 @@ impl Focus<'_> {
     pub fn partition_count(&self) -> u16 {
         let partitions = self.topic_id().map(|topic| self.image().partitions_of(topic).count());
         partitions.map_or(0, |count| u16::try_from(count).unwrap_or(u16::MAX))
+    }
+
+    /// The leader's replica of a partition of the topic.
+    #[must_use]
+    pub fn leader_of(&self, partition: u16) -> Option<&Replica> {
+        self.leader_replica(self.topic_id()?.partition_at(partition))
     }
 
     /// The record at an offset of the leader's log, if there is one.
@@ -77,6 +83,14 @@ impl Focus<'_> {
 }
 
 impl World {
+    /// When a broker next checks retention, and when its cleaner next runs. `None` if the broker is down.
+    #[must_use]
+    pub fn next_log_tasks(&self, broker: BrokerId) -> Option<[Option<Micros>; 2]> {
+        self.broker(broker)
+            .filter(|_| self.is_there(broker.into()))
+            .map(Broker::next_log_tasks)
+    }
+
     pub(super) fn broker(&self, id: BrokerId) -> Option<&Broker> {
         self.nodes
             .brokers

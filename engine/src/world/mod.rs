@@ -8,6 +8,7 @@ mod audit;
 mod authority;
 mod availability;
 mod books;
+mod by_hand;
 mod commands;
 mod drain;
 mod faults;
@@ -33,6 +34,7 @@ mod share;
 mod share_by_hand;
 mod source;
 mod start;
+mod transactions;
 mod view;
 mod work;
 

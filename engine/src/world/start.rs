@@ -131,6 +131,9 @@ fn nodes(setup: &Setup) -> Nodes {
             let mut config = own.map_or(&topic.producer, |(_, config)| config).clone();
             config.topic = topic.name.as_str().into();
             config.partitioners = vec![config.partitioner_of(place)];
+            if !config.transactional_id.is_empty() {
+                config.transactional_id = format!("{}-{number}", config.transactional_id).into();
+            }
             let producer = Producer::new(number, Arc::new(config), bootstrap(setup));
             producers.push((producer, stream(NodeId::Producer(number))));
         }

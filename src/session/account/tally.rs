@@ -133,7 +133,7 @@ impl Tally {
             } => {
                 let ways = self.at(partition);
                 match (to, why) {
-                    (Destination::Main, _) => ways.redriven += 1,
+                    (Destination::Main | Destination::Output(_), _) => ways.redriven += 1,
                     (Destination::DeadLetters, _) => ways.dead += 1,
                     (Destination::Tier(_), FailureWhy::Follows) => ways.followed += 1,
                     (Destination::Tier(_), _) => ways.sent_on += 1,

@@ -10,6 +10,7 @@ use crate::wire::{Acks, Channel, FetchPartition, FetchRequest, Message, ProduceR
 
 fn produce(acks: Acks, records: u32) -> RequestBody {
     RequestBody::Produce(ProduceRequest {
+        transaction: None,
         acks,
         timeout_us: 30 * SECOND,
         batches: vec![(PARTITION, batch(records))],

@@ -9,6 +9,7 @@ use crate::wire::{Acks, ProduceRequest, RequestBody, ResponseBody};
 
 fn produce(acks: Acks) -> RequestBody {
     RequestBody::Produce(ProduceRequest {
+        transaction: None,
         acks,
         timeout_us: 30 * SECOND,
         batches: vec![(PARTITION, batch(10))],

@@ -227,7 +227,10 @@ fn asked(event: &Event) -> Option<(Asked, Sent)> {
 
 /// The group's partition of `__consumer_offsets`.
 fn place_of(moment: &Moment, group: &GroupId) -> Option<PartitionId> {
-    let (topic, state) = moment.world.authoritative_image().topic("__consumer_offsets")?;
+    let (topic, state) = moment
+        .world
+        .authoritative_image()
+        .topic(crate::coordinator::OFFSETS_TOPIC)?;
     let index = u16::try_from(partition_for(group, u32::from(state.partitions))).ok()?;
     Some(topic.partition_at(index))
 }

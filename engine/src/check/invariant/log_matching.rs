@@ -2,6 +2,7 @@
 
 use crate::base::{BrokerId, Offset, PartitionId};
 use crate::broker::Replica;
+use crate::check::history::is_same;
 use crate::check::{Broken, Invariant, Moment, PartitionHistory};
 use std::collections::BTreeMap;
 
@@ -56,6 +57,8 @@ impl Invariant for Rule {
 /// The first offset from `from` on, below the replica's high watermark, that differs from the committed records.
 fn mismatch(history: &PartitionHistory, replica: &Replica, from: Offset) -> Option<Offset> {
     let below = replica.high_watermark.min(replica.log.end());
+    // A follower keeps what differs before the log start offset, because its leader has forgotten those epochs.
+    let from = from.max(replica.log.start());
     let mut at = from;
     for entry in replica.log.entries_from(from) {
         if entry.end_offset() > below {
@@ -63,7 +66,7 @@ fn mismatch(history: &PartitionHistory, replica: &Replica, from: Offset) -> Opti
         }
         let same = history
             .committed_at(entry.base_offset)
-            .is_some_and(|committed| crate::check::history::is_same(committed, entry));
+            .map_or(history.has_unseen(), |committed| is_same(committed, entry));
         if !same {
             return Some(at);
         }

@@ -1,5 +1,6 @@
 //! The invariants, one per file.
 
+mod aborted_stays_unread;
 mod acknowledged_survive;
 mod assignment_is_legal;
 pub(super) mod commits;
@@ -9,6 +10,7 @@ mod committed_within_high_watermark;
 mod consumers_notice_truncation;
 mod effects_once;
 mod fenced_in_no_isr;
+mod fenced_writes_abort;
 mod high_watermark_monotonic;
 mod high_watermark_needs_min_isr;
 mod isr_within_maximal;
@@ -28,8 +30,11 @@ mod one_owner_per_generation;
 mod partials_add_up;
 mod producer_order;
 mod queue_keeps_messages;
+mod results_once;
 mod shared_with_one_at_a_time;
+mod stable_before_open;
 mod throttled_unread;
+mod transactions_are_atomic;
 
 use super::Invariant;
 use super::checker::EachGroup;
@@ -57,6 +62,11 @@ pub(super) fn all(world: &World) -> Vec<(&'static str, Box<dyn Invariant>)> {
         ("isr-within-maximal", Box::new(isr_within_maximal::check)),
         ("lagging-leaves-isr", Box::new(lagging_leaves_isr::Rule::new(setup))),
         ("committed-reads-only", Box::new(committed_reads_only::check)),
+        ("stable-before-open", Box::new(stable_before_open::check)),
+        ("aborted-stays-unread", Box::new(aborted_stays_unread::check)),
+        ("fenced-writes-abort", Box::new(fenced_writes_abort::check)),
+        ("transactions-are-atomic", Box::new(transactions_are_atomic::check)),
+        ("results-once", Box::new(results_once::Rule::default())),
         ("consumers-notice-truncation", Box::new(consumers_notice_truncation::Rule::default())),
         ("keyed-where-hashed", Box::new(keyed_where_hashed::Rule::default())),
         ("throttled-unread", Box::new(throttled_unread::check)),

@@ -20,6 +20,8 @@ pub(super) struct Rule {
     next: BTreeMap<(NodeId, PartitionId), Offset>,
     /// The same for records polled before its position was set again.
     in_hand: BTreeMap<(NodeId, PartitionId), Offset>,
+    /// Offsets without a record for the application, from and to.
+    gaps: BTreeMap<(NodeId, PartitionId, Offset), Offset>,
     /// Records that were sent on and are not stored yet.
     under_way: BTreeMap<(NodeId, PartitionId, Offset), (KeyId, u32)>,
     /// Dead letters taken by a consumer. It does not take them again while it holds them.
@@ -28,6 +30,15 @@ pub(super) struct Rule {
 
 impl Rule {
     fn end(&mut self, node: NodeId, (partition, offset): (PartitionId, Offset)) -> Result<(), String> {
+        let key = (node, partition);
+        for next in [self.in_hand.get_mut(&key), self.next.get_mut(&key)]
+            .into_iter()
+            .flatten()
+        {
+            while let Some(to) = self.gaps.get(&(node, partition, *next)).filter(|_| *next < offset) {
+                *next = *to;
+            }
+        }
         if let Some(in_hand) = self.in_hand.get_mut(&(node, partition)).filter(|next| **next == offset) {
             *in_hand += 1;
             return Ok(());
@@ -71,6 +82,7 @@ impl Rule {
                     self.in_hand.insert((node, partition), before);
                 }
             }
+            Fact::OffsetsSkipped { partition, from, to } => _ = self.gaps.insert((node, partition, from), to),
             Fact::Polled { .. } => self.in_hand.retain(|(of, _), _| *of != node),
             Fact::PartitionRevoked { partition } | Fact::PartitionLost { partition } => {
                 self.next.remove(&(node, partition));

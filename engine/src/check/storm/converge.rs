@@ -2,10 +2,13 @@
 
 use super::retried::{unretried, unshared, unworked};
 use crate::base::{EventId, Micros, Offset, PartitionId};
+use crate::broker::Broker;
 use crate::check::invariant::commits::overtaken;
 use crate::check::{Checker, PartitionHistory};
+use crate::coordinator::{OFFSETS_TOPIC, is_internal_topic};
+use crate::log::{LogConfig, TransactionMetadata, TransactionState};
 use crate::trace::Fact;
-use crate::wire::{Acks, OffsetSpec, PartitionState};
+use crate::wire::{Acks, IsolationLevel, OffsetSpec, PartitionState};
 use crate::world::{Command, ConsumerView, Focus, GroupPartitionView, ProcessState, View, World};
 use std::collections::BTreeMap;
 
@@ -32,12 +35,15 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
         let view = topic.view();
         unsent(&view)
             .or_else(|| {
-                topic.groups().find_map(|focus| {
-                    let reads_count = reads_count(focus, checker);
-                    unread(focus, &view, reads_count)
-                        .or_else(|| unretried(focus, reads_count))
-                        .or_else(|| unmerged(focus))
-                })
+                topic
+                    .groups()
+                    .filter(|focus| !may_hang(*focus, checker))
+                    .find_map(|focus| {
+                        let reads_count = reads_count(focus, checker);
+                        unread(focus, &view, reads_count)
+                            .or_else(|| unretried(focus, reads_count))
+                            .or_else(|| unmerged(focus))
+                    })
             })
             .or_else(|| unshared(topic))
             .or_else(|| unkept(topic, checker))
@@ -45,14 +51,44 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
     replicated
         .or_else(|| world.topics().find_map(unfinished))
         .or_else(|| unworked(world))
+        .or_else(|| unended(world, checker))
 }
 
-/// A number that changes as long as any work is done: records processed, copied to replicas (without the internal
-/// topics of groups), and given up by producers.
+/// Whether a group may wait for a transaction that no coordinator ends, because its state or its marker was lost.
+fn may_hang(focus: Focus, checker: &Checker) -> bool {
+    let consumer = &focus.group().consumer;
+    let waits = consumer.isolation == IsolationLevel::ReadCommitted || !consumer.application.output_topic.is_empty();
+    let mut replicas = focus.world().brokers().flat_map(Broker::replicas);
+    waits
+        && checker.history().transactions().is_void
+        && replicas.any(|(_, replica)| replica.log.last_stable(replica.high_watermark) < replica.high_watermark)
+}
+
+/// A transaction that has not ended.
+fn unended(world: &World, checker: &Checker) -> Option<String> {
+    let is_open = |state: &TransactionMetadata| state.state == TransactionState::Ongoing || state.decision().is_some();
+    if let Some((id, state)) = world.transactions().find(|(_, state)| is_open(state)) {
+        return Some(format!("the transaction of {id} is {}", state.state.name()));
+    }
+    let part = checker.history().transactions().open().next()?;
+    let name = world.names().partition(part.partition);
+    Some(format!(
+        "the transaction from {name}@{} on has no marker",
+        part.first_offset()
+    ))
+}
+
+/// A number that changes as long as any work is done: records processed, copied to replicas (without Kafka's own
+/// topics), and given up by producers.
 pub(super) fn work_done(world: &World) -> u64 {
     let image = world.authoritative_image();
-    let offsets = image.topic("__consumer_offsets").map(|(topic, _)| topic);
-    let partitions = image.partitions.iter().filter(|(id, _)| Some(id.topic) != offsets);
+    let is_internal = |id: &PartitionId| {
+        image
+            .topics
+            .get(&id.topic)
+            .is_some_and(|topic| is_internal_topic(&topic.name))
+    };
+    let partitions = image.partitions.iter().filter(|(id, _)| !is_internal(id));
     let ends = partitions.flat_map(|(id, state)| {
         let replicas = state
             .replicas
@@ -88,7 +124,7 @@ fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Optio
             return Some(format!("{broker} does not know that it has {name}"));
         };
         // With `enable.auto.commit` consumers commit all the time, even the same offsets.
-        let offsets = world.authoritative_image().topic("__consumer_offsets");
+        let offsets = world.authoritative_image().topic(OFFSETS_TOPIC);
         let is_written = world
             .setup()
             .groups
@@ -168,9 +204,14 @@ fn unread(world: Focus, view: &View, reads_count: bool) -> Option<String> {
 
 /// Whether the consumer's position counts instead of the committed offset. Without new records a consumer does not
 /// commit again. So the committed offset may stay behind when commits were lost, timed out or were overtaken by an
-/// older one, and when a consumer was reset to the end of an empty partition.
+/// older one, when a consumer was reset to the end of an empty partition, and when the last offsets have no records.
 fn reads_count(world: Focus, checker: &Checker) -> bool {
-    has_forgotten(&world, checker) || skips(world) || world.reads().commits_timed_out > 0 || was_overtaken(&world)
+    let has_gaps = world.topic().log != LogConfig::default() || !world.topic().producer.transactional_id.is_empty();
+    has_gaps
+        || has_forgotten(&world, checker)
+        || skips(world)
+        || world.reads().commits_timed_out > 0
+        || was_overtaken(&world)
 }
 
 /// Whether a commit was stored after a later one, which can happen on two connections.

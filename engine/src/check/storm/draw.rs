@@ -4,7 +4,7 @@ use super::applications::Applications;
 use super::groups::Groups;
 use super::keys::Keys;
 use super::sharing::Sharing;
-use super::{Storm, aim, faults, topics};
+use super::{Storm, aim, faults, logs, topics};
 use crate::assignor::Strategy;
 use crate::base::{Micros, Random, named};
 use crate::scenario::Setting;
@@ -102,6 +102,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     if let Some(sharing) = sharing {
         sharing.add_faults(&setup, calm_us, &mut faults);
     }
+    logs::add(&mut setup, calm_us, &mut faults);
     topics::add(&mut setup, calm_us, &mut faults);
     Storm {
         theme,

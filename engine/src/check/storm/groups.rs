@@ -72,6 +72,10 @@ pub(super) fn relief(faults: &[(Micros, Command)]) -> Vec<Command> {
                 let resumed = (!matches!(node, NodeId::Worker(_))).then_some(ProcessFault::Resume);
                 relief.extend(resumed.into_iter().chain([ProcessFault::Start]).map(to));
             }
+            Command::CrashAfter { consumer, .. } => relief.push(Command::Process {
+                node: NodeId::Consumer(*consumer),
+                fault: ProcessFault::Start,
+            }),
             Command::Stall {
                 consumer,
                 stalled: true,

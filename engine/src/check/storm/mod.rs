@@ -8,6 +8,7 @@ mod faults;
 mod groups;
 mod keys;
 mod left_over;
+mod logs;
 mod play;
 mod retried;
 mod scenario;

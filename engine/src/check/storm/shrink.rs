@@ -3,6 +3,7 @@
 use super::{Storm, play};
 use crate::base::{Micros, NodeId};
 use crate::consumer::ConsumerConfig;
+use crate::log::LogConfig;
 use crate::producer::ProducerConfig;
 use crate::trace::ProcessFault;
 use crate::workload::{Dealing, KeyDistribution, KeyRule, SourceKind};
@@ -134,6 +135,8 @@ impl Search<'_> {
         self.setup(|setup| setup.broker.producer_byte_rate = 0);
         self.setup(|setup| setup.broker.consumer_byte_rate = 0);
 
+        self.topics(|topic| topic.log = LogConfig::default());
+        self.topics(|topic| topic.producer.transactional_id = producer.transactional_id.clone());
         self.topics(|topic| topic.share_groups = Vec::new());
         self.setup(|setup| setup.work_queue.workers = 0);
         self.groups(|group| group.consumer.protocol = consumer.protocol);
@@ -172,6 +175,7 @@ impl Search<'_> {
             }
             let groups = &mut setup.broker.groups;
             groups.offsets_topic_replication_factor = groups.offsets_topic_replication_factor.min(setup.brokers);
+            groups.transactions.replication_factor = groups.transactions.replication_factor.min(setup.brokers);
             let least = setup.broker.min_insync_replicas.min(setup.brokers);
             setup.broker.min_insync_replicas = least;
             setup.controller.min_insync_replicas = least;

@@ -56,7 +56,8 @@ fn move_to_the_end(setup: &mut Setup, faults: &mut [(Micros, Command)]) {
     setup.groups.rotate_left(1);
 }
 
-fn set(setup: &mut Setup, of: &str, setting: &str, value: &impl ToString) {
+/// Gives a topic or a group its own value of a setting.
+pub(super) fn set(setup: &mut Setup, of: &str, setting: &str, value: &impl ToString) {
     let applied =
         ScopedSetting::named(&format!("{of}/{setting}")).and_then(|setting| setting.apply(&value.to_string(), setup));
     applied.expect("invariant storm-is-within-the-settings");

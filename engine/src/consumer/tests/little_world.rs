@@ -139,7 +139,7 @@ impl LittleWorld {
         let log = self.offsets_log.clone();
         self.coordinate(CoordinatorEvent::Elected {
             partition: offsets_partition(),
-            log: &mut log.iter(),
+            log: &mut [crate::log::LogEntry::of_coordinator(log.clone())].iter(),
             uncommitted_end: None,
         });
     }

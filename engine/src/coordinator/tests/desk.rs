@@ -73,7 +73,7 @@ impl Desk {
 
     /// Loads the log, of which the part up to `end` may be uncommitted.
     pub(super) fn load_uncommitted(&mut self, end: Option<Offset>) {
-        let log = self.log.clone();
+        let log = [crate::log::LogEntry::of_coordinator(self.log.clone())];
         self.turn(CoordinatorEvent::Elected {
             partition: offsets_partition(),
             log: &mut log.iter(),

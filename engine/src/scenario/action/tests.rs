@@ -95,11 +95,21 @@ fn texts_only_use_values_of_their_command() {
 /// Links replay runs of earlier versions and compare their digests, so the digest of a command must not change.
 #[test]
 fn commands_keep_their_digest() {
-    let mut trace = Trace::new(1);
-    for (_, command) in commands() {
-        trace.record(0, NodeId::User, 0, Fact::Commanded(command.fact()));
-    }
-    assert_eq!(format!("{:016x}", trace.digest()), "f5f3ba0443abf1b9");
+    let digest_of = |is_wanted: &dyn Fn(&Command) -> bool| {
+        let mut trace = Trace::new(1);
+        for (_, command) in commands().filter(|(_, command)| is_wanted(command)) {
+            trace.record(0, NodeId::User, 0, Fact::Commanded(command.fact()));
+        }
+        format!("{:016x}", trace.digest())
+    };
+    let came_later = |command: &Command| {
+        matches!(
+            command,
+            Command::DeleteRecords { .. } | Command::Transaction { .. } | Command::CrashAfter { .. }
+        )
+    };
+    assert_eq!(digest_of(&|command| !came_later(command)), "ae1efeb6245df007");
+    assert_eq!(digest_of(&came_later), "0c088569d2e209c2");
 }
 
 #[test]

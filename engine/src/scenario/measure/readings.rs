@@ -3,6 +3,8 @@
 use super::{Measure, Of};
 use crate::application::NeverRead;
 use crate::base::{KeyId, Micros};
+use crate::broker::Replica;
+use crate::log::{LogEntry, Record};
 use crate::scenario::target::partition_of;
 use crate::trace::{Counters, GroupHistory, LedgerFigures, MergeFigures, Reads, WorkCounters, Writes};
 use crate::world::{
@@ -158,6 +160,31 @@ impl Readings<'_> {
     pub(super) fn leaders(&self) -> impl Iterator<Item = &ReplicaView> {
         let replicas = self.view().replicas.iter();
         replicas.filter(move |replica| replica.is_leader && self.is_asked(replica.partition))
+    }
+
+    /// Sum over the leaders, or the value of the selected partition's leader.
+    pub(super) fn logs(&self, value: impl Fn(&Replica) -> u64) -> u64 {
+        self.leader_logs().into_iter().map(value).sum()
+    }
+
+    fn leader_logs(&self) -> Vec<&Replica> {
+        let asked = (0..self.world.partition_count()).filter(|index| self.is_asked(*index));
+        asked.filter_map(|index| self.world.leader_of(index)).collect()
+    }
+
+    /// Number of tombstones, or of other records, that the leaders have from their log start offsets on.
+    pub(super) fn stored(&self, tombstones: bool) -> u64 {
+        self.logs(|leader| {
+            let (log, key) = (leader.log(), self.asked);
+            let counts = |(offset, record): &(u64, &Record)| {
+                let is_asked = !matches!(key, Asked::Key(key) if key != Some(record.subject));
+                is_asked && *offset >= log.start() && record.is_tombstone() == tombstones
+            };
+            log.entries_from(log.start())
+                .flat_map(LogEntry::records)
+                .filter(counts)
+                .count() as u64
+        })
     }
 
     /// Largest difference between the log ends of a leader and a follower.

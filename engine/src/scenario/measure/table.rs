@@ -210,6 +210,27 @@ measures! { |s|
     fenced_brokers (Run) "brokers that are registered and fenced" = s.world.fenced_brokers();
     active_controller (Run) "number of the active controller; 0 for none" = s.view().active_controller.map(u64::from);
 
+    // The logs of the leaders.
+    log_start (Partition) "the leader's log start offset" = s.logs(|leader| leader.log().start());
+    segments (RunOrPartition) "segments of the leader's log" = s.logs(|leader| leader.log().segments().len() as u64);
+    log_bytes (RunOrPartition, Bytes) "size of the leader's log" [COST "on one disk" Less]
+        = s.logs(|leader| leader.log().bytes());
+    bytes_per_record (RunOrPartition, Bytes) "size of the leader's log, divided by its offsets"
+        = s.logs(|leader| leader.log().bytes()).checked_div(s.logs(|leader| leader.log().end() - leader.log().start()));
+    stored (Any) "records with a value in the leader's log, also aborted ones" = s.stored(false);
+    tombstones (Any) "tombstones in the leader's log" = s.stored(true);
+    dirty (Partition, Permille) "the share of the closed segments that the cleaner has not compacted yet"
+        = s.logs(|leader| leader.log().cleanable(leader.high_watermark(), s.world.now().cast_signed()).dirty_permille());
+
+    // Transactions.
+    last_stable (Partition) "the leader's last stable offset: read_committed consumers read up to it"
+        = s.logs(|leader| leader.log().last_stable(leader.high_watermark()));
+    unstable (RunOrPartition) "offsets between the last stable offset and the high watermark"
+        = s.logs(|leader| leader.high_watermark() - leader.log().last_stable(leader.high_watermark()));
+    transactions_committed (Run) "transactions whose commit is complete, in all topics"
+        = s.counters().transactions_committed;
+    transactions_aborted (Run) "transactions whose abort is complete, in all topics" = s.counters().transactions_aborted;
+
     // The work queue.
     queue_ready (Run) "messages that wait in the work queue" = s.queue(|queue| queue.ready);
     queue_in_flight (Run) "messages that workers have" = s.queue(|queue| queue.in_flight);

@@ -11,7 +11,7 @@ use crate::base::{BrokerIds, sort_short_by_key};
 use crate::broker::broker_settings;
 use crate::consumer::consumer_settings;
 use crate::controller::controller_settings;
-use crate::coordinator::coordinator_settings;
+use crate::coordinator::{coordinator_settings, transaction_settings};
 use crate::limits::limits_settings;
 use crate::log::{CleanupPolicy, MaxBytes, MaxMillis, Ratio, log_settings};
 use crate::producer::partitioner_class::PartitionerClass;
@@ -81,6 +81,7 @@ static PARTS: &[&[&[Setting]]] = &[
     link_settings!([Run network broker]),
     broker_settings!([Run broker]),
     coordinator_settings!([Run broker groups]),
+    transaction_settings!([Run broker groups transactions]),
     share_settings!([Run broker sharing]),
     controller_settings!([Run controller]),
     log_settings!([Topic(topics) log]),

@@ -1,7 +1,7 @@
 //! Kinds of setting values, and their text form.
 
 use super::forms::{Written, canonical};
-use crate::application::{CommitStrategy, FailurePolicy};
+use crate::application::{CommitStrategy, FailurePolicy, Guarantee};
 use crate::base::{Micros, ServerAssignor};
 use crate::consumer::Protocol;
 use crate::log::{Codec, Content};
@@ -29,6 +29,8 @@ pub enum Area {
     Consumers,
     /// The group and its coordinator.
     Group,
+    /// Transactions, and applications that write results.
+    Transactions,
     /// The network links.
     Network,
     /// The run itself.
@@ -257,6 +259,7 @@ choices! {
     Option<ServerAssignor>: None, Some(ServerAssignor::Range);
     OffsetSpec: OffsetSpec::Earliest, OffsetSpec::Latest;
     IsolationLevel: IsolationLevel::ReadUncommitted, IsolationLevel::ReadCommitted;
+    Guarantee: Guarantee::AtLeastOnce, Guarantee::ExactlyOnce, Guarantee::Outbox;
     Codec: Codec::None, Codec::Gzip, Codec::Snappy, Codec::Lz4, Codec::Zstd;
     Option<Codec>: None, Some(Codec::None), Some(Codec::Gzip), Some(Codec::Snappy), Some(Codec::Lz4), Some(Codec::Zstd);
     Content: Content::Event, Content::Order, Content::Log, Content::Random, Content::Repeated;

@@ -27,16 +27,13 @@ fn every_setting_has_a_different_place() {
 }
 
 #[test]
-fn no_name_is_a_prefix_of_another() {
-    // In a TOML file, `a = 1` and `a.b = 2` cannot both exist.
-    for setting in Setting::all() {
-        let beginning = format!("{}.", setting.name);
-        assert!(
-            Setting::all().all(|other| !other.name.starts_with(&beginning)),
-            "{}",
-            setting.name
-        );
-    }
+fn a_name_and_its_continuation_fit_into_one_file() {
+    let text = "format = 1\nid = 'a'\ntitle = 'A'\nsummary = 'A.'\nuntil = 1\n[settings]\n\
+        transactional.id = 'orders'\n'transactional.id.expiration.ms' = 5000";
+    let scenario = crate::scenario::Scenario::parse(text).unwrap();
+    assert_eq!(scenario.setup.broker.groups.transactions.id_expiration_us, 5_000_000);
+    let again = crate::scenario::Scenario::parse(&scenario.to_toml()).unwrap();
+    assert_eq!(again.setup, scenario.setup);
 }
 
 #[test]

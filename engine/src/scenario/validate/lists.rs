@@ -2,6 +2,7 @@
 
 use super::{SetupProblem, problem};
 use crate::consumer::Role;
+use crate::coordinator::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 use crate::scenario::decimal::shorten;
 use crate::scenario::did_you_mean;
 use crate::world::{Command, Limits, Scope, Setup};
@@ -36,7 +37,7 @@ fn is_missing_group(setup: &Setup, name: &str) -> bool {
 pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
     let mut topics: Vec<String> = setup.topics.iter().map(|topic| topic.name.clone()).collect();
     let mut groups: Vec<String> = setup.share_groups().map(|(_, group)| group.name.clone()).collect();
-    topics.push("__consumer_offsets".to_owned());
+    topics.extend([OFFSETS_TOPIC, TRANSACTIONS_TOPIC].map(str::to_owned));
     for (index, group) in setup.groups.iter().enumerate() {
         groups.push(group.name_for(Role::Main));
         for role in group.side_roles() {

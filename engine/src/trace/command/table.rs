@@ -1,7 +1,7 @@
 //! The table of commands, and the code generated from it. [`super`] explains the format of an entry.
 
 use super::{ActionForm, Argument, Arguments, CommandTexts, Kept, KeyFact, Limit, ProcessFault};
-use crate::application::Poison;
+use crate::application::{CallName, Poison};
 use crate::base::{BrokerId, BrokerList, KeyId, Micros, NodeId, NodeSet, Offset};
 use crate::config::Scope;
 use crate::limits::Limits;
@@ -460,6 +460,33 @@ commands! {
             trace "group {group} of {consumers} consumers"
             page "set the consumers of group {group} to {consumers}"
             mark "{consumers} consumer{s} in a group";
+
+    /// Begins a transaction of a producer, or ends it: `Some(true)` commits, and `Some(false)` aborts.
+    35 Transaction { producer: u8, end: Option<bool> }
+        | { producer, end: None } [producer]
+            file "begin:p{producer}" "begin:p1"
+                "calls `beginTransaction()`, with `transaction.interval.ms = 0`; `commit:p1` and `abort:p1` end the \
+                transaction"
+            button "Begin a transaction" "beginTransaction(): the broker hears of it with the first record."
+            trace "p{producer} begins a transaction" page "began a transaction of producer {producer}" mark "begin"
+        | { producer, end: Some(true) } [producer]
+            file "commit:p{producer}"
+            button "Commit the transaction" "commitTransaction(): sends the last records, and asks the coordinator."
+            trace "p{producer} commits" page "committed the transaction of producer {producer}" mark "commit"
+        | { producer, end: Some(false) } [producer]
+            file "abort:p{producer}"
+            button "Abort the transaction" "abortTransaction(): its records stay in the log, and readers skip them."
+            trace "p{producer} aborts" page "aborted the transaction of producer {producer}" mark "abort";
+
+    /// Kills a consumer's process the next time that a call of its application has returned.
+    36 CrashAfter { consumer: u8, call: CallName }
+        | { consumer, call } [consumer, call]
+            file "crash-after:c{consumer}:{call}" "crash-after:c1:send"
+                "kills the consumer after its next `poll`, `begin`, `send`, `send-offsets` or `commit`; all but the \
+                first need `output.topic`"
+            trace "kill c{consumer} after {call}"
+            page "asked to kill consumer {consumer} after its step {call}"
+            mark "kill after {call}";
 
     /// Makes a consumer's application hang in the middle of a record, or lets it continue.
     23 Stall { consumer: u8, stalled: bool }

@@ -1,0 +1,84 @@
+//! An application with exactly-once commits each result once.
+
+use crate::application::Destination;
+use crate::base::{GroupId, KeyId, NodeId};
+use crate::check::{Broken, Invariant, Moment};
+use crate::trace::{Event, Fact};
+use std::collections::BTreeSet;
+
+/// **With `exactly_once_v2` no result is committed twice** (KIP-447), whichever member of the group wrote it. Holds with
+/// `transaction.version` 2, for input that is written in transactions and read with `read_committed`, as long as no
+/// committed record is lost. No storm moves the offsets of such a group back.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    committed: BTreeSet<(GroupId, KeyId, u32)>,
+    /// Whether dead letters were sent back, which repeats them in the input.
+    has_redriven: bool,
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        let is_redrive = |event: &Event| {
+            matches!(
+                event.fact,
+                Fact::RecordSentOn {
+                    to: Destination::Main,
+                    ..
+                }
+            )
+        };
+        self.has_redriven |= moment.events().any(is_redrive);
+        let ended = moment.history.transactions().ended.iter();
+        for entry in ended
+            .filter(|(_, marker)| marker.commit)
+            .flat_map(|(part, _)| &part.batches)
+        {
+            let NodeId::Relay(number) = entry.batch.producer else {
+                continue;
+            };
+            let consumer = NodeId::Consumer(number);
+            let is_promised = moment.world.setup().broker.groups.transactions.version >= 2
+                && !self.has_redriven
+                && moment.reads_committed(consumer)
+                && !moment.producer(consumer).transactional_id.is_empty();
+            let Some(group) = moment.world.group_of(consumer).filter(|_| is_promised) else {
+                continue;
+            };
+            for (offset, record) in entry.records() {
+                if !self.committed.insert((group.clone(), record.subject, record.sequence)) {
+                    let subject = moment.world.dictionary().key_text(record.subject);
+                    return Err(Broken::new(format!(
+                        "{group} has committed the result of {subject}#{} again, at offset {offset}",
+                        record.sequence
+                    )));
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::application::Guarantee;
+    use crate::check::tests::Patient;
+    use crate::scenario::parse_action;
+    use crate::wire::IsolationLevel;
+
+    #[test]
+    fn results_that_are_written_again_after_a_seek_are_noticed() {
+        let found = Patient::sick(|setup| {
+            setup.topics[0].producer.transactional_id = "patient".into();
+            setup.topics.add("results").workload.rate.per_second = 0;
+            setup.groups[0].consumers = 1;
+            let consumer = &mut setup.groups[0].consumer;
+            consumer.isolation = IsolationLevel::ReadCommitted;
+            consumer.application.output_topic = "results".to_owned();
+            consumer.application.guarantee = Guarantee::ExactlyOnce;
+            setup
+                .commands
+                .push((5_000_000, parse_action("seek:c1:earliest").unwrap()));
+        });
+        assert_eq!(found, Some("results-once"));
+    }
+}

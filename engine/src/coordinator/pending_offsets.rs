@@ -1,0 +1,92 @@
+//! Offsets in transactions (KIP-447, `OffsetMetadataManager`). They are in the log at once, but count only when their
+//! transaction commits. Until then a consumer that asks for the committed offset must wait.
+
+use super::group::Group;
+use super::records::{Stored, batch_of};
+use super::runtime::{Turn, Write};
+use crate::base::{ErrorCode, Offset, PartitionId, ProducerId};
+use crate::log::{CoordinatorRecord, Marker};
+use crate::node::ReplyTo;
+use crate::wire::{ResponseBody, TransactionalCommitRequest};
+
+/// An offset whose transaction has not ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct PendingOffset {
+    pub(super) producer_id: ProducerId,
+    pub(super) partition: PartitionId,
+    /// `None` if a later commit has replaced it.
+    pub(super) offset: Option<Offset>,
+    /// Whether the transaction commits, once its marker is in the log.
+    pub(super) decision: Option<bool>,
+}
+
+impl Group {
+    /// `commitTransactionalOffset`. The group checks the member and its generation, but not its assignment. A producer that
+    /// names no member is not checked at all.
+    pub(super) fn commit_in_transaction(
+        &mut self,
+        reply_to: ReplyTo,
+        request: TransactionalCommitRequest,
+        turn: &mut Turn,
+    ) {
+        let TransactionalCommitRequest { producer, commit } = request;
+        let error = match &self.consumer_protocol {
+            _ if commit.generation.is_none() && commit.member.is_empty() => ErrorCode::None,
+            Some(group) => group.check_commit(&commit),
+            None => self.check_commit(reply_to, &commit, turn),
+        };
+        if !matches!(error, ErrorCode::None | ErrorCode::RebalanceInProgress) || commit.offsets.is_empty() {
+            return turn.reply(reply_to, ResponseBody::TxnOffsetCommit(error));
+        }
+        let (producer_id, mut records) = (producer.producer_id, Vec::new());
+        for (partition, offset) in commit.offsets {
+            self.pending_offsets.push(PendingOffset {
+                producer_id,
+                partition,
+                offset: Some(offset),
+                decision: None,
+            });
+            let record = CoordinatorRecord::Offset {
+                group: self.id.clone(),
+                partition,
+                offset,
+                at_us: turn.ctx.now(),
+            };
+            records.push((record, self.offset_record_bytes()));
+        }
+        let write = Write {
+            partition: self.partition,
+            end: 0,
+            response: Some((reply_to, ResponseBody::TxnOffsetCommit(ErrorCode::None))),
+            writer: self.number,
+            then: Stored::PendingOffsets(records.len()),
+        };
+        let batch = batch_of(records, Some(producer.without_sequence()), turn);
+        turn.write(write, Some(batch));
+    }
+
+    /// Notes a marker in the log. It ends only the offsets before it.
+    pub(super) fn on_marker_appended(&mut self, marker: Marker) {
+        let own = self
+            .pending_offsets
+            .iter_mut()
+            .filter(|pending| pending.producer_id == marker.producer_id);
+        own.for_each(|pending| _ = pending.decision.get_or_insert(marker.commit));
+    }
+
+    /// Applies or drops the offsets of a transaction whose marker is committed (`replayEndTransactionMarker`).
+    pub(super) fn on_marker_committed(&mut self, producer_id: ProducerId, turn: &mut Turn) {
+        let has_ended = |pending: &mut PendingOffset| pending.producer_id == producer_id && pending.decision.is_some();
+        let ended = self.pending_offsets.extract_if(.., has_ended);
+        let committed = ended.filter(|pending| pending.decision == Some(true));
+        let offsets: Vec<_> = committed
+            .filter_map(|pending| Some((pending.partition, pending.offset?)))
+            .collect();
+        self.apply_offsets(&offsets, turn);
+    }
+
+    /// The partitions whose committed offset may still change by a transaction.
+    pub(super) fn unstable_partitions(&self) -> Vec<PartitionId> {
+        self.pending_offsets.iter().map(|pending| pending.partition).collect()
+    }
+}

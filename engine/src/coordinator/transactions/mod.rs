@@ -1,0 +1,392 @@
+//! The transaction coordinator (KIP-98, `TransactionStateManager`): it decides whether a transaction commits.
+//!
+//! A transaction ends in two steps. The coordinator writes its decision to `__transaction_state` and answers the producer.
+//! Only then does its broker send a marker to each partition, and when all have it, the coordinator writes that the
+//! transaction is complete. So a commit returns before any record of it can be read.
+
+mod config;
+mod rules;
+
+pub use config::TransactionConfig;
+pub(crate) use config::transaction_settings;
+
+use super::records::{Stored, batch_of, length};
+use super::responses::error_response;
+use super::runtime::{OFFSETS_TOPIC, Shard, TRANSACTIONS_TOPIC, Turn, Write, partition_of};
+use crate::base::{ErrorCode, EventId, PartitionId, ProducerId, ShortMap};
+use crate::log::{CoordinatorRecord, LogEntry, TransactionMetadata, TransactionState};
+use crate::node::{Alarm, ReplyTo, Timer};
+use crate::trace::{Fact, FenceProducerWhy};
+use crate::wire::{AddPartitionsRequest, Api, RequestBody, ResponseBody, TransactionResponse, TransactionalId};
+
+/// `TransactionLogKey` without the id, and `TransactionLogValue` without partitions.
+const RECORD_BYTES: u32 = 4 + 2 + 8 + 2 + 4 + 1 + 4 + 8 + 8;
+/// One partition in a `TransactionLogValue`.
+const PARTITION_BYTES: u32 = 8;
+/// The pause before the coordinator writes again what it could not write.
+const RETRY_US: u64 = 100_000;
+
+/// The transactional ids of a coordinator. Bounded by the producers that were started within
+/// `transactional.id.expiration.ms`.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct TransactionShard {
+    config: TransactionConfig,
+    ids: ShortMap<TransactionalId, Entry>,
+    /// An unused producer id from the broker's block.
+    pub(crate) spare_id: Option<ProducerId>,
+    timeouts: Alarm,
+    expirations: Alarm,
+    retries: Alarm,
+}
+
+#[derive(Debug, Clone)]
+struct Entry {
+    /// Its partition of `__transaction_state`.
+    partition: PartitionId,
+    /// `None` until the first state is committed.
+    metadata: Option<TransactionMetadata>,
+    /// Whether a new state is being written (`pendingState`).
+    is_writing: bool,
+    /// Whether the state is known to be committed. A loaded one may not be.
+    is_settled: bool,
+    /// The event of the last change.
+    event: EventId,
+}
+
+/// A transaction that is decided, and whose partitions still need markers.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Decided<'a> {
+    pub(crate) id: &'a TransactionalId,
+    pub(crate) partition: PartitionId,
+    pub(crate) metadata: &'a TransactionMetadata,
+    pub(crate) event: EventId,
+}
+
+impl Shard for TransactionShard {
+    fn topic(&self) -> &'static str {
+        TRANSACTIONS_TOPIC
+    }
+
+    fn key<'r>(&self, body: &'r RequestBody) -> Option<&'r str> {
+        id_of(body).map(|id| &**id)
+    }
+
+    fn refusal(&self, body: &RequestBody, error: ErrorCode) -> ResponseBody {
+        error_response(body.api(), error)
+    }
+
+    fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn) {
+        let Some(id) = id_of(&body) else { return };
+        let api = body.api();
+        match self.next_for(id, &body, turn) {
+            Err(error) => turn.reply(reply_to, error_response(api, error)),
+            Ok(None) => turn.reply(reply_to, self.success(api, self.describe(id), turn)),
+            Ok(Some(next)) => {
+                // The new producer asks again until the old one's transaction is aborted.
+                let response = if api == Api::InitTransactions && next.decision().is_some() {
+                    error_response(api, ErrorCode::ConcurrentTransactions)
+                } else {
+                    self.success(api, Some(&next), turn)
+                };
+                self.write(id, partition, Some(next), Some((reply_to, response)), turn);
+            }
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, turn: &mut Turn) {
+        let now = turn.ctx.now();
+        let alarm = match timer {
+            Timer::TransactionTimeouts => &mut self.timeouts,
+            Timer::TransactionalIdExpiration => &mut self.expirations,
+            Timer::TransactionRetry => &mut self.retries,
+            _ => return,
+        };
+        if !alarm.rang(now) {
+            return;
+        }
+        let cause = turn.ctx.cause();
+        for (id, entry) in self.ids.clone() {
+            let Some(known) = entry.metadata.filter(|_| !entry.is_writing) else {
+                continue;
+            };
+            turn.ctx.set_cause(entry.event);
+            let is_open = known.state == TransactionState::Ongoing;
+            let is_idle = !is_open && known.decision().is_none();
+            match timer {
+                Timer::TransactionTimeouts if is_open && known.started_us + known.timeout_us < now => {
+                    let next = self.fence(&known, FenceProducerWhy::Timeout, turn);
+                    self.write(&id, entry.partition, Some(next), None, turn);
+                }
+                Timer::TransactionalIdExpiration
+                    if is_idle && known.updated_us + self.config.id_expiration_us <= now =>
+                {
+                    self.write(&id, entry.partition, None, None, turn);
+                }
+                _ => self.advance(&id, turn),
+            }
+        }
+        turn.ctx.set_cause(cause);
+        self.schedule_checks(turn);
+    }
+
+    fn load(&mut self, partition: PartitionId, log: &[&LogEntry], turn: &mut Turn) {
+        for record in log.iter().flat_map(|entry| entry.batch.coordinator_records()) {
+            match record {
+                CoordinatorRecord::Transaction { id, metadata: None } => _ = self.ids.remove(id),
+                CoordinatorRecord::Transaction { id, metadata } => {
+                    let entry = Entry {
+                        metadata: metadata.clone(),
+                        ..Entry::new(partition, turn.ctx.cause())
+                    };
+                    self.ids.insert(id.clone(), entry);
+                }
+                _ => {}
+            }
+        }
+        if self.ids.values().any(|entry| entry.partition == partition) {
+            self.retries.arm(turn.ctx.now(), Timer::TransactionRetry, turn.ctx);
+        }
+        self.schedule_checks(turn);
+    }
+
+    fn unload(&mut self, partition: PartitionId, turn: &mut Turn) {
+        self.ids.retain(|_, entry| entry.partition != partition);
+        turn.fail_writes(partition);
+    }
+
+    fn stored(&mut self, write: &mut Write, result: Result<(), ErrorCode>, turn: &mut Turn) {
+        let Stored::Transaction { id, next } = &write.then else {
+            return;
+        };
+        let Some(entry) = self.ids.get_mut(id) else { return };
+        entry.is_writing = false;
+        match (result, next) {
+            (Ok(()), Some(next)) => {
+                let changed = Fact::TransactionChanged {
+                    producer_id: next.producer_id,
+                    epoch: next.epoch,
+                    state: next.state,
+                    partitions: next.partitions.len() as u32,
+                };
+                entry.event = turn.ctx.record_as_cause(changed);
+                (entry.metadata, entry.is_settled) = (Some((**next).clone()), true);
+                self.advance(id, turn);
+            }
+            (Ok(()), None) => {
+                let producer_id = self
+                    .ids
+                    .remove(id)
+                    .and_then(|entry| entry.metadata)
+                    .map_or(0, |known| known.producer_id);
+                turn.ctx.record(Fact::TransactionalIdExpired { producer_id });
+            }
+            (Err(_), _) if entry.metadata.is_none() => _ = self.ids.remove(id),
+            (Err(_), _) => self
+                .retries
+                .arm(turn.ctx.now() + RETRY_US, Timer::TransactionRetry, turn.ctx),
+        }
+    }
+}
+
+impl Entry {
+    fn new(partition: PartitionId, event: EventId) -> Self {
+        Self {
+            partition,
+            metadata: None,
+            is_writing: false,
+            is_settled: false,
+            event,
+        }
+    }
+}
+
+impl TransactionShard {
+    pub(super) fn new(config: TransactionConfig) -> Self {
+        Self {
+            config,
+            ..Self::default()
+        }
+    }
+
+    /// The committed state of an id (DescribeTransactions).
+    pub(super) fn describe(&self, id: &str) -> Option<&TransactionMetadata> {
+        self.all()
+            .find(|(known, _)| ***known == *id)
+            .map(|(_, metadata)| metadata)
+    }
+
+    pub(super) fn all(&self) -> impl Iterator<Item = (&TransactionalId, &TransactionMetadata)> {
+        self.ids
+            .iter()
+            .filter_map(|(id, entry)| Some((id, entry.metadata.as_ref()?)))
+    }
+
+    /// The transactions whose markers may be sent.
+    pub(crate) fn decided(&self) -> impl Iterator<Item = Decided<'_>> {
+        self.ids.iter().filter_map(|(id, entry)| {
+            let metadata = entry
+                .metadata
+                .as_ref()
+                .filter(|known| entry.is_settled && known.decision().is_some())?;
+            Some(Decided {
+                id,
+                partition: entry.partition,
+                metadata,
+                event: entry.event,
+            })
+        })
+    }
+
+    /// Notes that partitions have their marker. `decision` is the event of [`Decided`].
+    pub(super) fn marked(
+        &mut self,
+        id: &TransactionalId,
+        decision: EventId,
+        partitions: &[PartitionId],
+        turn: &mut Turn,
+    ) {
+        let entry = self.ids.get_mut(id).filter(|entry| entry.event == decision);
+        if let Some(known) = entry.and_then(|entry| entry.metadata.as_mut()) {
+            known.partitions.retain(|partition| !partitions.contains(partition));
+            self.advance(id, turn);
+        }
+    }
+
+    fn next_for(&mut self, id: &TransactionalId, body: &RequestBody, turn: &mut Turn) -> rules::Next {
+        let entry = self.ids.get(id);
+        let known = entry.and_then(|entry| entry.metadata.as_ref());
+        if matches!(body, RequestBody::InitTransactions(init) if init.timeout_us > self.config.max_timeout_us) {
+            return Err(ErrorCode::InvalidTransactionTimeout);
+        } else if entry.is_some_and(|entry| entry.is_writing) || known.is_some_and(|known| known.decision().is_some()) {
+            return Err(ErrorCode::ConcurrentTransactions);
+        }
+        let now = turn.ctx.now();
+        match (body, known) {
+            (RequestBody::InitTransactions(init), Some(known)) if known.state == TransactionState::Ongoing => {
+                if init
+                    .current
+                    .is_some_and(|current| current != (known.producer_id, known.epoch))
+                {
+                    return Err(ErrorCode::ProducerFenced);
+                }
+                Ok(Some(self.fence(known, FenceProducerWhy::NewProducer, turn)))
+            }
+            (RequestBody::InitTransactions(init), _) => rules::init(known, init, &mut self.spare_id),
+            (RequestBody::AddPartitionsToTxn(request), Some(known)) => rules::add_partitions(known, request, now),
+            (RequestBody::AddOffsetsToTxn(request), Some(known)) => {
+                let partition = partition_of(&request.group, OFFSETS_TOPIC, turn.image);
+                let request = AddPartitionsRequest {
+                    producer: request.producer.clone(),
+                    partitions: vec![partition.ok_or(ErrorCode::CoordinatorLoadInProgress)?],
+                    verify_only: false,
+                };
+                rules::add_partitions(known, &request, now)
+            }
+            (RequestBody::EndTxn(request), Some(known)) => rules::end(known, request, &mut self.spare_id),
+            _ => Err(ErrorCode::InvalidProducerIdMapping),
+        }
+    }
+
+    fn fence(&self, known: &TransactionMetadata, why: FenceProducerWhy, turn: &mut Turn) -> TransactionMetadata {
+        let (producer_id, epoch) = (known.producer_id, known.epoch);
+        turn.ctx.record_as_cause(Fact::ProducerFenced {
+            producer_id,
+            epoch,
+            why,
+        });
+        rules::fence(known, self.bumps_epoch(turn))
+    }
+
+    fn bumps_epoch(&self, turn: &Turn) -> bool {
+        turn.image.transaction_version.unwrap_or(self.config.version) >= 2
+    }
+
+    fn success(&self, api: Api, metadata: Option<&TransactionMetadata>, turn: &Turn) -> ResponseBody {
+        let (producer_id, epoch) = metadata.map_or((0, 0), rules::next_identity);
+        let response = TransactionResponse {
+            error: ErrorCode::None,
+            producer_id,
+            epoch,
+            bumps_epoch: self.bumps_epoch(turn),
+        };
+        match api {
+            Api::InitTransactions => ResponseBody::InitTransactions(response),
+            Api::EndTxn => ResponseBody::EndTxn(response),
+            _ => error_response(api, ErrorCode::None),
+        }
+    }
+
+    /// Takes a decided transaction one step further. A decision that was loaded is first written again: it may be
+    /// uncommitted, and the next coordinator could then decide otherwise.
+    fn advance(&mut self, id: &TransactionalId, turn: &mut Turn) {
+        let Some(entry) = self.ids.get(id).filter(|entry| !entry.is_writing) else {
+            return;
+        };
+        let next = match entry.metadata.as_ref().filter(|known| known.decision().is_some()) {
+            Some(known) if !entry.is_settled => known.clone(),
+            Some(known) if known.partitions.is_empty() => rules::completed(known),
+            _ => return,
+        };
+        self.write(id, entry.partition, Some(next), None, turn);
+    }
+
+    /// Writes the next state of an id; `None` removes the id.
+    fn write(
+        &mut self,
+        id: &TransactionalId,
+        partition: PartitionId,
+        mut next: Option<TransactionMetadata>,
+        response: Option<(ReplyTo, ResponseBody)>,
+        turn: &mut Turn,
+    ) {
+        self.ids
+            .or_insert_with(id.clone(), || Entry::new(partition, 0))
+            .is_writing = true;
+        let partitions = next.as_mut().map_or(0, |next| {
+            next.updated_us = turn.ctx.now();
+            next.partitions.len() as u32
+        });
+        let record = CoordinatorRecord::Transaction {
+            id: id.clone(),
+            metadata: next.clone(),
+        };
+        let bytes = RECORD_BYTES + length(id) + partitions * PARTITION_BYTES;
+        let batch = batch_of(vec![(record, bytes)], None, turn);
+        let then = Stored::Transaction {
+            id: id.clone(),
+            next: next.map(Box::new),
+        };
+        let write = Write {
+            partition,
+            end: 0,
+            response,
+            writer: 0,
+            then,
+        };
+        turn.write(write, Some(batch));
+    }
+
+    fn schedule_checks(&mut self, turn: &mut Turn) {
+        let now = turn.ctx.now();
+        self.timeouts.arm(
+            now + self.config.abort_interval_us,
+            Timer::TransactionTimeouts,
+            turn.ctx,
+        );
+        self.expirations.arm(
+            now + self.config.expiration_interval_us,
+            Timer::TransactionalIdExpiration,
+            turn.ctx,
+        );
+    }
+}
+
+fn id_of(body: &RequestBody) -> Option<&TransactionalId> {
+    match body {
+        RequestBody::InitTransactions(request) => Some(&request.id),
+        RequestBody::AddPartitionsToTxn(request) => Some(&request.producer.id),
+        RequestBody::AddOffsetsToTxn(request) => Some(&request.producer.id),
+        RequestBody::EndTxn(request) => Some(&request.producer.id),
+        _ => None,
+    }
+}

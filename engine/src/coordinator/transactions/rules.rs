@@ -1,0 +1,163 @@
+//! The transitions of a transactional id (`TransactionCoordinator`, `TransactionMetadata`). Each rule returns the next
+//! state, which counts only once it is committed in `__transaction_state`.
+
+use crate::base::{ErrorCode, Micros, ProducerEpoch, ProducerId, sort_short_by_key};
+use crate::log::{TransactionMetadata, TransactionState};
+use crate::wire::{AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest};
+
+/// The last epoch that a producer gets. The one after it is for the marker that fences it.
+const LAST_EPOCH: ProducerEpoch = i16::MAX.cast_unsigned() - 1;
+
+/// The next state; `None` if the request is fulfilled already.
+pub(super) type Next = Result<Option<TransactionMetadata>, ErrorCode>;
+
+/// Takes an unused producer id. Without one the client must try again.
+fn take(spare_id: &mut Option<ProducerId>) -> Result<ProducerId, ErrorCode> {
+    spare_id.take().ok_or(ErrorCode::CoordinatorLoadInProgress)
+}
+
+/// InitProducerId for an id without an open transaction: the next epoch, or a new producer id
+/// (`prepareInitProducerIdTransit`).
+pub(super) fn init(
+    known: Option<&TransactionMetadata>,
+    request: &InitTransactionsRequest,
+    spare_id: &mut Option<ProducerId>,
+) -> Next {
+    if let Some((known, current)) = known.zip(request.current) {
+        if known.previous == Some(current) {
+            return Ok(None);
+        } else if (known.producer_id, known.epoch) != current {
+            return Err(ErrorCode::ProducerFenced);
+        }
+    }
+    let (producer_id, epoch) = match known.filter(|known| known.epoch < LAST_EPOCH) {
+        Some(known) => (known.producer_id, known.epoch + 1),
+        None => (take(spare_id)?, 0),
+    };
+    Ok(Some(TransactionMetadata {
+        producer_id,
+        epoch,
+        previous: request.current,
+        next_producer_id: None,
+        timeout_us: request.timeout_us,
+        state: TransactionState::Empty,
+        partitions: Vec::new(),
+        started_us: 0,
+        updated_us: 0,
+        bumps_epoch: false,
+    }))
+}
+
+/// AddPartitionsToTxn. The first partition opens the transaction, and starts its timeout.
+pub(super) fn add_partitions(known: &TransactionMetadata, request: &AddPartitionsRequest, now: Micros) -> Next {
+    if known.producer_id != request.producer.producer_id {
+        return Err(ErrorCode::InvalidProducerIdMapping);
+    } else if known.epoch != request.producer.epoch {
+        return Err(ErrorCode::ProducerFenced);
+    }
+    let mut next = known.clone();
+    let new = request
+        .partitions
+        .iter()
+        .filter(|partition| !known.partitions.contains(partition));
+    next.partitions.extend(new);
+    if next.partitions.len() == known.partitions.len() {
+        return Ok(None);
+    } else if request.verify_only {
+        return Err(ErrorCode::TransactionAbortable);
+    }
+    sort_short_by_key(&mut next.partitions, |partition| *partition);
+    if known.state != TransactionState::Ongoing {
+        (next.state, next.started_us) = (TransactionState::Ongoing, now);
+    }
+    Ok(Some(next))
+}
+
+/// EndTxn (`endTransaction`, `endTransactionWithTV1`).
+///
+/// With `transaction.version` 2, a request with the epoch before the current one is a retry. After a timeout it looks like
+/// one, too: so a late abort succeeds, and a late commit gets `INVALID_TXN_STATE`.
+pub(super) fn end(
+    known: &TransactionMetadata,
+    request: &EndTransactionRequest,
+    spare_id: &mut Option<ProducerId>,
+) -> Next {
+    let EndTransactionRequest { producer, commit } = request;
+    let asked = (producer.producer_id, producer.epoch);
+    let completed = match known.state {
+        TransactionState::CompleteCommit => Some(true),
+        TransactionState::CompleteAbort => Some(false),
+        _ => None,
+    };
+    let was_bumped = known.previous == Some(asked) || (known.producer_id, known.epoch) == (asked.0, asked.1 + 1);
+    let is_retry = completed.is_some()
+        && if producer.bumps_epoch {
+            was_bumped
+        } else {
+            (known.producer_id, known.epoch) == asked
+        };
+    if is_retry {
+        return (completed == Some(*commit))
+            .then_some(None)
+            .ok_or(ErrorCode::InvalidTxnState);
+    } else if known.producer_id != producer.producer_id {
+        return Err(ErrorCode::InvalidProducerIdMapping);
+    } else if known.epoch != producer.epoch {
+        return Err(ErrorCode::ProducerFenced);
+    }
+    // A producer that does not know whether its write has arrived aborts in any case, to get a new epoch.
+    if known.state != TransactionState::Ongoing && (*commit || !producer.bumps_epoch) {
+        return Err(ErrorCode::InvalidTxnState);
+    }
+    let mut next = prepared(known, *commit, producer.bumps_epoch);
+    if producer.bumps_epoch {
+        (next.epoch, next.previous) = (known.epoch + 1, Some(asked));
+        next.next_producer_id = (known.epoch >= LAST_EPOCH).then(|| take(spare_id)).transpose()?;
+    }
+    Ok(Some(next))
+}
+
+/// Aborts an open transaction with the next epoch, which fences its producer (`prepareFenceProducerEpoch`).
+pub(super) fn fence(known: &TransactionMetadata, bumps_epoch: bool) -> TransactionMetadata {
+    TransactionMetadata {
+        epoch: known.epoch + 1,
+        previous: None,
+        ..prepared(known, false, bumps_epoch)
+    }
+}
+
+fn prepared(known: &TransactionMetadata, commit: bool, bumps_epoch: bool) -> TransactionMetadata {
+    let state = if commit {
+        TransactionState::PrepareCommit
+    } else {
+        TransactionState::PrepareAbort
+    };
+    TransactionMetadata {
+        state,
+        bumps_epoch,
+        ..known.clone()
+    }
+}
+
+/// The state after all markers are written (`prepareComplete`).
+pub(super) fn completed(known: &TransactionMetadata) -> TransactionMetadata {
+    let (producer_id, epoch) = next_identity(known);
+    let state = match known.decision() {
+        Some(true) => TransactionState::CompleteCommit,
+        _ => TransactionState::CompleteAbort,
+    };
+    TransactionMetadata {
+        producer_id,
+        epoch,
+        next_producer_id: None,
+        state,
+        ..known.clone()
+    }
+}
+
+/// The producer id and epoch of the next transaction.
+pub(super) fn next_identity(known: &TransactionMetadata) -> (ProducerId, ProducerEpoch) {
+    known
+        .next_producer_id
+        .map_or((known.producer_id, known.epoch), |next| (next, 0))
+}

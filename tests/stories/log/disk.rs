@@ -1,0 +1,81 @@
+//! The files of a replica, and what `kafka-dump-log` shows of them.
+
+use super::Player;
+use crate::program::{Needs, items};
+use partitura_engine::base::BrokerId;
+use partitura_engine::log::{Codec, Log, LogEntry};
+use serde_json::{Value, json};
+
+/// The simulation takes the sizes of compressed batches from a table, so they may differ by so many percent.
+const COMPRESSED_TOLERANCE: u64 = 5;
+
+impl Player<'_> {
+    fn log(&self, step: &Value) -> Result<&Log, Needs> {
+        let partition = self.partition(step)?;
+        let replica = match step["broker"].as_u64() {
+            Some(broker) => self
+                .program
+                .world
+                .replica_at(BrokerId(broker as u8), partition)
+                .ok_or("a replica on that broker")?,
+            None => self.program.leader(partition)?,
+        };
+        Ok(replica.log())
+    }
+
+    pub(super) fn files(&self, step: &Value) -> Result<Value, Needs> {
+        let log = self.log(step)?;
+        let deleted = log
+            .deleted_segments(self.program.now())
+            .map(|deleted| (&deleted.segment, ".deleted"));
+        let all = log.segments().iter().map(|segment| (segment, "")).chain(deleted);
+        Ok(all
+            .map(|(segment, suffix)| (format!("{:020}.log{suffix}", segment.base), segment.bytes))
+            .collect())
+    }
+
+    pub(super) fn log_contents(&self, step: &Value) -> Result<Value, Needs> {
+        let log = self.log(step)?;
+        let segments = log.segments().iter().enumerate().map(|(place, segment)| {
+            let entries = log.entries_between(segment.base, log.segment_end(place));
+            let recorded = items(&step["result"][place]["batches"]).chain(std::iter::repeat(&Value::Null));
+            let batches: Vec<Value> = entries
+                .zip(recorded)
+                .map(|(entry, recorded)| self.batch(entry, recorded))
+                .collect();
+            json!({ "segment": segment.base, "batches": batches })
+        });
+        Ok(segments.collect())
+    }
+
+    fn batch(&self, entry: &LogEntry, recorded: &Value) -> Value {
+        let (batch, dictionary) = (&entry.batch, self.program.world.dictionary());
+        let mut described =
+            json!({ "base": entry.base_offset, "last": entry.end_offset() - 1, "bytes": batch.size_bytes() });
+        if batch.codec() != Codec::None {
+            described["codec"] = batch.codec().name().into();
+            let is_near = |bytes: &u64| bytes.abs_diff(batch.size_bytes().into()) * 100 <= bytes * COMPRESSED_TOLERANCE;
+            described["bytes"] = recorded["bytes"]
+                .as_u64()
+                .filter(is_near)
+                .unwrap_or(batch.size_bytes().into())
+                .into();
+        }
+        if batch.delete_horizon().is_some() {
+            described["delete_horizon"] = true.into();
+        }
+        let records = entry.records().map(|(offset, record)| {
+            let value = record
+                .value
+                .filter(|_| !record.is_tombstone())
+                .map(|value| dictionary.value_text(value));
+            json!([offset, record.key.map(|key| &**dictionary.key_text(key)), value])
+        });
+        described["records"] = if recorded["records"].is_string() {
+            format!("{} records", batch.len()).into()
+        } else {
+            records.collect()
+        };
+        described
+    }
+}
