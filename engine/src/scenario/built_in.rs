@@ -101,12 +101,24 @@ built_in![
     "retries-in-order",
     "effectively-once",
     "order-pipeline",
+    "retention",
+    "user-profiles",
+    "tombstone-came-back",
+    "batches",
+    "topic-to-topic",
+    "died-in-transaction",
+    "lag-of-one",
     "new-disk",
     "all-killed",
     "frozen-leader",
     "no-controllers",
     "one-broker",
     "acknowledged-invisible",
+    "commit-returned",
+    "half-committed",
+    "retention-in-transaction",
+    "new-transactional-id",
+    "refused-and-written",
     "empty-cluster",
 ];
 
@@ -114,12 +126,15 @@ built_in![
 pub const EMPTY: &str = "empty-cluster";
 
 /// The subjects of the lessons: name and first lesson of each.
-pub const SUBJECTS: [(&str, &str); 5] = [
+pub const SUBJECTS: [(&str, &str); 8] = [
     ("Keys and order", "world-cup"),
     ("When brokers fail", "broker-dies"),
     ("Consumers", "one-owner"),
     ("Records that fail", "poison-record"),
+    ("What a log keeps", "retention"),
+    ("Transactions", "topic-to-topic"),
     ("What surprises experts", "new-disk"),
+    ("Surprises in transactions", "commit-returned"),
 ];
 
 /// Lessons with the most common interview questions, for half an hour of preparation.
