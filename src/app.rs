@@ -150,6 +150,8 @@ struct Look {
     chart: (Reading, Window),
     /// The record that is followed in the room of the retries.
     record: Option<RecordName>,
+    /// The copy whose files the room of the logs shows.
+    opened_log: Option<crate::logs::scene::Opened>,
 }
 
 /// What the panel shows. Only the open tab is kept up to date.

@@ -16,6 +16,7 @@ mod export;
 mod format;
 mod groups;
 mod lens;
+mod logs;
 mod queues;
 mod retries;
 mod session;

@@ -79,6 +79,8 @@ pub enum Msg {
     Chart(Reading, Window),
     /// Follows a record in the room of the retries.
     Follow(Option<RecordName>),
+    /// Shows the files of a copy in the room of the logs; `None` closes them.
+    OpenLog(Option<crate::logs::scene::Opened>),
     /// Shows in the room of the keys where that key goes.
     Where(String),
     KeyTyped((String, KeyEncoding)),

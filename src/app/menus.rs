@@ -116,6 +116,7 @@ impl App {
                 self.open_file(ctx, &name, text);
             }
             Does::Editor(function) => own::open_tool(ctx, "editor", function),
+            Does::OpenLog(partition, broker) => self.open_log(ctx, Some((partition, broker))),
             Does::Where(key) => self.show_key(ctx, key),
         }
     }

@@ -6,13 +6,14 @@ use crate::session::room::{Place, Reading, Room};
 use crate::session::{On, RecordName, Side};
 use crate::stage::Target;
 use crate::ui::turns::Due;
-use crate::{groups, queues, retries};
+use crate::{groups, logs, queues, retries};
 use std::rc::Rc;
 use yew::{Context, Html};
 
 /// What a room shows of one run. The cluster and the keys have states of their own.
 pub(super) enum Scene {
     Groups(Rc<groups::Scene>),
+    Log(logs::Scene),
     Retries(retries::Scene),
     Queue(queues::Scene),
 }
@@ -29,6 +30,14 @@ impl App {
         };
         let scene = desk.sessions().get(side).and_then(|session| match self.look.room {
             Room::Score | Room::Keys => None,
+            Room::Log => {
+                let scene = logs::Scene::of(session.focus(), &stage.palette, &stage.pointed, self.look.opened_log);
+                Some(Scene::Log(if desk.is_asking() {
+                    scene.without_answers()
+                } else {
+                    scene
+                }))
+            }
             Room::Groups => {
                 let (reading, window) = self.look.chart;
                 // The lanes of the members are too high for a slide.
@@ -64,6 +73,7 @@ impl App {
         let on = ctx.link().batch_callback(move |msg| vec![Msg::Look(side), msg]);
         match &self.scenes[side as usize] {
             Some(Scene::Groups(scene)) => groups::view::room(scene, &on),
+            Some(Scene::Log(scene)) => logs::view::room(scene, &on.reform(Msg::Intent), &on.reform(Msg::OpenLog)),
             Some(Scene::Retries(scene)) => retries::view::room(scene, self.beside.is_none(), &on),
             Some(Scene::Queue(scene)) => {
                 // Of two runs, a setting changes the one whose room was clicked.
@@ -84,7 +94,7 @@ impl App {
     pub(super) fn place(&self) -> Place {
         let (room, (key, encoding)) = (self.look.room, self.on_keys.key());
         let key = match room {
-            Room::Score | Room::Queue | Room::Groups => String::new(),
+            Room::Score | Room::Log | Room::Queue | Room::Groups => String::new(),
             Room::Keys => key.to_owned(),
             Room::Retries => self.look.record.as_ref().map(RecordName::to_link).unwrap_or_default(),
         };
@@ -129,6 +139,12 @@ impl App {
         if self.look.room == Room::Score {
             self.follow_to_room();
         }
+    }
+
+    /// Shows the files of a copy in the room of the logs, or closes them.
+    pub(super) fn open_log(&mut self, ctx: &Context<Self>, copy: Option<logs::scene::Opened>) {
+        self.look.opened_log = copy;
+        self.enter(ctx, Room::Log);
     }
 
     pub(super) fn enter(&mut self, ctx: &Context<Self>, room: Room) {

@@ -14,12 +14,13 @@ use crate::stage::aside::{Aside, spoken_of};
 use crate::stage::consumers::show_group;
 use crate::stage::{Captions, Palette, Tagged, Target};
 use crate::timeline::{Shown, layout};
-use crate::walk::points::{Pointed, pointed};
+use crate::walk::points::{Pointed, before_the_answer, pointed};
 use crate::why::{Words, sentence, subject};
 use partitura_engine::base::{KeyId, NodeId, sort_short_by_key};
 use partitura_engine::scenario::Scenario;
 use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_engine::world::{Focus, View};
+use std::borrow::Cow;
 use std::rc::Rc;
 use yew::AttrValue;
 
@@ -46,12 +47,16 @@ impl OnStage {
         let mut view = world.view();
         let selection = desk.session().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
-        // Before a question is answered, nothing gives the answer away.
-        let step = desk.step().filter(|_| !desk.is_asking() && !desk.is_off_the_story());
+        let step = desk.step().filter(|_| !desk.is_off_the_story());
         let step = step.filter(|_| !super::practice::is_proof_at_a_moment());
         // What a step points at is in its own topic.
         let step = step.filter(|step| world.focus(&step.selection).topic().name == world.topic().name);
         let targets = step.map_or(&[][..], |step| &step.highlight);
+        let targets = &*if desk.is_asking() {
+            before_the_answer(targets).into()
+        } else {
+            Cow::from(targets)
+        };
         let partition_of = |subject, sequence| world.partition_of_record(subject, sequence);
         let pointed = pointed(targets, &view, world.dictionary(), partition_of);
         let about = pointed.labels.iter().find_map(|(tagged, _)| match tagged {

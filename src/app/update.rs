@@ -73,15 +73,7 @@ impl App {
                 self.refresh_panel();
             }
             Msg::Select(target) => match target.filter(|_| self.look.about != target) {
-                Some(target) => {
-                    self.show_events_of(target);
-                    let partitions = &self.stage_of(self.look.side).view.partitions;
-                    if let Target::Replica(index, broker) = target
-                        && partitions.iter().any(|p| (p.index, p.leader) == (index, Some(broker)))
-                    {
-                        self.why_leader(index);
-                    }
-                }
+                Some(target) => self.show_events_of(target),
                 None => {
                     self.look.about = None;
                     self.on_panel.asked = None;
@@ -132,6 +124,7 @@ impl App {
                 self.look.record = record;
                 self.arranged(ctx);
             }
+            Msg::OpenLog(copy) => self.open_log(ctx, copy),
             Msg::Where(key) => self.show_key(ctx, key),
             Msg::KeyTyped(key) => {
                 self.touched = true;

@@ -5,7 +5,7 @@ use super::group_menus;
 use crate::format::shortened;
 use crate::stage::Target;
 use crate::stage::standing::{Standing, is_cut_off};
-use partitura_engine::base::{BrokerId, NodeId, NodeSet};
+use partitura_engine::base::{BrokerId, NodeId, NodeSet, PartitionId};
 use partitura_engine::scenario::{BUILT_IN, SUBJECTS, question_of};
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::world::{Command, Focus, PartitionView, ProcessState, View};
@@ -45,6 +45,8 @@ pub enum Does {
     Events(Target),
     /// Explains why the partition has its current leader.
     WhyLeader(u16),
+    /// Shows the files of a replica, in the room *Log*.
+    OpenLog(PartitionId, BrokerId),
     /// Opens a submenu in the same place.
     More(Sub),
     /// Presents, prints or exports the run.
@@ -114,6 +116,7 @@ pub fn menu_of(target: Target, view: &View, world: Focus) -> Option<Menu> {
         Target::Broker(id) => broker_menu(id, view, slow_disk(world)),
         Target::Controller(number) => controller_menu(number, view),
         Target::Partition(index) => partition_menu(index, view, world),
+        Target::Replica(index, broker) => replica_menu(index, broker, view, world),
         Target::Consumer(number) => group_menus::consumer_menu(number, view, world),
         Target::Group => Some(group_menus::group_menu(view, world)),
         _ => None,
@@ -240,6 +243,29 @@ fn controller_menu(number: u8, view: &View) -> Option<Menu> {
     entries.push(entry("Show events", "What happened at this controller.", events));
     Some(Menu {
         title: format!("Controller {number}"),
+        entries,
+    })
+}
+
+fn replica_menu(index: u16, broker: BrokerId, view: &View, world: Focus) -> Option<Menu> {
+    let (partition, id) = (view.partitions.get(usize::from(index))?, view.broker_ids.of(broker));
+    let open = Does::OpenLog(world.topic_id()?.partition_at(index), broker);
+    let mut entries = vec![entry(
+        "Open its log",
+        "Segments, indexes and transactions. Opens the Log tab.",
+        open,
+    )];
+    if partition.leader == Some(broker) {
+        entries.push(entry(
+            "Why does it lead?",
+            "Shows the chain of causes.",
+            Does::WhyLeader(index),
+        ));
+    }
+    let events = Does::Events(Target::Replica(index, broker));
+    entries.push(entry("Show events", "What happened to this copy.", events));
+    Some(Menu {
+        title: format!("P{index} on broker {id}"),
         entries,
     })
 }

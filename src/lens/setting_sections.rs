@@ -110,6 +110,36 @@ const ALWAYS: [Section; 8] = [
     },
 ];
 
+const LOG: [Section; 3] = [
+    section(
+        "Retention and compaction",
+        &[
+            "cleanup.policy",
+            "retention.ms",
+            "retention.bytes",
+            "segment.ms",
+            "log.retention.check.interval.ms",
+            "min.cleanable.dirty.ratio",
+            "delete.retention.ms",
+        ],
+    ),
+    section(
+        "Transactions",
+        &[
+            "transactional.id",
+            "transaction.interval.ms",
+            "transaction.abort.percent",
+            "isolation.level",
+            "output.topic",
+            "processing.guarantee",
+        ],
+    ),
+    section(
+        "Batches",
+        &["linger.ms", "batch.size", "compression.type", "value.content"],
+    ),
+];
+
 const GROUPS: [Section; 2] = [
     section(
         "Membership and assignment",
@@ -221,6 +251,7 @@ pub fn others(room: Room) -> impl Iterator<Item = (&'static str, Vec<&'static Se
 fn own(room: Room) -> &'static [Section] {
     match room {
         Room::Score | Room::Keys => &[],
+        Room::Log => &LOG,
         Room::Groups => &GROUPS,
         Room::Retries => &RETRIES,
         Room::Queue => &QUEUE,

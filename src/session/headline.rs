@@ -145,6 +145,34 @@ fn told(event: &Event, words: &Words) -> Option<(u8, Tone, String)> {
             let records = counted(records.into(), "record");
             (6, Tone::Bad, format!("{records} could not be sent"))
         }
+        Fact::SegmentsDeleted {
+            partition,
+            records,
+            as_leader: true,
+            ..
+        } => {
+            let records = counted(records.into(), "record");
+            (
+                2,
+                Tone::Plain,
+                format!("Retention deletes {records} of {}", of(partition.index)),
+            )
+        }
+        Fact::LogCleaned {
+            partition,
+            records: records @ 1..,
+            as_leader: true,
+            ..
+        } => {
+            let records = counted(records.into(), "record");
+            (
+                2,
+                Tone::Plain,
+                format!("The cleaner removes {records} of {}", of(partition.index)),
+            )
+        }
+        Fact::ProducerFenced { .. } => (6, Tone::Bad, "The coordinator aborts an open transaction".to_owned()),
+        Fact::CallThrew { call, .. } => (6, Tone::Bad, format!("{call}() throws an exception")),
         Fact::GroupState {
             state: GroupStateName::PreparingRebalance,
             ..

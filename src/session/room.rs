@@ -12,6 +12,8 @@ table! {
         /// The cluster: partitions, brokers and clients.
         #[default]
         Score = ["score", "Cluster"],
+        /// Segments, compaction and transactions in the partitions.
+        Log = ["log", "Log"],
         /// Where keys go, and what that does to the partitions.
         Keys = ["keys", "Keys"],
         /// Who owns which partition over time, and the cost of each rebalance.

@@ -121,7 +121,7 @@ pub enum Target {
 impl Target {
     /// Whether a click opens its menu. The others are selected.
     pub fn has_menu(self) -> bool {
-        !matches!(self, Target::Replica(..) | Target::Producers | Target::Key(_))
+        !matches!(self, Target::Producers | Target::Key(_))
     }
 
     /// Its name in `data-target` attributes.

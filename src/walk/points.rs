@@ -12,6 +12,8 @@ pub struct Pointed {
     pub stage: Vec<Target>,
     /// Labels beside things on the stage.
     pub labels: Vec<(Tagged, String)>,
+    /// Labels in the room of the logs: partition, offset, and the text while it is shown.
+    pub offsets: Vec<(u16, u64, Option<String>)>,
     /// The reader's page.
     pub page: bool,
     pub ledger: bool,
@@ -25,6 +27,27 @@ pub struct Pointed {
     pub record: Option<RecordName>,
     /// By name.
     pub settings: Vec<&'static str>,
+}
+
+/// What a step points at while its question is open: nothing that gives the answer away. A question about a log needs its
+/// room, and the copies in it.
+pub fn before_the_answer(pointers: &[Pointer]) -> Vec<Pointer> {
+    let log = scenario::Target::Room("log");
+    let is_about_a_log = pointers.iter().any(|pointer| pointer.target == log);
+    let is_needed = |pointer: &&Pointer| {
+        pointer.target == log
+            || matches!(
+                pointer.target,
+                scenario::Target::Replica(..) | scenario::Target::Offset(..)
+            )
+    };
+    let needed = pointers.iter().filter(is_needed).filter(|_| is_about_a_log);
+    needed
+        .map(|pointer| Pointer {
+            label: None,
+            ..pointer.clone()
+        })
+        .collect()
 }
 
 /// Resolves the pointers at this moment, and leaves out things that are not there yet. `partition_of` returns the
@@ -78,6 +101,9 @@ pub fn pointed(
             _ => on_stage.map(Tagged::Thing),
         };
         let label = label.clone().filter(|_| during.contains(&view.now_us));
+        if let scenario::Target::Offset(of, offset) = target {
+            found.offsets.push((row(of), *offset, label.clone()));
+        }
         found.labels.extend(tagged.zip(label));
     }
     found

@@ -149,7 +149,17 @@ fn way_on(props: &Props, is_last: bool) -> Html {
 }
 
 pub fn prose(text: &Text, glossary: &Glossary) -> Html {
-    text.0.iter().map(|span| self::span(span, glossary)).collect()
+    // A line can end after a term, as after any button. So the punctuation mark behind it is tied to it.
+    let mark_after = |place: usize| match (&text.0[place], text.0.get(place + 1)) {
+        (Span::Term { .. }, Some(Span::Text(words))) if words.starts_with(['.', ',', ':', ';', '?']) => &words[..1],
+        _ => "",
+    };
+    let part = |(place, part): (usize, &Span)| match (part, mark_after(place)) {
+        (Span::Text(words), _) if place > 0 => html! { words[mark_after(place - 1).len()..].to_owned() },
+        (_, "") => span(part, glossary),
+        (_, mark) => html! { <span class="tied">{ span(part, glossary) }{ mark.to_owned() }</span> },
+    };
+    text.0.iter().enumerate().map(part).collect()
 }
 
 /// Keeps names in one line: `ad-1` does not end a line after its hyphen.

@@ -155,7 +155,7 @@ mod tests {
     /// The modules of the app, in the same way. Those up to `session` draw nothing.
     const APP: &[&str] = &[
         "table", "format", "why", "session", "ui", "stage", "timeline", "compare", "lens", "msg", "groups", "retries",
-        "queues", "walk", "slide", "export", "app",
+        "queues", "walk", "logs", "slide", "export", "app",
     ];
 
     #[test]

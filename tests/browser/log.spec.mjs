@@ -1,0 +1,48 @@
+// The room Log: segments, transactions and readers, and the calls that a person makes there.
+
+import { arrive, expect, expectAccessibleEverywhere, id, open, playFast, playUntil, test } from "./support.mjs";
+
+const tiles = (page, log) => id(page, log).locator(".l-tile i");
+
+test("a cell opens into its log, with the files of that copy", async ({ page }) => {
+  await open(page, "./#v1;scenario=broker-dies;at=5.500");
+  await id(page, "cell-P1-B2").click({ position: { x: 20, y: 20 } });
+  await page.getByRole("menuitem", { name: /^Open its log/ }).click();
+  await arrive(page);
+  const copy = id(page, "log-match-events-1-B2");
+  await expect(copy).toContainText("broker 2 · follower");
+  await expect(copy.getByTestId("files")).toContainText(/00000000000000000000\.log[\d.]+ kB\d+ → \d/);
+  await expect(page).toHaveURL(/room=log/);
+  await id(page, "files-match-events-1-B2").click();
+  await expect(copy).toHaveCount(0);
+});
+
+test("a person aborts a transaction, and only read_uncommitted gets its records", async ({ page }) => {
+  await open(page, "./#v1;scenario=retention-in-transaction;retention.ms=60000;room=log;at=7.000");
+  const writer = id(page, "writer-bank-1");
+  await expect(writer).toContainText(/Ongoing.*Open in transfers-0/);
+  await expect(page.locator(".l-bracket")).toHaveText("open");
+  await writer.getByRole("button", { name: "Abort" }).click();
+  await expect(page).toHaveURL(/=abort:p1/);
+  await playFast(page);
+  await playUntil(page, (expect) => expect(writer).toContainText("CompleteAbort"));
+  await expect(tiles(page, "log-transfers-0-B3")).toHaveText(["A", "B", "C", "✕"]);
+  await expect(page.locator(".l-bracket")).toHaveText("aborted");
+  await expect(page.locator(".l-got")).toHaveCount(3);
+});
+
+test("a person kills the application between two of its calls", async ({ page }) => {
+  await open(page, "./#v1;scenario=topic-to-topic;room=log;at=24.000");
+  const application = id(page, "writer-Consumer 1");
+  await application.getByRole("button", { name: "Kill after send-offsets" }).click();
+  await playFast(page);
+  await playUntil(page, (expect) => expect(application).toContainText("down"));
+  await expect(id(page, "writer-billing-c1")).toContainText("Open in invoices-0, the group's offsets");
+  await expect(application.getByRole("button")).toHaveText(["Start again"]);
+});
+
+test("the room is accessible in both themes, on a laptop and on a phone", async ({ page }) => {
+  await open(page, "./#v1;scenario=died-in-transaction;room=log;at=12.000");
+  await id(page, "files-invoices-0-B3").click();
+  await expectAccessibleEverywhere(page);
+});
