@@ -11,7 +11,7 @@ use crate::session::{RecordName, Side};
 use crate::stage::Target;
 use crate::ui::theme::Theme;
 use crate::ui::turns::Due;
-use partitura_engine::base::{EventId, KeyId};
+use partitura_engine::base::{BrokerId, EventId, KeyId, PartitionId};
 use partitura_engine::trace::{Event, LedgerColumn};
 use partitura_keys::KeyEncoding;
 use std::rc::Rc;
@@ -80,7 +80,7 @@ pub enum Msg {
     /// Follows a record in the room of the retries.
     Follow(Option<RecordName>),
     /// Shows the files of a copy in the room of the logs; `None` closes them.
-    OpenLog(Option<crate::logs::scene::Opened>),
+    OpenLog(Option<(PartitionId, BrokerId)>),
     /// Shows in the room of the keys where that key goes.
     Where(String),
     KeyTyped((String, KeyEncoding)),

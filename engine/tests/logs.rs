@@ -77,3 +77,20 @@ fn a_share_group_continues_after_its_next_records_are_deleted() {
     // Three records before the stop, and those from offset 12 on.
     assert_eq!(figures, [3 + 16, 0]);
 }
+
+#[test]
+fn a_retry_topic_takes_records_as_large_as_its_topic_does() {
+    let settings = [
+        ("value.bytes", "20000"),
+        ("rate", "5"),
+        ("message.max.bytes", "10000"),
+        ("max.message.bytes", "100000"),
+        ("failure.percent", "30"),
+        ("failure.policy", "retry-topics"),
+    ];
+    let run = Played::of("broker-dies", &settings, &[]).until(15);
+    assert_eq!(
+        (run.read("page", "failed_attempts") > 5, run.read("page", "skipped")),
+        (true, 0)
+    );
+}

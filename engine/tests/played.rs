@@ -1,13 +1,20 @@
 //! Plays a built-in scenario with other settings and actions.
 
 use partitura_engine::scenario::{Measure, Scenario, ScopedSetting, parse_action, validate};
-use partitura_engine::world::{Selection, World};
+use partitura_engine::world::{Selection, Setup, World};
 
 pub(crate) struct Played(pub(crate) World);
 
 impl Played {
     /// The actions replace those of the script. Times are in milliseconds.
     pub(crate) fn of(id: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Self {
+        let setup = Self::setup(id, settings, actions);
+        validate(&setup).unwrap();
+        Self(World::new(&setup))
+    }
+
+    /// The setup of such a run, which may be invalid.
+    pub(crate) fn setup(id: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
         let mut setup = Scenario::built_in(id).unwrap().setup;
         for (name, value) in settings {
             ScopedSetting::named(name).unwrap().apply(value, &mut setup).unwrap();
@@ -16,8 +23,7 @@ impl Played {
             .iter()
             .map(|(ms, action)| (ms * 1_000, parse_action(action).unwrap()))
             .collect();
-        validate(&setup).unwrap();
-        Self(World::new(&setup))
+        setup
     }
 
     pub(crate) fn until(mut self, seconds: u64) -> Self {

@@ -1,6 +1,7 @@
 //! Applications with transactions. `tests/stories` compares the protocol with recordings of real clusters.
 
 use crate::played::Played;
+use partitura_engine::scenario::{notes, validate};
 use partitura_engine::trace::Fact;
 
 /// Kills the application in its work on the second of three orders.
@@ -90,5 +91,69 @@ fn a_commit_survives_the_crash_of_its_coordinator_at_any_moment() {
             [3, 0],
             "at {ms} ms"
         );
+    }
+}
+
+#[test]
+fn a_result_that_its_topic_refuses_ends_the_application() {
+    for guarantee in ["at_least_once", "exactly_once_v2", "outbox"] {
+        let settings = [
+            ("billing/processing.guarantee", guarantee),
+            ("invoices/cleanup.policy", "compact"),
+            ("key", "none"),
+        ];
+        let run = Played::of("topic-to-topic", &settings, &[]).until(40);
+        let figures = ["processed", "consumers", "lag"].map(|measure| run.read("billing", measure));
+        assert_eq!(figures, [1, 0, 3], "{guarantee}");
+        assert!(run.read("billing", "calls_threw") > 0, "{guarantee}");
+    }
+}
+
+#[test]
+fn a_kill_after_a_call_that_is_never_made_has_no_effect() {
+    let settings = [("billing/processing.guarantee", "outbox")];
+    let actions = [(4_000, "crash-after:c1:commit"), (4_000, "crash-after:c2:send")];
+    assert_eq!(
+        Played::of("topic-to-topic", &settings, &actions)
+            .until(6)
+            .0
+            .actions_without_effect(),
+        2
+    );
+}
+
+#[test]
+fn an_output_topic_has_one_source() {
+    let problem = |settings: &[(&str, &str)], actions: &[(u64, &str)]| {
+        validate(&Played::setup("topic-to-topic", settings, actions))
+            .unwrap_err()
+            .to_string()
+    };
+    assert!(problem(&[("invoices/rate", "5")], &[]).contains("set its rate to 0"));
+    assert!(problem(&[], &[(1_000, "invoices/rate:5")]).contains("set its rate to 0"));
+    let second = [("mail/group.topics", "orders"), ("mail/output.topic", "invoices")];
+    assert!(problem(&second, &[]).contains("another group writes there"));
+}
+
+#[test]
+fn a_note_says_why_no_transaction_begins() {
+    for (setting, expected) in [
+        (
+            ("transaction.state.log.replication.factor", "4"),
+            "__transaction_state needs 4 brokers",
+        ),
+        (
+            ("transaction.max.timeout.ms", "1000"),
+            "is above transaction.max.timeout.ms",
+        ),
+    ] {
+        for (lesson, group) in [("lag-of-one", "accounts"), ("topic-to-topic", "billing")] {
+            let run = Played::of(lesson, &[setting], &[]).until(65);
+            assert!(notes(run.0.setup()).concat().contains(expected), "{lesson}: {expected}");
+            assert_eq!(
+                (run.read(group, "processed"), run.read(group, "calls_threw") > 0),
+                (0, true)
+            );
+        }
     }
 }

@@ -28,12 +28,25 @@ pub fn span(us: Micros) -> String {
     }
 }
 
+/// A setting's time in the largest unit that divides it.
+fn exactly(us: Micros) -> String {
+    let (ms, units) = (
+        us / 1_000,
+        [(86_400_000, "days"), (3_600_000, "h"), (60_000, "min"), (1_000, "s")],
+    );
+    let (size, unit) = units
+        .into_iter()
+        .find(|(size, _)| ms > *size && ms.is_multiple_of(*size))
+        .unwrap_or((1, "ms"));
+    format!("{} {unit}", grouped(ms / size))
+}
+
 /// What a topic keeps, in one or two sentences.
 pub fn policy(config: &LogConfig) -> String {
     let time = config
         .retention
         .0
-        .map(|us| format!("{} after its last record", span(us)));
+        .map(|us| format!("{} after its last record", exactly(us)));
     let size = config
         .retention_bytes
         .0
@@ -98,7 +111,7 @@ impl<'a> Cleanup<'a> {
                 format!("In {check}, retention deletes everything before offset {offset}.")
             }
             (_, Some(round)) if cleanable.is_due => format!("{dirty} dirty: the cleaner starts in {round}."),
-            _ if log.config().cleanup.compact && cleanable.dirty_bytes > 0 => {
+            (_, Some(_)) if log.config().cleanup.compact && cleanable.dirty_bytes > 0 => {
                 let least = in_words(log.config().min_dirty_ratio.0.into(), Unit::Permille);
                 format!("{dirty} dirty: the cleaner waits for more than {least}.")
             }

@@ -34,6 +34,8 @@ pub struct Scene {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Topic {
     pub name: String,
+    /// Whether it is the topic that the page shows.
+    pub is_shown: bool,
     /// What it keeps.
     pub policy: String,
     /// Whether those are Kafka's defaults.
@@ -110,7 +112,7 @@ impl Scene {
                 pointed,
                 opened,
             }
-            .topic()
+            .topic(is_shown(topic))
         };
         let writers = pointed.labels.iter().filter_map(|(tagged, label)| match tagged {
             Tagged::Thing(Target::Producers) => Some((None, label.clone())),
@@ -151,7 +153,7 @@ struct Reading<'a> {
 
 impl Reading<'_> {
     /// The leaders, and the other copies that are opened or pointed at. An opened partition is never left out.
-    fn topic(&self) -> Topic {
+    fn topic(&self, is_shown: bool) -> Topic {
         let (mut copies, mut hidden) = (Vec::new(), 0);
         for (partition, topic) in self
             .view
@@ -184,6 +186,7 @@ impl Reading<'_> {
             .map_or(&self.world.topic().log, |leader| leader.log().config());
         Topic {
             name: self.world.topic().name.clone(),
+            is_shown,
             policy: policy(config),
             is_usual: *config == LogConfig::default(),
             copies,

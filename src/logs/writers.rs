@@ -132,16 +132,13 @@ pub fn applications(topic: Focus, view: &View) -> Vec<Writer> {
                 };
                 (format!("Kill after {}", call.name()), command)
             };
-            let (how, calls) = match application.guarantee {
-                Guarantee::ExactlyOnce => ("in transactions".to_owned(), &CallName::ALL[..]),
-                Guarantee::AtLeastOnce => ("without transactions".to_owned(), &[CallName::Poll, CallName::Send][..]),
-                Guarantee::Outbox => {
-                    let rows = counted(focus.outbox_rows() as u64, "row");
-                    (
-                        format!("from its outbox, which has {rows}"),
-                        &[CallName::Poll, CallName::Send][..],
-                    )
-                }
+            let how = match application.guarantee {
+                Guarantee::ExactlyOnce => "in transactions".to_owned(),
+                Guarantee::AtLeastOnce => "without transactions".to_owned(),
+                Guarantee::Outbox => format!(
+                    "from its outbox, which has {}",
+                    counted(focus.outbox_rows() as u64, "row")
+                ),
             };
             let start = Command::Process {
                 node: consumer.node,
@@ -163,7 +160,7 @@ pub fn applications(topic: Focus, view: &View) -> Vec<Writer> {
                 ),
                 details: String::new(),
                 commands: if is_up {
-                    calls.iter().copied().map(kill).collect()
+                    application.calls().iter().copied().map(kill).collect()
                 } else {
                     vec![("Start again".to_owned(), start)]
                 },

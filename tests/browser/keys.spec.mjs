@@ -186,8 +186,9 @@ test("another number of partitions moves keys, and the change can be played on t
 test("for records without a key, two partitioners can be compared with one click", async ({ page }) => {
   await open(page, room);
   await id(page, "without-adaptive").click();
-  await arrive(page);
+  // The link opens in a later task of the browser, so the frames must come after that.
   await expect(id(page, "title-right")).toHaveText("partitioner.class = uniform-sticky");
+  await arrive(page);
   await expect(id(page, "clock")).toHaveText("00:20.000");
   const right = await value(id(page, "right-acknowledged"));
   expect(await value(id(page, "left-acknowledged"))).toBeGreaterThan(right + 5000);

@@ -17,7 +17,7 @@ for (const [width, height] of sizes) {
       await expect(page.getByRole("heading", { level: 1 })).toBeInViewport();
       await expect(page.locator("#live")).toBeInViewport({ ratio: 0.5 });
       const subjects = page.locator(".subjects section");
-      expect(await subjects.count()).toBe(6);
+      expect(await subjects.count()).toBe(9);
       await expect(question(page, "What happens when a leader dies?")).toContainText(/\d min/);
       await expectNothingSticksOut(page);
       const below = await page.evaluate(() => document.documentElement.scrollHeight - document.getElementById("start").offsetHeight);

@@ -30,6 +30,10 @@ pub(super) struct Outcome {
     pub(super) dropped_before_send: u64,
     /// Records that share groups have rejected, or that were delivered too often.
     pub(super) given_up_by_share_groups: u64,
+    /// Records that applications have skipped, because they could not process them or send them on.
+    pub(super) skipped: u64,
+    /// Those of all topics, listed with the first one.
+    pub(super) calls_that_threw: Vec<Threw>,
     pub(super) record_limit_reached: bool,
     pub(super) groups: Vec<Group>,
 }
@@ -43,6 +47,14 @@ pub(super) struct Refused {
     /// The side that gave up the records: `broker` or `producer`.
     pub(super) by: &'static str,
     pub(super) records: u64,
+}
+
+/// The calls of a producer's method that threw the same exception.
+#[derive(Debug, Serialize)]
+pub(super) struct Threw {
+    pub(super) call: &'static str,
+    pub(super) exception: &'static str,
+    pub(super) times: u64,
 }
 
 /// A period in which a partition could not be written.
@@ -130,6 +142,7 @@ impl Outcome {
         let refused =
             |all: &mut dyn Iterator<Item = &NotDone>| all.filter_map(|one| Request::of(one, ids)).count() as u64;
         let unlisted = world.refused_requests() - refused(&mut world.not_done().iter());
+        let thrown = world.trace().counters().thrown.iter().filter(|_| is_first);
         Self {
             lost: read("lost"),
             stored_twice: read("duplicated"),
@@ -150,6 +163,10 @@ impl Outcome {
             actions_without_effect: not_done().filter_map(|one| Action::of(one, ids)).collect(),
             dropped_before_send: read("dropped"),
             given_up_by_share_groups: read("share_rejected") + read("share_archived"),
+            skipped: world.groups().map(|group| group.reads().retries.skipped).sum(),
+            calls_that_threw: thrown
+                .map(|(&(call, exception), &times)| Threw { call, exception, times })
+                .collect(),
             record_limit_reached: world.is_record_limit_reached(),
             groups,
         }
@@ -177,8 +194,8 @@ fn refused_because(world: Focus) -> Vec<Refused> {
     let answered = counters.failed_by_error.iter().map(|(error, records)| Refused {
         reason: error.name(),
         by: match error {
-            // `delivery.timeout.ms` has expired, or there was no response.
-            ErrorCode::RequestTimedOut | ErrorCode::NetworkException => "producer",
+            // `delivery.timeout.ms` has expired, there was no response, or the transaction has ended.
+            ErrorCode::RequestTimedOut | ErrorCode::NetworkException | ErrorCode::TransactionAbortable => "producer",
             _ => "broker",
         },
         records: *records,

@@ -55,7 +55,7 @@ pub(super) struct Topic {
     #[serde(flatten)]
     pub(super) outcome: Outcome,
     /// All measures that a checkpoint can use, with the names from `scenarios/README.md`.
-    observables: BTreeMap<&'static str, u64>,
+    pub(super) observables: BTreeMap<&'static str, u64>,
 }
 
 /// A partition of the topic.

@@ -59,10 +59,17 @@ fn figures(summary: &Summary) -> String {
     for note in &summary.notes {
         text.push_str(&format!("note: {note}\n"));
     }
-    let of_run = aligned(&[
-        ("events", summary.events.to_string()),
-        ("trace digest", summary.digest.clone()),
-    ]);
+    let ended = ["transactions_committed", "transactions_aborted"]
+        .map(|name| summary.first.observables.get(name).copied().unwrap_or(0));
+    let transactions = [
+        ("transactions", (ended[0] + ended[1]).to_string()),
+        ("of them aborted", ended[1].to_string()),
+    ];
+    let of_run = aligned(if ended == [0, 0] { &[] } else { &transactions })
+        + &aligned(&[
+            ("events", summary.events.to_string()),
+            ("trace digest", summary.digest.clone()),
+        ]);
     let section = |topic: &Topic, more: &str| {
         let answers = listed(&answers(&topic.outcome, &topic.partitions));
         format!("\n{}{more}\n{}\n{answers}", sums(topic), partitions(topic))
@@ -92,7 +99,21 @@ fn sums(summary: &Topic) -> String {
             slowest.map_or_else(|| "none".to_owned(), |ack| millis(ack.waited_us)),
         ),
     ];
+    let observed = |name: &str| summary.observables.get(name).copied().unwrap_or(0);
+    let written = observed("written_by_applications");
+    let is_shortened = summary.partitions.iter().map(|p| p.log_end).sum::<u64>() != observed("stored");
+    // These explain why fewer or more records are consumed than acknowledged.
+    let rare = [
+        ("from applications", written, written > 0),
+        ("records in the log", observed("stored"), is_shortened),
+    ];
+    let rare = rare.into_iter().filter(|(.., is_shown)| *is_shown);
     aligned(&sums)
+        + &aligned(
+            &rare
+                .map(|(name, count, _)| (name, count.to_string()))
+                .collect::<Vec<_>>(),
+        )
 }
 
 fn aligned(sums: &[(&str, String)]) -> String {
@@ -233,6 +254,11 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = Answer> {
         }),
         ..answer
     });
+    let thrown = &outcome.calls_that_threw;
+    let exceptions: Vec<String> = thrown
+        .iter()
+        .map(|one| format!("{} {}(): {}", one.times, one.call, one.exception))
+        .collect();
     let dropped = outcome.dropped_before_send;
     let stopped = outcome.record_limit_reached.then(|| Answer {
         name: "stopped early".to_owned(),
@@ -243,6 +269,18 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = Answer> {
     });
     [
         without_effect,
+        Answer::if_any(
+            "calls that threw",
+            thrown.iter().map(|one| one.times).sum(),
+            "call",
+            &exceptions.join(", "),
+        ),
+        Answer::if_any(
+            "skipped",
+            outcome.skipped,
+            "record",
+            "an application could not process them",
+        ),
         Answer::if_any(
             "dropped before send()",
             dropped,
@@ -298,6 +336,7 @@ fn reasons(refused: &[Refused]) -> String {
     let reason = |refused: &Refused| {
         let words = match refused.reason {
             "REQUEST_TIMED_OUT" => "not acknowledged in time (REQUEST_TIMED_OUT)",
+            "TRANSACTION_ABORTABLE" => "dropped with their transaction",
             "max.block.ms" => "send() blocked for max.block.ms",
             "max.request.size" => "larger than max.request.size",
             "partitioner.class" => "without a key, which the partitioner needs",

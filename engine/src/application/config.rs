@@ -148,6 +148,15 @@ impl ApplicationConfig {
     pub fn sends_on(&self) -> bool {
         self.tiers() > 0 || self.has_dead_letters()
     }
+
+    /// The calls that the application makes for each poll, in their order.
+    pub fn calls(&self) -> &'static [CallName] {
+        match self.guarantee {
+            _ if self.output_topic.is_empty() => &[CallName::Poll],
+            Guarantee::ExactlyOnce => &CallName::ALL,
+            Guarantee::AtLeastOnce | Guarantee::Outbox => &[CallName::Poll, CallName::Send],
+        }
+    }
 }
 
 /// The delays before attempts 2, 3 and so on.

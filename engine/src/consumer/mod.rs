@@ -143,9 +143,10 @@ impl Consumer {
             Input::Handover(Handover::Sent { ticket, stored }) if self.guarantee().is_none() => {
                 self.on_sent_on(ticket, stored.map_err(Exception::code), ctx);
             }
-            Input::Handover(Handover::Sent { stored: Err(_), .. } | Handover::Refused { .. }) => {
-                self.on_result_failed();
-            }
+            Input::Handover(Handover::Sent {
+                stored: Err(exception), ..
+            }) => self.on_result_failed(exception, ctx),
+            Input::Handover(Handover::Refused { thrown, .. }) => self.on_result_failed(thrown.class, ctx),
             Input::Message { .. } | Input::Command(_) | Input::Handover(_) => return,
         }
         self.go_on(ctx);

@@ -6,10 +6,11 @@
 use super::Consumer;
 use super::owned::Place;
 use super::poll::Phase;
-use crate::application::{CallName, Destination, Guarantee, Handover, ProducerCall, RelayedRecord, Thrown};
-use crate::base::{NodeId, PartitionId};
+use crate::application::{CallName, Destination, Exception, Guarantee, Handover, ProducerCall, RelayedRecord, Thrown};
+use crate::base::{ErrorCode, NodeId, PartitionId};
 use crate::log::Record;
 use crate::node::{Ctx, Timer};
+use crate::trace::Fact;
 use crate::wire::OffsetCommitRequest;
 
 /// The state of the application between the calls of one poll.
@@ -20,6 +21,8 @@ pub(super) struct Transform {
     next: Option<ProducerCall>,
     /// Whether a result of this poll could not be stored.
     has_failed: bool,
+    /// Whether the application ends after this poll.
+    gives_up: bool,
     /// The rows of the outbox that are being published.
     publishing: Vec<(PartitionId, Record)>,
     /// The call after which the process is killed.
@@ -79,8 +82,20 @@ impl Consumer {
         ctx.hand_over(NodeId::Relay(ctx.me().number()), Handover::Send(Box::new(result)));
     }
 
-    pub(super) fn on_result_failed(&mut self) {
-        self.application.transform.has_failed = true;
+    /// A result that its topic never takes ends the application, as in Kafka Streams. After other errors it tries again.
+    pub(super) fn on_result_failed(&mut self, exception: Exception, ctx: &mut Ctx) {
+        let transform = &mut self.application.transform;
+        transform.has_failed = true;
+        let is_invalid = matches!(
+            exception.code(),
+            ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp | ErrorCode::MessageTooLarge
+        );
+        if is_invalid && !std::mem::replace(&mut transform.gives_up, true) {
+            ctx.record(Fact::CallThrew {
+                call: "send",
+                exception: exception.name(),
+            });
+        }
     }
 
     pub(super) fn call_next(&mut self, call: ProducerCall) {
@@ -164,13 +179,16 @@ impl Consumer {
             (owned.place, owned.owes_commit) = (Place::Unknown, false);
         }
         self.application.poll_again();
+        if self.application.transform.gives_up {
+            self.close();
+        }
     }
 
     /// Kills the process if a person has asked for that after this call. Returns whether it has.
     pub(super) fn dies_after(&mut self, call: CallName, ctx: &mut Ctx) -> bool {
         let dies = self.application.transform.dies_after == Some(call);
         if dies {
-            ctx.record_as_cause(crate::trace::Fact::KilledAfter { call: call.name() });
+            ctx.record_as_cause(Fact::KilledAfter { call: call.name() });
             self.die(ctx);
         }
         dies

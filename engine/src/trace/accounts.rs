@@ -182,7 +182,7 @@ impl Accounts {
         }
     }
 
-    /// Books an event. A relay sends records that were counted before, so its events count nowhere.
+    /// Books an event. A relay sends records that were counted before, so they count apart.
     #[inline]
     pub(super) fn add(&mut self, event: &Event) {
         match (event.node, event.fact) {
@@ -193,6 +193,11 @@ impl Accounts {
                 }
                 if self.has_merges {
                     self.merges(event.node).for_each(|merge| merge.add(event));
+                }
+            }
+            (NodeId::Relay(_), Fact::BatchAcknowledged { partition, records, .. }) => {
+                if let Some(topic) = self.topic_with(partition.topic) {
+                    self.writes[topic].relayed += u64::from(records);
                 }
             }
             (NodeId::Consumer(_), _) => {

@@ -1,7 +1,7 @@
 //! Sums over a run as a whole, updated with each event.
 
 use super::{Event, Fact, WorkCounters};
-use crate::base::NodeId;
+use crate::base::{NodeId, ShortMap};
 use crate::log::TransactionState;
 
 /// Sums over all topics and groups.
@@ -21,6 +21,8 @@ pub struct Counters {
     pub transactions_committed: u64,
     /// Transactions that are complete with an abort.
     pub transactions_aborted: u64,
+    /// How often a call of a producer has thrown, by the names of call and exception.
+    pub thrown: ShortMap<(&'static str, &'static str), u64>,
     /// Sums for the work queue.
     pub work: WorkCounters,
 }
@@ -43,6 +45,7 @@ impl Counters {
                 self.transactions_committed += u64::from(state == TransactionState::CompleteCommit);
                 self.transactions_aborted += u64::from(state == TransactionState::CompleteAbort);
             }
+            Fact::CallThrew { call, exception } => *self.thrown.or_default((call, exception)) += 1,
             Fact::Work(work) => self.work.add(&work),
             _ => {}
         }

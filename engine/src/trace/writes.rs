@@ -16,6 +16,8 @@ pub struct Writes {
     pub failed: u64,
     /// Records dropped because the queue at the source was full.
     pub dropped: u64,
+    /// Records that consumers' applications have written: results, and dead letters that were sent back.
+    pub relayed: u64,
     /// Batches that left accumulators.
     pub batches: u64,
     /// Batches that were sent again.

@@ -28,7 +28,10 @@ impl World {
             log: if name == like.name {
                 like.log.clone()
             } else {
-                LogConfig::default()
+                LogConfig {
+                    max_message_bytes: like.log.max_message_bytes,
+                    ..LogConfig::default()
+                }
             },
             when_brokers: setup.brokers,
         };

@@ -65,6 +65,12 @@ impl World {
                 return self.order_consumer(*consumer, NodeCommand::Stall(*stalled), command, cause);
             }
             Command::CrashAfter { consumer, call } => {
+                if self
+                    .consumer(*consumer)
+                    .is_some_and(|own| !own.config().application.calls().contains(call))
+                {
+                    return self.had_no_effect(command, "its application never makes that call");
+                }
                 return self.order_consumer(*consumer, NodeCommand::CrashAfter(*call), command, cause);
             }
             Command::Transaction { producer, end } => {

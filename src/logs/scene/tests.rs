@@ -186,3 +186,19 @@ fn a_long_log_fits_into_its_strip_and_no_offset_is_left_out() {
         }
     }
 }
+
+#[test]
+fn the_retention_of_a_topic_is_not_rounded() {
+    for (ms, words) in [
+        ("100", "100 ms"),
+        ("150000", "150 s"),
+        ("176400000", "49 h"),
+        ("604800000", "7 days"),
+    ] {
+        let scene = at(&mut session("retention", &[("retention.ms", ms)]), 1_000, None);
+        assert_eq!(
+            scene.topics[0].policy,
+            format!("A segment is deleted {words} after its last record.")
+        );
+    }
+}

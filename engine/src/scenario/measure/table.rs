@@ -135,6 +135,8 @@ measures! { |s|
     retried (Run) "batches that were sent again" = s.writes().retried;
     messages (Run) "requests and responses between all processes" [COST "messages" Neither] = s.counters().messages;
     bytes (Run, Bytes) "the size of all messages" [COST "bytes" Neither] = s.counters().bytes;
+    log_bytes (RunOrPartition, Bytes) "size of the leader's log" [COST "on one disk" Less]
+        = s.logs(|leader| leader.log().bytes());
     events (Run) "events of the trace" = s.world.trace().count();
     producer_epoch (Run) "highest epoch of an idempotent producer" = u64::from(s.writes().producer_epoch);
     refused_requests (Run) "refused requests of administrators, for all topics" = s.world.refused_requests();
@@ -213,8 +215,6 @@ measures! { |s|
     // The logs of the leaders.
     log_start (Partition) "the leader's log start offset" = s.logs(|leader| leader.log().start());
     segments (RunOrPartition) "segments of the leader's log" = s.logs(|leader| leader.log().segments().len() as u64);
-    log_bytes (RunOrPartition, Bytes) "size of the leader's log" [COST "on one disk" Less]
-        = s.logs(|leader| leader.log().bytes());
     bytes_per_record (RunOrPartition, Bytes) "size of the leader's log, divided by its offsets"
         = s.logs(|leader| leader.log().bytes()).checked_div(s.logs(|leader| leader.log().end() - leader.log().start()));
     stored (Any) "records with a value in the leader's log, also aborted ones" = s.stored(false);
@@ -227,6 +227,10 @@ measures! { |s|
         = s.logs(|leader| leader.log().last_stable(leader.high_watermark()));
     unstable (RunOrPartition) "offsets between the last stable offset and the high watermark"
         = s.logs(|leader| leader.high_watermark() - leader.log().last_stable(leader.high_watermark()));
+    calls_threw (Run) "calls of producers with transactions that threw an exception, in all topics"
+        = s.counters().thrown.values().sum::<u64>();
+    written_by_applications (Run) "records that consumers' applications wrote to the topic: results, and dead letters \
+        that were sent back" = s.writes().relayed;
     transactions_committed (Run) "transactions whose commit is complete, in all topics"
         = s.counters().transactions_committed;
     transactions_aborted (Run) "transactions whose abort is complete, in all topics" = s.counters().transactions_aborted;

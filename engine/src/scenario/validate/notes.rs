@@ -1,5 +1,6 @@
 //! Notes about settings that Kafka accepts but applies in another way, or accepts only together with another setting.
 
+use crate::application::Guarantee;
 use crate::scenario::setting::Setting;
 use crate::world::{Command, Setup, TopicSetup};
 
@@ -14,6 +15,7 @@ pub fn notes(setup: &Setup) -> Vec<String> {
             .filter_map(|topic| minimum_above_copies(setup, topic)),
     );
     notes.extend(offsets_without_brokers(setup));
+    notes.extend(no_transaction_begins(setup));
     notes.extend(rare_heartbeats(setup));
     let (ids, brokers) = (setup.broker_ids.0.len(), setup.brokers);
     if ids > brokers.into() {
@@ -64,6 +66,51 @@ fn offsets_without_brokers(setup: &Setup) -> Option<String> {
             }
         )
     })
+}
+
+/// The reasons why `initTransactions()` never succeeds, and a guarantee without anything to guarantee.
+fn no_transaction_begins(setup: &Setup) -> Option<String> {
+    let mut timeouts = Vec::new();
+    for (index, group) in setup.groups.iter().enumerate() {
+        match (
+            &group.consumer.application.output_topic[..],
+            group.consumer.application.guarantee,
+        ) {
+            (_, Guarantee::AtLeastOnce) => {}
+            ("", _)
+                if setup
+                    .groups
+                    .iter()
+                    .all(|other| other.consumer.application.output_topic.is_empty()) =>
+            {
+                return Some("processing.guarantee has no effect without an output.topic".to_owned());
+            }
+            ("", _) | (_, Guarantee::Outbox) => {}
+            (_, Guarantee::ExactlyOnce) => {
+                timeouts.push(setup.topics[setup.topics_of(index)[0]].producer.transaction_timeout_us)
+            }
+        }
+    }
+    let producers = setup.topics.iter().map(|topic| &topic.producer);
+    timeouts.extend(
+        producers
+            .filter(|one| !one.transactional_id.is_empty())
+            .map(|one| one.transaction_timeout_us),
+    );
+    let (longest, config, brokers) = (
+        timeouts.into_iter().max()?,
+        &setup.broker.groups.transactions,
+        setup.brokers,
+    );
+    if config.replication_factor > brokers {
+        return Some(format!(
+            "No transaction will begin: __transaction_state needs {} brokers. Set transaction.state.log.replication.factor \
+             to {brokers}",
+            config.replication_factor
+        ));
+    }
+    (longest > config.max_timeout_us)
+        .then(|| "No transaction will begin: transaction.timeout.ms is above transaction.max.timeout.ms".to_owned())
 }
 
 /// Kafka only logs an error for this and starts (`KafkaConfig`).

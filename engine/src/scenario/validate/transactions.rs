@@ -2,7 +2,8 @@
 
 use super::{SetupProblem, problem};
 use crate::producer::ProducerConfig;
-use crate::world::Setup;
+use crate::workload::Rate;
+use crate::world::{Command, Setup};
 
 /// `ProducerConfig.postProcessAndValidateIdempotenceConfigs`.
 pub(super) fn producers(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
@@ -36,9 +37,29 @@ pub(super) fn output(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
         Some(_) if application.sends_on() => {
             "an application with output.topic cannot have retry topics or dead letters".to_owned()
         }
+        // A result is known by the key and the number of its input, so only one source may count them.
+        Some(_) if setup.topics_of(group).len() > 1 => {
+            "an application with output.topic can read only one topic".to_owned()
+        }
+        Some(_)
+            if setup.groups[..group]
+                .iter()
+                .any(|other| other.consumer.application.output_topic == *name) =>
+        {
+            format!("output.topic is {name}, but another group writes there already")
+        }
+        Some(topic) if has_own_records(setup, topic) => {
+            format!("output.topic is {name}, whose own producers send records, too: set its rate to 0")
+        }
         Some(_) => return Ok(()),
     };
-    problem(["output.topic", "failure.policy"], message)
+    problem(["output.topic", "failure.policy", "rate"], message)
+}
+
+fn has_own_records(setup: &Setup, topic: usize) -> bool {
+    let workload = &setup.topics[topic].workload;
+    let sends = |(_, command): (_, &Command)| matches!(command, Command::Rate(1..) | Command::Send { .. });
+    workload.rate != Rate::default() || !workload.listed.is_empty() || setup.commands_for(topic).any(sends)
 }
 
 /// Whether the records of a topic reach a group, over at most so many other applications.

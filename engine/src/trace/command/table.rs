@@ -482,8 +482,8 @@ commands! {
     36 CrashAfter { consumer: u8, call: CallName }
         | { consumer, call } [consumer, call]
             file "crash-after:c{consumer}:{call}" "crash-after:c1:send"
-                "kills the consumer after its next `poll`, `begin`, `send`, `send-offsets` or `commit`; all but the \
-                first need `output.topic`"
+                "kills the consumer after its next `poll`, `begin`, `send`, `send-offsets` or `commit`; `send` needs \
+                `output.topic`, and the other three also need `exactly_once_v2`"
             trace "kill c{consumer} after {call}"
             page "asked to kill consumer {consumer} after its step {call}"
             mark "kill after {call}";
