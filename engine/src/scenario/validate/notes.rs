@@ -87,7 +87,7 @@ fn no_transaction_begins(setup: &Setup) -> Option<String> {
             }
             ("", _) | (_, Guarantee::Outbox) => {}
             (_, Guarantee::ExactlyOnce) => {
-                timeouts.push(setup.topics[setup.topics_of(index)[0]].producer.transaction_timeout_us)
+                timeouts.push(setup.topics[setup.topics_of(index)[0]].producer.transaction_timeout_us);
             }
         }
     }
