@@ -85,7 +85,7 @@ impl Program {
         let client = self
             .world
             .open_client(consumer, producer, self.topics.clone())
-            .ok_or("so many clients")?;
+            .ok_or("room for more clients")?;
         self.clients.insert(name.to_owned(), client);
         Ok(client)
     }

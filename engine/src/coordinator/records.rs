@@ -147,7 +147,7 @@ pub(super) enum Stored {
     Consumer { before: Box<ConsumerGroup>, revision: u64 },
     /// After a failure the deleted group is restored.
     Deletion(Box<Group>),
-    /// After a failure, so many of the last pending offsets are dropped.
+    /// After a failure, this many of the last pending offsets are dropped.
     PendingOffsets(usize),
     /// A transactional id gets its next state, or is removed.
     Transaction {

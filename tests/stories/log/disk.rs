@@ -6,7 +6,7 @@ use partitura_engine::base::BrokerId;
 use partitura_engine::log::{Codec, Log, LogEntry};
 use serde_json::{Value, json};
 
-/// The simulation takes the sizes of compressed batches from a table, so they may differ by so many percent.
+/// The simulation takes the sizes of compressed batches from a table, so they may differ by this many percent.
 const COMPRESSED_TOLERANCE: u64 = 5;
 
 impl Player<'_> {

@@ -22,7 +22,7 @@ impl Program {
             .call_consumer(client, ConsumerCall::Assign(names, partitions));
     }
 
-    /// Polls until there are so many records, or until the time is over.
+    /// Polls until there are this many records, or until the time is over.
     pub(crate) fn poll(&mut self, client: u8, wanted: usize, time_us: Micros) -> Result<Vec<PolledRecord>, Exception> {
         self.polling.push(client);
         self.until(time_us, |program| {

@@ -41,7 +41,7 @@ impl Program {
         let dictionary = self.world.dictionary_mut();
         let record = Record {
             key: outgoing.key.and_then(|key| dictionary.key(key)),
-            subject: dictionary.key("by hand").ok_or("so many keys")?,
+            subject: dictionary.key("by hand").ok_or("room for more keys")?,
             sequence: self.last_ticket + 1,
             value: dictionary.value(outgoing.value.unwrap_or("null")),
             value_bytes: outgoing

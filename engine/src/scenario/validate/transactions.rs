@@ -62,7 +62,7 @@ fn has_own_records(setup: &Setup, topic: usize) -> bool {
     workload.rate != Rate::default() || !workload.listed.is_empty() || setup.commands_for(topic).any(sends)
 }
 
-/// Whether the records of a topic reach a group, over at most so many other applications.
+/// Whether the records of a topic reach a group, over at most this many other applications.
 fn feeds(setup: &Setup, topic: usize, group: usize, steps: usize) -> bool {
     let mut reached = vec![topic];
     for _ in 0..steps {
