@@ -38,12 +38,23 @@ pub(crate) struct AdminClient {
     pub(crate) refused: Vec<(Command, ErrorCode)>,
 }
 
-/// An offset reset or a group deletion.
+/// What a call does with its group.
+#[derive(Debug, Clone)]
+pub(crate) enum Work {
+    /// Resets its offsets in these topics.
+    Reset(Vec<Arc<str>>, ResetTo),
+    Commit(Vec<(PartitionId, Offset)>),
+    DeleteOffsets(Vec<PartitionId>),
+    Delete,
+    /// Only finds its coordinator.
+    Find,
+}
+
+/// A call about one group.
 #[derive(Debug, Clone)]
 pub(crate) struct Call {
     pub(crate) group: GroupId,
-    /// The topics and the target of a reset; `None` to delete the group.
-    pub(crate) reset: Option<(Vec<Arc<str>>, ResetTo)>,
+    pub(crate) work: Work,
     pub(crate) command: Command,
     /// The event of the command.
     pub(crate) cause: EventId,
@@ -82,10 +93,20 @@ impl AdminClient {
         }
     }
 
+    /// Whether a call is in progress.
+    pub(crate) fn is_busy(&self) -> bool {
+        !self.calls.is_empty()
+    }
+
     /// Begins the first call, if there is one.
     fn begin(&mut self, ctx: &mut Ctx) {
         let Some(call) = self.calls.front() else { return };
         ctx.set_cause(call.cause);
+        if let Work::Commit(offsets) = &call.work {
+            offsets
+                .iter()
+                .for_each(|(partition, offset)| _ = self.offsets.insert(*partition, *offset));
+        }
         self.deadline_us = ctx.now() + API_TIMEOUT_US;
         ctx.timer(self.deadline_us, Timer::CallTimeout);
         self.metadata.request_update();
@@ -130,7 +151,7 @@ impl AdminClient {
                 }
             }
             ResponseBody::OffsetCommit(answer) => self.on_result(answer.error, ctx),
-            ResponseBody::DeleteGroups(error) => self.on_result(error, ctx),
+            ResponseBody::DeleteGroups(error) | ResponseBody::OffsetDelete(error) => self.on_result(error, ctx),
             _ => {}
         }
     }
@@ -173,7 +194,7 @@ impl AdminClient {
         }
     }
 
-    /// Sends the requests that the call needs next, if they are not in flight.
+    /// Sends the requests that the call needs next, if they are not in flight. An error code, even `NONE`, ends the call.
     fn send_next(&mut self, call: &Call, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let now = ctx.now();
         if now >= self.deadline_us {
@@ -188,10 +209,16 @@ impl AdminClient {
         let Some(coordinator) = self.coordinator.broker() else {
             return Ok(());
         };
-        let body = match &call.reset {
-            Some((topics, to)) if !self.list_offsets(topics, *to, ctx)? => return Ok(()),
-            Some((_, to)) => self.commit(&call.group, *to),
-            None => RequestBody::DeleteGroups(call.group.clone()),
+        let body = match &call.work {
+            Work::Reset(topics, to) if !self.list_offsets(topics, *to, ctx)? => return Ok(()),
+            // The tool limits a requested offset to the end of the log.
+            Work::Reset(_, ResetTo::Offset { offset, .. }) => self.commit(&call.group, *offset),
+            Work::Reset(..) | Work::Commit(_) => self.commit(&call.group, Offset::MAX),
+            Work::DeleteOffsets(partitions) => {
+                RequestBody::OffsetDelete(Box::new((call.group.clone(), partitions.clone())))
+            }
+            Work::Delete => RequestBody::DeleteGroups(call.group.clone()),
+            Work::Find => return Err(ErrorCode::None),
         };
         if !self.requests.is_waiting(body.api()) && self.requests.can_ask(coordinator, body.api(), now) {
             self.requests.send(coordinator, self.round, body, ctx);
@@ -235,12 +262,7 @@ impl AdminClient {
         Ok(missing.is_empty())
     }
 
-    fn commit(&self, group: &GroupId, to: ResetTo) -> RequestBody {
-        // The tool limits a requested offset to the end of the log.
-        let most = match to {
-            ResetTo::Offset { offset, .. } => offset,
-            ResetTo::All(_) => Offset::MAX,
-        };
+    fn commit(&self, group: &GroupId, most: Offset) -> RequestBody {
         RequestBody::OffsetCommit(OffsetCommitRequest {
             group: group.clone(),
             member: "".into(),
@@ -259,12 +281,12 @@ impl AdminClient {
         let Some(call) = self.calls.pop_front() else { return };
         let partitions = self.offsets.len() as u32;
         (self.round, self.coordinator, self.offsets) = (self.round + 1, Coordinator::default(), ShortMap::new());
-        match (ctx.dictionary().find_key(&call.group), call.reset, error) {
+        match (ctx.dictionary().find_key(&call.group), call.work, error) {
             // The coordinator records the deletion of a group.
-            (None, ..) | (_, None, ErrorCode::None) => {}
-            (Some(group), Some(_), ErrorCode::None) => _ = ctx.record(Fact::OffsetsReset { group, partitions }),
-            (Some(group), Some(_), _) => _ = ctx.record(Fact::OffsetResetRefused { group, error }),
-            (Some(group), None, _) => _ = ctx.record(Fact::GroupDeletionRefused { group, error }),
+            (None, ..) | (_, Work::Delete, ErrorCode::None) | (_, Work::Find | Work::DeleteOffsets(_), _) => {}
+            (Some(group), _, ErrorCode::None) => _ = ctx.record(Fact::OffsetsReset { group, partitions }),
+            (Some(group), Work::Delete, _) => _ = ctx.record(Fact::GroupDeletionRefused { group, error }),
+            (Some(group), ..) => _ = ctx.record(Fact::OffsetResetRefused { group, error }),
         }
         if error != ErrorCode::None {
             self.refused.push((call.command, error));

@@ -24,6 +24,8 @@ impl Limits {
     pub const MAX_TOPICS: usize = 12;
     /// The most partitions of these topics together.
     pub const MAX_PARTITIONS: u16 = 128;
+    /// The most partitions of a cluster, beyond which the console creates no more.
+    pub const MAX_ALL_PARTITIONS: u64 = 600;
     /// The most consumer groups. Those of retry topics and dead-letter topics do not count.
     pub const MAX_GROUPS: usize = 24;
     /// The most consumers of these groups together.

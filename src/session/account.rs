@@ -42,6 +42,7 @@ pub struct Account {
     absorbed: EventId,
     /// The group that `reading`, `retries` and `lag` are about.
     group: GroupId,
+    topic: Option<partitura_engine::base::TopicId>,
 }
 
 impl Account {
@@ -62,7 +63,17 @@ impl Account {
             names: world.world().names(),
             topic,
         };
-        // A group that is created during the run is shown from then on.
+        // A topic that is created during the run is shown from then on, and so is one that is created again.
+        if self.topic.is_some() && topic != self.topic {
+            *self = Self {
+                absorbed: self.absorbed,
+                fenced: std::mem::take(&mut self.fenced),
+                history: self.history.only_marks(),
+                ..Self::default()
+            };
+        }
+        self.topic = topic;
+        // The same holds for a group.
         if self.group != world.group().consumer.group {
             self.group = world.group().consumer.group.clone();
             (self.reading, self.retries) = Default::default();

@@ -55,6 +55,15 @@ impl History {
         &self.buckets
     }
 
+    /// The same without throughput and lag.
+    pub fn only_marks(&self) -> Self {
+        let marks = self.marks.clone();
+        Self {
+            marks,
+            ..Self::default()
+        }
+    }
+
     pub fn marks(&self) -> &[Mark] {
         &self.marks
     }

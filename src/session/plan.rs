@@ -59,8 +59,9 @@ impl Plan {
     pub fn setup(&self) -> Result<Setup, String> {
         let setup = self.configured()?;
         validate(&setup).map_err(|problem| problem.message)?;
+        let known = with_script(&setup, &self.actions);
         for action in &self.actions {
-            check_nodes(&action.command, &setup).map_err(|problem| problem.message)?;
+            check_nodes(&action.command, &known).map_err(|problem| problem.message)?;
         }
         Ok(setup)
     }
@@ -185,6 +186,18 @@ impl Plan {
             .filter(|action| action.command != Command::HoldScript);
         usize::from(self.seed != self.scenario.setup.seed) + self.settings.len() + actions.count()
     }
+}
+
+/// The setup with those actions in its script that create a topic, so that other actions may name it.
+pub(super) fn with_script<'a>(setup: &Setup, actions: impl IntoIterator<Item = &'a Action>) -> Setup {
+    let creations = actions
+        .into_iter()
+        .filter(|action| action.command.created_topic().is_some());
+    let mut setup = setup.clone();
+    setup
+        .commands
+        .extend(creations.map(|action| (action.at_us, action.command.clone())));
+    setup
 }
 
 /// The scenario's setup with only the settings that have no name in front. They decide which topics and groups there

@@ -25,6 +25,8 @@ pub enum Partitioning {
     Index(u16),
     /// By the hash of the key, as Kafka's producer does.
     ByKey,
+    /// One of the partitions of the first topic that have a leader, chosen by this random number.
+    Available(u32),
 }
 
 /// A record that the application sends on unchanged. Subject and sequence, its identity, stay the same.

@@ -47,6 +47,8 @@ pub struct Dictionary {
     key_texts: Vec<Arc<str>>,
     values: Vec<Arc<str>>,
     by_key: BTreeMap<Arc<str>, KeyId>,
+    /// The headers of typed records, by their value, ascending. A record itself has no room for them.
+    headers: Vec<(ValueId, Arc<str>)>,
 }
 
 impl Dictionary {
@@ -74,9 +76,21 @@ impl Dictionary {
         if text == "null" {
             return Some(ValueId::NULL);
         }
+        self.value_with_headers(text, None)
+    }
+
+    /// Adds a value that is never null, whatever its text is. Returns `None` at the limit.
+    pub fn value_with_headers(&mut self, text: &str, headers: Option<&str>) -> Option<ValueId> {
         let id = ValueId(next_id(self.values.len())?);
         self.values.push(text.into());
+        self.headers.extend(headers.map(|headers| (id, headers.into())));
         Some(id)
+    }
+
+    /// The headers of the record with this value: `name:value`, with a line end between them.
+    pub fn headers(&self, id: ValueId) -> Option<&str> {
+        let place = self.headers.binary_search_by_key(&id, |(id, _)| *id).ok()?;
+        Some(&self.headers[place].1)
     }
 
     /// The id of a key, if it is in the dictionary.

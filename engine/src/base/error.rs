@@ -166,6 +166,10 @@ errors! {
     ProducerFenced = 90, "PRODUCER_FENCED", false, false;
     /// The transaction has failed, but the producer can abort it and continue.
     TransactionAbortable = 120, "TRANSACTION_ABORTABLE", false, false;
+    /// The partition is not being reassigned.
+    NoReassignmentInProgress = 85, "NO_REASSIGNMENT_IN_PROGRESS", false, false;
+    /// Offsets cannot be deleted while a member reads their topic.
+    GroupSubscribedToTopic = 86, "GROUP_SUBSCRIBED_TO_TOPIC", false, false;
 }
 
 impl fmt::Display for ErrorCode {

@@ -28,6 +28,8 @@ named! {
         Monitor = "monitor",
         /// The program that restarts and upgrades brokers.
         Operator = "operator",
+        /// `kafka-console-producer`.
+        Console = "console",
     }
 }
 
@@ -54,6 +56,7 @@ impl System {
             Self::Pulsar => "Pulsar",
             Self::Monitor => "the monitoring",
             Self::Operator => "the operator",
+            Self::Console => "the console producer",
         }
     }
 }

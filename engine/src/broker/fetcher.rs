@@ -113,8 +113,10 @@ impl Broker {
         fetcher.asked.clear();
         let mut next_due: Option<Micros> = None;
         for (&partition, following) in fetcher.partitions.iter().filter(|(_, following)| !following.fenced) {
-            if following.delayed_until > now {
-                let due = following.delayed_until;
+            let rate = self.throttle.rate(partition, self.id, &self.image);
+            let held = rate.and_then(|rate| self.throttle.holds_until(rate, now));
+            let due = held.unwrap_or(0).max(following.delayed_until);
+            if due > now {
                 next_due = Some(next_due.map_or(due, |next| next.min(due)));
                 continue;
             }
@@ -274,7 +276,13 @@ impl Broker {
                         self.on_diverging(fetched.partition, end, answered_before, ctx);
                         ctx.set_cause(cause);
                     }
-                    None => self.append_as_follower(fetched, ctx),
+                    None => {
+                        if let Some(rate) = self.throttle.rate(fetched.partition, self.id, &self.image) {
+                            let bytes = fetched.entries.iter().map(|entry| u64::from(entry.batch.size_bytes()));
+                            self.throttle.count(bytes.sum(), rate, ctx.now());
+                        }
+                        self.append_as_follower(fetched, ctx);
+                    }
                 }
             }
             ErrorCode::FencedLeaderEpoch => following.fenced = true,

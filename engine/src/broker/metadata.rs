@@ -56,10 +56,12 @@ impl Broker {
     /// Updates the topic settings of the logs, after the replicas (`BrokerMetadataPublisher.onMetadataUpdate`). So a
     /// lower `min.insync.replicas` takes effect on the high watermark only at the next append or fetch.
     fn configure_logs(&mut self) {
-        let topics = self.image.topics.iter();
-        let with_own = topics.filter_map(|(topic, state)| Some((*topic, state.min_insync_replicas?)));
-        for (topic, minimum) in with_own {
-            self.topic_minimums.insert(topic, minimum);
+        let of_cluster = self.image.configs.min_insync_replicas();
+        self.topic_minimums.clear();
+        for (topic, state) in self.image.topics.iter() {
+            if let Some(minimum) = state.min_insync_replicas.or(of_cluster) {
+                self.topic_minimums.insert(*topic, minimum);
+            }
         }
     }
 

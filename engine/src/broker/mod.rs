@@ -42,6 +42,7 @@ mod security;
 mod share;
 #[cfg(test)]
 mod tests;
+mod throttle;
 mod verification;
 
 pub use config::BrokerConfig;
@@ -85,6 +86,7 @@ pub struct Broker {
     quotas: Quotas,
     /// `min.insync.replicas` of topics that override it, as the logs know it (see `metadata.rs`).
     topic_minimums: ShortMap<TopicId, u8>,
+    throttle: throttle::Throttle,
     throttle_alarm: Alarm,
     isr_check: Alarm,
     checkpoint: Alarm,
@@ -128,6 +130,7 @@ impl Broker {
             disk: Disk::new(&config),
             quotas: Quotas::default(),
             topic_minimums: ShortMap::new(),
+            throttle: throttle::Throttle::default(),
             throttle_alarm: Alarm::default(),
             isr_check: Alarm::default(),
             checkpoint: Alarm::default(),
@@ -139,6 +142,13 @@ impl Broker {
             appended: Vec::new(),
             config,
         }
+    }
+
+    /// Sets the `node.id` by which dynamic configs name the broker.
+    #[must_use]
+    pub fn with_node_id(mut self, node_id: u32) -> Self {
+        self.throttle.node_id = node_id;
+        self
     }
 
     /// Handles one input.
@@ -264,6 +274,7 @@ impl Broker {
             | RequestBody::OffsetFetch(_)
             | RequestBody::ConsumerGroupHeartbeat(_)
             | RequestBody::ShareGroupHeartbeat(_)
+            | RequestBody::OffsetDelete(_)
             | RequestBody::DeleteGroups(_) => self.coordinate(CoordinatorEvent::Request(to, body), ctx),
             // Requests for controllers.
             RequestBody::CreateTopics { .. }

@@ -99,13 +99,18 @@ impl Consumer {
     #[inline]
     pub(super) fn is_outside_group(&self) -> bool {
         self.by_hand.as_ref().is_some_and(|hand| !hand.is_subscribed)
+            || self.config.printing.as_ref().is_some_and(|own| own.assigned.is_some())
     }
 
     /// The most records that the current call returns.
     #[inline]
     pub(super) fn max_poll_records(&self) -> u32 {
         let takes_none = self.by_hand.as_ref().is_some_and(|hand| !hand.takes_records);
-        if takes_none { 0 } else { self.config.max_poll_records }
+        if takes_none {
+            0
+        } else {
+            self.left_to_print().min(self.config.max_poll_records.into()) as u32
+        }
     }
 
     pub(super) fn on_call(&mut self, call: ConsumerCall, ctx: &mut Ctx) {

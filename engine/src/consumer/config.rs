@@ -106,6 +106,10 @@ config! {
         pub application: ApplicationConfig = ApplicationConfig::default(),
         /// Whether its deserializer knows a schema registry.
         pub has_registry: bool = false,
+        /// `client.id`; empty for the default. A client with one also has its `group.instance.id` as it is given.
+        pub client_id: Arc<str> = "".into(),
+        /// Set for `kafka-console-consumer`.
+        pub printing: Option<super::Printing> = None,
         /// Topic that the records in its retry topics come from.
         pub original_topic: Arc<str> = "".into(),
     }
@@ -133,7 +137,14 @@ impl ConsumerConfig {
 
     /// The `group.instance.id` of the consumer with this number.
     pub(super) fn instance_of(&self, number: u8) -> Option<InstanceId> {
-        (!self.instance_id.is_empty()).then(|| format!("{}-{number}", self.instance_id).into())
+        let numbered = || format!("{}-{number}", self.instance_id).into();
+        (!self.instance_id.is_empty()).then(|| {
+            if self.client_id.is_empty() {
+                numbered()
+            } else {
+                self.instance_id.clone()
+            }
+        })
     }
 
     /// Kafka's defaults, but for `auto.offset.reset`: a group that starts late would otherwise miss the first records.

@@ -27,6 +27,7 @@ mod pace;
 mod pausing;
 mod poll;
 mod positions;
+mod printer;
 mod processing;
 mod rebalance;
 mod restore;
@@ -48,6 +49,7 @@ pub(crate) use config::consumer_settings;
 pub use dead_letters::DeadLetter;
 pub use modern::Protocol;
 pub use owned::OwnedPartition;
+pub use printer::{Printed, Printer, Printing};
 pub use role::Role;
 pub use share::{Acknowledged, Delivered, Hand, IllegalCall, ShareConsumer, ShareConsumerConfig};
 pub use state::ConsumerState;
@@ -86,6 +88,7 @@ pub struct Consumer {
     modern: Option<Modern>,
     /// Set if its application is driven from outside.
     by_hand: Option<Box<by_hand::ByHand>>,
+    printer: Printer,
 }
 
 impl Consumer {
@@ -94,12 +97,16 @@ impl Consumer {
     pub fn new(id: u8, config: Arc<ConsumerConfig>, bootstrap: Arc<[BrokerId]>) -> Self {
         let membership = Membership::of(config.instance_of(id));
         Self {
-            client_id: format!("consumer-{}-{id}", config.group).into(),
+            client_id: match &*config.client_id {
+                "" => format!("consumer-{}-{id}", config.group).into(),
+                _ => config.client_id.clone(),
+            },
             requests: NetworkClient::new(config.client()),
             modern: (config.protocol == Protocol::Consumer).then(Modern::new),
             config,
             life: Life::Open,
             by_hand: None,
+            printer: Printer::default(),
             metadata: Metadata::new(bootstrap),
             coordinator: Coordinator::default(),
             coordinator_alarm: Alarm::default(),
@@ -116,6 +123,12 @@ impl Consumer {
         &self.config
     }
 
+    /// `client.id`.
+    #[must_use]
+    pub fn client_id(&self) -> &str {
+        &self.client_id
+    }
+
     /// Handles one input.
     pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
         if self.life == Life::Closed {
@@ -126,6 +139,7 @@ impl Consumer {
                 ctx.record_as_cause(Fact::ConsumerStarted);
                 self.metadata.request_update();
                 self.start_transform(ctx);
+                self.start_printing();
             }
             Input::Message {
                 from: NodeId::Broker(broker),
@@ -193,6 +207,10 @@ impl Consumer {
         self.metadata.expire_after(self.config.metadata_max_age_us, ctx);
         if let Some(image) = self.metadata.image() {
             self.fetcher.follow_leaders(image);
+            // A topic was deleted, and another one may have its name now.
+            if self.fetcher.owned.iter().any(|owned| image.is_deleted(owned.id.topic)) {
+                self.membership.request_rejoin(ctx.cause());
+            }
         }
         match self.metadata.subscribed(&self.config.topics) {
             Some((_, partitions)) => self.membership.notice_partitions(partitions, ctx.cause()),

@@ -179,6 +179,9 @@ impl Consumer {
     }
 
     fn start_processing(&mut self, ctx: &mut Ctx) {
+        if self.config.printing.is_some() {
+            return self.print(ctx);
+        }
         if self.hand_out(ctx) {
             return;
         }

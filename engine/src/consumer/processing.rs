@@ -174,7 +174,7 @@ impl Consumer {
 
     /// Marks each record of the run as processed. Hot path: this runs up to a million times, so nothing else belongs
     /// here.
-    fn process(&mut self, run: &Run, ctx: &mut Ctx) {
+    pub(super) fn process(&mut self, run: &Run, ctx: &mut Ctx) {
         let owned = &mut self.fetcher.owned[run.slot];
         let batch = &run.entry.batch;
         let age_us = ctx.now().saturating_sub(batch.base_timestamp_us);

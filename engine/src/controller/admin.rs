@@ -26,7 +26,16 @@ impl Controller {
                 self.write(MetadataRecord::TransactionVersion(*version), cause);
                 Ok(())
             }
-            AdminRequest::CreatePartitions { topic, count } => self.create_partitions(topic, *count, ctx),
+            AdminRequest::CreatePartitions { topic, count, replicas } => {
+                self.create_partitions(topic, *count, replicas, ctx)
+            }
+            AdminRequest::ElectSomeLeaders { partitions, unclean } => {
+                let is_listed = |id| partitions.is_empty() || partitions.contains(&id);
+                _ = self.elect_among(&is_listed, *unclean, ctx);
+                Ok(())
+            }
+            AdminRequest::CancelReassignment(partition) => self.cancel_reassignment(*partition, ctx),
+            AdminRequest::AlterDynamicConfigs(entries) => self.alter_dynamic_configs(entries, ctx),
             AdminRequest::Reassign {
                 topic,
                 partition,
@@ -72,8 +81,17 @@ impl Controller {
     /// If no leader changes: `ELECTION_NOT_NEEDED` if every partition already has the right one.
     fn elect_leaders(&mut self, topic: &str, unclean: bool, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let topic = self.topic_named(topic)?;
+        self.elect_among(&|id| id.topic == topic, unclean, ctx)
+    }
+
+    fn elect_among(
+        &mut self,
+        is_meant: &dyn Fn(PartitionId) -> bool,
+        unclean: bool,
+        ctx: &mut Ctx,
+    ) -> Result<(), ErrorCode> {
         let mut needed: Vec<PartitionId> = Vec::new();
-        for (id, state) in self.image.partitions_of(topic) {
+        for (&id, state) in self.image.partitions.iter().filter(|(id, _)| is_meant(**id)) {
             let is_as_it_should_be = if unclean {
                 state.leader.is_some()
             } else {
@@ -104,9 +122,7 @@ impl Controller {
         let rules = self.election_rules(topic, ctx);
         let unknown = ErrorCode::UnknownTopicOrPartition;
         let before = self.image.partitions.get(&partition).ok_or(unknown)?;
-        let once = |broker: &BrokerId| replicas.iter().filter(|other| *other == broker).count() == 1;
-        let exists = |broker: &BrokerId| self.image.brokers.contains_key(broker);
-        if replicas.is_empty() || !replicas.iter().all(|broker| once(broker) && exists(broker)) {
+        if !self.is_valid_assignment(replicas) {
             return Err(ErrorCode::InvalidReplicaAssignment);
         }
         let change = PartitionChange::new(before, rules).reassign(replicas);
@@ -115,6 +131,29 @@ impl Controller {
                 partition,
                 replicas: replicas.iter().copied().collect(),
             });
+            self.commit_change(partition, changed, ctx);
+        }
+        Ok(())
+    }
+
+    /// Whether there are replicas, each on another registered broker (`validateManualPartitionAssignment`).
+    pub(super) fn is_valid_assignment(&self, replicas: &[BrokerId]) -> bool {
+        let once = |broker: &BrokerId| replicas.iter().filter(|other| *other == broker).count() == 1;
+        let exists = |broker: &BrokerId| self.image.brokers.contains_key(broker);
+        !replicas.is_empty() && replicas.iter().all(|broker| once(broker) && exists(broker))
+    }
+
+    /// Removes the replicas that a reassignment has added (`cancelPartitionReassignment`).
+    fn cancel_reassignment(&mut self, partition: PartitionId, ctx: &mut Ctx) -> Result<(), ErrorCode> {
+        let rules = self.election_rules(partition.topic, ctx);
+        let before = self
+            .image
+            .partitions
+            .get(&partition)
+            .filter(|state| state.is_reassigning());
+        let change = PartitionChange::new(before.ok_or(ErrorCode::NoReassignmentInProgress)?, rules).revert();
+        let change = change.ok_or(ErrorCode::InvalidReplicaAssignment)?;
+        if let Some(changed) = change.build(|broker| self.is_active_broker(broker)) {
             self.commit_change(partition, changed, ctx);
         }
         Ok(())
@@ -194,7 +233,7 @@ impl Controller {
         self.write(MetadataRecord::ClientQuota { quota, bytes_per_s }, ctx.cause());
     }
 
-    fn clear_eligible(&mut self, topic: TopicId, ctx: &mut Ctx) {
+    pub(super) fn clear_eligible(&mut self, topic: TopicId, ctx: &mut Ctx) {
         let has_any = |state: &PartitionState| !state.elr.is_empty() || state.last_known_leader.is_some();
         let all: Vec<(PartitionId, PartitionState)> = self
             .image

@@ -8,6 +8,7 @@ mod admin;
 mod alter_partition;
 mod brokers;
 mod config;
+mod configs;
 pub mod java_random;
 mod metadata_log;
 pub mod partition_change;
@@ -187,6 +188,16 @@ impl Controller {
     #[cfg(test)]
     pub(crate) fn doctor_log(&mut self) {
         self.quorum.doctor_log();
+    }
+
+    /// Keeps a deleted topic from being created again.
+    pub fn forget_wanted(&mut self, name: &str) {
+        self.wanted.retain(|topic| *topic.name != *name);
+    }
+
+    /// The other voters, if this one leads: number, end of the log, and time of the last fetch in µs.
+    pub fn followers(&self) -> Vec<(u8, Option<Offset>, u64)> {
+        self.quorum.followers()
     }
 
     /// The number, from 1.

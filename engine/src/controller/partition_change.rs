@@ -319,6 +319,17 @@ impl PartitionChange<'_> {
         self.clean()
     }
 
+    /// Returns to the replicas from before a reassignment (`PartitionReassignmentRevert`). `None` if only added
+    /// replicas are in sync, because that would lose records.
+    #[must_use]
+    pub fn revert(mut self) -> Option<Self> {
+        let added = std::mem::take(&mut self.adding);
+        self.removing.clear();
+        self.replicas.retain(|replica| !added.contains(replica));
+        self.isr.retain(|replica| !added.contains(replica));
+        (!self.isr.is_empty()).then(|| self.clean())
+    }
+
     /// Removes the old replicas once all others are in sync (`maybeCompleteReassignment`).
     pub(super) fn complete_reassignment(&mut self) {
         if self.adding.is_empty() && self.removing.is_empty() {

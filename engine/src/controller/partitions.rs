@@ -52,7 +52,11 @@ impl Controller {
     pub(super) fn election_rules(&self, topic: TopicId, ctx: &Ctx) -> ElectionRules {
         let own = self.image.topics.get(&topic);
         let wanted = own.and_then(|own| own.min_insync_replicas);
-        let wanted = usize::from(wanted.unwrap_or(self.config.min_insync_replicas));
+        let wanted = usize::from(
+            wanted
+                .or(self.image.configs.min_insync_replicas())
+                .unwrap_or(self.config.min_insync_replicas),
+        );
         // Kafka takes the replication factor of the first partition (`getTopicEffectiveMinIsr`).
         let first = self.image.partitions.get(&topic.partition_at(0));
         ElectionRules {

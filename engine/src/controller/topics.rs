@@ -55,17 +55,9 @@ impl Controller {
         if new.log.has_conflicting_lags() {
             return ErrorCode::InvalidConfig;
         }
-        let placed = if new.replicas.is_empty() {
-            self.place_replicas(u32::from(partitions), usize::from(replication_factor))
-        } else {
-            Ok(new
-                .replicas
-                .iter()
-                .map(|list| list.iter().map(|broker| broker.0.into()).collect())
-                .collect())
-        };
-        let Ok(assignments) = placed else {
-            return ErrorCode::InvalidReplicationFactor;
+        let assignments = match self.assign(partitions, replication_factor.into(), &new.replicas) {
+            Ok(assignments) => assignments,
+            Err(error) => return error,
         };
         let topic = TopicId(self.image.next_topic_id);
         let cause = ctx.cause();
@@ -99,7 +91,13 @@ impl Controller {
     ///
     /// # Errors
     /// `INVALID_PARTITIONS` if the count does not grow, `INVALID_REPLICATION_FACTOR` if no broker can lead.
-    pub(super) fn create_partitions(&mut self, name: &str, count: u16, ctx: &mut Ctx) -> Result<(), ErrorCode> {
+    pub(super) fn create_partitions(
+        &mut self,
+        name: &str,
+        count: u16,
+        by_hand: &[Vec<BrokerId>],
+        ctx: &mut Ctx,
+    ) -> Result<(), ErrorCode> {
         let topic = self.topic_named(name)?;
         let from = self.image.topics.get(&topic).map_or(0, |state| state.partitions);
         let first = self.image.partitions.get(&topic.partition_at(0));
@@ -107,14 +105,35 @@ impl Controller {
         if count <= from {
             return Err(ErrorCode::InvalidPartitions);
         }
-        let placed = self.place_replicas(u32::from(count - from), replication_factor);
-        let assignments = placed.map_err(|_| ErrorCode::InvalidReplicationFactor)?;
+        let assignments = self.assign(count - from, replication_factor, by_hand)?;
         ctx.record_as_cause(Fact::PartitionsAdded {
             topic,
             partitions: count,
         });
         self.add_partitions(topic, from, assignments, ctx);
         Ok(())
+    }
+
+    /// The replicas of new partitions: those of the administrator, if there are any. Each needs an active broker.
+    fn assign(
+        &mut self,
+        partitions: u16,
+        copies: usize,
+        by_hand: &[Vec<BrokerId>],
+    ) -> Result<Vec<Vec<u32>>, ErrorCode> {
+        if by_hand.is_empty() {
+            let placed = self.place_replicas(partitions.into(), copies);
+            return placed.map_err(|_| ErrorCode::InvalidReplicationFactor);
+        }
+        let can_lead = |list: &[BrokerId]| list.iter().any(|broker| self.is_active_broker(*broker));
+        let is_valid = |list: &Vec<BrokerId>| self.is_valid_assignment(list) && can_lead(list);
+        if by_hand.len() != usize::from(partitions) || !by_hand.iter().all(is_valid) {
+            return Err(ErrorCode::InvalidReplicaAssignment);
+        }
+        Ok(by_hand
+            .iter()
+            .map(|list| list.iter().map(|broker| broker.0.into()).collect())
+            .collect())
     }
 
     /// Brokers in a controlled shutdown get no replicas (`usableBrokers`).

@@ -4,7 +4,7 @@ use super::consumer_protocol::{ConsumerGroup, ConsumerGroupMember};
 use super::rebalance::JoinPhase;
 use super::runtime::Turn;
 use super::session::Session;
-use crate::base::{EventId, GroupId, InstanceId, MemberId, Micros, NodeId, Offset, PartitionId, ShortMap};
+use crate::base::{EventId, GroupId, InstanceId, MemberId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
 use crate::node::ReplyTo;
 use crate::trace::{Fact, GroupStateName};
 use crate::wire::{GroupProtocol, JoinedMember};
@@ -141,6 +141,39 @@ impl Group {
         classic
             .map(|member| (member.node, &member.id, member.assignment.clone()))
             .chain(consumer_protocol.map(|member| (member.node, &member.id, member.partitions())))
+    }
+
+    /// The name of the assignor. A classic group has none without members.
+    pub fn assignor(&self) -> Option<&str> {
+        match &self.consumer_protocol {
+            Some(group) => Some(group.assignor_name()),
+            None => self.protocol.as_deref(),
+        }
+    }
+
+    /// The epoch of the target assignment, with the consumer group protocol.
+    pub fn assignment_epoch(&self) -> Option<i32> {
+        self.consumer_protocol.as_ref().map(|group| group.assignment_epoch)
+    }
+
+    /// A member's epoch and its target assignment, with the consumer group protocol.
+    pub fn target_of(&self, id: &MemberId) -> Option<(i32, &[PartitionId])> {
+        let member = self
+            .consumer_protocol
+            .as_ref()?
+            .members()
+            .find(|member| member.id == *id)?;
+        Some((member.epoch, member.target()))
+    }
+
+    /// Whether a member has subscribed to the topic.
+    pub fn is_subscribed_to(&self, topic: TopicId) -> bool {
+        let mut classic = self.members.iter().flat_map(|member| member.protocols.iter());
+        classic.any(|protocol| protocol.metadata.topics.contains(&topic))
+            || self
+                .consumer_protocol
+                .iter()
+                .any(|group| group.subscribed().contains(&topic))
     }
 
     /// A static member's `group.instance.id`.

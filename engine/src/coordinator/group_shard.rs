@@ -53,7 +53,9 @@ impl Shard for GroupShard {
                 _ if creates => ErrorCode::CoordinatorNotAvailable,
                 RequestBody::OffsetFetch(_) => ErrorCode::None,
                 RequestBody::OffsetCommit(_) | RequestBody::TxnOffsetCommit(_) => ErrorCode::IllegalGeneration,
-                RequestBody::ConsumerGroupHeartbeat(_) | RequestBody::DeleteGroups(_) => ErrorCode::GroupIdNotFound,
+                RequestBody::ConsumerGroupHeartbeat(_)
+                | RequestBody::DeleteGroups(_)
+                | RequestBody::OffsetDelete(_) => ErrorCode::GroupIdNotFound,
                 _ => ErrorCode::UnknownMemberId,
             };
             return turn.reply(reply_to, self.refusal(&body, error));
@@ -67,6 +69,7 @@ impl Shard for GroupShard {
             RequestBody::OffsetCommit(request) => group.commit(reply_to, request, turn),
             RequestBody::TxnOffsetCommit(request) => group.commit_in_transaction(reply_to, *request, turn),
             RequestBody::OffsetFetch(_) => group.fetch_offsets(reply_to, turn),
+            RequestBody::OffsetDelete(request) => group.delete_offsets(reply_to, &request.1, turn),
             RequestBody::DeleteGroups(_) => self.delete(place, reply_to, turn),
             RequestBody::ConsumerGroupHeartbeat(request) => {
                 self.learn_topics(turn.image);
@@ -260,6 +263,7 @@ fn group_of(body: &RequestBody) -> Option<(&GroupId, bool)> {
         RequestBody::OffsetCommit(request) => (&request.group, request.generation.is_none()),
         RequestBody::TxnOffsetCommit(request) => (&request.commit.group, request.commit.generation.is_none()),
         RequestBody::SyncGroup(request) => (&request.group, false),
+        RequestBody::OffsetDelete(request) => (&request.0, false),
         RequestBody::Heartbeat(request) => (&request.group, false),
         RequestBody::LeaveGroup(request) => (&request.group, false),
         RequestBody::OffsetFetch(group) | RequestBody::DeleteGroups(group) => (group, false),

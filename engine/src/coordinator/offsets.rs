@@ -1,14 +1,14 @@
 //! OffsetCommit and OffsetFetch.
 
 use super::group::Group;
-use super::records::Stored;
+use super::records::{Stored, tombstone_bytes};
 use super::responses::{commit_answer, offsets_answer};
 use super::runtime::Turn;
 use crate::base::{ErrorCode, Offset, PartitionId};
 use crate::log::CoordinatorRecord;
 use crate::node::{Bug, ReplyTo};
 use crate::trace::{Fact, GroupStateName};
-use crate::wire::{Api, OffsetCommitRequest};
+use crate::wire::{Api, OffsetCommitRequest, ResponseBody};
 
 impl Group {
     /// `OffsetMetadataManager.commitOffset`. A commit also extends the session.
@@ -67,6 +67,32 @@ impl Group {
         } else {
             ErrorCode::None
         }
+    }
+
+    /// Writes tombstones for offsets, unless a member reads their topic (`OffsetMetadataManager.deleteOffsets`).
+    pub(super) fn delete_offsets(&mut self, reply_to: ReplyTo, partitions: &[PartitionId], turn: &mut Turn) {
+        if partitions
+            .iter()
+            .any(|partition| self.is_subscribed_to(partition.topic))
+        {
+            return turn.reply(reply_to, ResponseBody::OffsetDelete(ErrorCode::GroupSubscribedToTopic));
+        }
+        let mut records = Vec::new();
+        for &partition in partitions {
+            self.committed_at.remove(&partition);
+            if self.offsets.remove(&partition).is_some() {
+                let group = self.id.clone();
+                records.push((
+                    CoordinatorRecord::OffsetTombstone { group, partition },
+                    tombstone_bytes(&self.id),
+                ));
+            }
+        }
+        let done = ResponseBody::OffsetDelete(ErrorCode::None);
+        if records.is_empty() {
+            return turn.reply(reply_to, done);
+        }
+        self.store(records, Stored::Nothing, Some((reply_to, done)), turn);
     }
 
     /// Applies committed offsets. They replace those of transactions that came before them in the log.

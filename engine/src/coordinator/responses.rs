@@ -54,6 +54,7 @@ pub(super) fn error_response(api: Api, error: ErrorCode) -> ResponseBody {
             unstable: Vec::new(),
         }),
         Api::ConsumerGroupHeartbeat => heartbeat_error(error),
+        Api::OffsetDelete => ResponseBody::OffsetDelete(error),
         Api::DeleteGroups => ResponseBody::DeleteGroups(error),
         Api::InitTransactions => ResponseBody::InitTransactions(TransactionResponse::refused(error)),
         Api::EndTxn => ResponseBody::EndTxn(TransactionResponse::refused(error)),

@@ -205,6 +205,11 @@ impl Coordinator {
         self.transactions.all()
     }
 
+    /// All share groups, in order of creation.
+    pub fn share_groups(&self) -> impl Iterator<Item = &ShareGroup> {
+        self.share_groups.all()
+    }
+
     /// The share group with that `group.id`.
     pub fn share_group(&self, name: &str) -> Option<&ShareGroup> {
         self.share_groups.all().find(|group| **group.id() == *name)

@@ -5,6 +5,7 @@ mod batch_builder;
 mod cleaner;
 mod compression;
 mod config;
+mod config_text;
 mod coordinator_record;
 mod entries;
 mod entry;

@@ -63,7 +63,7 @@ pub(super) struct Application {
     /// Time of the next record, in nanoseconds, so that high rates are exact.
     next_ns: u64,
     /// Number of the current schedule. Arrival timers of older schedules are ignored.
-    schedule: u32,
+    pub(super) schedule: u32,
     listed: VecDeque<(Micros, ListedRecord)>,
     listed_alarm: Alarm,
     /// Records that wait for `send()`. The queue is bounded: while `send()` blocks, a source of kind `Waits` produces

@@ -91,6 +91,13 @@ impl Producer {
         }
     }
 
+    /// Makes a new producer take the place of another, whose scheduled records it must not send.
+    #[must_use]
+    pub(crate) fn after(mut self, old: &Self) -> Self {
+        self.application.schedule = old.application.schedule + 1;
+        self
+    }
+
     /// Handles one input.
     pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {

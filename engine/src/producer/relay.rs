@@ -92,6 +92,11 @@ impl Producer {
         };
         let partition = match partition {
             Partitioning::Index(index) => index.into(),
+            Partitioning::Available(choice) => {
+                let available = self.metadata.reachable().available;
+                let place = (choice as usize).checked_rem(available.len());
+                place.map_or(choice, |place| available[place])
+            }
             Partitioning::ByKey => to_positive(ctx.dictionary().key_hash(record.key.unwrap_or(record.subject))),
         };
         let Some(place) = self.metadata.place(topic, partition) else {

@@ -43,6 +43,18 @@ impl Quorum {
         }
     }
 
+    /// The other voters, if this one leads: number, end of the log, and time of the last fetch.
+    pub fn followers(&self) -> Vec<(u8, Option<Offset>, Micros)> {
+        let State::Leader(leading) = &self.state else {
+            return Vec::new();
+        };
+        leading
+            .followers
+            .iter()
+            .map(|one| (one.voter, one.log_end, one.heard_us))
+            .collect()
+    }
+
     /// Sends BeginQuorumEpoch to voters that have not fetched for a while.
     pub(super) fn tell_followers(&mut self, now: Micros, ctx: &mut Ctx) {
         let again = now + self.config.begin_epoch_interval_us();

@@ -30,6 +30,8 @@ pub struct DeadLetter {
     pub offset: Offset,
     /// The share group.
     pub group: GroupId,
+    /// When it was written.
+    pub at_us: crate::base::Micros,
     /// Number of deliveries.
     pub delivery_count: u16,
     /// The reason.
@@ -84,6 +86,15 @@ impl DeadLetterTopics {
                 letters: Vec::new(),
             });
         }
+    }
+
+    /// Sets `errors.deadletterqueue.group.enable` of a topic.
+    pub fn permit(&mut self, name: &str, permits: bool) {
+        self.create(name, permits);
+        self.0
+            .iter_mut()
+            .filter(|topic| *topic.name == *name)
+            .for_each(|topic| topic.permits = permits);
     }
 
     fn get(&self, name: &str) -> Option<&DeadLetterTopic> {

@@ -110,6 +110,13 @@ impl ShareStates {
         own.map(|(partition, _)| *partition)
     }
 
+    /// All partitions that have a state, each with its group and the leader epoch of the last write.
+    pub fn all(&self) -> impl Iterator<Item = (PartitionId, &GroupId, LeaderEpoch)> {
+        self.all
+            .iter()
+            .map(|((partition, group), state)| (*partition, group, state.leader_epoch))
+    }
+
     /// AlterShareGroupOffsets: sets the start offset.
     pub fn reset(&mut self, partition: PartitionId, group: &GroupId, start: Offset) {
         let state = self.all.or_default((partition, group.clone()));

@@ -164,7 +164,7 @@ impl SystemsConfig {
             System::RabbitMq => self.others.has_rabbitmq,
             System::Sqs => self.others.sqs.is_some(),
             System::Pulsar => self.others.pulsar.is_some(),
-            System::Monitor | System::Operator => false,
+            System::Monitor | System::Operator | System::Console => false,
         }
     }
 }

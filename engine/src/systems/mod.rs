@@ -5,6 +5,7 @@
 
 mod config;
 mod connect;
+mod console_producer;
 mod database;
 mod mirror;
 mod offset_syncs;
@@ -16,6 +17,7 @@ mod writer;
 pub use config::{MirrorDirection, RegionsConfig, RestartOrder, ServiceWrites, SystemsConfig};
 pub(crate) use config::{regions_settings, systems_settings};
 pub use connect::Connect;
+pub use console_producer::ConsoleProducer;
 pub use database::Database;
 pub use mirror::Mirror;
 pub(crate) use other_brokers::other_brokers_settings;
@@ -46,13 +48,14 @@ pub enum SystemNode {
     /// Passes the requests of the other region's MirrorMaker to the brokers, and their responses back.
     Link,
     OtherBroker(Box<OtherBroker>),
+    Console(Box<ConsoleProducer>),
 }
 
 impl SystemNode {
     /// Handles one input.
     pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match (&*self, &input) {
-            (Self::Link | Self::OtherBroker(_), _) => {}
+            (Self::Link | Self::OtherBroker(_) | Self::Console(_), _) => {}
             (_, Input::Command(NodeCommand::ShutDown)) => return ctx.exit(),
             (_, Input::Start) => _ = ctx.record_as_cause(Fact::SystemStarted),
             _ => {}
@@ -63,6 +66,7 @@ impl SystemNode {
             Self::Connect(node) => node.on(input, ctx),
             Self::Registry(node) => node.on(input, ctx),
             Self::Mirror(node) => node.on(input, ctx),
+            Self::Console(node) => node.on(input, ctx),
             Self::Link => pass_on(input, ctx),
             Self::OtherBroker(node) => node.on(&input, ctx),
         }
@@ -75,7 +79,7 @@ impl SystemNode {
             Self::Connect(node) => node.killed(),
             Self::Registry(node) => node.killed(),
             Self::Mirror(node) => node.killed(),
-            Self::Database(_) | Self::Link | Self::OtherBroker(_) => {}
+            Self::Database(_) | Self::Link | Self::OtherBroker(_) | Self::Console(_) => {}
         }
     }
 }

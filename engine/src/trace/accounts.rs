@@ -49,6 +49,17 @@ impl Accounts {
         self.consumers.push(before(group)..before(group + 1));
     }
 
+    /// Forgets the sums of a topic that was deleted and is created again.
+    pub(crate) fn restart_topic(&mut self, topic: usize) {
+        self.writes[topic] = Writes::default();
+        for reads in self.readers(topic) {
+            *reads = Reads {
+                of: reads.of,
+                ..Reads::default()
+            };
+        }
+    }
+
     /// Sets the id that the controller gave a topic.
     pub(crate) fn set_id(&mut self, topic: usize, id: TopicId) {
         self.ids[topic] = Some(id);

@@ -29,7 +29,7 @@ mod writes;
 
 pub use causes::Causes;
 pub use command::Region;
-pub use command::{ActionForm, Command, CommandFact, CommandTexts, KeyFact, ProcessFault};
+pub use command::{ActionForm, AdminCall, Command, CommandFact, CommandTexts, Fields, KeyFact, ProcessFault, Resource};
 pub(crate) use command::{Argument, Parts};
 pub use counters::Counters;
 pub use event::{Event, Trace};

@@ -164,7 +164,20 @@ pub enum AdminRequest {
         topic: Arc<str>,
         /// The new number of partitions.
         count: u16,
+        /// The replicas of the new ones, if the administrator places them.
+        replicas: Vec<Vec<BrokerId>>,
     },
+    /// `ElectLeaders` of single partitions. A partition that cannot get that leader stays as it is.
+    ElectSomeLeaders {
+        /// The partitions; none stands for all.
+        partitions: Vec<crate::base::PartitionId>,
+        /// Whether the election is unclean. If not, it is that of the preferred leader.
+        unclean: bool,
+    },
+    /// `AlterPartitionReassignments` without replicas.
+    CancelReassignment(crate::base::PartitionId),
+    /// `IncrementalAlterConfigs` of one resource, with Kafka's texts.
+    AlterDynamicConfigs(Vec<super::ConfigEntry>),
     /// `AlterPartitionReassignments`, for one partition.
     Reassign {
         /// The topic's name.

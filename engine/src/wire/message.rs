@@ -122,6 +122,8 @@ apis! {
     WriteTxnMarkers(WriteMarkersRequest) => Vec<ProducedPartition>;
     /// Stands for the handshakes of TLS and SASL. Only a failed one is sent, as the response to the first request.
     SaslAuthenticate => Credentials;
+    /// Deletes a group's offsets of these partitions (KIP-496).
+    OffsetDelete(Box<(GroupId, Vec<crate::base::PartitionId>)>) => ErrorCode;
 }
 
 /// `socket.connection.setup.timeout.ms`: how long a client waits until a connection opens.
@@ -197,6 +199,7 @@ impl ResponseBody {
             | ResponseBody::AddPartitionsToTxn(e)
             | ResponseBody::AddOffsetsToTxn(e)
             | ResponseBody::TxnOffsetCommit(e)
+            | ResponseBody::OffsetDelete(e)
             | ResponseBody::DeleteGroups(e) => *e,
             ResponseBody::OffsetCommit(r) => r.error,
             ResponseBody::OffsetFetch(r) => r.error,

@@ -1,6 +1,6 @@
 //! Cluster metadata: the records of the metadata log, and the image that nodes build from them (KIP-500).
 
-use super::QuotaType;
+use super::{ConfigEntry, Configs, QuotaType};
 use crate::base::{
     BrokerEpoch, BrokerId, EventId, GroupId, LeaderEpoch, Offset, PartitionId, ProducerId, QuorumEpoch, ShortMap,
     TopicId,
@@ -83,6 +83,8 @@ pub enum MetadataRecord {
         /// The new settings.
         config: Arc<ShareConfig>,
     },
+    /// `ConfigRecord` with the text of any config. The records above have what the simulation makes of it.
+    Config(ConfigEntry),
     /// `ClientQuotaRecord` of every client-id.
     ClientQuota {
         /// The kind of quota.
@@ -219,6 +221,8 @@ pub struct MetadataImage {
     pub client_quotas: ShortMap<QuotaType, u64>,
     /// Share groups with settings of their own.
     pub share_groups: ShortMap<GroupId, Arc<ShareConfig>>,
+    /// The configs that were set with `kafka-configs`.
+    pub configs: Configs,
 }
 
 impl MetadataImage {
@@ -257,10 +261,13 @@ impl MetadataImage {
             MetadataRecord::EligibleLeaderReplicas(on) => self.eligible_leader_replicas = Some(*on),
             MetadataRecord::TransactionVersion(version) => self.transaction_version = Some(*version),
             MetadataRecord::RemoveTopic(topic) => {
-                self.topics.remove(topic);
+                if let Some(state) = self.topics.remove(topic) {
+                    self.configs.forget_topic(&state.name);
+                }
                 self.partitions.retain(|partition, _| partition.topic != *topic);
             }
             MetadataRecord::LeaderChange { .. } => {}
+            MetadataRecord::Config(entry) => self.configs.apply(entry),
             MetadataRecord::ProducerIds { next } => self.next_producer_id = *next,
             MetadataRecord::TopicConfig {
                 topic,

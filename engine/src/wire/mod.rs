@@ -1,6 +1,7 @@
 //! The protocol: requests, responses and errors with Kafka's names, and the identifiers in them.
 
 mod cluster;
+mod configs;
 mod consumer_group;
 mod credentials;
 mod group;
@@ -11,6 +12,7 @@ mod quorum;
 mod schema;
 mod share;
 mod share_config;
+mod topic_name;
 mod transaction;
 mod wire_size;
 mod work;
@@ -21,6 +23,7 @@ pub use cluster::{
     BrokerRegistrationRequest, BrokerRegistrationResponse, InitProducerIdResponse, LogChange, NewTopic, QuorumRole,
     QuotaType,
 };
+pub use configs::{ALL_BROKERS, ConfigEntry, Configs};
 pub use consumer_group::{
     ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH,
 };
@@ -49,6 +52,7 @@ pub use share::{
 };
 pub(crate) use share_config::share_settings;
 pub use share_config::{AcquireMode, ShareConfig};
+pub use topic_name::check_topic_name;
 pub use transaction::{
     AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, TransactionResponse,
     Transactional, TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,

@@ -91,6 +91,7 @@ fn request_bytes(body: &RequestBody) -> u32 {
         | RequestBody::LeaveGroup(_)
         | RequestBody::FindCoordinator(_)
         | RequestBody::DeleteGroups(_)
+        | RequestBody::OffsetDelete(_)
         | RequestBody::OffsetFetch(_)
         | RequestBody::CreateTopics { .. }
         | RequestBody::BrokerRegistration(_) => NAMED,
@@ -146,6 +147,7 @@ fn response_bytes(body: &ResponseBody) -> u32 {
         | ResponseBody::OffsetCommit(_)
         | ResponseBody::CreateTopics(_)
         | ResponseBody::DeleteGroups(_)
+        | ResponseBody::OffsetDelete(_)
         | ResponseBody::BrokerRegistration(_)
         | ResponseBody::BrokerHeartbeat(_)
         | ResponseBody::InitProducerId(_)

@@ -3,12 +3,11 @@
 
 use super::queue::Due;
 use super::{Command, Node, World};
-use crate::admin::{API_TIMEOUT_US, Call, RETRY_BACKOFF_US};
+use crate::admin::{API_TIMEOUT_US, Call, RETRY_BACKOFF_US, Work};
 use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId};
 use crate::node::NodeCommand;
 use crate::trace::Fact;
-use crate::wire::{AdminRequest, ResetTo};
-use std::sync::Arc;
+use crate::wire::AdminRequest;
 
 /// A request for the controller.
 #[derive(Debug, Clone)]
@@ -21,17 +20,11 @@ pub(super) struct ControllerCall {
 }
 
 impl World {
-    /// Resets the offsets of a group in some topics. Without `reset`, deletes the group.
-    pub(super) fn ask_coordinator(
-        &mut self,
-        group: &str,
-        reset: Option<(Vec<Arc<str>>, ResetTo)>,
-        command: &Command,
-        cause: EventId,
-    ) {
+    /// Makes a call about a group.
+    pub(super) fn ask_coordinator(&mut self, group: &str, work: Work, command: &Command, cause: EventId) {
         let call = Call {
             group: group.into(),
-            reset,
+            work,
             command: command.clone(),
             cause,
         };
@@ -90,9 +83,10 @@ impl World {
     /// Sends the request to the active controller, or schedules a retry if there is none.
     pub(super) fn administer(&mut self, call: ControllerCall) {
         if let Some(controller) = self.active_controller() {
-            let request = NodeCommand::Admin(call.request);
-            if let Err(error) = self.ask_at_once(NodeId::Controller(controller), request, call.cause) {
-                self.refused(&call.command, error);
+            let request = NodeCommand::Admin(call.request.clone());
+            match self.ask_at_once(NodeId::Controller(controller), request, call.cause) {
+                Ok(()) => self.accepted(&call.request, &call.command, call.cause),
+                Err(error) => self.refused(&call.command, error),
             }
         } else if self.now < call.until_us {
             self.queue.push(self.now + RETRY_BACKOFF_US, Due::Admin(Box::new(call)));

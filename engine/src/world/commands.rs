@@ -2,6 +2,7 @@
 
 use super::network::Impairment;
 use super::{Command, Limits, Scope, World};
+use crate::admin::Work;
 use crate::application::ProducerCall;
 use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId};
 use crate::consumer::Role;
@@ -59,9 +60,17 @@ impl World {
                 let names = topics
                     .iter()
                     .map(|topic| self.setup.topics[*topic].name.as_str().into());
-                return self.ask_coordinator(group, Some((names.collect(), *to)), command, cause);
+                return self.ask_coordinator(group, Work::Reset(names.collect(), *to), command, cause);
             }
-            Command::DeleteGroup { group } => return self.ask_coordinator(group, None, command, cause),
+            Command::DeleteGroup { group } if self.is_share_group(group) => {
+                return self
+                    .delete_share_group(group)
+                    .unwrap_or_else(|error| self.refused(command, error));
+            }
+            Command::DeleteGroup { group } => return self.ask_coordinator(group, Work::Delete, command, cause),
+            Command::Admin { call, resource, value } => {
+                return self.admin_call(*call, &resource.0, value, command, cause);
+            }
             Command::Stall { consumer, stalled } => {
                 return self.order_consumer(*consumer, NodeCommand::Stall(*stalled), command, cause);
             }
@@ -161,6 +170,7 @@ impl World {
             Command::AddPartitions(count) => AdminRequest::CreatePartitions {
                 topic: topic_name,
                 count: *count,
+                replicas: Vec::new(),
             },
             Command::Reassign { partition, replicas } => AdminRequest::Reassign {
                 topic: topic_name,
@@ -263,13 +273,14 @@ impl World {
             | (Command::ResetOffsets { group: text, .. }, CommandFact::ResetOffsets { group: id, .. })
             | (Command::DeleteGroup { group: text }, CommandFact::DeleteGroup { group: id })
             | (Command::Send { key: Some(text), .. }, CommandFact::Send { key: id, .. }) => *id = self.key(text),
+            (Command::Admin { resource, .. }, CommandFact::Admin { resource: id, .. }) => *id = self.key(&resource.0),
             _ => {}
         }
         fact
     }
 
     /// Returns whether the run stays within its limit if a topic has that many partitions.
-    fn has_room_for(&self, topic: usize, partitions: u16) -> bool {
+    pub(super) fn has_room_for(&self, topic: usize, partitions: u16) -> bool {
         let others = self.topics().filter(|other| other.topic != topic);
         let others: u16 = others.map(|other| other.partition_count()).sum();
         others.saturating_add(partitions) <= Limits::MAX_PARTITIONS

@@ -237,7 +237,7 @@ impl World {
             Some((Node::Broker(broker), _)) => broker.killed(clean),
             Some((Node::Controller(controller), _)) => controller.killed(),
             Some((Node::Consumer(consumer), _)) => {
-                *consumer = Consumer::new(node.number(), consumer.config().clone(), bootstrap);
+                *consumer = Consumer::new(node.number(), consumer.config().clone(), bootstrap).with_output_of(consumer);
             }
             Some((Node::System(system), _)) => system.killed(),
             Some((Node::ShareConsumer(consumer), _)) => *consumer = consumer.restarted(node.number(), bootstrap),

@@ -197,6 +197,8 @@ impl<'w> Focus<'w> {
     pub fn shows(self, node: NodeId) -> bool {
         match self.trace.accounts.group_of(node) {
             Some(group) => self.trace.accounts.reads(self.topic, group).is_some(),
+            // A console consumer can work for no group of the setup.
+            None if matches!(node, NodeId::Consumer(_)) => false,
             None => self.topic_of(node).is_none_or(|topic| topic == self.topic),
         }
     }

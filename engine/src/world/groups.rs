@@ -136,7 +136,9 @@ impl World {
         !self.retired.contains(&consumer)
     }
 
-    pub(super) fn consumer(&self, number: u8) -> Option<&Consumer> {
+    /// The consumer with that number, from 1.
+    #[must_use]
+    pub fn consumer(&self, number: u8) -> Option<&Consumer> {
         let place = usize::from(number).checked_sub(1)?;
         self.nodes.consumers.get(place).map(|(consumer, _)| consumer)
     }

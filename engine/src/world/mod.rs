@@ -3,6 +3,7 @@
 //! **Invariant:** only `world` depends on the world; a node sees only a [`Ctx`](crate::node::Ctx).
 
 mod admin;
+mod admin_calls;
 mod alerts;
 mod applications;
 mod audit;
@@ -11,6 +12,8 @@ mod availability;
 mod books;
 mod by_hand;
 mod commands;
+mod console_clients;
+mod created_topics;
 mod drain;
 mod faults;
 mod flights;
@@ -167,7 +170,7 @@ impl World {
         self.now
     }
 
-    /// The setup that the run started from, with the groups that were created since.
+    /// The setup that the run started from, with the topics and groups that were created since.
     #[must_use]
     pub fn setup(&self) -> &Setup {
         &self.setup

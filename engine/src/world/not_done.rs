@@ -21,6 +21,7 @@ pub struct NotDone {
 #[derive(Debug, Clone, Default)]
 pub(super) struct NotDoneSoFar {
     first: Vec<NotDone>,
+    last: Option<NotDone>,
     refused: u64,
     without_effect: u64,
 }
@@ -33,6 +34,12 @@ impl World {
     #[must_use]
     pub fn not_done(&self) -> &[NotDone] {
         &self.not_done.first
+    }
+
+    /// The last of them.
+    #[must_use]
+    pub fn last_not_done(&self) -> Option<&NotDone> {
+        self.not_done.last.as_ref()
     }
 
     /// Number of refused requests of administrators.
@@ -60,13 +67,14 @@ impl World {
     }
 
     fn note_not_done(&mut self, command: &Command, error: Option<ErrorCode>, why: &'static str) {
+        let entry = self.not_done.last.insert(NotDone {
+            at_us: self.now,
+            command: command.clone(),
+            error,
+            why,
+        });
         if self.not_done.first.len() < Self::MOST_NOT_DONE {
-            self.not_done.first.push(NotDone {
-                at_us: self.now,
-                command: command.clone(),
-                error,
-                why,
-            });
+            self.not_done.first.push(entry.clone());
         }
     }
 
@@ -106,6 +114,11 @@ fn why_refused(command: &Command, error: ErrorCode) -> &'static str {
         (E::InvalidPartitions, _) => "the topic has as many partitions already: they can only become more",
         (E::InvalidReplicationFactor, _) => "there are fewer brokers than copies",
         (E::InvalidReplicaAssignment, _) => "a broker in the list is not registered, or stands there twice",
+        (E::PolicyViolation, Command::Admin { .. }) => {
+            "the topics in the picture can have 128 partitions, a cluster 600, and a run 255 consumers"
+        }
+        (E::TopicAlreadyExists, _) => "the topic exists already",
+        (E::UnknownTopicOrPartition, Command::Admin { .. }) => "there is no such topic or partition",
         (E::UnknownTopicOrPartition, Command::Reassign { .. }) => "there is no such partition",
         (E::UnknownTopicOrPartition, _) => "the topic does not exist yet",
         (E::LeaderNotAvailable, _) => "a partition has no leader",

@@ -109,6 +109,20 @@ impl Queue {
         self.heap.push(Reverse(Place::new(at, self.sequence, slot)));
     }
 
+    pub(super) fn any(&self, is_it: fn(&Due) -> bool) -> bool {
+        self.slots.iter().flatten().any(is_it)
+    }
+
+    /// Removes the events that are not to be kept.
+    pub(super) fn retain(&mut self, keep: fn(&Due) -> bool) {
+        for Reverse(place) in std::mem::take(&mut self.heap) {
+            match self.slots[place.slot()].take_if(|due| !keep(due)) {
+                Some(_) => self.free.push(place.slot() as u32),
+                None => self.heap.push(Reverse(place)),
+            }
+        }
+    }
+
     #[inline(always)]
     pub(super) fn push_arrival(&mut self, at: Micros, producer: u8, schedule: u32, cause: EventId) {
         self.sequence += 1;

@@ -108,10 +108,42 @@ impl World {
     /// Returns the id of a group that exists and has no members. Only such a group can be changed.
     fn empty_share_group(&self, group: &str) -> Result<GroupId, ErrorCode> {
         match self.describe_share_group(group) {
-            None => Err(ErrorCode::GroupIdNotFound),
             Some(found) if !found.members.is_empty() => Err(ErrorCode::NonEmptyGroup),
-            Some(_) => Ok(group.into()),
+            _ if self.is_share_group(group) => Ok(group.into()),
+            _ => Err(ErrorCode::GroupIdNotFound),
         }
+    }
+
+    /// Whether a share group has this name. A new coordinator knows an empty one only by its state.
+    #[must_use]
+    pub fn is_share_group(&self, group: &str) -> bool {
+        self.describe_share_group(group).is_some() || self.share_states.partitions_of(group).next().is_some()
+    }
+
+    /// The stored state of all share groups.
+    #[must_use]
+    pub fn share_states(&self) -> &crate::share::ShareStates {
+        &self.share_states
+    }
+
+    /// Sets start offsets, and deletes the state of partitions without one. That creates a group that does not exist.
+    pub(super) fn alter_share_offsets(
+        &mut self,
+        group: &str,
+        offsets: &[(PartitionId, Option<Offset>)],
+    ) -> Result<(), ErrorCode> {
+        if self.empty_share_group(group) == Err(ErrorCode::NonEmptyGroup) {
+            return Err(ErrorCode::NonEmptyGroup);
+        }
+        let id: GroupId = group.into();
+        for &(partition, offset) in offsets {
+            match offset {
+                Some(offset) => self.share_states.reset(partition, &id, offset),
+                None => self.share_states.delete(partition, &id),
+            }
+            self.forget_accounts(group, Some(partition));
+        }
+        Ok(())
     }
 
     /// AlterShareGroupOffsets: sets the start offset of a group in a partition.

@@ -115,7 +115,7 @@ impl World {
         } = &setup.topics[topic];
         let mut dealt = vec![Vec::new(); usize::from(*producers).max(1)];
         let dictionary = Arc::make_mut(&mut self.dictionary);
-        for event in &workload.listed {
+        for event in workload.listed.iter().filter(|event| event.at_us >= self.now) {
             if let (Some(subject), Some(value)) = (dictionary.key(&event.key), dictionary.value(&event.value)) {
                 let at = event.at_us.max(*producers_start_us);
                 dealt[KeySampler::producer_of(subject, *producers)].push((at, ListedRecord { subject, value }));
@@ -133,15 +133,15 @@ impl World {
     }
 
     /// Schedules the start of a topic's producers, and its bursts.
-    pub(super) fn start_producers(&mut self, topic: usize) {
-        let at = self.setup.topics[topic].producers_start_us;
+    pub(super) fn start_producers(&mut self, topic: usize, cause: EventId) {
+        let at = self.setup.topics[topic].producers_start_us.max(self.now);
         for node in self.setup.producers_of(topic).map(NodeId::Producer) {
-            self.queue.push(at, Due::Start { node, cause: 0 });
+            self.queue.push(at, Due::Start { node, cause });
         }
         self.queue.push(at, Due::Rate(topic));
         for burst in &self.sources[topic].bursts {
-            self.queue.push(burst.from_us, Due::Rate(topic));
-            self.queue.push(burst.until_us, Due::Rate(topic));
+            self.queue.push(burst.from_us.max(self.now), Due::Rate(topic));
+            self.queue.push(burst.until_us.max(self.now), Due::Rate(topic));
         }
     }
 
@@ -255,6 +255,18 @@ impl World {
     fn resolve_limits(&mut self, limits: &[SendLimit]) -> Arc<[(KeyId, u32)]> {
         let resolve = |limit: &SendLimit| Some((self.key(&limit.subject)?, limit.per_second));
         limits.iter().take(SendLimit::MOST).filter_map(resolve).collect()
+    }
+
+    /// The sequence number of a record that the console sends about a subject.
+    pub(super) fn next_sequence(&mut self, topic: &str, subject: KeyId, is_key: bool) -> u32 {
+        let Some(topic) = self.setup.find_topic(topic) else {
+            return 1;
+        };
+        let source = &mut self.sources[topic];
+        add_new(&mut source.known, is_key.then_some(subject).as_slice());
+        let last = source.subjects.last(subject);
+        *last += 1;
+        *last
     }
 
     pub(super) fn send_by_hand(

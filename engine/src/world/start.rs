@@ -98,7 +98,7 @@ impl World {
                 },
             );
         }
-        (0..setup.topics.len()).for_each(|topic| self.start_producers(topic));
+        (0..setup.topics.len()).for_each(|topic| self.start_producers(topic, 0));
         (0..setup.groups.len()).for_each(|group| self.start_group(group));
         let share_consumers = (1..=setup.share_consumer_count()).map(NodeId::ShareConsumer);
         for node in share_consumers.chain((1..=setup.work_queue.workers).map(NodeId::Worker)) {
@@ -131,23 +131,13 @@ fn nodes(setup: &Setup) -> Nodes {
             .racks
             .get(usize::from(number) - 1)
             .map(|rack| rack.as_str().into());
-        let broker = Broker::new(BrokerId(number), rack, voters.clone(), config.clone());
+        let broker = Broker::new(BrokerId(number), rack, voters.clone(), config.clone())
+            .with_node_id(setup.broker_ids.of(BrokerId(number)));
         (broker, stream(NodeId::Broker(number)))
     });
-    let mut producers = Vec::new();
-    for (index, topic) in setup.topics.iter().enumerate() {
-        for (number, place) in setup.producers_of(index).zip(1..) {
-            let own = topic.own_producers.iter().find(|(of, _)| *of == place);
-            let mut config = own.map_or(&topic.producer, |(_, config)| config).clone();
-            config.topic = topic.name.as_str().into();
-            config.partitioners = vec![config.partitioner_of(place)];
-            if !config.transactional_id.is_empty() {
-                config.transactional_id = format!("{}-{number}", config.transactional_id).into();
-            }
-            let producer = Producer::new(number, Arc::new(config), bootstrap(setup));
-            producers.push((producer, stream(NodeId::Producer(number))));
-        }
-    }
+    let producers = (0..setup.topics.len())
+        .flat_map(|topic| producers_of(setup, topic))
+        .collect();
     Nodes {
         admin: (AdminClient::new(bootstrap(setup)), stream(NodeId::User)),
         controllers: controllers.collect(),
@@ -159,6 +149,26 @@ fn nodes(setup: &Setup) -> Nodes {
         work: WorkNodes::of(setup),
         systems: Vec::new(),
     }
+}
+
+/// The producers of a topic, each with its random stream.
+pub(super) fn producers_of(setup: &Setup, index: usize) -> Vec<(Producer, Random)> {
+    let (topic, mut producers) = (&setup.topics[index], Vec::new());
+    for (number, place) in setup.producers_of(index).zip(1..) {
+        let own = topic.own_producers.iter().find(|(of, _)| *of == place);
+        let mut config = own.map_or(&topic.producer, |(_, config)| config).clone();
+        config.topic = topic.name.as_str().into();
+        config.partitioners = vec![config.partitioner_of(place)];
+        if !config.transactional_id.is_empty() {
+            config.transactional_id = format!("{}-{number}", config.transactional_id).into();
+        }
+        let producer = Producer::new(number, Arc::new(config), bootstrap(setup));
+        producers.push((
+            producer,
+            Random::named(setup.seed, &NodeId::Producer(number).to_string()),
+        ));
+    }
+    producers
 }
 
 /// Creates the group's dead-letter topic, which permits share groups.

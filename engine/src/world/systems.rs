@@ -142,7 +142,7 @@ impl World {
         })
     }
 
-    fn system(&self, system: System) -> Option<&SystemNode> {
+    pub(super) fn system(&self, system: System) -> Option<&SystemNode> {
         self.nodes
             .systems
             .iter()

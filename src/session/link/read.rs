@@ -3,6 +3,7 @@
 mod own;
 
 use super::{Link, LinkProblem, Versus, agree, packing, versus};
+use crate::session::plan::with_script;
 use crate::session::room::Room;
 use crate::session::{Action, Plan, RecordName};
 use partitura_engine::base::{BrokerIds, Micros, sort_short_by_key};
@@ -311,6 +312,7 @@ impl Reader {
     /// Returns the actions that are possible in `setup`, and reports the others.
     fn possible(&mut self, wanted: Vec<LinkAction>, setup: &Setup) -> Vec<Action> {
         let mut actions = Vec::new();
+        let setup = &with_script(setup, wanted.iter().map(|one| &one.action).chain(&self.link.actions));
         for LinkAction { action, number, text } in wanted {
             match check_nodes(&action.command, setup) {
                 Ok(()) => actions.push(action),
@@ -338,6 +340,7 @@ impl Reader {
         } else {
             self.link.actions.clone()
         };
+        let setup = with_script(&setup, &common);
         common.retain(|action| match check_nodes(&action.command, &setup) {
             Ok(()) => true,
             Err(problem) => {

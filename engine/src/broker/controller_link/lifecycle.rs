@@ -221,6 +221,11 @@ impl Broker {
                 lifecycle.unfenced = !response.fenced;
                 lifecycle.has_run |= lifecycle.unfenced;
             }
+            // A broker that was unregistered keeps sending heartbeats. Only a restart registers it again.
+            ErrorCode::BrokerIdNotRegistered if !lifecycle.is_shutting_down() => {
+                self.communicate_after_failure(ctx);
+                return;
+            }
             ErrorCode::StaleBrokerEpoch | ErrorCode::BrokerIdNotRegistered => {
                 // Kafka's broker would stop here. This one registers again; it is the same process, so it has lost
                 // nothing.

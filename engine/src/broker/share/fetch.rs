@@ -401,6 +401,7 @@ impl Broker {
                     continue;
                 };
                 let letter = DeadLetter {
+                    at_us: ctx.now(),
                     partition,
                     offset,
                     group: group.clone(),
@@ -428,7 +429,7 @@ impl Broker {
 
     fn record_at(&self, partition: PartitionId, offset: Offset) -> Option<Record> {
         let log = &self.replicas.get(partition)?.log;
-        let entry = log.read(offset, offset + 1, 1, true).into_iter().next()?;
+        let entry = log.read(offset, Offset::MAX, 1, true).into_iter().next()?;
         let place = usize::try_from(offset.checked_sub(entry.base_offset)?).ok()?;
         entry.batch.records().get(place).copied()
     }

@@ -148,6 +148,7 @@ fn added_partitions_keep_the_replication_factor() {
     let count = |count| AdminRequest::CreatePartitions {
         topic: Arc::from(TOPIC),
         count,
+        replicas: Vec::new(),
     };
     desk.admin(count(1));
     assert_eq!(last_refusal(&desk), Some(ErrorCode::InvalidPartitions));

@@ -63,6 +63,12 @@ impl ConsumerGroup {
         u32::try_from(self.epoch).unwrap_or(0)
     }
 
+    /// The assignor that the first member with a wish has named, or the default.
+    pub(in crate::coordinator) fn assignor_name(&self) -> &'static str {
+        let wanted = self.members.values().find_map(|member| member.assignor);
+        wanted.unwrap_or(crate::base::ServerAssignor::Uniform).name()
+    }
+
     /// By member id.
     pub(in crate::coordinator) fn members(&self) -> impl Iterator<Item = &ConsumerGroupMember> {
         self.members.values()
@@ -87,7 +93,7 @@ impl ConsumerGroup {
     }
 
     /// All subscribed topics, ascending.
-    pub(super) fn subscribed(&self) -> Vec<TopicId> {
+    pub(in crate::coordinator) fn subscribed(&self) -> Vec<TopicId> {
         let mut topics: Vec<TopicId> = Vec::new();
         for topic in self.members.values().flat_map(|member| member.subscription.iter()) {
             if let Err(place) = topics.binary_search(topic) {

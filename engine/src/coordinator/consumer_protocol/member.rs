@@ -87,6 +87,10 @@ impl ConsumerGroupMember {
         self.instance_id.clone()
     }
 
+    pub(in crate::coordinator) fn target(&self) -> &[PartitionId] {
+        &self.target
+    }
+
     /// The assigned partitions, ascending.
     pub(in crate::coordinator) fn partitions(&self) -> Arc<[PartitionId]> {
         self.assigned.iter().map(|assigned| assigned.partition).collect()

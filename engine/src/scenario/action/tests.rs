@@ -120,11 +120,13 @@ fn commands_keep_their_digest() {
                 | Command::Migration(_)
         )
     };
+    let is_for_console = |command: &Command| matches!(command, Command::Admin { .. });
     assert_eq!(
-        digest_of(&|command| !came_later(command) && !is_for_systems(command)),
+        digest_of(&|command| !came_later(command) && !is_for_systems(command) && !is_for_console(command)),
         "ae1efeb6245df007"
     );
     assert_eq!(digest_of(&is_for_systems), "e2ee54d0adf5bfc3");
+    assert_eq!(digest_of(&is_for_console), "e0f2a70902e1400c");
     assert_eq!(digest_of(&came_later), "0c088569d2e209c2");
 }
 

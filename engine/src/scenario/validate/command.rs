@@ -130,6 +130,7 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
             );
         }
         Ok(topic) => super::keying::live(command, setup, topic)?,
+        Err(_) if setup.commands.iter().any(|(_, other)| other.created_topic() == topic) => {}
         Err(message) => return problem(["more.topics", "topic"], message),
     }
     if let Command::Process {

@@ -146,6 +146,14 @@ pub(in crate::scenario) fn groups_made(setup: &Setup) -> Result<(), SetupProblem
     Ok(())
 }
 
+/// A new topic comes with a group, and a console consumer can have a new one.
+fn may_create_group(command: &Command, name: &str) -> bool {
+    matches!(command, Command::Admin { call: crate::trace::AdminCall::OpenConsumer, resource, .. } if resource.0 == name)
+        || command
+            .created_topic()
+            .is_some_and(|topic| name.strip_suffix("-readers") == Some(topic))
+}
+
 /// Checks that a command of a script is for a group that the setup or the script has. This is not a part of
 /// [`check_nodes`](super::check_nodes), because a person can create more groups during a run.
 pub(in crate::scenario) fn check_group(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
@@ -153,6 +161,7 @@ pub(in crate::scenario) fn check_group(command: &Command, setup: &Setup) -> Resu
         && action.fact().scope() == Scope::Group
         && !all_groups(setup).contains(&name)
         && !is_missing_group(setup, name)
+        && !setup.commands.iter().any(|(_, other)| may_create_group(other, name))
         && let Err(message) = find_in(setup, Scope::Group, name)
     {
         return problem(["more.groups", "group.id"], message);

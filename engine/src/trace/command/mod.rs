@@ -14,8 +14,10 @@
 //!
 //! Live settings are commands, too. How files write them is up to the setting.
 
+mod admin_call;
 mod table;
 
+pub use admin_call::{AdminCall, Fields, Resource};
 pub use table::{Command, CommandFact};
 
 use super::text::{Style, Value, fill};
@@ -154,6 +156,19 @@ impl Command {
         }
     }
 
+    /// The name of the topic that it creates.
+    #[must_use]
+    pub fn created_topic(&self) -> Option<&str> {
+        match self {
+            Self::Admin {
+                call: AdminCall::CreateTopic,
+                resource,
+                ..
+            } => Some(&resource.0),
+            _ => None,
+        }
+    }
+
     /// Its form in files, and its values. `None` for a live setting, and for a record without a chosen partition.
     pub(crate) fn form(&self) -> Option<(&'static ActionForm, Arguments<'_>)> {
         let mut arguments = Vec::new();
@@ -164,7 +179,9 @@ impl Command {
 
     /// The command as files write it.
     pub(crate) fn written(&self) -> Option<String> {
-        self.form().map(|(form, arguments)| written(form.pattern, &arguments))
+        let text = self.form().map(|(form, arguments)| written(form.pattern, &arguments))?;
+        let has_no_fields = matches!(self, Self::Admin { value, .. } if value.0.is_empty());
+        Some(text[..text.len() - usize::from(has_no_fields)].to_owned())
     }
 
     /// Label and hint of its button in a menu; empty where they depend on more than the command.

@@ -1,6 +1,9 @@
 //! The table of commands, and the code generated from it. [`super`] explains the format of an entry.
 
-use super::{ActionForm, Argument, Arguments, CommandTexts, Kept, KeyFact, Limit, ProcessFault, Region};
+use super::{
+    ActionForm, AdminCall, Argument, Arguments, CommandTexts, Fields, Kept, KeyFact, Limit, ProcessFault, Region,
+    Resource,
+};
 use crate::application::{CallName, MigrationStep, Poison};
 use crate::base::{BrokerId, BrokerList, KeyId, Micros, NodeId, NodeSet, Offset};
 use crate::config::Scope;
@@ -670,4 +673,141 @@ commands! {
     /// Takes a step of the move from RabbitMQ to Kafka.
     46 Migration(step: MigrationStep)
         | (step) [step] trace "migration step {step}" page "took the step {step} of the migration" mark "{step}";
+
+    // The console.
+
+    /// A call of one of Kafka's tools.
+    47 Admin { call: AdminCall, resource: Resource => Option<KeyId>, value: Fields => () }
+        | { call: AdminCall::CreateTopic, resource, value } [resource, value]
+            file "create-topic:{resource}:{value}"
+                "create-topic:orders:partitions=6,replication.factor=3,retention.ms=60000"
+                "creates a topic; `replicas=1.2/2.3` places two partitions by hand, and other fields are its \
+                configs. In this and the next actions, `%2C` stands for a comma in a text"
+        | { call: AdminCall::CreateTopic, resource, .. } [resource]
+            trace "create topic {resource}"
+            page "asked to create the topic {resource}"
+            mark "create {resource}"
+        | { call: AdminCall::DeleteTopic, resource, value } [resource, value]
+            file "delete-topic:{resource}:{value}"
+                "delete-topic:orders"
+                "deletes a topic with its records, and stops its producers"
+        | { call: AdminCall::DeleteTopic, resource, .. } [resource]
+            trace "delete topic {resource}"
+            page "asked to delete the topic {resource}"
+            mark "delete {resource}"
+        | { call: AdminCall::CreatePartitions, resource, value } [resource, value]
+            file "create-partitions:{resource}:{value}"
+                "create-partitions:orders:partitions=8"
+                "adds partitions to any topic; `replicas` places the new ones"
+        | { call: AdminCall::CreatePartitions, resource, .. } [resource]
+            trace "add partitions to {resource}"
+            page "asked for more partitions of {resource}"
+            mark "more partitions"
+        | { call: AdminCall::ElectLeaders, resource, value } [resource, value]
+            file "elect-leaders:{resource}:{value}"
+                "elect-leaders:preferred:orders-0,orders-1"
+                "elects `preferred` or `unclean` leaders for these partitions, or without a list for those of all \
+                topics"
+        | { call: AdminCall::ElectLeaders, resource, .. } [resource]
+            trace "elect {resource} leaders"
+            page "asked for an election: {resource}"
+            mark "election"
+        | { call: AdminCall::MovePartition, resource, value } [resource, value]
+            file "move-partition:{resource}:{value}"
+                "move-partition:orders-0:replicas=3.2"
+                "starts to reassign a partition of any topic; without `replicas` it cancels that"
+        | { call: AdminCall::MovePartition, resource, .. } [resource]
+            trace "move {resource}"
+            page "changed the reassignment of {resource}"
+            mark "move {resource}"
+        | { call: AdminCall::AlterConfigs, resource, value } [resource, value]
+            file "alter-configs:{resource}:{value}"
+                "alter-configs:topics/orders:retention.ms=60000,segment.ms"
+                "sets dynamic configs, and deletes those without a value; also for `brokers/1`, `brokers/` (all), \
+                `groups/workers` and `clients/`"
+        | { call: AdminCall::AlterConfigs, resource, .. } [resource]
+            trace "alter configs of {resource}"
+            page "changed the configs of {resource}"
+            mark "new configs"
+        | { call: AdminCall::FindCoordinator, resource, value } [resource, value]
+            file "find-coordinator:{resource}:{value}"
+                "find-coordinator:billing"
+                "looks for the coordinator of a group, which creates `__consumer_offsets`"
+        | { call: AdminCall::FindCoordinator, resource, .. } [resource]
+            trace "find the coordinator of {resource}"
+            page "looked for the coordinator of {resource}"
+            mark "find a coordinator"
+        | { call: AdminCall::CommitOffsets, resource, value } [resource, value]
+            file "commit-offsets:{resource}:{value}"
+                "commit-offsets:billing:orders-0=17,orders-1=0"
+                "commits these offsets for a group without members"
+        | { call: AdminCall::CommitOffsets, resource, .. } [resource]
+            trace "commit offsets of {resource}"
+            page "asked to set the offsets of {resource}"
+            mark "set offsets"
+        | { call: AdminCall::DeleteOffsets, resource, value } [resource, value]
+            file "delete-offsets:{resource}:{value}"
+                "delete-offsets:billing:orders-0,orders-1"
+                "deletes committed offsets of a topic that the group does not read now"
+        | { call: AdminCall::DeleteOffsets, resource, .. } [resource]
+            trace "delete offsets of {resource}"
+            page "asked to delete offsets of {resource}"
+            mark "delete offsets"
+        | { call: AdminCall::AlterShareOffsets, resource, value } [resource, value]
+            file "share-offsets:{resource}:{value}"
+                "share-offsets:workers:orders-0=17,orders-1"
+                "sets start offsets of a share group without members, and deletes those without a value"
+        | { call: AdminCall::AlterShareOffsets, resource, .. } [resource]
+            trace "alter share offsets of {resource}"
+            page "asked to change the offsets of {resource}"
+            mark "set offsets"
+        | { call: AdminCall::AbortTransaction, resource, value } [resource, value]
+            file "abort-transaction:{resource}:{value}"
+                "abort-transaction:orders-0:start.offset=7"
+                "aborts the open transaction that begins there, in this partition only"
+        | { call: AdminCall::AbortTransaction, resource, .. } [resource]
+            trace "abort a transaction in {resource}"
+            page "asked to abort a transaction in {resource}"
+            mark "abort by hand"
+        | { call: AdminCall::FenceProducer, resource, value } [resource, value]
+            file "fence-producer:{resource}:{value}"
+                "fence-producer:shop-1"
+                "aborts the transaction of this transactional id, and fences its producer"
+        | { call: AdminCall::FenceProducer, resource, .. } [resource]
+            trace "fence {resource}"
+            page "asked to fence the producer {resource}"
+            mark "fence a producer"
+        | { call: AdminCall::OpenProducer, resource, value } [resource, value]
+            file "console-producer:{resource}:{value}"
+                "console-producer:orders:acks=1"
+                "starts `kafka-console-producer` with these properties"
+        | { call: AdminCall::OpenProducer, resource, .. } [resource]
+            trace "start a console producer for {resource}"
+            page "started a console producer for {resource}"
+            mark "console producer"
+        | { call: AdminCall::Produce, resource, value } [resource, value]
+            file "console-send:{resource}:{value}"
+                "console-send:orders:key=anna,value=hello"
+                "sends a line with the console producer; further fields are `headers` and `partition`"
+        | { call: AdminCall::Produce, resource, .. } [resource]
+            trace "send a line to {resource}"
+            page "sent a line to {resource}"
+            mark "one record sent"
+        | { call: AdminCall::CloseProducer, resource, value } [resource, value]
+            file "console-close:{resource}:{value}"
+                "console-close:orders"
+                "ends the console producer"
+        | { call: AdminCall::CloseProducer, resource, .. } [resource]
+            trace "end the console producer for {resource}"
+            page "ended the console producer for {resource}"
+            mark "console producer ends"
+        | { call: AdminCall::OpenConsumer, resource, value } [resource, value]
+            file "console-consumer:{resource}:{value}"
+                "console-consumer:billing:topic=orders,auto.offset.reset=earliest"
+                "starts `kafka-console-consumer` in this group, as the next consumer; it takes properties, \
+                `max.messages`, `partition` and `offset`"
+        | { call: AdminCall::OpenConsumer, resource, .. } [resource]
+            trace "start a console consumer in {resource}"
+            page "started a console consumer in {resource}"
+            mark "console consumer";
 }

@@ -1,0 +1,107 @@
+//! The application of `kafka-console-consumer`: it prints each record, and ends after `--max-messages`.
+
+use super::Consumer;
+use crate::base::PartitionId;
+use crate::log::LogEntry;
+use crate::node::Ctx;
+use crate::wire::SeekTo;
+use std::collections::VecDeque;
+use std::ops::Range;
+
+/// The options of a console consumer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Printing {
+    /// `--max-messages`.
+    pub most: u64,
+    /// `--partition` and `--offset`: the consumer reads there, and joins no group.
+    pub assigned: Option<(PartitionId, SeekTo)>,
+    /// Whether its group is one of the setup. Only then do its records count in the figures.
+    pub is_counted: bool,
+}
+
+/// Consecutive records of a batch.
+#[derive(Debug, Clone)]
+pub struct Printed {
+    /// Number of records that were printed before these.
+    pub before: u64,
+    /// Their partition.
+    pub partition: PartitionId,
+    /// Their batch.
+    pub entry: LogEntry,
+    /// Their indexes in the batch.
+    pub places: Range<usize>,
+}
+
+/// What a console consumer has printed.
+#[derive(Debug, Clone, Default)]
+pub struct Printer {
+    /// The last [`Printer::MOST_KEPT`] parts, the oldest first.
+    pub last: VecDeque<Printed>,
+    /// Number of all records.
+    pub count: u64,
+}
+
+impl Printer {
+    /// A terminal that looks less often misses records.
+    pub const MOST_KEPT: usize = 1_000;
+}
+
+impl Consumer {
+    /// The output of a console consumer.
+    #[must_use]
+    pub fn printer(&self) -> &Printer {
+        &self.printer
+    }
+
+    /// What a process has printed stays when it ends.
+    #[must_use]
+    pub(crate) fn with_output_of(mut self, ended: &mut Self) -> Self {
+        self.printer = std::mem::take(&mut ended.printer);
+        self
+    }
+
+    /// Calls `assign()` and `seek()`, if a partition was given.
+    pub(super) fn start_printing(&mut self) {
+        if let Some((partition, to)) = self.config.printing.as_ref().and_then(|own| own.assigned) {
+            self.fetcher.take_over(&[partition], self.membership.round);
+            self.seek(to, Some(partition.topic));
+        }
+        if self.left_to_print() == 0 {
+            self.close();
+        }
+    }
+
+    /// The tool seeks back to the first record that it has not printed. Here `poll()` returns no further ones.
+    #[inline]
+    pub(super) fn left_to_print(&self) -> u64 {
+        let printing = self.config.printing.as_ref();
+        printing.map_or(u64::MAX, |own| own.most - self.printer.count)
+    }
+
+    /// Prints the polled records. They take no time, and none of them fails.
+    #[cold]
+    pub(super) fn print(&mut self, ctx: &mut Ctx) {
+        while let Some(run) = self.application.work.pop_front() {
+            let owned = &mut self.fetcher.owned[run.slot];
+            owned.processed = owned.position;
+            if self.printer.last.len() == Printer::MOST_KEPT {
+                self.printer.last.pop_front();
+            }
+            self.printer.last.push_back(Printed {
+                before: self.printer.count,
+                partition: owned.id,
+                entry: run.entry.clone(),
+                places: run.from as usize..run.to as usize,
+            });
+            self.printer.count += u64::from(run.to - run.from);
+            if self.config.printing.as_ref().is_some_and(|own| own.is_counted) {
+                self.process(&run, ctx);
+            }
+        }
+        if self.left_to_print() == 0 {
+            self.close();
+        }
+        // The next `poll()` follows at once.
+        ctx.timer_in(0, crate::node::Timer::FetchRetry);
+    }
+}

@@ -1,0 +1,81 @@
+//! Changes dynamic configs (`ConfigurationControlManager`).
+
+use super::Controller;
+use crate::base::{ErrorCode, TopicId};
+use crate::log::LogConfig;
+use crate::node::Ctx;
+use crate::trace::Fact;
+use crate::wire::{ALL_BROKERS, ConfigEntry, Configs, MetadataRecord};
+
+const MINIMUM: &str = "min.insync.replicas";
+
+impl Controller {
+    /// Sets and deletes configs of one resource: all of them, or none (`incrementalAlterConfigs`).
+    ///
+    /// # Errors
+    /// `UNKNOWN_TOPIC_OR_PARTITION`, `INVALID_CONFIG`, or `POLICY_VIOLATION` beyond [`Configs::MOST`].
+    pub(super) fn alter_dynamic_configs(&mut self, entries: &[ConfigEntry], ctx: &mut Ctx) -> Result<(), ErrorCode> {
+        let Some(first) = entries.first() else { return Ok(()) };
+        let added = entries.iter().filter(|entry| entry.value.is_some()).count();
+        if added > 0 && self.image.configs.all().len() + added > Configs::MOST {
+            return Err(ErrorCode::PolicyViolation);
+        }
+        let minimum = entries.iter().rfind(|entry| *entry.name == *MINIMUM);
+        if minimum.is_some_and(|entry| entry.value.is_some() && copies(entry).is_none()) {
+            return Err(ErrorCode::InvalidConfig);
+        }
+        let mut concerned = Vec::new();
+        if let Some(name) = first.resource.strip_prefix("topics/") {
+            let topic = self.topic_named(name)?;
+            self.configure_topic(topic, entries, ctx)?;
+            concerned.push(topic);
+        } else if *first.resource == *ALL_BROKERS {
+            concerned.extend(self.image.topics.keys());
+        }
+        for entry in entries {
+            self.write(MetadataRecord::Config(entry.clone()), ctx.cause());
+        }
+        // Replicas that left the ISR under the old minimum may lack committed records (KIP-966).
+        for topic in concerned.into_iter().filter(|_| minimum.is_some()) {
+            self.clear_eligible(topic, ctx);
+        }
+        Ok(())
+    }
+
+    /// Writes the simulated settings that follow from the texts.
+    fn configure_topic(&mut self, topic: TopicId, entries: &[ConfigEntry], ctx: &mut Ctx) -> Result<(), ErrorCode> {
+        let state = self
+            .image
+            .topics
+            .get(&topic)
+            .ok_or(ErrorCode::UnknownTopicOrPartition)?;
+        let (mut unclean, mut min_insync_replicas) = (state.unclean, state.min_insync_replicas);
+        let mut log: LogConfig = state.log.as_deref().cloned().unwrap_or_default();
+        for entry in entries {
+            match &*entry.name {
+                MINIMUM => min_insync_replicas = copies(entry),
+                "unclean.leader.election.enable" => unclean = entry.value.as_deref().map(|value| value == "true"),
+                name => log.set_text(name, entry.value.as_deref()),
+            }
+        }
+        if log.has_conflicting_lags() {
+            return Err(ErrorCode::InvalidConfig);
+        }
+        let cause = ctx.record_as_cause(Fact::TopicConfigured { topic });
+        let elections = MetadataRecord::TopicConfig {
+            topic,
+            unclean,
+            min_insync_replicas,
+        };
+        self.write(elections, cause);
+        let config = log.into();
+        self.write(MetadataRecord::LogConfig { topic, config }, cause);
+        Ok(())
+    }
+}
+
+/// The value as a number of replicas, at least 1.
+fn copies(entry: &ConfigEntry) -> Option<u8> {
+    let number: u64 = entry.value.as_deref()?.parse().ok().filter(|number| *number > 0)?;
+    Some(u8::try_from(number).unwrap_or(u8::MAX))
+}

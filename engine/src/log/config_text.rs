@@ -1,0 +1,136 @@
+//! The settings of a topic's logs as the texts that `kafka-configs` takes and shows.
+
+use super::{CleanupPolicy, Codec, LogConfig, MaxBytes, MaxMillis, Ratio};
+use crate::base::Micros;
+
+/// Kafka's `Long.MAX_VALUE`, which some settings use for no limit.
+const LONGEST: &str = "9223372036854775807";
+/// Longer times count as no limit, so that sums of times cannot overflow.
+const CENTURY_MS: u64 = 100 * 365 * 86_400_000;
+
+impl LogConfig {
+    /// Kafka's names of the simulated settings, with their values.
+    #[must_use]
+    pub fn texts(&self) -> [(&'static str, String); 16] {
+        let ms = |us: Micros| (us / 1_000).to_string();
+        let or = |limit: MaxMillis, none: &str| limit.0.map_or(none.to_owned(), ms);
+        let bytes = |limit: MaxBytes| limit.0.map_or("-1".to_owned(), |bytes| bytes.to_string());
+        let ratio = format!(
+            "{}.{:03}",
+            self.min_dirty_ratio.0 / 1_000,
+            self.min_dirty_ratio.0 % 1_000
+        );
+        let codec = match self.compression {
+            None => "producer",
+            Some(Codec::None) => "uncompressed",
+            Some(codec) => codec.name(),
+        };
+        let stamp = if self.log_append_time {
+            "LogAppendTime"
+        } else {
+            "CreateTime"
+        };
+        [
+            ("cleanup.policy", self.cleanup.as_str().to_owned()),
+            ("compression.type", codec.to_owned()),
+            ("delete.retention.ms", ms(self.delete_retention_us)),
+            ("index.interval.bytes", self.index_interval_bytes.to_string()),
+            ("max.compaction.lag.ms", or(self.max_compaction_lag, LONGEST)),
+            ("max.message.bytes", bytes(self.max_message_bytes)),
+            ("message.timestamp.after.max.ms", or(self.timestamp_after_max, LONGEST)),
+            (
+                "message.timestamp.before.max.ms",
+                or(self.timestamp_before_max, LONGEST),
+            ),
+            ("message.timestamp.type", stamp.to_owned()),
+            (
+                "min.cleanable.dirty.ratio",
+                ratio[..ratio.trim_end_matches('0').len().max(3)].to_owned(),
+            ),
+            ("min.compaction.lag.ms", ms(self.min_compaction_lag_us)),
+            ("retention.bytes", bytes(self.retention_bytes)),
+            ("retention.ms", or(self.retention, "-1")),
+            ("segment.bytes", self.segment_bytes.to_string()),
+            ("segment.index.bytes", self.index_bytes.to_string()),
+            ("segment.ms", ms(self.segment_us)),
+        ]
+    }
+
+    /// Sets a value, or with `None` the default. Ignores settings that are not simulated. A number beyond what is
+    /// simulated counts as the nearest one.
+    pub fn set_text(&mut self, name: &str, value: Option<&str>) {
+        let defaults = Self::default().texts();
+        let Some((_, default)) = defaults.iter().find(|(known, _)| *known == name) else {
+            return;
+        };
+        let text = value.unwrap_or(default);
+        let number: Option<u64> = text.parse().ok();
+        let limit = MaxMillis(number.filter(|ms| *ms < CENTURY_MS).map(|ms| ms * 1_000));
+        let time = limit.0.unwrap_or(CENTURY_MS * 1_000);
+        let size = number.map_or(u32::MAX, |bytes| bytes.min(i32::MAX as u64) as u32);
+        match name {
+            "cleanup.policy" => {
+                let (compact, delete) = (text.contains("compact"), text.contains("delete"));
+                self.cleanup = CleanupPolicy { compact, delete };
+            }
+            "compression.type" => {
+                let name = if text == "uncompressed" { "none" } else { text };
+                self.compression = Codec::ALL.into_iter().find(|codec| codec.name() == name);
+            }
+            "delete.retention.ms" => self.delete_retention_us = time,
+            "index.interval.bytes" => self.index_interval_bytes = size,
+            "max.compaction.lag.ms" => self.max_compaction_lag = limit,
+            "max.message.bytes" => self.max_message_bytes = MaxBytes(number.map(|_| size.into())),
+            "message.timestamp.after.max.ms" => self.timestamp_after_max = limit,
+            "message.timestamp.before.max.ms" => self.timestamp_before_max = limit,
+            "message.timestamp.type" => self.log_append_time = text == "LogAppendTime",
+            "min.cleanable.dirty.ratio" => self.min_dirty_ratio = Ratio(thousandths(text)),
+            "min.compaction.lag.ms" => self.min_compaction_lag_us = time,
+            "retention.bytes" => self.retention_bytes = MaxBytes(number),
+            "retention.ms" => self.retention = limit,
+            "segment.bytes" => self.segment_bytes = size.max(1 << 20),
+            "segment.index.bytes" => self.index_bytes = size.max(24),
+            _ => self.segment_us = time.max(1_000),
+        }
+    }
+}
+
+fn thousandths(share: &str) -> u16 {
+    match share.split_once('.').unwrap_or((share, "")) {
+        ("" | "0", fraction) => format!("{fraction:0<3.3}").parse().unwrap_or(0),
+        _ => 1_000,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_value_is_shown_as_it_was_set_until_it_is_deleted() {
+        for (name, value) in [
+            ("cleanup.policy", "compact,delete"),
+            ("compression.type", "uncompressed"),
+            ("retention.ms", "-1"),
+            ("max.compaction.lag.ms", "5000"),
+            ("min.cleanable.dirty.ratio", "0.01"),
+            ("min.cleanable.dirty.ratio", "1.0"),
+            ("max.message.bytes", "2000000"),
+        ] {
+            let mut config = LogConfig::default();
+            config.set_text(name, Some(value));
+            assert!(config.texts().contains(&(name, value.to_owned())), "{name}");
+            config.set_text(name, None);
+            assert_eq!(config, LogConfig::default(), "{name}");
+        }
+    }
+
+    #[test]
+    fn every_default_is_read_as_itself() {
+        let mut config = LogConfig::default();
+        for (name, value) in LogConfig::default().texts() {
+            config.set_text(name, Some(&value));
+        }
+        assert_eq!(config, LogConfig::default());
+    }
+}

@@ -1,0 +1,67 @@
+//! Dynamic configs: the texts that `kafka-configs` sets and shows (KIP-226, KIP-339).
+
+use std::sync::Arc;
+
+/// The resource of the defaults for all brokers.
+pub const ALL_BROKERS: &str = "brokers/";
+
+/// One config of one resource.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ConfigEntry {
+    /// Entity type and name, such as `topics/orders` or `brokers/1`. The default of a type has an empty name.
+    pub resource: Arc<str>,
+    /// Kafka's name of the config.
+    pub name: Arc<str>,
+    /// Its value; `None` deletes it.
+    pub value: Option<Arc<str>>,
+}
+
+/// All dynamic configs of a cluster, sorted by resource and name. Most runs have none.
+#[derive(Debug, Clone, Default)]
+pub struct Configs(Vec<ConfigEntry>);
+
+impl Configs {
+    /// The most entries. A controller refuses further ones.
+    pub const MOST: usize = 2_000;
+
+    /// All entries.
+    pub fn all(&self) -> &[ConfigEntry] {
+        &self.0
+    }
+
+    /// The names and values of a resource, by name.
+    pub fn of<'c>(&'c self, resource: &str) -> impl Iterator<Item = (&'c str, &'c str)> {
+        let own = self.0.iter().filter(move |entry| *entry.resource == *resource);
+        own.filter_map(|entry| Some((&*entry.name, entry.value.as_deref()?)))
+    }
+
+    /// One value.
+    pub fn get(&self, resource: &str, name: &str) -> Option<&str> {
+        self.0[self.place(resource, name).ok()?].value.as_deref()
+    }
+
+    /// The cluster's `min.insync.replicas`, if it was changed.
+    pub fn min_insync_replicas(&self) -> Option<u8> {
+        let value: u64 = self.get(ALL_BROKERS, "min.insync.replicas")?.parse().ok()?;
+        Some(u8::try_from(value).unwrap_or(u8::MAX))
+    }
+
+    pub(super) fn apply(&mut self, entry: &ConfigEntry) {
+        match (self.place(&entry.resource, &entry.name), &entry.value) {
+            (Ok(place), Some(_)) => self.0[place] = entry.clone(),
+            (Ok(place), None) => _ = self.0.remove(place),
+            (Err(place), Some(_)) => self.0.insert(place, entry.clone()),
+            (Err(_), None) => {}
+        }
+    }
+
+    pub(super) fn forget_topic(&mut self, name: &str) {
+        self.0
+            .retain(|entry| entry.resource.strip_prefix("topics/") != Some(name));
+    }
+
+    fn place(&self, resource: &str, name: &str) -> Result<usize, usize> {
+        self.0
+            .binary_search_by(|entry| (&*entry.resource, &*entry.name).cmp(&(resource, name)))
+    }
+}
