@@ -39,6 +39,7 @@ pub use app::mount;
 // For the command line and the tests.
 pub use groups::described::Printed;
 pub use session::Session;
+pub use session::console::ConsoleRun;
 pub use session::link::Link;
 pub use stage::Palette;
 pub use walk::live::{Copy, Picture};

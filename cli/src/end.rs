@@ -10,6 +10,8 @@ pub(crate) enum Failure {
     BadInput(String),
     /// A scenario or a storm breaks a promise, and the command has already reported it. Exit status 1.
     NotAsPromised,
+    /// The last command of the console has ended with this status.
+    Status(u8),
     /// The output could not be written. Exit status 1.
     CannotWrite { what: String, error: io::Error },
     /// The reader has closed the output, as in `partitura … | head`. This is not an error.
@@ -39,6 +41,7 @@ impl Failure {
 pub(crate) fn exit_code(done: Result<(), Failure>) -> ExitCode {
     match done {
         Ok(()) | Err(Failure::NobodyReads) => ExitCode::SUCCESS,
+        Err(Failure::Status(status)) => ExitCode::from(status),
         Err(Failure::NotAsPromised) => ExitCode::from(1),
         Err(Failure::CannotWrite { what, error }) => {
             eprintln!("partitura: cannot write to {what}: {error}");

@@ -33,7 +33,7 @@ fn mistakes(name: &str, errors: &ScenarioErrors) -> String {
     lines.join("\n")
 }
 
-fn read_text(path: &Path) -> Result<String, Failure> {
+pub(crate) fn read_text(path: &Path) -> Result<String, Failure> {
     let bad = |message: String| Failure::BadInput(format!("{}: {message}", path.display()));
     let cannot = |error: std::io::Error| bad(format!("cannot read it: {error}"));
     let mut bytes = Vec::new();
@@ -52,4 +52,24 @@ fn read_text(path: &Path) -> Result<String, Failure> {
         let line = valid.iter().filter(|byte| **byte == b'\n').count() + 1;
         bad(format!("it is not UTF-8 text: line {line} has other bytes"))
     })
+}
+
+/// The part behind the `#`, if the text looks like a link.
+pub(crate) fn fragment_of(text: &str) -> Option<&str> {
+    let fragment = text.split_once('#').map_or(text, |(_, fragment)| fragment);
+    (text.contains("://") || matches!(fragment.split(';').next(), Some("v1" | "v1z"))).then_some(fragment)
+}
+
+/// Reads a link. A damaged one is refused with all its problems.
+pub(crate) fn read_link(fragment: &str) -> Result<partitura::Link, Failure> {
+    if fragment.split_once(';').is_none_or(|(_, parts)| parts.is_empty()) {
+        let message = "the link names no run: put it in 'quotes', or the shell ends it at its first ;";
+        return Err(Failure::BadInput(message.to_owned()));
+    }
+    let (link, problems) = partitura::Link::parse(fragment);
+    if !problems.is_empty() {
+        let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
+        return Err(Failure::BadInput(format!("the link is damaged:\n{}", lines.join("\n"))));
+    }
+    Ok(link)
 }

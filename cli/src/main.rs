@@ -1,6 +1,7 @@
 //! The command line of Partitura: runs and checks scenarios, hashes keys, and analyses files of keys.
 
 mod check;
+mod console;
 mod encoding;
 mod end;
 mod hash;
@@ -27,6 +28,7 @@ struct Cli {
 #[derive(Debug, Subcommand)]
 enum Command {
     Run(run::Args),
+    Console(console::Args),
     Check(check::Args),
     Steps(steps::Args),
     Hash(hash::Args),
@@ -37,6 +39,7 @@ enum Command {
 fn main() -> ExitCode {
     let done = match Cli::parse().command {
         Command::Run(args) => run::run(&args),
+        Command::Console(args) => console::console(&args),
         Command::Check(args) => check::check(&args),
         Command::Steps(args) => steps::steps(&args),
         Command::Hash(args) => hash::hash(&args),

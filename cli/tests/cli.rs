@@ -73,6 +73,7 @@ fn each_command_has_help() {
         &["check", "--help"],
         &["hash", "--help"],
         &["storm", "--help"],
+        &["console", "--help"],
     ] {
         let output = partitura(arguments);
         assert_eq!(output.status.code(), Some(0));
@@ -80,6 +81,25 @@ fn each_command_has_help() {
     }
     assert!(refused(&[]).contains("Usage: partitura"));
     assert!(refused(&["dance"]).contains("unrecognized subcommand 'dance'"));
+}
+
+#[test]
+fn the_console_runs_a_script_and_its_link_continues_it() {
+    let topics = "kafka-topics --bootstrap-server $BOOTSTRAP";
+    let script = format!("{topics} --create --topic orders --replica-assignment 2:3\nact stop:b2\nsleep 5\nlink\n");
+    let output = with_input(&["console"], script.as_bytes());
+    let (created, link) = stdout(&output).trim().split_once('\n').unwrap();
+    assert_eq!((created, output.status.code()), ("Created topic orders.", Some(0)));
+
+    let output = partitura(&["console", link, "-c", &format!("{topics} --describe --topic orders")]);
+    assert!(
+        stdout(&output).contains("Leader: 3\tReplicas: 2,3\tIsr: 3\t"),
+        "{}",
+        stdout(&output)
+    );
+    let output = partitura(&["console", link, "-c", &format!("{topics} --create --topic orders")]);
+    assert_eq!(output.status.code(), Some(1));
+    assert!(stderr(&output).contains("TopicExistsException"), "{}", stderr(&output));
 }
 
 #[test]

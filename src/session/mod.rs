@@ -4,6 +4,7 @@
 //! give the same run.
 
 pub mod account;
+pub mod console;
 pub mod desk;
 pub mod guess;
 pub mod headline;
@@ -196,7 +197,8 @@ impl Session {
             None => command,
         };
         check_command(&command).map_err(|problem| problem.message)?;
-        check_nodes(&command, &self.setup).map_err(|problem| problem.message)?;
+        let known = plan::with_script(&self.setup, &self.plan.actions);
+        check_nodes(&command, &known).map_err(|problem| problem.message)?;
         // An action comes after everything else in its microsecond, so that a replay finds the same place.
         self.settle();
         let now = self.now();

@@ -1,7 +1,7 @@
 //! What `run` plays: a scenario file, or the runs of a link.
 
 use crate::end::Failure;
-use crate::input::read_scenario;
+use crate::input::{fragment_of, read_link, read_scenario};
 use partitura::Link;
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::Scenario;
@@ -28,15 +28,7 @@ pub(super) fn read(source: &Path) -> Result<(Vec<Run>, Option<Link>), Failure> {
             None,
         ));
     };
-    if fragment.split_once(';').is_none_or(|(_, parts)| parts.is_empty()) {
-        let message = "the link names no run: put it in 'quotes', or the shell ends it at its first ;";
-        return Err(Failure::BadInput(message.to_owned()));
-    }
-    let (link, problems) = Link::parse(fragment);
-    if !problems.is_empty() {
-        let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        return Err(Failure::BadInput(format!("the link is damaged:\n{}", lines.join("\n"))));
-    }
+    let link = read_link(fragment)?;
     let mut runs = Vec::new();
     for plan in [link.plan(link.lesson())]
         .into_iter()
@@ -56,12 +48,6 @@ pub(super) fn read(source: &Path) -> Result<(Vec<Run>, Option<Link>), Failure> {
         });
     }
     Ok((runs, Some(link)))
-}
-
-/// The part behind the `#`, if the text looks like a link.
-fn fragment_of(text: &str) -> Option<&str> {
-    let fragment = text.split_once('#').map_or(text, |(_, fragment)| fragment);
-    (text.contains("://") || matches!(fragment.split(';').next(), Some("v1" | "v1z"))).then_some(fragment)
 }
 
 /// A run on its way.

@@ -1,0 +1,224 @@
+//! `partitura console`: Kafka's tools on a simulated cluster.
+
+use crate::end::Failure;
+use crate::input::{fragment_of, read_link, read_scenario, read_text};
+use partitura::ConsoleRun;
+use partitura_console::{Run as _, Stream, Terminal};
+use partitura_engine::base::Micros;
+use rustyline::error::ReadlineError;
+use rustyline::history::MemHistory;
+use rustyline::{Config, Context, Editor};
+use std::cell::RefCell;
+use std::io::{self, BufRead as _, IsTerminal as _, Write as _};
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+
+/// Type Kafka's own commands, such as kafka-topics, against a simulated cluster
+///
+/// Without a file or a link, the cluster is a new one with Kafka's defaults: three nodes, and no topic. Time passes only
+/// while a command runs. Commands can read the files of the current folder; what they write stays in the console.
+/// The exit status is that of the last command.
+#[derive(Debug, clap::Args)]
+#[command(
+    after_help = "Example: partitura console -c 'kafka-topics --bootstrap-server localhost:9092 --create --topic orders'\n\n\
+                        Type help in the console, or read docs/console.md."
+)]
+pub(crate) struct Args {
+    /// A scenario's file, or a link of the page in 'quotes'
+    #[arg(value_name = "FILE|LINK")]
+    file: Option<PathBuf>,
+    /// Change a setting of the new cluster: brokers=5, broker.ids=11,12,13; can be given more than once
+    #[arg(long, value_name = "NAME=VALUE", conflicts_with = "file")]
+    set: Vec<String>,
+    /// Run this line instead of reading standard input; can be given more than once
+    #[arg(long, short, value_name = "LINE")]
+    command: Vec<String>,
+    /// Print each line before its output
+    #[arg(long)]
+    echo: bool,
+}
+
+/// A scenario needs a topic, so the link deletes it.
+const NEW_CLUSTER: &str = "v1;scenario=empty-cluster;at=5;@4=delete-topic:events";
+const DEFAULTS: [&str; 4] = [
+    "consumers=0",
+    "replication.factor=1",
+    "min.insync.replicas=1",
+    "group.initial.rebalance.delay.ms=3000",
+];
+
+const STEP_US: Micros = 5_000;
+/// Time costs nothing here, so there is no moment to press Ctrl-C in. A consumer without an end gets it after this long.
+const ENDLESS_US: Micros = 15_000_000;
+
+struct Console {
+    run: ConsoleRun,
+    terminal: Terminal,
+    echoes: bool,
+}
+
+pub(crate) fn console(args: &Args) -> Result<(), Failure> {
+    let console = Rc::new(RefCell::new(Console {
+        run: open(args)?,
+        terminal: Terminal::default(),
+        echoes: args.echo,
+    }));
+    if !args.command.is_empty() {
+        args.command
+            .iter()
+            .try_for_each(|line| console.borrow_mut().take(Some(line)))?;
+    } else if io::stdin().is_terminal() {
+        interact(&console)?;
+    } else {
+        for line in io::stdin().lock().lines() {
+            let line = line.map_err(|error| Failure::BadInput(format!("standard input: {error}")))?;
+            console.borrow_mut().take(Some(&line))?;
+        }
+    }
+    let mut console = console.borrow_mut();
+    console.take(None)?;
+    match console.terminal.status() {
+        _ if console.terminal.prompt() != "$ " => Err(Failure::BadInput("the input ends inside a command".to_owned())),
+        0 => Ok(()),
+        status => Err(Failure::Status(u8::try_from(status).unwrap_or(1))),
+    }
+}
+
+fn open(args: &Args) -> Result<ConsoleRun, Failure> {
+    let run = match &args.file {
+        Some(source) if let Some(fragment) = source.to_str().filter(|_| !source.exists()).and_then(fragment_of) => {
+            ConsoleRun::open(&read_link(fragment)?)
+        }
+        Some(file) => read_scenario(file)
+            .and_then(|_| read_text(file))
+            .map(|text| ConsoleRun::of_file(&text))?,
+        None => {
+            let is_set = |default: &str| {
+                args.set
+                    .iter()
+                    .any(|own| own.split('=').next() == default.split('=').next())
+            };
+            let settings = DEFAULTS
+                .into_iter()
+                .filter(|default| !is_set(default))
+                .chain(args.set.iter().map(String::as_str));
+            ConsoleRun::open(&read_link(
+                &settings.fold(NEW_CLUSTER.to_owned(), |link, setting| link + ";" + setting),
+            )?)
+        }
+    };
+    run.map_err(Failure::BadInput)
+}
+
+impl Console {
+    /// Takes a line, or the end of the input, and plays the run until the terminal waits for the next one.
+    fn take(&mut self, line: Option<&str>) -> Result<(), Failure> {
+        for word in line.unwrap_or_default().split([' ', '<', '=', '"', '\'']) {
+            if !self.terminal.has_file(word)
+                && Path::new(word).is_file()
+                && let Ok(text) = read_text(Path::new(word))
+            {
+                self.terminal.write_file(word, text);
+            }
+        }
+        match line {
+            Some(line) => self.terminal.enter(line),
+            None => self.terminal.end_input(),
+        }
+        self.play()
+    }
+
+    fn play(&mut self) -> Result<(), Failure> {
+        let mut endless_us = 0;
+        loop {
+            self.terminal.poll(&mut self.run);
+            self.print().map_err(Failure::stdout)?;
+            if !self.terminal.is_busy() {
+                return Ok(());
+            }
+            endless_us = if self.terminal.is_endless() {
+                endless_us + STEP_US
+            } else {
+                0
+            };
+            if endless_us > ENDLESS_US {
+                eprintln!(
+                    "partitura: Ctrl-C after 15 s. --timeout-ms or --max-messages end a consumer in another way."
+                );
+                self.terminal.interrupt(&mut self.run);
+            }
+            self.run.wait(STEP_US);
+        }
+    }
+
+    fn print(&mut self) -> io::Result<()> {
+        for (stream, text) in self.terminal.take_output() {
+            match stream {
+                Stream::Echo if !self.echoes => {}
+                Stream::Out | Stream::Echo => io::stdout().write_all(text.as_bytes())?,
+                Stream::Err | Stream::Usage => io::stderr().write_all(text.as_bytes())?,
+                Stream::Note => text
+                    .lines()
+                    .try_for_each(|line| writeln!(io::stderr(), "partitura: {line}"))?,
+            }
+            io::stdout().flush()?;
+        }
+        Ok(())
+    }
+}
+
+/// Reads lines with a history and with Tab.
+fn interact(console: &Rc<RefCell<Console>>) -> Result<(), Failure> {
+    let failure = |error: ReadlineError| Failure::BadInput(format!("the terminal: {error}"));
+    let config = Config::builder()
+        .auto_add_history(true)
+        .completion_type(rustyline::CompletionType::List)
+        .build();
+    let mut editor = Editor::with_history(config, MemHistory::new()).map_err(failure)?;
+    editor.set_helper(Some(Tab(console.clone())));
+    println!("The first broker is localhost:9092. Type help for the commands. Ctrl-D ends the console.");
+    loop {
+        let prompt = console.borrow().terminal.prompt();
+        let typed = editor.readline(prompt);
+        let console = &mut *console.borrow_mut();
+        match typed {
+            Ok(line) => console.take(Some(&line))?,
+            Err(ReadlineError::Eof) if console.terminal.is_running() => console.take(None)?,
+            Err(ReadlineError::Eof) => return Ok(()),
+            Err(ReadlineError::Interrupted) => {
+                console.terminal.interrupt(&mut console.run);
+                console.play()?;
+            }
+            Err(error) => return Err(failure(error)),
+        }
+    }
+}
+
+struct Tab(Rc<RefCell<Console>>);
+
+impl rustyline::completion::Completer for Tab {
+    type Candidate = String;
+
+    fn complete(&self, line: &str, cursor: usize, _: &Context<'_>) -> rustyline::Result<(usize, Vec<String>)> {
+        let console = self.0.borrow();
+        let completion = console.terminal.complete(&line[..cursor], console.run.world());
+        let start = line[..cursor].rfind([' ', ',', '/']).map_or(0, |place| place + 1);
+        let only = || vec![completion.line[start..].to_owned()];
+        Ok((
+            start,
+            if completion.choices.is_empty() {
+                only()
+            } else {
+                completion.choices
+            },
+        ))
+    }
+}
+
+impl rustyline::hint::Hinter for Tab {
+    type Hint = String;
+}
+
+impl rustyline::highlight::Highlighter for Tab {}
+impl rustyline::validate::Validator for Tab {}
+impl rustyline::Helper for Tab {}

@@ -1,0 +1,289 @@
+//! One call of a tool: its options, its files, its output, and its connection to the cluster.
+
+use crate::clock;
+use crate::hash_order::{TopicPartition, joined, sorted};
+use crate::options::Options;
+use crate::run::Run;
+use crate::screen::{Screen, Stream};
+use crate::shell::Files;
+use crate::thrown::{Outcome, Stop, Thrown};
+use partitura_engine::base::{BrokerId, ErrorCode, Offset, PartitionId};
+use partitura_engine::broker::Replica;
+use partitura_engine::trace::{AdminCall, Fields, Resource};
+use partitura_engine::wire::{IsolationLevel, MetadataImage, OffsetSpec, PartitionState, UNKNOWN_OFFSET};
+use partitura_engine::world::{Command, World};
+
+/// The port of the first broker. The others follow, and so do the controllers from [`CONTROLLER_PORT`].
+const BROKER_PORT: u32 = 9092;
+pub(crate) const CONTROLLER_PORT: u32 = 9192;
+
+pub(crate) struct Call<'c> {
+    pub(crate) run: &'c mut dyn Run,
+    pub(crate) screen: &'c Screen,
+    pub(crate) files: &'c Files,
+    /// The tool's name, and the words after it.
+    pub(crate) words: &'c [String],
+    /// Standard input; `None` if it is the terminal.
+    pub(crate) input: Option<&'c str>,
+    pub(crate) options: Options,
+    /// The broker that answers, after [`Call::connect`].
+    pub(crate) broker: BrokerId,
+    /// Whether the call has changed anything.
+    pub(crate) has_acted: bool,
+}
+
+impl Call<'_> {
+    pub(crate) fn world(&self) -> &World {
+        self.run.world()
+    }
+
+    /// The cluster as the broker that answers knows it. Without a controller that is the last known state.
+    pub(crate) fn image(&self) -> &MetadataImage {
+        let broker = self.world().running_broker(self.broker);
+        broker.map_or(self.world().metadata(), |broker| broker.image())
+    }
+
+    pub(crate) fn out(&self, line: &str) {
+        self.screen.line(Stream::Out, line);
+    }
+
+    pub(crate) fn print(&self, text: &str) {
+        self.screen.write(Stream::Out, text);
+    }
+
+    pub(crate) fn err(&self, line: &str) {
+        self.screen.line(Stream::Err, line);
+    }
+
+    pub(crate) fn note(&self, line: &str) {
+        self.screen.line(Stream::Note, line);
+    }
+
+    /// A line of the tool's log. `logger` is a class below `org.apache.kafka`.
+    pub(crate) fn log(&self, level: &str, message: &str, logger: &str) {
+        let date = clock::date(self.world().now());
+        self.err(&format!("[{date}] {level} {message} (org.apache.kafka.{logger})"));
+    }
+
+    pub(crate) fn read(&self, name: &str) -> Result<String, Thrown> {
+        let missing = || Thrown::new("java.nio.file.NoSuchFileException", name);
+        self.files.get(name).cloned().ok_or_else(missing)
+    }
+
+    /// `Utils.readFileAsString`.
+    pub(crate) fn read_text(&self, name: &str) -> Result<String, Thrown> {
+        let message = format!("Unable to read file {name}");
+        self.read(name)
+            .map_err(|cause| cause.inside("java.io.IOException", Some(&message)))
+    }
+
+    /// The properties in the file that an option names, one `name=value` on each line.
+    pub(crate) fn properties_in(&self, option: &str) -> Outcome<Fields> {
+        let mut properties = Fields::default();
+        let text = self.options.value(option)?.map(|name| self.read(&name)).transpose()?;
+        for line in text.iter().flat_map(|text| text.lines()).map(str::trim) {
+            if !line.is_empty() && !line.starts_with(['#', '!']) {
+                let (name, value) = line.split_once(['=', ':']).unwrap_or((line, ""));
+                properties.set(name.trim_end(), &value.trim_start());
+            }
+        }
+        Ok(properties)
+    }
+
+    /// The `node.id` of a broker.
+    pub(crate) fn id(&self, broker: BrokerId) -> u32 {
+        self.world().setup().broker_ids.of(broker)
+    }
+
+    /// `1,2,3`.
+    pub(crate) fn ids(&self, brokers: &[BrokerId]) -> String {
+        joined(brokers.iter().map(|broker| self.id(*broker)), ",")
+    }
+
+    /// The registered broker with that `node.id`.
+    pub(crate) fn registered(&self, id: i64) -> Option<BrokerId> {
+        self.image()
+            .brokers
+            .keys()
+            .copied()
+            .find(|broker| i64::from(self.id(*broker)) == id)
+    }
+
+    /// The brokers that clients are told about.
+    pub(crate) fn unfenced(&self) -> Vec<BrokerId> {
+        let brokers = self.image().brokers.iter().filter(|(_, state)| !state.fenced);
+        brokers.map(|(broker, _)| *broker).collect()
+    }
+
+    /// Connects an admin client.
+    pub(crate) fn connect(&mut self) -> Outcome {
+        self.properties_in("command-config")?;
+        self.connect_as(
+            "AdminClient clientId=adminclient-1",
+            "Failed to create new KafkaAdminClient",
+        )
+    }
+
+    /// Finds the first broker of `--bootstrap-server` that runs. `client` is the name in the log, and `failure` the
+    /// message of the client's constructor.
+    pub(crate) fn connect_as(&mut self, client: &str, failure: &str) -> Outcome {
+        let fail = |message: &str| Thrown::config(message).inside(&Thrown::kafka("").class, Some(failure));
+        let servers = self.options.value("bootstrap-server")?;
+        let (option, first_port) = match servers {
+            Some(servers) => (servers, BROKER_PORT),
+            None => (self.options.text("bootstrap-controller")?, CONTROLLER_PORT),
+        };
+        let mut ports = Vec::new();
+        for server in option.split(',').map(str::trim) {
+            let address = server.rsplit("://").next().and_then(|address| address.rsplit_once(':'));
+            match address.and_then(|(host, port)| Some((host, port.parse::<u16>().ok()?))) {
+                Some(("localhost" | "127.0.0.1" | "[::1]" | "", port)) => ports.push(u32::from(port)),
+                Some((host, _)) => {
+                    let message = format!(
+                        "Couldn't resolve server {server} from bootstrap.servers as DNS resolution failed for {host}"
+                    );
+                    self.log("WARN", &message, "clients.ClientUtils");
+                }
+                None => return Err(fail(&format!("Invalid url in bootstrap.servers: {server}")).into()),
+            }
+        }
+        let last_port = first_port + u32::from(self.world().setup().brokers) - 1;
+        let here = format!("The brokers of this run are at localhost:{first_port} to localhost:{last_port}.");
+        if ports.is_empty() {
+            self.note(&here);
+            return Err(fail("No resolvable bootstrap urls given in bootstrap.servers").into());
+        }
+        for (port, node) in ports.into_iter().zip(1..) {
+            let broker = BrokerId(
+                port.checked_sub(first_port - 1)
+                    .and_then(|n| n.try_into().ok())
+                    .unwrap_or(0),
+            );
+            if self
+                .world()
+                .running_broker(broker)
+                .is_some_and(|broker| !broker.image().brokers.is_empty())
+            {
+                self.broker = broker;
+                return Ok(());
+            }
+            let message = format!(
+                "[{client}] Connection to node -{node} (localhost/127.0.0.1:{port}) could not be established. Node may not be available."
+            );
+            self.log("WARN", &message, "clients.NetworkClient");
+        }
+        Err(Stop::Wait {
+            why: format!("No broker answers there. {here}"),
+            call: "fetchMetadata",
+        })
+    }
+
+    pub(crate) fn address(broker: BrokerId) -> String {
+        format!("localhost:{}", BROKER_PORT + u32::from(broker.0) - 1)
+    }
+
+    /// Waits until a controller is active.
+    pub(crate) fn need_controller(&self, call: &'static str) -> Outcome {
+        let why = "No controller is active, so nothing can be changed.".to_owned();
+        self.world()
+            .active_controller()
+            .map(|_| ())
+            .ok_or(Stop::Wait { why, call })
+    }
+
+    /// The names of all topics, sorted.
+    pub(crate) fn topics(&self) -> Vec<String> {
+        sorted(
+            self.image()
+                .topics
+                .values()
+                .map(|topic| topic.name.to_string())
+                .collect(),
+        )
+    }
+
+    /// The partitions of a topic, ascending; none if it does not exist.
+    pub(crate) fn partitions(&self, topic: &str) -> Vec<TopicPartition> {
+        let count = self.image().topic(topic).map_or(0, |(_, state)| state.partitions);
+        (0..count)
+            .map(|index| TopicPartition::new(topic, index.into()))
+            .collect()
+    }
+
+    pub(crate) fn state(&self, partition: &TopicPartition) -> Option<(PartitionId, &PartitionState)> {
+        let id = self
+            .image()
+            .topic(&partition.topic)?
+            .0
+            .partition_at(partition.index.try_into().ok()?);
+        Some((id, self.image().partitions.get(&id)?))
+    }
+
+    /// `None` for a partition of a deleted topic.
+    pub(crate) fn name_of(&self, id: PartitionId) -> Option<TopicPartition> {
+        Some(TopicPartition::new(
+            &self.image().topics.get(&id.topic)?.name,
+            id.index.into(),
+        ))
+    }
+
+    /// The replica that leads a partition. Waits while there is none.
+    pub(crate) fn leader(&self, partition: &TopicPartition) -> Outcome<&Replica> {
+        let found = self
+            .state(partition)
+            .and_then(|(id, state)| self.world().running_broker(state.leader?)?.replica(id));
+        found.filter(|replica| replica.is_leader()).ok_or_else(|| Stop::Wait {
+            why: format!("{partition} has no leader that runs."),
+            call: "listOffsets",
+        })
+    }
+
+    /// The leader's answer to ListOffsets; `None` if no record fits.
+    pub(crate) fn list_offset(&self, partition: &TopicPartition, spec: OffsetSpec) -> Outcome<Option<Offset>> {
+        match self
+            .leader(partition)?
+            .list_offset(spec, IsolationLevel::ReadUncommitted, self.world().now())
+        {
+            Ok(offset) => Ok(Some(offset).filter(|offset| *offset != UNKNOWN_OFFSET)),
+            Err(_) => Err(Stop::Wait {
+                why: format!("The new leader of {partition} does not know its high watermark yet."),
+                call: "listOffsets",
+            }),
+        }
+    }
+
+    /// Makes a call of Kafka's admin client. The inner error is Kafka's.
+    pub(crate) fn try_admin(
+        &mut self,
+        call: AdminCall,
+        resource: &str,
+        value: Fields,
+    ) -> Outcome<Result<(), ErrorCode>> {
+        let resource = Resource(resource.to_owned());
+        self.try_act(&Command::Admin { call, resource, value })
+    }
+
+    /// The same, and throws Kafka's error.
+    pub(crate) fn admin(&mut self, call: AdminCall, resource: &str, value: Fields) -> Outcome {
+        self.try_admin(call, resource, value)?
+            .map_err(|error| Thrown::of(error).in_future().into())
+    }
+
+    pub(crate) fn try_act(&mut self, command: &Command) -> Outcome<Result<(), ErrorCode>> {
+        let count = |world: &World| world.refused_requests() + world.actions_without_effect();
+        let before = count(self.world());
+        self.run.act(command.clone()).map_err(Stop::Ours)?;
+        self.has_acted = true;
+        let world = self.world();
+        match world
+            .last_not_done()
+            .filter(|last| count(world) > before && last.command == *command)
+        {
+            None => Ok(Ok(())),
+            Some(last) => match last.error {
+                Some(error) if error != ErrorCode::PolicyViolation => Ok(Err(error)),
+                _ => Err(Stop::Ours(format!("Nothing was done: {}.", last.why))),
+            },
+        }
+    }
+}

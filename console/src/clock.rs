@@ -1,0 +1,110 @@
+//! Dates. The run has no calendar, so the console gives its start one.
+
+use partitura_engine::base::Micros;
+use partitura_engine::log::Timestamp;
+use time::{Date, Month};
+
+/// The start of every run: 2026-12-17 18:00 UTC, in ms since 1970.
+pub const START_MS: i64 = 1_797_530_400_000;
+const DAY_MS: i64 = 86_400_000;
+/// The Julian day of 1970-01-01.
+const EPOCH_DAY: i64 = 2_440_588;
+
+/// A moment of the run in ms since 1970.
+pub(crate) fn millis(at_us: Micros) -> i64 {
+    START_MS + (at_us / 1_000).cast_signed()
+}
+
+/// The reverse of [`millis`], also for times before the start.
+pub(crate) fn timestamp(millis: i64) -> Timestamp {
+    millis.saturating_sub(START_MS).saturating_mul(1_000)
+}
+
+/// A moment as logs write it: `2026-12-17 18:00:01,500`.
+pub(crate) fn date(at_us: Micros) -> String {
+    let (days, ms) = (millis(at_us) / DAY_MS, millis(at_us) % DAY_MS);
+    let day = Date::from_julian_day((EPOCH_DAY + days) as i32).unwrap_or(Date::MAX);
+    let (year, month, day) = (day.year(), u8::from(day.month()), day.day());
+    let (hour, minute, second) = (ms / 3_600_000, ms / 60_000 % 60, ms / 1_000 % 60);
+    format!(
+        "{year}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02},{:03}",
+        ms % 1_000
+    )
+}
+
+/// Reads `2026-01-01T00:00:00.000`, with `Z`, an offset or nothing for UTC (`Utils.getDateTime`). Returns ms since
+/// 1970, or Java's message.
+pub(crate) fn parse_date(text: &str) -> Result<i64, String> {
+    let no_t = "Error parsing timestamp. It does not contain a 'T' according to ISO8601 format";
+    let (day, time) = text.split_once('T').ok_or(no_t)?;
+    let (time, zone) = time.split_at(time.find(['Z', '+', '-']).unwrap_or(time.len()));
+    let parsed = || {
+        let (&[year, month, day], &[hour, minute, second, ms]) = (&numbers(day)?[..], &numbers(time)?[..]) else {
+            return None;
+        };
+        // Java counts days beyond the end of a month on into the next.
+        let first = Date::from_calendar_date(year as i32, Month::try_from(u8::try_from(month).ok()?).ok()?, 1).ok()?;
+        let minutes = match numbers(zone.get(1..).unwrap_or_default()).as_deref() {
+            _ if matches!(zone, "" | "Z") => 0,
+            Some([hours]) => hours * 60,
+            Some([hours, minutes]) => hours * 60 + minutes,
+            _ => return None,
+        };
+        let offset = if zone.starts_with('-') { -minutes } else { minutes };
+        let days = i64::from(first.to_julian_day()) - EPOCH_DAY + day - 1;
+        Some(days * DAY_MS + ((hour * 60 + minute - offset) * 60 + second) * 1_000 + ms)
+    };
+    parsed().ok_or_else(|| format!("Unparseable date: \"{text}{}\"", if zone.is_empty() { "Z" } else { "" }))
+}
+
+fn numbers(text: &str) -> Option<Vec<i64>> {
+    let parts = text.split(['-', ':', '.']);
+    parts.map(|part| part.parse::<u16>().ok().map(i64::from)).collect()
+}
+
+/// Reads `PnDTnHnMn.nS` (`Duration.parse`), and returns ms.
+pub(crate) fn parse_duration(text: &str) -> Option<i64> {
+    let text = text.to_ascii_uppercase();
+    let (days, time) = text.strip_prefix('P')?.split_once('T').unwrap_or((&text[1..], ""));
+    let (mut ms, mut has_part) = (0i64, false);
+    for (mut rest, units) in [
+        (days, &[('D', DAY_MS)][..]),
+        (time, &[('H', 3_600_000), ('M', 60_000), ('S', 1_000)]),
+    ] {
+        for &(letter, unit) in units {
+            let Some((number, after)) = rest.split_once(letter) else {
+                continue;
+            };
+            let (whole, fraction) = number.split_once('.').filter(|_| letter == 'S').unwrap_or((number, ""));
+            let fraction: i64 = format!("{fraction:0<3.3}").parse().ok()?;
+            ms = ms.checked_add(whole.parse::<i64>().ok()?.checked_mul(unit)?.checked_add(fraction)?)?;
+            (rest, has_part) = (after, true);
+        }
+        has_part &= rest.is_empty();
+        rest.is_empty().then_some(())?;
+    }
+    has_part.then_some(ms)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_date_is_read_in_its_zone() {
+        assert_eq!(parse_date("2026-12-17T18:00:00.000"), Ok(START_MS));
+        assert_eq!(parse_date("2026-12-17T13:00:01.500-05:00"), Ok(START_MS + 1_500));
+        assert_eq!(parse_date("2026-12-17T20:00:00.000+02"), Ok(START_MS));
+        assert!(parse_date("2026-13-17T20:00:00.000").is_err());
+        assert_eq!(date(6 * 3_600_000_000 + 1_500_000), "2026-12-18 00:00:01,500");
+    }
+
+    #[test]
+    fn a_duration_has_its_units_in_order() {
+        assert_eq!(parse_duration("P1DT2H3M4.5S"), Some(93_784_500));
+        assert_eq!(parse_duration("pt1m"), Some(60_000));
+        for wrong in ["1h", "P", "PT", "P1H", "PT1S1M", "PT1.5H", "P99999999999999999D"] {
+            assert_eq!(parse_duration(wrong), None, "{wrong}");
+        }
+    }
+}

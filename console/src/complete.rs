@@ -1,0 +1,103 @@
+//! Completion by Tab: tools, their options, and the names of topics, groups, configs and files.
+
+use crate::call::Call;
+use crate::hash_order::sorted;
+use crate::options::specs;
+use crate::shell::{BUILTINS, Files};
+use crate::terminal::bare;
+use crate::tools::{self, TOOLS};
+use partitura_engine::base::BrokerId;
+use partitura_engine::world::World;
+
+/// The result of Tab.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Completion {
+    /// The text before the cursor, completed as far as it is certain.
+    pub line: String,
+    /// The words that could follow, if there are several.
+    pub choices: Vec<String>,
+}
+
+pub(crate) fn complete(line: &str, world: &World, files: &Files) -> Completion {
+    let command = line.rsplit(['|', ';', '&']).next().unwrap_or_default();
+    let begun = command.rsplit([' ', ',', '/']).next().unwrap_or_default();
+    let before = &line[..line.len() - begun.len()];
+    let done = &command[..command.rfind(' ').unwrap_or(0)];
+    let words: Vec<String> = done.split_whitespace().map(str::to_owned).collect();
+    let mut choices = sorted(candidates(&words, world, files));
+    choices.retain(|choice| choice.starts_with(begun));
+    let (first, last) = (
+        choices.first().map_or(begun, String::as_str),
+        choices.last().map_or(begun, String::as_str),
+    );
+    let common: String = first
+        .chars()
+        .zip(last.chars())
+        .take_while(|(a, b)| a == b)
+        .map(|(a, _)| a)
+        .collect();
+    let is_whole = choices.len() == 1 && !common.ends_with(['=', ':']);
+    let line = format!("{before}{common}{}", if is_whole { " " } else { "" });
+    choices.truncate(if choices.len() == 1 { 0 } else { choices.len() });
+    Completion { line, choices }
+}
+
+fn list(words: &str) -> Vec<String> {
+    words.split([' ', '|']).map(str::to_owned).collect()
+}
+
+fn candidates(words: &[String], world: &World, files: &Files) -> Vec<String> {
+    let Some((name, last)) = words.first().zip(words.last()) else {
+        return TOOLS
+            .iter()
+            .map(|tool| tool.name.to_owned())
+            .chain(list(BUILTINS))
+            .collect();
+    };
+    let Some(tool) = tools::find(bare(name)).filter(|_| !matches!(last.as_str(), "<" | ">")) else {
+        let actions = || list("crash: start: stop: pause: resume: rate: consumers: heal");
+        return if name == "act" {
+            actions()
+        } else {
+            files.keys().cloned().collect()
+        };
+    };
+    let brokers = (1..=world.setup().brokers).map(BrokerId);
+    let topics = || {
+        world
+            .metadata()
+            .topics
+            .values()
+            .map(|topic| topic.name.to_string())
+            .collect()
+    };
+    let has = |word: &str| words.iter().any(|given| given == word);
+    let spec = specs(tool.options).find(|spec| last.strip_prefix("--") == Some(spec.name));
+    match (last.as_str(), spec.map_or("", |spec| spec.value)) {
+        ("--bootstrap-server", _) => brokers.map(Call::address).collect(),
+        ("--topic", _) => topics(),
+        ("--entity-name", _) if has("topics") => topics(),
+        ("--broker" | "--broker-id", _) => brokers
+            .map(|broker| world.setup().broker_ids.of(broker).to_string())
+            .collect(),
+        ("--group", _) => tools::group_names(world),
+        ("--entity-name", _) if has("groups") => tools::group_names(world),
+        ("--transactional-id" | "--transactionalId", _) => world.transactions().map(|(id, _)| id.to_string()).collect(),
+        ("--config" | "--add-config" | "--delete-config", _) => {
+            let names = tools::config_names(has("groups") || has("--group"));
+            names
+                .map(|name| format!("{name}{}", if last == "--delete-config" { "" } else { "=" }))
+                .collect()
+        }
+        (_, "FILE") => files.keys().cloned().collect(),
+        (_, choices) if choices.contains('|') => list(choices),
+        (_, value) if !value.is_empty() && !value.starts_with('[') => Vec::new(),
+        _ => match tool.syntax {
+            Some(syntax) => syntax.words(words),
+            None => specs(tool.options)
+                .filter(|spec| !spec.about.is_empty())
+                .map(|spec| format!("--{}", spec.name))
+                .collect(),
+        },
+    }
+}

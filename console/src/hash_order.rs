@@ -1,0 +1,68 @@
+//! The order of a Java `HashMap`, which is the order of many tables.
+
+use partitura_engine::base::sort_short_by_key;
+use partitura_engine::coordinator::partition_for::java_hash;
+
+/// A partition as the tools name it. It need not exist.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct TopicPartition {
+    pub(crate) topic: String,
+    pub(crate) index: i64,
+}
+
+impl TopicPartition {
+    pub(crate) fn new(topic: &str, index: i64) -> Self {
+        let topic = topic.to_owned();
+        Self { topic, index }
+    }
+
+    /// `TopicPartition.hashCode`.
+    pub(crate) fn hash(&self) -> i32 {
+        let index = (self.index as i32).wrapping_add(31).wrapping_mul(31);
+        index.wrapping_add(java_hash(&self.topic))
+    }
+}
+
+impl std::fmt::Display for TopicPartition {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}-{}", self.topic, self.index)
+    }
+}
+
+/// The bucket of a hash in a map with that many entries, and at least `least` buckets.
+fn bucket(hash: i32, entries: usize, least: usize) -> usize {
+    let size = (entries * 4).div_ceil(3).next_power_of_two().max(least);
+    let hash = hash.cast_unsigned();
+    (hash ^ (hash >> 16)) as usize & (size - 1)
+}
+
+/// Sorts names as a `HashMap` with these keys returns them. Keys of one bucket keep their order.
+pub(crate) fn names_by_hash(names: &mut [String]) {
+    let entries = names.len();
+    sort_short_by_key(names, |name| bucket(java_hash(name), entries, 16));
+}
+
+/// The same for a map that was made for that many entries, as the result of `describeTopics` is.
+pub(crate) fn topics_by_hash(names: &mut [String]) {
+    let entries = names.len();
+    sort_short_by_key(names, |name| bucket(java_hash(name), entries, 1));
+}
+
+/// The same for partitions.
+pub(crate) fn partitions_by_hash(partitions: &mut [TopicPartition]) {
+    let entries = partitions.len();
+    sort_short_by_key(partitions, |partition| bucket(partition.hash(), entries, 16));
+}
+
+/// Sorts, and removes what is there twice.
+pub(crate) fn sorted<T: Ord>(mut items: Vec<T>) -> Vec<T> {
+    partitura_engine::base::sort_short_by(&mut items, T::cmp);
+    items.dedup();
+    items
+}
+
+/// The items with a separator between them.
+pub(crate) fn joined<T: ToString>(items: impl IntoIterator<Item = T>, between: &str) -> String {
+    let texts: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    texts.join(between)
+}

@@ -1,0 +1,28 @@
+//! A terminal with Kafka's command-line tools, for the simulated cluster. Options, tables, errors and exit status are
+//! those of Kafka 4.4.0; `tests/console` compares them with recordings.
+//!
+//! **Invariant:** a tool only reads the world. Whatever it changes is an action of the [`Run`], so a link has it.
+//!
+//! Start at [`Terminal`]. Each tool is a [`tools::Tool`] in a file of its own.
+
+mod call;
+mod clock;
+mod complete;
+mod hash_order;
+mod job;
+mod old_posts;
+mod options;
+mod run;
+mod screen;
+mod shell;
+mod subcommands;
+mod table;
+mod terminal;
+mod thrown;
+mod tools;
+
+pub use clock::START_MS;
+pub use complete::Completion;
+pub use run::Run;
+pub use screen::Stream;
+pub use terminal::Terminal;

@@ -1,0 +1,154 @@
+//! The options of a tool, read as JOpt Simple reads them. Its messages are part of what the tools print, so no other
+//! parser can stand in for it.
+
+use crate::thrown::{Outcome, Stop, Thrown, usage};
+
+/// One line of a tool's table of options: `--topic NAME  what it does`. `[NAME]` is a value that may be missing. An
+/// option without a description is not in the help.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Spec {
+    pub(crate) name: &'static str,
+    pub(crate) value: &'static str,
+    pub(crate) about: &'static str,
+}
+
+const COMMON: &str = "--bootstrap-server HOST:PORT  a broker to ask first, such as localhost:9092
+--command-config FILE  a file with properties for the client
+--help  this text
+--version  the version of Kafka";
+
+/// The options in a table, and those that all tools have.
+pub(crate) fn specs(table: &'static str) -> impl Iterator<Item = Spec> {
+    table.lines().chain(COMMON.lines()).filter_map(|line| {
+        let (option, about) = line.split_once("  ").unwrap_or((line, ""));
+        let (name, value) = option.split_once(' ').unwrap_or((option, ""));
+        let name = name.strip_prefix("--")?;
+        Some(Spec { name, value, about })
+    })
+}
+
+/// The options that were given, in their order.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Options(pub(crate) Vec<(&'static str, Option<String>)>);
+
+impl Options {
+    /// Reads the words after the tool's name. Words that are no option are ignored. With `abbreviations`, the start of
+    /// a name is enough.
+    pub(crate) fn parse(table: &'static str, words: &[String], abbreviations: bool) -> Result<Self, Thrown> {
+        let (mut given, mut words) = (Vec::new(), words.iter().peekable());
+        while let Some(word) = words.next().filter(|word| *word != "--") {
+            let Some(name) = word
+                .strip_prefix("--")
+                .or(word.strip_prefix('-'))
+                .filter(|name| !name.is_empty())
+            else {
+                continue;
+            };
+            let (name, value) = name
+                .split_once('=')
+                .map_or((name, None), |(name, value)| (name, Some(value)));
+            let Some(spec) = find(table, name, abbreviations) else {
+                let name = if word.starts_with("--") {
+                    name
+                } else {
+                    &name[..name.ceil_char_boundary(1)]
+                };
+                let message = format!("{name} is not a recognized option");
+                return Err(Thrown::new("joptsimple.UnrecognizedOptionException", &message));
+            };
+            let value = match (spec.value, value) {
+                ("", _) => None,
+                (_, Some(value)) => Some(value.to_owned()),
+                (optional, _) if optional.starts_with('[') => words.next_if(|next| !next.starts_with('-')).cloned(),
+                _ => Some(words.next().cloned().ok_or_else(|| {
+                    let message = format!("Option {} requires an argument", spec.name);
+                    Thrown::new("joptsimple.OptionMissingRequiredArgumentException", &message)
+                })?),
+            };
+            given.push((spec.name, value));
+        }
+        Ok(Self(given))
+    }
+
+    pub(crate) fn has(&self, name: &str) -> bool {
+        self.0.iter().any(|(given, _)| *given == name)
+    }
+
+    /// Those of these names, with spaces between them, that were given.
+    pub(crate) fn among<'n>(&self, names: &'n str) -> Vec<&'n str> {
+        names.split(' ').filter(|name| self.has(name)).collect()
+    }
+
+    pub(crate) fn values(&self, name: &str) -> Vec<String> {
+        let named = self.0.iter().filter(|(given, _)| *given == name);
+        named.filter_map(|(_, value)| value.clone()).collect()
+    }
+
+    /// The value of an option that may be given once.
+    pub(crate) fn value(&self, name: &str) -> Outcome<Option<String>> {
+        let mut values = self.values(name);
+        if values.len() > 1 {
+            let message = format!("Found multiple arguments for option {name}, but you asked for only one");
+            return Err(Thrown::new("joptsimple.MultipleArgumentsForOptionException", &message).into());
+        }
+        Ok(values.pop())
+    }
+
+    /// The same, and empty if it is missing.
+    pub(crate) fn text(&self, name: &str) -> Outcome<String> {
+        Ok(self.value(name)?.unwrap_or_default())
+    }
+
+    /// The same as a Java `long`.
+    pub(crate) fn number(&self, name: &str) -> Outcome<Option<i64>> {
+        let Some(text) = self.value(name)? else { return Ok(None) };
+        text.parse().map(Some).map_err(|_| {
+            let cause = not_a_number(&text).inside("joptsimple.internal.ReflectionException", None);
+            Stop::Threw(unconverted(cause, name, &text))
+        })
+    }
+
+    /// `CommandLineUtils.checkRequiredArgs`.
+    pub(crate) fn require(&self, names: &str) -> Outcome {
+        match names.split(' ').find(|name| !self.has(name)) {
+            Some(name) => usage(&format!("Missing required argument \"[{name}]\"")),
+            None => Ok(()),
+        }
+    }
+
+    /// `CommandLineUtils.checkInvalidArgs`.
+    pub(crate) fn forbid(&self, name: &str, with: &str) -> Outcome {
+        match self.among(with).into_iter().find(|other| *other != name) {
+            Some(other) if self.has(name) => {
+                usage(&format!("Option \"[{name}]\" can't be used with option \"[{other}]\""))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// The one of these actions that was given.
+    pub(crate) fn action(&self, names: &'static str, listed: &str) -> Outcome<&'static str> {
+        match self.among(names)[..] {
+            [action] => Ok(action),
+            _ => usage(&format!("Command must include exactly one action: {listed}")),
+        }
+    }
+}
+
+fn find(table: &'static str, name: &str, abbreviations: bool) -> Option<Spec> {
+    let mut longer = specs(table).filter(|spec| abbreviations && spec.name.starts_with(name));
+    let only = longer.next().filter(|_| longer.next().is_none());
+    specs(table).find(|spec| spec.name == name).or(only)
+}
+
+pub(crate) fn not_a_number(text: &str) -> Thrown {
+    Thrown::new(
+        "java.lang.NumberFormatException",
+        &format!("For input string: \"{text}\""),
+    )
+}
+
+pub(crate) fn unconverted(cause: Thrown, name: &str, text: &str) -> Thrown {
+    let message = format!("Cannot parse argument '{text}' of option {name}");
+    cause.inside("joptsimple.OptionArgumentConversionException", Some(&message))
+}

@@ -1,0 +1,118 @@
+//! The options of the tools with subcommands, read as argparse4j reads them.
+
+use crate::call::Call;
+use crate::options::Options;
+use crate::thrown::{Outcome, Stop};
+
+/// How a tool is written. A usage is a list with `|` between its parts, such as `--topic TOPIC|[--status]`. Parts in
+/// brackets may be missing.
+pub(crate) struct Syntax {
+    /// The program's name in messages.
+    pub(crate) program: &'static str,
+    /// The options before the subcommand, and its place.
+    pub(crate) usage: &'static str,
+    /// What stands before a subcommand in its own usage.
+    pub(crate) before: &'static str,
+    /// Names and usages.
+    pub(crate) commands: &'static [(&'static str, &'static str)],
+}
+
+/// The width at which a usage is broken, and the start of the further lines.
+const WIDTH: usize = 75;
+const INDENT: usize = 29;
+
+/// The options of a usage: name without dashes, whether it takes a value, and whether it is required.
+fn options(usage: &'static str) -> impl Iterator<Item = (&'static str, bool, bool)> {
+    usage.split('|').filter_map(|part| {
+        let option = part.trim_matches(['[', ']', '(', ')', ' ', '¦']).strip_prefix("--")?;
+        let name = option.split(' ').next()?;
+        Some((name, name != option, part.starts_with('-') && !part.ends_with(')')))
+    })
+}
+
+impl Syntax {
+    /// Reads the words into the call's options, and returns the subcommand.
+    pub(crate) fn parse(&self, call: &mut Call) -> Outcome<&'static str> {
+        let (mut command, mut given) = (None::<(&'static str, &'static str)>, Options::default());
+        let mut words = call.words.iter().skip(1);
+        while let Some(word) = words.next() {
+            let fail = |message: &str| Err(self.error(call, command, message));
+            let Some(option) = word.strip_prefix("--") else {
+                match self.commands.iter().find(|(name, _)| name == word) {
+                    Some(found) if command.is_none() => command = Some(*found),
+                    _ if command.is_some() || word.starts_with('-') => {
+                        return fail(&format!("unrecognized arguments: '{word}'"));
+                    }
+                    _ => {
+                        let names: Vec<&str> = self.commands.iter().map(|(name, _)| *name).collect();
+                        return fail(&format!(
+                            "invalid choice: '{word}' (choose from '{}')",
+                            names.join("', '")
+                        ));
+                    }
+                }
+                continue;
+            };
+            let (option, value) = option
+                .split_once('=')
+                .map_or((option, None), |(name, value)| (name, Some(value)));
+            let known = || options(command.map_or(self.usage, |(_, usage)| usage));
+            let mut longer = known().filter(|(name, ..)| name.starts_with(option));
+            let only = longer.next().filter(|_| longer.next().is_none());
+            let Some((name, takes_value, _)) = known().find(|(name, ..)| *name == option).or(only) else {
+                let plain = |name: &str| name.replace('-', "").to_ascii_lowercase();
+                let meant = known().find(|(name, ..)| plain(name) == plain(option));
+                let hint = meant.map_or(String::new(), |(name, ..)| format!("\n\nDid you mean:\n\t--{name}"));
+                return fail(&format!("unrecognized arguments: '{word}'{hint}"));
+            };
+            let value = value
+                .map(str::to_owned)
+                .or_else(|| takes_value.then(|| words.next().cloned()).flatten());
+            if takes_value && value.is_none() {
+                return fail(&format!("argument --{name}: expected one argument"));
+            }
+            given.0.retain(|(earlier, _)| *earlier != name);
+            given.0.push((name, value));
+        }
+        let Some((name, usage)) = command else {
+            return Err(self.error(call, None, "too few arguments"));
+        };
+        for (of, usage) in [(command, usage), (None, self.usage)] {
+            if let Some((missing, ..)) = options(usage).find(|(name, _, is_required)| *is_required && !given.has(name))
+            {
+                return Err(self.error(call, of, &format!("argument --{missing} is required")));
+            }
+        }
+        call.options = given;
+        Ok(name)
+    }
+
+    /// Prints the usage of the tool or of a subcommand, and a message.
+    pub(crate) fn error(&self, call: &Call, command: Option<(&str, &str)>, message: &str) -> Stop {
+        let parts = match command {
+            Some((name, usage)) => format!("{}|{name} [-h]|{usage}", self.before),
+            None => format!("[-h]|{}", self.usage),
+        };
+        let mut line = format!("usage: {}", self.program);
+        for part in parts.split('|').filter(|part| !part.is_empty()) {
+            if line.len() + 1 + part.len() > WIDTH {
+                call.err(&line);
+                line = " ".repeat(INDENT - 1);
+            }
+            line = line + " " + &part.replace('¦', "|");
+        }
+        call.err(&format!("{line}\n{}: error: {message}", self.program));
+        Stop::Exit(1)
+    }
+
+    /// All subcommands and options, for Tab.
+    pub(crate) fn words(&self, typed: &[String]) -> Vec<String> {
+        let command = self
+            .commands
+            .iter()
+            .find(|(name, _)| typed.iter().any(|word| word == name));
+        let names = options(command.map_or(self.usage, |(_, usage)| usage)).map(|(name, ..)| format!("--{name}"));
+        let commands = self.commands.iter().filter(|_| command.is_none());
+        names.chain(commands.map(|(name, _)| (*name).to_owned())).collect()
+    }
+}

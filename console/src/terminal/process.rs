@@ -1,0 +1,258 @@
+//! One running command. A tool that has to wait starts again from its beginning, until it succeeds or times out.
+
+use crate::call::Call;
+use crate::job::Job;
+use crate::options::Options;
+use crate::run::Run;
+use crate::screen::{Screen, Stream};
+use crate::shell::{Files, Stage, builtin};
+use crate::thrown::{Outcome, Stop, Thrown};
+use crate::tools::Tool;
+use crate::{old_posts, tools};
+use partitura_engine::base::{BrokerId, ErrorCode, Micros, Offset};
+
+/// `default.api.timeout.ms` of the admin client.
+const TIMEOUT_US: Micros = 60_000_000;
+/// `retry.backoff.ms`.
+const RETRY_US: Micros = 100_000;
+/// Most waits are shorter, and not worth a line.
+const SILENT_US: Micros = 1_500_000;
+
+pub(super) struct Process {
+    stage: Stage,
+    input: Option<String>,
+    tool: Option<&'static Tool>,
+    state: State,
+    started_us: Option<Micros>,
+    has_said_why: bool,
+    /// The broker that has answered.
+    broker: BrokerId,
+    /// What the command has printed, and what may be shown of that.
+    held: Screen,
+    shown: Screen,
+}
+
+enum State {
+    /// It starts at this time.
+    Due(Micros),
+    Runs(Box<dyn Job>),
+    /// It has made its changes, and waits for the answer: until its broker has the metadata up to `offset`.
+    Awaits {
+        status: i32,
+        offset: Offset,
+        refusals: u64,
+    },
+    Ended(i32),
+}
+
+impl Process {
+    pub(super) fn new(mut stage: Stage, input: Option<String>) -> Self {
+        // Posts run the tools in a container, or from the folder of Kafka.
+        if matches!(stage.words[0].as_str(), "docker" | "kubectl" | "sudo" | "podman") {
+            let first = stage.words.iter().position(|word| tools::find(bare(word)).is_some());
+            stage.words.drain(..first.unwrap_or(0));
+        }
+        stage.words[0] = bare(&stage.words[0]).to_owned();
+        Self {
+            tool: tools::find(&stage.words[0]),
+            stage,
+            input,
+            state: State::Due(0),
+            started_us: None,
+            has_said_why: false,
+            broker: BrokerId(1),
+            held: Screen::default(),
+            shown: Screen::default(),
+        }
+    }
+
+    pub(super) fn stage(&self) -> &Stage {
+        &self.stage
+    }
+
+    pub(super) fn take_output(&self) -> Vec<(Stream, String)> {
+        self.shown.take()
+    }
+
+    fn job(&self) -> Option<&dyn Job> {
+        if let State::Runs(job) = &self.state {
+            Some(&**job)
+        } else {
+            None
+        }
+    }
+
+    pub(super) fn reads_input(&self) -> bool {
+        self.job().is_some_and(Job::reads_input)
+    }
+
+    pub(super) fn is_idle(&self) -> bool {
+        self.job().is_some_and(Job::is_idle)
+    }
+
+    pub(super) fn is_endless(&self) -> bool {
+        self.job().is_some_and(Job::is_endless)
+    }
+
+    pub(super) fn input(&mut self, line: Option<String>) {
+        if let State::Runs(job) = &mut self.state {
+            job.input(line);
+        }
+    }
+
+    pub(super) fn interrupt(&mut self, run: &mut dyn Run, files: &Files) {
+        if self.job().is_some() {
+            self.step(run, files, true);
+        } else {
+            self.held.take();
+            self.state = State::Ended(130);
+        }
+    }
+
+    /// Returns the exit status, once the command has ended.
+    pub(super) fn poll(&mut self, run: &mut dyn Run, files: &Files) -> Option<i32> {
+        if matches!(self.state, State::Due(at) if at <= run.world().now()) {
+            self.step(run, files, false);
+        }
+        if matches!(self.state, State::Runs(_) | State::Awaits { .. }) {
+            self.step(run, files, false);
+        }
+        if let State::Ended(status) = self.state {
+            Some(status)
+        } else {
+            None
+        }
+    }
+
+    fn step(&mut self, run: &mut dyn Run, files: &Files, is_interrupted: bool) {
+        let (now, refusals) = (run.world().now(), run.world().refused_requests());
+        let waited_us = now.saturating_sub(*self.started_us.get_or_insert(now));
+        let mut call = Call {
+            run,
+            screen: &self.held,
+            files,
+            words: &self.stage.words,
+            input: self.input.as_deref(),
+            options: Options::default(),
+            broker: self.broker,
+            has_acted: false,
+        };
+        let is_start = matches!(self.state, State::Due(_));
+        let outcome = match &mut self.state {
+            State::Runs(job) if is_interrupted => job.interrupt(&mut call),
+            State::Runs(job) => job.poll(&mut call),
+            State::Awaits {
+                status,
+                offset,
+                refusals,
+            } => answer(&call, *offset, *refusals).and(Err(Stop::Exit(*status))),
+            _ => start(self.tool, &mut call).and(Err(Stop::Exit(0))),
+        };
+        self.broker = call.broker;
+        let report = |call: &Call, thrown: &Thrown| self.tool.map_or(1, |tool| (tool.report)(call, thrown));
+        let status = match outcome {
+            Ok(()) => return self.release(),
+            Err(Stop::Runs(job)) => {
+                self.state = State::Runs(job);
+                return self.release();
+            }
+            Err(Stop::Wait { why, .. }) if waited_us < TIMEOUT_US => {
+                let says_why = waited_us >= SILENT_US && !std::mem::replace(&mut self.has_said_why, true);
+                if is_start {
+                    self.state = State::Due(now + RETRY_US);
+                    let errors = self
+                        .held
+                        .take()
+                        .into_iter()
+                        .filter(|(stream, _)| says_why && *stream == Stream::Err);
+                    errors.for_each(|(stream, text)| self.shown.write(stream, &text));
+                }
+                if says_why {
+                    self.shown
+                        .line(Stream::Note, &format!("{why} The tool tries for 60 s."));
+                }
+                return;
+            }
+            Err(Stop::Wait { call: name, .. }) => {
+                self.held.take();
+                let message = format!("Timed out waiting for a node assignment. Call: {name}");
+                report(&call, &Thrown::api("Timeout", &message).in_future())
+            }
+            Err(Stop::Exit(status)) => status,
+            Err(Stop::Threw(thrown)) => report(&call, &thrown),
+            Err(Stop::Usage(line)) => {
+                call.err(&line);
+                self.held
+                    .write(Stream::Usage, &self.tool.map(Tool::help).unwrap_or_default());
+                1
+            }
+            Err(Stop::Ours(line)) => {
+                call.note(&line);
+                1
+            }
+        };
+        if call.has_acted && is_start {
+            let offset = call.world().metadata().offset;
+            let refusals = refusals.max(call.world().refused_requests());
+            self.state = State::Awaits {
+                status,
+                offset,
+                refusals,
+            };
+        } else {
+            self.state = State::Ended(status);
+            self.release();
+        }
+    }
+
+    /// Shows what the command has printed. Our own lines come last, where the eye looks.
+    fn release(&mut self) {
+        let (notes, output): (Vec<_>, Vec<_>) = self.held.take().into_iter().partition(|(to, _)| *to == Stream::Note);
+        output
+            .iter()
+            .chain(&notes)
+            .for_each(|(stream, text)| self.shown.write(*stream, text));
+        let errors = output.iter().filter(|(stream, _)| *stream == Stream::Err);
+        let errors: String = errors.map(|(_, text)| text.as_str()).collect();
+        if let Some(line) = old_posts::replacement(&self.stage.words, &errors) {
+            self.shown.line(Stream::Note, line);
+        }
+    }
+}
+
+/// A tool's name without its folder and its ending.
+pub(crate) fn bare(word: &str) -> &str {
+    let name = word.rsplit(['/', '\\']).next().unwrap_or(word);
+    name.trim_end_matches(".sh").trim_end_matches(".bat")
+}
+
+fn start(tool: Option<&'static Tool>, call: &mut Call) -> Outcome {
+    let name = &call.words[0];
+    match (tool, builtin(name)) {
+        (Some(tool), _) => tool.start(call),
+        (_, Some(builtin)) => builtin(call),
+        _ => {
+            call.err(&format!("{name}: command not found"));
+            if old_posts::replacement(call.words, name).is_none() {
+                call.note("Type help to see the commands of this terminal.");
+            }
+            Err(Stop::Exit(127))
+        }
+    }
+}
+
+/// Waits until the changes of a tool are committed, and its broker knows them.
+fn answer(call: &Call, offset: Offset, refusals: u64) -> Outcome {
+    let world = call.world();
+    if let Some(last) = world.last_not_done().filter(|_| world.refused_requests() > refusals) {
+        call.screen.take();
+        return Err(Thrown::of(last.error.unwrap_or(ErrorCode::UnknownServerError))
+            .in_future()
+            .into());
+    }
+    if world.is_admin_busy() || call.image().offset < offset.min(world.metadata().offset) {
+        let why = "The cluster has not confirmed the change yet.".to_owned();
+        return Err(Stop::Wait { why, call: "metadata" });
+    }
+    Ok(())
+}

@@ -1,0 +1,143 @@
+//! Java's exceptions, as the tools print them, and the other ways in which a tool ends.
+
+use crate::job::Job;
+use partitura_engine::base::ErrorCode;
+
+/// An exception. A stack trace is cut to its first line and its causes.
+#[derive(Debug, Clone)]
+pub(crate) struct Thrown {
+    pub(crate) class: String,
+    pub(crate) message: String,
+    /// The first line of each cause.
+    pub(crate) causes: Vec<String>,
+}
+
+/// Why a tool does not simply end with status 0.
+pub(crate) enum Stop {
+    /// It has printed all that it prints.
+    Exit(i32),
+    /// It prints this line and its help text (`CommandLineUtils.printUsageAndExit`).
+    Usage(String),
+    Threw(Thrown),
+    /// It has changed nothing, and starts again in a moment. `call` is what times out in the end.
+    Wait {
+        why: String,
+        call: &'static str,
+    },
+    /// Partitura cannot do this. The sentence says why.
+    Ours(String),
+    /// It continues to run.
+    Runs(Box<dyn Job>),
+}
+
+pub(crate) type Outcome<T = ()> = Result<T, Stop>;
+
+impl From<Thrown> for Stop {
+    fn from(thrown: Thrown) -> Self {
+        Self::Threw(thrown)
+    }
+}
+
+/// Ends a tool with a line and its help text.
+pub(crate) fn usage<T>(message: &str) -> Outcome<T> {
+    Err(Stop::Usage(message.to_owned()))
+}
+
+impl Thrown {
+    pub(crate) fn new(class: &str, message: &str) -> Self {
+        Self {
+            class: class.to_owned(),
+            message: message.to_owned(),
+            causes: Vec::new(),
+        }
+    }
+
+    /// An exception of `org.apache.kafka.common.errors`, without the `Exception` at the end of its name.
+    pub(crate) fn api(name: &str, message: &str) -> Self {
+        Self::new(&format!("org.apache.kafka.common.errors.{name}Exception"), message)
+    }
+
+    pub(crate) fn illegal(message: &str) -> Self {
+        Self::new("java.lang.IllegalArgumentException", message)
+    }
+
+    /// `AdminCommandFailedException`.
+    pub(crate) fn failed(message: &str) -> Self {
+        Self::new("org.apache.kafka.tools.AdminCommandFailedException", message)
+    }
+
+    pub(crate) fn config(message: &str) -> Self {
+        Self::new("org.apache.kafka.common.config.ConfigException", message)
+    }
+
+    pub(crate) fn kafka(message: &str) -> Self {
+        Self::new("org.apache.kafka.common.KafkaException", message)
+    }
+
+    /// The exception of an error code, with Kafka's default message where a tool can meet it (`Errors`).
+    pub(crate) fn of(error: ErrorCode) -> Self {
+        use ErrorCode as E;
+        let message = match error {
+            E::UnknownTopicOrPartition => "This server does not host this topic-partition.",
+            E::NonEmptyGroup => return Self::api("GroupNotEmpty", "The group is not empty."),
+            E::RequestTimedOut | E::NetworkException => return Self::api("Timeout", "The request timed out."),
+            E::InvalidConfig => return Self::api("InvalidConfiguration", "Configuration is invalid."),
+            E::MessageTooLarge => {
+                let message = "The request included a message larger than the max message size the server will accept.";
+                return Self::api("RecordTooLarge", message);
+            }
+            E::GroupIdNotFound => "The group id does not exist.",
+            E::GroupSubscribedToTopic => {
+                "Deleting offsets of a topic is forbidden while the consumer group is actively subscribed to it."
+            }
+            E::PreferredLeaderNotAvailable => "The preferred leader was not available.",
+            E::EligibleLeadersNotAvailable => "Eligible topic partition leaders are not available.",
+            E::NotEnoughReplicas => "Messages are rejected since there are fewer in-sync replicas than required.",
+            E::NotEnoughReplicasAfterAppend => {
+                "Messages are written to the log, but to fewer in-sync replicas than required."
+            }
+            E::UnknownMemberId => "The coordinator is not aware of this member.",
+            other => other.name(),
+        };
+        let words = error.name().split('_');
+        let name: String = words
+            .map(|word| word[..1].to_owned() + &word[1..].to_ascii_lowercase())
+            .collect();
+        Self::api(&name, message)
+    }
+
+    /// The same as the cause of another exception. Without a message, that has the first line of this one.
+    #[must_use]
+    pub(crate) fn inside(self, class: &str, message: Option<&str>) -> Self {
+        let line = self.to_string();
+        let mut outer = Self::new(class, message.unwrap_or(&line));
+        outer.causes = [vec![line], self.causes].concat();
+        outer
+    }
+
+    /// The same as the result of a `KafkaFuture`.
+    #[must_use]
+    pub(crate) fn in_future(self) -> Self {
+        self.inside("java.util.concurrent.ExecutionException", None)
+    }
+
+    /// The exception inside a `KafkaFuture`'s, or else itself.
+    pub(crate) fn unwrapped(&self) -> Self {
+        match self.message.split_once(": ") {
+            Some((class, message)) if self.class.ends_with("ExecutionException") => Self::new(class, message),
+            _ => self.clone(),
+        }
+    }
+
+    /// `printStackTrace()`, without the last line end.
+    pub(crate) fn trace(&self) -> String {
+        let causes = self.causes.iter();
+        causes.fold(self.to_string(), |text, cause| text + "\nCaused by: " + cause)
+    }
+}
+
+impl std::fmt::Display for Thrown {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}: {}", self.class, self.message)
+    }
+}

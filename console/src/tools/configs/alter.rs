@@ -1,0 +1,243 @@
+//! `kafka-configs --alter`.
+
+use super::definitions::{self, ceiling, check_topic_config};
+use super::{Entity, illegal, resource};
+use crate::call::Call;
+use crate::hash_order::joined;
+use crate::thrown::{Outcome, Stop, Thrown};
+use partitura_engine::log::LogConfig;
+use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::ShareConfig;
+
+pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
+    let mut changes = changes(call)?;
+    call.connect()?;
+    call.need_controller("incrementalAlterConfigs")?;
+    let (entity, resource) = (&entities[0], resource(entities));
+    let name = entity.name.as_deref().unwrap_or_default();
+    match &*entity.kind {
+        "topics" if call.partitions(name).is_empty() => {
+            return Err(Thrown::api(
+                "UnknownTopicOrPartition",
+                &format!("The topic '{name}' does not exist."),
+            )
+            .in_future()
+            .into());
+        }
+        "broker-loggers" => {
+            return illegal(&format!(
+                "Invalid broker logger(s): {}",
+                joined(changes.iter().map(|(name, _)| name), ",")
+            ));
+        }
+        "client-metrics" => return Err(Stop::Ours("The simulated brokers have no client-metrics.".to_owned())),
+        "brokers" => check_broker(call, name, &changes)?,
+        _ if entity.has_quotas() => check_quota_names(call, entities, &changes)?,
+        _ => {}
+    }
+    for (config, value) in &mut changes.0 {
+        let Some(text) = value else { continue };
+        let refused = |thrown: Thrown| Thrown::api("InvalidConfiguration", &thrown.message).in_future();
+        *text = match &*entity.kind {
+            "topics" => check_topic_config(config, text).map_err(refused)?,
+            "groups" => check_group_config(config, text).map_err(refused)?,
+            "brokers" => {
+                let definition = definitions::of_brokers().find(|definition| definition.synonym() == *config);
+                let checked = definition.map_or(Ok(text.clone()), |definition| definition.check(config, text));
+                checked.map_err(|thrown| Thrown::api("InvalidRequest", &thrown.message).in_future())?
+            }
+            _ => check_quota(config, text)?,
+        };
+    }
+    call.admin(AdminCall::AlterConfigs, &resource, changes.clone())?;
+    call.out(&match name {
+        "" => format!("Completed updating default config for {} in the cluster.", entity.kind),
+        _ => format!("Completed updating config for {} {name}.", entity.singular()),
+    });
+    note_if_not_simulated(
+        call,
+        resource.trim_end_matches(|last| last != '/' && entity.kind == "topics"),
+        &changes,
+    );
+    Ok(())
+}
+
+/// Says which of these configs change nothing in the run. `resource` is `topics/` for any topic.
+pub(crate) fn note_if_not_simulated(call: &Call, resource: &str, changes: &Fields) {
+    let is_simulated = |name: &str, value: &str| match resource.split_once('/').unwrap_or((resource, "")) {
+        (_, _) if name.contains("replication.throttled") => true,
+        ("topics", _) => {
+            LogConfig::default().texts().iter().any(|(known, _)| *known == name)
+                || matches!(
+                    name,
+                    "min.insync.replicas" | "unclean.leader.election.enable" | "errors.deadletterqueue.group.enable"
+                )
+        }
+        ("brokers", "") => name == "min.insync.replicas",
+        ("clients", "") => name.ends_with("_byte_rate"),
+        ("groups", _) => ShareConfig::default().set(name, value),
+        _ => false,
+    };
+    let kept = changes
+        .iter()
+        .filter(|(name, value)| value.is_some_and(|value| !is_simulated(name, value)));
+    let names = joined(kept.map(|(name, _)| name), ", ");
+    if !names.is_empty() {
+        call.note(&format!(
+            "The cluster stores this, but the simulation does not follow it: {names}."
+        ));
+    }
+}
+
+/// The configs to set, and without a value those to delete.
+fn changes(call: &Call) -> Outcome<Fields> {
+    match call.options.among("add-config add-config-file delete-config")[..] {
+        [] => {
+            return illegal(
+                "At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter",
+            );
+        }
+        ["add-config", "add-config-file", ..] => {
+            return illegal("Only one of --add-config or --add-config-file must be specified");
+        }
+        _ => {}
+    }
+    let mut changes = call.properties_in("add-config-file")?;
+    let (added, mut is_in_list) = (call.options.text("add-config")?, false);
+    let ends_config = |next: char| {
+        is_in_list = next == '[' || is_in_list && next != ']';
+        next == ',' && !is_in_list
+    };
+    for config in added.split(ends_config).filter(|config| !config.is_empty()) {
+        let Some((name, value)) = config
+            .split_once('=')
+            .filter(|(_, value)| value.contains('[') || !value.contains('='))
+        else {
+            return illegal(
+                "Invalid entity config: all configs to be added must be in the format \"key=val\" or  \"key=[val1,val2]\" to group values which contain commas.",
+            );
+        };
+        changes.set(name.trim(), &value.replace(['[', ']'], "").trim());
+    }
+    for names in call.options.values("delete-config") {
+        names.split(',').for_each(|name| changes.add(name.trim()));
+    }
+    Ok(changes)
+}
+
+fn check_group_config(name: &str, value: &str) -> Result<String, Thrown> {
+    let unknown = || Thrown::config(&format!("Unknown group config name: {name}"));
+    let definition = definitions::of_groups()
+        .find(|definition| definition.name == name)
+        .ok_or_else(unknown)?;
+    if name == "share.auto.offset.reset"
+        && value
+            .strip_prefix("by_duration:")
+            .and_then(crate::clock::parse_duration)
+            .is_some()
+    {
+        return Ok(value.to_owned());
+    }
+    definition
+        .check(name, value)
+        .map_err(|thrown| match definition.bounds() {
+            Some((least, most)) if !most.is_empty() && value.parse::<u32>().is_ok() => {
+                Thrown::config(&format!("{name} must be in the range {least} to {most} inclusive."))
+            }
+            _ => thrown,
+        })
+}
+
+fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
+    if id.parse().is_ok_and(|id| {
+        call.registered(id)
+            .is_none_or(|broker| call.world().running_broker(broker).is_none())
+    }) {
+        let why = format!("Broker {id} has to check the change, but it does not run.");
+        return Err(Stop::Wait {
+            why,
+            call: "incrementalAlterConfigs",
+        });
+    }
+    let is_dynamic = |name: &str| definitions::of_brokers().any(|definition| definition.synonym() == name);
+    let fixed = changes
+        .iter()
+        .filter(|(name, value)| value.is_some() && !is_dynamic(name));
+    let fixed = joined(fixed.map(|(name, _)| name), ", ");
+    if !fixed.is_empty() {
+        return Err(Thrown::api(
+            "InvalidRequest",
+            &format!("Cannot update these configs dynamically: [{fixed}]"),
+        )
+        .in_future()
+        .into());
+    }
+    let has_elr = call
+        .image()
+        .eligible_leader_replicas
+        .unwrap_or(call.world().setup().controller.eligible_leader_replicas);
+    let message = match changes
+        .iter()
+        .find(|(name, _)| *name == "min.insync.replicas" && has_elr)
+    {
+        Some(_) if !id.is_empty() => "Broker-level min.insync.replicas cannot be altered while ELR is enabled.",
+        Some((_, None)) => "Cluster-level min.insync.replicas cannot be removed while ELR is enabled.",
+        _ => return Ok(()),
+    };
+    Err(Thrown::api("InvalidConfiguration", message).in_future().into())
+}
+
+fn check_quota_names(call: &Call, entities: &[Entity], changes: &Fields) -> Outcome {
+    let kind = &*entities[0].kind;
+    let is_known = |name: &str| match name {
+        "connection_creation_rate" => kind == "ips",
+        "producer_byte_rate" | "consumer_byte_rate" | "request_percentage" | "controller_mutation_rate" => {
+            kind != "ips"
+        }
+        "SCRAM-SHA-256" | "SCRAM-SHA-512" => kind == "users",
+        _ => false,
+    };
+    let unknown = joined(
+        changes.iter().map(|(name, _)| name).filter(|name| !is_known(name)),
+        ", ",
+    );
+    let what = match kind {
+        "users" => "quota and SCRAM credential",
+        "ips" => "connection quota",
+        _ => "quota",
+    };
+    if !unknown.is_empty() {
+        return illegal(&format!(
+            "Only {what} configs can be added for '{kind}' using --bootstrap-server. Unexpected config names: {unknown}"
+        ));
+    }
+    let (resource, is_of_run) = (resource(entities), |name: &str| {
+        name.ends_with("_byte_rate") && resource(entities) == "clients/"
+    });
+    let missing = changes.iter().filter(|(name, value)| {
+        value.is_none() && !is_of_run(name) && call.image().configs.get(&resource, name).is_none()
+    });
+    match joined(missing.map(|(name, _)| name), ",") {
+        missing if missing.is_empty() => Ok(()),
+        missing => illegal(&format!("Invalid config(s): {missing}")),
+    }
+}
+
+/// Returns the value to keep. Of a credential that is only the number of iterations, so no link has a password.
+fn check_quota(name: &str, value: &str) -> Outcome<String> {
+    if name.starts_with("SCRAM") {
+        let iterations = value
+            .strip_prefix("iterations=")
+            .and_then(|rest| rest.split(',').next()?.parse::<u32>().ok());
+        return Ok(format!("iterations={}", iterations.unwrap_or(4_096)));
+    }
+    match ceiling(value) {
+        None => illegal(&format!("Cannot parse quota configuration value for {name}: {value}")),
+        Some(..=0) => Err(
+            Thrown::api("InvalidRequest", &format!("Quota {name} must be greater than 0"))
+                .in_future()
+                .into(),
+        ),
+        Some(_) => Ok(value.to_owned()),
+    }
+}

@@ -1,0 +1,266 @@
+//! The configs that Kafka 4.4.0 knows, with their types, defaults and bounds (`LogConfig`, `GroupConfig`).
+
+use crate::thrown::Thrown;
+
+/// One line of a table: `name TYPE default valid synonym`. A `_` is an empty field, and `MAX` is `Long.MAX_VALUE`.
+/// `valid` is a range such as `0..` or a list. `synonym` is the broker's config behind this one: `+` stands for the
+/// config's own name, and a `?` at the end means that it has no default.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Definition {
+    pub(super) name: &'static str,
+    kind: &'static str,
+    pub(super) default: &'static str,
+    valid: &'static str,
+    synonym: &'static str,
+}
+
+/// In the order of the `HashMap` in which a broker returns them.
+const OF_TOPICS: &str = "compression.type STRING producer uncompressed,zstd,lz4,snappy,gzip,producer +
+errors.deadletterqueue.group.enable BOOLEAN false
+remote.copy.lag.bytes LONG -1 -1.. log.+
+remote.log.delete.on.disable BOOLEAN false
+leader.replication.throttled.replicas LIST _
+remote.storage.enable BOOLEAN false
+min.insync.replicas INT 1 1.. +
+segment.jitter.ms LONG 0 0.. log.roll.jitter.ms?
+remote.log.copy.disable BOOLEAN false
+local.retention.ms LONG -2 -2.. log.+
+cleanup.policy LIST delete compact,delete log.+
+flush.ms LONG MAX 0.. log.flush.interval.ms?
+follower.replication.throttled.replicas LIST _
+compression.lz4.level INT 9 1..17 +
+segment.bytes INT 1073741824 1048576.. log.+
+retention.ms LONG 604800000 -1.. log.+?
+compression.gzip.level INT -1 -1..9 +
+remote.copy.lag.ms LONG 0 -1.. log.+
+flush.messages LONG MAX 1.. log.flush.interval.messages
+compression.zstd.level INT 3 -131072..22 +
+max.compaction.lag.ms LONG MAX 1.. log.cleaner.+
+file.delete.delay.ms LONG 60000 0.. log.segment.delete.delay.ms
+max.message.bytes INT 1048588 0.. message.max.bytes
+min.compaction.lag.ms LONG 0 0.. log.cleaner.+
+message.timestamp.type STRING CreateTime CreateTime,LogAppendTime log.+
+local.retention.bytes LONG -2 -2.. log.+
+preallocate BOOLEAN false _ log.+
+index.interval.bytes INT 4096 0.. log.+
+min.cleanable.dirty.ratio DOUBLE 0.5 0..1 log.cleaner.min.cleanable.ratio
+unclean.leader.election.enable BOOLEAN false _ +
+retention.bytes LONG -1 _ log.+
+delete.retention.ms LONG 86400000 0.. log.cleaner.+
+message.timestamp.after.max.ms LONG 3600000 0.. log.+
+max.decompressed.message.bytes INT 2147483639 1..2147483639 +
+message.timestamp.before.max.ms LONG MAX 0.. log.+
+segment.ms LONG 604800000 1.. log.roll.ms?
+segment.index.bytes INT 10485760 4.. log.index.size.max.bytes";
+
+/// The bounds are the brokers' defaults for them.
+const OF_GROUPS: &str = "consumer.assignment.interval.ms INT 1000 0..15000 group.+
+consumer.heartbeat.interval.ms INT 5000 5000..15000 group.+
+consumer.session.timeout.ms INT 45000 45000..60000 group.+
+errors.deadletterqueue.copy.record.enable BOOLEAN false _ +
+errors.deadletterqueue.topic.name STRING _ _ +
+share.assignment.interval.ms INT 1000 0..15000 group.+
+share.auto.offset.reset STRING latest latest,earliest +
+share.delivery.count.limit INT 5 2..10 group.+
+share.heartbeat.interval.ms INT 5000 5000..15000 group.+
+share.isolation.level STRING read_uncommitted read_committed,read_uncommitted +
+share.partition.max.record.locks INT 2000 100..4000 group.+
+share.record.lock.duration.ms INT 30000 15000..60000 group.+
+share.renew.acknowledge.enable BOOLEAN true _ +
+share.session.timeout.ms INT 45000 45000..60000 group.+
+streams.assignment.interval.ms INT 1000 0..15000 group.+
+streams.assignor.name STRING sticky _ group.streams.assignors
+streams.heartbeat.interval.ms INT 5000 5000..15000 group.+
+streams.initial.rebalance.delay.ms INT 3000 0.. group.+
+streams.num.standby.replicas INT 0 0..2 group.+
+streams.rack.aware.assignment.tags LIST _ _ group.+
+streams.session.timeout.ms INT 45000 45000..60000 group.+";
+
+/// The dynamic configs of brokers that no topic has (`DynamicBrokerConfig`).
+const OF_BROKERS: &str = "background.threads INT 10 1.. +
+follower.replication.throttled.rate LONG _ 0.. +?
+leader.replication.throttled.rate LONG _ 0.. +?
+replica.alter.log.dirs.io.max.bytes.per.second LONG _ 0.. +?
+log.cleaner.backoff.ms LONG 15000 0.. +
+log.cleaner.dedupe.buffer.size LONG 134217728 _ +
+log.cleaner.threads INT 1 1.. +
+max.connection.creation.rate INT 2147483647 0.. +
+max.connections INT 2147483647 0.. +
+max.connections.per.ip INT 2147483647 0.. +
+num.io.threads INT 8 1.. +
+num.network.threads INT 3 1.. +
+num.recovery.threads.per.data.dir INT 2 1.. +
+num.replica.fetchers INT 1 _ +
+producer.id.expiration.ms INT 86400000 1.. +
+transaction.partition.verification.enable BOOLEAN true _ +";
+
+pub(super) fn of_topics() -> impl Iterator<Item = Definition> {
+    Definition::all(OF_TOPICS)
+}
+
+pub(super) fn of_groups() -> impl Iterator<Item = Definition> {
+    Definition::all(OF_GROUPS)
+}
+
+/// The configs of brokers that can be changed. Their name is their [synonym](Definition::synonym).
+pub(super) fn of_brokers() -> impl Iterator<Item = Definition> {
+    Definition::all(OF_BROKERS)
+        .chain(of_topics())
+        .filter(|definition| !definition.synonym.is_empty())
+}
+
+/// The names of the configs of groups or of topics.
+pub(crate) fn config_names(of_group: bool) -> impl Iterator<Item = &'static str> {
+    Definition::all(if of_group { OF_GROUPS } else { OF_TOPICS }).map(|definition| definition.name)
+}
+
+/// Returns the value as Kafka shows it.
+pub(crate) fn check_topic_config(name: &str, value: &str) -> Result<String, Thrown> {
+    let unknown = || Thrown::api("InvalidConfiguration", &format!("Unknown topic config name: {name}"));
+    of_topics()
+        .find(|definition| definition.name == name)
+        .ok_or_else(unknown)?
+        .check(name, value)
+}
+
+impl Definition {
+    pub(crate) fn all(table: &'static str) -> impl Iterator<Item = Self> {
+        table.lines().map(|line| {
+            let mut fields = line.split(' ').map(|field| match field {
+                "_" => "",
+                "MAX" => "9223372036854775807",
+                _ => field,
+            });
+            let [name, kind, default, valid, synonym] = [(); 5].map(|()| fields.next().unwrap_or_default());
+            Self {
+                name,
+                kind,
+                default,
+                valid,
+                synonym,
+            }
+        })
+    }
+
+    pub(crate) fn name(&self) -> &'static str {
+        self.name
+    }
+
+    /// The name of the broker's config; empty if there is none.
+    pub(super) fn synonym(&self) -> String {
+        self.synonym.replace('+', self.name).replace('?', "")
+    }
+
+    pub(super) fn has_broker_default(&self) -> bool {
+        !self.synonym.is_empty() && !self.synonym.ends_with('?')
+    }
+
+    pub(super) fn bounds(&self) -> Option<(&'static str, &'static str)> {
+        self.valid.split_once("..")
+    }
+
+    /// `ConfigDef.parseType`, and the validator. Returns the value as Kafka shows it.
+    pub(crate) fn check(&self, name: &str, value: &str) -> Result<String, Thrown> {
+        let wrong = |shown: &str, why: &str| {
+            Err(Thrown::config(&format!(
+                "Invalid value {shown} for configuration {name}: {why}"
+            )))
+        };
+        let (least, most) = self.bounds().unwrap_or_default();
+        let number = match self.kind {
+            "INT" => value.parse::<i32>().ok().map(i64::from),
+            "LONG" => value.parse().ok(),
+            "DOUBLE" => ceiling(value),
+            "BOOLEAN" => {
+                let value = value.to_ascii_lowercase();
+                return if matches!(&*value, "true" | "false") {
+                    Ok(value)
+                } else {
+                    wrong(&value, "Expected value to be either true or false")
+                };
+            }
+            _ => {
+                let items: Vec<&str> = if self.kind == "LIST" {
+                    value.split_terminator(',').map(str::trim).collect()
+                } else {
+                    vec![value]
+                };
+                let is_valid =
+                    |item: &&&str| self.valid.is_empty() || self.valid.split(',').any(|valid| valid == **item);
+                return match items.iter().find(|item| !is_valid(item)) {
+                    Some(item) => wrong(
+                        item,
+                        &format!("String must be one of: {}", self.valid.replace(',', ", ")),
+                    ),
+                    None => Ok(items.join(",")),
+                };
+            }
+        };
+        match number {
+            None => wrong(value, &format!("Not a number of type {}", self.kind)),
+            Some(number) if least.parse().is_ok_and(|least: i64| number < least) => {
+                wrong(value, &format!("Value must be at least {least}"))
+            }
+            Some(number) if most.parse().is_ok_and(|most: i64| number > most) => {
+                wrong(value, &format!("Value must be no more than {most}"))
+            }
+            Some(_) if self.kind == "DOUBLE" => Ok(as_double(value)),
+            Some(number) => Ok(number.to_string()),
+        }
+    }
+}
+
+/// A decimal number, rounded away from zero.
+pub(super) fn ceiling(text: &str) -> Option<i64> {
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+    let size: u32 = format!("0{}", whole.strip_prefix('-').unwrap_or(whole)).parse().ok()?;
+    let is_number =
+        fraction.bytes().all(|digit| digit.is_ascii_digit()) && text.bytes().any(|digit| digit.is_ascii_digit());
+    let size = i64::from(size) + i64::from(fraction.bytes().any(|digit| digit != b'0'));
+    is_number.then_some(if text.starts_with('-') { -size } else { size })
+}
+
+/// A decimal number as Java prints a `double`: `0.5`, `1048576.0`, and from ten million on `1.0E7`.
+pub(super) fn as_double(text: &str) -> String {
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+    let whole = whole.trim_start_matches('0');
+    let (whole, fraction, power) = match whole.len() {
+        0..8 => (whole, fraction.to_owned(), String::new()),
+        digits => (
+            &whole[..1],
+            format!("{}{fraction}", &whole[1..]),
+            format!("E{}", digits - 1),
+        ),
+    };
+    format!("{whole:0>1}.{:0<1}{power}", fraction.trim_end_matches('0'))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_number_is_printed_as_by_java() {
+        let printed = [".50", "1", "1048576", "10485760", "50000000.5"].map(as_double);
+        assert_eq!(printed, ["0.5", "1.0", "1048576.0", "1.048576E7", "5.00000005E7"]);
+    }
+
+    #[test]
+    fn every_default_is_valid() {
+        for definition in of_topics().chain(of_groups()) {
+            assert_eq!(
+                definition.check("", definition.default).ok().as_deref(),
+                Some(definition.default)
+            );
+        }
+    }
+
+    #[test]
+    fn a_share_is_between_0_and_1() {
+        let is_valid = |value| check_topic_config("min.cleanable.dirty.ratio", value).is_ok();
+        assert_eq!(
+            ["0", "0.01", "1.0", "1.01", "-0.1", ".", "half"].map(is_valid),
+            [true, true, true, false, false, false, false]
+        );
+    }
+}

@@ -1,0 +1,171 @@
+//! `kafka-configs` (`ConfigCommand`).
+
+mod alter;
+mod definitions;
+mod describe;
+mod values;
+
+pub(super) use alter::note_if_not_simulated;
+pub(crate) use definitions::config_names;
+pub(super) use definitions::{Definition, check_topic_config};
+pub(super) use values::topic_configs;
+
+use super::Tool;
+use crate::call::Call;
+use crate::thrown::{Outcome, Stop, Thrown};
+
+pub(super) static TOOL: Tool = Tool {
+    name: "kafka-configs",
+    about: "shows and changes the configs of topics, brokers, groups and clients",
+    options: "--describe  prints the configs that were set
+--all  with --describe: also the defaults
+--alter  changes configs
+--add-config NAME=VALUE,NAME=[A,B]  the configs to set
+--add-config-file FILE  the same from a file
+--delete-config NAME,NAME  the configs that return to their default
+--entity-type topics|brokers|groups|clients|users|ips  whose configs
+--entity-name NAME  which one of them
+--entity-default  the default for all of them
+--topic NAME  short for --entity-type topics --entity-name NAME
+--broker ID  the same for a broker
+--broker-defaults  the same for all brokers
+--group NAME  the same for a group
+--client ID  the same for the quotas of a client
+--client-defaults  the same for those of all clients
+--user NAME  the same for those of a user
+--user-defaults
+--ip ADDRESS
+--ip-defaults
+--broker-logger ID
+--client-metrics NAME
+--bootstrap-controller HOST:PORT",
+    syntax: None,
+    misread: |call, thrown| terse(call, &thrown.message),
+    report: |call, thrown| {
+        if thrown.class != Thrown::illegal("").class {
+            call.err(&format!(
+                "Error while executing config command with args '{}'",
+                call.words[1..].join(" ")
+            ));
+            call.err(&thrown.trace());
+        } else {
+            call.err(&thrown.message);
+        }
+        1
+    },
+    run,
+};
+
+const TYPES: &str = "broker-loggers, topics, clients, users, brokers, ips, client-metrics, groups";
+
+/// An entity type, with a name if one was given. The default has an empty name.
+#[derive(Debug, Clone)]
+struct Entity {
+    kind: String,
+    name: Option<String>,
+}
+
+impl Entity {
+    /// The type without its plural.
+    fn singular(&self) -> &str {
+        self.kind.strip_suffix('s').unwrap_or(&self.kind)
+    }
+
+    fn has_quotas(&self) -> bool {
+        matches!(&*self.kind, "clients" | "users" | "ips")
+    }
+}
+
+/// The resource of the entities in the cluster's metadata: `users/alice/clients/shop`.
+fn resource(entities: &[Entity]) -> String {
+    let part = |entity: &Entity| {
+        format!(
+            "{}/{}",
+            entity.kind,
+            entity.name.as_deref().unwrap_or_default().replace('/', "%2F")
+        )
+    };
+    crate::hash_order::joined(entities.iter().map(part), "/")
+}
+
+fn terse(call: &Call, line: &str) -> Stop {
+    call.err(line);
+    Stop::Exit(1)
+}
+
+fn illegal<T>(message: &str) -> Outcome<T> {
+    Err(Thrown::illegal(message).into())
+}
+
+fn run(call: &mut Call) -> Outcome {
+    let action = call.options.action("alter describe", "--describe, --alter")?;
+    call.options.forbid("describe", "add-config delete-config")?;
+    let entities = entities(call, action)?;
+    if action == "alter" {
+        return alter::alter(call, &entities);
+    }
+    call.connect()?;
+    describe::describe(call, &entities)
+}
+
+/// `ConfigCommandOptions.checkArgs`. A user comes before a client.
+fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
+    let (mut kinds, mut names, mut short) = (Vec::new(), Vec::new(), Vec::new());
+    for (option, value) in &call.options.0 {
+        let name = Some(value.clone().unwrap_or_default());
+        match option.trim_end_matches("-defaults") {
+            "entity-type" => kinds.extend(name),
+            "entity-name" | "entity-default" => names.push(name),
+            "client-metrics" => short.push(Entity {
+                kind: "client-metrics".to_owned(),
+                name,
+            }),
+            kind @ ("topic" | "broker" | "broker-logger" | "group" | "client" | "user" | "ip") => {
+                short.push(Entity {
+                    kind: format!("{kind}s"),
+                    name,
+                });
+            }
+            _ => {}
+        }
+    }
+    if let Some(kind) = kinds.iter().find(|kind| !TYPES.split(", ").any(|known| known == *kind)) {
+        return illegal(&format!(
+            "Invalid entity type {kind}, the entity type must be one of {TYPES} with a --bootstrap-server or --bootstrap-controller argument"
+        ));
+    }
+    if !short.is_empty() && kinds.len() + names.len() > 0 {
+        return illegal("--entity-{type,name,default} should not be used in conjunction with specific entity flags");
+    }
+    names.resize(kinds.len(), None);
+    let mut entities: Vec<Entity> = kinds
+        .into_iter()
+        .zip(names)
+        .map(|(kind, name)| Entity { kind, name })
+        .chain(short)
+        .collect();
+    partitura_engine::base::sort_short_by_key(&mut entities, |entity| entity.kind != "users");
+    match &entities[..] {
+        [] => return illegal("At least one entity type must be specified"),
+        [_] => {}
+        [user, client] if user.kind == "users" && client.kind == "clients" => {}
+        _ => return illegal("Only 'users' and 'clients' entity types may be specified together"),
+    }
+    if call.options.among("bootstrap-server bootstrap-controller").is_empty() {
+        return illegal("Either --bootstrap-server or --bootstrap-controller must be specified.");
+    }
+    let Entity { kind, name } = &entities[0];
+    match name.as_deref() {
+        Some(id) if kind.starts_with("broker") && !id.is_empty() && id.parse::<i32>().is_err() => illegal(&format!(
+            "The entity name for {kind} must be a valid integer broker id, but it is: {id}"
+        )),
+        Some("") if !entities[0].has_quotas() && kind != "brokers" => illegal(&format!(
+            "--entity-default must not be specified with --{action} of {kind}"
+        )),
+        None if action == "alter" && (entities[0].has_quotas() || kind == "brokers") => {
+            illegal("An entity-name or default entity must be specified with --alter of users, clients, brokers or ips")
+        }
+        None if action == "alter" => illegal(&format!("An entity name must be specified with --alter of {kind}")),
+        _ => Ok(entities),
+    }
+}

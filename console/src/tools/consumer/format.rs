@@ -1,0 +1,249 @@
+//! How the console consumer prints a record (`DefaultMessageFormatter`, `OffsetsMessageFormatter`).
+
+use crate::call::Call;
+use crate::clock::{START_MS, millis};
+use crate::thrown::{Outcome, Thrown, usage};
+use crate::tools::client::is_on;
+use crate::tools::uuid;
+use partitura_engine::base::{Offset, ValueId};
+use partitura_engine::consumer::Printed;
+use partitura_engine::log::{CoordinatorRecord, RetryHeaders};
+use partitura_engine::share::DeadLetter;
+use partitura_engine::trace::Fields;
+
+/// A record with its texts.
+#[derive(Default)]
+pub(super) struct Shown {
+    /// `CreateTime:1797530400000`.
+    timestamp: String,
+    partition: u16,
+    offset: Offset,
+    /// `name:value`.
+    headers: Vec<String>,
+    key: Option<String>,
+    value: Option<String>,
+    /// Whether the record has only a size, so that its value here is made up.
+    is_made_up: bool,
+    /// What `OffsetsMessageFormatter` makes of a committed offset.
+    json: String,
+}
+
+impl Shown {
+    pub(super) fn of(call: &Call, part: &Printed, place: usize) -> Self {
+        let (batch, dictionary) = (&part.entry.batch, call.world().dictionary());
+        let mut shown = Self {
+            partition: part.partition.index,
+            offset: part.entry.offset_at(place),
+            ..Self::default()
+        };
+        let Some(record) = batch
+            .records()
+            .get(place)
+            .filter(|_| batch.coordinator_records().is_empty())
+        else {
+            shown.timestamp = format!("CreateTime:{}", millis(batch.max_timestamp_us));
+            shown.json = batch
+                .coordinator_records()
+                .get(place)
+                .and_then(|record| offset_json(call, record))
+                .unwrap_or_default();
+            shown.value = Some("(binary)".to_owned());
+            return shown;
+        };
+        let log = call
+            .image()
+            .topics
+            .get(&part.partition.topic)
+            .and_then(|topic| topic.log.as_deref());
+        let kind = if log.is_some_and(|log| log.log_append_time) {
+            "LogAppendTime"
+        } else {
+            "CreateTime"
+        };
+        shown.timestamp = format!("{kind}:{}", START_MS + batch.timestamp_at(place) / 1_000);
+        let typed = record
+            .value
+            .and_then(|value| dictionary.headers(value))
+            .unwrap_or_default();
+        shown.headers = typed.lines().map(str::to_owned).collect();
+        shown.headers.extend(
+            batch
+                .headers()
+                .get(place)
+                .into_iter()
+                .flat_map(|headers| retry_headers(call, headers)),
+        );
+        shown.key = record.key.map(|key| dictionary.key_text(key).to_string());
+        shown.is_made_up = record.value.is_none();
+        shown.value = match record.value {
+            None => Some(format!("{} #{}", dictionary.key_text(record.subject), record.sequence)),
+            value => text(call, value),
+        };
+        shown
+    }
+
+    pub(super) fn of_letter(call: &Call, letter: &DeadLetter, offset: Offset) -> Self {
+        let topic = call
+            .name_of(letter.partition)
+            .map(|partition| partition.topic)
+            .unwrap_or_default();
+        Self {
+            timestamp: format!("CreateTime:{}", millis(letter.at_us)),
+            offset,
+            headers: letter
+                .headers(&topic)
+                .iter()
+                .map(|(name, value)| format!("{name}:{value}"))
+                .collect(),
+            key: letter
+                .key
+                .map(|key| call.world().dictionary().key_text(key).to_string()),
+            value: text(call, letter.value),
+            ..Self::default()
+        }
+    }
+}
+
+fn text(call: &Call, value: Option<ValueId>) -> Option<String> {
+    value
+        .filter(|value| *value != ValueId::NULL)
+        .map(|value| call.world().dictionary().value_text(value).to_owned())
+}
+
+fn retry_headers(call: &Call, headers: &RetryHeaders) -> [String; 5] {
+    let topic = call
+        .name_of(headers.original_partition)
+        .map(|partition| partition.topic)
+        .unwrap_or_default();
+    [
+        format!("retry-attempt:{}", headers.attempt),
+        format!("retry-original-topic:{topic}"),
+        format!("retry-original-partition:{}", headers.original_partition.index),
+        format!("retry-original-offset:{}", headers.original_offset),
+        format!("retry-error:{}", headers.error.name()),
+    ]
+}
+
+fn offset_json(call: &Call, record: &CoordinatorRecord) -> Option<String> {
+    let (group, partition, commit) = match record {
+        CoordinatorRecord::Offset {
+            group,
+            partition,
+            offset,
+            at_us,
+        } => (group, partition, Some((offset, millis(*at_us)))),
+        CoordinatorRecord::OffsetTombstone { group, partition } => (group, partition, None),
+        _ => return None,
+    };
+    let (topic, index) = (call.name_of(*partition)?.topic, partition.index);
+    let value = commit.map_or("null".to_owned(), |(offset, at)| {
+        let id = uuid(&topic);
+        format!(r#"{{"version":4,"data":{{"offset":{offset},"leaderEpoch":-1,"metadata":"","commitTimestamp":{at},"topicId":"{id}"}}}}"#)
+    });
+    Some(format!(
+        r#"{{"key":{{"type":1,"data":{{"group":"{group}","topic":"{topic}","partition":{index}}}}},"value":{value}}}"#
+    ))
+}
+
+pub(super) struct Formatter {
+    /// The class, without its package and without `MessageFormatter`.
+    kind: String,
+    properties: Fields,
+    has_explained: bool,
+}
+
+impl Formatter {
+    pub(super) fn new(call: &Call, mut properties: Fields) -> Outcome<Self> {
+        let class = call
+            .options
+            .value("formatter")?
+            .unwrap_or("org.apache.kafka.tools.consumer.DefaultMessageFormatter".to_owned());
+        let kind = class
+            .strip_prefix("org.apache.kafka.tools.consumer.")
+            .and_then(|name| name.strip_suffix("MessageFormatter"));
+        let Some(kind @ ("Default" | "Logging" | "NoOp" | "Offsets")) = kind else {
+            return usage(&class);
+        };
+        for part in ["key", "value"] {
+            let class = call.options.value(&format!("{part}-deserializer"))?;
+            class
+                .into_iter()
+                .for_each(|class| properties.set(&format!("{part}.deserializer"), &class));
+        }
+        Ok(Self {
+            kind: kind.to_owned(),
+            properties,
+            has_explained: false,
+        })
+    }
+
+    pub(super) fn print(&mut self, call: &Call, record: &Shown) -> Result<(), Thrown> {
+        match &*self.kind {
+            "NoOp" => return Ok(()),
+            "Offsets" => {
+                call.print(&record.json);
+                return Ok(());
+            }
+            _ => {}
+        }
+        if record.is_made_up && !std::mem::replace(&mut self.has_explained, true) {
+            call.note(
+                "The run's own records have only a size. In place of the value you see their subject and their number.",
+            );
+        }
+        let setting = |name: &str, default: &'static str| self.properties.get(name).unwrap_or(default);
+        let prints = |part: &str| is_on(&self.properties, &format!("print.{part}"));
+        let headers = if record.headers.is_empty() {
+            "NO_HEADERS".to_owned()
+        } else {
+            record.headers.join(setting("headers.separator", ","))
+        };
+        // Kafka 4.4.0 prints no epoch, although the records have one.
+        let all = [
+            ("timestamp", record.timestamp.clone()),
+            ("partition", format!("Partition:{}", record.partition)),
+            ("offset", format!("Offset:{}", record.offset)),
+            ("delivery", "Delivery:NOT_PRESENT".to_owned()),
+            ("epoch", "Epoch:NOT_PRESENT".to_owned()),
+            ("headers", headers),
+        ];
+        let mut parts: Vec<String> = all
+            .into_iter()
+            .filter(|(part, _)| prints(part))
+            .map(|(_, text)| text)
+            .collect();
+        for (part, text) in [("key", &record.key), ("value", &record.value)] {
+            if prints(part) || part == "value" && self.properties.get("print.value").is_none() {
+                let class = setting(&format!("{part}.deserializer"), "")
+                    .rsplit('.')
+                    .next()
+                    .unwrap_or_default();
+                parts.push(deserialized(
+                    text.as_deref().unwrap_or(setting("null.literal", "null")),
+                    class,
+                )?);
+            }
+        }
+        if !parts.is_empty() {
+            call.print(&(parts.join(setting("key.separator", "\t")) + setting("line.separator", "\n")));
+        }
+        Ok(())
+    }
+}
+
+/// The bytes of a text as a deserializer reads them.
+fn deserialized(text: &str, class: &str) -> Result<String, Thrown> {
+    let size = match class {
+        "LongDeserializer" => 8,
+        "IntegerDeserializer" => 4,
+        _ => return Ok(text.to_owned()),
+    };
+    if text.len() != size {
+        return Err(Thrown::api(
+            "Serialization",
+            &format!("Size of data received by {class} is not {size}"),
+        ));
+    }
+    let number = text.bytes().fold(0i64, |number, byte| number << 8 | i64::from(byte));
+    Ok((if size == 4 { i64::from(number as i32) } else { number }).to_string())
+}

@@ -1,0 +1,232 @@
+//! `kafka-console-consumer` (`ConsoleConsumer`).
+
+mod format;
+mod reading;
+
+use super::client::{ask_for_topic, properties, simulated};
+use super::{Tool, is_internal, misread_with_help, whole_match};
+use crate::call::Call;
+use crate::thrown::{Outcome, Stop, Thrown, usage};
+use format::Formatter;
+use partitura_engine::base::Random;
+use partitura_engine::trace::Fields;
+use partitura_engine::wire::check_topic_name;
+use reading::Reading;
+
+pub(super) static TOOL: Tool = Tool {
+    name: "kafka-console-consumer",
+    about: "prints the records of a topic as they come",
+    options: "--topic NAME  the topic
+--include PATTERN  all topics that match
+--from-beginning  starts at the first record, if the group has no offset
+--group NAME  the group; without one, nothing is committed
+--partition N  reads only this partition, and joins no group
+--offset earliest|latest  where to start in it; or a number
+--max-messages N  ends after this many records
+--timeout-ms MS  ends if no record comes for this long
+--isolation-level read_committed|read_uncommitted  whether to wait for transactions
+--formatter-property NAME=VALUE  print.key=true, and likewise partition, offset, timestamp and headers
+--command-property NAME=VALUE  a property of the consumer, such as group.protocol=consumer
+--formatter CLASS  org.apache.kafka.tools.consumer.OffsetsMessageFormatter reads __consumer_offsets
+--formatter-config FILE
+--key-deserializer CLASS
+--value-deserializer CLASS
+--skip-message-on-error
+--enable-systest-events
+--property NAME=VALUE
+--consumer-property NAME=VALUE
+--consumer.config FILE",
+    syntax: None,
+    misread: misread_with_help,
+    report: |call, thrown| {
+        call.log("ERROR", "Unknown error when running consumer: ", LOGGER);
+        call.err(&thrown.trace());
+        1
+    },
+    run,
+};
+
+const LOGGER: &str = "tools.consumer.ConsoleConsumer";
+
+const PROPERTIES: &str = "group.id STRING
+client.id STRING
+group.instance.id STRING
+group.protocol STRING _ classic,consumer
+auto.offset.reset STRING _ latest,earliest,none
+isolation.level STRING _ read_committed,read_uncommitted
+partition.assignment.strategy STRING
+enable.auto.commit BOOLEAN
+auto.commit.interval.ms INT _ 0..
+session.timeout.ms INT
+heartbeat.interval.ms INT
+fetch.max.wait.ms INT _ 0..
+fetch.min.bytes INT _ 0..
+max.poll.records INT _ 1..";
+
+fn run(call: &mut Call) -> Outcome {
+    if call.options.among("topic include").len() != 1 {
+        return usage("Exactly one of the following arguments is required: [topic], [include]");
+    }
+    let position = position(call)?;
+    call.options.require("bootstrap-server")?;
+    let mut given = properties(
+        call,
+        [
+            "command-property",
+            "consumer-property",
+            "command-config",
+            "consumer.config",
+        ],
+        "Option",
+    )?;
+    let formatter = Formatter::new(
+        call,
+        properties(
+            call,
+            ["formatter-property", "property", "formatter-config", ""],
+            "Option",
+        )?,
+    )?;
+    let group = group(call, &mut given)?;
+    let mut fields = simulated(call, &given, PROPERTIES)?;
+    fields.0.retain(|(name, _)| name != "group.id");
+    let client = format!(
+        "Consumer clientId={}, groupId={group}",
+        fields.get("client.id").unwrap_or("console-consumer")
+    );
+    call.connect_as(&client, "Failed to construct kafka consumer")?;
+    if position.0.is_empty() && fields.get("group.protocol") != Some("consumer") {
+        call.err("The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. See https://kafka.apache.org/documentation/#consumer_rebalance_protocol");
+    }
+    let most = call
+        .options
+        .number("max-messages")
+        .inspect_err(|_| call.err("Processed a total of 0 messages"))?;
+    most.into_iter()
+        .filter(|most| *most >= 0)
+        .for_each(|most| fields.set("max.messages", &most));
+    fields.0.extend(position.0);
+    let timeout_ms = call.options.number("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());
+    topics(call, &client)?
+        .iter()
+        .for_each(|topic| fields.set("topic", topic));
+    Err(Stop::Runs(Box::new(Reading::new(
+        call, group, fields, formatter, timeout_ms,
+    ))))
+}
+
+/// The fields of `--partition` and `--offset`.
+fn position(call: &Call) -> Outcome<Fields> {
+    let (options, mut fields) = (&call.options, Fields::default());
+    let Some(partition) = options.number("partition")? else {
+        return if options.has("offset") {
+            usage("The partition is required when offset is specified.")
+        } else {
+            Ok(fields)
+        };
+    };
+    if !options.has("topic") {
+        return usage("The topic is required when partition is specified.");
+    }
+    if options.among("from-beginning offset").len() == 2 {
+        return usage("Options from-beginning and offset cannot be specified together.");
+    }
+    let offset = options.value("offset")?.unwrap_or(
+        if options.has("from-beginning") {
+            "earliest"
+        } else {
+            "latest"
+        }
+        .to_owned(),
+    );
+    let word = offset.to_ascii_lowercase();
+    if !matches!(&*word, "earliest" | "latest") && !offset.parse::<i64>().is_ok_and(|offset| offset >= 0) {
+        return usage(&format!(
+            "The provided offset value '{offset}' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long."
+        ));
+    }
+    // No partition has a negative number.
+    fields.set("partition", &u16::try_from(partition).unwrap_or(u16::MAX));
+    fields.set("offset", &word);
+    Ok(fields)
+}
+
+/// Adds the options that stand for properties. Returns the group: without one, a random name that commits nothing.
+fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
+    if call.options.has("from-beginning") {
+        if let Some(other) = properties.get("auto.offset.reset").filter(|value| *value != "earliest") {
+            let line = format!(
+                "Can't simultaneously specify --from-beginning and 'auto.offset.reset={other}', please remove one option"
+            );
+            return Err(super::client::fail(call, &line));
+        }
+        properties.set("auto.offset.reset", &"earliest");
+    }
+    call.options
+        .value("isolation-level")?
+        .into_iter()
+        .for_each(|level| properties.set("isolation.level", &level));
+    for (name, value) in &mut properties.0 {
+        match (&**name, value.as_deref().unwrap_or_default()) {
+            ("group.protocol", protocol) => *value = Some(protocol.to_ascii_lowercase()),
+            ("partition.assignment.strategy", class) => {
+                let name = class
+                    .split(',')
+                    .next()
+                    .and_then(|first| first.rsplit('.').next())
+                    .unwrap_or_default();
+                *value = Some(
+                    name.replace("Assignor", "")
+                        .replace("Cooperative", "cooperative-")
+                        .to_ascii_lowercase(),
+                );
+            }
+            _ => {}
+        }
+    }
+    match (
+        call.options.value("group")?,
+        properties.get("group.id").map(str::to_owned),
+    ) {
+        (Some(first), Some(second)) if first != second => usage(&format!(
+            "The group ids provided in different places (directly using '--group', via '--command-property', or via '--command-config') do not match. Detected group ids: '{first}', '{second}'"
+        )),
+        (Some(_), _) | (_, Some(_)) if call.options.has("partition") => {
+            usage("Options group and partition cannot be specified together.")
+        }
+        (Some(group), _) | (_, Some(group)) if group.is_empty() => Err(Thrown::api(
+            "InvalidGroupId",
+            "The configured group.id should not be an empty string or whitespace.",
+        )
+        .into()),
+        (Some(group), _) | (_, Some(group)) => Ok(group),
+        (None, None) => {
+            if properties.get("enable.auto.commit").is_none() {
+                properties.set("enable.auto.commit", &false);
+            }
+            let mut random = Random::named(
+                call.world().setup().seed,
+                &format!("console {}", call.world().consumer_count()),
+            );
+            Ok(format!("console-consumer-{}", random.below(100_000)))
+        }
+    }
+}
+
+/// The topics to read. A pattern is matched once, at the start.
+fn topics(call: &mut Call, client: &str) -> Outcome<Vec<String>> {
+    if let Some(topic) = call.options.value("topic")? {
+        check_topic_name(&topic).map_err(|_| Thrown::api("InvalidTopic", &format!("Invalid topics: [{topic}]")))?;
+        if call.partitions(&topic).is_empty() {
+            ask_for_topic(call, client, &topic)?;
+        }
+        return Ok(vec![topic]);
+    }
+    let pattern = whole_match(&call.options.text("include")?);
+    let pattern = pattern.map_err(|error| Thrown::new("java.util.regex.PatternSyntaxException", &error.to_string()))?;
+    Ok(call
+        .topics()
+        .into_iter()
+        .filter(|topic| pattern.is_match(topic) && !is_internal(topic))
+        .collect())
+}

@@ -1,0 +1,178 @@
+//! The running console consumer: it starts a simulated consumer, and prints what that one reads.
+
+use super::LOGGER;
+use super::format::{Formatter, Shown};
+use crate::call::Call;
+use crate::job::Job;
+use crate::thrown::{Outcome, Stop, Thrown};
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::trace::{AdminCall, Fields, ProcessFault};
+use partitura_engine::world::Command;
+
+/// After this time without a record, a line of our own says what the consumer waits for.
+const PATIENCE_US: Micros = 6_000_000;
+
+pub(super) struct Reading {
+    group: String,
+    fields: Fields,
+    formatter: Formatter,
+    timeout_us: Option<Micros>,
+    /// The simulated consumer, once its topics exist.
+    consumer: Option<u8>,
+    /// The records that the consumer has read and that were printed, and the dead letters.
+    count: u64,
+    letters: usize,
+    last_us: Micros,
+    has_explained: bool,
+    /// How the tool ends, once its consumer has closed.
+    end: Option<Stop>,
+}
+
+impl Reading {
+    pub(super) fn new(
+        call: &Call,
+        group: String,
+        fields: Fields,
+        formatter: Formatter,
+        timeout_ms: Option<u64>,
+    ) -> Self {
+        Self {
+            group,
+            fields,
+            formatter,
+            timeout_us: timeout_ms.map(|ms| ms.saturating_mul(1_000)),
+            consumer: None,
+            count: 0,
+            letters: 0,
+            last_us: call.world().now(),
+            has_explained: false,
+            end: None,
+        }
+    }
+
+    fn start(&mut self, call: &mut Call) -> Outcome {
+        let Some(topic) = self
+            .fields
+            .get("topic")
+            .filter(|topic| !call.partitions(topic).is_empty())
+        else {
+            return Ok(());
+        };
+        call.admin(AdminCall::OpenConsumer, &self.group, self.fields.clone())?;
+        self.consumer = Some(call.world().consumer_count() as u8);
+        call.run.show(topic, Some(&self.group));
+        // The engine keeps the dead letters of share groups beside their topic.
+        if self.fields.get("auto.offset.reset") != Some("earliest") {
+            self.letters = call.world().dead_letters(topic).len();
+        }
+        Ok(())
+    }
+
+    fn print_news(&mut self, call: &Call) -> Result<(), Thrown> {
+        let world = call.world();
+        let Some(consumer) = self.consumer.and_then(|number| world.consumer(number)) else {
+            return Ok(());
+        };
+        let (before, seen) = (self.count + self.letters as u64, self.count);
+        for part in consumer.printer().last.iter().filter(|part| part.before >= seen) {
+            if part.before > self.count {
+                call.note(&format!(
+                    "{} records came too fast to be shown.",
+                    part.before - self.count
+                ));
+            }
+            self.count = part.before;
+            for place in part.places.clone() {
+                self.count += 1;
+                self.formatter.print(call, &Shown::of(call, part, place))?;
+            }
+        }
+        for letter in world
+            .dead_letters(self.fields.get("topic").unwrap_or_default())
+            .iter()
+            .skip(self.letters)
+        {
+            self.formatter
+                .print(call, &Shown::of_letter(call, letter, self.letters as u64))?;
+            self.letters += 1;
+        }
+        if self.count + self.letters as u64 > before {
+            (self.last_us, self.has_explained) = (world.now(), true);
+        }
+        Ok(())
+    }
+
+    fn stop(&mut self, call: &mut Call, end: Stop) {
+        self.end = Some(end);
+        let Some(node) = self.consumer.map(NodeId::Consumer) else {
+            return;
+        };
+        let fault = ProcessFault::Stop;
+        // A full run cannot take the action. Its consumer then stays.
+        if call.world().is_there(node) && call.try_act(&Command::Process { node, fault }).is_err() {
+            self.consumer = None;
+        }
+    }
+
+    fn explain(&mut self, call: &Call) {
+        let is_latest = self.fields.get("auto.offset.reset").is_none() && self.fields.get("offset").is_none();
+        if !std::mem::replace(&mut self.has_explained, true) && is_latest {
+            call.note("This consumer prints only new records. --from-beginning also prints those that are there.");
+        }
+    }
+}
+
+impl Job for Reading {
+    fn poll(&mut self, call: &mut Call) -> Outcome {
+        if self.end.is_none() {
+            if self.consumer.is_none() {
+                self.start(call)?;
+            }
+            let printed = self.print_news(call);
+            let quiet_us = call.world().now().saturating_sub(self.last_us);
+            match printed {
+                Err(thrown) => self.stop(call, thrown.into()),
+                Ok(()) if self.timeout_us.is_some_and(|timeout| quiet_us >= timeout) => {
+                    call.log(
+                        "ERROR",
+                        "Error processing message, terminating consumer process: ",
+                        LOGGER,
+                    );
+                    call.err("org.apache.kafka.common.errors.TimeoutException");
+                    self.explain(call);
+                    call.note("This is no fault: --timeout-ms has passed without a record.");
+                    self.stop(call, Stop::Exit(0));
+                }
+                Ok(()) if quiet_us >= PATIENCE_US => self.explain(call),
+                Ok(()) => {}
+            }
+        }
+        let is_running = self.consumer.map_or(self.end.is_none(), |number| {
+            call.world().is_there(NodeId::Consumer(number))
+        });
+        if is_running {
+            return Ok(());
+        }
+        let total = self.count + self.letters as u64;
+        call.err(&format!("Processed a total of {total} messages"));
+        let has_all = self.fields.number("max.messages").is_some_and(|most| total >= most);
+        let ended = || Stop::Ours("The consumer has ended. The timeline says why.".to_owned());
+        Err(self
+            .end
+            .take()
+            .unwrap_or_else(|| if has_all { Stop::Exit(0) } else { ended() }))
+    }
+
+    /// The second Ctrl-C does not wait until the consumer has left its group.
+    fn interrupt(&mut self, call: &mut Call) -> Outcome {
+        if self.end.is_some() {
+            return Err(Stop::Exit(130));
+        }
+        self.stop(call, Stop::Exit(130));
+        Ok(())
+    }
+
+    fn is_endless(&self) -> bool {
+        self.timeout_us.is_none() && self.end.is_none()
+    }
+}

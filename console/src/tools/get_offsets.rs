@@ -1,0 +1,113 @@
+//! `kafka-get-offsets` (`GetOffsetShell`).
+
+use super::{Tool, is_internal, topic_filter};
+use crate::call::Call;
+use crate::clock;
+use crate::hash_order::{TopicPartition, sorted};
+use crate::thrown::{Outcome, Stop, Thrown};
+use partitura_engine::wire::OffsetSpec;
+use regex_lite::Regex;
+use std::ops::Range;
+
+pub(super) static TOOL: Tool = Tool {
+    name: "kafka-get-offsets",
+    about: "prints the first or the last offset of partitions",
+    options: "--topic NAME  a topic, or a pattern; without it, all topics
+--partitions 0,2  only these partitions
+--topic-partitions a:0,b:1-3  topics with partitions or ranges; the end of a range does not count
+--time latest|earliest|max-timestamp  which offset; or a time in ms since 1970
+--exclude-internal-topics  leaves out Kafka's own topics",
+    syntax: None,
+    misread: |call, thrown| Stop::Exit(report(call, thrown)),
+    report,
+    run,
+};
+
+fn report(call: &Call, thrown: &Thrown) -> i32 {
+    call.err(&format!("Error occurred: {}", thrown.message));
+    1
+}
+
+fn run(call: &mut Call) -> Outcome {
+    call.options.require("bootstrap-server")?;
+    let filters = filters(call)?;
+    let spec = spec(&call.options.value("time")?.unwrap_or("latest".to_owned()))?;
+    call.connect()?;
+    let mut topics = call.topics();
+    topics.retain(|topic| !(call.options.has("exclude-internal-topics") && is_internal(topic)));
+    let mut partitions: Vec<TopicPartition> = topics.iter().flat_map(|topic| call.partitions(topic)).collect();
+    partitions.retain(|one| {
+        filters
+            .iter()
+            .any(|(topic, range)| topic.is_match(&one.topic) && range.contains(&one.index))
+    });
+    if partitions.is_empty() {
+        return Err(Thrown::illegal("Could not match any topic-partitions with the specified filters").into());
+    }
+    // The tool sorts by the text, so partition 10 comes before 2.
+    for (_, partition) in sorted(partitions.into_iter().map(|one| (one.to_string(), one)).collect()) {
+        if let Some(offset) = spec
+            .map(|spec| call.list_offset(&partition, spec))
+            .transpose()?
+            .flatten()
+        {
+            call.out(&format!("{}:{}:{offset}", partition.topic, partition.index));
+        }
+    }
+    Ok(())
+}
+
+/// `None` for the offsets of tiered storage, which no topic has here.
+fn spec(time: &str) -> Outcome<Option<OffsetSpec>> {
+    Ok(Some(match time {
+        "-1" | "latest" => OffsetSpec::Latest,
+        "-2" | "earliest" | "-4" | "earliest-local" => OffsetSpec::Earliest,
+        "-3" | "max-timestamp" => OffsetSpec::MaxTimestamp,
+        "-5" | "latest-tiered" | "-6" | "earliest-pending-upload" => return Ok(None),
+        _ => OffsetSpec::Since(clock::timestamp(time.parse().map_err(|_| {
+            Thrown::illegal(&format!(
+                "Malformed time argument {time}. Please use -1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / -5 or latest-tiered / -6 or earliest-pending-upload, or a specified long format timestamp"
+            ))
+        })?)),
+    }))
+}
+
+/// Patterns of topics, each with a range of partitions.
+fn filters(call: &Call) -> Outcome<Vec<(Regex, Range<i64>)>> {
+    let mut filters = Vec::new();
+    if let Some(rules) = call.options.value("topic-partitions")? {
+        if !call.options.among("topic partitions").is_empty() {
+            return Err(Thrown::illegal("--topic-partitions cannot be used with --topic or --partitions").into());
+        }
+        for rule in rules.split(',') {
+            let (topic, partitions) = rule.split_once(':').unwrap_or((rule, ""));
+            let bound = |text: &str, open: i64| {
+                if text.is_empty() {
+                    Some(open)
+                } else {
+                    text.parse::<u32>().ok().map(i64::from)
+                }
+            };
+            let range = match partitions.split_once('-') {
+                Some((from, to)) => bound(from, 0).zip(bound(to, i64::MAX)),
+                None => bound(partitions, 0).zip(bound(partitions, i64::MAX - 1).map(|last| last + 1)),
+            };
+            let (from, to) = range.ok_or_else(|| Thrown::illegal(&format!("Invalid rule specification: {rule}")))?;
+            filters.push((topic_filter(if topic.is_empty() { ".*" } else { topic })?, from..to));
+        }
+        return Ok(filters);
+    }
+    let topic = topic_filter(&call.options.value("topic")?.unwrap_or(".*".to_owned()))?;
+    let listed = call.options.text("partitions")?;
+    for number in listed.split_terminator(',') {
+        let wrong =
+            format!("--partitions expects a comma separated list of numeric partition ids, but received: {listed}");
+        let index = i64::from(number.parse::<i32>().map_err(|_| Thrown::illegal(&wrong))?);
+        filters.push((topic.clone(), index..index + 1));
+    }
+    Ok(if filters.is_empty() {
+        vec![(topic, 0..i64::MAX)]
+    } else {
+        filters
+    })
+}

@@ -1,0 +1,95 @@
+//! The options of the two tools for groups (`ConsumerGroupCommandOptions.checkArgs`).
+
+use super::lookup::Kind;
+use crate::call::Call;
+use crate::thrown::{Outcome, Thrown, usage};
+use crate::tools::uncaught;
+
+/// The ways to choose new offsets.
+pub(super) const SCENARIOS: &str =
+    "to-offset to-datetime by-duration to-earliest to-latest to-current shift-by from-file";
+
+/// Returns the action.
+pub(super) fn check(call: &Call, kind: Kind) -> Outcome<&'static str> {
+    let options = &call.options;
+    let unavailable = [
+        ("members", "describe"),
+        ("offsets", "describe"),
+        ("verbose", "describe"),
+        ("state", "describe list"),
+        ("type", "list"),
+    ];
+    let unavailable = unavailable
+        .iter()
+        .filter(|(name, with)| options.has(name) && options.among(with).is_empty());
+    let unavailable = crate::hash_order::joined(unavailable.map(|(name, _)| name), ", ");
+    if !unavailable.is_empty() {
+        let message = format!("Option(s) [{unavailable}] are unavailable given other options on the command line");
+        return Err(uncaught(
+            call,
+            &Thrown::new("joptsimple.UnavailableOptionException", &message),
+        ));
+    }
+    if !options.has("validate-regex") {
+        options.require("bootstrap-server")?;
+    }
+    let listed = "--list, --describe, --delete, --reset-offsets, --delete-offsets, --validate-regex";
+    let listed = if kind == Kind::Share {
+        listed.replace(", --validate-regex", ".")
+    } else {
+        listed.to_owned()
+    };
+    let action = options.action(
+        "list describe delete reset-offsets delete-offsets validate-regex",
+        &listed,
+    )?;
+    match (action, &options.among("dry-run execute")[..]) {
+        ("reset-offsets", [_, _]) => return usage("Option [reset-offsets] only accepts one of [execute] and [dry-run]"),
+        ("reset-offsets", []) if kind == Kind::Share => return usage("Option [reset-offsets] takes the option: [execute] or [dry-run]"),
+        ("reset-offsets", []) => call.err(
+            "WARN: No action will be performed as the --execute option is missing. In version 5.0, this command will require either --dry-run or --execute to be specified. You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.",
+        ),
+        _ => {}
+    }
+    if matches!(action, "describe" | "delete" | "reset-offsets") && options.among("group all-groups").is_empty() {
+        return usage(&format!(
+            "Option [{action}] takes one of these options: [group], [all-groups]"
+        ));
+    }
+    match action {
+        "describe" if options.among("members offsets state").len() > 1 => {
+            usage("Option [describe] takes at most one of these options: [members], [offsets], [state]")
+        }
+        "describe" if options.value("state")?.is_some() => usage("Option [describe] does not take a value for [state]"),
+        "delete" if options.has("topic") => {
+            usage("The consumer does not support topic-specific offset deletion from a consumer group.")
+        }
+        "delete-offsets" if options.among("group topic").len() < 2 => {
+            usage("Option [delete-offsets] takes the following options: [group], [topic]")
+        }
+        _ => {
+            SCENARIOS
+                .split(' ')
+                .try_for_each(|scenario| options.forbid(scenario, SCENARIOS))?;
+            options.forbid("group", "all-groups list")?;
+            options.forbid("topic", "list describe")?;
+            Ok(action)
+        }
+    }
+}
+
+/// Brokers read patterns with RE2/J, whose syntax is that of `regex-lite`. Three of its messages are known here.
+pub(super) fn validate_regex(call: &Call) -> Outcome {
+    let pattern = call.options.text("validate-regex")?;
+    let verdict = regex_lite::Regex::new(&pattern).map_or_else(
+        |error| match error.to_string() {
+            why if why.contains("character class") && !pattern.contains(']') => "invalid: missing closing ]".to_owned(),
+            why if why.contains("look-around") => "invalid: invalid or unsupported Perl syntax".to_owned(),
+            why if why.contains("without closing") => "invalid: missing closing )".to_owned(),
+            why => format!("invalid: {why}"),
+        },
+        |_| "valid".to_owned(),
+    );
+    call.out(&format!("The regular expression `{pattern}` is {verdict}."));
+    Ok(())
+}

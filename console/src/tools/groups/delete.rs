@@ -1,0 +1,135 @@
+//! `--delete` and `--delete-offsets`.
+
+use super::describe_share::partitions;
+use super::error;
+use super::lookup::{Kind, consumer_group, state};
+use super::reset::listed_partitions;
+use crate::call::Call;
+use crate::hash_order::{joined, names_by_hash, sorted};
+use crate::table::{row, spaced};
+use crate::thrown::{Outcome, Thrown};
+use partitura_engine::base::ErrorCode;
+use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::world::Command;
+
+pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {
+    names_by_hash(&mut names);
+    let (mut deleted, mut failures) = (Vec::new(), String::new());
+    for name in names {
+        // The tool for consumer groups deletes a share group, too.
+        let why = match state(call.world(), &name, kind).or(state(call.world(), &name, Kind::Share)) {
+            Some("Empty") => call
+                .try_act(&Command::DeleteGroup { group: name.clone() })?
+                .err()
+                .map(Thrown::of),
+            Some(_) if kind == Kind::Share => Some(Thrown::api(
+                "GroupNotEmpty",
+                &format!("Share group '{name}' is not EMPTY."),
+            )),
+            Some(_) => Some(Thrown::of(ErrorCode::NonEmptyGroup)),
+            None if kind == Kind::Share => Some(Thrown::api(
+                "GroupIdNotFound",
+                &format!("Group '{name}' is not a share group."),
+            )),
+            None => Some(Thrown::of(ErrorCode::GroupIdNotFound)),
+        };
+        match why {
+            Some(why) => failures += &format!("\n* Group '{name}' could not be deleted due to: {why}"),
+            None => deleted.push(format!("'{name}'")),
+        }
+    }
+    let (kind, deleted) = (kind.word(), joined(deleted, ", "));
+    if failures.is_empty() {
+        call.out(&format!(
+            "Deletion of requested {kind} groups ({deleted}) was successful."
+        ));
+        return Ok(());
+    }
+    error(call, &format!("Deletion of some {kind} groups failed:{failures}"));
+    if !deleted.is_empty() {
+        call.out(&format!("\nThese {kind} groups were deleted successfully: {deleted}"));
+    }
+    Ok(())
+}
+
+pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome {
+    if kind == Kind::Share {
+        return delete_share_offsets(call, name);
+    }
+    let (mut rows, mut fields, mut has_failed) = (Vec::new(), Fields::default(), false);
+    let group = consumer_group(call.world(), name);
+    for topic in sorted(call.options.values("topic")) {
+        let partitions = listed_partitions(call, &topic)?;
+        if partitions.is_empty() {
+            rows.push(row(&[
+                &topic,
+                &"-",
+                &format!("Error: {}", Thrown::of(ErrorCode::UnknownTopicOrPartition)),
+            ]));
+            call.screen.note_once(
+                "The request has not succeeded for a topic that does not exist. The exit status is still 0.",
+            );
+        }
+        for partition in partitions {
+            let why = match (group, call.state(&partition)) {
+                (None, _) => Some(ErrorCode::GroupIdNotFound),
+                (_, None) => Some(ErrorCode::UnknownTopicOrPartition),
+                (Some(group), Some((id, _))) => group
+                    .is_subscribed_to(id.topic)
+                    .then_some(ErrorCode::GroupSubscribedToTopic),
+            };
+            has_failed |= why.is_some();
+            if why.is_none() {
+                fields.add(&partition.to_string());
+            }
+            let status = why.map_or("Successful".to_owned(), |why| format!("Error: {}", Thrown::of(why)));
+            rows.push(row(&[&partition.topic, &partition.index, &status]));
+        }
+    }
+    match group {
+        None => error(call, &Thrown::of(ErrorCode::GroupIdNotFound).message),
+        Some(_) if has_failed => error(
+            call,
+            "Encountered some partition-level error, see the follow-up details.",
+        ),
+        Some(_) => call.out(&format!("Request succeeded for deleting offsets from group {name}.")),
+    }
+    call.print(&format!("\n{}", spaced("TOPIC:15|PARTITION=10|STATUS=15", &rows)));
+    if fields.0.is_empty() {
+        Ok(())
+    } else {
+        call.admin(AdminCall::DeleteOffsets, name, fields)
+    }
+}
+
+fn delete_share_offsets(call: &mut Call, name: &str) -> Outcome {
+    let why = match state(call.world(), name, Kind::Share) {
+        Some("Empty") => None,
+        Some(_) => Some(Thrown::of(ErrorCode::NonEmptyGroup).message),
+        None => Some(format!("Group {name} not found.")),
+    };
+    if let Some(why) = why {
+        error(call, &why);
+        return Ok(());
+    }
+    let (mut rows, mut fields) = (Vec::new(), Fields::default());
+    for topic in sorted(call.options.values("topic")) {
+        let own: Vec<_> = partitions(call, name)
+            .into_iter()
+            .filter(|partition| partition.topic == topic)
+            .collect();
+        own.iter().for_each(|partition| fields.add(&partition.to_string()));
+        let status = match call.partitions(&topic).len() {
+            0 => "Error: This server does not host this topic-partition.",
+            _ if own.is_empty() => "Error: There is no offset information to delete.",
+            _ => "Successful",
+        };
+        rows.push(row(&[&topic, &status]));
+    }
+    call.print(&format!("\n{}", spaced("TOPIC:15|STATUS", &rows)));
+    if fields.0.is_empty() {
+        Ok(())
+    } else {
+        call.admin(AdminCall::AlterShareOffsets, name, fields)
+    }
+}

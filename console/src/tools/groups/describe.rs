@@ -1,0 +1,166 @@
+//! `kafka-consumer-groups --describe`.
+
+use super::lookup::{Kind, consumer_group, coordinator_cell, not_found};
+use crate::call::Call;
+use crate::hash_order::{TopicPartition, joined, sorted};
+use crate::table::{or_dash, row, spaced};
+use crate::thrown::Outcome;
+use partitura_engine::base::{NodeId, PartitionId, sort_short_by_key};
+use partitura_engine::coordinator::Group;
+use partitura_engine::wire::OffsetSpec;
+
+/// All simulated clients run on one machine.
+pub(super) const HOST: &str = "/127.0.0.1";
+
+pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
+    let find =
+        |name: &String| consumer_group(call.world(), name).ok_or_else(|| not_found(call.world(), name, Kind::Consumer));
+    for group in names.iter().map(find).collect::<Outcome<Vec<_>>>()? {
+        let (name, is_verbose) = (group.id(), call.options.has("verbose"));
+        match group.state().name() {
+            "Empty" => call.err(&format!("\nConsumer group '{name}' has no active members.")),
+            "Stable" => {}
+            _ => call.err(&format!("\nWarning: Consumer group '{name}' is rebalancing.")),
+        }
+        let table = match call.options.among("members state")[..] {
+            ["members"] => members(call, group, is_verbose),
+            ["state"] => state(call, group, is_verbose),
+            _ => offsets(call, group, is_verbose)?,
+        };
+        call.print(&table.map(|table| format!("\n{table}")).unwrap_or_default());
+    }
+    Ok(())
+}
+
+fn client_id<'c>(call: &'c Call, node: NodeId) -> &'c str {
+    call.world()
+        .consumer(node.number())
+        .map_or("-", |consumer| consumer.client_id())
+}
+
+/// Sorted, and without those of deleted topics.
+pub(super) fn named(call: &Call, partitions: &[PartitionId]) -> Vec<TopicPartition> {
+    sorted(partitions.iter().filter_map(|id| call.name_of(*id)).collect())
+}
+
+/// `audit:0,1;orders:2`.
+pub(super) fn assignment(call: &Call, partitions: &[PartitionId]) -> String {
+    let partitions = named(call, partitions);
+    let topic = |own: &[TopicPartition]| format!("{}:{}", own[0].topic, joined(own.iter().map(|one| one.index), ","));
+    or_dash(
+        Some(joined(partitions.chunk_by(|a, b| a.topic == b.topic).map(topic), ";")).filter(|text| !text.is_empty()),
+    )
+}
+
+/// The members with the most partitions come first, and last the partitions without a member.
+fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<String>> {
+    let mut owners: Vec<_> = group
+        .members()
+        .map(|(node, id, partitions)| (partitions.to_vec(), row(&[id, &HOST, &client_id(call, node)])))
+        .collect();
+    sort_short_by_key(&mut owners, |(partitions, _)| usize::MAX - partitions.len());
+    let unowned = group
+        .offsets()
+        .map(|(id, _)| id)
+        .filter(|id| owners.iter().all(|(owned, _)| !owned.contains(id)));
+    owners.push((unowned.collect(), row(&[&"-", &"-", &"-"])));
+    let mut rows = Vec::new();
+    for (partitions, owner) in &owners {
+        for partition in named(call, partitions) {
+            let Some((id, state)) = call.state(&partition) else {
+                continue;
+            };
+            let end = state
+                .leader
+                .map(|_| call.list_offset(&partition, OffsetSpec::Latest))
+                .transpose()?
+                .flatten();
+            let offset = group.committed(id);
+            let lag = end
+                .zip(offset)
+                .map(|(end, offset)| end.cast_signed() - offset.cast_signed());
+            let mut cells = row(&[
+                group.id(),
+                &partition.topic,
+                &partition.index,
+                &or_dash(offset),
+                &or_dash(end),
+                &or_dash(lag),
+            ]);
+            if is_verbose {
+                // A commit has the epoch of the last record that was read. The simulated one has none, so the log is asked.
+                let last = offset.and_then(|offset| {
+                    call.leader(&partition)
+                        .ok()?
+                        .log()
+                        .entries_from(offset.checked_sub(1)?)
+                        .next()
+                });
+                cells.insert(3, or_dash(last.map(|entry| entry.leader_epoch)));
+            }
+            rows.push([cells, owner.clone()].concat());
+        }
+    }
+    let epoch = if is_verbose { "LEADER-EPOCH=15|" } else { "" };
+    let columns = format!(
+        "GROUP:15|TOPIC:15|PARTITION=10|{epoch}CURRENT-OFFSET=15|LOG-END-OFFSET=15|LAG=15|CONSUMER-ID:15|HOST:15|CLIENT-ID"
+    );
+    Ok(Some(spaced(&columns, &rows)).filter(|_| !rows.is_empty()))
+}
+
+fn members(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
+    let has_instances = group.members().any(|(_, id, _)| group.instance_of(id).is_some());
+    let mut rows = Vec::new();
+    for (node, id, partitions) in group.members() {
+        let mut cells = row(&[group.id(), id, &HOST, &client_id(call, node), &partitions.len()]);
+        if has_instances {
+            cells.insert(2, group.instance_of(id).unwrap_or_default().to_string());
+        }
+        if is_verbose {
+            let (epoch, target) = group.target_of(id).unzip();
+            let epochs = [or_dash(epoch), or_dash(group.assignment_epoch())];
+            cells.extend(row(&[
+                &epochs[0],
+                &assignment(call, &partitions),
+                &epochs[1],
+                &assignment(call, target.unwrap_or_default()),
+            ]));
+        }
+        rows.push(cells);
+    }
+    let instance = if has_instances { "GROUP-INSTANCE-ID:17|" } else { "" };
+    let more = if is_verbose {
+        "CURRENT-EPOCH=15|CURRENT-ASSIGNMENT:20|TARGET-EPOCH=15|TARGET-ASSIGNMENT:20"
+    } else {
+        ""
+    };
+    Some(spaced(
+        &format!("GROUP:15|CONSUMER-ID:15|{instance}HOST:15|CLIENT-ID:15|#PARTITIONS=15|{more}"),
+        &rows,
+    ))
+}
+
+fn state(call: &Call, group: &Group, is_verbose: bool) -> Option<String> {
+    // A classic group names its assignor only while it is stable.
+    let assignor = group
+        .assignor()
+        .filter(|_| group.uses_consumer_protocol() || group.state().name() == "Stable");
+    let coordinator = coordinator_cell(call, group.id());
+    let mut cells = row(&[group.id(), &coordinator, &or_dash(assignor), &group.state().name()]);
+    if is_verbose {
+        cells.extend([
+            or_dash(group.assignment_epoch().map(|_| group.generation())),
+            or_dash(group.assignment_epoch()),
+        ]);
+    }
+    cells.push(group.members().count().to_string());
+    let epochs = if is_verbose {
+        "GROUP-EPOCH=15|TARGET-ASSIGNMENT-EPOCH=25|"
+    } else {
+        ""
+    };
+    Some(spaced(
+        &format!("GROUP:15|COORDINATOR (ID):25|ASSIGNMENT-STRATEGY:20|STATE=20|{epochs}#MEMBERS"),
+        &[cells],
+    ))
+}

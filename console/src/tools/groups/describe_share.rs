@@ -1,0 +1,113 @@
+//! `kafka-share-groups --describe`.
+
+use super::describe::{HOST, assignment, named};
+use super::lookup::{Kind, coordinator_cell, not_found, share_group, state};
+use crate::call::Call;
+use crate::hash_order::TopicPartition;
+use crate::table::{or_dash, row, spaced};
+use crate::thrown::Outcome;
+use crate::tools::uuid;
+use partitura_engine::share::{ShareGroup, ShareOffsets};
+use partitura_engine::wire::OffsetSpec;
+
+pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
+    for name in names {
+        let state = state(call.world(), name, Kind::Share).ok_or_else(|| not_found(call.world(), name, Kind::Share))?;
+        let (group, is_verbose) = (share_group(call.world(), name), call.options.has("verbose"));
+        let members = group.map_or(&[][..], ShareGroup::members);
+        let (epoch, assigned) = group.map_or((0, 0), |group| (group.epoch(), group.assignment_epoch()));
+        let view = call.options.among("members state").pop();
+        if view.is_some() && members.is_empty() {
+            call.err(&format!("\nShare group '{name}' has no active members."));
+        }
+        // The columns with an epoch are only for `--verbose`.
+        let (columns, mut rows) = match view {
+            Some("members") => {
+                let first = members.iter().map(|one| one.member.node.number()).min().unwrap_or(1);
+                let rows = members.iter().map(|one| {
+                    let id = uuid(&format!("{} {}", one.member.node, one.member.life));
+                    let client = format!("consumer-{name}-{}", one.member.node.number() - first + 1);
+                    row(&[
+                        name,
+                        &id,
+                        &HOST,
+                        &client,
+                        &one.assignment.len(),
+                        &assigned,
+                        &assignment(call, &one.assignment),
+                    ])
+                });
+                (
+                    "GROUP:15|CONSUMER-ID:15|HOST:15|CLIENT-ID:15|#PARTITIONS=12|MEMBER-EPOCH=13|ASSIGNMENT",
+                    rows.collect(),
+                )
+            }
+            Some(_) => (
+                "GROUP:15|COORDINATOR (ID):25|STATE=15|GROUP-EPOCH=12|ASSIGNMENT-EPOCH=17|#MEMBERS",
+                vec![row(&[
+                    name,
+                    &coordinator_cell(call, name),
+                    &state,
+                    &epoch,
+                    &assigned,
+                    &members.len(),
+                ])],
+            ),
+            None => (
+                "GROUP:15|TOPIC:15|PARTITION=10|LEADER-EPOCH=13|START-OFFSET=13|LAG",
+                offsets(call, name)?,
+            ),
+        };
+        let mut columns: Vec<&str> = columns.split('|').collect();
+        while let Some(place) = columns
+            .iter()
+            .position(|column| !is_verbose && column.contains("EPOCH"))
+        {
+            columns.remove(place);
+            rows.iter_mut().for_each(|row| _ = row.remove(place));
+        }
+        if !rows.is_empty() {
+            call.print(&format!("\n{}", spaced(&columns.join("|"), &rows)));
+        } else if view.is_none() {
+            call.out(&format!("\nShare group '{name}' has no offset information."));
+        }
+    }
+    Ok(())
+}
+
+/// The partitions in which the group has a state.
+pub(super) fn partitions(call: &Call, name: &str) -> Vec<TopicPartition> {
+    named(
+        call,
+        &call.world().share_states().partitions_of(name).collect::<Vec<_>>(),
+    )
+}
+
+pub(super) fn progress(call: &Call, name: &str, partition: &TopicPartition) -> Outcome<Option<ShareOffsets>> {
+    let Some((id, _)) = call.state(partition) else {
+        return Ok(None);
+    };
+    let end = call.list_offset(partition, OffsetSpec::Latest)?.unwrap_or(0);
+    Ok(call.world().share_states().describe(id, &name.into(), end))
+}
+
+fn offsets(call: &Call, name: &str) -> Outcome<Vec<Vec<String>>> {
+    let mut rows = Vec::new();
+    for partition in partitions(call, name) {
+        let (start, lag) = progress(call, name, &partition)?
+            .map(|own| (own.start, own.lag))
+            .unzip();
+        let mut states = call.world().share_states().all();
+        let epoch = states.find(|(id, group, _)| ***group == *name && call.name_of(*id).as_ref() == Some(&partition));
+        let epoch = or_dash(start.and(epoch).map(|(.., epoch)| epoch));
+        rows.push(row(&[
+            &name,
+            &partition.topic,
+            &partition.index,
+            &epoch,
+            &or_dash(start),
+            &or_dash(lag),
+        ]));
+    }
+    Ok(rows)
+}

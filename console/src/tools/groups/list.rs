@@ -1,0 +1,60 @@
+//! `--list`.
+
+use super::lookup::{Kind, consumer_group, names_of, state};
+use crate::call::Call;
+use crate::hash_order::names_by_hash;
+use crate::table::{row, spaced};
+use crate::thrown::{Outcome, Stop};
+use partitura_engine::coordinator::Group;
+
+const STATES: &str = "Dead, CompletingRebalance, Empty, Assigning, PreparingRebalance, Stable, Reconciling";
+
+pub(super) fn list(call: &Call, kind: Kind) -> Outcome {
+    let valid = if kind == Kind::Share {
+        "Stable, Dead, Empty"
+    } else {
+        STATES
+    };
+    let states = wanted(call, "state", valid, "Invalid state list '{}'. Valid states are: ")?;
+    let types = wanted(
+        call,
+        "type",
+        "Consumer, Classic",
+        "Invalid types list '{}'. Valid types are: ",
+    )?;
+    let mut names = names_of(call.world(), kind);
+    names_by_hash(&mut names);
+    let mut rows = Vec::new();
+    for name in &names {
+        let is_modern = consumer_group(call.world(), name).is_some_and(Group::uses_consumer_protocol);
+        let (protocol, state) = (
+            if is_modern { "Consumer" } else { "Classic" },
+            state(call.world(), name, kind).unwrap_or_default(),
+        );
+        if types.contains(&protocol) && states.contains(&state) {
+            let mut cells = row(&[name, &protocol, &state]);
+            cells.drain(if call.options.has("type") { 0..0 } else { 1..2 });
+            rows.push(cells);
+        }
+    }
+    let width = rows.iter().map(|row| row[0].len()).fold(15, usize::max) + 10;
+    match &call.options.among("type state")[..] {
+        [] => rows.iter().for_each(|row| call.out(&row[0])),
+        _ if kind == Kind::Share => call.print(&spaced("GROUP:15|STATE", &rows)),
+        columns => call.print(&spaced(
+            &format!("GROUP={width}|{}=20", columns.join("=20|").to_ascii_uppercase()),
+            &rows,
+        )),
+    }
+    Ok(())
+}
+
+/// The values that an option lists; without a list, all that are valid.
+fn wanted(call: &Call, option: &str, valid: &'static str, message: &str) -> Outcome<Vec<&'static str>> {
+    let Some(listed) = call.options.value(option)? else {
+        return Ok(valid.split(", ").collect());
+    };
+    let known = |name: &str| valid.split(", ").find(|known| known.eq_ignore_ascii_case(name.trim()));
+    let all: Option<Vec<_>> = listed.split(',').map(known).collect();
+    all.ok_or_else(|| Stop::Usage(message.replace("{}", &listed) + valid))
+}

@@ -1,0 +1,112 @@
+//! Finds groups at their coordinators.
+
+use crate::call::Call;
+use crate::hash_order::sorted;
+use crate::thrown::{Outcome, Stop, Thrown};
+use partitura_engine::base::BrokerId;
+use partitura_engine::broker::Broker;
+use partitura_engine::coordinator::{Group, OFFSETS_TOPIC, partition_of};
+use partitura_engine::share::ShareGroup;
+use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::world::World;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kind {
+    Consumer,
+    Share,
+}
+
+impl Kind {
+    pub(super) fn word(self) -> &'static str {
+        if self == Self::Share { "share" } else { "consumer" }
+    }
+}
+
+fn brokers(world: &World) -> impl Iterator<Item = &Broker> {
+    (1..=world.setup().brokers).filter_map(|number| world.running_broker(BrokerId(number)))
+}
+
+pub(super) fn consumer_group<'w>(world: &'w World, name: &str) -> Option<&'w Group> {
+    brokers(world)
+        .filter(|broker| broker.coordinates(name))
+        .find_map(|broker| broker.coordinator().group(name))
+}
+
+/// `None` also for a share group of which only the offsets are known.
+pub(super) fn share_group<'w>(world: &'w World, name: &str) -> Option<&'w ShareGroup> {
+    brokers(world)
+        .filter(|broker| broker.coordinates(name))
+        .find_map(|broker| broker.coordinator().share_group(name))
+}
+
+/// The groups of one kind, sorted.
+pub(super) fn names_of(world: &World, kind: Kind) -> Vec<String> {
+    let mut names = Vec::new();
+    for coordinator in brokers(world).map(Broker::coordinator) {
+        names.extend(coordinator.groups().map(|group| group.id().to_string()));
+        names.extend(coordinator.share_groups().map(|group| group.id().to_string()));
+    }
+    names.extend(world.share_states().all().map(|(_, group, _)| group.to_string()));
+    names.retain(|name| state(world, name, kind).is_some());
+    sorted(names)
+}
+
+/// The groups of both kinds.
+pub(crate) fn group_names(world: &World) -> Vec<String> {
+    [names_of(world, Kind::Consumer), names_of(world, Kind::Share)].concat()
+}
+
+/// The state of a group, if it is of that kind.
+pub(super) fn state(world: &World, name: &str, kind: Kind) -> Option<&'static str> {
+    match kind {
+        Kind::Consumer => Some(consumer_group(world, name)?.state().name()),
+        Kind::Share if share_group(world, name).is_some_and(|group| !group.members().is_empty()) => Some("Stable"),
+        Kind::Share => world.is_share_group(name).then_some("Empty"),
+    }
+}
+
+/// Why a group of that kind cannot be described.
+pub(super) fn not_found(world: &World, name: &str, kind: Kind) -> Stop {
+    let message = match group_names(world).iter().any(|other| other == name) {
+        true => format!("Group {name} is not a {} group.", kind.word()),
+        false => format!("Group {name} not found."),
+    };
+    Thrown::api("GroupIdNotFound", &message).in_future().into()
+}
+
+/// The coordinator of a group, if it runs.
+pub(super) fn coordinator(call: &Call, name: &str) -> Option<BrokerId> {
+    let leader = call.image().leader(partition_of(name, OFFSETS_TOPIC, call.image())?)?;
+    call.world().running_broker(leader)?.coordinates(name).then_some(leader)
+}
+
+/// Waits for the coordinator of a group. The first question makes the cluster create `__consumer_offsets`.
+pub(super) fn find_coordinator(call: &mut Call, name: &str, kind: Kind) -> Outcome<BrokerId> {
+    if name.is_empty() {
+        let message = "[AdminClient clientId=adminclient-1] `ConsumerGroupDescribe` request for group id  failed due to unexpected error INVALID_GROUP_ID.";
+        call.log(
+            "ERROR",
+            message,
+            "clients.admin.internals.DescribeConsumerGroupsHandler",
+        );
+        return Err(Thrown::api("InvalidGroupId", "The group id is invalid.")
+            .in_future()
+            .into());
+    }
+    if call.image().topic(OFFSETS_TOPIC).is_none() && !call.world().is_admin_busy() {
+        call.admin(AdminCall::FindCoordinator, name, Fields::default())?;
+    }
+    coordinator(call, name).ok_or_else(|| Stop::Wait {
+        why: format!("The group {name} has no coordinator that runs."),
+        call: match kind {
+            Kind::Consumer => "describeConsumerGroups(api=FIND_COORDINATOR)",
+            Kind::Share => "describeShareGroups(api=FIND_COORDINATOR)",
+        },
+    })
+}
+
+/// `localhost:9092  (1)`.
+pub(super) fn coordinator_cell(call: &Call, name: &str) -> String {
+    let cell = |broker| format!("{}  ({})", Call::address(broker), call.id(broker));
+    coordinator(call, name).map(cell).unwrap_or_default()
+}

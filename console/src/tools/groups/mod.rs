@@ -1,0 +1,121 @@
+//! `kafka-consumer-groups` and `kafka-share-groups` (`ConsumerGroupCommand`, `ShareGroupCommand`).
+//!
+//! Both end with status 0 after most errors. A line of our own says so.
+
+mod check;
+mod delete;
+mod describe;
+mod describe_share;
+mod list;
+mod lookup;
+mod reset;
+
+pub(crate) use lookup::group_names;
+
+use super::{Tool, uncaught};
+use crate::call::Call;
+use crate::thrown::{Outcome, Thrown};
+use lookup::Kind;
+
+macro_rules! options {
+    ($own:literal) => {
+        concat!(
+            "--list  prints the names of the groups
+--describe  prints the offsets and the lag of each partition
+--members  with --describe: the members instead
+--state [STATES]  with --describe or --list: the state
+--offsets
+--verbose  more columns
+--reset-offsets  moves a group without members to other offsets
+--delete-offsets  deletes the offsets of --topic
+--delete  deletes groups without members
+--group NAME  a group
+--all-groups  every group
+--topic NAME  a topic; orders:0,1 are two of its partitions
+--all-topics  every topic that the group has offsets for
+--dry-run  only prints the new offsets
+--execute  sets them
+--export  prints them as CSV
+--to-earliest  the start of each log
+--to-latest  the end of each log
+--to-current  the offsets that the group has
+--to-offset N  this offset
+--to-datetime 2026-12-17T18:00:05.000  the first record from then on; date prints the time of the run
+--from-file FILE  lines such as orders,0,17
+--timeout MS",
+            $own
+        )
+    };
+}
+
+pub(super) static CONSUMER_GROUPS: Tool = Tool {
+    name: "kafka-consumer-groups",
+    about: "shows the lag of consumer groups, and resets their offsets",
+    options: options!(
+        "
+--by-duration PT1H  the first record of the last hour
+--shift-by N  this many records further, or back
+--type [TYPES]  with --list: classic or consumer
+--validate-regex PATTERN  checks a pattern for subscribe()"
+    ),
+    syntax: None,
+    misread: uncaught,
+    report: |call, thrown| report(call, thrown, Kind::Consumer),
+    run: |call| run(call, Kind::Consumer),
+};
+
+pub(super) static SHARE_GROUPS: Tool = Tool {
+    name: "kafka-share-groups",
+    about: "does the same for share groups",
+    options: options!(""),
+    syntax: None,
+    misread: uncaught,
+    report: |call, thrown| report(call, thrown, Kind::Share),
+    run: |call| run(call, Kind::Share),
+};
+
+/// Prints an error after which the tool still ends with status 0.
+fn error(call: &Call, message: &str) {
+    call.out(&format!("\nError: {message}"));
+    call.screen
+        .note_once("The exit status is 0 although this has failed. A script has to look for \"Error\" in the output.");
+}
+
+fn report(call: &Call, thrown: &Thrown, kind: Kind) -> i32 {
+    error(
+        call,
+        &format!(
+            "Executing {} group command failed due to {}",
+            kind.word(),
+            thrown.message
+        ),
+    );
+    call.err(&thrown.trace());
+    0
+}
+
+fn run(call: &mut Call, kind: Kind) -> Outcome {
+    let action = check::check(call, kind)?;
+    if action == "validate-regex" {
+        return check::validate_regex(call);
+    }
+    call.connect()?;
+    if action == "list" {
+        return list::list(call, kind);
+    }
+    let mut groups = call.options.values("group");
+    if call.options.has("all-groups") {
+        groups = lookup::names_of(call.world(), kind);
+    }
+    groups = crate::hash_order::sorted(groups);
+    groups
+        .iter()
+        .try_for_each(|group| lookup::find_coordinator(call, group, kind).map(|_| ()))?;
+    match (action, kind) {
+        ("describe", Kind::Consumer) => describe::describe(call, &groups),
+        ("describe", Kind::Share) => describe_share::describe(call, &groups),
+        ("reset-offsets", _) => reset::reset(call, groups, kind),
+        ("delete", _) => delete::delete_groups(call, groups, kind),
+        _ => delete::delete_offsets(call, &call.options.text("group")?, kind),
+    }
+}

@@ -1,0 +1,255 @@
+//! `--reset-offsets` (`GroupOffsetsResetter`).
+
+use super::check::SCENARIOS;
+use super::describe::named;
+use super::lookup::{Kind, consumer_group, state};
+use super::{describe_share, error};
+use crate::call::Call;
+use crate::clock;
+use crate::hash_order::{TopicPartition, joined, names_by_hash, partitions_by_hash, sorted};
+use crate::table::{row, spaced};
+use crate::thrown::{Outcome, Thrown, usage};
+use partitura_engine::base::ErrorCode;
+use partitura_engine::coordinator::Group;
+use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::OffsetSpec;
+
+pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {
+    names_by_hash(&mut names);
+    // All offsets are found first, because the tool starts again if a leader is missing.
+    let mut plans = Vec::new();
+    for name in &names {
+        match state(call.world(), name, kind) {
+            Some("Empty") | None => plans.push((name, plan(call, name, kind)?)),
+            Some(_) if kind == Kind::Share => return usage(&format!("Share group '{name}' is not empty.")),
+            Some(state) => error(
+                call,
+                &format!(
+                    "Assignments can only be reset if the group '{name}' is inactive, but the current state is {state}."
+                ),
+            ),
+        }
+    }
+    let mut rows = Vec::new();
+    for (name, plan) in plans {
+        let mut fields = Fields::default();
+        for (partition, offset) in plan {
+            fields.set(&partition.to_string(), &offset);
+            rows.push(row(&[name, &partition.topic, &partition.index, &offset]));
+        }
+        if call.options.has("execute") && !fields.0.is_empty() {
+            let what = if kind == Kind::Share {
+                AdminCall::AlterShareOffsets
+            } else {
+                AdminCall::CommitOffsets
+            };
+            call.admin(what, name, fields)?;
+        }
+    }
+    if call.options.has("export") {
+        let skipped = usize::from(call.options.values("group").len() == 1);
+        rows.iter().for_each(|row| call.out(&row[skipped..].join(",")));
+        call.out("");
+    } else {
+        call.print(&format!(
+            "\n{}",
+            spaced("GROUP:15|TOPIC:15|PARTITION=10|NEW-OFFSET", &rows)
+        ));
+    }
+    if call.options.among("execute dry-run export").is_empty() {
+        call.note("Nothing was changed, although the table looks like a result. Add --execute.");
+    }
+    Ok(())
+}
+
+/// The partitions of `orders` or `orders:0,1`. A topic that does not exist has none.
+pub(super) fn listed_partitions(call: &Call, topic: &str) -> Outcome<Vec<TopicPartition>> {
+    let Some((name, indexes)) = topic.split_once(':') else {
+        return Ok(call.partitions(topic));
+    };
+    let partition = |index: &str| {
+        let wrong = || {
+            Thrown::illegal(&format!(
+                "Invalid partition '{index}' specified in topic arg '{topic}''"
+            ))
+            .into()
+        };
+        index
+            .parse()
+            .map(|index| TopicPartition::new(name, index))
+            .map_err(|_| wrong())
+    };
+    indexes.split(',').map(partition).collect()
+}
+
+fn runtime(cause: Thrown) -> Thrown {
+    cause.inside("java.lang.RuntimeException", None)
+}
+
+/// The lines `topic,partition,offset` of `--from-file`, or those of this group among `group,topic,partition,offset`.
+fn from_file(call: &Call, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
+    let text = call.read_text(&call.options.text("from-file")?).map_err(runtime)?;
+    let mut offsets = Vec::new();
+    for (line, number) in text.lines().zip(1..).filter(|(line, _)| !line.trim().is_empty()) {
+        let cells: Vec<&str> = line.split(',').map(|cell| cell.trim().trim_matches('"')).collect();
+        let numbers = |index: &str, offset: &str| index.parse().ok().zip(offset.parse().ok());
+        match cells[..] {
+            [other, _, _, _] if other != group => {}
+            [topic, index, offset] | [_, topic, index, offset]
+                if let Some((index, offset)) = numbers(index, offset) =>
+            {
+                offsets.push((TopicPartition::new(topic, index), offset));
+            }
+            _ => {
+                return Err(runtime(Thrown::illegal(&format!(
+                    "Line {number} is not topic,partition,offset: {line}"
+                )))
+                .into());
+            }
+        }
+    }
+    Ok(offsets)
+}
+
+/// The partitions to reset, in the tool's order.
+fn scope(call: &Call, group: &str, kind: Kind, file: &[(TopicPartition, i64)]) -> Outcome<Vec<TopicPartition>> {
+    let mut partitions: Vec<TopicPartition> = file.iter().map(|(partition, _)| partition.clone()).collect();
+    match call.options.among("from-file all-topics topic").first() {
+        None => return usage("One of the reset scopes should be defined: --all-topics, --topic."),
+        Some(&"from-file") => {}
+        Some(&"all-topics") if kind == Kind::Share => partitions = describe_share::partitions(call, group),
+        Some(&"all-topics") => {
+            let committed = consumer_group(call.world(), group).into_iter().flat_map(Group::offsets);
+            partitions = named(call, &committed.map(|(id, _)| id).collect::<Vec<_>>());
+        }
+        Some(_) => {
+            for topic in call.options.values("topic") {
+                let listed = Some(listed_partitions(call, &topic)?).filter(|listed| !listed.is_empty());
+                partitions.extend(listed.ok_or_else(|| Thrown::of(ErrorCode::UnknownTopicOrPartition))?);
+            }
+        }
+    }
+    let missing = joined(
+        partitions.iter().filter(|partition| call.state(partition).is_none()),
+        ",",
+    );
+    if !missing.is_empty() {
+        return Err(Thrown::api(
+            "UnknownTopicOrPartition",
+            &format!("The partitions \"{missing}\" do not exist"),
+        )
+        .into());
+    }
+    let offline = joined(
+        partitions
+            .iter()
+            .filter(|one| call.state(one).is_some_and(|(_, state)| state.leader.is_none())),
+        ",",
+    );
+    if !offline.is_empty() {
+        return Err(Thrown::api(
+            "LeaderNotAvailable",
+            &format!("The partitions \"{offline}\" have no leader"),
+        )
+        .into());
+    }
+    partitions = sorted(partitions);
+    partitions_by_hash(&mut partitions);
+    Ok(partitions)
+}
+
+/// The new offsets of a group.
+fn plan(call: &Call, group: &str, kind: Kind) -> Outcome<Vec<(TopicPartition, i64)>> {
+    let file = if call.options.has("from-file") {
+        from_file(call, group)?
+    } else {
+        Vec::new()
+    };
+    let partitions = scope(call, group, kind, &file)?;
+    let Some(scenario) = call.options.among(SCENARIOS).pop() else {
+        let all = joined(SCENARIOS.split(' ').map(|name| format!("[{name}]")), ", ");
+        return usage(&format!(
+            "Option '[reset-offsets]' requires one of the following scenarios: [{all}]"
+        ));
+    };
+    let mut plan = Vec::new();
+    for partition in partitions {
+        let at = |spec| Outcome::Ok(call.list_offset(&partition, spec)?.map(u64::cast_signed));
+        let (first, end) = (
+            at(OffsetSpec::Earliest)?.unwrap_or(0),
+            at(OffsetSpec::Latest)?.unwrap_or(0),
+        );
+        let current = match kind {
+            Kind::Share => describe_share::progress(call, group, &partition)?.map(|own| own.start),
+            Kind::Consumer => call
+                .state(&partition)
+                .and_then(|(id, _)| consumer_group(call.world(), group)?.committed(id)),
+        };
+        let current = current.map(u64::cast_signed);
+        let wanted = match scenario {
+            "to-earliest" => first,
+            "to-latest" => end,
+            "to-current" => current.unwrap_or(end),
+            "to-offset" => call.options.number(scenario)?.unwrap_or(0),
+            "from-file" => file
+                .iter()
+                .rfind(|(listed, _)| *listed == partition)
+                .map_or(0, |(_, offset)| *offset),
+            "shift-by" => {
+                let message =
+                    format!("Cannot shift offset for partition {partition} since there is no current committed offset");
+                current
+                    .ok_or_else(|| Thrown::illegal(&message))?
+                    .saturating_add(call.options.number(scenario)?.unwrap_or(0))
+            }
+            _ => at(OffsetSpec::Since(clock::timestamp(since_ms(call, scenario)?)))?.unwrap_or_else(|| {
+                let TopicPartition { topic, index } = &partition;
+                call.out(&format!(
+                    "\nWarn: Partition {index} from topic {topic} is empty. Falling back to latest known offset."
+                ));
+                if end > first {
+                    call.screen
+                        .note_once("\"Empty\" only means that the partition has no record from that time on.");
+                }
+                end
+            }),
+        };
+        // Only the tool for consumer groups keeps an offset within the log.
+        let is_checked = kind == Kind::Consumer && scenario != "to-current";
+        let offset = if is_checked {
+            wanted.clamp(first, end.max(first))
+        } else {
+            wanted.max(0)
+        };
+        if is_checked && offset != wanted {
+            let beyond = if wanted < offset {
+                "lower than earliest"
+            } else {
+                "higher than latest"
+            };
+            let message = format!(
+                "New offset ({wanted}) is {beyond} offset for topic partition {partition}. Value will be set to {offset}."
+            );
+            call.log("WARN", &message, "tools.GroupOffsetsResetter");
+        }
+        plan.push((partition, offset));
+    }
+    Ok(plan)
+}
+
+/// The time of `--to-datetime` or `--by-duration`, in ms since 1970.
+fn since_ms(call: &Call, scenario: &str) -> Outcome<i64> {
+    let text = call.options.text(scenario)?;
+    if scenario == "to-datetime" {
+        return Ok(
+            clock::parse_date(&text).map_err(|message| runtime(Thrown::new("java.text.ParseException", &message)))?
+        );
+    }
+    let wrong = || {
+        Thrown::new(
+            "java.time.format.DateTimeParseException",
+            "Text cannot be parsed to a Duration",
+        )
+    };
+    Ok(clock::millis(call.world().now()).saturating_sub(clock::parse_duration(&text).ok_or_else(wrong)?))
+}

@@ -1,0 +1,49 @@
+//! The JSON files of `kafka-reassign-partitions` and `kafka-leader-election`.
+
+use crate::hash_order::TopicPartition;
+use crate::thrown::Thrown;
+use serde_json::Value;
+
+pub(super) fn operation(message: &str) -> Thrown {
+    Thrown::new("org.apache.kafka.tools.AdminOperationException", message)
+}
+
+/// Reads a file. Only the message about a bare word is Jackson's.
+pub(super) fn parse(text: &str) -> Result<Value, Thrown> {
+    let json: Value = serde_json::from_str(text).map_err(|error| {
+        let line = text.lines().nth(error.line().saturating_sub(1)).unwrap_or_default();
+        let rest = line.get(error.column().saturating_sub(1)..).unwrap_or_default();
+        let problem = match rest.split(|next: char| !next.is_alphanumeric()).next() {
+            Some(word) if word.starts_with(char::is_alphabetic) => format!(
+                "Unrecognized token '{word}': was expecting (JSON String, Number, Array, Object or token 'null', 'true' or 'false')"
+            ),
+            _ => error.to_string(),
+        };
+        let source = "REDACTED (`StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION` disabled)";
+        let message = format!("{problem}\n at [Source: {source}; line: {}, column: {}]", error.line(), error.column());
+        Thrown::new("com.fasterxml.jackson.core.JsonParseException", &message).inside(&operation("").class, Some(&message))
+    })?;
+    match json["version"].as_i64() {
+        None | Some(1) => Ok(json),
+        Some(other) => Err(operation(&format!("Not supported version field value {other}"))),
+    }
+}
+
+/// The items of a list; none if the field is missing.
+pub(super) fn items<'j>(json: &'j Value, field: &str) -> &'j [Value] {
+    json[field].as_array().map_or(&[], Vec::as_slice)
+}
+
+pub(super) fn missing(field: &str) -> Thrown {
+    let message = format!("No such field exists: `{field}`");
+    Thrown::new("com.fasterxml.jackson.databind.JsonMappingException", &message)
+}
+
+/// Reads `{"topic": "orders", "partition": 0}`.
+pub(super) fn partition(item: &Value) -> Result<TopicPartition, Thrown> {
+    let topic = item["topic"].as_str().ok_or_else(|| missing("topic"))?;
+    Ok(TopicPartition::new(
+        topic,
+        item["partition"].as_i64().ok_or_else(|| missing("partition"))?,
+    ))
+}

@@ -1,0 +1,143 @@
+//! `kafka-leader-election` (`LeaderElectionCommand`).
+
+use super::{Tool, json, message_and_trace, misread_with_trace};
+use crate::call::Call;
+use crate::hash_order::{TopicPartition, joined, partitions_by_hash, sorted};
+use crate::options::unconverted;
+use crate::thrown::{Outcome, Stop, Thrown};
+use partitura_engine::base::ErrorCode;
+use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::PartitionState;
+
+pub(super) static TOOL: Tool = Tool {
+    name: "kafka-leader-election",
+    about: "asks the controller for other leaders",
+    options: "--election-type preferred|unclean  the first replica; or any replica of a partition without a leader
+--topic NAME  a topic, with --partition
+--partition N  one partition of it
+--all-topic-partitions  all partitions of the cluster
+--path-to-json-file FILE  {\"partitions\": [{\"topic\": \"orders\", \"partition\": 0}]}
+--admin.config FILE",
+    syntax: None,
+    misread: misread_with_trace,
+    report: message_and_trace,
+    run,
+};
+
+fn run(call: &mut Call) -> Outcome {
+    let (kind, listed) = check(call)?;
+    call.connect()?;
+    call.need_controller("electLeaders")?;
+    let is_right = |state: &PartitionState| match kind {
+        "UNCLEAN" => state.leader.is_some(),
+        _ => state.leader.as_ref() == state.replicas.first(),
+    };
+    let all = || call.topics().iter().flat_map(|topic| call.partitions(topic)).collect();
+    let (mut valid, mut wanted): (Vec<_>, Vec<_>) = (listed.clone().unwrap_or_else(all).into_iter())
+        .partition(|partition| call.state(partition).is_some_and(|(_, state)| is_right(state)));
+    let mut fields = Fields::default();
+    wanted
+        .iter()
+        .filter(|one| call.state(one).is_some())
+        .for_each(|one| fields.add(&one.to_string()));
+    if !fields.0.is_empty() {
+        let fields = if listed.is_some() { fields } else { Fields::default() };
+        call.admin(AdminCall::ElectLeaders, &kind.to_ascii_lowercase(), fields)?;
+    }
+    partitions_by_hash(&mut wanted);
+    let now = |partition: &TopicPartition| call.world().metadata().partitions.get(&call.state(partition)?.0);
+    let (mut elected, mut failed): (Vec<_>, Vec<_>) =
+        wanted.into_iter().partition(|one| now(one).is_some_and(is_right));
+    [&mut elected, &mut valid, &mut failed]
+        .into_iter()
+        .for_each(|list| partitions_by_hash(list));
+    if !elected.is_empty() {
+        call.out(&format!(
+            "Successfully completed leader election ({kind}) for partitions {}",
+            joined(elected, ", ")
+        ));
+    }
+    if listed.is_some() && !valid.is_empty() {
+        call.out(&format!(
+            "Valid replica already elected for partitions {}",
+            joined(valid, ", ")
+        ));
+    }
+    let mut suppressed = String::new();
+    for partition in &failed {
+        let unknown = |what: &str| Thrown::api("UnknownTopicOrPartition", what);
+        let why = match call.state(partition) {
+            Some(_) if kind == "UNCLEAN" => Thrown::of(ErrorCode::EligibleLeadersNotAvailable),
+            Some(_) => Thrown::of(ErrorCode::PreferredLeaderNotAvailable),
+            None if call.partitions(&partition.topic).is_empty() => {
+                unknown(&format!("No such topic as {}", partition.topic))
+            }
+            None => unknown(&format!("No such partition as {partition}")),
+        };
+        call.out(&format!(
+            "Error completing leader election ({kind}) for partition: {partition}: {why}"
+        ));
+        suppressed += &format!("\n\tSuppressed: {why}");
+    }
+    if failed.is_empty() {
+        return Ok(());
+    }
+    let thrown = Thrown::failed(&format!("{} replica(s) could not be elected", failed.len()));
+    call.err(&format!("{}\n{thrown}{suppressed}\n", thrown.message));
+    Err(Stop::Exit(1))
+}
+
+/// Returns the type of the election, and the partitions; `None` for all.
+fn check(call: &Call) -> Outcome<(&'static str, Option<Vec<TopicPartition>>)> {
+    let (options, fail) = (&call.options, |message: &str| Err(Thrown::failed(message).into()));
+    let missing: Vec<&str> = ["bootstrap-server", "election-type"]
+        .into_iter()
+        .filter(|name| !options.has(name))
+        .collect();
+    if !missing.is_empty() {
+        return fail(&format!("Missing required option(s): {}", missing.join(", ")));
+    }
+    if options.among("topic all-topic-partitions path-to-json-file").len() != 1 {
+        return fail(
+            "One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file",
+        );
+    }
+    match (options.has("topic"), options.has("partition")) {
+        (true, false) => return fail("Missing required option(s): partition"),
+        (false, true) => return fail("Option partition is only allowed if topic is used"),
+        _ => {}
+    }
+    let given = options.text("election-type")?;
+    let kind = ["PREFERRED", "UNCLEAN"]
+        .into_iter()
+        .find(|kind| kind.eq_ignore_ascii_case(&given))
+        .ok_or_else(|| {
+            let message = format!("Value [{given}] is not one of [[PREFERRED,UNCLEAN]]");
+            unconverted(
+                Thrown::new("joptsimple.ValueConversionException", &message),
+                "election-type",
+                &given,
+            )
+        })?;
+    if options.has("admin.config") {
+        call.out("Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.");
+    }
+    if let Some(file) = options.value("path-to-json-file")? {
+        let file = json::parse(&call.read_text(&file)?)?;
+        if !file["partitions"].is_array() {
+            return Err(json::operation("Replica election data is missing \"partitions\" field").into());
+        }
+        let partitions = json::items(&file, "partitions")
+            .iter()
+            .map(json::partition)
+            .collect::<Result<_, _>>()?;
+        return Ok((kind, Some(sorted(partitions))));
+    }
+    let topic = options.text("topic")?;
+    Ok((
+        kind,
+        options
+            .number("partition")?
+            .map(|index| vec![TopicPartition::new(&topic, index)]),
+    ))
+}

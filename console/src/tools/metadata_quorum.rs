@@ -1,0 +1,215 @@
+//! `kafka-metadata-quorum` (`MetadataQuorumCommand`). The quorum is static, so its voters have no directory ids.
+
+use super::{Tool, message_and_trace, misread_with_trace};
+use crate::call::{CONTROLLER_PORT, Call};
+use crate::clock;
+use crate::hash_order::joined;
+use crate::subcommands::Syntax;
+use crate::table::{row, tabbed};
+use crate::thrown::{Outcome, Stop, Thrown};
+use partitura_engine::base::{BrokerId, Micros};
+
+pub(super) static TOOL: Tool = Tool {
+    name: "kafka-metadata-quorum",
+    about: "describes the controllers",
+    options: "describe --status                    the active controller, its epoch and the voters
+describe --replication               how far each copy of the metadata log is; also with --human-readable",
+    syntax: Some(&SYNTAX),
+    misread: misread_with_trace,
+    report: message_and_trace,
+    run,
+};
+
+static SYNTAX: Syntax = Syntax {
+    program: "kafka-metadata-quorum",
+    usage: "[--command-config COMMAND_CONFIG]|(--bootstrap-server BOOTSTRAP_SERVER ¦|--bootstrap-controller BOOTSTRAP_CONTROLLER)|{describe,add-controller,remove-controller}|...",
+    before: "",
+    commands: &[
+        ("describe", "[--status]|[--replication]|[--human-readable]"),
+        ("add-controller", "[--dry-run]"),
+        (
+            "remove-controller",
+            "--controller-id CONTROLLER_ID|--controller-directory-id CONTROLLER_DIRECTORY_ID|[--dry-run]",
+        ),
+    ],
+};
+
+const CLUSTER_ID: &str = "MkU3OEVBNTcwNTJENDM2Qg";
+const NO_DIRECTORY: &str = "AAAAAAAAAAAAAAAAAAAAAA";
+
+/// A copy of the metadata log.
+struct Replica {
+    id: u32,
+    /// -1 before its first fetch from this leader.
+    log_end: i64,
+    fetched_us: Option<Micros>,
+    status: &'static str,
+}
+
+fn run(call: &mut Call) -> Outcome {
+    let command = SYNTAX.parse(call)?;
+    let terse = |call: &Call, line: &str| {
+        call.err(line);
+        Err(Stop::Exit(1))
+    };
+    if call.options.among("bootstrap-server bootstrap-controller").is_empty() {
+        return Err(SYNTAX.error(
+            call,
+            None,
+            "one  of  the  arguments --bootstrap-server --\nbootstrap-controller is required",
+        ));
+    }
+    if call.options.text("bootstrap-controller")?.contains(":909") {
+        let message =
+            "The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER";
+        let thrown = Thrown::api("MismatchedEndpointType", message);
+        let warning = "[AdminClient clientId=adminclient-1] Fatal error during metadata update";
+        call.log("WARN", warning, "clients.admin.internals.AdminMetadataManager");
+        call.err(&thrown.to_string());
+        call.note(&format!("The first controller is at localhost:{CONTROLLER_PORT}."));
+        return Err(thrown.in_future().into());
+    }
+    call.connect()?;
+    if command != "describe" {
+        call.note("The voters of this cluster are fixed. The setting controllers changes their number.");
+    }
+    match (command, &call.options.among("status replication human-readable")[..]) {
+        ("add-controller", _) => terse(
+            call,
+            "You must supply the configuration file of the controller you are adding when using add-controller.",
+        ),
+        ("remove-controller", _) => Err(Thrown::api(
+            "InvalidRequest",
+            "Remove voter request didn't include a valid voter",
+        )
+        .in_future()
+        .into()),
+        (_, ["status"]) => status(call),
+        (_, ["replication", ..]) => replication(call),
+        (_, ["status", "replication", ..]) => terse(
+            call,
+            "Only one of --status or --replication should be specified with describe sub-command",
+        ),
+        (_, ["status", ..]) => terse(
+            call,
+            "The option --human-readable is only supported along with --replication",
+        ),
+        _ => terse(
+            call,
+            "One of --status or --replication must be specified with describe sub-command",
+        ),
+    }
+}
+
+/// A controller has the id of its broker if they share a process. Others count on after the brokers.
+fn controller_id(call: &Call, number: u8) -> u32 {
+    let setup = call.world().setup();
+    call.id(BrokerId(if setup.combined { number } else { setup.brokers + number }))
+}
+
+/// The leader first, then the followers, then the brokers that only observe.
+fn replicas(call: &Call) -> Outcome<Vec<Replica>> {
+    call.need_controller("describeMetadataQuorum")?;
+    let world = call.world();
+    let leader = world.quorum_leader().ok_or(Stop::Exit(1))?;
+    let followers = leader.followers();
+    let mut replicas = vec![Replica {
+        id: controller_id(call, leader.number()),
+        log_end: leader.log_end().cast_signed(),
+        fetched_us: Some(world.now()),
+        status: "Leader",
+    }];
+    replicas.extend(followers.into_iter().map(|(number, log_end, heard_us)| Replica {
+        id: controller_id(call, number),
+        log_end: log_end.map_or(-1, u64::cast_signed),
+        fetched_us: log_end.map(|_| heard_us),
+        status: "Follower",
+    }));
+    let setup = world.setup();
+    let observers = (if setup.combined { setup.controllers + 1 } else { 1 }..=setup.brokers).map(BrokerId);
+    replicas.extend(
+        observers
+            .filter_map(|broker| world.running_broker(broker))
+            .map(|broker| Replica {
+                id: call.id(broker.id()),
+                log_end: broker.image().offset.cast_signed(),
+                fetched_us: Some(world.now()),
+                status: "Observer",
+            }),
+    );
+    Ok(replicas)
+}
+
+fn status(call: &Call) -> Outcome {
+    let replicas = replicas(call)?;
+    let leader = call.world().quorum_leader().ok_or(Stop::Exit(1))?;
+    let voters = replicas.iter().filter(|replica| replica.status != "Observer");
+    let last = voters.min_by_key(|replica| replica.log_end).unwrap_or(&replicas[0]);
+    let lag = replicas[0].log_end - last.log_end;
+    let lag_ms = last.fetched_us.map_or(-1, |at| {
+        if lag == 0 {
+            0
+        } else {
+            (call.world().now() - at).cast_signed() / 1_000
+        }
+    });
+    let voter = |number: u8| {
+        let (id, port) = (controller_id(call, number), CONTROLLER_PORT + u32::from(number) - 1);
+        format!("{{\"id\": {id}, \"endpoints\": [\"CONTROLLER://localhost:{port}\"]}}")
+    };
+    let observers = replicas.iter().filter(|replica| replica.status == "Observer");
+    let observers = observers.map(|one| format!("{{\"id\": {}, \"directoryId\": \"{}\"}}", one.id, directory(one)));
+    let voters = format!("[{}]", joined((1..=call.world().setup().controllers).map(voter), ", "));
+    let observers = format!("[{}]", joined(observers, ", "));
+    let values = row(&[
+        &CLUSTER_ID,
+        &replicas[0].id,
+        &leader.epoch(),
+        &leader.high_watermark(),
+        &lag,
+        &lag_ms,
+        &voters,
+        &observers,
+    ]);
+    let names = "ClusterId: LeaderId: LeaderEpoch: HighWatermark: MaxFollowerLag: MaxFollowerLagTimeMs: CurrentVoters: CurrentObservers:";
+    names
+        .split(' ')
+        .zip(values)
+        .for_each(|(name, value)| call.out(&format!("{name:24}{value}")));
+    Ok(())
+}
+
+fn directory(replica: &Replica) -> String {
+    if replica.status == "Observer" {
+        super::uuid(&replica.id.to_string())
+    } else {
+        NO_DIRECTORY.to_owned()
+    }
+}
+
+fn replication(call: &Call) -> Outcome {
+    let replicas = replicas(call)?;
+    let line = |replica: &Replica| {
+        let time = match replica.fetched_us {
+            None => "-1".to_owned(),
+            Some(at) if call.options.has("human-readable") => format!("{} ms ago", (call.world().now() - at) / 1_000),
+            Some(at) => clock::millis(at).to_string(),
+        };
+        let lag = replicas[0].log_end - replica.log_end;
+        row(&[
+            &replica.id,
+            &directory(replica),
+            &replica.log_end,
+            &lag,
+            &time,
+            &time,
+            &replica.status,
+        ])
+    };
+    let rows: Vec<_> = replicas.iter().map(line).collect();
+    call.print(&tabbed(
+        "NodeId DirectoryId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status",
+        &rows,
+    ));
+    Ok(())
+}

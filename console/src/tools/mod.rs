@@ -1,0 +1,145 @@
+//! Kafka's tools. To add one, write its [`Tool`] and list it in [`TOOLS`].
+
+mod client;
+mod configs;
+mod consumer;
+mod get_offsets;
+mod groups;
+mod json;
+mod leader_election;
+mod metadata_quorum;
+mod producer;
+mod reassign;
+mod topics;
+mod transactions;
+
+pub(crate) use configs::config_names;
+pub(crate) use groups::group_names;
+
+use crate::call::Call;
+use crate::options::{Options, specs};
+use crate::subcommands::Syntax;
+use crate::thrown::{Outcome, Stop, Thrown, usage};
+use regex_lite::Regex;
+
+pub(crate) struct Tool {
+    pub(crate) name: &'static str,
+    /// What it is for, in a few words.
+    pub(crate) about: &'static str,
+    /// Its [options](crate::options::Spec), one on each line. Other lines only appear in the help.
+    pub(crate) options: &'static str,
+    /// Set if it has subcommands. Then it reads its words itself.
+    pub(crate) syntax: Option<&'static Syntax>,
+    /// Prints an option that it cannot read.
+    pub(crate) misread: fn(&Call, &Thrown) -> Stop,
+    /// Prints any other exception, and returns the exit status.
+    pub(crate) report: fn(&Call, &Thrown) -> i32,
+    pub(crate) run: fn(&mut Call) -> Outcome,
+}
+
+pub(crate) static TOOLS: [&Tool; 11] = [
+    &topics::TOOL,
+    &producer::TOOL,
+    &consumer::TOOL,
+    &groups::CONSUMER_GROUPS,
+    &groups::SHARE_GROUPS,
+    &configs::TOOL,
+    &get_offsets::TOOL,
+    &leader_election::TOOL,
+    &reassign::TOOL,
+    &transactions::TOOL,
+    &metadata_quorum::TOOL,
+];
+
+pub(crate) fn find(name: &str) -> Option<&'static Tool> {
+    TOOLS.into_iter().find(|tool| tool.name == name)
+}
+
+impl Tool {
+    pub(crate) fn start(&self, call: &mut Call) -> Outcome {
+        let has = |option: &str| call.words.iter().any(|word| word == option);
+        if has("--version") {
+            call.out("4.4.0");
+            return Ok(());
+        }
+        if has("--help") || has("-h") && self.syntax.is_some() {
+            call.out(&format!("{}: {}", self.name, self.about));
+            call.print(&self.help());
+            return if self.syntax.is_some() {
+                Ok(())
+            } else {
+                Err(Stop::Exit(1))
+            };
+        }
+        if self.syntax.is_none() {
+            if call.words.len() == 1 {
+                return usage(&format!("{}: {}", self.name, self.about));
+            }
+            let options = Options::parse(self.options, &call.words[1..], self.name == "kafka-get-offsets");
+            call.options = options.map_err(|thrown| (self.misread)(call, &thrown))?;
+        }
+        (self.run)(call)
+    }
+
+    pub(crate) fn help(&self) -> String {
+        let mut text = String::new();
+        for line in self.options.lines().filter(|line| !line.starts_with("--")) {
+            text += &format!("  {line}\n");
+        }
+        for spec in specs(self.options).filter(|spec| !spec.about.is_empty()) {
+            text += &format!("  {:36} {}\n", format!("--{} {}", spec.name, spec.value), spec.about);
+        }
+        text
+    }
+}
+
+/// Prints an exception's message and its stack trace, as most tools do.
+fn message_and_trace(call: &Call, thrown: &Thrown) -> i32 {
+    call.err(&format!("{}\n{}\n", thrown.message, thrown.trace()));
+    1
+}
+
+/// A mistake in the options that the tool prints like any other exception.
+fn misread_with_trace(call: &Call, thrown: &Thrown) -> Stop {
+    Stop::Exit(message_and_trace(call, thrown))
+}
+
+/// One that ends the tool's thread.
+fn uncaught(call: &Call, thrown: &Thrown) -> Stop {
+    call.err(&format!("Exception in thread \"main\" {}", thrown.trace()));
+    Stop::Exit(1)
+}
+
+/// One that the tool follows with its help.
+fn misread_with_help(_: &Call, thrown: &Thrown) -> Stop {
+    Stop::Usage(thrown.message.clone())
+}
+
+/// A pattern that must match a whole name.
+fn whole_match(pattern: &str) -> Result<Regex, regex_lite::Error> {
+    Regex::new(pattern)?;
+    Regex::new(&format!("^(?:{pattern})$"))
+}
+
+/// A pattern for topics, in which a comma stands for `|` (`TopicFilter.IncludeList`).
+fn topic_filter(pattern: &str) -> Outcome<Regex> {
+    let regex = pattern.replace(',', "|").replace(' ', "");
+    let regex = regex.trim_matches(['"', '\'']);
+    let message = format!("{regex} is an invalid regex.");
+    whole_match(regex).map_err(|_| Thrown::new("java.lang.RuntimeException", &message).into())
+}
+
+/// `Topic.isInternal`.
+fn is_internal(topic: &str) -> bool {
+    matches!(
+        topic,
+        "__consumer_offsets" | "__transaction_state" | "__share_group_state"
+    )
+}
+
+/// A `Uuid` of Kafka that follows from a name. Real ones are random.
+fn uuid(name: &str) -> String {
+    use base64::Engine as _;
+    let id = base64::prelude::BASE64_URL_SAFE_NO_PAD.encode(md5::compute(name).0);
+    id.strip_prefix('-').map_or(id.clone(), |rest| format!("A{rest}"))
+}

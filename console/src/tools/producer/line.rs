@@ -1,0 +1,55 @@
+//! Makes a record of a line (`LineMessageReader`).
+
+use crate::thrown::Thrown;
+use crate::tools::client::is_on;
+use partitura_engine::trace::Fields;
+
+/// Returns the fields of the action that sends the line. `number` counts from 1.
+pub(super) fn read(line: &str, number: usize, reader: &Fields) -> Result<Fields, Thrown> {
+    let setting = |name: &str, default: &'static str| reader.get(name).unwrap_or(default);
+    let is_null = |text: &str| reader.get("null.marker") == Some(text);
+    let missing = |what: &str, text: &str| Thrown::kafka(&format!("No {what} found on line number {number}: '{text}'"));
+    let (mut fields, mut rest) = (Fields::default(), line);
+    for (field, switch, what, separator) in [
+        (
+            "headers",
+            "parse.headers",
+            "headers delimiter",
+            setting("headers.delimiter", "\t"),
+        ),
+        ("key", "parse.key", "key separator", setting("key.separator", "\t")),
+    ] {
+        match rest.split_once(separator) {
+            _ if !is_on(reader, switch) => {}
+            Some((text, after)) if is_null(text) => rest = after,
+            Some((text, after)) if field == "headers" => {
+                let mut headers = Vec::new();
+                for header in text.split(setting("headers.separator", ",")) {
+                    match header.split_once(setting("headers.key.separator", ":")) {
+                        Some((name, value)) => {
+                            headers.push(format!("{name}:{}", if is_null(value) { "null" } else { value }));
+                        }
+                        None if is_on(reader, "ignore.error") => headers.push(format!("{header}:null")),
+                        None => {
+                            return Err(Thrown::kafka(&format!(
+                                "No header key separator found in pair '{header}' on line number {number}"
+                            )));
+                        }
+                    }
+                }
+                fields.set(field, &headers.join("\n"));
+                rest = after;
+            }
+            Some((text, after)) => {
+                fields.set(field, &text);
+                rest = after;
+            }
+            None if is_on(reader, "ignore.error") => {}
+            None => return Err(missing(what, line)),
+        }
+    }
+    if !is_null(rest) {
+        fields.set("value", &rest);
+    }
+    Ok(fields)
+}

@@ -1,0 +1,131 @@
+//! `kafka-console-producer` (`ConsoleProducer`).
+
+mod line;
+mod sending;
+
+use super::client::{fail, properties, simulated};
+use super::{Tool, misread_with_help};
+use crate::call::Call;
+use crate::thrown::{Outcome, Stop, Thrown, usage};
+use partitura_engine::trace::Fields;
+use sending::Sending;
+
+pub(super) static TOOL: Tool = Tool {
+    name: "kafka-console-producer",
+    about: "sends each line that you type as a record",
+    options: "--topic NAME  the topic
+--reader-property NAME=VALUE  how to read a line: parse.key=true, key.separator=:, parse.headers=true, null.marker=NULL
+--command-property NAME=VALUE  a property of the producer, such as acks=1
+--reader-config FILE  properties for --reader-property
+--request-required-acks all|1|0  who confirms a record
+--compression-codec [CODEC]  gzip, snappy, lz4 or zstd
+--timeout MS  linger.ms; 1000 by default
+--message-send-max-retries N  retries; 3 by default
+--request-timeout-ms MS  request.timeout.ms; 1500 by default
+--sync  waits for each record before it reads the next
+--batch-size N
+--max-partition-memory-bytes N
+--max-block-ms MS
+--retry-backoff-ms MS
+--max-memory-bytes N
+--metadata-expiry-ms MS
+--socket-buffer-size N
+--line-reader CLASS
+--property NAME=VALUE
+--producer-property NAME=VALUE
+--producer.config FILE",
+    syntax: None,
+    misread: misread_with_help,
+    report: |call, thrown| {
+        call.err(&thrown.trace());
+        1
+    },
+    run,
+};
+
+const PROPERTIES: &str = "acks STRING _ all,-1,0,1
+compression.type STRING _ none,gzip,snappy,lz4,zstd
+enable.idempotence BOOLEAN
+linger.ms LONG _ 0..
+request.timeout.ms INT _ 0..
+delivery.timeout.ms INT _ 0..
+retry.backoff.ms LONG _ 0..
+max.block.ms LONG _ 0..
+retries INT _ 0..
+batch.size INT _ 0..
+max.request.size INT _ 0..";
+
+/// Options that stand for a property.
+const SHORT: [(&str, &str); 8] = [
+    ("request-required-acks", "acks"),
+    ("timeout", "linger.ms"),
+    ("request-timeout-ms", "request.timeout.ms"),
+    ("message-send-max-retries", "retries"),
+    ("retry-backoff-ms", "retry.backoff.ms"),
+    ("max-block-ms", "max.block.ms"),
+    ("batch-size", "batch.size"),
+    ("max-partition-memory-bytes", "batch.size"),
+];
+
+const CLIENT: &str = "Producer clientId=console-producer";
+
+fn run(call: &mut Call) -> Outcome {
+    call.options.require("topic")?;
+    if !call.options.text("bootstrap-server")?.contains(':') {
+        return usage("Error while validating the bootstrap address\n");
+    }
+    let mut given = properties(
+        call,
+        [
+            "command-property",
+            "producer-property",
+            "command-config",
+            "producer.config",
+        ],
+        "Warning:",
+    )?;
+    let reader = properties(call, ["reader-property", "property", "reader-config", ""], "Warning:")?;
+    for (option, name) in SHORT {
+        call.options
+            .value(option)?
+            .into_iter()
+            .for_each(|value| given.set(name, &value));
+    }
+    if call.options.has("compression-codec") {
+        given.set(
+            "compression.type",
+            &call.options.value("compression-codec")?.unwrap_or("gzip".to_owned()),
+        );
+    }
+    let fields = simulated(call, &given, PROPERTIES)?;
+    check(call, &fields)?;
+    call.connect_as(CLIENT, "Failed to construct kafka producer")?;
+    Err(Stop::Runs(Box::new(Sending::new(call, fields, reader)?)))
+}
+
+/// The checks of `ProducerConfig` and `KafkaProducer` that concern several properties.
+fn check(call: &Call, fields: &Fields) -> Outcome {
+    if fields.get("enable.idempotence") == Some("true") && matches!(fields.get("acks"), Some("0" | "1")) {
+        let message =
+            "Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.";
+        return Err(Thrown::config(message).into());
+    }
+    let least = fields
+        .number("linger.ms")
+        .unwrap_or(1_000)
+        .saturating_add(fields.number("request.timeout.ms").unwrap_or(1_500));
+    if fields
+        .number("delivery.timeout.ms")
+        .is_some_and(|timeout| timeout < least)
+    {
+        let cause =
+            Thrown::config("delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms");
+        return Err(fail(
+            call,
+            &cause
+                .inside(&Thrown::kafka("").class, Some("Failed to construct kafka producer"))
+                .trace(),
+        ));
+    }
+    Ok(())
+}

@@ -1,0 +1,243 @@
+//! The running console producer: it sends lines, and logs what the simulated producer goes through.
+
+use super::{CLIENT, line};
+use crate::call::Call;
+use crate::job::Job;
+use crate::thrown::{Outcome, Stop, Thrown};
+use crate::tools::client::{ask_for_topic, warn_of_topic};
+use partitura_engine::base::{ErrorCode, EventId, NodeId, System};
+use partitura_engine::log::Record;
+use partitura_engine::systems::ConsoleProducer;
+use partitura_engine::trace::{AdminCall, Fact, Fields};
+use partitura_engine::wire::check_topic_name;
+use std::collections::VecDeque;
+
+pub(super) struct Sending {
+    topic: String,
+    properties: Fields,
+    reader: Fields,
+    is_sync: bool,
+    lines: VecDeque<String>,
+    lines_read: usize,
+    /// Set once no further line comes.
+    status: Option<i32>,
+    is_open: bool,
+    is_busy: bool,
+    /// The events and the failures that are logged.
+    seen: (EventId, usize),
+    /// The partition of the producer's last event, and whether it has used up its retries there.
+    last: (String, bool),
+    /// The first requests of a real producer ask for versions, metadata and an id.
+    correlation: u32,
+    failures: usize,
+}
+
+impl Sending {
+    pub(super) fn new(call: &Call, properties: Fields, reader: Fields) -> Outcome<Self> {
+        Ok(Self {
+            topic: call.options.text("topic")?,
+            properties,
+            reader,
+            is_sync: call.options.has("sync"),
+            lines: call.input.unwrap_or_default().lines().map(str::to_owned).collect(),
+            lines_read: 0,
+            status: call.input.map(|_| 0),
+            is_open: false,
+            is_busy: false,
+            seen: (call.world().trace().count(), 0),
+            last: (String::new(), false),
+            correlation: 5,
+            failures: 0,
+        })
+    }
+
+    fn send(&mut self, call: &mut Call, record: Fields) -> Outcome {
+        if check_topic_name(&self.topic).is_err() {
+            warn_of_topic(call, CLIENT, &self.topic, "INVALID_TOPIC_EXCEPTION");
+            call.log(
+                "ERROR",
+                &format!("[{CLIENT}] Metadata response reported invalid topics [{}]", self.topic),
+                "clients.Metadata",
+            );
+            let [key, value] = ["key", "value"].map(|field| record.get(field).map(str::len));
+            self.log_failure(
+                call,
+                key,
+                value,
+                &Thrown::api("InvalidTopic", &format!("Invalid topics: [{}]", self.topic)),
+            );
+            return Ok(());
+        }
+        if !std::mem::replace(&mut self.is_open, true) {
+            if call.world().metadata().topic(&self.topic).is_none() {
+                ask_for_topic(call, CLIENT, &self.topic)?;
+            }
+            call.admin(AdminCall::OpenProducer, &self.topic, self.properties.clone())?;
+            call.run.show(&self.topic, None);
+        }
+        self.is_busy = true;
+        call.admin(AdminCall::Produce, &self.topic, record)
+    }
+
+    fn log_failure(&mut self, call: &Call, key: Option<usize>, value: Option<usize>, why: &Thrown) {
+        let [key, value] = [key, value].map(|bytes| bytes.map_or("null".to_owned(), |bytes| format!("{bytes} bytes")));
+        let message = format!(
+            "Error when sending message to topic {} with key: {key}, value: {value} with error:",
+            self.topic
+        );
+        call.log("ERROR", &message, "clients.producer.internals.ErrorLoggingCallback");
+        call.err(&why.to_string());
+        self.failures += 1;
+    }
+
+    /// Logs the retries and the failures since the last time.
+    fn log_news(&mut self, call: &Call) {
+        let world = call.world();
+        let retries = self.properties.number("retries").unwrap_or(3);
+        for event in world
+            .trace()
+            .since(self.seen.0)
+            .filter(|event| event.node == NodeId::System(System::Console))
+        {
+            if let Some(partition) = event.fact.partition() {
+                self.last.0 = world.names().partition(partition);
+            }
+            if let Fact::BatchRetried { error, attempt, .. } = event.fact {
+                let (partition, left) = (&self.last.0, (retries + 1).saturating_sub(attempt.into()));
+                (self.correlation, self.last.1) = (self.correlation + 1, left == 0);
+                let message = format!(
+                    "[{CLIENT}] Got error produce response with correlation id {} on topic-partition {partition}, retrying ({left} attempts left). Error: {error}",
+                    self.correlation
+                );
+                call.log("WARN", &message, "clients.producer.internals.Sender");
+            }
+        }
+        let producer = world.console_producer().filter(|_| self.is_open);
+        let failed = producer.map_or(&[][..], |producer| producer.failed());
+        for (record, exception) in failed.iter().skip(self.seen.1) {
+            let key = record.key.map(|key| world.dictionary().key_bytes(key) as usize);
+            let value = record
+                .value
+                .filter(|_| !record.is_tombstone())
+                .map(|value| world.dictionary().value_text(value).len());
+            self.log_failure(call, key, value, &self.exception(call, record, exception.code()));
+        }
+        self.seen = (world.trace().count(), failed.len());
+        self.is_busy = producer.is_some_and(ConsoleProducer::is_busy);
+    }
+
+    fn exception(&self, call: &Call, record: &Record, error: ErrorCode) -> Thrown {
+        let (partition, ms) = (&self.last.0, |name: &str, default: u64| {
+            self.properties.number(name).unwrap_or(default)
+        });
+        let most = ms("max.request.size", 1_048_576);
+        match error {
+            ErrorCode::InvalidRecord => Thrown::new(
+                "org.apache.kafka.common.InvalidRecordException",
+                &format!("Compacted topic cannot accept message without key in topic partition {partition}"),
+            ),
+            ErrorCode::UnknownServerError => Thrown::kafka(
+                "Failed to append record because it was part of a batch which had one more more invalid records",
+            ),
+            ErrorCode::RequestTimedOut if call.partitions(&self.topic).is_empty() => Thrown::api(
+                "Timeout",
+                &format!(
+                    "Topic {} not present in metadata after {} ms.",
+                    self.topic,
+                    ms("max.block.ms", 60_000)
+                ),
+            ),
+            ErrorCode::RequestTimedOut if !self.last.1 => Thrown::api(
+                "Timeout",
+                &format!(
+                    "Expiring 1 record(s) for {partition}:{} ms has passed since batch creation. The request has not been sent, or no server response has been received yet.",
+                    ms("delivery.timeout.ms", 120_000) + 1
+                ),
+            ),
+            ErrorCode::MessageTooLarge
+                if let bytes = u64::from(record.value_bytes) + 88
+                    && bytes > most =>
+            {
+                Thrown::api(
+                    "RecordTooLarge",
+                    &format!(
+                        "The message is {bytes} bytes when serialized which is larger than {most}, which is the value of the max.request.size configuration."
+                    ),
+                )
+            }
+            _ => Thrown::of(error),
+        }
+    }
+
+    fn close(&mut self, call: &mut Call, status: i32) -> Outcome {
+        if self.is_open {
+            // A full run cannot take the action. Its producer then stays open, and does nothing.
+            _ = call.admin(AdminCall::CloseProducer, &self.topic, Fields::default());
+        }
+        if status == 0 && self.failures > 0 {
+            call.note(&format!(
+                "The exit status is 0, although {} of {} lines were not stored.",
+                self.failures, self.lines_read
+            ));
+        }
+        Err(Stop::Exit(status))
+    }
+}
+
+impl Job for Sending {
+    fn poll(&mut self, call: &mut Call) -> Outcome {
+        self.log_news(call);
+        if self.is_sync && self.failures > 0 {
+            return self.close(call, 1);
+        }
+        while !(self.is_sync && self.is_busy)
+            && let Some(line) = self.lines.pop_front()
+        {
+            self.lines_read += 1;
+            match line::read(&line, self.lines_read, &self.reader)
+                .map_err(Stop::Threw)
+                .and_then(|record| self.send(call, record))
+            {
+                Ok(()) => continue,
+                Err(Stop::Threw(thrown)) => call.err(&thrown.trace()),
+                Err(Stop::Ours(why)) => call.note(&format!(
+                    "Line {} and those after it were not sent. {why}",
+                    self.lines_read
+                )),
+                Err(other) => return Err(other),
+            }
+            // The lines before it are still sent.
+            self.lines.clear();
+            self.status = Some(1);
+        }
+        match self.status {
+            Some(status) if !self.is_busy && self.lines.is_empty() => self.close(call, status),
+            _ => Ok(()),
+        }
+    }
+
+    /// The first Ctrl-C lets the producer send what it has.
+    fn interrupt(&mut self, call: &mut Call) -> Outcome {
+        self.lines.clear();
+        if self.status.replace(130).is_some() {
+            self.close(call, 130)
+        } else {
+            Ok(())
+        }
+    }
+
+    fn reads_input(&self) -> bool {
+        self.status.is_none()
+    }
+
+    fn input(&mut self, line: Option<String>) {
+        match line {
+            Some(line) => self.lines.push_back(line),
+            None => self.status = Some(0),
+        }
+    }
+
+    fn is_idle(&self) -> bool {
+        self.status.is_none() && !self.is_busy && self.lines.is_empty()
+    }
+}

@@ -1,0 +1,226 @@
+//! `kafka-reassign-partitions` (`ReassignPartitionsCommand`, KIP-455).
+
+mod plan;
+mod throttle;
+
+use super::{Tool, uncaught};
+use crate::call::Call;
+use crate::hash_order::{TopicPartition, joined};
+use crate::thrown::{Outcome, Stop, Thrown, usage};
+use partitura_engine::trace::{AdminCall, Fields};
+use plan::Plan;
+
+pub(super) static TOOL: Tool = Tool {
+    name: "kafka-reassign-partitions",
+    about: "moves partitions to other brokers",
+    options: "--generate  proposes a plan, and changes nothing
+--execute  starts the moves of a plan
+--verify  says whether they are done, and then removes the throttle
+--cancel  ends the moves of a plan
+--list  prints the moves that are under way
+--reassignment-json-file FILE  {\"partitions\": [{\"topic\": \"orders\", \"partition\": 0, \"replicas\": [3, 1]}]}
+--topics-to-move-json-file FILE  {\"topics\": [{\"topic\": \"orders\"}]}
+--broker-list 1,2,3  the brokers of the proposal
+--disable-rack-aware  the proposal ignores racks
+--throttle N  bytes a second that each broker may copy
+--additional  starts although other moves are under way
+--preserve-throttles  --verify and --cancel leave the throttle
+--disallow-replication-factor-change  refuses another number of copies
+--bootstrap-controller HOST:PORT
+--replica-alter-log-dirs-throttle N
+--timeout MS",
+    syntax: None,
+    misread: uncaught,
+    report: |call, thrown| {
+        call.out(&format!("Error: {}\n{}\n", thrown.message, thrown.trace()));
+        1
+    },
+    run,
+};
+
+/// Each action with the options that it needs, and those that it also takes.
+const ACTIONS: [(&str, &str, &str); 5] = [
+    ("generate", "topics-to-move-json-file broker-list", "disable-rack-aware"),
+    (
+        "execute",
+        "reassignment-json-file",
+        "additional throttle replica-alter-log-dirs-throttle timeout disallow-replication-factor-change",
+    ),
+    ("verify", "reassignment-json-file", "preserve-throttles"),
+    (
+        "cancel",
+        "reassignment-json-file",
+        "preserve-throttles timeout bootstrap-controller",
+    ),
+    ("list", "list", "bootstrap-controller"),
+];
+
+fn run(call: &mut Call) -> Outcome {
+    let options = &call.options;
+    let action = options.action(
+        "generate execute verify cancel list",
+        "--generate, --execute, --verify, --cancel, --list",
+    )?;
+    match options.among("bootstrap-server bootstrap-controller").len() {
+        0 => return usage("Please specify either --bootstrap-server or --bootstrap-controller"),
+        2 => return usage("Please don't specify both --bootstrap-server and --bootstrap-controller"),
+        _ => {}
+    }
+    for (_, needed, further) in ACTIONS.iter().filter(|(name, ..)| *name == action) {
+        options.require(needed)?;
+        let allowed = format!("{action} bootstrap-server command-config {needed} {further}");
+        if let Some((other, _)) = options
+            .0
+            .iter()
+            .find(|(given, _)| !allowed.split(' ').any(|name| name == *given))
+        {
+            return usage(&format!(
+                "Option \"[{other}]\" can't be used with action \"[{action}]\""
+            ));
+        }
+    }
+    call.connect()?;
+    if action == "generate" {
+        return plan::generate(call);
+    }
+    call.need_controller("listPartitionReassignments")?;
+    match action {
+        "list" => list(call),
+        "execute" => execute(call, &Plan::read(call)?)?,
+        "verify" => verify(call, &Plan::read(call)?)?,
+        _ => cancel(call, &Plan::read(call)?)?,
+    }
+    Ok(())
+}
+
+/// The partitions that are being moved, sorted.
+fn moving(call: &Call) -> Vec<TopicPartition> {
+    let all = call.topics().into_iter().flat_map(|topic| call.partitions(&topic));
+    all.filter(|partition| call.state(partition).is_some_and(|(_, state)| state.is_reassigning()))
+        .collect()
+}
+
+fn list(call: &Call) {
+    let moving = moving(call);
+    call.out(if moving.is_empty() {
+        "No partition reassignments found."
+    } else {
+        "Current partition reassignments:"
+    });
+    for (partition, (_, state)) in moving.iter().filter_map(|one| Some((one, call.state(one)?))) {
+        let lists = [
+            ("replicas", &state.replicas),
+            ("adding", &state.adding),
+            ("removing", &state.removing),
+        ];
+        let lists = lists.iter().filter(|(_, brokers)| !brokers.is_empty());
+        call.out(&format!(
+            "{partition}: {}",
+            joined(
+                lists.map(|(name, brokers)| format!("{name}: {}.", call.ids(brokers))),
+                " "
+            )
+        ));
+    }
+}
+
+fn plural(count: usize) -> &'static str {
+    if count == 1 { "" } else { "s" }
+}
+
+fn execute(call: &mut Call, plan: &Plan) -> Outcome {
+    plan.check()?;
+    if !call.options.has("additional") && !moving(call).is_empty() {
+        call.out("Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by resubmitting the current reassignment.");
+        return Err(Stop::Exit(1));
+    }
+    let mut brokers = plan.0.iter().flat_map(|(_, replicas)| replicas);
+    if let Some(id) = brokers.find(|id| {
+        call.registered(**id)
+            .is_none_or(|broker| !call.unfenced().contains(&broker))
+    }) {
+        return Err(Thrown::failed(&format!("Unknown broker id {id}")).into());
+    }
+    let current = Plan::current(call, plan.partitions())?;
+    let json = current.json(Some(call));
+    call.out(&format!("Current partition replica assignment\n\n{json}\n\nSave this to use as the --reassignment-json-file option during rollback"));
+    if let Some(rate) = call.options.number("throttle")?.filter(|rate| *rate >= 0) {
+        call.out("Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.");
+        throttle::set(call, plan, rate)?;
+        call.out(&format!("The inter-broker throttle limit was set to {rate} B/s"));
+    }
+    let mut errors = String::new();
+    for ((partition, replicas), (_, before)) in plan.0.iter().zip(&current.0) {
+        if call.options.has("disallow-replication-factor-change") && before.len() != replicas.len() {
+            errors += &format!(
+                "\n{partition}: The replication factor is changed from {} to {}",
+                before.len(),
+                replicas.len()
+            );
+            continue;
+        }
+        let mut fields = Fields::default();
+        fields.set("replicas", &joined(replicas, "."));
+        call.admin(AdminCall::MovePartition, &partition.to_string(), fields)?;
+    }
+    if !errors.is_empty() {
+        call.out(&format!("Error reassigning partition(s):{errors}"));
+        return Err(Stop::Exit(1));
+    }
+    call.out(&format!(
+        "Successfully started partition reassignment{} for {}",
+        plural(plan.0.len()),
+        joined(plan.partitions(), ",")
+    ));
+    Ok(())
+}
+
+fn verify(call: &mut Call, plan: &Plan) -> Outcome {
+    let moving = moving(call);
+    call.out("Status of partition reassignment:");
+    for (partition, replicas) in &plan.0 {
+        let (now, wanted) = (
+            call.state(partition).map(|(_, state)| call.ids(&state.replicas)),
+            joined(replicas, ","),
+        );
+        call.out(&match now.unwrap_or_default() {
+            _ if moving.contains(partition) => format!("Reassignment of partition {partition} is still in progress."),
+            now if now == wanted => format!("Reassignment of partition {partition} is completed."),
+            now => {
+                call.note(&format!("The status is 0, but {partition} is not where the plan wants it."));
+                format!("There is no active reassignment of partition {partition}, but replica set is {now} rather than {wanted}.")
+            }
+        });
+    }
+    call.out("");
+    if moving.is_empty() {
+        throttle::clear(call, plan)
+    } else {
+        Ok(())
+    }
+}
+
+fn cancel(call: &mut Call, plan: &Plan) -> Outcome {
+    let (listed, others): (Vec<_>, Vec<_>) = moving(call)
+        .into_iter()
+        .partition(|one| plan.partitions().contains(one));
+    for partition in &listed {
+        call.admin(AdminCall::MovePartition, &partition.to_string(), Fields::default())?;
+    }
+    call.out(&match listed.len() {
+        0 => "None of the specified partition reassignments are active.".to_owned(),
+        count => format!(
+            "Successfully cancelled partition reassignment{} for: {}",
+            plural(count),
+            joined(listed, ",")
+        ),
+    });
+    call.print("None of the specified partition moves are active.");
+    if !others.is_empty() && throttle::is_set(call) && !call.options.has("preserve-throttles") {
+        call.note(&format!(
+            "That also removed the throttle of {}. --preserve-throttles keeps it.",
+            joined(others, ", ")
+        ));
+    }
+    throttle::clear(call, plan)
+}

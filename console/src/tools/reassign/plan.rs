@@ -1,0 +1,169 @@
+//! The plan of a reassignment: read from a file, proposed, and written as JSON.
+
+use crate::call::Call;
+use crate::hash_order::{TopicPartition, joined, sorted};
+use crate::options::not_a_number;
+use crate::thrown::{Outcome, Thrown};
+use crate::tools::json;
+use crate::tools::topics::too_few_brokers;
+use partitura_engine::base::sort_short_by;
+use partitura_engine::controller::java_random::JavaRandom;
+use partitura_engine::controller::striped_replica_placer::{UsableBroker, place};
+
+/// Partitions, sorted, each with the ids of its brokers.
+pub(super) struct Plan(pub(super) Vec<(TopicPartition, Vec<i64>)>);
+
+fn twice<T: PartialEq>(items: &[T]) -> Option<&T> {
+    (1..items.len())
+        .find(|place| items[..*place].contains(&items[*place]))
+        .map(|place| &items[place])
+}
+
+impl Plan {
+    pub(super) fn read(call: &Call) -> Outcome<Self> {
+        let file = json::parse(&call.read_text(&call.options.text("reassignment-json-file")?)?)?;
+        let mut moves = Vec::new();
+        for item in json::items(&file, "partitions") {
+            let replicas = item["replicas"]
+                .as_array()
+                .and_then(|ids| ids.iter().map(serde_json::Value::as_i64).collect());
+            moves.push((
+                json::partition(item)?,
+                replicas.ok_or_else(|| json::missing("replicas"))?,
+            ));
+        }
+        sort_short_by(&mut moves, |a, b| a.0.cmp(&b.0));
+        Ok(Self(moves))
+    }
+
+    /// `parseExecuteAssignmentArgs`.
+    pub(super) fn check(&self) -> Result<(), Thrown> {
+        if self.0.is_empty() {
+            return Err(Thrown::failed("Partition reassignment list cannot be empty"));
+        }
+        if self.0.iter().any(|(_, replicas)| replicas.is_empty()) {
+            return Err(Thrown::failed("Partition replica list cannot be empty"));
+        }
+        if let Some(partition) = twice(&self.partitions()) {
+            return Err(Thrown::failed(&format!(
+                "Partition reassignment contains duplicate topic partitions: {partition}"
+            )));
+        }
+        match self
+            .0
+            .iter()
+            .find_map(|(partition, replicas)| Some((partition, twice(replicas)?)))
+        {
+            Some((partition, id)) => Err(Thrown::failed(&format!(
+                "Partition replica lists may not contain duplicate entries: {partition} contains multiple entries for {id}"
+            ))),
+            None => Ok(()),
+        }
+    }
+
+    pub(super) fn partitions(&self) -> Vec<TopicPartition> {
+        self.0.iter().map(|(partition, _)| partition.clone()).collect()
+    }
+
+    /// Where these partitions are now.
+    pub(super) fn current(call: &Call, partitions: Vec<TopicPartition>) -> Outcome<Self> {
+        let mut plan = Vec::new();
+        for partition in partitions {
+            let (_, state) = call
+                .state(&partition)
+                .ok_or_else(|| match call.partitions(&partition.topic).len() {
+                    0 => not_found(&partition.topic),
+                    _ => Thrown::api(
+                        "UnknownTopicOrPartition",
+                        &format!("Unable to find partition: {partition}"),
+                    )
+                    .in_future(),
+                })?;
+            plan.push((
+                partition,
+                state.replicas.iter().map(|broker| call.id(*broker).into()).collect(),
+            ));
+        }
+        Ok(Self(plan))
+    }
+
+    /// With a call, replicas that exist have their folder.
+    pub(super) fn json(&self, call: Option<&Call>) -> String {
+        let item = |(partition, replicas): &(TopicPartition, Vec<i64>)| {
+            let replica = |id: i64| {
+                call?
+                    .world()
+                    .running_broker(call?.registered(id)?)?
+                    .replica(call?.state(partition)?.0)
+            };
+            let folder =
+                |id: &i64| replica(*id).map_or("\"any\"".to_owned(), |_| format!("\"/var/lib/kafka/data-{id}\""));
+            let (TopicPartition { topic, index }, folders) = (partition, joined(replicas.iter().map(folder), ","));
+            let replicas = joined(replicas, ",");
+            format!(r#"{{"topic":"{topic}","partition":{index},"replicas":[{replicas}],"log_dirs":[{folders}]}}"#)
+        };
+        format!(
+            r#"{{"version":1,"partitions":[{}]}}"#,
+            joined(self.0.iter().map(item), ",")
+        )
+    }
+}
+
+fn not_found(topic: &str) -> Thrown {
+    Thrown::api("UnknownTopicOrPartition", &format!("Topic {topic} not found.")).in_future()
+}
+
+/// Places the topics as if they were new. So most copies move, even if few would have to.
+pub(super) fn generate(call: &Call) -> Outcome {
+    let file = json::parse(&call.read_text(&call.options.text("topics-to-move-json-file")?)?)?;
+    let listed = call.options.text("broker-list")?;
+    let ids = listed
+        .split(',')
+        .map(|id| id.parse().map_err(|_| not_a_number(id)))
+        .collect::<Result<Vec<i64>, _>>()?;
+    if let Some(id) = twice(&ids) {
+        return Err(Thrown::failed(&format!("Broker list contains duplicate entries: [{id}]")).into());
+    }
+    let usable = |broker| UsableBroker {
+        id: call.id(broker),
+        rack: call
+            .image()
+            .brokers
+            .get(&broker)
+            .and_then(|state| state.rack.clone())
+            .filter(|_| !call.options.has("disable-rack-aware")),
+        fenced: false,
+    };
+    let brokers: Vec<_> = call
+        .unfenced()
+        .into_iter()
+        .map(usable)
+        .filter(|broker| ids.contains(&broker.id.into()))
+        .collect();
+    let topics = json::items(&file, "topics")
+        .iter()
+        .map(|item| item["topic"].as_str().ok_or_else(|| json::missing("topic")));
+    let (mut current, mut proposed) = (Plan(Vec::new()), Plan(Vec::new()));
+    let mut random = JavaRandom::new(call.world().now().cast_signed());
+    for topic in sorted(topics.collect::<Result<Vec<&str>, _>>()?) {
+        let Plan(before) = Plan::current(call, call.partitions(topic))?;
+        let copies = before.first().ok_or_else(|| not_found(topic))?.1.len();
+        let placed = place(&mut random, before.len() as u32, copies as u32, &brokers);
+        let placed = placed.map_err(|_| {
+            Thrown::api(
+                "InvalidReplicationFactor",
+                &too_few_brokers(copies as i64, brokers.len()),
+            )
+        })?;
+        let ids = placed
+            .into_iter()
+            .map(|replicas| replicas.into_iter().map(i64::from).collect());
+        proposed.0.extend(call.partitions(topic).into_iter().zip(ids));
+        current.0.extend(before);
+    }
+    let (current, proposed) = (current.json(Some(call)), proposed.json(None));
+    call.out(&format!(
+        "Current partition replica assignment\n{current}\n\nProposed partition reassignment configuration\n{proposed}"
+    ));
+    Ok(())
+}

@@ -1,0 +1,98 @@
+//! The throttle of a reassignment: configs of its topics and its brokers (KIP-73).
+
+use super::plan::Plan;
+use super::{moving, plural};
+use crate::call::Call;
+use crate::hash_order::{joined, sorted};
+use crate::thrown::Outcome;
+use partitura_engine::trace::{AdminCall, Fields};
+
+const RATES: [&str; 2] = [
+    "leader.replication.throttled.rate",
+    "follower.replication.throttled.rate",
+];
+const REPLICAS: [&str; 2] = [
+    "leader.replication.throttled.replicas",
+    "follower.replication.throttled.replicas",
+];
+
+pub(super) fn is_set(call: &Call) -> bool {
+    call.image()
+        .configs
+        .all()
+        .iter()
+        .any(|entry| RATES.contains(&&*entry.name))
+}
+
+/// Throttles the moves of the plan, and those that are under way (`calculateProposedMoveMap`).
+pub(super) fn set(call: &mut Call, plan: &Plan, rate: i64) -> Outcome {
+    // Each partition with the brokers that have it, and those that get it.
+    let mut moves = Vec::new();
+    for partition in sorted([moving(call), plan.partitions()].concat()) {
+        let Some((_, state)) = call.state(&partition) else {
+            continue;
+        };
+        let ids = |is_added| -> Vec<i64> {
+            let brokers = state
+                .replicas
+                .iter()
+                .filter(|broker| state.adding.contains(broker) == is_added);
+            brokers.map(|broker| call.id(*broker).into()).collect()
+        };
+        let mut sides = [ids(false), ids(true)];
+        if let Some((_, replicas)) = plan.0.iter().find(|(planned, _)| *planned == partition) {
+            sides[0] = [ids(false), ids(true)].concat();
+            sides[1] = replicas.iter().copied().filter(|id| !sides[0].contains(id)).collect();
+        }
+        moves.push((partition, sides));
+    }
+    for topic in sorted(moves.iter().map(|(partition, _)| &partition.topic).collect()) {
+        let mut fields = Fields::default();
+        for (side, name) in REPLICAS.into_iter().enumerate() {
+            let own = moves.iter().filter(|(partition, _)| partition.topic == *topic);
+            let replicas =
+                own.flat_map(|(partition, sides)| sides[side].iter().map(|id| format!("{}:{id}", partition.index)));
+            fields.set(name, &sorted(replicas.collect()).join(","));
+        }
+        call.admin(AdminCall::AlterConfigs, &format!("topics/{topic}"), fields)?;
+    }
+    for id in sorted(moves.iter().flat_map(|(_, sides)| sides.concat()).collect()) {
+        let mut fields = Fields::default();
+        RATES.into_iter().for_each(|name| fields.set(name, &rate));
+        call.admin(AdminCall::AlterConfigs, &format!("brokers/{id}"), fields)?;
+    }
+    Ok(())
+}
+
+/// Removes the rates of all brokers, and the lists of the plan's topics.
+pub(super) fn clear(call: &mut Call, plan: &Plan) -> Outcome {
+    if call.options.has("preserve-throttles") {
+        return Ok(());
+    }
+    let running = call.unfenced().into_iter().map(|broker| call.id(broker).into());
+    let ids = sorted(
+        running
+            .chain(plan.0.iter().flat_map(|(_, replicas)| replicas.clone()))
+            .collect::<Vec<i64>>(),
+    );
+    let brokers: Vec<String> = ids.iter().map(i64::to_string).collect();
+    let topics = sorted(plan.partitions().into_iter().map(|partition| partition.topic).collect());
+    for (kind, names, configs) in [("broker", brokers, RATES), ("topic", topics, REPLICAS)] {
+        call.out(&format!(
+            "Clearing {kind}-level throttles on {kind}{} {}",
+            plural(names.len()),
+            joined(&names, ",")
+        ));
+        for resource in names.iter().map(|name| format!("{kind}s/{name}")) {
+            let mut fields = Fields::default();
+            configs
+                .iter()
+                .filter(|name| call.image().configs.get(&resource, name).is_some())
+                .for_each(|name| fields.add(name));
+            if !fields.0.is_empty() {
+                call.admin(AdminCall::AlterConfigs, &resource, fields)?;
+            }
+        }
+    }
+    Ok(())
+}

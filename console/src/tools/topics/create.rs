@@ -1,0 +1,189 @@
+//! `kafka-topics --create` and `--alter`, with the messages of the controller (`ReplicationControlManager`).
+
+use crate::call::Call;
+use crate::hash_order::joined;
+use crate::options::not_a_number;
+use crate::thrown::{Outcome, Thrown};
+use crate::tools::configs::{check_topic_config, note_if_not_simulated};
+use crate::tools::json::operation;
+use partitura_engine::base::ErrorCode;
+use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::check_topic_name;
+
+pub(super) fn create(call: &mut Call) -> Outcome {
+    let name = call.options.text("topic")?;
+    let (partitions, copies) = (
+        call.options.number("partitions")?,
+        call.options.number("replication-factor")?,
+    );
+    let (replicas, configs) = (assignment(call)?, configs(call)?);
+    if name.contains(['.', '_']) {
+        call.out(
+            "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. To avoid issues it is best to use either, but not both.",
+        );
+    }
+    if copies.is_some_and(|copies| !(1..=32_767).contains(&copies)) {
+        return Err(Thrown::illegal("The replication factor must be between 1 and 32767 inclusive").into());
+    }
+    if partitions.is_some_and(|partitions| partitions < 1) {
+        return Err(Thrown::illegal("The partitions must be greater than 0").into());
+    }
+    call.need_controller("createTopics")?;
+    check_topic_name(&name).map_err(|why| Thrown::api("InvalidTopic", &format!("Topic name is invalid: {why}")))?;
+    match call
+        .topics()
+        .iter()
+        .find(|other| other.replace('.', "_") == name.replace('.', "_"))
+    {
+        Some(same) if *same == name && call.options.has("if-not-exists") => return Ok(()),
+        Some(same) if *same == name => {
+            return Err(Thrown::api("TopicExists", &format!("Topic '{name}' already exists.")).into());
+        }
+        Some(other) => {
+            return Err(Thrown::api(
+                "InvalidTopic",
+                &format!("Topic '{name}' collides with existing topic: {other}"),
+            )
+            .into());
+        }
+        None => {}
+    }
+    let mut fields = placed(call, &replicas)?;
+    for (field, number) in [("partitions", partitions), ("replication.factor", copies)] {
+        number.into_iter().for_each(|number| fields.set(field, &number));
+    }
+    fields.0.extend(configs.0.clone());
+    let copies = copies.unwrap_or(call.world().setup().broker.default_replication_factor.into());
+    call.try_admin(AdminCall::CreateTopic, &name, fields)?
+        .map_err(|error| refusal(call, error, copies))?;
+    call.out(&format!("Created topic {name}."));
+    note_if_not_simulated(call, "topics", &configs);
+    let copies = replicas.first().map_or(copies, |first| first.len() as i64);
+    if configs
+        .number("min.insync.replicas")
+        .is_some_and(|minimum| minimum as i64 > copies)
+    {
+        call.note(&format!(
+            "min.insync.replicas is above the number of copies. Kafka then waits for all {copies}."
+        ));
+    }
+    match call.world().setup().find_topic(&name) {
+        Some(_) => call.run.show(&name, None),
+        None => call.note("The picture has no room for this topic. The tools can use it."),
+    }
+    Ok(())
+}
+
+pub(super) fn add_partitions(call: &mut Call, topic: &str) -> Outcome {
+    let (before, count) = (
+        call.partitions(topic).len() as i64,
+        call.options.number("partitions")?.unwrap_or(0),
+    );
+    if count <= before {
+        let message = match count == before {
+            true => format!("Topic already has {count} partition(s)."),
+            false => {
+                format!("The topic {topic} currently has {before} partition(s); {count} would not be an increase.")
+            }
+        };
+        return Err(Thrown::api("InvalidPartitions", &message).into());
+    }
+    let all = assignment(call)?;
+    let new = all.get(before as usize..).unwrap_or_default();
+    let copies = call
+        .state(&call.partitions(topic)[0])
+        .map_or(0, |(_, state)| state.replicas.len());
+    let wrong = |message: String| Err(Thrown::api("InvalidReplicaAssignment", &message).into());
+    if !all.is_empty() && new.len() as i64 != count - before {
+        let (wanted, given) = (count - before, new.len());
+        return wrong(format!(
+            "Attempted to add {wanted} additional partition(s), but only {given} assignment(s) were specified."
+        ));
+    }
+    if let Some(other) = new.iter().map(Vec::len).find(|given| *given != copies) {
+        return wrong(format!(
+            "The manual partition assignment includes a partition with {other} replica(s), but this is not consistent with previous partitions, which have {copies} replica(s)."
+        ));
+    }
+    let mut fields = placed(call, new)?;
+    fields.set("partitions", &count);
+    let added = call.try_admin(AdminCall::CreatePartitions, topic, fields)?;
+    Ok(added.map_err(|error| refusal(call, error, copies as i64))?)
+}
+
+fn refusal(call: &Call, error: ErrorCode, copies: i64) -> Thrown {
+    let message = match error {
+        ErrorCode::InvalidReplicationFactor => {
+            format!("Unable to replicate the partition {copies} time(s): {}", too_few_brokers(copies, call.image().brokers.len()))
+        }
+        ErrorCode::InvalidReplicaAssignment => {
+            "All brokers specified in the manual partition assignment for partition 0 are fenced or in controlled shutdown.".to_owned()
+        }
+        _ => return Thrown::of(error),
+    };
+    Thrown {
+        message,
+        ..Thrown::of(error)
+    }
+}
+
+pub(in crate::tools) fn too_few_brokers(copies: i64, brokers: usize) -> String {
+    format!(
+        "The target replication factor of {copies} cannot be reached because only {brokers} broker(s) are registered or some brokers have all their log directories cordoned."
+    )
+}
+
+/// `--replica-assignment`.
+fn assignment(call: &Call) -> Outcome<Vec<Vec<i64>>> {
+    let mut lists: Vec<Vec<i64>> = Vec::new();
+    for list in call.options.text("replica-assignment")?.split_terminator(',') {
+        let ids = list
+            .split(':')
+            .map(|id| id.trim().parse().map_err(|_| not_a_number(id.trim())));
+        let ids = ids.collect::<Result<Vec<i64>, _>>()?;
+        if let Some(place) = (1..ids.len()).find(|place| ids[..*place].contains(&ids[*place])) {
+            return Err(Thrown::failed(&format!(
+                "Partition replica lists may not contain duplicate entries: {}",
+                ids[place]
+            ))
+            .into());
+        }
+        if lists.first().is_some_and(|first| first.len() != ids.len()) {
+            let (partition, ids) = (lists.len(), joined(ids, ", "));
+            return Err(operation(&format!(
+                "Partition {partition} has different replication factor: [{ids}]"
+            ))
+            .into());
+        }
+        lists.push(ids);
+    }
+    Ok(lists)
+}
+
+/// The field that places partitions on these brokers.
+fn placed(call: &Call, lists: &[Vec<i64>]) -> Outcome<Fields> {
+    if let Some(id) = lists.iter().flatten().find(|id| call.registered(**id).is_none()) {
+        let message =
+            format!("The manual partition assignment includes broker {id}, but no such broker is registered.");
+        return Err(Thrown::api("InvalidReplicaAssignment", &message).into());
+    }
+    let mut fields = Fields::default();
+    if !lists.is_empty() {
+        fields.set("replicas", &joined(lists.iter().map(|ids| joined(ids, ".")), "/"));
+    }
+    Ok(fields)
+}
+
+fn configs(call: &Call) -> Outcome<Fields> {
+    let mut configs = Fields::default();
+    for config in call.options.values("config") {
+        let form =
+            "requirement failed: Invalid topic config: all configs to be added must be in the format \"key=val\".";
+        let pair = config
+            .split_once('=')
+            .filter(|(_, value)| !value.is_empty() && !value.contains('='));
+        let (name, value) = pair.ok_or_else(|| Thrown::illegal(form))?;
+        configs.set(name.trim(), &check_topic_config(name.trim(), value.trim())?);
+    }
+    Ok(configs)
+}

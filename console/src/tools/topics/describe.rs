@@ -1,0 +1,94 @@
+//! `kafka-topics --describe`.
+
+use super::{FILTERS, chosen};
+use crate::call::Call;
+use crate::hash_order::{joined, topics_by_hash};
+use crate::thrown::{Outcome, Thrown};
+use crate::tools::configs::topic_configs;
+use crate::tools::uuid;
+use partitura_engine::wire::PartitionState;
+
+pub(super) fn describe(call: &Call) -> Outcome {
+    let mut topics = match call.options.value("topic-id")? {
+        Some(id) => match call.topics().into_iter().find(|topic| uuid(topic) == id) {
+            None if !call.options.has("if-exists") => {
+                return Err(Thrown::illegal(&format!("TopicId '{id}' does not exist as expected")).into());
+            }
+            found => found.into_iter().collect(),
+        },
+        None => chosen(call, true)?,
+    };
+    topics_by_hash(&mut topics);
+    let (filters, only_overrides) = (call.options.among(FILTERS), call.options.has("topics-with-overrides"));
+    let mut dead_leader = None;
+    for topic in &topics {
+        let (configs, partitions) = (topic_configs(call, topic), call.partitions(topic));
+        let minimum = configs.iter().find(|config| config.name == "min.insync.replicas");
+        let minimum = minimum.and_then(|config| config.value.parse().ok()).unwrap_or(1);
+        let changed = configs.iter().filter(|config| !config.is_default());
+        let changed = joined(changed.map(|config| format!("{}={}", config.name, config.value)), ",");
+        let states = partitions
+            .iter()
+            .filter_map(|partition| Some((partition.index, call.state(partition)?.1)));
+        if filters.is_empty() && !(only_overrides && changed.is_empty()) {
+            let (id, count, copies) = (
+                uuid(topic),
+                partitions.len(),
+                states.clone().next().map_or(0, |(_, first)| copies(first)),
+            );
+            call.out(&format!(
+                "Topic: {topic}\tTopicId: {id}\tPartitionCount: {count}\tReplicationFactor: {copies}\tConfigs: {changed}"
+            ));
+        }
+        for (index, state) in states.filter(|_| !only_overrides) {
+            let leader = state.leader.filter(|leader| call.unfenced().contains(leader));
+            dead_leader = dead_leader.or(leader.filter(|leader| !call.world().is_there((*leader).into())));
+            let passes = |filter: &&str| match *filter {
+                "under-replicated-partitions" => state.isr.len() < copies(state),
+                "under-min-isr-partitions" => leader.is_none() || state.isr.len() < minimum,
+                "at-min-isr-partitions" => state.isr.len() == minimum,
+                _ => leader.is_none(),
+            };
+            if filters.is_empty() || filters.iter().any(passes) {
+                let leader = leader.map_or("none".to_owned(), |leader| call.ids(&[leader]));
+                call.out(&format!(
+                    "\tTopic: {topic}\tPartition: {index}\tLeader: {leader}\t{}",
+                    replicas(call, state)
+                ));
+            }
+        }
+    }
+    if let Some(broker) = dead_leader.map(|broker| call.id(broker)) {
+        let why = match call.world().active_controller() {
+            Some(_) => "The controller has not noticed yet.",
+            None => "No controller is active, so this is the last known state.",
+        };
+        call.note(&format!("Broker {broker} is down, but still counts as a leader. {why}"));
+    }
+    Ok(())
+}
+
+/// Replicas that a reassignment adds do not count yet.
+fn copies(state: &PartitionState) -> usize {
+    state.replicas.len().saturating_sub(state.adding.len())
+}
+
+fn replicas(call: &Call, state: &PartitionState) -> String {
+    let mut lists = vec![("Replicas", &*state.replicas), ("Isr", &state.isr)];
+    if state.is_reassigning() {
+        lists.extend([
+            ("Adding Replicas", &*state.adding),
+            ("Removing Replicas", &state.removing),
+        ]);
+    }
+    lists.extend([
+        ("Elr", &*state.elr),
+        ("LastKnownElr", state.last_known_leader.as_slice()),
+    ]);
+    joined(
+        lists
+            .iter()
+            .map(|(name, brokers)| format!("{name}: {}", call.ids(brokers))),
+        "\t",
+    )
+}

@@ -1,0 +1,305 @@
+//! `kafka-transactions` (`TransactionsCommand`, KIP-664).
+
+use super::{Tool, misread_with_trace, whole_match};
+use crate::call::Call;
+use crate::clock::millis;
+use crate::hash_order::{TopicPartition, joined, names_by_hash, partitions_by_hash};
+use crate::job::Job;
+use crate::subcommands::Syntax;
+use crate::table::{row, tabbed};
+use crate::thrown::{Outcome, Stop, Thrown};
+use partitura_engine::base::{ProducerId, sort_short_by_key};
+use partitura_engine::log::{ProducerState, TransactionMetadata, TransactionState};
+use partitura_engine::trace::{AdminCall, Fields};
+
+pub(super) static TOOL: Tool = Tool {
+    name: "kafka-transactions",
+    about: "describes transactions, and ends those that hang",
+    options: "list                                 all transactional ids, with their state
+describe --transactional-id ID       one of them, with its partitions
+describe-producers --topic NAME --partition N
+find-hanging --topic NAME            open transactions that no coordinator knows; also with --broker-id N
+abort --topic NAME --partition N --start-offset N
+forceTerminateTransaction --transactionalId ID",
+    syntax: Some(&SYNTAX),
+    misread: misread_with_trace,
+    report: |call, thrown| {
+        call.err(&thrown.message);
+        1
+    },
+    run,
+};
+
+static SYNTAX: Syntax = Syntax {
+    program: "kafka-transactions.sh",
+    usage: "[-v]|[--command-config FILE]|--bootstrap-server host:port|COMMAND ...",
+    before: "--bootstrap-server host:port",
+    commands: &[
+        (
+            "list",
+            "[--duration-filter DURATION_FILTER]|[--transactional-id-pattern TRANSACTIONAL_ID_PATTERN]",
+        ),
+        ("describe", "--transactional-id TRANSACTIONAL_ID"),
+        (
+            "describe-producers",
+            "[--broker-id BROKER_ID]|--topic TOPIC|--partition PARTITION",
+        ),
+        (
+            "abort",
+            "--topic TOPIC|--partition PARTITION|[--start-offset START_OFFSET]|[--producer-id PRODUCER_ID]|[--producer-epoch PRODUCER_EPOCH]|[--coordinator-epoch COORDINATOR_EPOCH]",
+        ),
+        (
+            "find-hanging",
+            "[--broker-id BROKER_ID]|[--max-transaction-timeout MAX_TRANSACTION_TIMEOUT]|[--topic TOPIC]|[--partition PARTITION]",
+        ),
+        ("forceTerminateTransaction", "--transactionalId TRANSACTIONALID"),
+    ],
+};
+
+fn fail<T>(message: &str) -> Outcome<T> {
+    Err(Thrown::failed(message).into())
+}
+
+fn run(call: &mut Call) -> Outcome {
+    let command = SYNTAX.parse(call)?;
+    call.connect()?;
+    match command {
+        "list" => list(call),
+        "describe" => describe(call),
+        "describe-producers" => describe_producers(call),
+        "abort" => abort(call),
+        "find-hanging" => find_hanging(call),
+        _ => {
+            call.admin(
+                AdminCall::FenceProducer,
+                &call.options.text("transactionalId")?,
+                Fields::default(),
+            )?;
+            Err(Stop::Runs(Box::new(Fencing)))
+        }
+    }
+}
+
+struct Fencing;
+
+impl Job for Fencing {
+    fn poll(&mut self, call: &mut Call) -> Outcome {
+        match call.world().console_producer() {
+            Some(producer) if producer.is_busy() => Ok(()),
+            _ => Err(Stop::Exit(0)),
+        }
+    }
+}
+
+fn find<'c>(call: &'c Call, id: &str) -> Option<(u32, &'c TransactionMetadata)> {
+    let (_, state) = call.world().transactions().find(|(known, _)| ***known == *id)?;
+    Some((call.id(call.world().transaction_coordinator(id)?), state))
+}
+
+fn list(call: &Call) -> Outcome {
+    let pattern = call
+        .options
+        .value("transactional-id-pattern")?
+        .unwrap_or(".*".to_owned());
+    let pattern = whole_match(&pattern).or_else(|_| {
+        fail(&format!(
+            "Transaction ID pattern `{pattern}` is not a valid regular expression"
+        ))
+    })?;
+    let (now, longer_ms) = (
+        millis(call.world().now()),
+        call.options.number("duration-filter")?.unwrap_or(-1),
+    );
+    let mut ids: Vec<String> = call.world().transactions().map(|(id, _)| id.to_string()).collect();
+    names_by_hash(&mut ids);
+    sort_short_by_key(&mut ids, |id| call.world().transaction_coordinator(id));
+    let line = |id: &String| {
+        let (coordinator, state) = find(call, id).filter(|(_, state)| now - millis(state.started_us) > longer_ms)?;
+        Some(row(&[id, &coordinator, &state.producer_id, &state.state.name()]))
+    };
+    let rows: Vec<_> = ids.iter().filter(|id| pattern.is_match(id)).filter_map(line).collect();
+    call.print(&tabbed(
+        "TransactionalId Coordinator ProducerId TransactionState",
+        &rows,
+    ));
+    Ok(())
+}
+
+fn or_none(value: Option<impl ToString>) -> String {
+    value.map_or("None".to_owned(), |value| value.to_string())
+}
+
+fn describe(call: &Call) -> Outcome {
+    let id = call.options.text("transactional-id")?;
+    let Some((coordinator, state)) = find(call, &id) else {
+        return fail(&format!(
+            "Failed to describe transaction state of transactional-id `{id}`: DescribeTransactions request for transactionalId `{id}` failed because the ID could not be found. Enable debug logging for additional detail."
+        ));
+    };
+    let started = (state.state != TransactionState::Empty).then(|| millis(state.started_us));
+    let (start, lasted) = (
+        or_none(started),
+        or_none(started.map(|at| millis(call.world().now()) - at)),
+    );
+    let mut partitions: Vec<_> = state.partitions.iter().filter_map(|id| call.name_of(*id)).collect();
+    partitions_by_hash(&mut partitions);
+    let (timeout, partitions) = (state.timeout_us / 1_000, joined(partitions, ","));
+    let line = row(&[
+        &coordinator,
+        &id,
+        &state.producer_id,
+        &state.epoch,
+        &state.state.name(),
+        &timeout,
+        &start,
+        &lasted,
+        &partitions,
+    ]);
+    let columns = "CoordinatorId TransactionalId ProducerId ProducerEpoch TransactionState TransactionTimeoutMs CurrentTransactionStartTimeMs TransactionDurationMs TopicPartitions";
+    call.print(&tabbed(columns, &[line]));
+    Ok(())
+}
+
+fn given_partition(call: &Call) -> Outcome<TopicPartition> {
+    Ok(TopicPartition::new(
+        &call.options.text("topic")?,
+        call.options.number("partition")?.unwrap_or(0),
+    ))
+}
+
+/// The producers that a partition's leader knows, or the broker of `--broker-id`.
+fn producers(call: &Call, partition: &TopicPartition) -> Outcome<Vec<(ProducerId, ProducerState)>> {
+    let broker = call.options.number("broker-id")?.map(|id| call.registered(id));
+    let replica = match (call.state(partition), broker) {
+        (Some(_), None) => Some(call.leader(partition)?),
+        (state, broker) => state
+            .zip(broker.flatten())
+            .and_then(|((id, _), broker)| call.world().running_broker(broker)?.replica(id)),
+    };
+    let missing = || {
+        Thrown::failed(&format!(
+            "Failed to describe producers for partition {partition}: there is no such replica."
+        ))
+    };
+    Ok(replica
+        .ok_or_else(missing)?
+        .log()
+        .producers()
+        .iter()
+        .map(|(id, state)| (id, *state))
+        .collect())
+}
+
+fn coordinator_epoch(state: &ProducerState) -> i64 {
+    state.coordinator_epoch.map_or(-1, i64::from)
+}
+
+fn describe_producers(call: &Call) -> Outcome {
+    let line = |(id, state): &(ProducerId, ProducerState)| {
+        let sequence = state.last().map_or(-1, |last| i64::from(last.last_sequence));
+        row(&[
+            id,
+            &state.epoch,
+            &coordinator_epoch(state),
+            &sequence,
+            &millis(state.last_timestamp_us),
+            &or_none(state.open_from),
+        ])
+    };
+    let rows: Vec<_> = producers(call, &given_partition(call)?)?.iter().map(line).collect();
+    let columns =
+        "ProducerId ProducerEpoch LatestCoordinatorEpoch LastSequence LastTimestamp CurrentTransactionStartOffset";
+    call.print(&tabbed(columns, &rows));
+    Ok(())
+}
+
+fn abort(call: &mut Call) -> Outcome {
+    let partition = given_partition(call)?;
+    let (from, producer) = (
+        call.options.number("start-offset")?,
+        call.options.number("producer-id")?,
+    );
+    if from.or(producer).is_none() {
+        return fail(
+            "The transaction to abort must be identified either with --start-offset (for brokers on 3.0 or above) or with --producer-id, --producer-epoch, and --coordinator-epoch (for older brokers)",
+        );
+    }
+    let open = producers(call, &partition)?
+        .into_iter()
+        .filter_map(|(id, state)| Some((id as i64, state.open_from?)));
+    let Some((_, start)) = open
+        .into_iter()
+        .find(|(id, start)| from.map_or(Some(*id) == producer, |from| from == start.cast_signed()))
+    else {
+        let from = from.unwrap_or(-1);
+        return fail(&format!(
+            "Could not find any open transactions starting at offset {from} on partition {partition}"
+        ));
+    };
+    let mut fields = Fields::default();
+    fields.set("start.offset", &start);
+    call.admin(AdminCall::AbortTransaction, &partition.to_string(), fields)?;
+    call.note(
+        "Only this partition has the marker. If the producer still commits, its other partitions keep their records.",
+    );
+    Ok(())
+}
+
+/// A transaction hangs if it is open in a partition, and its coordinator does not know that.
+fn find_hanging(call: &Call) -> Outcome {
+    let (topic, broker) = (call.options.value("topic")?, call.options.number("broker-id")?);
+    if topic.is_none() && broker.is_none() {
+        return fail(
+            "The `find-hanging` command requires either --topic or --broker-id to limit the scope of the search",
+        );
+    }
+    let (minutes, only) = (
+        call.options.number("max-transaction-timeout")?.unwrap_or(15),
+        call.options.number("partition")?,
+    );
+    let mut rows = Vec::new();
+    for partition in topic
+        .map_or_else(|| call.topics(), |topic| vec![topic])
+        .iter()
+        .flat_map(|topic| call.partitions(topic))
+    {
+        let Some((id, state)) = call
+            .state(&partition)
+            .filter(|_| only.is_none_or(|only| only == partition.index))
+        else {
+            continue;
+        };
+        if broker.is_some_and(|broker| {
+            call.registered(broker)
+                .is_none_or(|broker| !state.replicas.contains(&broker))
+        }) {
+            continue;
+        }
+        for (producer, state) in producers(call, &partition)? {
+            let (last, mut known) = (millis(state.last_timestamp_us), call.world().transactions());
+            let idle_ms = millis(call.world().now()) - last;
+            let is_known = known.any(|(_, own)| own.producer_id == producer && own.partitions.contains(&id));
+            if let Some(start) = state
+                .open_from
+                .filter(|_| !is_known && idle_ms > minutes.saturating_mul(60_000))
+            {
+                let epoch = coordinator_epoch(&state);
+                rows.push(row(&[
+                    &partition.topic,
+                    &partition.index,
+                    &producer,
+                    &state.epoch,
+                    &epoch,
+                    &start,
+                    &last,
+                    &(idle_ms / 60_000),
+                ]));
+            }
+        }
+    }
+    call.print(&tabbed(
+        "Topic Partition ProducerId ProducerEpoch CoordinatorEpoch StartOffset LastTimestamp Duration(min)",
+        &rows,
+    ));
+    Ok(())
+}

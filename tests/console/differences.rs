@@ -1,0 +1,120 @@
+//! The recordings that the console does not match, each with its reason.
+
+use regex_lite::Regex;
+
+/// Hides the part of an output that is known to differ.
+type Loosen = fn(&str) -> String;
+
+pub(crate) struct Difference {
+    pub(crate) reason: &'static str,
+    /// Whether two runs of the real tool differ in the same way. Then ours may also match.
+    pub(crate) is_chance: bool,
+    /// With this both outputs must still be equal. `None` if too little would be left.
+    pub(crate) loosen: Option<Loosen>,
+}
+
+pub(crate) fn known(number: u64) -> Option<Difference> {
+    let (is_chance, loosen, reason): (bool, Option<Loosen>, _) = match number {
+        36 | 493 => (true, Some(numbers), "the milliseconds since the last fetch"),
+        156..=158 | 160 | 162 | 165 | 172 | 470 | 471 => (true, Some(order_of_lines), "which partition is read first"),
+        181 | 182 => (true, None, "which partitions are read before --max-messages is reached"),
+        451 | 453..=455 | 475 | 544 | 546 | 547 => (true, Some(numbers), "producer ids, and the age of a transaction"),
+        457 | 458 => (true, None, "producer ids, which also decide the order of the rows"),
+        601 | 625 => (
+            true,
+            Some(order_of_words),
+            "the order of two partitions in the same bucket of a hash map",
+        ),
+        647 => (true, Some(numbers), "the broker at which a proposal begins"),
+        1025 => (true, Some(order_of_words), "the order of two options in a hash set"),
+        178 => (
+            false,
+            None,
+            "the simulated coordinator writes no records about the members of a group",
+        ),
+        202 | 420 | 774 => (
+            false,
+            None,
+            "groups of Kafka Streams have no type and no assignor of their own here",
+        ),
+        216 | 219 | 225 => (
+            false,
+            Some(leader_epochs),
+            "a committed offset has the epoch of its record, also after a reset",
+        ),
+        385 => (false, None, "the simulated brokers have no loggers"),
+        590 | 591 => (
+            false,
+            None,
+            "the simulated quorum is static, so the directories of its voters have no ids",
+        ),
+        609 | 611 => (
+            false,
+            Some(warnings),
+            "the tools ask a running broker at once, so they log no failed connection",
+        ),
+        617 => (
+            false,
+            Some(warnings),
+            "the producer logs its retries, but no failed connections",
+        ),
+        664 => (
+            false,
+            Some(log_directories),
+            "a broker always knows the directory of its replica",
+        ),
+        760 | 762 => (
+            false,
+            None,
+            "max.decompressed.message.bytes is stored, but has no effect",
+        ),
+        764 | 766 => (
+            false,
+            None,
+            "an unknown host fails at once; bootstrap.resolve.timeout.ms has no effect",
+        ),
+        1027 => (false, None, "a tool takes no time to start, so 5 ms are enough"),
+        _ => return None,
+    };
+    Some(Difference {
+        reason,
+        is_chance,
+        loosen,
+    })
+}
+
+fn replaced(text: &str, pattern: &str, with: &str) -> String {
+    Regex::new(pattern)
+        .expect("a pattern")
+        .replace_all(text, with)
+        .into_owned()
+}
+
+fn numbers(text: &str) -> String {
+    replaced(&replaced(text, r"\d+", "0"), " +", " ")
+}
+
+fn order_of_lines(text: &str) -> String {
+    let mut lines: Vec<&str> = text.lines().collect();
+    lines.sort_unstable();
+    lines.join("\n")
+}
+
+fn order_of_words(text: &str) -> String {
+    let mut words: Vec<&str> = text.split([' ', ',', '[', ']', '\n']).collect();
+    words.sort_unstable();
+    words.join(" ")
+}
+
+/// The fourth column.
+fn leader_epochs(text: &str) -> String {
+    replaced(text, r"(?m)^(\S+ +\S+ +\d+ +)0", "${1}-")
+}
+
+fn warnings(text: &str) -> String {
+    replaced(text, r"(?m)^\[date\] WARN .*\n", "")
+}
+
+fn log_directories(text: &str) -> String {
+    replaced(text, r"/var/lib/kafka/data-\d", "any")
+}

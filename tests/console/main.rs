@@ -1,0 +1,63 @@
+//! Types the commands that were recorded with Kafka 4.4.0 into the console, and compares the output and the exit status.
+//! `README.md` describes the recordings. `cargo test --test console -- 193` also prints both outputs of number 193.
+
+mod cluster;
+mod differences;
+mod mask;
+mod recording;
+mod states;
+
+use cluster::Cluster;
+use recording::Recording;
+use std::process::ExitCode;
+
+/// The share of the recordings that must match, in percent.
+const LEAST_PERCENT: usize = 90;
+
+fn main() -> ExitCode {
+    let shown: Vec<u64> = std::env::args().filter_map(|word| word.parse().ok()).collect();
+    let (mut all, mut matched, mut wrong) = (0, 0, 0);
+    for (name, recordings) in Recording::by_cluster() {
+        let mut cluster = Cluster::new(&name);
+        for recording in recordings {
+            states::prepare(recording.number, &mut cluster);
+            let (ours, real) = (cluster.play(&recording), &recording.printed);
+            let is_same = |loosen: fn(&str) -> String| {
+                mask::masked(&recording, &ours, loosen) == mask::masked(&recording, real, loosen)
+            };
+            let problem = match (is_same(str::to_owned), differences::known(recording.number)) {
+                (true, None) => None,
+                (true, Some(known)) if known.is_chance => None,
+                (true, Some(_)) => Some("it matches, but is listed as a difference"),
+                (false, Some(known)) if known.loosen.is_none_or(is_same) => {
+                    println!("{} differs: {}", recording.number, known.reason);
+                    None
+                }
+                (false, _) => Some("it differs"),
+            };
+            all += 1;
+            matched += usize::from(is_same(str::to_owned));
+            wrong += usize::from(problem.is_some());
+            if problem.is_some() || shown.contains(&recording.number) {
+                println!(
+                    "\n{} {}\n{}",
+                    recording.number,
+                    recording.command,
+                    problem.unwrap_or_default()
+                );
+                mask::print_difference(
+                    &mask::masked(&recording, real, str::to_owned),
+                    &mask::masked(&recording, &ours, str::to_owned),
+                );
+            }
+        }
+    }
+    println!("{matched} of {all} recordings");
+    let failed = wrong + usize::from(matched * 100 < all * LEAST_PERCENT);
+    let verdict = if failed == 0 { "ok" } else { "FAILED" };
+    println!(
+        "test result: {verdict}. {} passed; {failed} failed",
+        usize::from(failed == 0)
+    );
+    ExitCode::from(u8::from(failed > 0))
+}
