@@ -4,6 +4,7 @@ mod address;
 mod asked;
 mod author;
 mod beside;
+mod console;
 mod files;
 mod frames;
 mod header;
@@ -94,6 +95,7 @@ struct App {
     /// What the open room shows of each side.
     scenes: [Option<rooms::Scene>; 2],
     slides: slides::Slides,
+    console: console::Console,
     refs: Refs,
     /// The field that asks for a file.
     file_field: NodeRef,
@@ -224,6 +226,7 @@ impl Component for App {
             on_keys: keys_room::OnKeys::of(&desk.borrow(), key_in(Room::Keys), place.encoding),
             scenes: [None, None],
             slides: slides::Slides::at_start(ctx),
+            console: console::Console::default(),
             file_field: NodeRef::default(),
             live: None,
             toast: None,
@@ -242,6 +245,7 @@ impl Component for App {
             refs,
         };
         outlets::watch_printing(ctx);
+        console::listen(ctx);
         own::resume_editor(ctx);
         app.dock(None);
         app.make_room();

@@ -24,6 +24,8 @@ pub enum Msg {
     OnStage(Intent),
     Key(Key),
     Share,
+    /// An input of the console: its kind, its text, and the name of a file.
+    Console(String, String, String),
     Own(Own),
     Copy(String),
     /// Whether a text was copied.

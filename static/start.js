@@ -206,6 +206,15 @@ addEventListener("hashchange", () => (document.getElementById("loading") ? showP
 document.getElementById("open-file")?.addEventListener("click", () => document.querySelector("input[data-testid=file]")?.click());
 reloadOnChange();
 document.getElementById("your-cluster")?.addEventListener("click", () => partitura.call("cluster", "open", []).catch(({ message }) => alert(message)));
+// The app opens the link's run first, and says so by drawing the page.
+document.getElementById("to-console")?.addEventListener("click", () => {
+  const watch = new MutationObserver(() => {
+    if (!document.querySelector("#app .page")) return;
+    watch.disconnect();
+    dispatchEvent(new Event("console"));
+  });
+  watch.observe(document.getElementById("app"), { childList: true, subtree: true });
+});
 /** The functions that the app exports (`src/app/trials.rs`), once it has started. */
 partitura.app = start();
 partitura.app.then(keepOffline, explain);

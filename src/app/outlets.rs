@@ -47,6 +47,7 @@ impl App {
             Outlet::Present => self.present(ctx),
             Outlet::Sizing => call(ctx, "sizing", "open", self.sizing_inputs()),
             Outlet::Cluster => call(ctx, "cluster", "open", Vec::new()),
+            Outlet::Console => self.open_console(ctx),
             Outlet::Print => call(ctx, "export", "printPage", Vec::new()),
             Outlet::Embed => outcome = self.embed(ctx),
             Outlet::CopyPicture => call(ctx, "picture", "copy", Vec::new()),

@@ -32,6 +32,7 @@ impl App {
             Msg::Due(due) => {
                 let news = self.desk.borrow_mut().take_news();
                 news.into_iter().for_each(|news| self.say(ctx, news));
+                self.continue_console(ctx);
                 self.refresh(due);
                 self.write_soon(ctx);
                 if due == Due::All {
@@ -42,6 +43,7 @@ impl App {
             Msg::LiveOn => self.live_on(),
             Msg::Intent(intent) => self.want(ctx, intent),
             Msg::Key(key) => return self.key(ctx, key),
+            Msg::Console(kind, text, name) => self.console_input(ctx, &kind, &text, &name),
             Msg::Share => self.share(ctx),
             Msg::Own(own) => self.own(ctx, own),
             Msg::Copy(text) => address::copy_text(&text, ctx.link().callback(Msg::Copied)),

@@ -5,6 +5,7 @@ use super::menus::{Does, Entry, Menu, entry};
 table! {
     /// An entry, with its label and its note.
     pub enum Outlet: [&'static str; 2] {
+        Console = ["Console", "Type kafka-topics, kafka-console-producer and Kafka's other tools against this cluster."],
         Present = ["Present (P)", "Large type for a projector. A remote control leads through the lesson."],
         Sizing = ["How big a cluster?", "A calculator for partitions, brokers, disks and cost, filled in from this run."],
         Cluster = ["Your cluster", "Paste what Kafka's tools print, and see what fails with each broker."],

@@ -10,9 +10,9 @@ use std::process::Command;
 
 /// The largest size of the app, in bytes of brotli. Lessons do not count, because each of them is loaded only when it
 /// is opened.
-const LIMIT: u64 = 975_000;
+const LIMIT: u64 = 1_110_000;
 /// The largest size of `static/tools` and the service worker, in bytes of brotli. The app starts without them.
-const ON_DEMAND_LIMIT: u64 = 135_000;
+const ON_DEMAND_LIMIT: u64 = 150_000;
 const COUNTED: &[&str] = &[".wasm", ".js", ".css"];
 /// Compresses with Node.js, whose brotli has the best quality by default. A Rust library would have to be compiled
 /// first.
