@@ -66,3 +66,9 @@ pub(crate) fn joined<T: ToString>(items: impl IntoIterator<Item = T>, between: &
     let texts: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
     texts.join(between)
 }
+
+/// The first item that is there for the second time.
+pub(crate) fn twice<T: PartialEq>(items: &[T]) -> Option<&T> {
+    let place = (1..items.len()).find(|place| items[..*place].contains(&items[*place]))?;
+    Some(&items[place])
+}

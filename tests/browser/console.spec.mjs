@@ -1,10 +1,10 @@
 // The console on the page. `tests/console` compares the output of its tools with that of the real ones.
 
-import { arrive, expect, expectAccessibleEverywhere, id, open, test, visit } from "./support.mjs";
+import { expect, expectAccessibleEverywhere, id, open, playUntil, test, visit } from "./support.mjs";
 
 const SERVER = "--bootstrap-server $BOOTSTRAP";
 const input = (page) => page.getByLabel("Command", { exact: true });
-const output = (page) => page.getByRole("log", { name: "Output" });
+const prints = (page, text) => playUntil(page, (expect) => expect(page.getByRole("log", { name: "Output" })).toContainText(text));
 
 async function type(page, line) {
   await input(page).fill(line);
@@ -20,22 +20,21 @@ test("a topic is created, written and read, and the link has all of it", async (
   await visit(page);
   await page.getByRole("link", { name: "Console" }).click();
   await type(page, `kafka-topics ${SERVER} --create --topic shop --partitions 2`);
-  await expect(output(page)).toContainText("Created topic shop.");
+  await prints(page, "Created topic shop.");
   await type(page, `kafka-console-producer ${SERVER} --topic shop`);
-  await expect(page.getByRole("button", { name: "Ctrl-D" })).toBeVisible();
+  await playUntil(page, (expect) => expect(page.getByRole("button", { name: "Ctrl-D" })).toBeVisible());
   await type(page, "a; b & <c>");
   await input(page).press("Control+d");
-  await expect(page.getByRole("button", { name: "Describe" })).toBeVisible();
-  await expect(page).toHaveURL(/console-close/);
+  await playUntil(page, (expect) => expect(page.getByRole("button", { name: "Describe" })).toBeVisible());
+  await playUntil(page, (expect) => expect(page).toHaveURL(/console-close/));
   await expectAccessibleEverywhere(page);
 
   const other = await context.newPage();
-  await other.goto(page.url());
-  await arrive(other);
+  await visit(other, page.url());
   await openFromMenu(other);
   await type(other, `kafka-console-consumer ${SERVER} --topic shop --partition 0 --offset earliest --timeout-ms 1500 > got`);
   await type(other, `kafka-console-consumer ${SERVER} --topic shop --partition 1 --offset earliest --timeout-ms 1500 >> got; cat got`);
-  await expect(output(other)).toContainText("a; b & <c>", { timeout: 60_000 });
+  await prints(other, "a; b & <c>");
 });
 
 test("Tab completes, the arrows recall, Ctrl-C ends a consumer, and an old command gets its successor", async ({ page }) => {
@@ -52,7 +51,7 @@ test("Tab completes, the arrows recall, Ctrl-C ends a consumer, and an old comma
   await page.getByRole("button", { name: "Consume", exact: true }).click();
   await input(page).press("Enter");
   await page.getByRole("button", { name: "Ctrl-C" }).click();
-  await expect(output(page)).toContainText("Processed a total of", { timeout: 60_000 });
+  await prints(page, "Processed a total of");
   await page.getByRole("region", { name: "Console" }).getByRole("button", { name: "Close" }).click();
   await expect(input(page)).toHaveCount(0);
 });

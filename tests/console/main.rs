@@ -3,6 +3,7 @@
 
 mod cluster;
 mod differences;
+mod further;
 mod mask;
 mod recording;
 mod states;
@@ -52,6 +53,7 @@ fn main() -> ExitCode {
             }
         }
     }
+    wrong += further::wrong(&shown);
     println!("{matched} of {all} recordings");
     let failed = wrong + usize::from(matched * 100 < all * LEAST_PERCENT);
     let verdict = if failed == 0 { "ok" } else { "FAILED" };

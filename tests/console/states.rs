@@ -24,6 +24,7 @@ pub(crate) fn settings(description: &str) -> String {
             "broker.ids=11,12,13 racks=3 num.partitions=2 default.replication.factor=3
             topic=parcels more.topics=plain parcels/share.groups=sorters:1,odd:1 plain/share.groups=pickers:1"
         }
+        "three nodes with the defaults" => "",
         _ => "topic=payments share.groups=workers:2",
     };
     format!("controllers=3 process.roles=broker,controller consumers=0 auto.leader.rebalance.enable=false {own}")

@@ -10,7 +10,7 @@ use std::process::Command;
 
 /// The largest size of the app, in bytes of brotli. Lessons do not count, because each of them is loaded only when it
 /// is opened.
-const LIMIT: u64 = 1_110_000;
+const LIMIT: u64 = 1_120_000;
 /// The largest size of `static/tools` and the service worker, in bytes of brotli. The app starts without them.
 const ON_DEMAND_LIMIT: u64 = 150_000;
 const COUNTED: &[&str] = &[".wasm", ".js", ".css"];

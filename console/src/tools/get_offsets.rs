@@ -25,6 +25,9 @@ pub(super) static TOOL: Tool = Tool {
 
 fn report(call: &Call, thrown: &Thrown) -> i32 {
     call.err(&format!("Error occurred: {}", thrown.message));
+    if thrown.class.starts_with("java.") && thrown.class != Thrown::illegal("").class {
+        call.err(&format!("{}\n", thrown.trace()));
+    }
     1
 }
 

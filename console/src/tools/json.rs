@@ -39,11 +39,28 @@ pub(super) fn missing(field: &str) -> Thrown {
     Thrown::new("com.fasterxml.jackson.databind.JsonMappingException", &message)
 }
 
+fn unexpected(what: &str, found: &Value) -> Thrown {
+    Thrown::new(&missing("").class, &format!("Expected {what}, received {found}"))
+}
+
+/// Reads `{"topic": "orders"}`.
+pub(super) fn topic(item: &Value) -> Result<&str, Thrown> {
+    match &item["topic"] {
+        _ if !item.is_object() => Err(unexpected("JSON object", item)),
+        Value::Null => Err(missing("topic")),
+        name => name.as_str().ok_or_else(|| unexpected("`String` value", name)),
+    }
+}
+
 /// Reads `{"topic": "orders", "partition": 0}`.
 pub(super) fn partition(item: &Value) -> Result<TopicPartition, Thrown> {
-    let topic = item["topic"].as_str().ok_or_else(|| missing("topic"))?;
-    Ok(TopicPartition::new(
-        topic,
-        item["partition"].as_i64().ok_or_else(|| missing("partition"))?,
-    ))
+    let (topic, index) = (topic(item)?, &item["partition"]);
+    let wrong = || {
+        if index.is_null() {
+            missing("partition")
+        } else {
+            unexpected("`Integer` value", index)
+        }
+    };
+    Ok(TopicPartition::new(topic, index.as_i64().ok_or_else(wrong)?))
 }

@@ -2,7 +2,7 @@
 
 use super::{Tool, json, message_and_trace, misread_with_trace};
 use crate::call::Call;
-use crate::hash_order::{TopicPartition, joined, partitions_by_hash, sorted};
+use crate::hash_order::{TopicPartition, joined, partitions_by_hash, sorted, twice};
 use crate::options::unconverted;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::ErrorCode;
@@ -123,14 +123,21 @@ fn check(call: &Call) -> Outcome<(&'static str, Option<Vec<TopicPartition>>)> {
         call.out("Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.");
     }
     if let Some(file) = options.value("path-to-json-file")? {
-        let file = json::parse(&call.read_text(&file)?)?;
+        let text = call
+            .read_text(&file)
+            .map_err(|thrown| thrown.inside("java.lang.RuntimeException", None))?;
+        let file = json::parse(&text).map_err(|_| json::operation("Replica election data is empty"))?;
         if !file["partitions"].is_array() {
             return Err(json::operation("Replica election data is missing \"partitions\" field").into());
         }
         let partitions = json::items(&file, "partitions")
             .iter()
             .map(json::partition)
-            .collect::<Result<_, _>>()?;
+            .collect::<Result<Vec<_>, _>>()?;
+        if let Some(partition) = twice(&partitions) {
+            let message = format!("Replica election data contains duplicate partitions: [{partition}]");
+            return Err(json::operation(&message).into());
+        }
         return Ok((kind, Some(sorted(partitions))));
     }
     let topic = options.text("topic")?;

@@ -23,7 +23,7 @@ describe --replication               how far each copy of the metadata log is; a
 static SYNTAX: Syntax = Syntax {
     program: "kafka-metadata-quorum",
     usage: "[--command-config COMMAND_CONFIG]|(--bootstrap-server BOOTSTRAP_SERVER ¦|--bootstrap-controller BOOTSTRAP_CONTROLLER)|{describe,add-controller,remove-controller}|...",
-    before: "",
+    before: "(--bootstrap-server BOOTSTRAP_SERVER ¦|--bootstrap-controller BOOTSTRAP_CONTROLLER)",
     commands: &[
         ("describe", "[--status]|[--replication]|[--human-readable]"),
         ("add-controller", "[--dry-run]"),
@@ -78,6 +78,14 @@ fn run(call: &mut Call) -> Outcome {
             call,
             "You must supply the configuration file of the controller you are adding when using add-controller.",
         ),
+        ("remove-controller", _) if call.options.has("dry-run") => {
+            let [id, directory] =
+                ["controller-id", "controller-directory-id"].map(|name| call.options.values(name).concat());
+            call.out(&format!(
+                "DRY RUN of removing KRaft controller {id} with directory id {directory}"
+            ));
+            Ok(())
+        }
         ("remove-controller", _) => Err(Thrown::api(
             "InvalidRequest",
             "Remove voter request didn't include a valid voter",

@@ -58,21 +58,22 @@ pub(crate) fn find(name: &str) -> Option<&'static Tool> {
 impl Tool {
     pub(crate) fn start(&self, call: &mut Call) -> Outcome {
         let has = |option: &str| call.words.iter().any(|word| word == option);
-        if has("--version") {
-            call.out("4.4.0");
+        let is_transactions = self.name == transactions::TOOL.name;
+        if has("--version") && self.name != metadata_quorum::TOOL.name {
+            call.out(if is_transactions {
+                "4.4.0 (Commit:1156b2752aaa28ea)"
+            } else {
+                "4.4.0"
+            });
             return Ok(());
         }
-        if has("--help") || has("-h") && self.syntax.is_some() {
+        if (has("--help") || has("-h")) && self.syntax.is_some() {
             call.out(&format!("{}: {}", self.name, self.about));
             call.print(&self.help());
-            return if self.syntax.is_some() {
-                Ok(())
-            } else {
-                Err(Stop::Exit(1))
-            };
+            return Err(Stop::Exit(is_transactions.into()));
         }
         if self.syntax.is_none() {
-            if call.words.len() == 1 {
+            if call.words.len() == 1 || has("--help") {
                 return usage(&format!("{}: {}", self.name, self.about));
             }
             let options = Options::parse(self.options, &call.words[1..], self.name == "kafka-get-offsets");

@@ -224,6 +224,10 @@ fn abort(call: &mut Call) -> Outcome {
             "The transaction to abort must be identified either with --start-offset (for brokers on 3.0 or above) or with --producer-id, --producer-epoch, and --coordinator-epoch (for older brokers)",
         );
     }
+    let needed = ["producer-epoch", "coordinator-epoch"];
+    if let Some(name) = needed.iter().find(|name| from.is_none() && !call.options.has(name)) {
+        return fail(&format!("Missing required argument --{name}"));
+    }
     let open = producers(call, &partition)?
         .into_iter()
         .filter_map(|(id, state)| Some((id as i64, state.open_from?)));
@@ -251,6 +255,11 @@ fn find_hanging(call: &Call) -> Outcome {
     if topic.is_none() && broker.is_none() {
         return fail(
             "The `find-hanging` command requires either --topic or --broker-id to limit the scope of the search",
+        );
+    }
+    if topic.as_ref().is_some_and(|topic| call.partitions(topic).is_empty()) {
+        return fail(
+            "Failed to describe 1 topics: This server does not host this topic-partition.. Enable debug logging for additional detail.",
         );
     }
     let (minutes, only) = (

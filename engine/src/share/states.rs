@@ -8,6 +8,8 @@ use crate::base::{ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId, ShortMap
 #[derive(Debug, Clone, Default)]
 pub struct ShareStates {
     all: ShortMap<(PartitionId, GroupId), ShareState>,
+    /// Groups that an administrator has created by setting their offsets. They stay when those are deleted.
+    pub(crate) created: Vec<GroupId>,
     /// The dead-letter topics of share groups.
     pub letters: DeadLetterTopics,
 }
@@ -41,6 +43,11 @@ impl ShareStates {
     /// InitializeShareGroupState: prepares the group's state of the partition.
     pub fn initialize(&mut self, partition: PartitionId, group: &GroupId) {
         self.all.or_default((partition, group.clone()));
+    }
+
+    /// The groups that have a state, or that an administrator has created. A name can repeat.
+    pub fn groups(&self) -> impl Iterator<Item = &GroupId> {
+        self.all.keys().map(|(_, group)| group).chain(&self.created)
     }
 
     /// Whether [`ShareStates::initialize`] was called.

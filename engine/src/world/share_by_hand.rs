@@ -117,7 +117,7 @@ impl World {
     /// Whether a share group has this name. A new coordinator knows an empty one only by its state.
     #[must_use]
     pub fn is_share_group(&self, group: &str) -> bool {
-        self.describe_share_group(group).is_some() || self.share_states.partitions_of(group).next().is_some()
+        self.describe_share_group(group).is_some() || self.share_states.groups().any(|known| **known == *group)
     }
 
     /// The stored state of all share groups.
@@ -136,6 +136,9 @@ impl World {
             return Err(ErrorCode::NonEmptyGroup);
         }
         let id: GroupId = group.into();
+        if !self.share_states.created.contains(&id) {
+            self.share_states.created.push(id.clone());
+        }
         for &(partition, offset) in offsets {
             match offset {
                 Some(offset) => self.share_states.reset(partition, &id, offset),
@@ -187,6 +190,7 @@ impl World {
     /// As [`World::reset_share_offsets`].
     pub fn delete_share_group(&mut self, group: &str) -> Result<(), ErrorCode> {
         self.delete_share_offsets(group)?;
+        self.share_states.created.retain(|created| **created != *group);
         for (broker, _) in &mut self.nodes.brokers {
             broker.delete_share_group(group);
         }

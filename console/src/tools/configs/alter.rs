@@ -1,9 +1,10 @@
 //! `kafka-configs --alter`.
 
 use super::definitions::{self, ceiling, check_topic_config};
+use super::values::broker_configs;
 use super::{Entity, illegal, resource};
 use crate::call::Call;
-use crate::hash_order::joined;
+use crate::hash_order::{joined, twice};
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::log::LogConfig;
 use partitura_engine::trace::{AdminCall, Fields};
@@ -35,6 +36,11 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
         _ if entity.has_quotas() => check_quota_names(call, entities, &changes)?,
         _ => {}
     }
+    if twice(&changes.iter().map(|(name, _)| name).collect::<Vec<_>>()).is_some() && !entity.has_quotas() {
+        return Err(Thrown::api("InvalidRequest", "Error due to duplicate config keys")
+            .in_future()
+            .into());
+    }
     for (config, value) in &mut changes.0 {
         let Some(text) = value else { continue };
         let refused = |thrown: Thrown| Thrown::api("InvalidConfiguration", &thrown.message).in_future();
@@ -49,6 +55,9 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
             _ => check_quota(config, text)?,
         };
     }
+    if entity.kind == "topics" {
+        check_together(&changes).map_err(Thrown::in_future)?;
+    }
     call.admin(AdminCall::AlterConfigs, &resource, changes.clone())?;
     call.out(&match name {
         "" => format!("Completed updating default config for {} in the cluster.", entity.kind),
@@ -60,6 +69,37 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
         &changes,
     );
     Ok(())
+}
+
+/// What the controller checks in the configs of a topic, beyond their types (`LogConfig.validate`).
+pub(crate) fn check_together(configs: &Fields) -> Result<(), Thrown> {
+    let is_replica = |one: &str| {
+        one.trim()
+            .split_once(':')
+            .is_some_and(|(a, b)| a.parse::<u32>().is_ok() && b.parse::<u32>().is_ok())
+    };
+    let is_wrong = |name: &str, list: &str| {
+        name.ends_with("throttled.replicas") && list != "*" && !list.split_terminator(',').all(is_replica)
+    };
+    let wrong_list = configs
+        .iter()
+        .find_map(|(name, list)| Some((name, list.filter(|list| is_wrong(name, list))?)));
+    let lags = configs
+        .number("min.compaction.lag.ms")
+        .zip(configs.number("max.compaction.lag.ms"));
+    let message = if let Some((name, list)) = wrong_list {
+        format!(
+            "Invalid value [{list}] for configuration {name}: {name} must be the literal '*' or a list of replicas in the following format: [partitionId]:[brokerId],[partitionId]:[brokerId],..."
+        )
+    } else if let Some((least, most)) = lags.filter(|(least, most)| least > most) {
+        format!("conflict topic config setting min.compaction.lag.ms ({least}) > max.compaction.lag.ms ({most})")
+    } else if configs.get("remote.storage.enable") == Some("true") {
+        "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log storage."
+            .to_owned()
+    } else {
+        return Ok(());
+    };
+    Err(Thrown::api("InvalidConfiguration", &message))
 }
 
 /// Says which of these configs change nothing in the run. `resource` is `topics/` for any topic.
@@ -117,6 +157,8 @@ fn changes(call: &Call) -> Outcome<Fields> {
                 "Invalid entity config: all configs to be added must be in the format \"key=val\" or  \"key=[val1,val2]\" to group values which contain commas.",
             );
         };
+        // Of two values for a name the last one counts.
+        changes.0.retain(|(earlier, _)| earlier != name.trim());
         changes.set(name.trim(), &value.replace(['[', ']'], "").trim());
     }
     for names in call.options.values("delete-config") {
@@ -141,6 +183,9 @@ fn check_group_config(name: &str, value: &str) -> Result<String, Thrown> {
     definition
         .check(name, value)
         .map_err(|thrown| match definition.bounds() {
+            _ if name == "share.auto.offset.reset" => Thrown::config(&format!(
+                "Invalid value {value} for configuration {name}: Invalid value `{value}` for configuration {name}. The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'."
+            )),
             Some((least, most)) if !most.is_empty() && value.parse::<u32>().is_ok() => {
                 Thrown::config(&format!("{name} must be in the range {least} to {most} inclusive."))
             }
@@ -165,6 +210,7 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
         .filter(|(name, value)| value.is_some() && !is_dynamic(name));
     let fixed = joined(fixed.map(|(name, _)| name), ", ");
     if !fixed.is_empty() {
+        call.note("A real broker refuses only names that it knows. It stores a misspelt one, and says Completed.");
         return Err(Thrown::api(
             "InvalidRequest",
             &format!("Cannot update these configs dynamically: [{fixed}]"),
@@ -172,6 +218,7 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
         .in_future()
         .into());
     }
+    check_threads(call, id, changes)?;
     let has_elr = call
         .image()
         .eligible_leader_replicas
@@ -185,6 +232,33 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
         _ => return Ok(()),
     };
     Err(Thrown::api("InvalidConfiguration", message).in_future().into())
+}
+
+/// A pool of threads can at most be doubled or halved at once (`DynamicThreadPool.validateReconfiguration`).
+fn check_threads(call: &Call, id: &str, changes: &Fields) -> Outcome {
+    let pools = [
+        "num.io.threads",
+        "num.replica.fetchers",
+        "num.recovery.threads.per.data.dir",
+        "background.threads",
+    ];
+    for config in broker_configs(call, id)
+        .iter()
+        .filter(|config| pools.contains(&&*config.name))
+    {
+        let (name, now) = (&config.name, config.value.parse::<u64>().unwrap_or(1));
+        let (wanted, rule) = match changes.number(name) {
+            Some(wanted) if wanted > 2 * now => (wanted, "should not be greater than double"),
+            Some(wanted @ 1..) if wanted < now / 2 => (wanted, "should be at least half"),
+            _ => continue,
+        };
+        let cause = Thrown::config(&format!(
+            "Dynamic thread count update validation failed for {name}={wanted}, value {rule} the current value {now}"
+        ));
+        let message = format!("Invalid value {cause} for configuration Invalid dynamic configuration");
+        return Err(Thrown::api("InvalidRequest", &message).in_future().into());
+    }
+    Ok(())
 }
 
 fn check_quota_names(call: &Call, entities: &[Entity], changes: &Fields) -> Outcome {
@@ -201,6 +275,12 @@ fn check_quota_names(call: &Call, entities: &[Entity], changes: &Fields) -> Outc
         changes.iter().map(|(name, _)| name).filter(|name| !is_known(name)),
         ", ",
     );
+    let is_scram = |(name, _): (&str, _)| name.starts_with("SCRAM");
+    if unknown.is_empty() && changes.iter().any(is_scram) && !changes.iter().all(is_scram) {
+        return illegal(
+            "Cannot alter both quota and SCRAM credential configs simultaneously for 'users' using --bootstrap-server.",
+        );
+    }
     let what = match kind {
         "users" => "quota and SCRAM credential",
         "ips" => "connection quota",
@@ -219,6 +299,12 @@ fn check_quota_names(call: &Call, entities: &[Entity], changes: &Fields) -> Outc
     });
     match joined(missing.map(|(name, _)| name), ",") {
         missing if missing.is_empty() => Ok(()),
+        missing if missing.starts_with("SCRAM") => Err(Thrown::api(
+            "ResourceNotFound",
+            "Attempt to delete a user credential that does not exist",
+        )
+        .in_future()
+        .into()),
         missing => illegal(&format!("Invalid config(s): {missing}")),
     }
 }
@@ -229,7 +315,12 @@ fn check_quota(name: &str, value: &str) -> Outcome<String> {
         let iterations = value
             .strip_prefix("iterations=")
             .and_then(|rest| rest.split(',').next()?.parse::<u32>().ok());
-        return Ok(format!("iterations={}", iterations.unwrap_or(4_096)));
+        return match iterations.unwrap_or(4_096) {
+            few @ ..4_096 => illegal(&format!(
+                "Iterations {few} is less than the minimum 4096 required for {name}"
+            )),
+            iterations => Ok(format!("iterations={iterations}")),
+        };
     }
     match ceiling(value) {
         None => illegal(&format!("Cannot parse quota configuration value for {name}: {value}")),
@@ -238,6 +329,18 @@ fn check_quota(name: &str, value: &str) -> Outcome<String> {
                 .in_future()
                 .into(),
         ),
+        Some(_)
+            if name.ends_with("byte_rate")
+                && value
+                    .split_once('.')
+                    .is_some_and(|(_, rest)| !rest.trim_matches('0').is_empty()) =>
+        {
+            Err(
+                Thrown::api("InvalidRequest", &format!("{name} cannot be a fractional value."))
+                    .in_future()
+                    .into(),
+            )
+        }
         Some(_) => Ok(value.to_owned()),
     }
 }

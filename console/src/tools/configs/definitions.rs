@@ -198,6 +198,7 @@ impl Definition {
         };
         match number {
             None => wrong(value, &format!("Not a number of type {}", self.kind)),
+            Some(_) if self.kind == "DOUBLE" && !value.contains('.') => self.check(name, &format!("{value}.0")),
             Some(number) if least.parse().is_ok_and(|least: i64| number < least) => {
                 wrong(value, &format!("Value must be at least {least}"))
             }
@@ -213,10 +214,10 @@ impl Definition {
 /// A decimal number, rounded away from zero.
 pub(super) fn ceiling(text: &str) -> Option<i64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-    let size: u32 = format!("0{}", whole.strip_prefix('-').unwrap_or(whole)).parse().ok()?;
+    let size: i64 = format!("0{}", whole.strip_prefix('-').unwrap_or(whole)).parse().ok()?;
     let is_number =
         fraction.bytes().all(|digit| digit.is_ascii_digit()) && text.bytes().any(|digit| digit.is_ascii_digit());
-    let size = i64::from(size) + i64::from(fraction.bytes().any(|digit| digit != b'0'));
+    let size = size.saturating_add(fraction.bytes().any(|digit| digit != b'0').into());
     is_number.then_some(if text.starts_with('-') { -size } else { size })
 }
 

@@ -5,14 +5,16 @@ mod definitions;
 mod describe;
 mod values;
 
-pub(super) use alter::note_if_not_simulated;
+pub(super) use alter::{check_together, note_if_not_simulated};
 pub(crate) use definitions::config_names;
 pub(super) use definitions::{Definition, check_topic_config};
 pub(super) use values::topic_configs;
 
 use super::Tool;
 use crate::call::Call;
+use crate::hash_order::twice;
 use crate::thrown::{Outcome, Stop, Thrown};
+use partitura_engine::wire::check_topic_name;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-configs",
@@ -42,7 +44,7 @@ pub(super) static TOOL: Tool = Tool {
     syntax: None,
     misread: |call, thrown| terse(call, &thrown.message),
     report: |call, thrown| {
-        if thrown.class != Thrown::illegal("").class {
+        if thrown.class != Thrown::illegal("").class && !thrown.class.starts_with("joptsimple") {
             call.err(&format!(
                 "Error while executing config command with args '{}'",
                 call.words[1..].join(" ")
@@ -129,6 +131,10 @@ fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
             _ => {}
         }
     }
+    let all: Vec<&String> = kinds.iter().chain(short.iter().map(|entity| &entity.kind)).collect();
+    if let Some(kind) = twice(&all) {
+        return illegal(&format!("Duplicate entity type(s) specified: {kind}"));
+    }
     if let Some(kind) = kinds.iter().find(|kind| !TYPES.split(", ").any(|known| known == *kind)) {
         return illegal(&format!(
             "Invalid entity type {kind}, the entity type must be one of {TYPES} with a --bootstrap-server or --bootstrap-controller argument"
@@ -162,6 +168,20 @@ fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
         Some("") if !entities[0].has_quotas() && kind != "brokers" => illegal(&format!(
             "--entity-default must not be specified with --{action} of {kind}"
         )),
+        Some(topic)
+            if kind == "topics"
+                && let Err(why) = check_topic_name(topic) =>
+        {
+            illegal(&format!("Topic name is invalid: {why}"))
+        }
+        Some(ip) if kind == "ips" && !matches!(ip, "" | "localhost") && ip.parse::<std::net::IpAddr>().is_err() => {
+            illegal(&format!(
+                "The entity name for ips must be a valid IP or resolvable host, but it is: {ip}"
+            ))
+        }
+        None if kind == "broker-loggers" => {
+            illegal(&format!("An entity name must be specified with --{action} of {kind}"))
+        }
         None if action == "alter" && (entities[0].has_quotas() || kind == "brokers") => {
             illegal("An entity-name or default entity must be specified with --alter of users, clients, brokers or ips")
         }

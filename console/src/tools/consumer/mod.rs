@@ -6,6 +6,7 @@ mod reading;
 use super::client::{ask_for_topic, properties, simulated};
 use super::{Tool, is_internal, misread_with_help, whole_match};
 use crate::call::Call;
+use crate::hash_order::joined;
 use crate::thrown::{Outcome, Stop, Thrown, usage};
 use format::Formatter;
 use partitura_engine::base::Random;
@@ -90,6 +91,15 @@ fn run(call: &mut Call) -> Outcome {
     let group = group(call, &mut given)?;
     let mut fields = simulated(call, &given, PROPERTIES)?;
     fields.0.retain(|(name, _)| name != "group.id");
+    let of_classic = [
+        "partition.assignment.strategy",
+        "heartbeat.interval.ms",
+        "session.timeout.ms",
+    ];
+    let of_classic = joined(of_classic.iter().filter(|name| fields.get(name).is_some()), ", ");
+    if fields.get("group.protocol") == Some("consumer") && !of_classic.is_empty() {
+        return Err(Thrown::config(&format!("{of_classic} cannot be set when group.protocol=CONSUMER")).into());
+    }
     let client = format!(
         "Consumer clientId={}, groupId={group}",
         fields.get("client.id").unwrap_or("console-consumer")
@@ -110,9 +120,37 @@ fn run(call: &mut Call) -> Outcome {
     topics(call, &client)?
         .iter()
         .for_each(|topic| fields.set("topic", topic));
+    if let Some(thrown) = refusal(call, &group, &fields) {
+        let line = format!("[{client}] JoinGroup failed due to fatal error: {}", thrown.message);
+        call.log("ERROR", &line, "clients.consumer.internals.ConsumerCoordinator");
+        reading::log_end(call, &thrown.to_string());
+        call.note(reading::STATUS_MISLEADS);
+        call.err("Processed a total of 0 messages");
+        return Ok(());
+    }
     Err(Stop::Runs(Box::new(Reading::new(
         call, group, fields, formatter, timeout_ms,
     ))))
+}
+
+/// Why the coordinator would refuse the first JoinGroup.
+fn refusal(call: &Call, group: &str, fields: &Fields) -> Option<Thrown> {
+    let groups = &call.world().setup().broker.groups;
+    let allowed = groups.min_session_timeout_us / 1_000..=groups.max_session_timeout_us / 1_000;
+    if fields.get("partition").is_some() {
+        None
+    } else if fields
+        .number("session.timeout.ms")
+        .is_some_and(|ms| !allowed.contains(&ms))
+    {
+        let message = "The session timeout is not within the range allowed by the broker (as configured by group.min.session.timeout.ms and group.max.session.timeout.ms).";
+        Some(Thrown::api("InvalidSessionTimeout", message))
+    } else {
+        let message = "The group member's supported protocols are incompatible with those of existing members or first group member tried to join with empty protocol type or empty protocol list.";
+        call.world()
+            .is_share_group(group)
+            .then(|| Thrown::api("InconsistentGroupProtocol", message))
+    }
 }
 
 /// The fields of `--partition` and `--offset`.
@@ -168,6 +206,13 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
         .for_each(|level| properties.set("isolation.level", &level));
     for (name, value) in &mut properties.0 {
         match (&**name, value.as_deref().unwrap_or_default()) {
+            ("group.protocol", other) if !matches!(&*other.to_ascii_lowercase(), "classic" | "consumer") => {
+                let why = "String must be one of (case insensitive): CONSUMER, CLASSIC";
+                return Err(Thrown::config(&format!(
+                    "Invalid value {other} for configuration group.protocol: {why}"
+                ))
+                .into());
+            }
             ("group.protocol", protocol) => *value = Some(protocol.to_ascii_lowercase()),
             ("partition.assignment.strategy", class) => {
                 let name = class
@@ -189,7 +234,7 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
         properties.get("group.id").map(str::to_owned),
     ) {
         (Some(first), Some(second)) if first != second => usage(&format!(
-            "The group ids provided in different places (directly using '--group', via '--command-property', or via '--command-config') do not match. Detected group ids: '{first}', '{second}'"
+            "The group ids provided in different places (directly using '--group', via '--consumer-property', or via '--consumer.config') do not match. Detected group ids: '{first}', '{second}'"
         )),
         (Some(_), _) | (_, Some(_)) if call.options.has("partition") => {
             usage("Options group and partition cannot be specified together.")

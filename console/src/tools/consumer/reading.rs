@@ -5,12 +5,24 @@ use super::format::{Formatter, Shown};
 use crate::call::Call;
 use crate::job::Job;
 use crate::thrown::{Outcome, Stop, Thrown};
-use partitura_engine::base::{Micros, NodeId};
-use partitura_engine::trace::{AdminCall, Fields, ProcessFault};
+use partitura_engine::base::{EventId, Micros, NodeId};
+use partitura_engine::trace::{AdminCall, Fact, Fields, ProcessFault};
 use partitura_engine::world::Command;
 
 /// After this time without a record, a line of our own says what the consumer waits for.
 const PATIENCE_US: Micros = 6_000_000;
+
+pub(super) const STATUS_MISLEADS: &str = "The exit status is 0 although the consumer has failed.";
+
+/// Logs the exception that ends the tool's loop.
+pub(super) fn log_end(call: &Call, exception: &str) {
+    call.log(
+        "ERROR",
+        "Error processing message, terminating consumer process: ",
+        LOGGER,
+    );
+    call.err(exception);
+}
 
 pub(super) struct Reading {
     group: String,
@@ -23,6 +35,8 @@ pub(super) struct Reading {
     count: u64,
     letters: usize,
     last_us: Micros,
+    first_event: EventId,
+    skips_errors: bool,
     has_explained: bool,
     /// How the tool ends, once its consumer has closed.
     end: Option<Stop>,
@@ -45,6 +59,8 @@ impl Reading {
             count: 0,
             letters: 0,
             last_us: call.world().now(),
+            skips_errors: call.options.has("skip-message-on-error"),
+            first_event: call.world().trace().count(),
             has_explained: false,
             end: None,
         }
@@ -84,7 +100,13 @@ impl Reading {
             self.count = part.before;
             for place in part.places.clone() {
                 self.count += 1;
-                self.formatter.print(call, &Shown::of(call, part, place))?;
+                match self.formatter.print(call, &Shown::of(call, part, place)) {
+                    Err(thrown) if self.skips_errors => {
+                        call.log("ERROR", "Error processing message, skipping this message: ", LOGGER);
+                        call.err(&thrown.trace());
+                    }
+                    printed => printed?,
+                }
             }
         }
         for letter in world
@@ -114,6 +136,16 @@ impl Reading {
         }
     }
 
+    /// The partition for which the consumer had no offset, if it has ended for that reason.
+    fn without_offset(&self, call: &Call) -> Option<String> {
+        let (world, node) = (call.world(), NodeId::Consumer(self.consumer?));
+        let mut recent = world.trace().since(self.first_event).filter(|event| event.node == node);
+        recent.find_map(|event| match event.fact {
+            Fact::NoOffsetForPartition { partition } => Some(world.names().partition(partition)),
+            _ => None,
+        })
+    }
+
     fn explain(&mut self, call: &Call) {
         let is_latest = self.fields.get("auto.offset.reset").is_none() && self.fields.get("offset").is_none();
         if !std::mem::replace(&mut self.has_explained, true) && is_latest {
@@ -133,12 +165,7 @@ impl Job for Reading {
             match printed {
                 Err(thrown) => self.stop(call, thrown.into()),
                 Ok(()) if self.timeout_us.is_some_and(|timeout| quiet_us >= timeout) => {
-                    call.log(
-                        "ERROR",
-                        "Error processing message, terminating consumer process: ",
-                        LOGGER,
-                    );
-                    call.err("org.apache.kafka.common.errors.TimeoutException");
+                    log_end(call, "org.apache.kafka.common.errors.TimeoutException");
                     self.explain(call);
                     call.note("This is no fault: --timeout-ms has passed without a record.");
                     self.stop(call, Stop::Exit(0));
@@ -152,6 +179,15 @@ impl Job for Reading {
         });
         if is_running {
             return Ok(());
+        }
+        if let Some(partition) = self.without_offset(call).filter(|_| self.end.is_none()) {
+            let message = format!("Undefined offset with no reset policy for partitions: [{partition}]");
+            log_end(
+                call,
+                &format!("org.apache.kafka.clients.consumer.NoOffsetForPartitionException: {message}"),
+            );
+            call.note(STATUS_MISLEADS);
+            self.end = Some(Stop::Exit(0));
         }
         let total = self.count + self.letters as u64;
         call.err(&format!("Processed a total of {total} messages"));

@@ -39,6 +39,9 @@ pub(super) fn check(call: &Call, kind: Kind) -> Outcome<&'static str> {
     } else {
         listed.to_owned()
     };
+    if kind == Kind::Consumer && options.has("describe") && options.among("group all-groups").is_empty() {
+        return usage("Option [describe] takes one of these options: [group], [all-groups]");
+    }
     let action = options.action(
         "list describe delete reset-offsets delete-offsets validate-regex",
         &listed,
@@ -51,7 +54,10 @@ pub(super) fn check(call: &Call, kind: Kind) -> Outcome<&'static str> {
         ),
         _ => {}
     }
-    if matches!(action, "describe" | "delete" | "reset-offsets") && options.among("group all-groups").is_empty() {
+    if kind == Kind::Share {
+        check_share(call, action)?;
+    }
+    if matches!(action, "delete" | "reset-offsets") && options.among("group all-groups").is_empty() {
         return usage(&format!(
             "Option [{action}] takes one of these options: [group], [all-groups]"
         ));
@@ -76,6 +82,25 @@ pub(super) fn check(call: &Call, kind: Kind) -> Outcome<&'static str> {
             Ok(action)
         }
     }
+}
+
+/// The messages that `ShareGroupCommandOptions.checkArgs` has for itself.
+fn check_share(call: &Call, action: &str) -> Outcome {
+    let lacks = |names| call.options.among(names).is_empty();
+    usage(match action {
+        "describe" if lacks("group all-groups") => {
+            "Option [describe] takes one of these options: [all-groups], [group]"
+        }
+        "delete" if lacks("group all-groups") => "Option [delete] takes the options [group] or [all-groups].",
+        "reset-offsets" if lacks("group") => "Option [reset-offsets] takes the option: [group]",
+        "reset-offsets" if lacks("all-topics from-file topic") => {
+            "Option [reset-offsets] takes one of these options: [all-topics], [from-file], [topic]"
+        }
+        "reset-offsets" if lacks(SCENARIOS) => {
+            "Option [reset-offsets] takes one of these options: [from-file], [to-current], [to-datetime], [to-earliest], [to-latest], [to-offset]"
+        }
+        _ => return Ok(()),
+    })
 }
 
 /// Brokers read patterns with RE2/J, whose syntax is that of `regex-lite`. Three of its messages are known here.

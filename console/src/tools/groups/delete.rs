@@ -8,7 +8,7 @@ use crate::call::Call;
 use crate::hash_order::{joined, names_by_hash, sorted};
 use crate::table::{row, spaced};
 use crate::thrown::{Outcome, Thrown};
-use partitura_engine::base::ErrorCode;
+use partitura_engine::base::{ErrorCode, sort_short_by_key};
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::world::Command;
 
@@ -94,6 +94,8 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome
         ),
         Some(_) => call.out(&format!("Request succeeded for deleting offsets from group {name}.")),
     }
+    // The tool sorts by the text, so partition 10 comes before 2.
+    sort_short_by_key(&mut rows, |row| row[..2].concat());
     call.print(&format!("\n{}", spaced("TOPIC:15|PARTITION=10|STATUS=15", &rows)));
     if fields.0.is_empty() {
         Ok(())
@@ -110,6 +112,14 @@ fn delete_share_offsets(call: &mut Call, name: &str) -> Outcome {
     };
     if let Some(why) = why {
         error(call, &why);
+        if state(call.world(), name, Kind::Share).is_none() {
+            let topics = sorted(call.options.values("topic"));
+            let rows: Vec<_> = topics
+                .iter()
+                .map(|topic| row(&[topic, &format!("Error: {why}")]))
+                .collect();
+            call.print(&format!("\n{}", spaced("TOPIC:15|STATUS", &rows)));
+        }
         return Ok(());
     }
     let (mut rows, mut fields) = (Vec::new(), Fields::default());

@@ -46,7 +46,7 @@ pub(super) fn names_of(world: &World, kind: Kind) -> Vec<String> {
         names.extend(coordinator.groups().map(|group| group.id().to_string()));
         names.extend(coordinator.share_groups().map(|group| group.id().to_string()));
     }
-    names.extend(world.share_states().all().map(|(_, group, _)| group.to_string()));
+    names.extend(world.share_states().groups().map(ToString::to_string));
     names.retain(|name| state(world, name, kind).is_some());
     sorted(names)
 }

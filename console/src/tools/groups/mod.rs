@@ -99,6 +99,7 @@ fn run(call: &mut Call, kind: Kind) -> Outcome {
     if action == "validate-regex" {
         return check::validate_regex(call);
     }
+    call.options.number("timeout")?;
     call.connect()?;
     if action == "list" {
         return list::list(call, kind);

@@ -8,11 +8,11 @@ use crate::call::Call;
 use crate::clock;
 use crate::hash_order::{TopicPartition, joined, names_by_hash, partitions_by_hash, sorted};
 use crate::table::{row, spaced};
-use crate::thrown::{Outcome, Thrown, usage};
+use crate::thrown::{Outcome, Stop, Thrown, usage};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::coordinator::Group;
 use partitura_engine::trace::{AdminCall, Fields};
-use partitura_engine::wire::OffsetSpec;
+use partitura_engine::wire::{OffsetSpec, check_topic_name};
 
 pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {
     names_by_hash(&mut names);
@@ -20,7 +20,12 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outc
     let mut plans = Vec::new();
     for name in &names {
         match state(call.world(), name, kind) {
-            Some("Empty") | None => plans.push((name, plan(call, name, kind)?)),
+            Some("Empty") | None => match plan(call, name, kind)? {
+                plan if plan.is_empty() && call.options.has("from-file") => {
+                    error(call, &format!("No reset plan for group {name} found."));
+                }
+                plan => plans.push((name, plan)),
+            },
             Some(_) if kind == Kind::Share => return usage(&format!("Share group '{name}' is not empty.")),
             Some(state) => error(
                 call,
@@ -38,6 +43,7 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outc
             rows.push(row(&[name, &partition.topic, &partition.index, &offset]));
         }
         if call.options.has("execute") && !fields.0.is_empty() {
+            refuse_other_kind(call, name, kind, &fields)?;
             let what = if kind == Kind::Share {
                 AdminCall::AlterShareOffsets
             } else {
@@ -62,18 +68,32 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outc
     Ok(())
 }
 
+/// A name belongs to one kind of group.
+fn refuse_other_kind(call: &Call, name: &str, kind: Kind, offsets: &Fields) -> Outcome {
+    let (other, start) = match kind {
+        Kind::Consumer => (Kind::Share, String::new()),
+        Kind::Share => (Kind::Consumer, format!("Group {name} is not a share group. ")),
+    };
+    if state(call.world(), name, other).is_none() {
+        return Ok(());
+    }
+    let partitions = joined(offsets.iter().map(|(partition, _)| partition), ", ");
+    let message = format!("{start}Failed altering group offsets for the following partitions: [{partitions}]");
+    Err(Thrown::api("GroupIdNotFound", &message).into())
+}
+
 /// The partitions of `orders` or `orders:0,1`. A topic that does not exist has none.
 pub(super) fn listed_partitions(call: &Call, topic: &str) -> Outcome<Vec<TopicPartition>> {
     let Some((name, indexes)) = topic.split_once(':') else {
         return Ok(call.partitions(topic));
     };
+    if indexes.is_empty() {
+        return usage(&format!(
+            "Invalid topic arg '{topic}', expected topic name and partitions"
+        ));
+    }
     let partition = |index: &str| {
-        let wrong = || {
-            Thrown::illegal(&format!(
-                "Invalid partition '{index}' specified in topic arg '{topic}''"
-            ))
-            .into()
-        };
+        let wrong = || Stop::Usage(format!("Invalid partition '{index}' specified in topic arg '{topic}''"));
         index
             .parse()
             .map(|index| TopicPartition::new(name, index))
@@ -86,7 +106,7 @@ fn runtime(cause: Thrown) -> Thrown {
     cause.inside("java.lang.RuntimeException", None)
 }
 
-/// The lines `topic,partition,offset` of `--from-file`, or those of this group among `group,topic,partition,offset`.
+/// The lines `topic,partition,offset` of `--from-file` for a single group, or those of this group among `group,topic,partition,offset`.
 fn from_file(call: &Call, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
     let text = call.read_text(&call.options.text("from-file")?).map_err(runtime)?;
     let mut offsets = Vec::new();
@@ -95,6 +115,7 @@ fn from_file(call: &Call, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
         let numbers = |index: &str, offset: &str| index.parse().ok().zip(offset.parse().ok());
         match cells[..] {
             [other, _, _, _] if other != group => {}
+            [_, _, _] if call.options.values("group").len() != 1 => {}
             [topic, index, offset] | [_, topic, index, offset]
                 if let Some((index, offset)) = numbers(index, offset) =>
             {
@@ -124,10 +145,17 @@ fn scope(call: &Call, group: &str, kind: Kind, file: &[(TopicPartition, i64)]) -
         }
         Some(_) => {
             for topic in call.options.values("topic") {
+                if !topic.contains(':') && check_topic_name(&topic).is_err() {
+                    let message = "The request attempted to perform an operation on an invalid topic.";
+                    return Err(Thrown::api("InvalidTopic", message).into());
+                }
                 let listed = Some(listed_partitions(call, &topic)?).filter(|listed| !listed.is_empty());
                 partitions.extend(listed.ok_or_else(|| Thrown::of(ErrorCode::UnknownTopicOrPartition))?);
             }
         }
+    }
+    if partitions.iter().any(|one| call.partitions(&one.topic).is_empty()) {
+        return Err(runtime(Thrown::of(ErrorCode::UnknownTopicOrPartition).in_future()).into());
     }
     let missing = joined(
         partitions.iter().filter(|partition| call.state(partition).is_none()),
@@ -199,7 +227,7 @@ fn plan(call: &Call, group: &str, kind: Kind) -> Outcome<Vec<(TopicPartition, i6
                 let message =
                     format!("Cannot shift offset for partition {partition} since there is no current committed offset");
                 current
-                    .ok_or_else(|| Thrown::illegal(&message))?
+                    .ok_or(Stop::Usage(message))?
                     .saturating_add(call.options.number(scenario)?.unwrap_or(0))
             }
             _ => at(OffsetSpec::Since(clock::timestamp(since_ms(call, scenario)?)))?.unwrap_or_else(|| {
@@ -214,8 +242,7 @@ fn plan(call: &Call, group: &str, kind: Kind) -> Outcome<Vec<(TopicPartition, i6
                 end
             }),
         };
-        // Only the tool for consumer groups keeps an offset within the log.
-        let is_checked = kind == Kind::Consumer && scenario != "to-current";
+        let is_checked = scenario != "to-current";
         let offset = if is_checked {
             wanted.clamp(first, end.max(first))
         } else {
@@ -251,5 +278,6 @@ fn since_ms(call: &Call, scenario: &str) -> Outcome<i64> {
             "Text cannot be parsed to a Duration",
         )
     };
-    Ok(clock::millis(call.world().now()).saturating_sub(clock::parse_duration(&text).ok_or_else(wrong)?))
+    let (sign, size) = text.strip_prefix('-').map_or((1, &*text), |size| (-1, size));
+    Ok(clock::millis(call.world().now()).saturating_sub(sign * clock::parse_duration(size).ok_or_else(wrong)?))
 }

@@ -85,7 +85,24 @@ fn run(call: &mut Call) -> Outcome {
         "Warning:",
     )?;
     let reader = properties(call, ["reader-property", "property", "reader-config", ""], "Warning:")?;
+    if let Some(class) = call
+        .options
+        .value("line-reader")?
+        .filter(|class| !class.ends_with(".LineMessageReader"))
+    {
+        return Err(Thrown::new("java.lang.ClassNotFoundException", &class).into());
+    }
+    if given.get("transactional.id").is_some() {
+        call.note("The console producer never begins a transaction. Leave out transactional.id.");
+        let partition = format!("{}-0", call.options.text("topic")?);
+        let message =
+            format!("Cannot add partition {partition} to transaction before completing a call to initTransactions");
+        return Err(Thrown::new("java.lang.IllegalStateException", &message).into());
+    }
     for (option, name) in SHORT {
+        if let (Err(Stop::Threw(thrown)), false) = (call.options.number(option), name == "acks") {
+            return Err(fail(call, &thrown.message));
+        }
         call.options
             .value(option)?
             .into_iter()

@@ -129,6 +129,10 @@ fn plural(count: usize) -> &'static str {
 }
 
 fn execute(call: &mut Call, plan: &Plan) -> Outcome {
+    let (throttle, of_folders) = (
+        call.options.number("throttle")?,
+        call.options.number("replica-alter-log-dirs-throttle")?,
+    );
     plan.check()?;
     if !call.options.has("additional") && !moving(call).is_empty() {
         call.out("Cannot execute because there is an existing partition assignment.  Use --additional to override this and create a new partition assignment in addition to the existing one. The --additional flag can also be used to change the throttle by resubmitting the current reassignment.");
@@ -144,10 +148,14 @@ fn execute(call: &mut Call, plan: &Plan) -> Outcome {
     let current = Plan::current(call, plan.partitions())?;
     let json = current.json(Some(call));
     call.out(&format!("Current partition replica assignment\n\n{json}\n\nSave this to use as the --reassignment-json-file option during rollback"));
-    if let Some(rate) = call.options.number("throttle")?.filter(|rate| *rate >= 0) {
+    if let Some(rate) = throttle.filter(|rate| *rate >= 0) {
         call.out("Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.");
         throttle::set(call, plan, rate)?;
         call.out(&format!("The inter-broker throttle limit was set to {rate} B/s"));
+    }
+    if let Some(rate) = of_folders.filter(|rate| *rate >= 0) {
+        call.out(&format!("The replica-alter-dir throttle limit was set to {rate} B/s"));
+        call.note("A simulated broker has one log directory, so that throttle is not kept.");
     }
     let mut errors = String::new();
     for ((partition, replicas), (_, before)) in plan.0.iter().zip(&current.0) {

@@ -1,7 +1,7 @@
 //! The plan of a reassignment: read from a file, proposed, and written as JSON.
 
 use crate::call::Call;
-use crate::hash_order::{TopicPartition, joined, sorted};
+use crate::hash_order::{TopicPartition, joined, sorted, twice};
 use crate::options::not_a_number;
 use crate::thrown::{Outcome, Thrown};
 use crate::tools::json;
@@ -13,12 +13,6 @@ use partitura_engine::controller::striped_replica_placer::{UsableBroker, place};
 /// Partitions, sorted, each with the ids of its brokers.
 pub(super) struct Plan(pub(super) Vec<(TopicPartition, Vec<i64>)>);
 
-fn twice<T: PartialEq>(items: &[T]) -> Option<&T> {
-    (1..items.len())
-        .find(|place| items[..*place].contains(&items[*place]))
-        .map(|place| &items[place])
-}
-
 impl Plan {
     pub(super) fn read(call: &Call) -> Outcome<Self> {
         let file = json::parse(&call.read_text(&call.options.text("reassignment-json-file")?)?)?;
@@ -27,10 +21,21 @@ impl Plan {
             let replicas = item["replicas"]
                 .as_array()
                 .and_then(|ids| ids.iter().map(serde_json::Value::as_i64).collect());
-            moves.push((
+            let (partition, replicas): (_, Vec<i64>) = (
                 json::partition(item)?,
                 replicas.ok_or_else(|| json::missing("replicas"))?,
-            ));
+            );
+            if let Some(folders) = item["log_dirs"]
+                .as_array()
+                .filter(|folders| folders.len() != replicas.len())
+            {
+                let folders = joined(folders.iter().filter_map(serde_json::Value::as_str), ", ");
+                let replicas = joined(replicas, ", ");
+                return Err(Thrown::failed(&format!(
+                    "Size of replicas list [{replicas}] is different from size of log dirs list [{folders}] for partition {partition}"
+                )).into());
+            }
+            moves.push((partition, replicas));
         }
         sort_short_by(&mut moves, |a, b| a.0.cmp(&b.0));
         Ok(Self(moves))
@@ -142,10 +147,17 @@ pub(super) fn generate(call: &Call) -> Outcome {
         .collect();
     let topics = json::items(&file, "topics")
         .iter()
-        .map(|item| item["topic"].as_str().ok_or_else(|| json::missing("topic")));
+        .map(json::topic)
+        .collect::<Result<Vec<&str>, _>>()?;
+    if let Some(topic) = twice(&topics) {
+        return Err(Thrown::failed(&format!(
+            "List of topics to reassign contains duplicate entries: [{topic}]"
+        ))
+        .into());
+    }
     let (mut current, mut proposed) = (Plan(Vec::new()), Plan(Vec::new()));
     let mut random = JavaRandom::new(call.world().now().cast_signed());
-    for topic in sorted(topics.collect::<Result<Vec<&str>, _>>()?) {
+    for topic in sorted(topics) {
         let Plan(before) = Plan::current(call, call.partitions(topic))?;
         let copies = before.first().ok_or_else(|| not_found(topic))?.1.len();
         let placed = place(&mut random, before.len() as u32, copies as u32, &brokers);

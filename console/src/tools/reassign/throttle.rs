@@ -3,8 +3,8 @@
 use super::plan::Plan;
 use super::{moving, plural};
 use crate::call::Call;
-use crate::hash_order::{joined, sorted};
-use crate::thrown::Outcome;
+use crate::hash_order::{joined, names_by_hash, sorted};
+use crate::thrown::{Outcome, Thrown};
 use partitura_engine::trace::{AdminCall, Fields};
 
 const RATES: [&str; 2] = [
@@ -76,7 +76,15 @@ pub(super) fn clear(call: &mut Call, plan: &Plan) -> Outcome {
             .collect::<Vec<i64>>(),
     );
     let brokers: Vec<String> = ids.iter().map(i64::to_string).collect();
-    let topics = sorted(plan.partitions().into_iter().map(|partition| partition.topic).collect());
+    let mut topics = sorted(plan.partitions().into_iter().map(|partition| partition.topic).collect());
+    names_by_hash(&mut topics);
+    let unknown = topics.iter().find(|topic| call.partitions(topic).is_empty());
+    let unknown = unknown.map(|topic| {
+        Thrown::api(
+            "UnknownTopicOrPartition",
+            &format!("The topic '{topic}' does not exist."),
+        )
+    });
     for (kind, names, configs) in [("broker", brokers, RATES), ("topic", topics, REPLICAS)] {
         call.out(&format!(
             "Clearing {kind}-level throttles on {kind}{} {}",
@@ -94,5 +102,5 @@ pub(super) fn clear(call: &mut Call, plan: &Plan) -> Outcome {
             }
         }
     }
-    Ok(())
+    unknown.map_or(Ok(()), |thrown| Err(thrown.in_future().into()))
 }

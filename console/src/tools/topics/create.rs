@@ -4,7 +4,7 @@ use crate::call::Call;
 use crate::hash_order::joined;
 use crate::options::not_a_number;
 use crate::thrown::{Outcome, Thrown};
-use crate::tools::configs::{check_topic_config, note_if_not_simulated};
+use crate::tools::configs::{check_together, check_topic_config, note_if_not_simulated};
 use crate::tools::json::operation;
 use partitura_engine::base::ErrorCode;
 use partitura_engine::trace::{AdminCall, Fields};
@@ -29,6 +29,24 @@ pub(super) fn create(call: &mut Call) -> Outcome {
         return Err(Thrown::illegal("The partitions must be greater than 0").into());
     }
     call.need_controller("createTopics")?;
+    if name.is_empty() {
+        return Err(Thrown::api(
+            "InvalidTopic",
+            "The given topic name '' cannot be represented in a request.",
+        )
+        .into());
+    }
+    if name == "__cluster_metadata" {
+        return Err(Thrown::api(
+            "InvalidRequest",
+            "Creation of internal topic __cluster_metadata is prohibited.",
+        )
+        .into());
+    }
+    if partitions.is_some_and(|partitions| partitions > 10_000) {
+        return Err(Thrown::api("PolicyViolation", "Excessively large number of partitions per request.").into());
+    }
+    check_together(&configs)?;
     check_topic_name(&name).map_err(|why| Thrown::api("InvalidTopic", &format!("Topic name is invalid: {why}")))?;
     match call
         .topics()

@@ -1,0 +1,34 @@
+//! Further commands, recorded with Kafka 4.4.0 after the console was written: mostly mistakes and rare options.
+
+use crate::cluster::{Cluster, SECOND};
+use crate::mask;
+use crate::recording::Recording;
+use regex_lite::Regex;
+
+/// Types them, and returns how many differ that should not.
+pub(crate) fn wrong(shown: &[u64]) -> usize {
+    let (description, recordings) =
+        Recording::in_file(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/console/further.json").as_ref());
+    let mut cluster = Cluster::new(&description);
+    let (mut matched, mut wrong) = (0, 0);
+    for recording in &recordings {
+        let ours = cluster.play(recording);
+        cluster.wait(SECOND);
+        let [real, ours] =
+            [&recording.printed, &ours].map(|printed| mask::masked(recording, printed, without_topic_ids));
+        let is_wrong = !recording.differs && real != ours;
+        matched += usize::from(!recording.differs && !is_wrong);
+        wrong += usize::from(is_wrong);
+        if is_wrong || shown.contains(&recording.number) {
+            println!("\n{} {}", recording.number, recording.command);
+            mask::print_difference(&real, &ours);
+        }
+    }
+    println!("{matched} of {} further commands", recordings.len());
+    wrong
+}
+
+fn without_topic_ids(text: &str) -> String {
+    let id = Regex::new(r"TopicId: \S+").expect("a pattern");
+    id.replace_all(text, "TopicId").into_owned()
+}
