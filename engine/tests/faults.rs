@@ -40,6 +40,38 @@ fn count(world: &World, node: NodeId, is: impl Fn(&Fact) -> bool) -> usize {
 const B3: NodeId = NodeId::Broker(3);
 
 #[test]
+fn a_follower_that_falls_behind_is_out_of_one_isr_until_the_leader_changes() {
+    let isrs = |world: &World| -> Vec<usize> {
+        let (topic, _) = world.metadata().topic("orders").unwrap();
+        world
+            .metadata()
+            .partitions_of(topic)
+            .map(|(_, state)| state.isr.len())
+            .collect()
+    };
+    let placed = [
+        (1_000_000, "reassign:0:1,2,3"),
+        (1_500_000, "elect:preferred"),
+        (2_100_000, "fall-behind:0:b3"),
+    ];
+    let mut world = play(&setup(1), &placed, 2_500_000);
+    let before = isrs(&world);
+    assert!(
+        before[0] == 2 && before[1..].iter().all(|size| *size == 3),
+        "{before:?}"
+    );
+    world.run_until(60_000_000);
+    assert_eq!(isrs(&world), before);
+
+    world.schedule(60_000_000, action("stop:b1"));
+    world.run_until(62_000_000);
+    assert!(isrs(&world).iter().all(|size| *size == 2), "{:?}", isrs(&world));
+    world.schedule(62_000_000, action("fall-behind:0:b2"));
+    world.run_until(63_000_000);
+    assert_eq!(isrs(&world)[0], 2, "a leader cannot fall behind");
+}
+
+#[test]
 fn a_crash_is_caused_by_the_command_and_silences_the_broker() {
     let world = play(&setup(1), &[(1_000_000, "crash:b3")], 3_000_000);
     let crash = world.trace().since(0).find(|e| e.fact == Fact::ProcessCrashed).unwrap();

@@ -24,6 +24,7 @@ mod connections;
 mod controller_link;
 mod coordinator;
 mod disk;
+mod fall_behind;
 mod fetch;
 mod fetcher;
 mod high_watermark;
@@ -207,6 +208,7 @@ impl Broker {
             Input::Command(NodeCommand::AbortTransaction(partition, from)) => {
                 self.abort_transaction(partition, from, ctx);
             }
+            Input::Command(NodeCommand::FallBehind(partition, follower)) => self.fall_behind(partition, follower, ctx),
             Input::Command(NodeCommand::ShutDown) => self.shut_down(ctx),
             Input::Command(_) | Input::Handover(_) => {}
         }

@@ -247,6 +247,8 @@ pub enum NodeCommand {
     AbortTransaction(PartitionId, Offset),
     /// Broker as leader: move the log start offset of a partition.
     DeleteRecords(PartitionId, Offset),
+    /// Broker as that follower or as its leader: the follower stops copying the partition, and leaves the ISR.
+    FallBehind(PartitionId, crate::base::BrokerId),
     /// Controller: an administrator's request. Ignored by controllers that are not active.
     Admin(AdminRequest),
     /// Controller: create a topic once enough brokers are active, like an administrator who waits for the cluster.

@@ -73,6 +73,25 @@ impl World {
         self.ask_at_once(leader, NodeCommand::DeleteRecords(partition, before), cause)
     }
 
+    /// Lets a follower stop copying a partition. `None` is a partition whose topic does not exist.
+    pub(super) fn fall_behind(
+        &mut self,
+        partition: Option<PartitionId>,
+        follower: crate::base::BrokerId,
+        cause: EventId,
+    ) -> Result<(), ErrorCode> {
+        let known = partition.and_then(|id| Some((id, self.image().partitions.get(&id)?)));
+        let (partition, state) = known.ok_or(ErrorCode::UnknownTopicOrPartition)?;
+        let (leader, node) = (self.running_leader(partition)?, NodeId::from(follower));
+        if leader == node || !state.replicas.contains(&follower) || !self.is_running(node) {
+            return Err(ErrorCode::InvalidReplicaAssignment);
+        }
+        for node in [node, leader] {
+            self.order(node, NodeCommand::FallBehind(partition, follower), cause);
+        }
+        Ok(())
+    }
+
     pub(super) fn running_leader(&self, partition: PartitionId) -> Result<NodeId, ErrorCode> {
         let leader = self.image().leader(partition).map(NodeId::from);
         leader

@@ -149,6 +149,13 @@ impl World {
             Command::FailurePercent(percent) => return self.downstreams[group].set_failure_percent(*percent),
             Command::Downstream { down } => return self.downstreams[group].set_down(*down),
             Command::Redrive(only) => return self.redrive(group, *only, cause),
+            Command::FallBehind { partition, broker } => {
+                let id = self.trace.accounts.id(topic).map(|id| id.partition_at(*partition));
+                if let Err(error) = self.fall_behind(id, *broker, cause) {
+                    self.refused(command, error);
+                }
+                return;
+            }
             Command::DeleteRecords { partition, offset } => {
                 let id = self.trace.accounts.id(topic).map(|id| id.partition_at(*partition));
                 if let Err(error) = id

@@ -113,13 +113,18 @@ fn why_refused(command: &Command, error: ErrorCode) -> &'static str {
         (E::EligibleLeadersNotAvailable, _) => "no replica of a partition without a leader is alive",
         (E::InvalidPartitions, _) => "the topic has as many partitions already: they can only become more",
         (E::InvalidReplicationFactor, _) => "there are fewer brokers than copies",
+        (E::InvalidReplicaAssignment, Command::FallBehind { .. }) => {
+            "that broker is no running follower of the partition"
+        }
         (E::InvalidReplicaAssignment, _) => "a broker in the list is not registered, or stands there twice",
         (E::PolicyViolation, Command::Admin { .. }) => {
             "the topics in the picture can have 128 partitions, a cluster 600, and a run 255 consumers"
         }
         (E::TopicAlreadyExists, _) => "the topic exists already",
         (E::UnknownTopicOrPartition, Command::Admin { .. }) => "there is no such topic or partition",
-        (E::UnknownTopicOrPartition, Command::Reassign { .. }) => "there is no such partition",
+        (E::UnknownTopicOrPartition, Command::Reassign { .. } | Command::FallBehind { .. }) => {
+            "there is no such partition"
+        }
         (E::UnknownTopicOrPartition, _) => "the topic does not exist yet",
         (E::LeaderNotAvailable, _) => "a partition has no leader",
         (E::GroupIdNotFound, _) => "there is no such group",

@@ -120,7 +120,7 @@ fn commands_keep_their_digest() {
                 | Command::Migration(_)
         )
     };
-    let is_for_console = |command: &Command| matches!(command, Command::Admin { .. });
+    let is_for_console = |command: &Command| matches!(command, Command::Admin { .. } | Command::FallBehind { .. });
     assert_eq!(
         digest_of(&|command| !came_later(command) && !is_for_systems(command) && !is_for_console(command)),
         "ae1efeb6245df007"

@@ -158,6 +158,8 @@ measures! { |s|
         [GROUP "members stopped" Less] = s.history().map_or(0, |group| group.stopped_us(s.world.now()));
     rebalancing_ms (Run, Ms) "how long the group has rebalanced, all finished rebalances together"
         = s.history().map(|group| group.rebalancing_us);
+    coordinator (Run, Broker) "id of the broker that coordinates the group; 0 for none"
+        = s.view().group.coordinator.map(|broker| u64::from(s.view().broker_ids.of(broker)));
     group_members (Run) "members of the group, at its coordinator" = u64::from(s.view().group.members);
     group_generation (Run) "the group's generation, at its coordinator" = u64::from(s.view().group.generation);
     group_stable (Run) "1 when the group is Stable, else 0" = u64::from(s.view().group.state == "Stable");

@@ -370,6 +370,16 @@ commands! {
             page "asked to move P{partition} to brokers {replicas}"
             mark "reassign P{partition}";
 
+    /// Makes a follower stop copying a partition. It leaves the ISR at once.
+    48 FallBehind { partition: u16, broker: BrokerId } for Topic
+        | { partition, broker } [partition, broker]
+            file "fall-behind:{partition}:{broker}" "fall-behind:0:b3"
+                "makes this follower stop copying partition 0 and leave its ISR, until it restarts or the leader changes"
+            limit partition 0..=LAST_PARTITION, "fall-behind must name a partition of {}, not {}"
+            trace "let {broker} fall behind in partition {partition}"
+            page "let {broker} fall behind in P{partition}"
+            mark "P{partition} out of sync";
+
     /// Makes the controller forget a broker that will not come back (`kafka-cluster unregister`).
     27 Unregister(broker: BrokerId)
         | (broker) [broker]
