@@ -206,6 +206,20 @@ addEventListener("hashchange", () => (document.getElementById("loading") ? showP
 document.getElementById("open-file")?.addEventListener("click", () => document.querySelector("input[data-testid=file]")?.click());
 reloadOnChange();
 document.getElementById("your-cluster")?.addEventListener("click", () => partitura.call("cluster", "open", []).catch(({ message }) => alert(message)));
+// A file that is no scenario is about a person's cluster. Dialogs, the console and the tab Keys take their own files.
+const takesFiles = ({ target }) => target.closest?.("dialog, .console, .keys-room");
+addEventListener("dragover", (event) => event.dataTransfer.types.includes("Files") && event.preventDefault());
+addEventListener(
+  "drop",
+  (event) => {
+    const files = [...event.dataTransfer.files];
+    if (!files.length || takesFiles(event) || files.some(({ name }) => /\.toml(\.txt)?$/i.test(name))) return;
+    event.preventDefault();
+    event.stopPropagation();
+    partitura.call("cluster", "open", [files]).catch(({ message }) => alert(message));
+  },
+  { capture: true },
+);
 // The app opens the link's run first, and says so by drawing the page.
 document.getElementById("to-console")?.addEventListener("click", () => {
   const watch = new MutationObserver(() => {

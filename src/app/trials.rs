@@ -1,9 +1,12 @@
 //! What the dialog *Your cluster* can ask of the engine. Errors reach it as exceptions that are plain strings.
 
+use crate::session::key_summary::KeySummary;
 use crate::session::link::Link;
 use crate::session::trial;
 use partitura_engine::scenario::Scenario;
+use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
+use web_sys::js_sys::{Array, Float64Array, Uint32Array};
 
 /// [`trial::figures`], with the text of the scenario's file. Measures and figures have commas between them.
 #[wasm_bindgen]
@@ -20,4 +23,24 @@ pub fn figures(link: &str, file: &str, measures: &str) -> Result<String, String>
 #[wasm_bindgen(js_name = keysFor)]
 pub fn keys_for(partitions: u16) -> String {
     trial::keys_for(partitions).join(",")
+}
+
+/// The fields of a [`KeySummary`] in their order: two typed arrays, a text, a number, and two arrays.
+#[wasm_bindgen(js_name = readKeys)]
+pub fn read_keys(file: &[u8]) -> Array {
+    let summary = KeySummary::of(file);
+    let bad_lines: Array = summary
+        .bad_lines
+        .iter()
+        .map(|line| JsValue::from(*line as f64))
+        .collect();
+    let remarks: Array = summary.remarks.iter().map(JsValue::from).collect();
+    Array::from_iter::<[JsValue; 6]>([
+        Uint32Array::from(&summary.hashes[..]).into(),
+        Float64Array::from(&summary.weights[..]).into(),
+        summary.heaviest.into(),
+        (summary.without_key as f64).into(),
+        bad_lines.into(),
+        remarks.into(),
+    ])
 }

@@ -11,6 +11,7 @@ pub mod headline;
 mod heap;
 pub mod history;
 pub mod intent;
+pub mod key_summary;
 mod keyframes;
 pub mod lag;
 pub mod landmark;

@@ -9,19 +9,21 @@ const PARTITION = /^Topic: ([\w.-]+)\s+Partition: (\d+)\s+Leader: (\S+)\s+Replic
 const GROUP_HEADER = /^(GROUP\s+)?TOPIC\s+PARTITION\s.*CURRENT-OFFSET/;
 const CONFIGS_HEADER = /^(?:All|Dynamic|Default) configs for (?:topic ([\w.-]+)|broker)/;
 const CONFIG = /^([a-z][a-z0-9.]+)=(\S*) sensitive=/;
+const QUOTA = /^(?:Quota c|C)onfigs for (the default )?(?:client-id|user-principal).* are (.*)/;
 const VOTERS = /^CurrentVoters:\s+(.*)/;
 /** Prompts, commands, logs, and lines of the tools that say nothing of use here. */
 const NOISE = /^[$#>]|kafka-[a-z-]+(\.sh|\.bat)?\s|^\[\d{4}-|^Consumer group '|^Warning:|^Quota configs|^(ClusterId|Leader\w+|HighWatermark|MaxFollower\w+|\w*Observers):/;
 
 /** Whether a text has a line that one of the tools prints. */
-export const isOutput = (text) => text.split("\n").some((line) => [TOPIC, PARTITION, GROUP_HEADER, CONFIGS_HEADER, VOTERS].some((form) => form.test(line.trim())));
+export const isOutput = (text) => text.split("\n").some((line) => [TOPIC, PARTITION, GROUP_HEADER, CONFIGS_HEADER, QUOTA, VOTERS].some((form) => form.test(line.trim())));
 
 /**
- * Reads a text. Returns `{ partitions, offsets, settings, voters, seconds, unread }`. A setting is
- * `{ topic, name, value }`, without a topic for a broker. `unread` has the numbers of lines, from 1.
+ * Reads a text. Returns `{ partitions, offsets, settings, quotas, voters, seconds, unread }`. A setting is
+ * `{ topic, name, value }`, without a topic for a broker. A quota is `{ name, bytes, isDefault }`, without its client.
+ * `unread` has the numbers of lines, from 1.
  */
 export function readOutput(text) {
-  const found = { partitions: [], offsets: [], settings: [], unread: [] };
+  const found = { partitions: [], offsets: [], settings: [], quotas: [], unread: [] };
   const members = new Map();
   let columns;
   let configsOf;
@@ -45,6 +47,10 @@ export function readOutput(text) {
       configsOf = match[1];
     } else if ((match = CONFIG.exec(line))) {
       found.settings.push({ topic: configsOf, name: match[1], value: match[2] });
+    } else if ((match = QUOTA.exec(line))) {
+      for (const [, name, bytes] of match[2].matchAll(/\b((?:producer|consumer)_byte_rate)=([\d.E]+)/g)) {
+        if (Number(bytes) > 0) found.quotas.push({ name, bytes: Number(bytes), isDefault: Boolean(match[1]) });
+      }
     } else if ((match = VOTERS.exec(line))) {
       const ids = [...match[1].matchAll(/"id": ?(\d+)/g)].map(([, id]) => Number(id));
       found.voters = ids.length ? ids : numbers(match[1].replace(/[[\]\s]/g, ""));

@@ -12,26 +12,33 @@ export const verdict = ({ rule }, { harmed, cured }) => `${rule.story} ${harmed}
 /** The cure of a warning as Markdown, with the parts Why, Do, Check and Undo. `address` is that of the page. */
 export function fix(cluster, suspect, proof, address) {
   const { rule, topic, cure, others } = suspect;
-  const parts = [{ topic, cure }, ...others].flatMap(({ topic, cure: { copies, ...settings } }) => [
+  const parts = rule.parts ? [rule.parts] : [{ topic, cure }, ...others].flatMap(({ topic, cure: { copies, ...settings } }) => [
     // The copies come first: a higher minimum would stop the writes without them.
     ...(copies ? [reassignment(cluster, topic, copies)] : []),
     ...Object.entries(settings).filter(([name, value]) => cluster.value(name, topic) !== String(value)).map(([name, value]) => setting(cluster, topic, name, value)),
   ]);
   const all = (name, list = parts) => [...new Set(list.map((part) => part[name]))];
   const played = others.length ? ` The runs played ${topic.name}. The other topics have the same setting.` : "";
-  return [
-    `# ${rule.title}`,
-    "Nothing here was run on your cluster.",
-    "## Why",
-    `Simulated: ${verdict(suspect, proof)}${played} [One of the runs](${address}${proof.link})`,
-    "## Do",
-    ...all("change"),
-    rule.remark,
-    "## Check",
-    ...all("check"),
-    "## Undo",
-    ...all("undo", parts.toReversed()),
-  ].filter(Boolean).join("\n\n") + "\n";
+  const why = `Simulated: ${verdict(suspect, proof)}${played} [One of the runs](${address}${proof.link})`;
+  return markdown(rule.title, why, [...all("change"), rule.remark], all("check"), all("undo", parts.toReversed()));
+}
+
+const markdown = (title, why, change, check, undo) => [`# ${title}`, "Nothing here was run on your cluster.", "## Why", why, "## Do", change, "## Check", check, "## Undo", undo].flat().filter(Boolean).join("\n\n") + "\n";
+
+/** The same for the answer to a question, `{ sentence, link }`, that has `partitions` or `consumers`. */
+export function follow(cluster, topic, { label, partitions, consumers }, { sentence, link }, address) {
+  const [title, why] = [`${topic.name}: ${label}`, `${sentence}${link ? ` [Both runs](${address}${link})` : ""}`];
+  if (partitions) {
+    const warning = "This cannot be undone. Keys that move lose their order, so let the group catch up first. With auto.offset.reset=latest, a group can miss the first records of the new partitions.";
+    const alter = block("sh", `kafka-topics.sh ${SERVER} --alter --topic ${topic.name} --partitions ${partitions}`);
+    return markdown(title, why, [warning, alter], describe(topic), "Kafka cannot remove partitions. Only a new topic has fewer.");
+  }
+  const { name, members } = cluster.load(topic);
+  const threads = Number(cluster.value("listener.concurrency") ?? 1);
+  const more = Math.ceil((consumers - members) / threads);
+  const [what, each] = [more === 1 ? "instance" : "instances", threads > 1 ? ` Each has ${threads} consumers.` : ""];
+  const check = block("sh", `kafka-consumer-groups.sh ${SERVER} --describe --members --group '${name.replaceAll("'", `'\\''`)}'`);
+  return markdown(title, why, `Start ${more} more ${what} of the application.${each}`, check, `Stop the new ${what} again.`);
 }
 
 const describe = (topic) => block("sh", `kafka-topics.sh ${SERVER} --describe --topic ${topic.name}`);

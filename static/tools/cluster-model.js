@@ -1,13 +1,19 @@
 // All that is known about a person's cluster. Several pastes add up, and a later one replaces what it names again.
 
-const [{ isOutput, readOutput }, { readSettings, roleOf, valueOf }] = await Promise.all(["cluster-describe", "cluster-settings"].map((name) => partitura.tool(name)));
+const [{ isOutput, readOutput }, { readSettings, roleOf, valueOf }, { readKeys }] = await Promise.all(["cluster-describe", "cluster-settings", "cluster-keys"].map((name) => partitura.tool(name)));
 
 const MOST_CHARACTERS = 8_000_000;
 const FORMATS = { properties: "properties", spring: "Spring's settings", compose: "a compose file", strimzi: "Strimzi resources" };
 
 export const count = (number, word) => `${number.toLocaleString("en-US")} ${word}${number === 1 ? "" : "s"}`;
-const sum = (numbers) => numbers.reduce((all, one) => all + one, 0);
+export const sum = (numbers) => numbers.reduce((all, one) => all + one, 0);
 const entry = (map, key, make) => map.get(key) ?? map.set(key, make()).get(key);
+
+/** PowerShell writes the output of a command as UTF-16. */
+function decoded(bytes) {
+  const encoding = { "255,254": "utf-16le", "254,255": "utf-16be" }[bytes.subarray(0, 2).join()];
+  return new TextDecoder(encoding).decode(bytes);
+}
 
 export class Cluster {
   /** By name: `{ name, partitions, settings }`. A partition is `{ index, leader, replicas, isr, elr }`. */
@@ -18,14 +24,21 @@ export class Cluster {
   settings = new Map();
   /** The rack of each broker whose settings were pasted. */
   racks = new Map();
+  /** By `producer_byte_rate` and `consumer_byte_rate`: `{ bytes, isDefault }`. Of several, the smallest. */
+  quotas = new Map();
+  /** The last file of keys (`cluster-keys.js`). */
+  keys;
+  /** Whether the person has said that both Java and librdkafka write the topic. No tool prints that. */
+  hasTwoClients = false;
   voters;
   /** The time between the two readings of a group. */
   seconds = 60;
 
-  /** Reads a text. Returns `{ said, unread }`: sentences about what it has found, and the lines that it could not read. */
+  /** Reads a text, or the bytes of a file. Returns `{ said, unread }`: sentences about what it has found, and the lines that it could not read. */
   async add(pasted) {
     if (pasted.length > MOST_CHARACTERS) return { said: ["This is more than 8 MB. Paste fewer topics."], unread: [] };
-    const text = pasted.replace(/^\ufeff/, "").replace(/\r\n?/g, "\n").replaceAll("\u00a0", " ");
+    const isText = typeof pasted === "string";
+    const text = (isText ? pasted : decoded(pasted)).replace(/^\ufeff/, "").replace(/\r\n?/g, "\n").replaceAll("\u00a0", " ");
     // Only the start of a line is shown, because a password can follow.
     const shown = (line) => `Line ${line}: ${text.split("\n", line)[line - 1]?.trim().split(/[=:]/)[0].slice(0, 40) ?? ""}…`;
     if (isOutput(text)) {
@@ -35,7 +48,7 @@ export class Cluster {
     }
     try {
       const file = await readSettings(text);
-      if (!file) return { said: ["This is none of the formats. A file of keys belongs in the tab Keys."], unread: [shown(1)] };
+      if (!file) return await this.#addKeys(isText ? new TextEncoder().encode(pasted) : pasted, shown);
       this.#addRack(file.settings);
       return { said: [`Read ${FORMATS[file.format]}.`, ...this.#addSettings(file.settings, file.format)], unread: [] };
     } catch (error) {
@@ -44,14 +57,24 @@ export class Cluster {
     }
   }
 
+  async #addKeys(bytes, shown) {
+    const keys = await readKeys(bytes);
+    // Its first line could be a password, so nothing of it is shown.
+    if (!keys) return { said: ["This is none of the formats: no output of a tool, no settings, and no list of keys."], unread: [] };
+    this.keys = keys;
+    const without = keys.withoutKey ? ` ${count(keys.withoutKey, "record")} without a key were left out.` : "";
+    return { said: [`Read ${count(keys.hashes.length, "key")}.${without}`, ...keys.remarks], unread: keys.badLines.slice(0, 5).map(shown) };
+  }
+
   #topic = (name) => entry(this.topics, name, () => ({ name, partitions: new Map(), settings: new Map() }));
 
-  #addOutput({ partitions, offsets, settings, voters, seconds }) {
+  #addOutput({ partitions, offsets, settings, quotas, voters, seconds }) {
     for (const { topic, ...partition } of partitions) this.#topic(topic).partitions.set(partition.index, partition);
     for (const { group, topic, index, ...reading } of offsets) {
       const { rows } = entry(this.groups, `${group} ${topic}`, () => ({ name: group, topic, rows: new Map() }));
       rows.set(index, [...(rows.get(index) ?? []).slice(-1), reading]);
     }
+    for (const { name, ...quota } of quotas) if (!(this.quotas.get(name)?.bytes < quota.bytes)) this.quotas.set(name, quota);
     this.voters = voters ?? this.voters;
     this.seconds = seconds || this.seconds;
     const different = (list, field) => new Set(list.map((one) => one[field])).size;
@@ -59,6 +82,7 @@ export class Cluster {
     return [
       partitions.length && `Read ${count(different(partitions, "topic"), "topic")} with ${count(partitions.length, "partition")}.`,
       offsets.length && `Read the offsets of ${count(different(offsets, "group"), "group")}.`,
+      quotas.length && `Read ${count(quotas.length, "quota")}.`,
       voters && `Read ${count(voters.length, "controller")}.`,
       ...(partitions.length ? [] : aboutSettings),
     ].filter(Boolean);
@@ -105,7 +129,7 @@ export class Cluster {
   copies = (topic) => Math.min(...[...topic.partitions.values()].map(({ replicas }) => replicas.length));
 
   /**
-   * The group of a topic with the largest lag: `{ name, members, lag }`. After two readings also `weights` and `rate`
+   * The group of a topic with the largest lag: `{ name, members, lag, lags }`, with the `lags` by partition. After two readings also `weights` and `rate`
    * (records per second), `growth` of the lag, and `workMs` if a member falls behind and so shows its limit.
    */
   load(topic) {
@@ -116,7 +140,8 @@ export class Cluster {
   #loadOf({ name, rows }) {
     const latest = [...rows.values()].map((readings) => readings.at(-1));
     const members = new Set(latest.map(({ member }) => member).filter(Boolean));
-    const load = { name, members: members.size, lag: sum(latest.map(({ end, committed }) => end - committed || 0)) };
+    const lags = new Map([...rows.keys()].map((index, place) => [index, Math.max(0, latest[place].end - latest[place].committed || 0)]));
+    const load = { name, members: members.size, lag: sum([...lags.values()]), lags };
     const twice = [...rows].filter(([, readings]) => readings.length === 2);
     const perSecond = (field, [before, after]) => Math.max(0, after[field] - before[field] || 0) / this.seconds;
     const weights = new Map(twice.map(([index, readings]) => [index, perSecond("end", readings)]));

@@ -3,11 +3,12 @@
 // A rule has:
 // - `of`: "topic" if it is checked for each topic, else it is played on the topic that is shown;
 // - `cure(value, facts)`: the better settings, or nothing if all is well. `copies` is a new replication factor;
-// - `trouble(moment)`: `{ settings, actions }` for one run. `moment` has the second `at`, a partition's `replicas`, and
-//   the `run`;
+// - `trouble(moment)`: `{ settings, actions }` for one run. `moment` has the second `at`, a partition's `replicas`, the
+//   `run`, and `ask(measure)` for a figure of that run before the trouble;
 // - `harm`: a measure, the value above which it counts, and the words for it;
 // - `seconds`: how long the run is after `at`, and `rate`: its records per second;
-// - `with`: further settings of the person that the runs have. `needsLoad`: they have the real load, too.
+// - `with`: further settings of the person that the runs have. `needsLoad`: they have the real load, too;
+// - `parts`: the texts for Do, Check and Undo, if the cure has other names in the simulator than in real life.
 
 const { isIdempotent } = await partitura.tool("cluster-run");
 
@@ -113,9 +114,9 @@ export const RULES = [
   },
   {
     title: "The offsets topic has one copy",
-    story: "One broker stops. It is another one in each run.",
+    story: "The broker that coordinates the group stops.",
     cure: (value, { brokers }) => value("offsets.topic.replication.factor") === "1" && brokers >= 3 && { "offsets.topic.replication.factor": 3 },
-    trouble: stopLeader,
+    trouble: async ({ at, ask }) => ({ actions: kill(at, [await ask("coordinator")], "stop") }),
     harm: ["lag_ms", 5000, "stopped the commits of the whole group"],
     seconds: 8,
     remark: "This setting counts only when `__consumer_offsets` is created. If the topic exists, give it more copies with a reassignment.",
@@ -156,5 +157,19 @@ export const RULES = [
     seconds: 3,
     needsLoad: true,
     with: ["fetch.max.wait.ms"],
+  },
+  {
+    title: "Java and librdkafka hash keys differently",
+    story: "Nothing fails. Both write the same keys.",
+    cure: (_, { hasTwoClients, partitions }) => hasTwoClients && partitions > 1 && { "partitioner.class": "default,murmur2_random" },
+    trouble: () => ({ settings: { subjects: "all", "partitioner.class": "default,consistent_random" } }),
+    harm: ["keys_spread", 0, "put the records of one key into two partitions, where they have no order"],
+    seconds: 2,
+    remark: "The keys of these producers change their partitions once. Let the consumers catch up before you restart them.",
+    parts: {
+      change: "Set this in each producer with librdkafka:\n\n```properties\npartitioner=murmur2_random\n```",
+      check: "Send one key with each client. Both records must have the same partition.",
+      undo: "Remove `partitioner` again.",
+    },
   },
 ];

@@ -5,17 +5,25 @@ const SCENARIO = "empty-cluster";
 const [{ roleOf }, app, file] = await Promise.all([partitura.tool("cluster-settings"), partitura.app, partitura.file(`scenarios/${SCENARIO}.toml`)]);
 
 /** The limits of the engine (`engine/src/limits.rs`). */
-const MOST = { brokers: 12, partitions: 128, consumers: 64, controllers: 5 };
+export const MOST = { brokers: 12, partitions: 128, consumers: 64, controllers: 5 };
 /** From this second on, the topic has its real placement and its group is stable. */
 export const READY = 10;
 /** Records per second where the real rate is not known. */
 const SOME_RATE = 100;
 
+/** Settings that shrink with the rate of a run, with their defaults. */
+const SCALED = { "max.poll.records": 500, "fetch.min.bytes": 1 };
+/** Settings that are kept, but that a run does not take under their own name. */
+const NOT_PLAYED = ["retention.ms", "listener.concurrency", "listener.ack.mode"];
+
+/** One made-up key for each partition, with commas between them. */
+export const keysFor = (partitions) => app.keysFor(partitions);
+
 /** Whether a setting of a producer turns idempotence off (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`). */
 export const isIdempotent = (value) => value("enable.idempotence") !== "false" && (value("acks") ?? "all") === "all" && value("retries") !== "0" && !(value("max.in.flight.requests.per.connection") > 5);
 
 /**
- * The run of a topic with at most `mostRate` records per second: `{ settings, actions, factor, replicas }`. A busier
+ * The run of a topic with at most `mostRate` records per second: `{ settings, actions, factor, replicas, partitions }`. A busier
  * topic is played `factor` times slower, with longer work on each record, so that its consumers are as busy as the
  * real ones. With `only`, other settings of brokers and clients have their defaults. Throws a sentence if the topic does
  * not fit.
@@ -27,13 +35,13 @@ export function runOf(cluster, topic, mostRate, only) {
   const load = cluster.load(topic) ?? {};
   const rate = load.rate ?? Math.min(SOME_RATE, mostRate);
   const factor = Math.max(1, rate / mostRate);
-  const isPlayed = (name) => name !== "retention.ms" && (!only || roleOf(name) === "topic" || only.includes(name));
+  const isPlayed = (name) => !NOT_PLAYED.includes(name) && (!only || roleOf(name) === "topic" || only.includes(name));
   const value = (name) => (isPlayed(name) ? cluster.value(name, topic) : undefined);
   const pasted = [...cluster.settings.keys(), ...topic.settings.keys()].filter(isPlayed);
   const voters = cluster.voters ?? [];
   const settings = {
     topic: topic.name,
-    ...(/^[\w.-]{1,249}$/.test(load.name ?? "") && { "group.id": load.name }),
+    "group.id": /^[\w.-]{1,249}$/.test(load.name ?? "") ? load.name : "app",
     brokers: brokers.length,
     "broker.ids": brokers.join(),
     controllers: Math.min(voters.length || 3, MOST.controllers),
@@ -45,22 +53,22 @@ export function runOf(cluster, topic, mostRate, only) {
     ...Object.fromEntries(pasted.map((name) => [name, value(name)])),
     "min.insync.replicas": Math.min(cluster.minimum(topic), cluster.copies(topic)),
     "enable.idempotence": isIdempotent(value),
-    consumers: Math.min(load.members || Math.min(3, partitions.length), MOST.consumers),
+    consumers: Math.min(load.members || cluster.value("listener.concurrency") || Math.min(3, partitions.length), MOST.consumers),
+    ...(!only && cluster.value("listener.ack.mode") === "record" && { commit: "each-record" }),
     rate: Math.max(1, Math.round(rate / factor)),
     "processing.ms": ((load.workMs ?? 0) * factor).toFixed(3),
     keys: "weights",
-    "own.keys": app.keysFor(partitions.length),
+    "own.keys": keysFor(partitions.length),
     "own.weights": partitions.map(({ index }) => Math.max(1, Math.round((1e6 * (load.weights?.get(index) ?? rate / partitions.length)) / rate))).join(),
     "start.producers.ms": 6000,
     "start.consumers.ms": 5000,
   };
   settings["offsets.topic.replication.factor"] = Math.min(settings["offsets.topic.replication.factor"], brokers.length);
-  for (const name of factor > 1 ? ["max.poll.records", "fetch.min.bytes"] : []) {
-    settings[name] = Math.ceil((settings[name] ?? (name === "max.poll.records" ? 500 : 1)) / factor);
-  }
+  for (const [name, usual] of factor > 1 ? Object.entries(SCALED) : []) settings[name] = Math.ceil((settings[name] ?? usual) / factor);
+  if (factor > 1 && !only) settings["max.partition.fetch.bytes"] = Math.ceil(1048576 / factor);
   // The present leader comes first, so that the election makes it the leader here, too.
-  const replicas = partitions.map(({ leader, replicas }) => [...new Set([leader ?? replicas[0], ...replicas])]);
-  return { settings, actions: placed(replicas), factor, replicas };
+  const replicas = partitions.map(({ leader, isr, elr, replicas }) => [...new Set([leader ?? isr[0] ?? elr[0] ?? replicas[0], ...replicas])]);
+  return { settings, actions: placed(replicas), factor, replicas, partitions };
 }
 
 export const placed = (replicas) => [...replicas.map((own, index) => [2, `reassign:${index}:${own}`]), [4, "elect:preferred"]];
@@ -74,7 +82,8 @@ const actionsOf = (actions, prefix = "") => actions.toSorted(([a], [b]) => a - b
 
 /** What stands before the title is part of the scenario, and what follows is a change of it (`docs/links.md`). */
 function partsOf(run, at) {
-  const task = "This is your topic, with its real placement and made-up keys. Press play.";
+  const scale = run.factor > 1 ? ` One record here stands for ${Number(run.factor.toPrecision(3))} of yours.` : "";
+  const task = `This is your topic, with its real placement and made-up keys.${scale} Press play.`;
   const own = settingsOf({ title: run.settings.topic.slice(0, 80), task, at });
   return ["v1", `scenario=${SCENARIO}`, `seed=${run.seed ?? 1}`, ...settingsOf(run.settings), ...actionsOf(run.actions), ...own];
 }

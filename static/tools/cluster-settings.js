@@ -3,6 +3,8 @@
 
 const NUMBER = /^-?\d{1,15}$/;
 const SWITCH = /^(true|false)$/;
+/** A line that a file of keys, such as `cart-1:{…}` or `anna.k=3`, hardly has. */
+const PROPERTY = /^\s*(acks|retries|listeners|(auto|batch|bootstrap|broker|buffer|client|compression|controlled|controller|default|delivery|enable|fetch|group|heartbeat|isolation|key|linger|log|max|min|node|num|offsets|partition|process|replica|request|retention|sasl|security|session|spring|ssl|unclean|value|zookeeper)(\.[a-zA-Z-]+)+)\s*[=:]/m;
 const STRATEGIES = { RangeAssignor: "range", RoundRobinAssignor: "roundrobin", StickyAssignor: "sticky", CooperativeStickyAssignor: "cooperative-sticky" };
 const numeric = (names) => Object.fromEntries(names.split(" ").map((name) => [name, NUMBER]));
 
@@ -23,6 +25,7 @@ const ROLES = {
     "isolation.level": /^read_(un)?committed$/,
     "partition.assignment.strategy": /^(,?(range|roundrobin|sticky|cooperative-sticky))+$/,
   },
+  listener: { "listener.concurrency": /^[1-9]\d{0,3}$/, "listener.ack.mode": /^(record|batch)$/ },
 };
 /** Spring's names that are not Kafka's with hyphens (`KafkaProperties`). */
 const SPRING = { "fetch.min.size": "fetch.min.bytes", "fetch.max.wait": "fetch.max.wait.ms", "heartbeat.interval": "heartbeat.interval.ms", "auto.commit.interval": "auto.commit.interval.ms" };
@@ -46,8 +49,8 @@ export function valueOf(name, given) {
  * `{ topic, name, value, key }`, where `key` is its name in the file. Throws `{ line }` for broken YAML.
  */
 export async function readSettings(text) {
-  if (/^(spring|services|apiVersion):/m.test(text)) return readYaml(text);
-  if (!/^\s*[a-z][\w.-]*\s*[=:]/m.test(text)) return undefined;
+  if (/^(spring|services|apiVersion):(\s|$)/m.test(text)) return readYaml(text);
+  if (!PROPERTY.test(text)) return undefined;
   const { getProperties } = await partitura.tool("properties-file");
   const pairs = Object.entries(getProperties(text));
   const isConsumer = pairs.some(([key]) => key === "group.id");

@@ -10,9 +10,9 @@ const PARTITIONS = 6;
 
 /** The rules that suspect something: `{ rule, topic, cure, others }`. `others` are further topics with the same. */
 export function suspects(cluster, shown) {
-  const brokers = cluster.brokers.length;
+  const [brokers, { hasTwoClients }] = [cluster.brokers.length, cluster];
   return RULES.flatMap((rule) => {
-    const cureOf = (topic) => rule.cure((name) => cluster.value(name, topic), { brokers, copies: cluster.copies(topic), minimum: cluster.minimum(topic) });
+    const cureOf = (topic) => rule.cure((name) => cluster.value(name, topic), { brokers, hasTwoClients, partitions: topic.partitions.size, copies: cluster.copies(topic), minimum: cluster.minimum(topic) });
     const [topic, ...others] = (rule.of === "topic" ? [...new Set([shown, ...cluster.described])] : [shown]).filter(cureOf);
     return topic ? [{ rule, topic, cure: cureOf(topic), others: others.map((other) => ({ topic: other, cure: cureOf(other) })) }] : [];
   });
@@ -55,7 +55,8 @@ export async function prove(cluster, { rule, topic, cure }, isWanted) {
     const at = READY + seed * 0.137;
     const place = seed % replicas.length;
     // With a further copy, the same brokers fail as without it.
-    const trouble = rule.trouble({ at, replicas: run.replicas[place], run, value });
+    const ask = async (name) => (await figures({ ...run, seed }, READY, [name]))[0];
+    const trouble = await rule.trouble({ at, replicas: run.replicas[place], run, value, ask });
     const left = { ...changed(run, trouble.settings, trouble.actions), seed };
     const until = Math.ceil(at + rule.seconds);
     if (!isWanted()) return undefined;

@@ -1,12 +1,14 @@
 // The dialog "Your cluster": a person pastes what Kafka's tools print, and gets answers. See `docs/your-cluster.md`.
 
 const TOOLS = ["form", "cluster-model", "cluster-failures", "cluster-questions", "cluster-warnings", "cluster-export", "cluster-compose", "save"];
-const [{ button, dialog, element, fill, note, numberField, row, select }, { Cluster, count }, { ifLost, zones }, asked, { RUNS, prove, suspects }, { fix, verdict }, { compose }, { save }] = await Promise.all(TOOLS.map((name) => partitura.tool(name)));
+const [{ button, checkbox, dialog, element, fill, note, numberField, row, select }, { Cluster, count, sum }, { ifLost, zones }, asked, { RUNS, prove, suspects }, { fix, follow, verdict }, { compose }, { save }] = await Promise.all(TOOLS.map((name) => partitura.tool(name)));
 
 const COMMANDS = `K="--bootstrap-server $BOOTSTRAP"
 kafka-topics.sh $K --describe --exclude-internal
 kafka-consumer-groups.sh $K --describe --all-groups; sleep 60
 kafka-consumer-groups.sh $K --describe --all-groups`;
+/** More than the model reads, so that it can refuse a larger file. */
+const MOST_BYTES = 8_000_001;
 /** The most topics that a cell or a warning names. */
 const NAMED = 3;
 
@@ -16,14 +18,15 @@ let chosen;
 /** The proofs for the present cluster and topic, by rule. */
 let proofs = new Map();
 
-export async function open() {
+/** Shows the dialog, and reads the files that were dropped on the page. */
+export async function open(files = []) {
   await Promise.all(["author", "cluster"].map(partitura.style));
   if (document.querySelector(".cluster[open]")) return;
   const report = element("div", { role: "status", "data-testid": "cluster-read" });
   const results = element("div", { className: "cluster-results" });
-  const show = () => fill(results, cluster.described.length ? sections(shown, refresh) : cluster.settings.size + cluster.groups.size > 0 && note("The answers need the output of kafka-topics --describe, too."));
-  const refresh = () => {
-    proofs = new Map();
+  const show = () => fill(results, cluster.described.length ? sections(shown, refresh) : (cluster.keys || cluster.settings.size + cluster.groups.size + cluster.quotas.size > 0) && note("The answers need the output of kafka-topics --describe, too."));
+  const refresh = (keepsProofs) => {
+    proofs = new Map(keepsProofs ? proofs : []);
     show();
   };
 
@@ -36,7 +39,7 @@ export async function open() {
     fill(report, lines);
     refresh();
   }
-  const textsOf = (files) => [...files].map((file) => file.text());
+  const textsOf = (files) => [...files].map(async (file) => new Uint8Array(await file.slice(0, MOST_BYTES).arrayBuffer()));
   // The text never gets into the box, because it can have passwords.
   const onpaste = (event) => {
     event.preventDefault();
@@ -52,7 +55,7 @@ export async function open() {
   const input = element(
     "section",
     { className: "cluster-input" },
-    element("div", { className: "stack" }, note("Paste what Kafka's tools print, or the settings of brokers and clients. Several pastes add up. Nothing leaves this page, and passwords and hosts are dropped."), box, row(button("Choose files", () => chooser.click()), button("Forget all", forget), chooser), report),
+    element("div", { className: "stack" }, note("Paste what Kafka's tools print, the settings of brokers and clients, or a file of keys. Several pastes add up. Nothing leaves this page, and passwords and hosts are dropped."), box, row(button("Choose files", () => chooser.click()), button("Forget all", forget), chooser), report),
     element("div", { className: "stack" }, note("These commands only read:"), element("pre", { tabIndex: 0 }, COMMANDS)),
   );
   const shown = dialog("cluster", "Your cluster", input, results);
@@ -64,6 +67,7 @@ export async function open() {
   };
   box.focus();
   show();
+  if (files.length) await read(textsOf(files));
 }
 
 function sections(shown, refresh) {
@@ -75,7 +79,7 @@ function sections(shown, refresh) {
     chosen = name;
     refresh();
   };
-  return [failures(opens), oneTopic(topic, choose, refresh, opens), warnings(topic, shown, opens)];
+  return [failures(opens), oneTopic(topic, choose, refresh, opens), warnings(topic, shown, refresh, opens)];
 }
 
 const section = (title, ...children) => element("section", { className: "stack", "aria-label": title }, element("h3", {}, title), children);
@@ -83,12 +87,21 @@ const named = (names) => names.slice(0, NAMED).join(", ") + (names.length > NAME
 /** Errors of the engine are plain strings. */
 const problem = (error) => element("p", { className: "form-note form-warning" }, `This cannot be played: ${error.message ?? error}`);
 
+const address = () => location.href.split("#")[0];
+
+/** Shows the Markdown of an export without its first part: the link there is long, and the page has it already. */
+function takeHome(summary, text) {
+  const steps = text.slice(text.indexOf("## Do")).replace(/^(## |```\w*\n)/gm, "");
+  return element("details", {}, element("summary", {}, summary), element("pre", { tabIndex: 0 }, steps), button("Download", () => save("cure.md", "text/markdown", text)));
+}
+
 /** Plays a question, and shows its answer in `place`. */
 async function ask(place, topic, question, opens) {
   fill(place, note("Playing…"));
   try {
-    const { sentence, link } = await asked.answer(cluster, topic, question);
-    fill(place, element("p", {}, element("b", {}, `${question.label}, ${topic.name}. `), `${sentence} `, opens("Watch both runs", link)));
+    const answer = await asked.answer(cluster, topic, question);
+    const steps = (question.partitions || question.consumers) && takeHome("How to do it", follow(cluster, topic, question, answer, address()));
+    fill(place, element("p", {}, element("b", {}, `${question.label}, ${topic.name}. `), `${answer.sentence} `, answer.link && opens("Watch both runs", answer.link)), steps);
   } catch (error) {
     fill(place, problem(error));
   }
@@ -127,6 +140,17 @@ function aboutLoad(topic) {
   return `${placement} ${group} ${rounded(load.rate)} records come per second, ${rounded(most)} of them to partition ${hot}.${behind}`;
 }
 
+/** No tool prints the size of a record, or which client writes a topic. So a quota is not played. */
+function aboutQuotas(topic) {
+  const { weights } = cluster.load(topic) ?? {};
+  const byLeader = Map.groupBy(topic.partitions.values(), ({ leader }) => leader);
+  const most = Math.max(...[...byLeader.values()].map((led) => sum(led.map(({ index }) => weights?.get(index) ?? 0))));
+  return [...cluster.quotas].map(([name, { bytes, isDefault }]) => {
+    const reached = most ? ` If it has all of this topic, the busiest broker throttles it from ${count(Math.round(bytes / most), "byte")} a record.` : "";
+    return `A quota lets ${isDefault ? "each" : "one"} client ${name.startsWith("producer") ? "write" : "read"} ${count(bytes, "byte")} per second at each broker.${reached}`;
+  });
+}
+
 function oneTopic(topic, choose, refresh, opens) {
   const answer = element("div", { role: "status" });
   const names = cluster.described.map(({ name }) => [name, name]);
@@ -145,19 +169,17 @@ function oneTopic(topic, choose, refresh, opens) {
   } catch (error) {
     ways = problem(error);
   }
-  const limits = note("The runs begin without a lag, with all copies in sync, and with made-up keys. To see whether more partitions help, open your keys in the tab Keys.");
-  return section("What if", row(select("Topic", names, topic.name, choose), interval), element("p", { "data-testid": "cluster-load" }, aboutLoad(topic)), ways, answer, limits);
+  const limits = !cluster.keys && note("To learn whether more partitions help, paste the topic's keys: a list, a table with counts, or what a console consumer prints with print.key=true.");
+  return section("What if", row(select("Topic", names, topic.name, choose), interval), element("p", { "data-testid": "cluster-load" }, aboutLoad(topic)), aboutQuotas(topic).map((text) => note(text)), ways, answer, limits);
 }
 
-function warnings(topic, shown, opens) {
+function warnings(topic, shown, refresh, opens) {
   const [list, progress, own] = [element("ul", { className: "cluster-warnings" }), element("p", { className: "form-note", role: "status", "data-testid": "cluster-progress" }), proofs];
   const isWanted = () => own === proofs && shown.open;
   const item = (suspect, proof) => {
     const { rule, topic, others } = suspect;
-    const text = fix(cluster, suspect, proof, location.href.split("#")[0]);
     const topics = rule.of === "topic" ? named([topic, ...others.map((other) => other.topic)].map(({ name }) => name)) : topic.name;
-    // The link in the text is long, and the page has it already.
-    const cure = element("details", {}, element("summary", {}, "The cure, and how to undo it"), element("pre", { tabIndex: 0 }, text.slice(text.indexOf("## Do")).replace(/^(## |```\w*\n)/gm, "")), button("Download", () => save("cure.md", "text/markdown", text)));
+    const cure = takeHome("The cure, and how to undo it", fix(cluster, suspect, proof, address()));
     return element("li", {}, element("b", {}, rule.title), element("small", {}, topics), element("p", {}, `${verdict(suspect, proof)} `, opens("Watch one", proof.link)), cure);
   };
   (async () => {
@@ -173,7 +195,12 @@ function warnings(topic, shown, opens) {
         list.append(element("li", {}, element("b", {}, `Not checked: ${suspect.rule.title}`), problem(error)));
       }
     }
-    progress.textContent = `Runs have confirmed ${[...own.values()].filter(Boolean).length} of ${count(all.length, "suspect")}.`;
+    progress.textContent = `Runs have confirmed ${all.filter(({ rule }) => own.get(rule)).length} of ${count(all.length, "suspect")}.`;
   })();
-  return section("Settings that do harm", note(`A warning appears only if runs confirm it. Each is played ${RUNS} times, with the setting and with its cure. Other settings have their defaults there.`), list, progress);
+  const twoClients = checkbox("Both Java and librdkafka (Python, Go, .NET, kcat) write this topic", cluster.hasTwoClients, (checked) => {
+    cluster.hasTwoClients = checked;
+    refresh(true);
+    shown.querySelector(".form-check input").focus();
+  });
+  return section("Settings that do harm", note(`A warning appears only if runs confirm it. Each is played ${RUNS} times, with the setting and with its cure. Other settings have their defaults there.`), twoClients, list, progress);
 }

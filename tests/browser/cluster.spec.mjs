@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { arrive, expect, expectAccessibleEverywhere, id, open, test, visit } from "./support.mjs";
 
 const file = (name) => readFileSync(new URL(`harbour/${name}`, import.meta.url), "utf8");
+const keyFile = (name) => readFileSync(new URL(`../../keys/tests/files/${name}`, import.meta.url));
 const GROUP = ["group-describe-1.txt", "group-describe-2-after-60s.txt"];
 const ALL = ["topics-describe-all.txt", ...GROUP, "quorum-status.txt", "configs-describe.txt", "docker-compose.yml", "server.properties", "billing-producer.properties", "application.yml"];
 const SECRETS = /not-a-real-password|KAFKA_PASSWORD|harbour\.example|10\.40\.|consumer-tracking|scan-gateway/;
@@ -22,8 +23,9 @@ const paste = (page, text) =>
     box.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
   }, text);
 
-const drop = (page, texts) =>
-  dialog(page).evaluate((target, texts) => {
+const drop = (page, texts) => dropOn(dialog(page), texts);
+const dropOn = (locator, texts) =>
+  locator.evaluate((target, texts) => {
     const dataTransfer = new DataTransfer();
     for (const text of texts) dataTransfer.items.add(new File([text], "any"));
     target.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
@@ -55,6 +57,9 @@ test("one paste says what stops with each broker and zone, also if tabs have bec
   await expect(page.getByRole("row", { name: /^Broker 12/ })).toContainText("notify.email.dlq");
   await page.getByRole("button", { name: "Play: Broker 11 fails" }).click();
   await expect(dialog(page)).toContainText("scans.dlq. In this run 1 partition cannot be written until it is back.");
+  // Their only other copy is out of sync, and so it is in the run.
+  await page.getByRole("button", { name: "Play: Broker 13 fails" }).click();
+  await expect(dialog(page)).toContainText("web.clickstream. In this run 4 partitions cannot be written until it is back.");
   await expectAccessibleEverywhere(page);
 });
 
@@ -71,6 +76,41 @@ test("two readings of a group give its rates, and a question opens two runs", as
   await arrive(page);
   await expect(page.getByText("parcel.scans.v3").first()).toBeAttached();
   await expect(page.getByRole("alert")).toHaveCount(0);
+});
+
+test("files that are dropped on the start page say whether more partitions and more consumers help", async ({ page }) => {
+  await visit(page);
+  const texts = ["topics-describe-one.txt", ...GROUP, "scan-keys.csv", "configs-describe.txt", "application.yml"].map(file);
+  await dropOn(page.getByRole("heading", { level: 1 }), texts);
+  await expect(id(page, "cluster-read")).toContainText("Read 1 topic with 24 partitions.");
+  await expect(id(page, "cluster-read")).toContainText("Read 240 keys.");
+  await expect(dialog(page)).toContainText("A quota lets one client write 5,242,880 bytes per second");
+  await page.getByRole("button", { name: "48 partitions" }).click();
+  await expect(dialog(page)).toContainText(/That hardly helps: .* instead of 21\.7 %, because HUB-004 alone has 19\.9 %\. 130 of 240 keys move/);
+  await expect(dialog(page)).toContainText(/cannot be undone.*--alter --topic parcel\.scans\.v3 --partitions 48/s);
+  expect(await page.getByRole("link", { name: "Watch both runs" }).getAttribute("href")).not.toMatch(/HUB|DEP-/);
+  await page.getByRole("button", { name: "12 consumers" }).click();
+  // The real lag is 2,365,000.
+  await expect(dialog(page)).toContainText(/12 consumers.* the lag is 2,[34]\d\d,\d+ instead of 2,[34]\d\d,\d+/);
+  await expect(dialog(page)).toContainText("Start 1 more instance of the application. Each has 4 consumers.");
+});
+
+test("each file of keys gives its weights and partitions, and a stray text gives none of its words", async ({ page }) => {
+  await visit(page);
+  const answers = Object.entries(JSON.parse(keyFile("answers.json")));
+  const found = await page.evaluate(async (files) => {
+    const { Cluster } = await partitura.tool("cluster-model");
+    const read = async (input, cluster = new Cluster()) => (await cluster.add(input), [...(cluster.keys?.hashes ?? [])].map((hash, key) => `${hash % 6}: ${cluster.keys.weights[key]}`).sort());
+    // A paste has the text of a file, and a drop its bytes.
+    const text = (bytes) => new TextDecoder(bytes[0] === 255 ? "utf-16le" : "utf-8").decode(bytes);
+    return Promise.all(files.map((list) => Uint8Array.from(list)).map(async (bytes) => [await read(bytes), await read(text(bytes))]));
+  }, answers.map(([name]) => [...keyFile(name)]));
+  answers.forEach(([name, { keys }], place) => {
+    const expected = Object.values(keys).map((key) => `${key.partition_of_6}: ${key.weight}`).sort();
+    expect(found[place], name).toEqual([expected, expected]);
+  });
+  const stray = await read(page, [["not-a-real-password"], ["admin\nnot-a-real-password\n"]]);
+  expect(JSON.stringify(stray)).not.toMatch(SECRETS);
 });
 
 test("the tools of all versions give the same cluster", async ({ page }) => {
@@ -101,6 +141,7 @@ test("each file of settings gives Kafka's names and units, and no secret", async
   expect([values(broker)["broker.session.timeout.ms"], broker.racks]).toEqual(["18000", { 11: "az1" }]);
   expect(values(topic.topics.orders)).toEqual({ "min.insync.replicas": "3" });
   expect(all.voters).toEqual([1, 2, 3]);
+  expect([values(spring)["listener.concurrency"], all.quotas.consumer_byte_rate.bytes]).toEqual(["4", 10485760]);
   expect(all.reports.flatMap(({ unread }) => unread)).toEqual([]);
   expect(broken.reports[0].said).toEqual(["This is not valid YAML. Nothing of it was read."]);
   expect(JSON.stringify([all, broken])).not.toMatch(SECRETS);
@@ -111,12 +152,31 @@ test("each rule is confirmed by runs, and its cure can be taken home", async ({ 
   await start(page);
   const more = "offsets.topic.replication.factor=1\ncontrolled.shutdown.enable=false\ndelivery.timeout.ms=16000\nrequest.timeout.ms=5000";
   await drop(page, [...ALL.map(file), more]);
+  await page.getByLabel(/^Both Java and librdkafka/).check();
   await expect(id(page, "cluster-progress")).toContainText("Runs have confirmed", { timeout: 400_000 });
-  await expect(id(page, "cluster-progress")).toHaveText("Runs have confirmed 14 of 14 suspects.");
+  await expect(id(page, "cluster-progress")).toHaveText("Runs have confirmed 15 of 15 suspects.");
   const warning = (title) => page.locator(".cluster-warnings li", { hasText: title });
   await expect(warning("acks is not all")).toContainText(/\b([1-9]|1\d|20) of 20 runs lost acknowledged records\. With the cure: 0 of 20/);
   await expect(warning("acks is not all").locator("pre")).toContainText(/^Do.*spring\.kafka\.producer\.acks: "all".*Undo.*spring\.kafka\.producer\.acks: "1"/s);
   await expect(warning("needs every copy").locator("pre")).toContainText('{"topic":"customs.declarations.v1","partition":0,"replicas":[14,15,13]}');
   await expect(warning("Unclean leader election").locator("pre")).toContainText("--entity-name van.telemetry --add-config unclean.leader.election.enable=false");
+  await expect(warning("The offsets topic has one copy")).toContainText("20 of 20 runs");
   expect(await dialog(page).innerHTML()).not.toMatch(SECRETS);
+
+  await warning("acks is not all").locator("summary").click();
+  const [download] = await Promise.all([page.waitForEvent("download"), warning("acks is not all").getByRole("button", { name: "Download" }).click()]);
+  const cure = readFileSync(await download.path(), "utf8");
+  expect(cure).toContain("#v1;");
+  expect(cure).not.toMatch(SECRETS);
+
+  // Each link plays a pair in which the setting does harm, and the cure does not.
+  const links = await page.locator(".cluster-warnings li").evaluateAll((items) => items.map((item) => [item.querySelector("b").textContent, item.querySelector("a").hash.slice(1)]));
+  const harmed = await page.evaluate(async (links) => {
+    const [{ RULES }, app, scenario] = await Promise.all([partitura.tool("cluster-rules"), partitura.app, partitura.file("scenarios/empty-cluster.toml")]);
+    return links.map(([title, link]) => {
+      const [measure, limit] = RULES.find((rule) => rule.title === title).harm;
+      return [link.replace(/;vs\.[^;]*/g, ""), link.replaceAll(";vs.", ";")].map((side) => Number(app.figures(side, scenario, measure)) > limit);
+    });
+  }, links);
+  expect(harmed).toEqual(Array(15).fill([true, false]));
 });
