@@ -73,3 +73,24 @@ fn a_wrong_id_is_told_with_the_right_ones() {
     assert!(wrong("broker 90", "broker 3").contains("there is no broker 3"));
     assert!(wrong("70,80,90", "80,70,90").contains("ascending"));
 }
+
+#[test]
+fn replicas_can_be_placed_by_their_ids_unless_the_list_does_not_fit() {
+    let placed = |partitions: u16| {
+        let settings = format!(
+            "[settings]\npartitions = {partitions}\nreplication.factor = 2\nreplica.assignment = \"16:11,12:16\""
+        );
+        let scenario = Scenario::parse(&file([11, 12, 16]).replace("[settings]", &settings)).unwrap();
+        let mut world = World::new(&scenario.setup);
+        world.run_until(900_000);
+        let (topic, _) = world.metadata().topic(&scenario.setup.topics[0].name).unwrap();
+        let ids = |replicas: &[_]| scenario.setup.broker_ids.list(&mut replicas.iter().copied());
+        world
+            .metadata()
+            .partitions_of(topic)
+            .map(|(_, state)| ids(&state.replicas))
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(placed(2), ["[16,11]", "[12,16]"]);
+    assert_eq!(placed(3).len(), 3);
+}

@@ -290,6 +290,7 @@ fn a_new_topic_or_group_gets_no_setting_that_is_not_inherited() {
     stream.operation = partitura_engine::application::Operation::Join;
     (stream.table, stream.late_percent) = ("payments".to_owned(), 5);
     setup.topics[0].producer.credentials = partitura_engine::wire::Credentials::ReadOnly;
+    setup.topics[0].assignment.0 = vec![vec![1]];
     setup.topics.add("new");
     setup.groups.add("new", 3);
     for setting in Setting::all().filter(|setting| !setting.is_inherited() && !setting.is_name()) {

@@ -166,7 +166,13 @@ impl App {
             let parts = output
                 .into_iter()
                 .map(|(stream, text)| Array::of2(&(stream as u8).into(), &text.into()));
-            tell(ctx, "print", vec![parts.collect::<Array>().into(), prompt.into()]);
+            let topic = self.desk.borrow().session().focus().topic().name.clone();
+            let topic = wanted.as_ref().and_then(|wanted| wanted.topic.clone()).unwrap_or(topic);
+            tell(
+                ctx,
+                "print",
+                vec![parts.collect::<Array>().into(), prompt.into(), topic.into()],
+            );
         }
         if let Some(selection) = wanted {
             self.want(ctx, Intent::Show(selection));

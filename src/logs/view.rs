@@ -17,7 +17,7 @@ pub fn room(scene: &Scene, on: &Callback<Intent>, on_open: &Callback<Option<Open
             <section class={if topic.is_shown { "q-band shown" } else { "q-band" }} role="group" aria-label={format!("Topic {}", topic.name)}>
                 <header><h3>{ "Topic " }{ &topic.name }</h3><p class={if topic.is_usual { "l-usual" } else { "" }}>{ &topic.policy }</p></header>
                 { for topic.copies.iter().map(|one| copy(one, &topic.name, on_open)) }
-                if topic.copies.is_empty() { <p class="q-note">{ "The topic does not exist yet." }</p> }
+                if topic.copies.is_empty() { <p class="q-note">{ "The topic does not exist." }</p> }
                 if topic.hidden > 0 {
                     <p class="q-note">{ counted(topic.hidden as u64, "more partition") }{ ". Open one from its cell in the tab Cluster." }</p>
                 }

@@ -304,7 +304,7 @@ pub(super) fn notes(view: &View, grid: &Grid) -> Vec<Label> {
         let text = if grid.columns.is_empty() {
             "No broker is running yet."
         } else {
-            "The topic does not exist yet."
+            "The topic does not exist."
         };
         notes.push(Label::new(
             left + 8.0,

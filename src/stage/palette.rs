@@ -114,6 +114,9 @@ fn letters(rank: usize) -> String {
 }
 
 fn first_letters(text: &str) -> &str {
+    if text == "(no key)" {
+        return "–";
+    }
     let end = text.char_indices().nth(2).map_or(text.len(), |(end, _)| end);
     if end == 0 { "?" } else { &text[..end] }
 }

@@ -38,6 +38,14 @@ export function open(sendToApp, topic) {
   send = sendToApp;
   if (!shown.isConnected) document.body.append(shown);
   if (!output.hasChildNodes()) add("note", "Kafka's own tools work here, on the cluster above. Type help, or begin with an example.\n");
+  offerExamples(topic);
+  document.documentElement.toggleAttribute("data-console", true);
+  input.focus();
+}
+
+function offerExamples(topic) {
+  if (examples.dataset.topic === topic) return;
+  examples.dataset.topic = topic;
   examples.replaceChildren(
     ...[
       ["Describe", `kafka-topics ${SERVER} --describe --topic ${topic}`],
@@ -45,10 +53,9 @@ export function open(sendToApp, topic) {
       ["Consume", `kafka-console-consumer ${SERVER} --topic ${topic} --from-beginning`],
       ["Lag", `kafka-consumer-groups ${SERVER} --describe --all-groups`],
       ["New topic", `kafka-topics ${SERVER} --create --topic orders --partitions 3 --replication-factor 3`],
+      ["Kill a broker", "act crash:b2"],
     ].map(([name, line]) => button(name, () => setLine(line), "quiet", { title: line })),
   );
-  document.documentElement.toggleAttribute("data-console", true);
-  input.focus();
 }
 
 function close() {
@@ -64,7 +71,8 @@ function resize(isLarge) {
 }
 
 /** Adds `[stream, text]` pairs. The prompt is empty while a command runs that reads nothing. */
-export function print(parts, next) {
+export function print(parts, next, topic = examples.dataset.topic) {
+  offerExamples(topic);
   const isAtEnd = screen.scrollHeight - screen.scrollTop - screen.clientHeight < 40;
   for (const [stream, text] of parts) add(STREAMS[stream], text);
   for (let size = output.textContent.length; size > MOST_CHARACTERS; output.firstChild.remove()) size -= output.firstChild.textContent.length;

@@ -5,6 +5,7 @@ use crate::states;
 use partitura_console::{Run, Stream, Terminal};
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::{ScopedSetting, apply_all};
+use partitura_engine::trace::Fields;
 use partitura_engine::world::{Command, Setup, World};
 
 pub(crate) const SECOND: Micros = 1_000_000;
@@ -24,7 +25,15 @@ impl Run for Steered<'_> {
     }
 
     fn act(&mut self, command: Command) -> Result<(), String> {
-        self.0.act(states::as_by_chance(command))
+        let Command::Admin { call, resource, value } = command else {
+            return self.0.act(command);
+        };
+        // Each line of a console producer has its own chance.
+        value.0.split(|(name, _)| name == "next").try_for_each(|part| {
+            let (resource, value) = (resource.clone(), Fields(part.to_vec()));
+            self.0
+                .act(states::as_by_chance(Command::Admin { call, resource, value }))
+        })
     }
 }
 

@@ -15,7 +15,8 @@ pub(crate) const BUILTINS: &str = "act cat date echo export grep head help link 
 const HELP: &str = "
 Add --help to a tool to see its options. The first broker is localhost:9092, and $BOOTSTRAP has all of them.
 
-  act crash:b2     does something to the run: also start:b2, stop:c1, rate:500
+  act crash:b2     kills broker 2; stop:b2 shuts it down cleanly, and start:b2 starts it again
+  act rate:500     lets the run's own producers send 500 records a second
   sleep 10         lets 10 seconds pass
   link             prints the link that plays this run again
   date             prints the time of the run, for --to-datetime
@@ -109,6 +110,11 @@ fn act(call: &mut Call) -> Outcome {
     let done = call.try_act(&command)?;
     // A broker that was just killed cannot confirm anything.
     call.has_acted = false;
+    if text.starts_with("crash:b") && done.is_ok() {
+        call.note(
+            "The process is gone. The controller notices that when its heartbeats have been missing for some seconds.",
+        );
+    }
     done.map_err(|error| Stop::Ours(format!("Kafka refused that: {error}.")))
 }
 

@@ -233,7 +233,12 @@ fn start(tool: Option<&'static Tool>, call: &mut Call) -> Outcome {
         (_, Some(builtin)) => builtin(call),
         _ => {
             call.err(&format!("{name}: command not found"));
-            if old_posts::replacement(call.words, name).is_none() {
+            if matches!(
+                name.as_str(),
+                "kill" | "pkill" | "kafka-server-stop" | "kafka-server-start" | "docker" | "systemctl"
+            ) {
+                call.note("Here, act crash:b2 kills broker 2. Use stop:b2 for a clean stop, and start:b2 to start it.");
+            } else if old_posts::replacement(call.words, name).is_none() {
                 call.note("Type help to see the commands of this terminal.");
             }
             Err(Stop::Exit(127))

@@ -2,6 +2,7 @@
 //!
 //! **Invariant:** this module uses no other module.
 
+mod assignment;
 mod broker_ids;
 mod chunked;
 mod dictionary;
@@ -19,6 +20,7 @@ mod short_map;
 mod short_sort;
 mod system;
 
+pub use assignment::Assignment;
 pub use broker_ids::BrokerIds;
 pub(crate) use chunked::Chunked;
 pub use dictionary::{Dictionary, KeyId, ValueId};

@@ -70,6 +70,13 @@ impl ConsoleProducer {
         self.on(Input::Handover(Handover::Call(ProducerCall::Init)), ctx);
     }
 
+    /// `flush()`.
+    pub(crate) fn flush(&mut self, ctx: &mut Ctx) {
+        if !std::mem::replace(&mut self.is_in_call, true) {
+            self.on(Input::Handover(Handover::Call(ProducerCall::Flush)), ctx);
+        }
+    }
+
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         if let Input::Handover(Handover::Returned(..)) = input {
             self.is_in_call = false;

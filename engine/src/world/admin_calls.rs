@@ -53,7 +53,7 @@ impl World {
             }),
             AdminCall::FenceProducer => self.fence_producer(name, cause).map(|()| None),
             AdminCall::OpenProducer => self.open_console_producer(name, fields, cause).map(|()| None),
-            AdminCall::Produce => self.produce_line(name, fields, cause).map(|()| None),
+            AdminCall::Produce => self.produce_lines(name, fields, cause).map(|()| None),
             AdminCall::CloseProducer => self.close_console_producer().map(|()| None),
             AdminCall::OpenConsumer => self.open_console_consumer(name, fields, cause).map(|()| None),
         };

@@ -20,7 +20,10 @@ impl World {
         let new = |name: &str, like: &TopicSetup| NewTopic {
             name: name.into(),
             partitions: like.partitions,
-            replicas: Vec::new(),
+            replicas: like
+                .placed_replicas(setup)
+                .filter(|_| name == like.name)
+                .unwrap_or_default(),
             replication_factor: like.replication_factor,
             min_insync_replicas: like.min_insync_replicas,
             unclean: like.unclean_leader_election,

@@ -116,8 +116,18 @@ impl World {
         });
     }
 
-    /// Sends a record. Without the field `value` it is a tombstone.
-    pub(super) fn produce_line(&mut self, topic: &str, fields: &Fields, cause: EventId) -> Result<(), ErrorCode> {
+    /// Sends records, with the field `next` between them. The field `flush` alone ends the wait for `linger.ms`.
+    pub(super) fn produce_lines(&mut self, topic: &str, fields: &Fields, cause: EventId) -> Result<(), ErrorCode> {
+        if fields.iter().eq([("flush", None)]) {
+            self.visit_console(cause, &mut ConsoleProducer::flush);
+            return Ok(());
+        }
+        let mut records = fields.0.split(|(name, _)| name == "next");
+        records.try_for_each(|record| self.produce_line(topic, &Fields(record.to_vec()), cause))
+    }
+
+    /// Without the field `value` the record is a tombstone.
+    fn produce_line(&mut self, topic: &str, fields: &Fields, cause: EventId) -> Result<(), ErrorCode> {
         if self.console_producer().is_none_or(|open| open.topic() != topic) {
             self.open_console_producer(topic, &Fields::default(), cause)?;
         }

@@ -88,7 +88,11 @@ pub fn command_words_of(command: CommandFact, words: &Words) -> String {
 /// A short text for a command that has not been executed yet.
 #[must_use]
 pub fn command_words(command: &Command, words: &Words) -> String {
-    command_words_of(command.split().1.fact(), words)
+    match command {
+        // The names of another branch are not in this run's dictionary.
+        Command::Admin { resource, .. } => command_words_of(command.fact(), words).replace("null", &resource.0),
+        _ => command_words_of(command.split().1.fact(), words),
+    }
 }
 
 #[cfg(test)]

@@ -74,6 +74,19 @@ impl Typist {
 }
 
 #[test]
+fn a_pipe_is_one_action_and_its_end_does_not_wait_for_linger_ms() {
+    let mut typist = Typist::new();
+    let linger = "--command-property linger.ms=60000";
+    typist.out(&format!(
+        "seq 1000 | kafka-console-producer $B --topic numbers {linger}"
+    ));
+    assert!(typist.run.world().now() < 10_000_000);
+    assert_eq!(typist.out("kafka-get-offsets $B --topic numbers"), "numbers:0:1000\n");
+    assert!(typist.run.session.plan().actions.len() < 10);
+    typist.assert_that_the_link_replays();
+}
+
+#[test]
 fn what_was_done_is_in_the_link() {
     let mut typist = Typist::new();
     typist.out(

@@ -5,12 +5,14 @@ use crate::call::Call;
 use crate::job::Job;
 use crate::thrown::{Outcome, Stop, Thrown};
 use crate::tools::client::{ask_for_topic, warn_of_topic};
-use partitura_engine::base::{ErrorCode, EventId, NodeId, System};
+use partitura_engine::base::{ErrorCode, EventId, Micros, NodeId, System};
 use partitura_engine::log::Record;
 use partitura_engine::systems::ConsoleProducer;
 use partitura_engine::trace::{AdminCall, Fact, Fields};
 use partitura_engine::wire::check_topic_name;
 use std::collections::VecDeque;
+
+const LONG_LINGER_MS: u64 = 1_000;
 
 pub(super) struct Sending {
     topic: String,
@@ -19,6 +21,10 @@ pub(super) struct Sending {
     is_sync: bool,
     lines: VecDeque<String>,
     lines_read: usize,
+    /// The fields of the next action, whether it has no record yet, and the time of the last one.
+    unsent: Fields,
+    is_first_unsent: bool,
+    sent_us: Option<Micros>,
     /// Set once no further line comes.
     status: Option<i32>,
     is_open: bool,
@@ -41,6 +47,9 @@ impl Sending {
             is_sync: call.options.has("sync"),
             lines: call.input.unwrap_or_default().lines().map(str::to_owned).collect(),
             lines_read: 0,
+            unsent: Fields::default(),
+            is_first_unsent: true,
+            sent_us: None,
             status: call.input.map(|_| 0),
             is_open: false,
             is_busy: false,
@@ -76,7 +85,35 @@ impl Sending {
             call.run.show(&self.topic, None);
         }
         self.is_busy = true;
-        call.admin(AdminCall::Produce, &self.topic, record)
+        if !std::mem::replace(&mut self.is_first_unsent, false) {
+            self.unsent.add("next");
+        }
+        self.unsent.0.extend(record.0);
+        Ok(())
+    }
+
+    /// Makes one action of the lines that were read together.
+    fn hand_over(&mut self, call: &mut Call) -> Outcome {
+        if std::mem::replace(&mut self.is_first_unsent, true) {
+            return Ok(());
+        }
+        self.sent_us = Some(call.world().now());
+        call.admin(AdminCall::Produce, &self.topic, std::mem::take(&mut self.unsent))
+    }
+
+    /// `close()` does not wait for `linger.ms`. Only a long one is worth an action.
+    fn flush(&mut self, call: &mut Call) -> Outcome {
+        let is_late = |sent_us: &mut Micros| call.world().now() >= *sent_us + LONG_LINGER_MS * 1_000;
+        let is_long = self
+            .properties
+            .number("linger.ms")
+            .is_some_and(|ms| ms > LONG_LINGER_MS);
+        if !is_long || self.sent_us.take_if(is_late).is_none() {
+            return Ok(());
+        }
+        let mut fields = Fields::default();
+        fields.add("flush");
+        call.admin(AdminCall::Produce, &self.topic, fields)
     }
 
     fn log_failure(&mut self, call: &Call, key: Option<usize>, value: Option<usize>, why: &Thrown) {
@@ -210,8 +247,10 @@ impl Job for Sending {
             self.lines.clear();
             self.status = Some(1);
         }
+        self.hand_over(call)?;
         match self.status {
             Some(status) if !self.is_busy && self.lines.is_empty() => self.close(call, status),
+            Some(_) if self.lines.is_empty() => self.flush(call),
             _ => Ok(()),
         }
     }

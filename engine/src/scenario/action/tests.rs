@@ -126,7 +126,7 @@ fn commands_keep_their_digest() {
         "ae1efeb6245df007"
     );
     assert_eq!(digest_of(&is_for_systems), "e2ee54d0adf5bfc3");
-    assert_eq!(digest_of(&is_for_console), "e0f2a70902e1400c");
+    assert_eq!(digest_of(&is_for_console), "c8340bd7e1a5d26d");
     assert_eq!(digest_of(&came_later), "0c088569d2e209c2");
 }
 

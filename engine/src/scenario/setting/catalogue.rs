@@ -7,7 +7,7 @@ use super::kind::{Area, millis, number};
 use super::lists::{MoreGroup, MoreTopics};
 use crate::application::{Poison, RetryDelays, application_settings, downstream_settings, stream_settings};
 use crate::assignor::Strategy;
-use crate::base::{BrokerIds, sort_short_by_key};
+use crate::base::{Assignment, BrokerIds, sort_short_by_key};
 use crate::broker::broker_settings;
 use crate::consumer::consumer_settings;
 use crate::controller::controller_settings;

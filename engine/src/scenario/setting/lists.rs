@@ -2,7 +2,7 @@
 
 use super::forms::{Written, are_distinct, each, lines, list};
 use super::kind::{Field, Value, is_group_name, is_legal_name, wrong};
-use crate::base::{BrokerIds, Micros};
+use crate::base::{Assignment, BrokerIds, Micros};
 use crate::scenario::decimal;
 use crate::share::ShareGroupSetup;
 use crate::world::{GroupSetup, Limits, List, TopicSetup};
@@ -24,6 +24,25 @@ impl Written for BrokerIds {
 
     fn write(&self) -> String {
         self.0.write()
+    }
+}
+
+impl Written for Assignment {
+    const ALLOWED: &'static str = "different ids with colons between, and commas between partitions, as 1:2,2:3";
+
+    fn read(text: &str) -> Result<Self, String> {
+        let ids = |own: &str| {
+            let ids: Vec<u32> = own.split(':').map(|id| id.trim().parse().ok()).collect::<Option<_>>()?;
+            (1..ids.len())
+                .all(|place| !ids[..place].contains(&ids[place]))
+                .then_some(ids)
+        };
+        let all: Option<Vec<Vec<u32>>> = lines(text).map(ids).collect();
+        all.map(Self).ok_or_else(|| wrong(Self::ALLOWED, text))
+    }
+
+    fn write(&self) -> String {
+        list(&mut self.0.iter().map(|ids| ids.write().replace(',', ":")))
     }
 }
 

@@ -23,6 +23,16 @@ pub fn notes(setup: &Setup) -> Vec<String> {
             "broker.ids has {ids} ids, but brokers is {brokers}: the last ids are not used"
         ));
     }
+    for topic in setup
+        .topics
+        .iter()
+        .filter(|topic| !topic.assignment.0.is_empty() && topic.placed_replicas(setup).is_none())
+    {
+        notes.push(format!(
+            "replica.assignment does not fit the partitions, copies or brokers of {}: the controller places its replicas",
+            topic.name
+        ));
+    }
     notes.extend(RANGES.iter().filter_map(|range| range.note(setup)));
     notes
 }

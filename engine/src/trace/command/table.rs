@@ -798,7 +798,7 @@ commands! {
         | { call: AdminCall::Produce, resource, value } [resource, value]
             file "console-send:{resource}:{value}"
                 "console-send:orders:key=anna,value=hello"
-                "sends a line with the console producer; further fields are `headers` and `partition`"
+                "sends a line with the console producer; further fields are `headers` and `partition`, and `next` begins another line"
         | { call: AdminCall::Produce, resource, .. } [resource]
             trace "send a line to {resource}"
             page "sent a line to {resource}"

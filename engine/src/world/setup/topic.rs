@@ -1,7 +1,7 @@
 //! A topic of the setup, with the producers that write to it.
 
 use super::List;
-use crate::base::Micros;
+use crate::base::{Assignment, BrokerId, Micros};
 use crate::config::config;
 use crate::log::LogConfig;
 use crate::producer::ProducerConfig;
@@ -23,6 +23,10 @@ config! {
         /// Number of copies of each partition. Each copy needs disk space and network traffic.
         #[setting(50, "replication.factor", Topic, number(1, Limits::MAX_BROKERS as u64))]
         pub replication_factor: u8 = 3,
+        /// The brokers of each partition, as for kafka-topics --replica-assignment. The first one leads. Without it, or
+        /// with other partitions or copies, the controller places them.
+        #[setting(55, "replica.assignment", Topic, form::<Assignment>(), inherited(false))]
+        pub assignment: Assignment = Assignment::default(),
         /// Number of producers. Each key belongs to one of them, which sends all its records.
         #[setting(600, "producers", Producers, number(1, Limits::MAX_PRODUCERS as u64))]
         pub producers: u8 = 2,
@@ -64,5 +68,17 @@ impl List<TopicSetup> {
         let mut topic = self.defaults.clone();
         name.clone_into(&mut topic.name);
         self.push_mut(topic)
+    }
+}
+
+impl TopicSetup {
+    /// The replicas of `replica.assignment`, if it fits the topic and the brokers.
+    pub(crate) fn placed_replicas(&self, setup: &super::Setup) -> Option<Vec<Vec<BrokerId>>> {
+        self.assignment.replicas(
+            self.partitions,
+            self.replication_factor,
+            &setup.broker_ids,
+            setup.brokers,
+        )
     }
 }
