@@ -1,0 +1,52 @@
+#!/usr/bin/env bash
+# Apache Kafka 4.4.0: `kafka-configs --alter` stores a misspelt config of a broker, and then hides its value as a secret.
+#
+# The same mistake in a topic's config is refused. For a broker the tool says "Completed", and nothing changes.
+#
+# Output seen: "log.retension.ms=null sensitive=true".
+#
+# Needs Java 17 and Maven. Starts a cluster of one node on two free ports.
+set -euo pipefail
+
+folder=$(mktemp -d)
+node=
+trap '[[ -z $node ]] || kill "$node"; wait; rm -rf "$folder"' EXIT
+cd "$folder"
+
+cat > pom.xml <<'XML'
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>finding</groupId><artifactId>finding</artifactId><version>1</version>
+  <dependencies>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>4.4.0</version></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>4.4.0</version></dependency>
+  </dependencies>
+</project>
+XML
+mvn --quiet --batch-mode dependency:copy-dependencies -DoutputDirectory=lib -DincludeScope=runtime
+run() { java -cp 'lib/*' "$@" 2>/dev/null; }
+
+read -r port control < <(python3 -c '
+import socket
+sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(2)]
+print(*(s.getsockname()[1] for s in sockets))')
+cat > server.properties <<SETTINGS
+process.roles=broker,controller
+node.id=1
+controller.quorum.voters=1@localhost:$control
+listeners=PLAINTEXT://localhost:$port,CONTROLLER://localhost:$control
+controller.listener.names=CONTROLLER
+log.dirs=$folder/data
+SETTINGS
+run kafka.tools.StorageTool format --cluster-id "$(run kafka.tools.StorageTool random-uuid)" --config server.properties >/dev/null
+java -cp 'lib/*' kafka.Kafka server.properties >/dev/null 2>&1 &
+node=$!
+
+tool() { run "org.apache.kafka.tools.$1" --bootstrap-server "localhost:$port" "${@:2}"; }
+tool TopicCommand --create --topic orders
+of_topic=$(tool ConfigCommand --alter --topic orders --add-config retension.ms=60000 || echo refused)
+of_broker=$(tool ConfigCommand --alter --broker 1 --add-config log.retension.ms=60000)
+described=$(tool ConfigCommand --describe --broker 1)
+printf '%s\n' "topic: $of_topic" "broker: $of_broker" "$described"
+
+[[ $of_topic == refused && $of_broker == Completed* && $described == *"log.retension.ms=null sensitive=true"* ]]
