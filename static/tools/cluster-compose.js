@@ -8,6 +8,7 @@ const IMAGE = "apache/kafka:4.4.0";
 export function compose(cluster, topic) {
   const { settings, replicas } = runOf(cluster, topic, Infinity);
   const brokers = settings["broker.ids"].split(",").map(Number);
+  const copies = Math.min(...replicas.map(({ length }) => length));
   const controller = brokers.at(-1) + 1;
   const shared = {
     "controller.quorum.voters": `${controller}@controller:9093`,
@@ -25,7 +26,7 @@ export function compose(cluster, topic) {
   ];
   const broker = (id) => service(`broker-${id}`, { "node.id": id, "process.roles": "broker", listeners: `PLAINTEXT://broker-${id}:9092`, ...Object.fromEntries(rack(id)) });
   const configs = Object.entries(settings).filter(([name]) => roleOf(name) === "topic").map(([name, value]) => `--config ${name}=${value}`);
-  const create = `--create --if-not-exists --topic ${topic.name} --replica-assignment ${replicas.map((own) => own.join(":"))} ${configs.join(" ")}`;
+  const create = `--create --if-not-exists --topic ${topic.name} --replica-assignment ${replicas.map((own) => own.slice(0, copies).join(":"))} ${configs.join(" ")}`;
   return [
     `# ${topic.name} with the brokers and the placement of your cluster. Start it with: docker compose up`,
     "services:",

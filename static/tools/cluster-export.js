@@ -7,7 +7,7 @@ const SERVER = '--bootstrap-server "$BOOTSTRAP"';
 const THROTTLE = 20_000_000;
 const block = (language, ...lines) => ["```" + language, ...lines, "```"].join("\n");
 
-export const verdict = ({ rule }, { harmed, cured }) => `${rule.story} ${harmed} of ${RUNS} runs ${rule.harm[2]}. With the cure: ${cured} of ${RUNS}.`;
+export const verdict = ({ rule }, { harmed, cured }) => `${harmed} of ${RUNS} runs ${rule.harm[2]}. With the cure: ${cured} of ${RUNS}.`;
 
 /** The cure of a warning as Markdown, with the parts Why, Do, Check and Undo. `address` is that of the page. */
 export function fix(cluster, suspect, proof, address) {
@@ -19,7 +19,7 @@ export function fix(cluster, suspect, proof, address) {
   ]);
   const all = (name, list = parts) => [...new Set(list.map((part) => part[name]))];
   const played = others.length ? ` The runs played ${topic.name}. The other topics have the same setting.` : "";
-  const why = `Simulated: ${verdict(suspect, proof)}${played} [One of the runs](${address}${proof.link})`;
+  const why = `Simulated: ${rule.story} ${verdict(suspect, proof)}${played} [One of the runs](${address}${proof.link})`;
   return markdown(rule.title, why, [...all("change"), rule.remark], all("check"), all("undo", parts.toReversed()));
 }
 
@@ -27,7 +27,7 @@ const markdown = (title, why, change, check, undo) => [`# ${title}`, "Nothing he
 
 /** The same for the answer to a question, `{ sentence, link }`, that has `partitions` or `consumers`. */
 export function follow(cluster, topic, { label, partitions, consumers }, { sentence, link }, address) {
-  const [title, why] = [`${topic.name}: ${label}`, `${sentence}${link ? ` [Both runs](${address}${link})` : ""}`];
+  const [title, why] = [`${topic.name}: ${label}`, `${sentence.replaceAll("\n", " ")}${link ? ` [Both runs](${address}${link})` : ""}`];
   if (partitions) {
     const warning = "This cannot be undone. Keys that move lose their order, so let the group catch up first. With auto.offset.reset=latest, a group can miss the first records of the new partitions.";
     const alter = block("sh", `kafka-topics.sh ${SERVER} --alter --topic ${topic.name} --partitions ${partitions}`);
@@ -52,24 +52,28 @@ function reassignment(cluster, topic, copies) {
     const verify = `while ${tool} --verify | grep 'still in progress'; do sleep 5; done  # The last round removes the throttle.`;
     return block("sh", `cat > ${file} <<'END'`, `{"version":1,"partitions":[\n${lines.join(",\n")}\n]}`, "END", `${tool} --throttle ${THROTTLE} --execute`, verify);
   };
-  return { change: steps(`${topic.name}-more.json`, withCopies(cluster, before, copies)), check: describe(topic), undo: steps(`${topic.name}-before.json`, before) };
+  const wait = partitions.some(({ isMoving }) => isMoving) ? " A reassignment of this topic is under way. Wait for its end, and paste the topic again." : "";
+  const cost = `This gives each partition of ${topic.name} ${copies} copies. The new ones need disk space, and are copied at ${THROTTLE / 1e6} MB/s.${wait}`;
+  return { change: `${cost}\n\n${steps(`${topic.name}-more.json`, withCopies(cluster, before, copies))}`, check: describe(topic), undo: steps(`${topic.name}-before.json`, before) };
 }
 
 function setting(cluster, topic, name, value) {
   const role = roleOf(name);
   const own = role === "topic" ? topic.settings.get(name) : cluster.settings.get(name);
-  if (role === "topic" && own?.format !== "strimzi") {
+  if (role === "topic" && !topic.isStrimzi) {
     const alter = (what) => block("sh", `kafka-configs.sh ${SERVER} --alter --entity-type topics --entity-name ${topic.name} ${what}`);
     return { change: alter(`--add-config ${name}=${value}`), check: describe(topic), undo: alter(own ? `--add-config ${name}=${own.value}` : `--delete-config ${name}`) };
   }
   // A setting that was not there goes into the file that has the others of its role.
-  const { format } = own ?? [...cluster.settings].find(([other]) => roleOf(other) === role)?.[1] ?? {};
+  const { format } = role === "topic" ? { format: "strimzi" } : own ?? [...cluster.settings].find(([other]) => roleOf(other) === role)?.[1] ?? {};
   const key = own?.key ?? { spring: `spring.kafka.${role}.properties.${name}`, compose: `KAFKA_${name.toUpperCase().replaceAll(".", "_")}` }[format] ?? name;
   const line = (value) => (format in YAML ? block("yaml", YAML[format](key, value, role)) : block("properties", `${key}=${value}`));
-  const whose = role === "topic" ? `the KafkaTopic ${topic.name}` : `the settings of each ${role}`;
+  // The controller fences a broker, and it takes the timeout from its own file.
+  const node = name === "broker.session.timeout.ms" ? "controller and broker" : role;
+  const whose = role === "topic" ? `the KafkaTopic ${topic.name}` : `the settings of each ${node}`;
   return {
     change: `Set this in ${whose}${role === "topic" ? "" : ", and restart one after the other"}:\n\n${line(value)}`,
-    check: role === "topic" ? describe(topic) : `Each ${role} logs its settings when it starts. Look for \`${name} = \` there.`,
+    check: role === "topic" ? describe(topic) : `Each ${node} logs its settings when it starts. Look for \`${name} = \` there.`,
     undo: own ? line(own.value) : `Remove \`${key}\` again.`,
   };
 }

@@ -2,15 +2,15 @@
 
 /**
  * What happens when these brokers fail. Each of `leaders`, `offline`, `refusing` and `lastCopy` maps the name of a topic
- * to its number of partitions. A partition that is offline or below its minimum already does not count for that.
+ * to the numbers of its partitions. A partition that is offline or below its minimum already does not count for that.
  */
 export function ifLost(cluster, brokers) {
   const result = { leaders: new Map(), offline: new Map(), refusing: new Map(), lastCopy: new Map() };
   const isLeft = (broker) => !brokers.includes(broker);
   for (const topic of cluster.described) {
-    const add = (kind) => result[kind].set(topic.name, (result[kind].get(topic.name) ?? 0) + 1);
     const minimum = cluster.minimum(topic);
-    for (const { leader, replicas, isr, elr } of topic.partitions.values()) {
+    for (const { index, leader, replicas, isr, elr } of topic.partitions.values()) {
+      const add = (kind) => (result[kind].get(topic.name) ?? result[kind].set(topic.name, []).get(topic.name)).push(index);
       const inSync = isr.filter(isLeft).length;
       if (!replicas.some(isLeft)) add("lastCopy");
       if (leader === undefined || inSync === isr.length) continue;

@@ -2,6 +2,8 @@
 
 /** Fewer different keys are more likely a stray text. */
 const LEAST_KEYS = 2;
+/** Only a plain word is named: a stray line, an address or a host is not. */
+const PLAIN = /^[\w-]{1,40}$/;
 /** A key with a smaller share is not named. */
 const HEAVY = 0.02;
 
@@ -15,7 +17,7 @@ export async function readKeys(bytes) {
   if (hashes.length < LEAST_KEYS || !total) return undefined;
   const most = weights.reduce((a, b) => Math.max(a, b));
   // Each line of a stray text is a key that comes once. Such a line can be a password.
-  const heaviest = most / total >= HEAVY && most !== 1 ? { name: name.slice(0, 60), share: most / total } : undefined;
+  const heaviest = most / total >= HEAVY && most !== 1 ? { name: PLAIN.test(name) ? name : "one key", share: most / total } : undefined;
   return { hashes, weights, total, heaviest, withoutKey, badLines, remarks };
 }
 

@@ -16,9 +16,12 @@ function decoded(bytes) {
 }
 
 export class Cluster {
-  /** By name: `{ name, partitions, settings }`. A partition is `{ index, leader, replicas, isr, elr }`. */
+  /**
+   * By name: `{ name, size, partitions, settings, isStrimzi }`. `size` is the number of partitions in its first line. A
+   * partition is `{ index, leader, replicas, isr, elr, isMoving }`.
+   */
   topics = new Map();
-  /** By group and topic: `{ name, topic, rows }`. `rows` has the last two readings of each partition. */
+  /** By group and topic: `{ name, topic, tables, rows }`. `rows` has the last two readings of each partition. */
   groups = new Map();
   /** Of brokers and clients, by name: `{ value, format, key }`. */
   settings = new Map();
@@ -40,7 +43,7 @@ export class Cluster {
     const isText = typeof pasted === "string";
     const text = (isText ? pasted : decoded(pasted)).replace(/^\ufeff/, "").replace(/\r\n?/g, "\n").replaceAll("\u00a0", " ");
     // Only the start of a line is shown, because a password can follow.
-    const shown = (line) => `Line ${line}: ${text.split("\n", line)[line - 1]?.trim().split(/[=:]/)[0].slice(0, 40) ?? ""}…`;
+    const shown = (line) => `Line ${line}: ${text.split("\n", line)[line - 1]?.trim().split(/[=:/]/)[0].split(/\s+/, 3).join(" ").slice(0, 40) ?? ""}…`;
     if (isOutput(text)) {
       const found = readOutput(text);
       const more = found.unread.length > 5 ? [`And ${count(found.unread.length - 5, "more line")}.`] : [];
@@ -49,7 +52,7 @@ export class Cluster {
     try {
       const file = await readSettings(text);
       if (!file) return await this.#addKeys(isText ? new TextEncoder().encode(pasted) : pasted, shown);
-      this.#addRack(file.settings);
+      for (const own of Map.groupBy(file.settings, ({ service }) => service).values()) this.#addRack(own);
       return { said: [`Read ${FORMATS[file.format]}.`, ...this.#addSettings(file.settings, file.format)], unread: [] };
     } catch (error) {
       if (!error.line) throw error;
@@ -68,12 +71,26 @@ export class Cluster {
 
   #topic = (name) => entry(this.topics, name, () => ({ name, partitions: new Map(), settings: new Map() }));
 
-  #addOutput({ partitions, offsets, settings, quotas, voters, seconds }) {
-    for (const { topic, ...partition } of partitions) this.#topic(topic).partitions.set(partition.index, partition);
-    for (const { group, topic, index, ...reading } of offsets) {
-      const { rows } = entry(this.groups, `${group} ${topic}`, () => ({ name: group, topic, rows: new Map() }));
-      rows.set(index, [...(rows.get(index) ?? []).slice(-1), reading]);
+  /** Keeps the last two tables of a group, in the order of their offsets. A table that is pasted again counts once. */
+  #addOffsets(offsets) {
+    for (const [key, own] of Map.groupBy(offsets, ({ group, topic }) => `${group} ${topic}`)) {
+      const group = entry(this.groups, key, () => ({ name: own[0].group, topic: own[0].topic, tables: [] }));
+      const tables = [];
+      for (const { index, committed, end, member } of own) {
+        if (tables.at(-1)?.has(index) ?? true) tables.push(new Map());
+        tables.at(-1).set(index, { committed, end, member });
+      }
+      const progress = (table) => sum([...table.values()].map(({ committed = 0, end = 0 }) => committed + end));
+      group.tables = [...new Map([...group.tables, ...tables].map((table) => [progress(table), table]))].sort(([a], [b]) => a - b).slice(-2).map(([, table]) => table);
+      group.rows = new Map([...group.tables.at(-1).keys()].map((index) => [index, group.tables.map((table) => table.get(index)).filter(Boolean)]));
     }
+  }
+
+  #addOutput({ topics, partitions, offsets, settings, quotas, voters, seconds, hasOthers }) {
+    // The first line of a topic begins a whole new description.
+    for (const { name, size } of topics) Object.assign(this.#topic(name), { size, partitions: new Map(), settings: new Map() });
+    for (const { topic, ...partition } of partitions) this.#topic(topic).partitions.set(partition.index, partition);
+    this.#addOffsets(offsets);
     for (const { name, ...quota } of quotas) if (!(this.quotas.get(name)?.bytes < quota.bytes)) this.quotas.set(name, quota);
     this.voters = voters ?? this.voters;
     this.seconds = seconds || this.seconds;
@@ -82,6 +99,8 @@ export class Cluster {
     return [
       partitions.length && `Read ${count(different(partitions, "topic"), "topic")} with ${count(partitions.length, "partition")}.`,
       offsets.length && `Read the offsets of ${count(different(offsets, "group"), "group")}.`,
+      hasOthers && "Left out a table that says nothing of use here.",
+      partitions.some(({ topic }) => !this.isWhole(this.#topic(topic))) && "Some topics lack their first line or partitions. Paste a describe without a filter.",
       quotas.length && `Read ${count(quotas.length, "quota")}.`,
       voters && `Read ${count(voters.length, "controller")}.`,
       ...(partitions.length ? [] : aboutSettings),
@@ -91,6 +110,8 @@ export class Cluster {
   #addSettings(settings, format) {
     const [kept, wrong, others] = [new Set(), new Set(), new Set()];
     for (const { topic, name, key = name, value: given } of settings) {
+      if (topic && format === "strimzi") this.#topic(topic).isStrimzi = true;
+      if (key === undefined) continue;
       const value = valueOf(name, given);
       if (!roleOf(name) || (topic && roleOf(name) !== "topic")) others.add(key);
       else if (value === undefined) wrong.add(name);
@@ -112,9 +133,17 @@ export class Cluster {
     if (id >= 0 && /^[\w-]{1,40}$/.test(rack)) this.racks.set(id, rack);
   }
 
-  /** The topics whose partitions are known. */
+  /** The topics whose partitions are known. Kafka's own come last. */
   get described() {
-    return [...this.topics.values()].filter(({ partitions }) => partitions.size);
+    return [...this.topics.values()].filter(({ partitions }) => partitions.size).sort((a, b) => a.name.startsWith("__") - b.name.startsWith("__"));
+  }
+
+  isWhole = ({ size, partitions }) => size === partitions.size;
+
+  /** The brokers that are in sync somewhere. The others are taken to be down. */
+  get running() {
+    const online = this.described.flatMap(({ partitions }) => [...partitions.values()]).filter(({ leader }) => leader !== undefined);
+    return new Set(online.flatMap(({ leader, isr }) => [leader, ...isr]));
   }
 
   get brokers() {
@@ -130,7 +159,8 @@ export class Cluster {
 
   /**
    * The group of a topic with the largest lag: `{ name, members, lag, lags }`, with the `lags` by partition. After two readings also `weights` and `rate`
-   * (records per second), `growth` of the lag, and `workMs` if a member falls behind and so shows its limit.
+   * (records per second), the `growths` of the lags, and `workMs` if a member falls behind and so shows its limit. A group
+   * `isStalled` if it commits nothing although records come, or if it has no members.
    */
   load(topic) {
     const groups = [...this.groups.values()].filter((group) => group.topic === topic.name);
@@ -141,7 +171,7 @@ export class Cluster {
     const latest = [...rows.values()].map((readings) => readings.at(-1));
     const members = new Set(latest.map(({ member }) => member).filter(Boolean));
     const lags = new Map([...rows.keys()].map((index, place) => [index, Math.max(0, latest[place].end - latest[place].committed || 0)]));
-    const load = { name, members: members.size, lag: sum([...lags.values()]), lags };
+    const load = { name, members: members.size, lag: sum([...lags.values()]), lags, isStalled: !members.size };
     const twice = [...rows].filter(([, readings]) => readings.length === 2);
     const perSecond = (field, [before, after]) => Math.max(0, after[field] - before[field] || 0) / this.seconds;
     const weights = new Map(twice.map(([index, readings]) => [index, perSecond("end", readings)]));
@@ -152,8 +182,9 @@ export class Cluster {
       return ["end", "committed"].map((field) => sum(own.map((readings) => perSecond(field, readings))));
     });
     // Commits come in steps, so a small difference says nothing.
-    const limits = work.filter(([comes, goes]) => goes > 0 && comes > 1.1 * goes).map(([, goes]) => goes);
-    const growth = rate - sum(twice.map(([, readings]) => perSecond("committed", readings)));
-    return { ...load, weights, rate, growth, workMs: limits.length ? 1000 / Math.max(...limits) : undefined };
+    const limits = work.filter(([comes, goes]) => goes >= 1 && comes > 1.1 * goes).map(([, goes]) => goes);
+    const growths = new Map(twice.map(([index, readings]) => [index, weights.get(index) - perSecond("committed", readings)]));
+    const commits = twice.some(([, readings]) => perSecond("committed", readings) > 0);
+    return { ...load, isStalled: !commits && (rate >= 1 || !members.size), weights, rate, growths, workMs: limits.length ? 1000 / Math.max(...limits) : undefined };
   }
 }

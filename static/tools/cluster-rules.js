@@ -81,7 +81,7 @@ export const RULES = [
   },
   {
     title: "Few retries",
-    story: "All copies of a partition but one stop for 8 s, with acks=all and a minimum of 2.",
+    story: "Only one replica is up for 8 s. The producer has acks=all, and min.insync.replicas is 2.",
     cure: (value, { copies }) => copies > 1 && value("retries") < 100 && { retries: 2147483647 },
     trouble: ({ at, replicas: [, ...followers] }) => ({ settings: { acks: "all", "min.insync.replicas": 2 }, actions: [...kill(at, followers, "stop"), ...kill(at + 8, followers, "start")] }),
     harm: FAILED,

@@ -5,6 +5,8 @@ const NUMBER = /^-?\d{1,15}$/;
 const SWITCH = /^(true|false)$/;
 /** A line that a file of keys, such as `cart-1:{…}` or `anna.k=3`, hardly has. */
 const PROPERTY = /^\s*(acks|retries|listeners|(auto|batch|bootstrap|broker|buffer|client|compression|controlled|controller|default|delivery|enable|fetch|group|heartbeat|isolation|key|linger|log|max|min|node|num|offsets|partition|process|replica|request|retention|sasl|security|session|spring|ssl|unclean|value|zookeeper)(\.[a-zA-Z-]+)+)\s*[=:]/m;
+/** Files of variables and of JAAS have no setting of use here. They must not be taken for keys. */
+const OTHER_SETTING = /^\s*(export\s+)?[A-Z][A-Z0-9]*(_[A-Z0-9]+)+=|^\s*password\s*=|LoginModule\s+required/m;
 const STRATEGIES = { RangeAssignor: "range", RoundRobinAssignor: "roundrobin", StickyAssignor: "sticky", CooperativeStickyAssignor: "cooperative-sticky" };
 const numeric = (names) => Object.fromEntries(names.split(" ").map((name) => [name, NUMBER]));
 
@@ -36,7 +38,7 @@ export const roleOf = (name) => Object.keys(ROLES).find((role) => Object.hasOwn(
 /** The value as the simulator writes it. Undefined if the setting does not matter here, or the value is none of its. */
 export function valueOf(name, given) {
   let value = String(given).trim();
-  if (name === "partition.assignment.strategy") value = value.split(",").map((one) => STRATEGIES[one.trim().split(".").pop()]).join();
+  if (name === "partition.assignment.strategy") value = value.split(",").map((one) => STRATEGIES[one.trim().split(".").pop()] ?? one.trim()).join();
   value = value.toLowerCase().replace("read-", "read_");
   if (name === "acks" && value === "-1") value = "all";
   const [, amount, unit] = /^(\d+)(b|kb|mb|gb|ms|s|m|h)$/.exec(value) ?? [];
@@ -46,11 +48,12 @@ export function valueOf(name, given) {
 
 /**
  * Reads a file. Returns `{ format, settings }`, or undefined if it is none of the formats. A setting is
- * `{ topic, name, value, key }`, where `key` is its name in the file. Throws `{ line }` for broken YAML.
+ * `{ topic, name, value, key }`, where `key` is its name in the file. In a compose file it has the number of its `service`.
+ * Throws `{ line }` for broken YAML.
  */
 export async function readSettings(text) {
   if (/^(spring|services|apiVersion):(\s|$)/m.test(text)) return readYaml(text);
-  if (!PROPERTY.test(text)) return undefined;
+  if (!PROPERTY.test(text) && !OTHER_SETTING.test(text)) return undefined;
   const { getProperties } = await partitura.tool("properties-file");
   const pairs = Object.entries(getProperties(text));
   const isConsumer = pairs.some(([key]) => key === "group.id");
@@ -63,7 +66,7 @@ async function readYaml(text) {
   const { loadAll, CORE_SCHEMA, mergeTag } = await partitura.tool("js-yaml");
   let documents;
   try {
-    documents = loadAll(text, { schema: CORE_SCHEMA.withTags(mergeTag) }).filter(Boolean);
+    documents = loadAll(text, { schema: CORE_SCHEMA.withTags(mergeTag) }).flatMap((one) => (one?.kind === "List" ? one.items : one)).filter(Boolean);
   } catch ({ mark }) {
     // The library's message quotes the file, which can have a password.
     throw { line: (mark?.line ?? 0) + 1 };
@@ -78,7 +81,11 @@ function flat(value, path, depth = 0) {
   return depth > 3 ? [] : Object.entries(value).flatMap(([key, inner]) => flat(inner, `${path}.${key}`, depth + 1));
 }
 
-const spring = (document) => flat(document.spring?.kafka ?? {}, "spring.kafka").map(([key, value]) => ofSpring(key, value));
+function spring({ spring: all }) {
+  const pairs = flat(all ?? {}, "spring", -1);
+  const isForTests = pairs.some(([key, value]) => /on-profile$|^spring\.profiles$/.test(key) && !/prod/i.test(value));
+  return isForTests ? [] : pairs.filter(([key]) => key.startsWith("spring.kafka.")).map(([key, value]) => ofSpring(key, value));
+}
 
 function ofSpring(key, value) {
   const [, role, rest = ""] = /^spring\.kafka\.(?:(producer|consumer)\.)?(?:properties\.)?(.*)/.exec(key) ?? [];
@@ -88,15 +95,17 @@ function ofSpring(key, value) {
 }
 
 function compose(document) {
-  const pairs = ({ environment = {} }) => (Array.isArray(environment) ? environment.map((pair) => String(pair).split("=")) : Object.entries(environment));
+  const pairs = ({ environment }) => (Array.isArray(environment) ? environment.map((pair) => String(pair).split("=")) : Object.entries(environment ?? {}));
   const setting = ([key, value]) => ({ key, name: key.replace(/^KAFKA_(CFG_)?/, "").toLowerCase().replaceAll("_", "."), value });
-  return Object.values(document.services ?? {}).filter(Boolean).flatMap(pairs).filter(([key]) => key.startsWith("KAFKA_")).map(setting).filter(isOfBroker);
+  const ofService = (one, service) => pairs(one).filter(([key]) => key.startsWith("KAFKA_")).map((pair) => ({ ...setting(pair), service }));
+  return Object.values(document.services ?? {}).filter(Boolean).flatMap(ofService).filter(isOfBroker);
 }
 
 function strimzi({ kind, metadata, spec }) {
   const topic = kind === "KafkaTopic" ? String(spec?.topicName ?? metadata?.name) : undefined;
   const config = (kind === "Kafka" ? spec?.kafka?.config : topic && spec?.config) || {};
-  return Object.entries(config).map(([key, value]) => ({ topic, key, name: key, value })).filter(isOfBroker);
+  // The first entry only says that the operator owns the topic.
+  return [...(topic ? [{ topic }] : []), ...Object.entries(config).map(([key, value]) => ({ topic, key, name: key, value })).filter(isOfBroker)];
 }
 
 const isOfBroker = ({ name }) => roleOf(name) !== "producer" && roleOf(name) !== "consumer";

@@ -13,7 +13,7 @@ export function asItIs(cluster, topic, run) {
   const lags = run.partitions.map(({ index }) => (load?.lags.get(index) ?? 0) / run.factor);
   const played = Math.min(MOST_LAG, Math.round(sum(lags)));
   const lagging = played > 1 ? withLag(run, lags, played) : run;
-  return { ...changed(lagging, {}, outOfSync(cluster, run)), lagLeftOut: Math.max(0, sum(lags) - MOST_LAG) * run.factor };
+  return { ...changed(lagging, {}, outOfSync(cluster, run)), lagLeftOut: Math.max(0, (load?.lag ?? 0) - played * run.factor - run.factor) };
 }
 
 /** The group commits offset 0, the producers write the lag, and then the consumers start. */
@@ -35,8 +35,7 @@ function withLag(run, lags, records) {
 
 /** A broker that is in sync nowhere is taken to be down. Any other one is behind. */
 function outOfSync(cluster, { partitions, replicas, settings }) {
-  const online = cluster.described.flatMap((topic) => [...topic.partitions.values()]).filter(({ leader }) => leader !== undefined);
-  const running = new Set(online.flatMap(({ leader, isr }) => [leader, ...isr]));
+  const { running } = cluster;
   const behind = partitions.flatMap(({ isr }, place) => {
     const followers = replicas[place].slice(1).filter((broker) => !isr.includes(broker) && running.has(broker));
     // A leader changes its ISR by one request at a time.

@@ -1,16 +1,16 @@
 // Every warning is a run. A rule that suspects a setting is played at 20 moments, with the setting and with its cure.
 
-const [{ RULES }, { READY, changed, figures, link, placed, runOf }, { zones }] = await Promise.all(["cluster-rules", "cluster-run", "cluster-failures"].map((name) => partitura.tool(name)));
+const [{ RULES }, { READY, changed, figures, link, mostTroubled, placed, runOf }, { zones }] = await Promise.all(["cluster-rules", "cluster-run", "cluster-failures"].map((name) => partitura.tool(name)));
 
 export const RUNS = 20;
 /** Records per second, unless a rule needs more. */
 const RATE = 30;
-/** The runs have only the first partitions of a topic. Each partition fails by itself, so more would only take longer. */
+/** The runs have only a few partitions of a topic. Each partition fails by itself, so more would only take longer. */
 const PARTITIONS = 6;
 
 /** The rules that suspect something: `{ rule, topic, cure, others }`. `others` are further topics with the same. */
 export function suspects(cluster, shown) {
-  const [brokers, { hasTwoClients }] = [cluster.brokers.length, cluster];
+  const [brokers, { hasTwoClients }] = [cluster.running.size, cluster];
   return RULES.flatMap((rule) => {
     const cureOf = (topic) => rule.cure((name) => cluster.value(name, topic), { brokers, hasTwoClients, partitions: topic.partitions.size, copies: cluster.copies(topic), minimum: cluster.minimum(topic) });
     const [topic, ...others] = (rule.of === "topic" ? [...new Set([shown, ...cluster.described])] : [shown]).filter(cureOf);
@@ -18,15 +18,18 @@ export function suspects(cluster, shown) {
   });
 }
 
+export const cureInWords = (cure) => Object.entries(cure).map(([name, value]) => (name === "copies" ? `${value} copies` : name === "partitioner.class" ? "partitioner=murmur2_random" : `${name}=${value}`)).join(", ");
+
 /** The replicas of each partition, filled up to `copies`: with brokers of other zones first, then the least loaded. */
 export function withCopies(cluster, replicas, copies) {
   const zoneOf = new Map(zones(cluster).flatMap(({ brokers }, zone) => brokers.map((broker) => [broker, zone])));
-  const added = new Map(cluster.brokers.map((broker) => [broker, 0]));
+  const added = new Map([...cluster.running].sort((a, b) => a - b).map((broker) => [broker, 0]));
   return replicas.map((before) => {
     const own = [...before];
     const isNear = (broker) => zoneOf.has(broker) && own.some((other) => zoneOf.get(other) === zoneOf.get(broker));
     while (own.length < copies) {
       const [next] = [...added.keys()].filter((broker) => !own.includes(broker)).sort((a, b) => isNear(a) - isNear(b) || added.get(a) - added.get(b));
+      if (next === undefined) break;
       added.set(next, added.get(next) + 1);
       own.push(next);
     }
@@ -39,7 +42,7 @@ export function withCopies(cluster, replicas, copies) {
  * link to one pair. Returns undefined if the cure does not help, or if `isWanted()` has become false.
  */
 export async function prove(cluster, { rule, topic, cure }, isWanted) {
-  const few = { ...topic, partitions: new Map([...topic.partitions].slice(0, PARTITIONS)) };
+  const few = { ...topic, partitions: new Map(mostTroubled(topic, PARTITIONS).map((one) => [one.index, one])) };
   const value = (name) => cluster.value(name, topic);
   // Other bad settings could hide the harm, or the cure.
   const scaled = runOf(cluster, rule.needsLoad ? topic : few, rule.rate ?? RATE, [...Object.keys(cure), ...(rule.with ?? [])]);
@@ -47,8 +50,10 @@ export async function prove(cluster, { rule, topic, cure }, isWanted) {
   const run = changed(scaled, { "processing.ms": 0, ...(!rule.needsLoad && even) });
   const { copies, ...settings } = cure;
   const replicas = copies ? withCopies(cluster, run.replicas, copies) : run.replicas;
-  const right = copies ? { settings: { ...settings, "replication.factor": copies }, actions: placed(replicas) } : { settings };
-  const [measure, limit] = rule.harm;
+  const more = copies ? placed(replicas, run.actions.length > 0) : {};
+  const right = { ...more, settings: { ...settings, ...more.settings } };
+  const [measure, limit, harm] = rule.harm;
+  const task = `${rule.story} The left run has your setting, and it ${harm}. The right run has the cure: ${cureInWords(cure)}. Both have ${run.replicas.length} partitions of ${topic.name}. This is their end. Drag the timeline back to watch them.`;
   const proof = { harmed: 0, cured: 0 };
 
   for (let seed = 1; seed <= RUNS; seed++) {
@@ -63,7 +68,7 @@ export async function prove(cluster, { rule, topic, cure }, isWanted) {
     const [[without], [withCure]] = [await figures(left, until, [measure]), await figures(left, until, [measure], right)];
     proof.harmed += without > limit;
     proof.cured += withCure > limit;
-    if (without > limit && withCure <= limit) proof.link ??= link(left, until, right);
+    if (without > limit && withCure <= limit) proof.link ??= link(left, until, right, { title: rule.title, task });
   }
   return proof.cured < proof.harmed ? proof : undefined;
 }

@@ -1,7 +1,7 @@
 // The dialog "Your cluster": a person pastes what Kafka's tools print, and gets answers. See `docs/your-cluster.md`.
 
-const TOOLS = ["form", "cluster-model", "cluster-failures", "cluster-questions", "cluster-warnings", "cluster-export", "cluster-compose", "save"];
-const [{ button, checkbox, dialog, element, fill, note, numberField, row, select }, { Cluster, count, sum }, { ifLost, zones }, asked, { RUNS, prove, suspects }, { fix, follow, verdict }, { compose }, { save }] = await Promise.all(TOOLS.map((name) => partitura.tool(name)));
+const TOOLS = ["form", "cluster-model", "cluster-failures", "cluster-questions", "cluster-warnings", "cluster-export", "cluster-compose", "cluster-steps", "save"];
+const [{ button, checkbox, dialog, element, fill, note, numberField, row, select }, { Cluster, count, sum }, { ifLost, zones }, asked, { RUNS, cureInWords, prove, suspects }, { fix, follow, verdict }, { compose }, { takeHome }, { save }] = await Promise.all(TOOLS.map((name) => partitura.tool(name)));
 
 const COMMANDS = `K="--bootstrap-server $BOOTSTRAP"
 kafka-topics.sh $K --describe --exclude-internal
@@ -9,8 +9,10 @@ kafka-consumer-groups.sh $K --describe --all-groups; sleep 60
 kafka-consumer-groups.sh $K --describe --all-groups`;
 /** More than the model reads, so that it can refuse a larger file. */
 const MOST_BYTES = 8_000_001;
-/** The most topics that a cell or a warning names. */
+/** The most topics that a cell names at first. */
 const NAMED = 3;
+/** The measures of the warnings that come first. */
+const LOSSES = ["lost", "skipped_by_reset"];
 
 // It is kept while the page is open, so that a person can come back from a run. Nothing is stored.
 let cluster = new Cluster();
@@ -70,30 +72,37 @@ export async function open(files = []) {
   if (files.length) await read(textsOf(files));
 }
 
+/** Closes the dialog for a run. It opens again if the person goes back to the start page. */
+function leave(shown) {
+  shown.close();
+  if (location.hash.length > 1) return;
+  const back = () => {
+    if (location.hash.length > 1) return;
+    removeEventListener("hashchange", back);
+    open();
+  };
+  addEventListener("hashchange", back);
+}
+
 function sections(shown, refresh) {
   const lagOf = (topic) => cluster.load(topic)?.lag ?? 0;
   const topics = cluster.described;
   const topic = cluster.topics.get(chosen) ?? topics.reduce((worst, one) => (lagOf(one) > lagOf(worst) ? one : worst));
-  const opens = (text, href) => element("a", { href, onclick: () => shown.close() }, text);
+  const opens = (text, href) => element("a", { href, onclick: () => leave(shown) }, text);
   const choose = (name) => {
     chosen = name;
     refresh();
   };
-  return [failures(opens), oneTopic(topic, choose, refresh, opens), warnings(topic, shown, refresh, opens)];
+  const groups = new Set([...cluster.groups.values()].map(({ name }) => name));
+  const known = [[topics.length, "topic"], [cluster.brokers.length, "broker"], [groups.size, "group"], [cluster.settings.size, "setting"], [cluster.keys?.hashes.length, "key"]];
+  return [note(`Known so far: ${known.filter(([size]) => size).map(([size, word]) => count(size, word)).join(", ")}.`), failures(opens), oneTopic(topic, choose, refresh, opens), warnings(topic, shown, refresh, opens)];
 }
 
 const section = (title, ...children) => element("section", { className: "stack", "aria-label": title }, element("h3", {}, title), children);
-const named = (names) => names.slice(0, NAMED).join(", ") + (names.length > NAMED ? ` and ${names.length - NAMED} more` : "");
 /** Errors of the engine are plain strings. */
 const problem = (error) => element("p", { className: "form-note form-warning" }, `This cannot be played: ${error.message ?? error}`);
 
 const address = () => location.href.split("#")[0];
-
-/** Shows the Markdown of an export without its first part: the link there is long, and the page has it already. */
-function takeHome(summary, text) {
-  const steps = text.slice(text.indexOf("## Do")).replace(/^(## |```\w*\n)/gm, "");
-  return element("details", {}, element("summary", {}, summary), element("pre", { tabIndex: 0 }, steps), button("Download", () => save("cure.md", "text/markdown", text)));
-}
 
 /** Plays a question, and shows its answer in `place`. */
 async function ask(place, topic, question, opens) {
@@ -101,7 +110,7 @@ async function ask(place, topic, question, opens) {
   try {
     const answer = await asked.answer(cluster, topic, question);
     const steps = (question.partitions || question.consumers) && takeHome("How to do it", follow(cluster, topic, question, answer, address()));
-    fill(place, element("p", {}, element("b", {}, `${question.label}, ${topic.name}. `), `${answer.sentence} `, answer.link && opens("Watch both runs", answer.link)), steps);
+    fill(place, element("p", { className: "cluster-lines" }, element("b", {}, `${question.label}, ${topic.name}. `), `${answer.sentence} `, answer.link && opens("Watch both runs", answer.link)), steps);
   } catch (error) {
     fill(place, problem(error));
   }
@@ -110,8 +119,12 @@ async function ask(place, topic, question, opens) {
 function failures(opens) {
   const answer = element("div", { role: "status" });
   const cell = (topics, isHarm) => {
-    const all = [...topics.values()].reduce((sum, one) => sum + one, 0);
-    return element("td", { className: isHarm && all ? "cluster-harm" : "" }, element("b", {}, all.toLocaleString("en-US")), isHarm && all > 0 && element("small", {}, named([...topics.keys()])));
+    const all = sum([...topics.values()].map(({ length }) => length));
+    const lines = (most) => [...topics].slice(0, most).map(([name, indexes]) => element("small", {}, `${name}: ${indexes.slice(0, most * 3).join(", ")}${indexes.length > most * 3 ? ", …" : ""}`));
+    const list = element("div", {}, isHarm && lines(NAMED));
+    const isCut = topics.size > NAMED || [...topics.values()].some(({ length }) => length > NAMED * 3);
+    if (isHarm && isCut) list.append(button("Show all", () => fill(list, lines(Infinity)), "ghost"));
+    return element("td", { className: isHarm && all ? "cluster-harm" : "" }, element("b", {}, all.toLocaleString("en-US")), list);
   };
   const line = (label, brokers) => {
     const { leaders, offline, refusing, lastCopy } = ifLost(cluster, brokers);
@@ -121,23 +134,24 @@ function failures(opens) {
     return element("tr", {}, element("th", { scope: "row" }, label), cell(offline, true), cell(refusing, true), cell(lastCopy, true), cell(leaders), action);
   };
   const all = zones(cluster);
-  const heads = ["Fails", "Offline", "Refuse acks=all", "Only copy there", "New leader", "Run"].map((name) => element("th", { scope: "col" }, name));
+  const heads = ["Fails", "Offline", "Refuse acks=all", "Lost with the disk", "Change leader", "Run"].map((name) => element("th", { scope: "col" }, name));
   const lines = [...cluster.brokers.map((id) => line(`Broker ${id}`, [id])), ...all.map(({ name, brokers }) => line(`Zone ${name ? `${name} ` : ""}(${brokers.join(", ")})`, brokers))];
   const table = element("table", {}, element("thead", {}, element("tr", {}, heads)), element("tbody", {}, lines));
-  const guess = all[0]?.isGuess ? " The zones are a guess: their brokers share no partition." : "";
-  return section("If this fails", note(`Partitions of ${count(cluster.described.length, "topic")}, counted from the copies that are in sync now.${guess}`), element("div", { className: "cluster-table", tabIndex: 0, role: "group", "aria-label": "Partitions" }, table), answer);
+  const guess = all[0]?.isGuess ? " We guessed the zones from where your replicas are." : "";
+  return section("If this fails", note(`Each figure is a number of partitions, counted from the copies that are in sync now. Play shows the topic that is hit hardest.${guess}`), element("div", { className: "cluster-table", tabIndex: 0, role: "group", "aria-label": "Partitions" }, table), answer);
 }
 
 function aboutLoad(topic) {
   const load = cluster.load(topic);
-  const placement = `${count(topic.partitions.size, "partition")}, replication factor ${cluster.copies(topic)}, minimum ${cluster.minimum(topic)}.`;
-  if (!load) return `${placement} Its rate is not known, so the runs have 100 records per second.`;
+  const placement = `${count(topic.partitions.size, "partition")}, replication factor ${cluster.copies(topic)}, min.insync.replicas=${cluster.minimum(topic)}.`;
+  if (!load) return `${placement}\nIts rate is not known, so the runs have 100 records per second.`;
   const group = `${load.name} has ${count(load.members, "member")} and a lag of ${load.lag.toLocaleString("en-US")}.`;
-  if (!load.rate) return `${placement} ${group} Paste the group again after a minute to get its rates.`;
-  const [hot, most] = [...load.weights].reduce((a, b) => (b[1] > a[1] ? b : a));
+  if (load.isStalled) return `${placement}\n${group}\nThe group ${load.rate ? `commits nothing, so its lag grows by ${Math.round(load.rate).toLocaleString("en-US")} per second` : "reads nothing"}. The runs have no consumers.`;
+  if (!load.rate) return `${placement}\n${group}\nPaste the group again after a minute to get its rates.`;
+  const [[hot, most], [worst, growth]] = [load.weights, load.growths].map((all) => [...all].reduce((a, b) => (b[1] > a[1] ? b : a)));
   const rounded = (number) => Math.round(number).toLocaleString("en-US");
-  const behind = load.workMs ? ` The lag grows by ${rounded(load.growth)} per second, because a member can process only ${rounded(1000 / load.workMs)}.` : "";
-  return `${placement} ${group} ${rounded(load.rate)} records come per second, ${rounded(most)} of them to partition ${hot}.${behind}`;
+  const behind = load.workMs ? `\nThe lag of partition ${worst} grows by ${rounded(growth)} per second, because a member can process only ${rounded(1000 / load.workMs)}.` : "";
+  return `${placement}\n${group}\n${rounded(load.rate)} records come per second, ${rounded(most)} of them to partition ${hot}.${behind}`;
 }
 
 /** No tool prints the size of a record, or which client writes a topic. So a quota is not played. */
@@ -154,7 +168,7 @@ function aboutQuotas(topic) {
 function oneTopic(topic, choose, refresh, opens) {
   const answer = element("div", { role: "status" });
   const names = cluster.described.map(({ name }) => [name, name]);
-  const interval = cluster.load(topic)?.rate && numberField("Seconds between the two pastes", { seconds: cluster.seconds }, "seconds", {
+  const interval = cluster.load(topic)?.rate && numberField("Seconds between the two describes", { seconds: cluster.seconds }, "seconds", {
     min: 1,
     onchange({ target }) {
       if (target.valueAsNumber >= 1) cluster.seconds = target.valueAsNumber;
@@ -165,12 +179,12 @@ function oneTopic(topic, choose, refresh, opens) {
   try {
     const questions = asked.questions(cluster, topic).map((question) => button(question.label, () => ask(answer, topic, question, opens)));
     const download = button("Download as a compose file", () => save("compose.yml", "application/yaml", compose(cluster, topic)), "ghost");
-    ways = [row(questions), row(opens("Open it on the stage", asked.stage(cluster, topic)), download)];
+    ways = [row(questions), row(opens("Open it in the simulator", asked.stage(cluster, topic)), download)];
   } catch (error) {
     ways = problem(error);
   }
   const limits = !cluster.keys && note("To learn whether more partitions help, paste the topic's keys: a list, a table with counts, or what a console consumer prints with print.key=true.");
-  return section("What if", row(select("Topic", names, topic.name, choose), interval), element("p", { "data-testid": "cluster-load" }, aboutLoad(topic)), aboutQuotas(topic).map((text) => note(text)), ways, answer, limits);
+  return section("What if", row(select("Topic", names, topic.name, choose), interval), element("p", { className: "cluster-lines", "data-testid": "cluster-load" }, aboutLoad(topic)), aboutQuotas(topic).map((text) => note(text)), ways, answer, limits);
 }
 
 function warnings(topic, shown, refresh, opens) {
@@ -178,14 +192,16 @@ function warnings(topic, shown, refresh, opens) {
   const isWanted = () => own === proofs && shown.open;
   const item = (suspect, proof) => {
     const { rule, topic, others } = suspect;
-    const topics = rule.of === "topic" ? named([topic, ...others.map((other) => other.topic)].map(({ name }) => name)) : topic.name;
-    const cure = takeHome("The cure, and how to undo it", fix(cluster, suspect, proof, address()));
-    return element("li", {}, element("b", {}, rule.title), element("small", {}, topics), element("p", {}, `${verdict(suspect, proof)} `, opens("Watch one", proof.link)), cure);
+    const topics = rule.of === "topic" ? [topic, ...others.map((other) => other.topic)].map(({ name }) => name).join(", ") : `A setting of a client or broker, played on ${topic.name}`;
+    const cure = takeHome(`The cure: ${cureInWords(suspect.cure)}`, fix(cluster, suspect, proof, address()));
+    const loses = LOSSES.includes(rule.harm[0]);
+    const title = [element("b", {}, rule.title), loses && element("strong", {}, "Loses records")];
+    return element("li", { className: loses ? "cluster-loss" : "" }, title, element("small", {}, topics), element("p", { className: "cluster-lines" }, `${rule.story}\n${verdict(suspect, proof)} `, opens("Watch one", proof.link)), cure);
   };
   (async () => {
-    const all = suspects(cluster, topic);
+    const all = suspects(cluster, topic).sort((a, b) => LOSSES.includes(b.rule.harm[0]) - LOSSES.includes(a.rule.harm[0]));
     for (const [place, suspect] of all.entries()) {
-      progress.textContent = `Playing suspect ${place + 1} of ${all.length}…`;
+      progress.textContent = `Playing risk ${place + 1} of ${all.length}…`;
       try {
         const proof = own.has(suspect.rule) ? own.get(suspect.rule) : await prove(cluster, suspect, isWanted);
         if (!isWanted()) return;
@@ -195,12 +211,12 @@ function warnings(topic, shown, refresh, opens) {
         list.append(element("li", {}, element("b", {}, `Not checked: ${suspect.rule.title}`), problem(error)));
       }
     }
-    progress.textContent = `Runs have confirmed ${all.filter(({ rule }) => own.get(rule)).length} of ${count(all.length, "suspect")}.`;
+    progress.textContent = `Runs have confirmed ${all.filter(({ rule }) => own.get(rule)).length} of ${count(all.length, "risk")}.`;
   })();
   const twoClients = checkbox("Both Java and librdkafka (Python, Go, .NET, kcat) write this topic", cluster.hasTwoClients, (checked) => {
     cluster.hasTwoClients = checked;
     refresh(true);
     shown.querySelector(".form-check input").focus();
   });
-  return section("Settings that do harm", note(`A warning appears only if runs confirm it. Each is played ${RUNS} times, with the setting and with its cure. Other settings have their defaults there.`), twoClients, list, progress);
+  return section("Settings that do harm", note(`We simulate each risk ${RUNS} times, with and without its cure, and with defaults for all other settings. You see only the risks that did harm.`), twoClients, list, progress);
 }

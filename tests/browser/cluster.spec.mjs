@@ -54,7 +54,8 @@ test("one paste says what stops with each broker and zone, also if tabs have bec
   await expect(cells(/^Broker 11/)).toHaveText(["1", "7", "1", "62"]);
   await expect(cells(/^Broker 13/)).toHaveText(["4", "7", "0", "56"]);
   await expect(cells(/^Zone \(13, 16\)/)).toHaveText(["4", "14", "0", "118"]);
-  await expect(page.getByRole("row", { name: /^Broker 12/ })).toContainText("notify.email.dlq");
+  await expect(page.getByRole("row", { name: /^Broker 12/ })).toContainText("notify.email.dlq: 0");
+  await expect(page.getByRole("row", { name: /^Broker 16/ })).toContainText("invoice.lines.v1: 0, 4, 5");
   await page.getByRole("button", { name: "Play: Broker 11 fails" }).click();
   await expect(dialog(page)).toContainText("scans.dlq. In this run 1 partition cannot be written until it is back.");
   // Their only other copy is out of sync, and so it is in the run.
@@ -68,7 +69,7 @@ test("two readings of a group give its rates, and a question opens two runs", as
   await id(page, "more").click();
   await page.getByRole("menuitem", { name: /^Your cluster/ }).click();
   await drop(page, ["topics-describe-all.txt", ...GROUP, "server.properties"].map(file));
-  await expect(id(page, "cluster-load")).toContainText(/8 members.* 6,000 records come per second, 1,304 of them to partition 17\..* only 999\./);
+  await expect(id(page, "cluster-load")).toContainText(/8 members.*\s6,000 records come per second, 1,304 of them to partition 17\..* 17 grows by 744 .* only 999\./s);
   await page.getByRole("button", { name: "Broker 16 fails", exact: true }).click();
   await expect(dialog(page)).toContainText(/writes stop for up to 1[6-9]\.\d s/);
   await page.getByRole("link", { name: "Watch both runs" }).click();
@@ -86,12 +87,12 @@ test("files that are dropped on the start page say whether more partitions and m
   await expect(id(page, "cluster-read")).toContainText("Read 240 keys.");
   await expect(dialog(page)).toContainText("A quota lets one client write 5,242,880 bytes per second");
   await page.getByRole("button", { name: "48 partitions" }).click();
-  await expect(dialog(page)).toContainText(/That hardly helps: .* instead of 21\.7 %, because HUB-004 alone has 19\.9 %\. 130 of 240 keys move/);
+  await expect(dialog(page)).toContainText(/That hardly helps: .* instead of 21\.7 %, because HUB-004 alone has 19\.9 %\.\s130 of 240 keys move/);
   await expect(dialog(page)).toContainText(/cannot be undone.*--alter --topic parcel\.scans\.v3 --partitions 48/s);
   expect(await page.getByRole("link", { name: "Watch both runs" }).getAttribute("href")).not.toMatch(/HUB|DEP-/);
   await page.getByRole("button", { name: "12 consumers" }).click();
   // The real lag is 2,365,000.
-  await expect(dialog(page)).toContainText(/12 consumers.* the lag is 2,[34]\d\d,\d+ instead of 2,[34]\d\d,\d+/);
+  await expect(dialog(page)).toContainText(/not enough: partition 17 gets 1,304.* the lag is 2,[34]\d\d,\d+ instead of 2,[34]\d\d,\d+/s);
   await expect(dialog(page)).toContainText("Start 1 more instance of the application. Each has 4 consumers.");
 });
 
@@ -113,12 +114,63 @@ test("each file of keys gives its weights and partitions, and a stray text gives
   expect(JSON.stringify(stray)).not.toMatch(SECRETS);
 });
 
+/** What `kafka-topics --describe` prints. Each partition is `[replicas, isr, more]`. */
+const described = (name, partitions, configs = "min.insync.replicas=2") =>
+  [`Topic: ${name}\tPartitionCount: ${partitions.length}\tReplicationFactor: 3\tConfigs: ${configs}`, ...partitions.map(([replicas, isr = replicas, more = ""], index) => `\tTopic: ${name}\tPartition: ${index}\tLeader: ${isr.split(",")[0]}\tReplicas: ${replicas}\tIsr: ${isr}${more}`)].join("\n");
+const BASE = described("t", [["1,2,3"], ["2,3,1"], ["3,1,2"]]);
+const offsets = (committed, end, group = "g") => `GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n${group} t 0 ${committed} ${end} 0 consumer-tracking /10.40.0.1 c`;
+
+/** Returns the load of the first topic, the answers to its questions, and the cure of each confirmed warning. */
+const answers = (page, texts) =>
+  page.evaluate(async (texts) => {
+    const { Cluster, questions, answer, suspects, prove, fix } = Object.assign({}, ...(await Promise.all(["model", "questions", "warnings", "export"].map((name) => partitura.tool(`cluster-${name}`)))));
+    const [cluster, all] = [new Cluster(), []];
+    for (const text of texts) all.push(JSON.stringify(await cluster.add(text)));
+    const [topic] = cluster.described;
+    all.push(`minimum ${cluster.minimum(topic)}, ${JSON.stringify(cluster.load(topic))}`);
+    for (const question of questions(cluster, topic)) all.push(`${question.label}: ${(await answer(cluster, topic, question)).sentence}`);
+    for (const suspect of suspects(cluster, topic)) {
+      const proof = await prove(cluster, suspect, () => true);
+      if (proof) all.push(fix(cluster, suspect, proof, ""));
+    }
+    return all.join("\n");
+  }, texts);
+
+const CASES = {
+  "internal topics": [[described("__consumer_offsets", [["1"], ["2"], ["3"]], "")], /Only one copy.*__consumer_offsets-more\.json/s],
+  "a dead broker gets no copy": [[described("t", [["1"]], ""), described("u", [["1,2,3", "1,3"], ["4,2,3", "4,3"]])], /"replicas":\[1,3,4\]/],
+  "a partition with fewer copies": [[described("t", [...Array(7).fill(["1,2,3"]), ["2"]], "")], /Only one copy/],
+  "more partitions than a run has": [[described("t", [...Array(199).fill(["1,2,3"]), ["1,2,3", "1,2"]])], /out of sync in 1 partition.*only 128/s],
+  "a reassignment": [[described("t", [["2,1", "1", "\tAdding Replicas: 2\tRemoving Replicas: 1"]], ""), described("u", [["1,2,3"]])], /under way.*## Undo.*"replicas":\[1\]/s],
+  "a second describe replaces the first": [[described("t", [["1,2,3"]], "min.insync.replicas=3"), described("t", [["1,2,3"]], "")], /minimum 1,/],
+  "a filtered describe": [[BASE.split("\n")[2]], /without a filter/],
+  "readings in any order, and twice": [[BASE, offsets(1000, 3700), `$ sleep 2m\n${offsets(100, 100)}`, offsets(1000, 3700)], /"rate":30,/],
+  "a group that commits nothing": [[BASE, offsets(5, 100, "my group"), offsets(5, 6100, "my group")], /"name":"my group".*"isStalled":true/],
+  "values at the edge": [[BASE, "delivery.timeout.ms=10000", "group.id=g\nsession.timeout.ms=3000\nmax.poll.interval.ms=2147483647\nfetch.min.bytes=0"], /A short delivery\.timeout\.ms/],
+  "other tables and files are no keys": [[BASE, "GROUP CONSUMER-ID HOST\ng consumer-tracking /10.40.0.1", "KAFKA_PASSWORD=x\nA_B=c\nKAFKA_PASSWORD=x"], /nothing of use here(?!.*6 partitions)/s],
+  "a list of Strimzi": [["apiVersion: v1\nkind: List\nitems:\n- { kind: KafkaTopic, metadata: { name: t } }", described("t", [["1,2,3"]], "")], /KafkaTopic t.*spec:/s],
+  "a profile for tests": [[BASE, "spring: { kafka: { producer: { acks: all } } }\n---\nspring:\n  config.activate.on-profile: test\n  kafka.producer.acks: 0"], /^(?!.*acks is not all)/s],
+};
+
+test("unusual clusters and pastes get right answers", async ({ page }) => {
+  test.slow();
+  await visit(page);
+  for (const [name, [texts, expected]] of Object.entries(CASES)) {
+    const all = await answers(page, texts).catch(String);
+    expect.soft(all, name).toMatch(expected);
+    expect.soft(all, name).toMatch(/Broker \d+ fails: /);
+    expect.soft(all, name).not.toMatch(SECRETS);
+  }
+});
+
 test("the tools of all versions give the same cluster", async ({ page }) => {
   await visit(page);
   const recordings = JSON.parse(file("versions.json"));
   const clusters = await read(page, recordings.map(({ stdout }) => [stdout]));
   const first = new Map();
-  recordings.forEach(({ version, state, command }, place) => {
+  recordings.forEach(({ version, state: named, command, stdout }, place) => {
+    // The oldest tools do not say which replicas a reassignment adds.
+    const state = named + /Adding Replicas: \d/.test(stdout);
     const { topics, groups, voters, reports } = clusters[place];
     const partitions = Object.values(topics).map(({ partitions }) => Object.values(partitions).map(({ index, leader, replicas }) => [index, leader, replicas]));
     const offsets = Object.values(groups).map(({ topic, rows }) => [topic, Object.values(rows).map(([{ committed, end }]) => [committed, end])]).sort();
@@ -154,12 +206,12 @@ test("each rule is confirmed by runs, and its cure can be taken home", async ({ 
   await drop(page, [...ALL.map(file), more]);
   await page.getByLabel(/^Both Java and librdkafka/).check();
   await expect(id(page, "cluster-progress")).toContainText("Runs have confirmed", { timeout: 400_000 });
-  await expect(id(page, "cluster-progress")).toHaveText("Runs have confirmed 15 of 15 suspects.");
+  await expect(id(page, "cluster-progress")).toHaveText("Runs have confirmed 15 of 15 risks.");
   const warning = (title) => page.locator(".cluster-warnings li", { hasText: title });
   await expect(warning("acks is not all")).toContainText(/\b([1-9]|1\d|20) of 20 runs lost acknowledged records\. With the cure: 0 of 20/);
-  await expect(warning("acks is not all").locator("pre")).toContainText(/^Do.*spring\.kafka\.producer\.acks: "all".*Undo.*spring\.kafka\.producer\.acks: "1"/s);
-  await expect(warning("needs every copy").locator("pre")).toContainText('{"topic":"customs.declarations.v1","partition":0,"replicas":[14,15,13]}');
-  await expect(warning("Unclean leader election").locator("pre")).toContainText("--entity-name van.telemetry --add-config unclean.leader.election.enable=false");
+  await expect(warning("acks is not all").locator(".cluster-steps")).toContainText(/^Do.*spring\.kafka\.producer\.acks: "all".*Undo.*spring\.kafka\.producer\.acks: "1"/s);
+  await expect(warning("needs every copy").locator(".cluster-steps")).toContainText('{"topic":"customs.declarations.v1","partition":0,"replicas":[14,15,13]}');
+  await expect(warning("Unclean leader election").locator(".cluster-steps")).toContainText("--entity-name van.telemetry --add-config unclean.leader.election.enable=false");
   await expect(warning("The offsets topic has one copy")).toContainText("20 of 20 runs");
   expect(await dialog(page).innerHTML()).not.toMatch(SECRETS);
 

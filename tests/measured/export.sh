@@ -4,7 +4,11 @@
 # It starts the services of an exported compose file as Java processes, and creates the topics with the exported commands.
 # Then it runs "Do" of each cure, checks the topic, runs "Undo", and checks that the topic is as before.
 #
-# Output seen: "cured and undone" for each of the three topics. It takes about two minutes.
+# It adds partitions as exported. It adds the cures of brokers to the file of one broker, restarts it, and asks it for the
+# values. It gives the cures of clients to Kafka's ProducerConfig and ConsumerConfig, after the harmful settings.
+#
+# Output seen: "cured and undone" for four topics, the new partitions, and "takes" for three settings of brokers and nine
+# of clients. It takes about three minutes.
 #
 # Needs the built page (cargo xtask build), the packages of tests/browser, Java 17, Maven and Python 3.
 set -euo pipefail
@@ -18,6 +22,7 @@ declare -A cured=(
   [scans.dlq]="3 min.insync.replicas=2"
   [customs.declarations.v1]="3 min.insync.replicas=2"
   [payments.refunds.v1]="3 min.insync.replicas=2"
+  [van.telemetry]="2 unclean.leader.election.enable=false"
 )
 (cd "$project/tests/browser" && node exports.mjs "$folder" "${!cured[@]}")
 cd "$folder"
@@ -57,7 +62,11 @@ PYTHON
 for file in *.properties; do
   "${JAVA[@]}" kafka.tools.StorageTool format --cluster-id AAAAAAAAAAAAAAAAAAAAAg --config "$file" > "$file.log" 2>&1
 done
-for file in *.properties; do "${JAVA[@]}" kafka.Kafka "$file" > "$file.log" 2>&1 & done
+declare -A process
+for file in *.properties; do
+  "${JAVA[@]}" kafka.Kafka "$file" > "$file.log" 2>&1 &
+  process[$file]=$!
+done
 
 # The shell blocks of one part of a cure.
 part() { sed -n "/^## $2/,/^## [^D]/p" "$1" | awk '/^```/ { inside = $0 == "```sh"; next } inside'; }
@@ -72,6 +81,10 @@ for topic in "${!cured[@]}"; do
     kafka-topics.sh --bootstrap-server "$BOOTSTRAP" $create > /dev/null && break
     ((try < 20)) || fail "$topic cannot be created"
   done
+done
+
+# One cure can be for several topics.
+for topic in "${!cured[@]}"; do
   before=$(state "$topic")
   read -r copies setting <<< "${cured[$topic]}"
   eval "$(part "$topic.md" Do)" > /dev/null
@@ -83,4 +96,60 @@ for topic in "${!cured[@]}"; do
   undone=$(state "$topic")
   [[ $undone == "$before" ]] || fail "$topic is not as before: $undone instead of $before"
   echo "$topic: cured and undone"
+done
+
+before=$(state payments.refunds.v1 | grep -c Replicas)
+eval "$(part partitions.md Do)"
+[[ $(eval "$(part partitions.md Check)" | grep -c 'Partition: ') == $((2 * before)) ]] || fail "there are not twice the partitions"
+echo "payments.refunds.v1: $((2 * before)) partitions"
+
+# The properties that one cure sets for a role.
+settings() {
+  awk -v role="$2" '/^## / { doing = $2 == "Do" } /^Set this/ { own = index($0, role) } /^```/ { inside = $0 == "```properties"; next } doing && own && inside' "$1"
+}
+
+file=broker-16.properties
+kill "${process[$file]}"
+wait "${process[$file]}" || true
+echo >> "$file"
+for cure in setting-*.md; do settings "$cure" broker; done | tee broker.cure >> "$file"
+"${JAVA[@]}" kafka.Kafka "$file" > "$file.log" 2>&1 &
+all=$(kafka-configs.sh --bootstrap-server "$BOOTSTRAP" --describe --broker 16 --all) || fail "broker 16 does not come back"
+while read -r setting; do
+  grep -q "STATIC_BROKER_CONFIG:$setting" <<< "$all" || fail "broker 16 lacks $setting"
+  echo "broker 16 takes $setting"
+done < broker.cure
+
+cat > Check.java <<'JAVA'
+import java.io.FileReader;
+import java.util.Properties;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+
+/** Arguments: the role, a file with the harmful settings, and a file with one cure. */
+class Check {
+    public static void main(String[] words) throws Exception {
+        Properties all = new Properties(), cure = new Properties();
+        all.load(new FileReader(words[1]));
+        cure.load(new FileReader(words[2]));
+        all.putAll(cure);
+        all.put("bootstrap.servers", "localhost:9092");
+        for (String part : new String[] {"key", "value"}) {
+            all.put(part + ".serializer", "org.apache.kafka.common.serialization.StringSerializer");
+            all.put(part + ".deserializer", "org.apache.kafka.common.serialization.StringDeserializer");
+        }
+        var values = (words[0].equals("producer") ? new ProducerConfig(all) : new ConsumerConfig(all)).values();
+        for (String name : cure.stringPropertyNames()) {
+            String wanted = cure.getProperty(name);
+            if (!String.valueOf(values.get(name)).equals(wanted.replace("all", "-1"))) throw new Error(name + " is " + values.get(name));
+            System.out.println("a " + words[0] + " takes " + name + "=" + wanted);
+        }
+    }
+}
+JAVA
+for cure in setting-*.md; do
+  for role in producer consumer; do
+    settings "$cure" $role > cure
+    [[ ! -s cure ]] || "${JAVA[@]}" Check.java $role $role.before cure 2>> tools.log || fail "a $role refuses $(cat cure)"
+  done
 done
