@@ -121,7 +121,7 @@ impl App {
         }
         let link = ctx.link().clone();
         let send = Closure::<dyn Fn(String, String, String)>::new(move |kind, text, name| {
-            link.send_message(Msg::Console(kind, text, name))
+            link.send_message(Msg::Console(kind, text, name));
         });
         let topic = self.desk.borrow().session().focus().topic().name.as_str().into();
         tell(ctx, "open", vec![send.into_js_value(), topic]);
