@@ -7,23 +7,21 @@
 export function ifLost(cluster, brokers) {
   const result = { leaders: new Map(), offline: new Map(), refusing: new Map(), lastCopy: new Map() };
   const isLeft = (broker) => !brokers.includes(broker);
-  for (const topic of cluster.described) {
-    const minimum = cluster.minimum(topic);
-    for (const { index, leader, replicas, isr, elr } of topic.partitions.values()) {
-      const add = (kind) => (result[kind].get(topic.name) ?? result[kind].set(topic.name, []).get(topic.name)).push(index);
-      const inSync = isr.filter(isLeft).length;
-      if (!replicas.some(isLeft)) add("lastCopy");
-      if (leader === undefined || inSync === isr.length) continue;
-      // An eligible replica has all committed records, and may lead (KIP-966).
-      if (!inSync && !elr.some(isLeft)) {
-        add("offline");
-        continue;
-      }
-      if (!isLeft(leader)) add("leaders");
-      // `Partition.effectiveMinIsr`
-      const least = Math.min(minimum, replicas.length);
-      if (inSync < least && isr.length >= least) add("refusing");
+  for (const { topic, partition } of new Set(brokers.flatMap((broker) => cluster.partitionsOn(broker)))) {
+    const { index, leader, replicas, isr, elr } = partition;
+    const add = (kind) => (result[kind].get(topic.name) ?? result[kind].set(topic.name, []).get(topic.name)).push(index);
+    const inSync = isr.filter(isLeft).length;
+    if (!replicas.some(isLeft) && !inSync) add("lastCopy");
+    if (leader === undefined || inSync === isr.length) continue;
+    // An eligible replica has all committed records, and may lead (KIP-966).
+    if (!inSync && !elr.some(isLeft)) {
+      add("offline");
+      continue;
     }
+    if (!isLeft(leader)) add("leaders");
+    // `Partition.effectiveMinIsr`
+    const least = Math.min(cluster.minimum(topic), replicas.length);
+    if (inSync < least && isr.length >= least) add("refusing");
   }
   return result;
 }

@@ -36,6 +36,7 @@ export class Cluster {
   voters;
   /** The time between the two readings of a group. */
   seconds = 60;
+  #byBroker;
 
   /** Reads a text, or the bytes of a file. Returns `{ said, unread }`: sentences about what it has found, and the lines that it could not read. */
   async add(pasted) {
@@ -90,6 +91,7 @@ export class Cluster {
     // The first line of a topic begins a whole new description.
     for (const { name, size } of topics) Object.assign(this.#topic(name), { size, partitions: new Map(), settings: new Map() });
     for (const { topic, ...partition } of partitions) this.#topic(topic).partitions.set(partition.index, partition);
+    this.#byBroker = undefined;
     this.#addOffsets(offsets);
     for (const { name, ...quota } of quotas) if (!(this.quotas.get(name)?.bytes < quota.bytes)) this.quotas.set(name, quota);
     this.voters = voters ?? this.voters;
@@ -136,6 +138,20 @@ export class Cluster {
   /** The topics whose partitions are known. Kafka's own come last. */
   get described() {
     return [...this.topics.values()].filter(({ partitions }) => partitions.size).sort((a, b) => a.name.startsWith("__") - b.name.startsWith("__"));
+  }
+
+  /** The partitions of which a broker has a copy, each as `{ topic, partition }`. */
+  partitionsOn(broker) {
+    if (!this.#byBroker) {
+      this.#byBroker = new Map();
+      for (const topic of this.described) {
+        for (const partition of topic.partitions.values()) {
+          const both = { topic, partition };
+          for (const id of partition.isMoving ? new Set([...partition.replicas, ...partition.isr]) : partition.replicas) entry(this.#byBroker, id, () => []).push(both);
+        }
+      }
+    }
+    return this.#byBroker.get(broker) ?? [];
   }
 
   isWhole = ({ size, partitions }) => size === partitions.size;

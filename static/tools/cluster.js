@@ -120,7 +120,7 @@ function failures(opens) {
   const answer = element("div", { role: "status" });
   const cell = (topics, isHarm) => {
     const all = sum([...topics.values()].map(({ length }) => length));
-    const lines = (most) => [...topics].slice(0, most).map(([name, indexes]) => element("small", {}, `${name}: ${indexes.slice(0, most * 3).join(", ")}${indexes.length > most * 3 ? ", …" : ""}`));
+    const lines = (most) => [...topics].slice(0, most).map(([name, indexes]) => element("small", {}, `${name}: ${indexes.toSorted((a, b) => a - b).slice(0, most * 3).join(", ")}${indexes.length > most * 3 ? ", …" : ""}`));
     const list = element("div", {}, isHarm && lines(NAMED));
     const isCut = topics.size > NAMED || [...topics.values()].some(({ length }) => length > NAMED * 3);
     if (isHarm && isCut) list.append(button("Show all", () => fill(list, lines(Infinity)), "ghost"));
@@ -128,7 +128,7 @@ function failures(opens) {
   };
   const line = (label, brokers) => {
     const { leaders, offline, refusing, lastCopy } = ifLost(cluster, brokers);
-    const [worst] = [...offline.keys(), ...refusing.keys(), ...leaders.keys()];
+    const [worst] = [...([offline, refusing].find(({ size }) => size) ?? leaders)].sort(([, a], [, b]) => b.length - a.length)[0] ?? [];
     const play = () => ask(answer, cluster.topics.get(worst), { label: `${label} fails`, ...asked.failure(brokers) }, opens).then(() => answer.scrollIntoView({ block: "nearest" }));
     const action = element("td", {}, worst && button("Play", play, "quiet", { "aria-label": `Play: ${label} fails` }));
     return element("tr", {}, element("th", { scope: "row" }, label), cell(offline, true), cell(refusing, true), cell(lastCopy, true), cell(leaders), action);

@@ -8,7 +8,7 @@
 # values. It gives the cures of clients to Kafka's ProducerConfig and ConsumerConfig, after the harmful settings.
 #
 # Output seen: "cured and undone" for four topics, the new partitions, and "takes" for three settings of brokers and nine
-# of clients. It takes about three minutes.
+# of clients. It takes about two minutes.
 #
 # Needs the built page (cargo xtask build), the packages of tests/browser, Java 17, Maven and Python 3.
 set -euo pipefail
