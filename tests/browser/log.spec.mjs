@@ -48,7 +48,7 @@ test("the room is accessible in both themes, on a laptop and on a phone", async 
   await expectAccessibleEverywhere(page);
 });
 
-// `cli/tests/links.rs` expects the same figures of `partitura run`.
+// `crates/cli/tests/links.rs` expects the same figures of `partitura run`.
 for (const run of JSON.parse(readFileSync(new URL("../log_figures.json", import.meta.url), "utf8"))) {
   test(`the topic ${run.topic} has the same figures as on the command line`, async ({ page }) => {
     await open(page, `./${run.link}`);

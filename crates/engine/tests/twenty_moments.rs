@@ -29,7 +29,7 @@ fn the_number_of_crash_times_that_lose_records_matches_the_walkthrough() {
         moments.filter(|at| loses(&scenario, acks, *at)).count()
     };
     assert_eq!(losing("all"), 0);
-    let text = include_str!("../../scenarios/broker-dies.toml");
+    let text = include_str!("../../../scenarios/broker-dies.toml");
     let said = format!("took acknowledged records along {} times", losing("1"));
     assert!(text.contains(&said), "broker-dies.toml does not say: {said}");
 }

@@ -86,7 +86,7 @@ fn engine() -> Outcome<Tally> {
         program: "all",
         slow: &[("all", 10.0)],
     };
-    let mut tally = count(Command::new(integration.run_with("rustc")?).current_dir("engine"))?;
+    let mut tally = count(Command::new(integration.run_with("rustc")?).current_dir("crates/engine"))?;
     tally.add(cargo_test(&["--package", ENGINE, "--lib", PLAIN_ENGINE])?);
     Ok(tally)
 }

@@ -20,7 +20,7 @@ fn summary(arguments: &[&str]) -> Value {
 /// The browser tests expect the same digests of the page.
 #[test]
 fn a_link_has_the_digest_of_the_page() {
-    let links: Vec<Value> = serde_json::from_str(include_str!("../../tests/links.json")).unwrap();
+    let links: Vec<Value> = serde_json::from_str(include_str!("../../../tests/links.json")).unwrap();
     for link in links {
         let address = format!("https://example.org/kafka/{}", link["link"].as_str().unwrap());
         assert_eq!(summary(&[&address])["digest"], link["digest"], "{}", link["about"]);
@@ -30,7 +30,7 @@ fn a_link_has_the_digest_of_the_page() {
 /// The browser tests expect the same figures in the room Log.
 #[test]
 fn a_link_has_the_figures_of_the_page() {
-    let cases: Vec<Value> = serde_json::from_str(include_str!("../../tests/log_figures.json")).unwrap();
+    let cases: Vec<Value> = serde_json::from_str(include_str!("../../../tests/log_figures.json")).unwrap();
     for case in cases {
         let run = summary(&[case["link"].as_str().unwrap()]);
         let mut topics = std::iter::once(&run).chain(run["more_topics"].as_array().unwrap());
@@ -49,7 +49,7 @@ fn the_run_decides_the_answers_on_each_side() {
     let answer = |run: &Value| json!(["step", "choice", "answer"].map(|name| &run["questions"][0][name]));
     assert_eq!(answer(&both), json!([2, 2, "After about 9 seconds"]));
     assert_eq!(answer(&both["right"]), json!([2, 1, "At once"]));
-    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenarios/broker-dies.toml");
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/broker-dies.toml");
     assert_eq!(summary(&[file, "--answers"])["questions"], both["questions"]);
 }
 

@@ -12,13 +12,13 @@ macro_rules! built_in {
         /// Ids and files of the scenarios that come with Partitura, in the recommended reading order. In a browser the
         /// files are empty.
         pub const BUILT_IN: [(&str, &str); [$($id),*].len()] = [$(($id, {
-            const FILE: &str = include_str!(concat!("../../../scenarios/", $id, ".toml"));
+            const FILE: &str = include_str!(concat!("../../../../scenarios/", $id, ".toml"));
             if cfg!(target_arch = "wasm32") { "" } else { FILE }
         })),*];
 
         /// The question of each scenario, or its title if it has none.
         const QUESTIONS: [&str; BUILT_IN.len()] = [$({
-            const FILE: &str = include_str!(concat!("../../../scenarios/", $id, ".toml"));
+            const FILE: &str = include_str!(concat!("../../../../scenarios/", $id, ".toml"));
             const PLACE: (usize, usize) = question_in(FILE);
             // Copies the text: a slice of the file would keep the whole file in the program.
             const COPY: [u8; PLACE.1] = cut(FILE, PLACE.0);

@@ -113,7 +113,7 @@ fn with_table(text: &str, name: &str, table: &str) -> String {
 
 #[test]
 fn the_readme_lists_every_action_event_measure_setting_and_partitioner() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenarios/README.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/README.md");
     let on_file = fs::read_to_string(path).unwrap();
     let tables = [
         ("actions", actions()),

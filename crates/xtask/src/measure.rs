@@ -92,7 +92,7 @@ pub(crate) fn structure() -> Outcome {
         &format!("or group: they contain {}", FIRST.join(" or ")),
     );
 
-    for (folder, crate_name) in [("engine/src", "engine"), ("src", "app")] {
+    for (folder, crate_name) in [("crates/engine/src", "engine"), ("src", "app")] {
         let modules = Modules::read(folder)?;
         let tied: usize = modules.cycles().iter().map(std::collections::BTreeSet::len).sum();
         tell(
@@ -118,19 +118,19 @@ struct Table {
 const TABLES: &[Table] = &[
     Table {
         what: "setting",
-        within: "engine/src",
+        within: "crates/engine/src",
         entries: setting_fields,
         named: ".",
     },
     Table {
         what: "fact",
-        within: "engine/src/trace/fact.rs",
+        within: "crates/engine/src/trace/fact.rs",
         entries: |code| code.lines().filter_map(numbered).collect(),
         named: "Fact::",
     },
     Table {
         what: "action",
-        within: "engine/src/trace/command/table.rs",
+        within: "crates/engine/src/trace/command/table.rs",
         entries: |code| code.lines().filter_map(numbered).collect(),
         named: "Command::",
     },

@@ -126,7 +126,7 @@ mod tests {
     use serde_json::Value;
 
     fn measured() -> Value {
-        let text = include_str!("../../tests/vectors/mixed-groups.json");
+        let text = include_str!("../../../tests/vectors/mixed-groups.json");
         serde_json::from_str(text).expect("it is JSON")
     }
 

@@ -149,7 +149,7 @@ mod tests {
     #[test]
     fn no_module_of_the_engine_uses_a_higher_layer() {
         crate::run::enter_project().unwrap();
-        let modules = Modules::read("engine/src").unwrap();
+        let modules = Modules::read("crates/engine/src").unwrap();
         assert_eq!(modules.upward(ENGINE), Vec::<String>::new());
     }
 

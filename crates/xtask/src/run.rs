@@ -10,7 +10,7 @@ use std::process::{Command, ExitStatus, Stdio};
 /// Changes to the project's folder, so that the command works from any folder.
 pub(crate) fn enter_project() -> Outcome {
     let package = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
-    let Some(root) = package.as_deref().and_then(Path::parent) else {
+    let Some(root) = package.as_deref().and_then(|package| package.ancestors().nth(2)) else {
         return Err("Start this as `cargo xtask`, which tells it where the project is.".into());
     };
     env::set_current_dir(root).map_err(|e| format!("Cannot enter the project's folder: {e}."))

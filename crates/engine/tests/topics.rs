@@ -5,7 +5,7 @@ use partitura_engine::scenario::{
 };
 use partitura_engine::world::{Focus, Scope, Selection, Setup, World};
 
-const SHOP: &str = include_str!("../../docs/shop.toml");
+const SHOP: &str = include_str!("../../../docs/shop.toml");
 const SECOND: u64 = 1_000_000;
 /// `readers` reads `orders`, and `billing` reads `payments`.
 const TWO: &str = "own.keys=a,b,c,d,e,f rate=50 partitions=3 more.topics=payments more.groups=billing:2 billing/group.topics=payments";

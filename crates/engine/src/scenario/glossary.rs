@@ -13,8 +13,8 @@ pub struct Glossary {
     terms: Vec<(String, Text)>,
 }
 
-const BUILT_IN: &str = include_str!("../../../scenarios/glossary.toml");
-const MOMENTS: &str = include_str!("../../../scenarios/glossary-moments.toml");
+const BUILT_IN: &str = include_str!("../../../../scenarios/glossary.toml");
+const MOMENTS: &str = include_str!("../../../../scenarios/glossary-moments.toml");
 
 impl Glossary {
     /// Maximum length of a term, in bytes.
