@@ -12,9 +12,8 @@ use crate::session::intent::Intent;
 use crate::session::room::Room;
 use crate::session::{On, Session, Side, Sides};
 use crate::ui::button::{button, choice};
-use partitura_markup::html;
 use std::rc::Rc;
-use yew::{Context, Html};
+use yew::{Context, Html, html};
 
 const PANES: [(Pane, &str); 3] = [(Pane::Left, "left"), (Pane::Right, "right"), (Pane::Table, "table")];
 

@@ -8,8 +8,7 @@ use crate::ui::browser::{announce, under};
 use crate::ui::button::button;
 use crate::ui::icon::{Icon, sign};
 use crate::ui::transport;
-use partitura_markup::html;
-use yew::{Callback, Context, Html, MouseEvent};
+use yew::{Callback, Context, Html, MouseEvent, html};
 
 impl App {
     pub(super) fn header(&self, ctx: &Context<Self>, desk: &Desk) -> Html {

@@ -11,9 +11,8 @@ use crate::session::room::Room;
 use crate::stage::Palette;
 use partitura_engine::scenario::Setting;
 use partitura_keys::KeyEncoding;
-use partitura_markup::html;
 use std::rc::Rc;
-use yew::{Context, Html};
+use yew::{Context, Html, html};
 
 pub(super) struct OnKeys {
     run: Rc<RunLoad>,

@@ -8,9 +8,8 @@ use crate::msg::MenuOf;
 use crate::session::intent::Intent;
 use gloo::timers::callback::Timeout;
 use partitura_engine::scenario::BEFORE_AN_INTERVIEW;
-use partitura_markup::html;
 use std::rc::Rc;
-use yew::{Context, Html};
+use yew::{Context, Html, html};
 
 pub(super) struct OpenMenu {
     of: MenuOf,

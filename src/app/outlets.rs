@@ -11,13 +11,12 @@ use crate::session::desk::Desk;
 use crate::ui::browser::call_tool;
 use crate::ui::theme::Theme;
 use gloo::events::EventListener;
-use partitura_markup::html;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
 use web_sys::js_sys::Array;
 use yew::platform::spawn_local;
-use yew::{Context, Html};
+use yew::{Context, Html, html};
 
 /// Reports when the browser starts and ends printing, for as long as the page is open.
 pub(super) fn watch_printing(ctx: &Context<App>) {

@@ -11,11 +11,10 @@ use crate::ui::button::button;
 use crate::ui::icon::Icon;
 use crate::ui::notices::Problems;
 use crate::ui::turns::Due;
-use partitura_markup::html;
 use std::rc::Rc;
 use web_sys::{Node, Storage};
 use yew::platform::spawn_local;
-use yew::{Context, Html, create_portal};
+use yew::{Context, Html, create_portal, html};
 
 /// Set for this tab while the editor is open, so that it is back after a reload.
 const EDITING: &str = "partitura.editing";

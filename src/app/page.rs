@@ -18,9 +18,8 @@ use crate::ui::notices::{banner, toast};
 use crate::ui::tabs::{self, tabs};
 use crate::walk::caption_view;
 use partitura_engine::base::Micros;
-use partitura_markup::html;
 use std::rc::Rc;
-use yew::{Callback, Context, DragEvent, Event, Html};
+use yew::{Callback, Context, DragEvent, Event, Html, html};
 
 impl App {
     pub(super) fn page(&self, ctx: &Context<Self>) -> Html {

@@ -14,9 +14,8 @@ use crate::ui::browser::{call_tool, storage};
 use crate::ui::button::button;
 use crate::ui::turns::Due;
 use crate::walk::lessons::next_after;
-use partitura_markup::html;
 use yew::platform::spawn_local;
-use yew::{Context, Html};
+use yew::{Context, Html, html};
 
 const STORED_AS: &str = "partitura.present";
 

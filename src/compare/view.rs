@@ -3,9 +3,8 @@
 use super::table::{Cell, Group, Row, Table};
 use crate::session::Side;
 use crate::ui::icon::{Icon, sign};
-use partitura_markup::html;
 use std::rc::Rc;
-use yew::{Html, Properties, component};
+use yew::{Html, Properties, component, html};
 
 /// Properties of the table.
 #[derive(PartialEq, Properties)]

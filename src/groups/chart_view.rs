@@ -8,8 +8,8 @@ use crate::stage::palette::Colour;
 use crate::stage::{Target, px, use_size};
 use crate::ui::browser::under;
 use partitura_engine::trace::{MemberDoes, SpanEnd};
-use partitura_markup::html;
 use std::rc::Rc;
+use yew::html;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

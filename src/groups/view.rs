@@ -12,9 +12,8 @@ use crate::stage::Target;
 use crate::ui::browser::under;
 use crate::ui::button::{button, choice};
 use crate::ui::icon::{Icon, sign};
-use partitura_markup::html;
 use std::rc::Rc;
-use yew::{Callback, Html, MouseEvent};
+use yew::{Callback, Html, MouseEvent, html};
 
 pub fn room(scene: &Rc<Scene>, on: &Callback<Msg>) -> Html {
     html! {

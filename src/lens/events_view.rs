@@ -2,9 +2,8 @@
 
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::base::EventId;
-use partitura_markup::html;
 use std::rc::Rc;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
 /// An event as text.
 #[derive(Debug, Clone, PartialEq)]

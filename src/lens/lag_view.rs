@@ -2,8 +2,7 @@
 
 use super::lag::{LagRow, cures, rows, sum};
 use partitura_engine::world::Drain;
-use partitura_markup::html;
-use yew::Html;
+use yew::{Html, html};
 
 /// Renders the table, folded to its sum at first because it can be long.
 pub fn lag_table(drains: &[Drain]) -> Html {

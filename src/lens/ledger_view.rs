@@ -5,10 +5,9 @@ use crate::format::{counted, grouped, moment};
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::trace::LedgerColumn;
-use partitura_markup::html;
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
-use yew::{Callback, Html, Properties, TargetCast, classes, component, use_state};
+use yew::{Callback, Html, Properties, TargetCast, classes, component, html, use_state};
 
 /// Properties of the ledger panel.
 #[derive(Debug, PartialEq)]

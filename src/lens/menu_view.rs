@@ -3,11 +3,10 @@
 
 use super::menus::{Does, Entry, Menu};
 use gloo::utils::{document, window};
-use partitura_markup::html;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
-use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, NodeRef, Properties};
+use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, html};
 
 /// Properties of a menu.
 #[derive(PartialEq, Properties)]

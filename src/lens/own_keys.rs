@@ -3,9 +3,8 @@
 use crate::format::counted;
 use partitura_engine::scenario::Setting;
 use partitura_engine::world::Command;
-use partitura_markup::html;
 use web_sys::HtmlTextAreaElement;
-use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast};
+use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast, html};
 
 /// Properties of the field.
 #[derive(PartialEq, Properties)]

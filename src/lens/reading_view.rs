@@ -4,10 +4,9 @@ use super::lag_view::lag_table;
 use crate::format::grouped;
 use partitura_engine::base::KeyId;
 use partitura_engine::world::Drain;
-use partitura_markup::html;
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
-use yew::{Callback, Html, TargetCast, classes};
+use yew::{Callback, Html, TargetCast, classes, html};
 
 /// A processed record as text.
 #[derive(Debug, Clone, PartialEq)]

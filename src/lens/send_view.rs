@@ -4,9 +4,8 @@ use crate::format::grouped;
 use crate::lens::captions::signed;
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_engine::world::Command;
-use partitura_markup::html;
 use web_sys::{HtmlInputElement, HtmlSelectElement, SubmitEvent};
-use yew::{Callback, Component, Context, Event, Html, InputEvent, Properties, TargetCast};
+use yew::{Callback, Component, Context, Event, Html, InputEvent, Properties, TargetCast, html};
 
 /// Properties of the form.
 #[derive(PartialEq, Properties)]

@@ -10,10 +10,9 @@ use crate::ui::icon::{Icon, sign};
 use crate::ui::term::Term;
 use partitura_engine::base::Micros;
 use partitura_engine::scenario::{Kind, Setting};
-use partitura_markup::html;
 use std::rc::Rc;
 use web_sys::{Event, HtmlInputElement, HtmlSelectElement};
-use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast, classes};
+use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast, classes, html};
 
 /// Properties of a row.
 #[derive(PartialEq, Properties)]

@@ -13,11 +13,10 @@ use crate::session::room::Room;
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::base::ShortMap;
 use partitura_engine::scenario::Setting;
-use partitura_markup::html;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, HtmlInputElement};
-use yew::{Callback, Html, Properties, TargetCast, component, use_effect_with, use_state};
+use yew::{Callback, Html, Properties, TargetCast, component, html, use_effect_with, use_state};
 
 /// Properties of the settings panel.
 #[derive(PartialEq, Properties)]

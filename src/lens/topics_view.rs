@@ -6,7 +6,7 @@ use crate::session::Session;
 use crate::session::intent::Intent;
 use crate::ui::button::button;
 use partitura_engine::world::{Focus, Selection};
-use partitura_markup::html;
+use yew::html;
 use yew::prelude::*;
 
 /// A button for each topic, which says how it is doing. Nothing if the run has one topic.

@@ -3,10 +3,9 @@
 use crate::format::{clock, counted, moment};
 use crate::why::{Cause, End, Link, Why};
 use partitura_engine::base::Micros;
-use partitura_markup::html;
 use std::rc::Rc;
 use web_sys::HtmlElement;
-use yew::{Callback, Html, KeyboardEvent, Properties, component, use_effect_with, use_node_ref};
+use yew::{Callback, Html, KeyboardEvent, Properties, component, html, use_effect_with, use_node_ref};
 
 /// A chain of causes with the values of the settings in it.
 #[derive(Debug, Clone, PartialEq)]

@@ -6,9 +6,8 @@ use super::scene::{Copy, Opened, Place};
 use super::strip::{Column, Content};
 use crate::format::grouped;
 use crate::ui::button::button;
-use partitura_markup::html;
 use std::ops::Range;
-use yew::{Callback, Html, classes};
+use yew::{Callback, Html, classes, html};
 
 /// The grid's rows: labels, three levels of brackets, the segments, and then the readers.
 const SEGMENTS_ROW: usize = 5;

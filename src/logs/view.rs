@@ -8,8 +8,7 @@ use crate::format::counted;
 use crate::session::intent::Intent;
 use crate::ui::button::button;
 use partitura_engine::base::NodeId;
-use partitura_markup::html;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
 pub fn room(scene: &Scene, on: &Callback<Intent>, on_open: &Callback<Option<Opened>>) -> Html {
     let topic = |topic: &Topic| {

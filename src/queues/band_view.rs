@@ -9,9 +9,8 @@ use crate::ui::number::number;
 use crate::why::node;
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::world::Command;
-use partitura_markup::html;
 use web_sys::Element;
-use yew::{Callback, Html, component, use_effect_with, use_node_ref};
+use yew::{Callback, Html, component, html, use_effect_with, use_node_ref};
 
 /// A band with a title, a one-sentence explanation and its content.
 pub(super) fn band(id: &'static str, title: &str, about: &'static str, content: Html) -> Html {

@@ -1,8 +1,7 @@
 //! Renders the comparison.
 
 use super::figures::{Figure, Row};
-use partitura_markup::html;
-use yew::Html;
+use yew::{Html, html};
 
 pub(super) fn figures(rows: &[Row]) -> Html {
     let columns = Row::columns();

@@ -4,8 +4,7 @@ use super::band_view::{Here, band, cell, hands, more_partitions, times, without}
 use super::sharing::{ShareBand, ShareCell, ShareDoes, ShareRow};
 use crate::format::grouped;
 use crate::session::intent::Intent;
-use partitura_markup::html;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
 const ABOUT: &str = "KIP-932: members share partitions, and acknowledge record by record.";
 

@@ -7,8 +7,7 @@ use crate::format::grouped;
 use crate::session::intent::Intent;
 use crate::ui::button::button;
 use partitura_engine::world::Command;
-use partitura_markup::html;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
 /// Number of cells per partition in a narrow window. The style sheet has the same number.
 const NARROW: usize = 16;

@@ -6,8 +6,7 @@ use super::share_view::shares;
 use super::topic_view::topic;
 use super::work_view::work;
 use crate::session::intent::Intent;
-use partitura_markup::html;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
 /// Renders the room. `points` is `true` if the current step of the lesson points at the share groups.
 pub fn room(scene: &Scene, points: bool, on: &Callback<Intent>) -> Html {

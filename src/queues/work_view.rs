@@ -4,8 +4,7 @@ use super::band_view::{band, cell, hands, lane, sum, times, without};
 use super::work::{Held, Queued, WorkBand};
 use crate::format::{grouped, seconds};
 use crate::session::intent::Intent;
-use partitura_markup::html;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
 pub(super) fn work(queue: Option<&WorkBand>, on: &Callback<Intent>) -> Html {
     let content = match queue {

@@ -16,8 +16,7 @@ use crate::ui::button::{Button, button, choice};
 use crate::ui::icon::{Icon, sign};
 use crate::ui::number::number;
 use partitura_engine::world::Command;
-use partitura_markup::html;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
 /// `is_one`: no other run is beside this one.
 pub fn room(scene: &Scene, is_one: bool, on: &Callback<Msg>) -> Html {

@@ -10,8 +10,7 @@ use crate::ui::icon::Icon;
 use crate::ui::transport;
 use crate::walk::{caption_view, reader};
 use partitura_engine::scenario::{Ask, Text};
-use partitura_markup::html;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
 /// The question that waits for an answer.
 pub fn open_question(desk: &Desk) -> Option<&Ask> {

@@ -15,9 +15,9 @@ use super::palette::Colour;
 use super::rows::RowHead;
 use super::strip::Strip;
 use super::warmth::HeatBar;
-use partitura_markup::html;
 use std::fmt::Write;
 use std::rc::Rc;
+use yew::html;
 use yew::prelude::*;
 
 /// A crown around the origin, 16 wide and 13 high.

@@ -12,7 +12,6 @@ use super::tags::{Tag, Tagged};
 use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
 use partitura_engine::world::View;
-use partitura_markup::html;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::{Closure, JsValue};
@@ -20,6 +19,7 @@ use web_sys::{
     Element, EventTarget, HtmlCanvasElement, MediaQueryList, MutationObserver, MutationObserverInit, ResizeObserver,
     SvgElement,
 };
+use yew::html;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -10,8 +10,7 @@ use crate::msg::Msg;
 use crate::session::intent::Intent;
 use crate::ui::button::button;
 use partitura_engine::world::Command;
-use partitura_markup::html;
-use yew::{Callback, Html, classes};
+use yew::{Callback, Html, classes, html};
 
 pub fn room(scene: &Scene, on: &Callback<Msg>) -> Html {
     let rolls = [("Rolling restart", false), ("Upgrade", true)];

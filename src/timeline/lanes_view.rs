@@ -7,8 +7,7 @@ use crate::session::history::Mark;
 use crate::session::intent::Intent;
 use crate::ui::button::button;
 use partitura_engine::base::Micros;
-use partitura_markup::html;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
 pub(super) fn view(lanes: &[Lane], span: Micros, on_intent: &Callback<Intent>) -> Html {
     let dot = |mark: &Mark| {

@@ -6,9 +6,8 @@ use crate::session::intent::Intent;
 use crate::session::landmark::Landmark;
 use crate::ui::button::button;
 use crate::ui::icon::{Icon, sign};
-use partitura_markup::html;
 use web_sys::HtmlInputElement;
-use yew::{Callback, Html, NodeRef, SubmitEvent};
+use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 
 /// `changes` has the change that each [`Way`] would revert. `condition` gets the field for a condition.
 pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent: &Callback<Intent>) -> Html {

@@ -14,12 +14,11 @@ use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_engine::trace::{Event, MarkKind};
-use partitura_markup::html;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::js_sys::Array;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement, HtmlInputElement};
-use yew::{Callback, Component, Context, Html, InputEvent, MouseEvent, NodeRef, Properties, TargetCast};
+use yew::{Callback, Component, Context, Html, InputEvent, MouseEvent, NodeRef, Properties, TargetCast, html};
 
 /// What the timeline shows of the run.
 #[derive(Clone, PartialEq, Default)]

@@ -1,8 +1,7 @@
-//! Buttons. They share one piece of code, because the markup of each would be a part of the download.
+//! Buttons, with the attributes that screen readers and tests need.
 
 use super::icon::{Icon, sign};
-use partitura_markup::html;
-use yew::{AttrValue, Callback, Html, MouseEvent};
+use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
 /// A button in the making. Attributes that are not set are left out.
 #[derive(Default)]

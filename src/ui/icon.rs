@@ -1,7 +1,6 @@
 //! Icons: sixteen by sixteen, drawn with one line, in the colour of the text around them.
 
-use partitura_markup::html;
-use yew::Html;
+use yew::{Html, html};
 
 table! {
     /// An icon, as lines and filled shapes. It always has a word, a title or a label beside it.

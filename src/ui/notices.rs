@@ -2,8 +2,7 @@
 
 use super::button::button;
 use super::icon::{Icon, sign};
-use partitura_markup::html;
-use yew::{Callback, Html, MouseEvent};
+use yew::{Callback, Html, MouseEvent, html};
 
 /// A line at the bottom of the page. Its place is always there, so that screen readers announce the text.
 pub fn toast(text: Option<&str>) -> Html {

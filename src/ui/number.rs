@@ -1,8 +1,7 @@
 //! Counts in the rooms.
 
 use crate::format::grouped;
-use partitura_markup::html;
-use yew::Html;
+use yew::{Html, html};
 
 /// A count in bold. Tests find it by `id`, and read its exact value.
 pub fn number(id: &str, count: u64) -> Html {

@@ -3,8 +3,7 @@
 use super::browser::focus;
 use super::button::button;
 use super::icon::Icon;
-use partitura_markup::html;
-use yew::{Callback, Html, KeyboardEvent, MouseEvent};
+use yew::{Callback, Html, KeyboardEvent, MouseEvent, html};
 
 pub struct Props {
     pub titles: &'static [&'static str],

@@ -1,9 +1,8 @@
 //! A technical term, explained on hover and on keyboard focus.
 
-use partitura_markup::html;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
-use yew::{Component, Context, FocusEvent, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties};
+use yew::{Component, Context, FocusEvent, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, html};
 
 #[derive(PartialEq, Properties)]
 pub struct Props {

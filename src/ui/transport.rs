@@ -6,9 +6,8 @@ use crate::session::desk::Desk;
 use crate::session::intent::Intent;
 use crate::session::speed;
 use partitura_engine::scenario::Speed;
-use partitura_markup::html;
 use web_sys::HtmlInputElement;
-use yew::{Callback, Html, InputEvent, NodeRef, TargetCast};
+use yew::{Callback, Html, InputEvent, NodeRef, TargetCast, html};
 
 /// The frame loop writes the virtual time into the two nodes of `clock`.
 pub fn view(desk: &Desk, clock: &(NodeRef, NodeRef), on_intent: &Callback<Intent>) -> Html {

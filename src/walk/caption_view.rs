@@ -7,8 +7,7 @@ use crate::session::intent::Intent;
 use crate::ui::button::button;
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::base::Micros;
-use partitura_markup::html;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
 /// The last headline, unless it is too old.
 pub fn news(desk: &Desk) -> Option<&Headline> {

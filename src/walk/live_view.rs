@@ -4,8 +4,7 @@
 use super::live::{Copy, Picture};
 use crate::session::desk::Later;
 use crate::session::headline::Headline;
-use partitura_markup::html;
-use yew::{Html, classes};
+use yew::{Html, classes, html};
 
 /// `later` is waiting that is skipped.
 pub fn view(picture: &Picture, headline: Option<&Headline>, later: Option<Later>) -> Html {

@@ -8,10 +8,9 @@ use crate::ui::button::button;
 use crate::ui::icon::Icon;
 use crate::ui::term::Term;
 use partitura_engine::scenario::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
-use partitura_markup::html;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, SubmitEvent};
-use yew::{Callback, Html, MouseEvent, TargetCast};
+use yew::{Callback, Html, MouseEvent, TargetCast, html};
 
 pub struct Props<'a> {
     pub desk: &'a Desk,

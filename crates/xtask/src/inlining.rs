@@ -8,6 +8,7 @@ use crate::rust::WASM;
 use std::env;
 use std::path::Path;
 use std::process::{Command, ExitCode};
+use yew::html;
 
 /// Options of LLVM for all packages of the project: `#[inline]` counts no more than any other function, and long loop
 /// conditions are not copied.

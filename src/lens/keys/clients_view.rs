@@ -5,9 +5,8 @@ use super::room::{KeysRoom, Msg};
 use crate::ui::icon::{Icon, sign};
 use partitura_keys::consumer_groups::{self, by_assignor};
 use partitura_keys::{OneTopic, about_sometimes, by_language, one_topic};
-use partitura_markup::html;
 use web_sys::HtmlInputElement;
-use yew::{Context, Html, InputEvent, TargetCast};
+use yew::{Context, Html, InputEvent, TargetCast, html};
 
 impl KeysRoom {
     pub(super) fn clients(&self, ctx: &Context<Self>, key: &[u8], n: u32) -> Html {

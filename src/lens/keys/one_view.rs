@@ -8,10 +8,9 @@ use crate::lens::captions::signed;
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_keys::{KeyEncoding, about_schema_id, schema_id};
-use partitura_markup::html;
 use std::borrow::Cow;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
-use yew::{Context, Event, Html, InputEvent, TargetCast};
+use yew::{Context, Event, Html, InputEvent, TargetCast, html};
 
 /// Most characters or bytes that are shown.
 const SHOWN: usize = 48;

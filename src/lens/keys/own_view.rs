@@ -8,10 +8,9 @@ use crate::format::{counted, grouped, shortened};
 use crate::ui::button::button;
 use crate::ui::icon::{Icon, sign};
 use partitura_keys::{Field, FieldGuess, Format, KeyEncoding, Layout, Pattern};
-use partitura_markup::html;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, Event, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
-use yew::{Context, Html, InputEvent, TargetCast};
+use yew::{Context, Html, InputEvent, TargetCast, html};
 
 /// A longer pasted text is not put into the field, which would be slow.
 const LONG: usize = 100_000;

@@ -8,9 +8,8 @@ use super::{MOST_PARTITIONS, clients, use_own};
 use crate::session::intent::Intent;
 use partitura_engine::world::Command;
 use partitura_keys::{Guess, Import, KeyAt, KeyEncoding, Keys, Layout, placed};
-use partitura_markup::html;
 use std::rc::Rc;
-use yew::{Callback, Component, Context, DragEvent, Html, Properties};
+use yew::{Callback, Component, Context, DragEvent, Html, Properties, html};
 
 #[derive(PartialEq, Properties)]
 pub struct Props {

@@ -9,9 +9,8 @@ use crate::format::{counted, grouped};
 use crate::ui::button::button;
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::scenario::{Kind, Setting};
-use partitura_markup::html;
 use web_sys::HtmlInputElement;
-use yew::{Callback, Context, Html, InputEvent, TargetCast, classes};
+use yew::{Callback, Context, Html, InputEvent, TargetCast, classes, html};
 
 /// With more partitions, rows have no room for the names of their keys.
 const ROOMY: usize = 16;
