@@ -61,7 +61,7 @@ pub fn mount() {
         // The start page works meanwhile, so the address may need another lesson when the first one has arrived.
         while !address::has_lesson(address::scenario()) {
             if !address::load_lesson(address::scenario()).await {
-                // There is nothing to show yet, so `static/start.js` reports it.
+                // There is nothing to show yet, so `static/boot.js` reports it.
                 announce("lesson-missing");
                 return;
             }

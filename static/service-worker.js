@@ -1,12 +1,12 @@
 // Keeps all files of one release in the browser, and answers from them without waiting for the network (docs/offline.md).
-// `site/src/release.rs` defines RELEASE: the name of the file that lists the others.
 
+/** The name of the file that lists the others. `crates/xtask/src/site/release.rs` fills it in. */
+const RELEASE = "{{release}}";
 const { scope } = registration;
 const PAGE = "index.html";
 // Several copies of the site can share a host, and so its caches.
 const PREFIX = `partitura ${scope} `;
 const CACHE = PREFIX + RELEASE;
-const HASHED = /-[0-9a-f]{16}[./]/;
 /** Downloads at a time: few, so that the lesson which the visitor opens meanwhile gets through. */
 const LANES = 3;
 /** On one's own computer the network is fast, and the same port may serve something else tomorrow. */
@@ -79,6 +79,6 @@ addEventListener("fetch", (event) => {
   if (request.method !== "GET" || !request.url.startsWith(scope)) return;
   const [name] = request.url.slice(scope.length).split(/[?#]/);
   if (name === "" || name === PAGE) event.respondWith(pageFor(request));
-  // From any cache: an open tab may belong to an earlier release.
-  else if (HASHED.test(name)) event.respondWith(kept(name).then((file) => file ?? fetch(request)));
+  // From any cache: an open tab may belong to an earlier release. All other names in the list have a hash.
+  else event.respondWith(kept(name).then((file) => file ?? fetch(request)));
 });

@@ -27,13 +27,12 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      # A fixed version, because the size of the download has a limit and depends on the compiler.
       - name: Install Rust
         run: |
           version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
           rustup toolchain install "$version" --profile minimal
           rustup default "$version"
-      - run: cargo xtask build --single-file
+      - run: cargo xtask build
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

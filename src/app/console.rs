@@ -65,7 +65,7 @@ impl Run for OnDesk<'_> {
     }
 }
 
-/// `static/start.js` asks for the console with this event.
+/// `static/boot.js` asks for the console with this event.
 pub(super) fn listen(ctx: &Context<App>) {
     let link = ctx.link().clone();
     let open = move |_: &_| link.send_message(Msg::Console("open".to_owned(), String::new(), String::new()));
@@ -75,7 +75,7 @@ pub(super) fn listen(ctx: &Context<App>) {
 fn tell(ctx: &Context<App>, function: &'static str, arguments: Vec<JsValue>) {
     let link = ctx.link().clone();
     spawn_local(async move {
-        if let Err(problem) = call_tool("console", function, &arguments).await {
+        if let Err(problem) = call_tool("tools/console", function, &arguments).await {
             link.send_message(Msg::Outcome(problem));
         }
     });

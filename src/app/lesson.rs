@@ -129,7 +129,7 @@ impl App {
         self.refresh(Due::All);
     }
 
-    /// Tells the styles whether a run is open. `static/start.js` does so until the app is loaded.
+    /// Tells the styles whether a run is open. `static/boot.js` does so until the app is loaded.
     pub(super) fn show_place(&self) {
         if let Some(root) = gloo::utils::document().document_element() {
             let _ = root.set_attribute("data-place", if self.look.at_start { "start" } else { "run" });

@@ -8,7 +8,7 @@ use crate::format::moment;
 use crate::lens::outlets::Outlet;
 use crate::session::Side;
 use crate::session::desk::Desk;
-use crate::ui::browser::call_tool;
+use crate::ui::browser::{call_tool, save};
 use crate::ui::theme::Theme;
 use gloo::events::EventListener;
 use std::rc::Rc;
@@ -38,23 +38,43 @@ fn call(ctx: &Context<App>, tool: &'static str, function: &'static str, argument
     });
 }
 
+/// Saves what a script returns: a text, or a Blob.
+fn save_made(ctx: &Context<App>, script: &'static str, function: &'static str, name: String, media_type: &'static str) {
+    let link = ctx.link().clone();
+    spawn_local(async move {
+        match call_tool(script, function, &[]).await {
+            Ok(made) => match made.as_string() {
+                Some(text) => save(&name, media_type, &*text),
+                None => save(&name, media_type, gloo::file::Blob::from(web_sys::Blob::from(made))),
+            },
+            Err(problem) => link.send_message(Msg::Outcome(problem)),
+        }
+    });
+}
+
 impl App {
     pub(super) fn outlet(&mut self, ctx: &Context<Self>, outlet: Outlet) {
-        let name = vec![JsValue::from_str(&self.desk.borrow().session().scenario().id)];
+        let id = self.desk.borrow().session().scenario().id.clone();
         let mut outcome = Ok(());
         match outlet {
             Outlet::Present => self.present(ctx),
-            Outlet::Sizing => call(ctx, "sizing", "open", self.sizing_inputs()),
-            Outlet::Cluster => call(ctx, "cluster", "open", Vec::new()),
+            Outlet::Sizing => call(ctx, "tools/sizing", "open", self.sizing_inputs()),
+            Outlet::Cluster => call(ctx, "tools/cluster", "open", Vec::new()),
             Outlet::Console => self.open_console(ctx),
-            Outlet::Print => call(ctx, "export", "printPage", Vec::new()),
+            Outlet::Print => call(ctx, "tools/export", "printPage", Vec::new()),
             Outlet::Embed => outcome = self.embed(ctx),
-            Outlet::CopyPicture => call(ctx, "picture", "copy", Vec::new()),
-            Outlet::Svg => call(ctx, "picture", "saveSvg", name),
-            Outlet::Png => call(ctx, "picture", "savePng", name),
+            Outlet::CopyPicture => call(ctx, "export/picture", "copy", Vec::new()),
+            Outlet::Svg => save_made(ctx, "export/picture", "svg", format!("{id}.svg"), "image/svg+xml"),
+            Outlet::Png => save_made(ctx, "export/picture", "png", format!("{id}.png"), "image/png"),
             Outlet::Figures => outcome = self.export(ctx, Format::Figures, "csv"),
             Outlet::Trace => outcome = self.export(ctx, Format::Trace, "jsonl"),
-            Outlet::Page => call(ctx, "single-file", "save", Vec::new()),
+            Outlet::Page => save_made(
+                ctx,
+                "export/single-file",
+                "pack",
+                "partitura.html".to_owned(),
+                "text/html",
+            ),
         }
         if let Err(problem) = outcome {
             self.say(ctx, format!("That did not work: {problem}."));
@@ -84,7 +104,12 @@ impl App {
         link.at_us = link.at_us.filter(|_| self.look.lab);
         let fragment = format!("#{}", link.to_fragment().map_err(|problem| problem.to_string())?);
         let title = desk.session().scenario().title.as_str();
-        call(ctx, "export", "copyEmbedCode", vec![fragment.into(), title.into()]);
+        call(
+            ctx,
+            "tools/export",
+            "copyEmbedCode",
+            vec![fragment.into(), title.into()],
+        );
         Ok(())
     }
 
@@ -105,7 +130,7 @@ impl App {
             });
             files.push(Array::of2(&name.into(), &next.into_js_value()).into());
         }
-        call(ctx, "export", "saveFiles", files);
+        call(ctx, "tools/export", "saveFiles", files);
         Ok(())
     }
 

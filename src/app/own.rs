@@ -27,7 +27,7 @@ fn of_tab() -> Option<Storage> {
 pub(super) fn open_tool(ctx: &Context<App>, name: &'static str, function: &'static str) {
     let app = ctx.link().clone();
     spawn_local(async move {
-        if let Err(problem) = call_tool(name, function, &[Author::of(app.clone()).into()]).await {
+        if let Err(problem) = call_tool(&format!("tools/{name}"), function, &[Author::of(app.clone()).into()]).await {
             app.send_message(Msg::Own(Own::Failed(problem)));
         }
     });

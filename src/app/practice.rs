@@ -7,7 +7,7 @@ use crate::session::intent::Intent;
 use crate::session::room::Room;
 use gloo::utils::{document, window};
 
-/// Whether the address is one of the practice or the cheat sheet. `static/start.js` has the same rule.
+/// Whether the address is one of the practice or the cheat sheet. `static/boot.js` has the same rule.
 pub(super) fn is_open() -> bool {
     let fragment = window().location().hash().unwrap_or_default();
     matches!(fragment.split(';').next(), Some("#practice" | "#cheat-sheet"))

@@ -52,7 +52,7 @@ impl Slides {
     fn tell_tool(&self, ctx: &Context<App>) {
         let (on, link) = (self.on, ctx.link().clone());
         spawn_local(async move {
-            if let Err(problem) = call_tool("slide", "show", &[on.into()]).await {
+            if let Err(problem) = call_tool("tools/slide", "show", &[on.into()]).await {
                 link.send_message(Msg::NoSlides(problem));
             }
         });

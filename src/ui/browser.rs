@@ -1,5 +1,7 @@
 //! What the page uses of the browser's window.
 
+use gloo::file::{Blob, BlobContents, ObjectUrl};
+use gloo::timers::callback::Timeout;
 use gloo::utils::window;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -26,14 +28,14 @@ pub fn media(query: &str) -> Option<MediaQueryList> {
     window().match_media(query).ok().flatten()
 }
 
-/// Sends an event of that name to the page's own script (`static/start.js`).
+/// Sends an event of that name to the page's own script (`static/boot.js`).
 pub fn announce(name: &str) {
     if let Ok(event) = web_sys::Event::new(name) {
         let _ = window().dispatch_event(&event);
     }
 }
 
-// `static/start.js` defines these.
+// `static/boot.js` defines these.
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = partitura)]
@@ -42,7 +44,7 @@ extern "C" {
     fn file(path: &str) -> Promise;
 }
 
-/// Loads the module `static/tools/{name}.js` if necessary, calls a function that it exports, and awaits the result.
+/// Loads the module `static/{name}.js` if necessary, calls a function that it exports, and awaits the result.
 ///
 /// `Err` has a sentence for the visitor: the module did not arrive, or the message of the error that it threw.
 pub async fn call_tool(name: &str, function: &str, arguments: &[JsValue]) -> Result<JsValue, String> {
@@ -56,6 +58,19 @@ pub async fn call_tool(name: &str, function: &str, arguments: &[JsValue]) -> Res
 /// The text of `tools/NAME` or `scenarios/NAME`; `None` if it did not arrive.
 pub async fn file_text(path: &str) -> Option<String> {
     JsFuture::from(file(path)).await.ok()?.as_string()
+}
+
+/// Gives a file to the person, as a download. `media_type` is such as `text/csv`.
+pub fn save(name: &str, media_type: &str, content: impl BlobContents) {
+    /// The browser reads the content after the click, and does not say when it has finished.
+    const KEEP_MS: u32 = 60_000;
+    let address = ObjectUrl::from(Blob::new_with_options(content, Some(media_type)));
+    if let Ok(link) = gloo::utils::document().create_element("a") {
+        let _ = link.set_attribute("href", &address);
+        let _ = link.set_attribute("download", name);
+        link.unchecked_into::<HtmlElement>().click();
+    }
+    Timeout::new(KEEP_MS, move || drop(address)).forget();
 }
 
 /// The place below the clicked button, for a menu.

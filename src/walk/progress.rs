@@ -1,4 +1,4 @@
-//! Remembers in this browser which lessons are done and which one is open. `static/start.js` reads the same two entries,
+//! Remembers in this browser which lessons are done and which one is open. `static/boot.js` reads the same two entries,
 //! because the start page is shown before the app is loaded.
 
 use crate::ui::browser::storage;

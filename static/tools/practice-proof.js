@@ -1,7 +1,7 @@
 // Show me: opens the run of a question, with a bar above it that says what to look for and leads back.
 
 const root = document.documentElement;
-/** `static/start.js` looks for it, too. */
+/** `static/boot.js` looks for it, too. */
 const KEY = "partitura.proof";
 /** `{ id, place, inRound }` of the run that was opened last. */
 let last = null;

@@ -2,7 +2,6 @@
 //
 // Each test has its own browser context and host, because a service worker outlives its page.
 
-import { execFileSync } from "node:child_process";
 import { cp, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -132,12 +131,12 @@ test("a new release takes over only when it is complete, and an open tab keeps i
 });
 
 test("on one's own computer the server's page wins, and a tool that did not arrive is loaded again", async ({ tab, host }) => {
-  const loadTool = () => tab.evaluate(async () => Object.keys(await partitura.tool("single-file")));
+  const loadTool = () => tab.evaluate(async () => Object.keys(await partitura.module("export/single-file")));
   lose(host, "single-file.js");
   await visit(tab, host.url);
   await expect(loadTool()).rejects.toThrow("Check the connection");
   host.intercept = () => false;
-  expect(await loadTool()).toContain("save");
+  expect(await loadTool()).toContain("pack");
   await reconnectUntil(tab, tab.getByText("Works offline"));
 
   await writeFile(join(host.root, "index.html"), "<title>Another project</title>");
@@ -150,7 +149,7 @@ test("on one's own computer the server's page wins, and a tool that did not arri
 
 test("the single file opens from a disk without any request, and saves itself again", async ({ tab }, info) => {
   const file = info.outputPath("on a stick.html");
-  execFileSync(process.execPath, [project("site/single-file.mjs"), dist, file]);
+  await cp(join(dist, "partitura.html"), file);
   const [address, asked, complaints] = [pathToFileURL(file).href, [], new Complaints()];
   complaints.listen(tab.context(), "null");
   tab.on("request", (request) => asked.push(request.url()));
@@ -158,7 +157,7 @@ test("the single file opens from a disk without any request, and saves itself ag
   await tab.getByRole("link", { name: /Do more consumers/ }).click();
   await expectLesson(tab);
   await expectAllFiles(tab);
-  await tab.evaluate(() => partitura.style("offline"));
+  await tab.evaluate(() => partitura.style("cluster"));
   const copy = await saveAsOneFile(tab, info.outputPath("copy.html"));
   await visit(tab, `${copy}#v1;scenario=broker-dies`);
   await expect(id(tab, "step-title")).toHaveText("Broker 3 is killed");
@@ -166,7 +165,7 @@ test("the single file opens from a disk without any request, and saves itself ag
   expect(complaints.list).toEqual([]);
   await expect(tab.addScriptTag({ content: "globalThis.injected = true" })).rejects.toThrow(/Content.Security.Policy/);
 
-  await writeFile(file, (await readFile(file, "utf8")).replace('"packed":"', '"packed":"AAAA'));
+  await writeFile(file, (await readFile(file, "utf8")).replace('octet-stream">', "$&AAAA"));
   await tab.goto(address);
   await expect(tab.getByRole("alert")).toContainText("This file is damaged");
 });
@@ -174,5 +173,5 @@ test("the single file opens from a disk without any request, and saves itself ag
 test("index.html on a disk says what to do", async ({ tab }) => {
   await tab.goto(pathToFileURL(join(dist, "index.html")).href);
   await expect(tab.getByRole("heading", { level: 1 })).toHaveText("This file needs a web server");
-  await expect(tab.getByText("cargo xtask build --single-file")).toBeVisible();
+  await expect(tab.getByText("Open the single file")).toBeVisible();
 });

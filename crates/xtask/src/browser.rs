@@ -3,7 +3,7 @@
 use crate::Outcome;
 use crate::chromium::Chromium;
 use crate::node::{self, FOLDER};
-use crate::run::{find, read, run, watch};
+use crate::run::{find, run, watch};
 use crate::tally::Tally;
 use serde_json::Value;
 use std::env;
@@ -31,25 +31,12 @@ pub(crate) fn run_specs(chromium: &Chromium) -> Outcome<Tally> {
 /// Measures the page of the engine's benchmark, which is in the folder `engine`, and the built page. Prints the results
 /// next to their limits.
 pub(crate) fn run_benches(chromium: &Chromium, engine: &str) -> Outcome {
-    run(
-        &mut bench_script(chromium, engine)?,
-        "The page could not be measured: see the message above.",
-    )
-}
-
-/// Measures only the engine's benchmark. Returns its time in milliseconds.
-pub(crate) fn engine_ms(chromium: &Chromium, engine: &str) -> Outcome<f64> {
-    let printed = read(bench_script(chromium, engine)?.arg("--engine-only"));
-    let time = printed.and_then(|text| text.strip_suffix(" ms")?.parse().ok());
-    time.ok_or_else(|| "The benchmark does not run in Chromium: `cargo xtask bench` shows why.".into())
-}
-
-fn bench_script(chromium: &Chromium, engine: &str) -> Outcome<Command> {
     node::ensure()?;
     let project = env::current_dir().map_err(|e| format!("The project's folder cannot be read: {e}."))?;
-    let mut bench = in_node(chromium, &["bench.mjs"]);
-    bench.arg(project.join(engine));
-    Ok(bench)
+    run(
+        in_node(chromium, &["bench.mjs"]).arg(project.join(engine)),
+        "The page could not be measured: see the message above.",
+    )
 }
 
 fn in_node(chromium: &Chromium, arguments: &[&str]) -> Command {

@@ -27,23 +27,13 @@ fn format() -> Outcome<Tally> {
 
 fn clippy_native() -> Outcome<Tally> {
     rust::ensure_components()?;
-    clippy(&["--workspace", "--all-targets"])
+    clippy(&[&test::NATIVE[..], &["--all-targets"]].concat())
 }
 
-/// Runs clippy only on some targets, because the other benchmarks do not build for wasm.
 fn clippy_wasm() -> Outcome<Tally> {
     rust::ensure_components()?;
     rust::ensure_wasm_target()?;
-    clippy(&[
-        "--target",
-        WASM,
-        "--package",
-        "partitura",
-        "--lib",
-        "--bins",
-        "--bench",
-        "in_browser",
-    ])
+    clippy(&["--target", WASM, "--package", "partitura", "--bins", "--examples"])
 }
 
 fn clippy(targets: &[&str]) -> Outcome<Tally> {

@@ -1,27 +1,24 @@
 //! The project's own commands. `cargo xtask --help` lists them.
 
-mod app;
 mod bench;
-mod beside;
 mod browser;
 mod build;
-mod cargo_build;
 mod chromium;
 mod ci;
-mod dist;
-mod inlining;
-mod measure;
+#[cfg(test)]
 mod modules;
 mod node;
 mod part;
 mod run;
 mod rust;
 mod serve;
-mod size;
+mod site;
+#[cfg(test)]
 mod source;
-mod speed;
 mod tally;
 mod test;
+mod tools;
+mod trunk;
 
 use std::process::ExitCode;
 
@@ -29,17 +26,12 @@ const HELP: &str = "\
 The commands of this project. Each installs what it needs, and says what it does.
 
 cargo xtask serve [--port N] [--release] [--open]
-                     build the app, serve it, and reload the page on every change
-cargo xtask build [--single-file]
-                     the production build, in dist/: checked, and weighed;
-                     --single-file adds dist/partitura.html, which opens without a server
-cargo xtask test [engine | page]
-                     all tests: native ones, and the whole page in Chromium; or only those of the engine or the page
+                     build the app, serve it, and reload the page on every change; `trunk serve` gets the options
+cargo xtask build    the production build in dist/, with the offline copy and the single file: checked, and weighed
+cargo xtask test [native | page]
+                     all tests; or only the native ones, or those of the whole page in Chromium
 cargo xtask bench    all benchmarks: native, and wasm in Chromium
 cargo xtask ci       format and lints, then all tests
-cargo xtask measure [--quick | --against COMMIT]
-                     the structure of the code, the download, and the speed against an earlier commit;
-                     --quick builds nothing, and leaves out download and speed
 
 Environment:
   CHROMIUM    a browser to use instead of the one on the PATH
@@ -51,9 +43,6 @@ type Outcome<T = ()> = Result<T, String>;
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let rest: Vec<&str> = arguments.iter().map(String::as_str).collect();
-    if let Some(code) = inlining::compile(&rest) {
-        return code;
-    }
     if let Err(reason) = run::enter_project() {
         return sorry(&reason);
     }
@@ -68,15 +57,12 @@ fn main() -> ExitCode {
         }
         ["serve", options @ ..] => serve::serve(options).map(|()| true),
         ["build"] => build::build(),
-        ["build", "--single-file"] => build::with_single_file(),
         ["test"] => test::all(),
-        ["test", "engine"] => test::only_engine(),
+        ["test", "native"] => test::only_native(),
         ["test", "page"] => test::only_page(),
         ["bench"] => bench::bench().map(|()| true),
         ["ci"] => ci::ci(),
-        ["measure"] => measure::all(measure::BASELINE).map(|()| true),
-        ["measure", "--against", commit] => measure::all(commit).map(|()| true),
-        ["measure", "--quick"] => measure::structure().map(|()| true),
+        ["finish-site"] => site::finish().map(|()| true),
         other => {
             let command = other.join(" ");
             Err(format!(

@@ -26,7 +26,7 @@ pub(crate) fn say(what: &str) {
 }
 
 /// Returns the cargo of the current toolchain.
-pub(crate) fn cargo_program() -> OsString {
+fn cargo_program() -> OsString {
     env::var_os("CARGO").unwrap_or_else(|| "cargo".into())
 }
 

@@ -38,15 +38,6 @@ impl Tally {
         }
     }
 
-    /// Reads a line that is written as a tally: `12 passed, 1 failed`.
-    pub(crate) fn read(line: &str) -> Option<Self> {
-        let (passed, failed) = line.strip_suffix(" failed")?.split_once(" passed, ")?;
-        Some(Self {
-            passed: passed.parse().ok()?,
-            failed: failed.parse().ok()?,
-        })
-    }
-
     /// Completes the count when a test runner has ended. If the runner failed without a failed test, or ran no test,
     /// that counts as a failure.
     pub(crate) fn closed(mut self, success: bool) -> Self {
@@ -71,14 +62,6 @@ mod tests {
 
     fn tally(passed: u64, failed: u64) -> Tally {
         Tally { passed, failed }
-    }
-
-    #[test]
-    fn only_a_whole_tally_is_read() {
-        let tally = Tally { passed: 12, failed: 1 };
-        assert_eq!(Tally::read(&tally.to_string()), Some(tally));
-        assert_eq!(Tally::read("stories: 12 passed, 1 failed"), None);
-        assert_eq!(Tally::read("  2 failed"), None);
     }
 
     #[test]

@@ -1,15 +1,19 @@
-// Shows the start page or the run that the address names, starts the app, and says so if it cannot start. A file of its own,
-// because the page's policy refuses inline scripts.
+// Starts the page: shows the start page or the run that the address names, loads the app, and says so if it cannot
+// start. It is a classic script, because a browser loads no module from a disk.
+"use strict";
 
 const root = document.documentElement;
-/** The address of the site's file `./NAME`. The single file has them all in memory (`static/tools/single-file.js`). */
+/** The address of the site's file `./NAME`. The single file has them all in memory (`export/single-file.js`). */
 const inSite = (name) => window.packedFiles?.get(name) ?? new URL(name, location.href).href;
 const address = (id) => inSite(document.getElementById(id).getAttribute("href"));
+/** The name of the list of this build's files. A page that `trunk serve` has built has none. */
+const release = document.querySelector("meta[name=release]")?.content;
 
-/** The address of `tools/NAME` or `scenarios/NAME`. The page knows the hash in the folder's name. Trunk adds none. */
+/** The address of `FOLDER/NAME`. The page knows the hash in the folder's name. */
 function locate(path) {
   const [folder, name] = path.split("/");
   const hashed = document.querySelector(`meta[name="${folder}"]`)?.content ?? `./${folder}/`;
+  if (!release && folder === "scenarios") reloadOnChange(hashed + name);
   return inSite(hashed + name);
 }
 
@@ -42,18 +46,21 @@ function addStyle(href) {
 }
 
 /** Loads what only some visitors need. Each function returns a promise, whose error has a sentence for the visitor. */
-window.partitura = {
-  /** The text of `tools/NAME` or `scenarios/NAME`. */
+const partitura = (window.partitura = {
+  locate,
+  /** The text of `FOLDER/NAME`. */
   file: async (path) => (await arrived([fetch(locate(path))]))[0].text(),
   /** Any file of the site as a Blob, by its name with the hash. */
   blob: async (name) => (await arrived([fetch(inSite(`./${name}`))]))[0].blob(),
-  /** The module `static/tools/NAME.js`. A browser remembers a failed import, so another try needs another address. */
-  tool: (name) => once(`tools/${name}.js`, (href) => import(failures ? `${href}#${failures}` : href)),
+  /** The module `FOLDER/NAME.js`. A browser remembers a failed import, so another try needs another address. */
+  module: (path) => once(`${path}.js`, (href) => import(failures ? `${href}#${failures}` : href)),
+  /** The module `static/tools/NAME.js`. */
+  tool: (name) => partitura.module(`tools/${name}`),
   /** Adds `static/tools/NAME.css` to the page. */
   style: (name) => once(`tools/${name}.css`, addStyle),
-  /** Calls a function of a tool, for `src/ui/browser.rs`. */
-  call: async (name, exported, values) => (await partitura.tool(name))[exported](...values),
-};
+  /** Calls a function that the module `FOLDER/NAME.js` exports. */
+  call: async (path, exported, values) => (await partitura.module(path))[exported](...values),
+});
 
 // The start page can be read before the app is there. From then on the app says what is open (`src/app/lesson.rs`).
 function showPlace() {
@@ -114,18 +121,12 @@ function explain(error) {
   loading.dataset.failed = "";
 }
 
-// A server for development names itself in a header, with the news that the last change does not build. Trunk's is the same
-// for as long as it serves (Trunk.toml).
-const DEVELOPMENT = /(site|trunk)-serve/;
-const inDevelopment = performance.getEntriesByType("navigation")[0]?.serverTiming?.some(({ name }) => DEVELOPMENT.test(name));
-
 /** Keeps the site for visits without a network. After a failure it tries again, less and less often. */
 async function keepOffline() {
-  const release = document.querySelector("meta[name=release]")?.content;
-  if (!release || inDevelopment || window.packedFiles || !("serviceWorker" in navigator)) return;
+  if (!release || window.packedFiles || !("serviceWorker" in navigator)) return;
   for (let waitMs = 5000; ; waitMs = Math.min(2 * waitMs, 300_000)) {
     try {
-      return await partitura.call("offline", "keep", [release]);
+      return await keepNewestRelease(navigator.serviceWorker);
     } catch {
       await new Promise((again) => {
         window.ononline = again;
@@ -135,27 +136,49 @@ async function keepOffline() {
   }
 }
 
-async function reloadOnChange() {
-  if (!inDevelopment) return;
-  const ask = async () => {
-    const response = await fetch(location.pathname, { cache: "no-store" });
-    showBuildFailure(response.headers.get("Server-Timing")?.includes("failed"));
-    return response.text();
+/** Lets `service-worker.js` store the host's newest release. Throws if a file did not arrive. */
+async function keepNewestRelease(workers) {
+  let hasNewest = false;
+  workers.onmessage = ({ data: kept }) => {
+    if (kept === release) document.getElementById("offline").hidden = false;
+    else if (hasNewest) offerReload();
   };
-  // The page names its files with their hashes, so that it changes with each of them.
-  const opened = await ask();
-  while ((await ask().catch(() => opened)) === opened) await new Promise((resolve) => setTimeout(resolve, 700));
-  location.reload();
+  // What follows needs the network. This does not.
+  workers.controller?.postMessage(release);
+
+  const registration = await workers.register("./service-worker.js");
+  if (!registration.installing) await registration.update();
+  const newest = registration.installing ?? registration.waiting ?? registration.active;
+  while (newest.state !== "activated") {
+    if (newest.state === "redundant") throw new Error("A part of the page did not arrive.");
+    await new Promise((changed) => (newest.onstatechange = changed));
+  }
+  hasNewest = true;
+  newest.postMessage(release);
 }
 
-function showBuildFailure(failed) {
-  const note = document.querySelector(".build-failed");
-  if (!failed) return note?.remove();
-  if (note) return;
-  const text = document.createElement("p");
-  text.className = "build-failed";
-  text.textContent = "The last change does not build: see the terminal.";
-  document.body.append(text);
+/** The page never reloads by itself: a class may be watching. */
+function offerReload() {
+  const note = document.getElementById("new-version");
+  note.hidden = window !== top;
+  note.querySelector("[value=reload]").onclick = () => location.reload();
+  note.querySelector("[value=later]").onclick = () => (note.hidden = true);
+}
+
+const watched = new Set();
+
+/** Trunk does not watch the lessons, because they need no build. So the page watches those that it has opened. */
+async function reloadOnChange(name) {
+  if (watched.has(name)) return;
+  watched.add(name);
+  // A file may be missing for a moment, while Trunk replaces the site.
+  const read = () =>
+    fetch(name, { cache: "no-store" })
+      .then((response) => (response.ok ? response.text() : undefined))
+      .catch(() => undefined);
+  const opened = await read();
+  while (((await read()) ?? opened) === opened) await new Promise((again) => setTimeout(again, 150));
+  location.reload();
 }
 
 const isPractice = () => /^#(practice|cheat-sheet)(;|$)/.test(location.hash);
@@ -167,7 +190,7 @@ async function showPractice() {
   if (root.toggleAttribute("data-practice", isPractice())) followsPractice = true;
   if (!followsPractice) return;
   try {
-    await partitura.call("practice", "follow", []);
+    await partitura.call("tools/practice", "follow", []);
   } catch (error) {
     followsPractice = false;
     if (!isPractice()) return;
@@ -204,8 +227,7 @@ document.getElementById("legend").addEventListener("click", ({ target, currentTa
 addEventListener("lesson-missing", () => explain(new Error("The lesson did not arrive. Check the connection, then try again.")));
 addEventListener("hashchange", () => (document.getElementById("loading") ? showPlace() : markProgress()));
 document.getElementById("open-file")?.addEventListener("click", () => document.querySelector("input[data-testid=file]")?.click());
-reloadOnChange();
-document.getElementById("your-cluster")?.addEventListener("click", () => partitura.call("cluster", "open", []).catch(({ message }) => alert(message)));
+document.getElementById("your-cluster")?.addEventListener("click", () => partitura.call("tools/cluster", "open", []).catch(({ message }) => alert(message)));
 // A file that is no scenario is about a person's cluster. Dialogs, the console and the tab Keys take their own files.
 const takesFiles = ({ target }) => target.closest?.("dialog, .console, .keys-room");
 addEventListener("dragover", (event) => event.dataTransfer.types.includes("Files") && event.preventDefault());
@@ -216,7 +238,7 @@ addEventListener(
     if (!files.length || takesFiles(event) || files.some(({ name }) => /\.toml(\.txt)?$/i.test(name))) return;
     event.preventDefault();
     event.stopPropagation();
-    partitura.call("cluster", "open", [files]).catch(({ message }) => alert(message));
+    partitura.call("tools/cluster", "open", [files]).catch(({ message }) => alert(message));
   },
   { capture: true },
 );
@@ -230,5 +252,10 @@ document.getElementById("to-console")?.addEventListener("click", () => {
   watch.observe(document.getElementById("app"), { childList: true, subtree: true });
 });
 /** The functions that the app exports (`src/app/trials.rs`), once it has started. */
-partitura.app = start();
-partitura.app.then(keepOffline, explain);
+if (location.protocol === "file:" && !window.packedFiles) {
+  root.dataset.place = "run";
+  document.getElementById("loading").replaceChildren(document.getElementById("from-disk").content);
+} else {
+  partitura.app = start();
+  partitura.app.then(keepOffline, explain);
+}

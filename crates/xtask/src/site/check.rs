@@ -1,68 +1,51 @@
 //! Checks the production build: it must work from any folder of a static host, must not be outdated by caches, and must
 //! not allow inline scripts.
 
+use super::folder::SiteFolder;
+use super::{PAGE, SERVICE_WORKER, SINGLE_FILE};
 use crate::Outcome;
 use crate::tally::Tally;
-use std::fs;
-use std::path::{Path, PathBuf};
+use miniz_oxide::deflate::compress_to_vec;
 
-/// The service worker. Its name has no hash, because browsers look for a new release at this address.
-pub(crate) const WORKER: &str = "service-worker.js";
-
-/// Checks all files in `dist`, and prints the problems.
-pub(crate) fn check(dist: &Path) -> Outcome<Tally> {
-    let files = files_in(dist)?;
-    let mut wrong = Vec::new();
-    for file in &files {
-        let name = file.display().to_string();
-        let is_page = name == "index.html";
-        if !is_page && name != WORKER && !has_hash(&name) {
-            wrong.push(format!(
-                "{name} has no hash in its name: let trunk copy it (data-trunk), or it stays in caches"
-            ));
+/// Checks all files in the folder `dist`. Prints the problems, and the size of the download, which has no limit.
+pub(crate) fn check(dist: &str) -> Outcome<Tally> {
+    let site = SiteFolder::new(dist);
+    let names = site.names()?;
+    let in_file = |name: &str, problems: Vec<String>| -> Vec<String> {
+        problems.iter().map(|problem| format!("{name}: {problem}")).collect()
+    };
+    let mut wrong = in_file(PAGE, page_problems(&site.text(PAGE)?));
+    for name in &names {
+        if ![PAGE, SERVICE_WORKER, SINGLE_FILE].contains(&name.as_str()) && !has_hash(name) {
+            wrong.push(format!("{name} has no hash in its name, so it would stay in caches"));
         }
-        if is_page || name.ends_with(".css") {
-            let text = fs::read_to_string(dist.join(file)).map_err(|e| format!("{name} cannot be read: {e}."))?;
-            let problems = if is_page {
-                page_problems(&text)
-            } else {
-                style_problems(&text)
-            };
-            wrong.extend(problems.into_iter().map(|problem| format!("{name}: {problem}")));
+        if name.ends_with(".css") {
+            wrong.extend(in_file(name, style_problems(&site.text(name)?)));
         }
-    }
-    if !files.contains(&PathBuf::from("index.html")) {
-        wrong.push("there is no index.html".into());
     }
     for problem in &wrong {
         println!("  {problem}");
     }
+    print_sizes(&site, &names)?;
     match wrong.len() {
-        0 => {
-            println!("  {} files", files.len());
-            Ok(Tally::one(true))
-        }
+        0 => Ok(Tally::one(true)),
         n => Err(format!("{n} things are wrong in the production build.")),
     }
 }
 
-/// All files in a folder and its subfolders, sorted, with paths relative to the folder.
-pub(crate) fn files_in(folder: &Path) -> Outcome<Vec<PathBuf>> {
-    let mut files = Vec::new();
-    let mut folders = vec![folder.to_owned()];
-    while let Some(next) = folders.pop() {
-        let entries = fs::read_dir(&next).map_err(|e| format!("{} cannot be read: {e}.", next.display()))?;
-        for entry in entries.flatten() {
-            let path = entry.path();
-            if path.is_dir() {
-                folders.push(path);
-            } else if let Ok(name) = path.strip_prefix(folder) {
-                files.push(name.to_owned());
-            }
-        }
+/// The files in folders are loaded on demand.
+fn print_sizes(site: &SiteFolder, names: &[String]) -> Outcome {
+    let (mut first, mut on_demand) = (0, 0);
+    for name in names.iter().filter(|name| *name != SINGLE_FILE) {
+        let sum = if name.contains('/') { &mut on_demand } else { &mut first };
+        *sum += compress_to_vec(&site.bytes(name)?, 6).len();
     }
-    files.sort();
-    Ok(files)
+    let (first, on_demand) = (first / 1000, on_demand / 1000);
+    println!(
+        "  {} files; with gzip {first} KB at first, and {on_demand} KB on demand",
+        names.len()
+    );
+    Ok(())
 }
 
 /// Returns whether a name contains a hash of at least eight hexadecimal digits, such as `start-3f0c5e9b2a7d4c11.js`.

@@ -12,16 +12,6 @@ const SHAPE = ["d", "x", "y", "width", "height", "rx", "cx", "cy", "r", "transfo
 /** Pixels of the PNG for each pixel of the page. */
 const SHARPNESS = 2;
 
-/** Downloads the picture as `NAME.svg`. */
-export async function saveSvg(name) {
-  (await partitura.tool("save")).save(`${name}.svg`, "image/svg+xml", svg());
-}
-
-/** Downloads the picture as `NAME.png`. */
-export async function savePng(name) {
-  (await partitura.tool("save")).save(`${name}.png`, "image/png", await png());
-}
-
 /** Puts the PNG on the clipboard. Returns a sentence about the outcome. */
 export async function copy() {
   try {
@@ -32,7 +22,7 @@ export async function copy() {
   }
 }
 
-async function png() {
+export async function png() {
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(svg())}`;
   await image.decode();
@@ -41,7 +31,7 @@ async function png() {
   return new Promise((resolve) => canvas.toBlob(resolve));
 }
 
-function svg() {
+export function svg() {
   const place = document.querySelector(".place-stage");
   const rooms = [...place.querySelectorAll(ROOMS)].filter((room) => room.clientHeight);
   if (!rooms.length) throw new Error("No picture is on the screen.");

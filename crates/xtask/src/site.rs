@@ -1,0 +1,31 @@
+//! `finish-site`: Trunk's hook. It adds to a build what Trunk does not make: the offline copy and the single file.
+
+mod check;
+mod development;
+mod folder;
+mod release;
+mod single_file;
+
+pub(crate) use check::check;
+
+use crate::Outcome;
+use folder::SiteFolder;
+use std::env;
+
+const PAGE: &str = "index.html";
+/// These two have no hash in their names: browsers look for a new release at the first, and people link to the second.
+const SERVICE_WORKER: &str = "service-worker.js";
+const SINGLE_FILE: &str = "partitura.html";
+
+/// Finishes the site in Trunk's staging folder.
+pub(crate) fn finish() -> Outcome {
+    let staging = env::var_os("TRUNK_STAGING_DIR").ok_or("Only Trunk calls this: use `cargo xtask build`.")?;
+    let site = SiteFolder::new(staging);
+    if development::is_served(&site.text(PAGE)?) {
+        return development::prepare(&site);
+    }
+    single_file::fill_shell(&site)?;
+    release::hash_folders(&site)?;
+    release::add_list(&site)?;
+    single_file::write(&site)
+}

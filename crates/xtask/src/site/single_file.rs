@@ -1,0 +1,41 @@
+//! Packs a site into one HTML file. `static/export/single-file.js` describes the archive, and unpacks it.
+
+use super::folder::SiteFolder;
+use super::{SERVICE_WORKER, SINGLE_FILE};
+use crate::Outcome;
+use base64::prelude::{BASE64_STANDARD, Engine};
+use miniz_oxide::deflate::compress_to_vec_zlib;
+use sha2::{Digest, Sha256};
+
+/// The single file without its archive.
+const SHELL: &str = "shell.html";
+const COMPRESSION_LEVEL: u8 = 6;
+
+/// Writes the script that unpacks into the shell. The shell's policy allows no other inline script.
+pub(super) fn fill_shell(site: &SiteFolder) -> Outcome {
+    // A browser hashes the script after it has made all line ends alike.
+    let script = site.text("export/single-file.js")?.replace("\r\n", "\n");
+    let shell = format!("export/{SHELL}");
+    site.fill(
+        &shell,
+        "{{script-hash}}",
+        &BASE64_STANDARD.encode(Sha256::digest(&script)),
+    )?;
+    site.fill(&shell, "{{script}}", &script)
+}
+
+/// Writes the single file of a finished site.
+pub(super) fn write(site: &SiteFolder) -> Outcome {
+    let mut names = site.names()?;
+    names.retain(|name| name != SERVICE_WORKER);
+    let files = names.iter().map(|name| site.bytes(name)).collect::<Outcome<Vec<_>>>()?;
+    let sizes: Vec<_> = names.iter().zip(files.iter().map(Vec::len)).collect();
+    let mut archive = serde_json::json!(sizes).to_string().into_bytes();
+    archive.push(b'\n');
+    archive.extend(files.concat());
+    let archive = BASE64_STANDARD.encode(compress_to_vec_zlib(&archive, COMPRESSION_LEVEL));
+
+    let shell = names.iter().find(|name| name.ends_with(SHELL));
+    site.write(SINGLE_FILE, site.bytes(shell.ok_or("The site lacks shell.html.")?)?)?;
+    site.fill(SINGLE_FILE, "{{archive}}", &archive)
+}

@@ -1,0 +1,156 @@
+//! Finds or installs the programs that build the page. They are installed into `.tools`, which git ignores.
+
+use crate::Outcome;
+use crate::run::{cargo, find, read, run, say};
+use std::env::consts::EXE_SUFFIX;
+use std::path::{self, Path, PathBuf};
+use std::process::Command;
+
+const FOLDER: &str = ".tools";
+
+/// A program, in the one version that is known to work.
+pub(crate) struct Tool {
+    program: &'static str,
+    /// The name of its crate, and of its conda package.
+    package: &'static str,
+    version: &'static str,
+    /// How long it compiles on two cores.
+    build_time: &'static str,
+}
+
+pub(crate) const TRUNK: Tool = Tool {
+    program: "trunk",
+    package: "trunk",
+    version: "0.21.14",
+    build_time: "about three minutes",
+};
+
+/// Its version must be exactly that of the crate in the app.
+pub(crate) const WASM_BINDGEN: Tool = Tool {
+    program: "wasm-bindgen",
+    package: "wasm-bindgen-cli",
+    version: "0.2.128",
+    build_time: "about a minute",
+};
+
+/// Returns the file of a tool. It comes from the PATH, else ready-made from a package manager, else from its source.
+pub(crate) fn ensure(tool: &Tool) -> Outcome<PathBuf> {
+    let Tool { program, version, .. } = tool;
+    if let Some(file) = find(program)
+        .filter(|file| tool.is_in(file))
+        .or_else(|| tool.installed())
+    {
+        println!("Using {program} {version}: {}", file.display());
+        return Ok(file);
+    }
+    for (manager, mut command) in tool.downloads() {
+        say(&format!("Asking {manager} for a ready-made {program} {version}"));
+        match read(&mut command).and_then(|_| tool.installed()) {
+            Some(file) => return Ok(file),
+            None => println!("{manager} has none, or cannot be reached."),
+        }
+    }
+    say(&format!("Building {program} {version}, once ({})", tool.build_time));
+    run(&mut tool.build(), &format!("{program} cannot be built: see above."))?;
+    tool.installed()
+        .ok_or_else(|| format!("{program} is built, but does not start. Delete {FOLDER}, and try again."))
+}
+
+impl Tool {
+    fn root(&self) -> PathBuf {
+        let root = Path::new(FOLDER).join(format!("{}-{}", self.program, self.version));
+        path::absolute(&root).unwrap_or(root)
+    }
+
+    fn is_in(&self, file: &Path) -> bool {
+        read(Command::new(file).arg("--version")).is_some_and(|printed| self.is_named_by(&printed))
+    }
+
+    /// Whether that output of `--version` is of this version.
+    fn is_named_by(&self, printed: &str) -> bool {
+        printed.split_whitespace().take(2).eq([self.program, self.version])
+    }
+
+    fn installed(&self) -> Option<PathBuf> {
+        // On Windows, conda has its programs in `Library`.
+        let files = ["bin", "Library/bin"].map(|bin| self.root().join(bin).join(self.program.to_owned() + EXE_SUFFIX));
+        files.into_iter().find(|file| self.is_in(file))
+    }
+
+    /// The package managers of this computer, each with the command that installs the tool without compiling it.
+    fn downloads(&self) -> Vec<(&'static str, Command)> {
+        let Self { package, version, .. } = self;
+        let mut downloads = Vec::new();
+        // They all have the same packages.
+        let conda = ["micromamba", "mamba", "conda"]
+            .into_iter()
+            .find_map(|name| Some((name, find(name)?)));
+        if let Some((name, file)) = conda {
+            let mut create = Command::new(file);
+            create.args([
+                "create",
+                "--yes",
+                "--override-channels",
+                "--channel",
+                "conda-forge",
+                "--prefix",
+            ]);
+            create.arg(self.root()).arg(format!("{package}={version}"));
+            downloads.push((name, create));
+        }
+        if find("cargo-binstall").is_some() {
+            let mut binstall = cargo(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
+            binstall.arg(self.root()).arg(format!("{package}@{version}"));
+            downloads.push(("cargo-binstall", binstall));
+        }
+        downloads
+    }
+
+    fn build(&self) -> Command {
+        let mut install = cargo([
+            "install",
+            "--locked",
+            "--force",
+            "--no-default-features",
+            "--bin",
+            self.program,
+        ]);
+        install.arg(format!("{}@{}", self.package, self.version));
+        install.arg("--root").arg(self.root());
+        // With its own settings, Trunk alone compiles for more than ten minutes.
+        for (setting, value) in [
+            ("LTO", "off"),
+            ("CODEGEN_UNITS", "16"),
+            ("OPT_LEVEL", "0"),
+            ("STRIP", "symbols"),
+        ] {
+            install.env(format!("CARGO_PROFILE_RELEASE_{setting}"), value);
+        }
+        install
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_pinned_version_is_taken() {
+        assert!(TRUNK.is_named_by("trunk 0.21.14"));
+        assert!(WASM_BINDGEN.is_named_by("wasm-bindgen 0.2.128 (1a2b3c4d5)"));
+        assert!(!TRUNK.is_named_by("trunk 0.21.1"));
+        // A linter has the same name.
+        assert!(!TRUNK.is_named_by("1.25.0"));
+    }
+
+    #[test]
+    fn the_app_and_the_tool_use_the_same_wasm_bindgen() {
+        let pinned = format!("wasm-bindgen = \"={}\"", WASM_BINDGEN.version);
+        assert!(include_str!("../../../Cargo.toml").contains(&pinned));
+    }
+
+    #[test]
+    fn trunk_accepts_its_own_version() {
+        assert!(include_str!("../../../Trunk.toml").contains(&format!("trunk-version = \">={},", TRUNK.version)));
+    }
+}
