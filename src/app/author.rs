@@ -6,7 +6,7 @@ use crate::msg::Own;
 use crate::session::desk::Desk;
 use crate::session::intent::Intent;
 use crate::session::link::{Origin, Task};
-use partitura_engine::base::{Micros, sort_short_by_key};
+use partitura_engine::base::Micros;
 use partitura_engine::scenario::{Measure, Of, Scenario, Solution, Speed};
 use partitura_engine::world::World;
 use std::ops::Deref;
@@ -173,7 +173,7 @@ fn object(fields: &[(&str, JsValue)]) -> JsValue {
 
 fn table(table: &DeTable) -> JsValue {
     let mut fields: Vec<_> = table.iter().collect();
-    sort_short_by_key(&mut fields, |(name, _)| name.span().start);
+    fields.sort_by_key(|(name, _)| name.span().start);
     let fields = fields
         .iter()
         .map(|(name, field)| (&**name.get_ref(), value(field.get_ref())));

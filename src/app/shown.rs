@@ -16,7 +16,7 @@ use crate::stage::{Captions, Palette, Tagged, Target};
 use crate::timeline::{Shown, layout};
 use crate::walk::points::{Pointed, before_the_answer, pointed};
 use crate::why::{Words, sentence, subject};
-use partitura_engine::base::{KeyId, NodeId, sort_short_by_key};
+use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::scenario::Scenario;
 use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_engine::world::{Focus, View};
@@ -119,7 +119,7 @@ pub(super) fn timeline(desk: &Desk, followed: Option<&RecordName>) -> Shown {
     let mut marks: Vec<Mark> = history.marks().iter().cloned().chain(to_come).collect();
     if let Some(name) = followed {
         marks.extend(retries::followed::marks(session, name));
-        sort_short_by_key(&mut marks, |mark| mark.at_us);
+        marks.sort_by_key(|mark| mark.at_us);
     }
     let mut curves = layout::curves(history, furthest, span_us);
     let beside = desk.history(Side::Right).map(|right| {

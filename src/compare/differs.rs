@@ -3,7 +3,6 @@
 use crate::format::{counted, shortened};
 use crate::session::plan::SEED;
 use crate::session::{Session, Sides};
-use partitura_engine::base::sort_short_by_key;
 use partitura_engine::scenario::{ScopedSetting, Setting};
 
 /// A setting whose values differ between the two runs.
@@ -57,7 +56,7 @@ pub fn differences(left: &Session, right: &Session) -> Vec<Difference> {
     {
         *scoped = left.scoped(scoped.setting);
     }
-    sort_short_by_key(&mut changed, ScopedSetting::order);
+    changed.sort_by_key(ScopedSetting::order);
     changed.dedup();
     let settings = changed.iter().map(|scoped| Difference {
         name: scoped.setting.name,

@@ -3,7 +3,7 @@
 use super::chart::Axis;
 use super::scene::{Past, Person};
 use crate::format::lasted;
-use partitura_engine::base::{Micros, PartitionId, sort_short_by_key};
+use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::trace::{MemberDoes, Span, SpanEnd};
 
 #[derive(Debug, Clone, PartialEq)]
@@ -137,7 +137,7 @@ pub fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<Lane> {
     let mut y = top;
     let lane = |(partition, name): &(PartitionId, String)| {
         let mut spans: Vec<&Span> = past.spans.iter().filter(|span| span.partition == *partition).collect();
-        sort_short_by_key(&mut spans, |span| span.from_us);
+        spans.sort_by_key(|span| span.from_us);
         let mut bars = Vec::new();
         // Two members own a partition while one of them has not noticed its loss. Then their bars are below each other.
         let mut rows: Vec<Vec<&Span>> = Vec::new();

@@ -47,7 +47,7 @@ impl Scene {
                 person(spell.consumer, spell.does, consumer, group)
             });
             let mut people: Vec<Person> = people.collect();
-            partitura_engine::base::sort_short_by_key(&mut people, |person| person.consumer);
+            people.sort_by_key(|person| person.consumer);
             let reasons = &session.account().reasons;
             Past::of(history, reasons, view.now_us, window, people, |place| {
                 words.partition(place)
@@ -83,7 +83,7 @@ fn members_elsewhere(group: &GroupView, past: &Past, words: &Words) -> Printed {
         let own = past.spans.iter().filter(|span| span.consumer == member.consumer);
         let own = own.filter(|span| span.end == SpanEnd::Open);
         member.assigned = own.map(|span| span.partition.index).collect();
-        partitura_engine::base::sort_short_by_key(&mut member.assigned, |index| *index);
+        member.assigned.sort_unstable();
     }
     let topic = past
         .places

@@ -4,7 +4,7 @@ use super::cleanup::span;
 use crate::format::{capitalised, counted};
 use crate::why::node;
 use partitura_engine::application::{CallName, Guarantee};
-use partitura_engine::base::{NodeId, sort_short_by_key};
+use partitura_engine::base::NodeId;
 use partitura_engine::log::{TransactionMetadata, TransactionState};
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::world::{Command, Focus, ProcessState, View};
@@ -32,7 +32,7 @@ pub struct Writer {
 pub fn transactions(world: Focus, views: &[View]) -> Vec<Writer> {
     let mut known: Vec<_> = world.transactions().collect();
     // An application with a new id at each start leaves many behind.
-    sort_short_by_key(&mut known, |(id, state)| {
+    known.sort_by_key(|(id, state)| {
         (
             world.transaction_owner(id).is_none() && state.partitions.is_empty(),
             state.producer_id,

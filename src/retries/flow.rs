@@ -5,7 +5,7 @@ use crate::format::{counted, delay, grouped, seconds};
 use crate::session::Session;
 use crate::session::account::tally::{Tally, Ways};
 use crate::stage::{Palette, Tile};
-use partitura_engine::base::{Micros, PartitionId, TopicId, sort_short_by_key};
+use partitura_engine::base::{Micros, PartitionId, TopicId};
 use partitura_engine::consumer::Role;
 use partitura_engine::world::{FailedView, RetriesView, View};
 
@@ -160,7 +160,7 @@ impl Look<'_> {
             followed: before.followed,
         };
         let mut waiting: Vec<&FailedView> = tier.first.iter().collect();
-        sort_short_by_key(&mut waiting, |failed| (failed.headers.due_us, failed.partition));
+        waiting.sort_by_key(|failed| (failed.headers.due_us, failed.partition));
         let mut facts = Vec::new();
         if let Some(head) = waiting.first() {
             facts.push(("next".to_owned(), self.due(head.headers.due_us)));
@@ -217,7 +217,7 @@ impl Look<'_> {
             Some((until, index))
         });
         let mut paused: Vec<(Micros, u16)> = paused.collect();
-        sort_short_by_key(&mut paused, |paused| *paused);
+        paused.sort_unstable();
         let shown = paused.iter().take(3).map(|(until, index)| {
             let left = seconds(until.saturating_sub(self.now()));
             (format!("P{index}"), format!("paused {left}"))

@@ -30,7 +30,6 @@ mod topics;
 mod travel;
 pub mod trial;
 
-use partitura_engine::base::sort_short_by_key;
 pub use plan::{Action, Plan};
 pub use record_name::RecordName;
 pub use side::{On, Side, Sides};
@@ -286,7 +285,7 @@ impl Session {
             .iter()
             .map(|action| (action.at_us, &action.command));
         let mut commands: Vec<(Micros, &Command)> = scripted(&self.setup, self.now()).chain(yours).collect();
-        sort_short_by_key(&mut commands, |(at, _)| *at);
+        commands.sort_by_key(|(at, _)| *at);
         // Only the world has the groups that were created during the run.
         let setup = if setting.of.is_some() {
             self.world.setup()

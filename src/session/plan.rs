@@ -1,6 +1,6 @@
 //! What a run is made from. It fits in a link, and always gives the same run.
 
-use partitura_engine::base::{Micros, sort_short_by_key};
+use partitura_engine::base::Micros;
 use partitura_engine::scenario::{Scenario, ScopedSetting, apply_all, check_nodes, validate};
 use partitura_engine::world::{Command, Setup};
 use std::rc::Rc;
@@ -82,7 +82,7 @@ impl Plan {
         };
         if value != scoped.read(usual) || scoped.is_scripted(&self.scenario.setup) {
             self.settings.push((scoped.clone(), value));
-            sort_short_by_key(&mut self.settings, |(changed, _)| changed.order());
+            self.settings.sort_by_key(|(changed, _)| changed.order());
         }
         match scoped.setting.name {
             "group.protocol" => self.leave_other_protocol(scoped),

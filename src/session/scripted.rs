@@ -1,7 +1,7 @@
 //! Turns a changed run into a scenario of its own: the settings become its settings, and the actions its script.
 
 use super::{Action, Plan};
-use partitura_engine::base::{Micros, sort_short_by_key};
+use partitura_engine::base::Micros;
 use partitura_engine::scenario::{Scenario, validate, write_action};
 use partitura_engine::workload::ListedEvent;
 use partitura_engine::world::Command;
@@ -29,7 +29,7 @@ impl Plan {
                 scenario.until_us = scenario.until_us.max(at_us + AFTERMATH_US);
             }
         }
-        sort_short_by_key(&mut setup.commands, |(at, _)| *at);
+        setup.commands.sort_by_key(|(at, _)| *at);
         validate(&setup).map_err(|problem| problem.message)?;
         scenario.setup = setup;
         scenario.steps.clear();

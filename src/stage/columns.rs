@@ -7,7 +7,7 @@ use super::label::{Badge, Kind, Label, Tone, seconds};
 use super::standing::{Standing, controller_title, offices, place_badges};
 use super::warmth::{HeatBar, load};
 use crate::format::counted;
-use partitura_engine::base::{BrokerId, Micros, sort_short_by_key};
+use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::world::{BrokerView, ControllerView, ProcessState, View};
 
 /// The column of a broker, with its head.
@@ -210,7 +210,7 @@ fn silence(view: &BrokerView, now: Micros) -> Option<Micros> {
         .windows(2)
         .map(|beats| beats[0].saturating_sub(beats[1]));
     let mut pauses: Vec<Micros> = pauses.collect();
-    sort_short_by_key(&mut pauses, |pause| *pause);
+    pauses.sort_unstable();
     let pause = if pauses.len() < 2 {
         FIRST_PAUSE_US
     } else {

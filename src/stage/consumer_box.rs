@@ -7,7 +7,7 @@ use super::label::{Label, Tone, brief, grouped};
 use super::layout::Captions;
 use super::member::Member;
 use super::warmth::{Warmth, load};
-use partitura_engine::base::{NodeId, sort_short_by_key};
+use partitura_engine::base::NodeId;
 use partitura_engine::world::{ConsumerView, Drain, Drains, GroupView};
 
 /// A consumer with at least this lag is marked.
@@ -255,7 +255,7 @@ pub(super) fn owns(view: &ConsumerView) -> String {
 /// Ascending.
 pub(super) fn own_rows(consumer: &ConsumerView) -> Vec<usize> {
     let mut rows: Vec<usize> = consumer.owned.iter().map(|owned| owned.partition as usize).collect();
-    sort_short_by_key(&mut rows, |row| *row);
+    rows.sort_unstable();
     rows.dedup();
     rows
 }

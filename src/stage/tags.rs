@@ -4,7 +4,7 @@ use super::focus::Target;
 use super::geometry::Rect;
 use super::label::{Label, Tone};
 use super::layout::Layout;
-use partitura_engine::base::{KeyId, sort_short_by_key};
+use partitura_engine::base::KeyId;
 
 /// What a label names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -133,7 +133,7 @@ impl Layout {
             _ => None,
         };
         let mut rows: Vec<usize> = targets.iter().filter_map(row).collect();
-        sort_short_by_key(&mut rows, |row| *row);
+        rows.sort_unstable();
         rows.dedup();
         let mut rings: Vec<Rect> = rows
             .chunk_by(|a, b| a + 1 == *b)

@@ -69,7 +69,7 @@ pub(super) fn alone(topic: Focus, palette: &Palette) -> Card {
             latest.extend(last.map(|(place, record)| (batch.sent_us(place), record.subject, record.sequence)));
         }
     }
-    partitura_engine::base::sort_short_by_key(&mut latest, |(sent_us, ..)| *sent_us);
+    latest.sort_by_key(|(sent_us, ..)| *sent_us);
     card.is_fed = latest
         .last()
         .is_some_and(|(sent_us, ..)| topic.now() < sent_us + 1_500_000);

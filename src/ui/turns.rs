@@ -2,7 +2,6 @@
 //! page.
 
 use crate::session::Side;
-use partitura_engine::base::sort_short_by;
 
 /// A part of the page that Yew draws again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -77,7 +76,7 @@ impl FrameTimes {
     /// The time that 95 of 100 frames stay within.
     pub fn p95(&self) -> Option<f32> {
         let mut sorted = self.ring.clone();
-        sort_short_by(&mut sorted, f32::total_cmp);
+        sorted.sort_by(f32::total_cmp);
         sorted.get((sorted.len() * 95).div_ceil(100).saturating_sub(1)).copied()
     }
 }

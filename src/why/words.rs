@@ -1,6 +1,6 @@
 //! Names of nodes, partitions and reasons in sentences.
 
-use partitura_engine::base::{BrokerId, NodeId, NodeSet, PartitionId, TopicId, sort_short_by_key};
+use partitura_engine::base::{BrokerId, NodeId, NodeSet, PartitionId, TopicId};
 use partitura_engine::trace::{Names, Reason, Style};
 
 /// The data of a run that sentences need.
@@ -37,7 +37,7 @@ fn nodes(set: NodeSet, words: &Words) -> String {
         _ => words.node(of),
     };
     let mut parts = set.parts();
-    sort_short_by_key(&mut parts, |of| !matches!(of, NodeId::Broker(_)));
+    parts.sort_by_key(|of| !matches!(of, NodeId::Broker(_)));
     let named: Vec<String> = parts.into_iter().map(name).collect();
     match named.len() {
         0 => "no node".to_owned(),

@@ -1,7 +1,6 @@
 //! The partition that each client chooses for a key, and the keys about which two clients disagree.
 
 use crate::keys::{Keys, Tally};
-use partitura_engine::base::sort_short_by_key;
 use partitura_engine::producer::clients::Client;
 use partitura_engine::producer::key_hash::{Agreement, ClientHash};
 use partitura_engine::producer::keyless::Keyless;
@@ -54,12 +53,12 @@ pub fn places(key: &[u8], partitions: u32) -> Vec<Place> {
     for place in &mut places {
         place.is_javas = place.clients.iter().any(|client| client.is_java());
     }
-    sort_short_by_key(&mut places, |place| {
+    places.sort_by_key(|place| {
         let partition = place.partition;
         (!place.is_javas, partition.is_none(), partition)
     });
     for Place { partition, clients, .. } in &mut places {
-        sort_short_by_key(clients, |client| {
+        clients.sort_by_key(|client| {
             let is_as_java = client.agreement_with_java() == Some(Agreement::Always);
             let partitioner = client.partitioner();
             let without_key = partition.is_none().then_some(partitioner.without_key);

@@ -13,6 +13,7 @@ mod charset;
 mod clients;
 pub mod consumer_groups;
 mod detect;
+mod distinct;
 mod import;
 mod key_encoding;
 mod keys;
@@ -27,7 +28,6 @@ mod schema_id;
 mod schema_ids;
 mod shares;
 mod skew;
-mod sorted;
 mod stand_in;
 mod workload;
 

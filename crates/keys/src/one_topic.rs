@@ -1,7 +1,6 @@
 //! The clients that can write to one topic without putting a key on two partitions, and the settings that make other
 //! clients agree. The clients' partitioners decide both.
 
-use partitura_engine::base::sort_short_by_key;
 use partitura_engine::producer::clients::Client;
 use partitura_engine::producer::key_hash::{Agreement, KeyHash};
 
@@ -66,10 +65,10 @@ pub fn one_topic(partitions: u32) -> OneTopic {
     }
     // Java's circle stays first, and the others are sorted by size. Clients without a setting come last.
     let others = answer.circles.get_mut(1..).unwrap_or_default();
-    sort_short_by_key(others, |circle| usize::MAX - circle.clients.len());
-    sort_short_by_key(&mut answer.cures, |cure| {
-        (cure.setting.is_none(), usize::MAX - cure.clients.len())
-    });
+    others.sort_by_key(|circle| usize::MAX - circle.clients.len());
+    answer
+        .cures
+        .sort_by_key(|cure| (cure.setting.is_none(), usize::MAX - cure.clients.len()));
     answer
 }
 

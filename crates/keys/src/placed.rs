@@ -1,9 +1,8 @@
 //! Finds out which client's rule put the records of a file into their partitions.
 
+use crate::distinct::distinct;
 use crate::keys::{KeyAt, Keys};
 use crate::places::Places;
-use crate::sorted::distinct;
-use partitura_engine::base::sort_short_by_key;
 use partitura_engine::producer::key_hash::ClientHash;
 use std::borrow::Cow;
 
@@ -144,7 +143,7 @@ fn numbers(highest: u32, asked: Option<u32>) -> Vec<u32> {
 /// All client rules. Those that are the default of some client come first.
 fn clients() -> Vec<ClientHash> {
     let mut clients = ClientHash::ALL.to_vec();
-    sort_short_by_key(&mut clients, |client| client.default_of().is_empty());
+    clients.sort_by_key(|client| client.default_of().is_empty());
     clients
 }
 

@@ -1,9 +1,9 @@
 //! The schemas with which the keys of a file were written.
 
+use crate::distinct::distinct;
 use crate::key_encoding::KeyEncoding;
 use crate::keys::Keys;
 use crate::schema_id::schema_id;
-use crate::sorted::distinct;
 
 /// The number of keys to check.
 const LOOKED_AT: usize = 1000;

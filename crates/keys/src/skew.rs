@@ -1,7 +1,6 @@
 //! Measures for an uneven load.
 
 use crate::keys::Weight;
-use crate::sorted::sorted;
 
 /// The skew of a load, in thousandths.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
@@ -17,13 +16,13 @@ pub struct Skew {
 impl Skew {
     /// Computes the skew of these parts. Parts without load are included.
     #[must_use]
-    pub fn of(parts: Vec<Weight>) -> Self {
+    pub fn of(mut parts: Vec<Weight>) -> Self {
         let count = parts.len() as Weight;
         let total: Weight = parts.iter().sum();
         if total == 0 {
             return Self::default();
         }
-        let parts = sorted(parts);
+        parts.sort_unstable();
         let max = parts.last().copied().unwrap_or(0);
         // Gini = Σ (2i − n − 1) xᵢ ÷ (n Σ xᵢ), with the parts sorted by size and i from 1.
         let ranked: Weight = (1..).zip(&parts).map(|(rank, part): (Weight, _)| rank * part).sum();

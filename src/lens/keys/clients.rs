@@ -2,7 +2,6 @@
 
 use super::words::percent;
 use crate::format::grouped;
-use partitura_engine::base::sort_short_by_key;
 use partitura_keys::{Client, ClientHash, Keys, Place, disagreement, places, told_apart};
 
 /// Clients that choose the same partition.
@@ -129,7 +128,7 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
         return (false, text.to_owned());
     }
     // The partition of most clients comes first.
-    sort_short_by_key(&mut others, |place| usize::MAX - place.clients.len());
+    others.sort_by_key(|place| usize::MAX - place.clients.len());
     others.truncate(PLACES);
     let other = |place: &Place| {
         let where_to = place

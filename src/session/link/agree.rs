@@ -3,7 +3,6 @@
 use super::LinkProblem;
 use super::read::Chosen;
 use crate::session::plan::unscoped;
-use partitura_engine::base::sort_short_by_key;
 use partitura_engine::scenario::{Scenario, ScopedSetting, apply_all, validate};
 
 type Settings = Vec<(ScopedSetting, String)>;
@@ -28,7 +27,7 @@ pub(super) fn agreeing(
         )
     };
     let mut chosen: Vec<Chosen> = chosen.into_iter().filter(is_other).collect();
-    sort_short_by_key(&mut chosen, |chosen| chosen.setting.order());
+    chosen.sort_by_key(|chosen| chosen.setting.order());
     let all: Settings = chosen
         .iter()
         .map(|chosen| (chosen.setting.clone(), chosen.value.clone()))

@@ -6,7 +6,7 @@ use super::{Link, LinkProblem, Versus, agree, packing, versus};
 use crate::session::plan::with_script;
 use crate::session::room::Room;
 use crate::session::{Action, Plan, RecordName};
-use partitura_engine::base::{BrokerIds, Micros, sort_short_by_key};
+use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::scenario::{
     BUILT_IN, Scenario, ScopedSetting, Setting, check_command, check_nodes, did_you_mean, parse_action,
     parse_action_for, parse_seconds,
@@ -306,7 +306,7 @@ impl Reader {
         }
         let wanted = std::mem::take(&mut self.wanted);
         self.link.actions = self.possible(wanted, &setup);
-        sort_short_by_key(&mut self.link.actions, |action| action.at_us);
+        self.link.actions.sort_by_key(|action| action.at_us);
     }
 
     /// Returns the actions that are possible in `setup`, and reports the others.

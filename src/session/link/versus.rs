@@ -3,7 +3,6 @@
 use super::Link;
 use crate::session::plan::unscoped;
 use crate::session::{Action, Plan};
-use partitura_engine::base::sort_short_by_key;
 use partitura_engine::scenario::{Scenario, ScopedSetting};
 use std::rc::Rc;
 
@@ -36,7 +35,7 @@ impl Link {
             .chain(&right.settings)
             .map(|(setting, _)| setting)
             .collect();
-        sort_short_by_key(&mut changed, |setting| setting.order());
+        changed.sort_by_key(|setting| setting.order());
         changed.dedup();
         let settings = changed.into_iter().filter_map(|setting| {
             setting.index(&right_lists).ok()?;
@@ -90,6 +89,6 @@ pub(super) fn added(left: &[Action], right: &[Action]) -> Option<Vec<Action>> {
 /// Merges the shared actions with those of the right run only, by time. At the same time, shared actions come first.
 pub(super) fn together(common: &[Action], more: &[Action]) -> Vec<Action> {
     let mut all = [common, more].concat();
-    sort_short_by_key(&mut all, |action| action.at_us);
+    all.sort_by_key(|action| action.at_us);
     all
 }

@@ -53,7 +53,7 @@ pub(super) fn filter(call: &mut Call) -> Outcome {
         "head" => lines.truncate(count),
         "tail" => _ = lines.drain(..lines.len() - count),
         "sort" if flags.contains('u') => lines = sorted(lines),
-        "sort" => partitura_engine::base::sort_short_by(&mut lines, Ord::cmp),
+        "sort" => lines.sort(),
         _ => {}
     }
     if name == "wc" || flags.contains('c') {

@@ -8,7 +8,7 @@ use crate::job::Job;
 use crate::subcommands::Syntax;
 use crate::table::{row, tabbed};
 use crate::thrown::{Outcome, Stop, Thrown};
-use partitura_engine::base::{ProducerId, sort_short_by_key};
+use partitura_engine::base::ProducerId;
 use partitura_engine::log::{ProducerState, TransactionMetadata, TransactionState};
 use partitura_engine::trace::{AdminCall, Fields};
 
@@ -112,7 +112,7 @@ fn list(call: &Call) -> Outcome {
     );
     let mut ids: Vec<String> = call.world().transactions().map(|(id, _)| id.to_string()).collect();
     names_by_hash(&mut ids);
-    sort_short_by_key(&mut ids, |id| call.world().transaction_coordinator(id));
+    ids.sort_by_key(|id| call.world().transaction_coordinator(id));
     let line = |id: &String| {
         let (coordinator, state) = find(call, id).filter(|(_, state)| now - millis(state.started_us) > longer_ms)?;
         Some(row(&[id, &coordinator, &state.producer_id, &state.state.name()]))

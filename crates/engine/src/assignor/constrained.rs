@@ -1,8 +1,6 @@
 //! The sticky rule for members with equal subscriptions (`AbstractStickyAssignor.ConstrainedAssignmentBuilder`).
 
-use super::numbered::Claims;
-use super::numbered::{Numbered, Owners};
-use crate::base::sort_short_by_key;
+use super::numbered::{Claims, Numbered, Owners};
 use std::collections::VecDeque;
 
 /// The new owners, and the partitions that another member has to revoke first.
@@ -76,7 +74,7 @@ fn owned_by(group: &Numbered, claims: &Claims, member: usize) -> Vec<usize> {
     let mut owned: Vec<usize> = (0..group.partitions())
         .filter(|&partition| claims.owners[partition] == Some(member))
         .collect();
-    sort_short_by_key(&mut owned, |&partition| (group.index(partition), partition));
+    owned.sort_by_key(|&partition| (group.index(partition), partition));
     owned
 }
 

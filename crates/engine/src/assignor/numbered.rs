@@ -2,7 +2,6 @@
 //! partitions numbered consecutively.
 
 use super::{MemberSubscription, Shares};
-use crate::base::{sort_short_by, sort_short_by_key};
 use std::cmp::Ordering;
 
 /// The owner of each partition, by number.
@@ -42,7 +41,7 @@ impl Numbered {
             .copied()
             .filter(|(topic, _)| members.iter().any(|member| member.topics.contains(topic)))
             .collect();
-        sort_short_by_key(&mut wanted, |(topic, _)| *topic);
+        wanted.sort_by_key(|(topic, _)| *topic);
         let mut first = vec![0];
         let mut total = 0;
         for (_, partitions) in &wanted {
@@ -50,20 +49,18 @@ impl Numbered {
             first.push(total);
         }
         let mut places: Vec<usize> = (0..members.len()).collect();
-        sort_short_by(&mut places, |&a, &b| {
-            as_java(members[a].member_id, members[b].member_id)
-        });
+        places.sort_by(|&a, &b| as_java(members[a].member_id, members[b].member_id));
         let number = |topic: &Topic| wanted.iter().position(|(known, _)| known == topic);
         let claimant = |place: usize| {
             let member = &members[place];
             let mut topics: Vec<usize> = member.topics.iter().filter_map(number).collect();
-            sort_short_by_key(&mut topics, |topic| *topic);
+            topics.sort_unstable();
             let claim = |(topic, index): &(Topic, u32)| {
                 let topic = number(topic)?;
                 (*index < wanted[topic].1).then(|| first[topic] + *index as usize)
             };
             let mut owned: Vec<usize> = member.owned.iter().filter_map(claim).collect();
-            sort_short_by_key(&mut owned, |partition| *partition);
+            owned.sort_unstable();
             owned.dedup();
             Claimant {
                 place,

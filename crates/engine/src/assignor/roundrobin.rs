@@ -1,16 +1,15 @@
 //! The assignor `partition.assignment.strategy=roundrobin`.
 
 use super::{MemberSubscription, Shares, numbered};
-use crate::base::{sort_short_by, sort_short_by_key};
 
 /// Deals the partitions of all topics to the members in turn, static members first. Skips members that do not
 /// subscribe to a topic (`RoundRobinAssignor`). Unlike range it is balanced over all topics, but one member more or
 /// less moves almost every partition.
 pub fn assign<Topic: Copy + Ord>(topics: &[(Topic, u32)], members: &[MemberSubscription<'_, Topic>]) -> Shares<Topic> {
     let mut topics = topics.to_vec();
-    sort_short_by_key(&mut topics, |(topic, _)| *topic);
+    topics.sort_by_key(|(topic, _)| *topic);
     let mut in_order: Vec<usize> = (0..members.len()).collect();
-    sort_short_by(&mut in_order, |&a, &b| numbered::static_first(&members[a], &members[b]));
+    in_order.sort_by(|&a, &b| numbered::static_first(&members[a], &members[b]));
 
     let mut shares = vec![Vec::new(); members.len()];
     let mut next = 0;

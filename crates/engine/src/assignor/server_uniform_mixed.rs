@@ -1,7 +1,6 @@
 //! The uniform rule for members with different subscriptions (`UniformHeterogeneousAssignmentBuilder`).
 
 use super::numbered::{Numbered, Owners, loads};
-use crate::base::{sort_short_by, sort_short_by_key};
 
 /// Most rounds over the topics (`MAX_ITERATION_COUNT`).
 const MOST_ROUNDS: usize = 16;
@@ -37,7 +36,7 @@ pub(super) fn assign(group: &Numbered) -> Owners {
 fn in_order(group: &Numbered) -> Vec<usize> {
     let mut topics: Vec<usize> = group.topics().collect();
     let size = |topic| (group.of(topic).len(), group.subscribers(topic).count());
-    sort_short_by(&mut topics, |&a, &b| {
+    topics.sort_by(|&a, &b| {
         let ((a_partitions, a_subscribers), (b_partitions, b_subscribers)) = (size(a), size(b));
         let burden = (b_partitions * a_subscribers).cmp(&(a_partitions * b_subscribers));
         burden.then(a_subscribers.cmp(&b_subscribers))
@@ -126,7 +125,7 @@ pub(super) struct Balance {
 impl Balance {
     /// `members` is ascending and not empty.
     pub(super) fn new(mut members: Vec<usize>, loads: &[usize]) -> Self {
-        sort_short_by_key(&mut members, |&member| loads[member]);
+        members.sort_by_key(|&member| loads[member]);
         let load = |member: Option<&usize>| member.map_or(0, |&member| loads[member] as i64);
         let (least, most, count) = (load(members.first()), load(members.last()), members.len());
         Self {

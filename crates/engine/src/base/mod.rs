@@ -17,7 +17,6 @@ mod node_set;
 mod partition_map;
 mod random;
 mod short_map;
-mod short_sort;
 mod system;
 
 pub use assignment::Assignment;
@@ -37,5 +36,4 @@ pub use node_set::NodeSet;
 pub(crate) use partition_map::PartitionMap;
 pub use random::Random;
 pub use short_map::ShortMap;
-pub use short_sort::{sort_short_by, sort_short_by_key};
 pub use system::System;

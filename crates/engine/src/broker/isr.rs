@@ -293,7 +293,7 @@ impl Replica {
 
     fn propose(&mut self, mut members: Vec<BrokerId>, around: &Surroundings) -> IsrProposal {
         // Kafka's leader has them in a hash set, which returns small numbers in ascending order.
-        crate::base::sort_short_by_key(&mut members, |member| *member);
+        members.sort_unstable();
         let (leader_epoch, partition_epoch) = (self.leader_epoch, self.partition_epoch);
         let mut proposal = IsrProposal {
             from: BrokerSet::default(),

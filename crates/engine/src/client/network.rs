@@ -3,7 +3,7 @@
 //! There is no handshake: the first request opens a connection, and the first response shows that it is open.
 
 use super::{ClientConfig, ClientKind};
-use crate::base::{BrokerId, EventId, Micros, ShortMap, sort_short_by_key};
+use crate::base::{BrokerId, EventId, Micros, ShortMap};
 use crate::node::{Alarm, Ctx, Timer};
 use crate::trace::Fact;
 use crate::wire::{Acks, Api, CONNECTION_SETUP_TIMEOUT_US, Channel, Message, Request, RequestBody};
@@ -222,7 +222,7 @@ impl NetworkClient {
         self.reconnect_alarm.arm(connection.not_before, Timer::Reconnect, ctx);
         let is_lost = |request: &mut InFlight| request.to == to && request.channel == channel;
         let mut lost: Vec<InFlight> = self.in_flight.extract_if(.., is_lost).collect();
-        sort_short_by_key(&mut lost, |request| request.correlation);
+        lost.sort_by_key(|request| request.correlation);
         lost
     }
 

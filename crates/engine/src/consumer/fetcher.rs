@@ -5,7 +5,7 @@ use super::Consumer;
 use super::gaps::Aborted;
 use super::owned::{Owned, Place};
 use super::poll::Run;
-use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId, sort_short_by_key};
+use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId};
 use crate::client::{InFlight, NetworkClient};
 use crate::log::LogEntry;
 use crate::node::{Alarm, Bug, Ctx, Timer};
@@ -50,7 +50,7 @@ impl Fetcher {
                 self.owned.push(Owned::new(*id, since));
             }
         }
-        sort_short_by_key(&mut self.owned, |owned| owned.id);
+        self.owned.sort_by_key(|owned| owned.id);
         let owned = &self.owned;
         self.completed.retain_mut(|fetch| {
             let slot = owned.binary_search_by_key(&ids[fetch.slot], |owned| owned.id);
@@ -186,7 +186,7 @@ impl Fetcher {
             .filter_map(|owned| Some((owned.leader?, owned)))
             .filter(|(leader, _)| requests.can_ask(*leader, Api::Fetch, now))
             .collect();
-        sort_short_by_key(&mut ready, |(leader, owned)| (*leader, owned.turn));
+        ready.sort_by_key(|(leader, owned)| (*leader, owned.turn));
         ready
             .chunk_by(|(a, _), (b, _)| a == b)
             .map(|chunk| {

@@ -3,7 +3,7 @@
 //! Pure: a state and a request go in, the next state comes out. The controller and the replayed vectors
 //! use the same code.
 
-use crate::base::{BrokerId, sort_short_by_key};
+use crate::base::BrokerId;
 use crate::node::Bug;
 use crate::trace::Election;
 use crate::wire::{LeaderRecovery, PartitionState};
@@ -230,7 +230,7 @@ impl<'a> PartitionChange<'a> {
         self.elr
             .retain(|member| stays(member) && self.unclean_shutdown != Some(*member));
         // Kafka keeps them in a hash set of integers, which iterates small numbers in ascending order.
-        sort_short_by_key(&mut self.elr, |member| *member);
+        self.elr.sort_unstable();
     }
 
     /// Elects a leader (`electLeader`): the current one if it is eligible, else the first eligible replica in
@@ -350,6 +350,6 @@ impl PartitionChange<'_> {
 
 fn in_order<'a>(brokers: impl Iterator<Item = &'a BrokerId>, wanted: impl Fn(&BrokerId) -> bool) -> Vec<BrokerId> {
     let mut chosen: Vec<BrokerId> = brokers.copied().filter(wanted).collect();
-    sort_short_by_key(&mut chosen, |broker| *broker);
+    chosen.sort_unstable();
     chosen
 }

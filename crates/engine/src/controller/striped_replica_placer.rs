@@ -4,7 +4,6 @@
 //! fenced broker never leads, and is used only if its rack has no other broker left. The spread over racks has
 //! priority: a rack with one broker gets as many replicas as a rack with ten.
 
-use crate::base::{sort_short_by, sort_short_by_key};
 use std::cmp::Ordering;
 use std::fmt;
 use std::sync::Arc;
@@ -122,7 +121,7 @@ pub fn rack_order(brokers: &[UsableBroker]) -> Vec<Option<&str>> {
     while racks.len() > buckets / 4 * 3 {
         buckets *= 2;
     }
-    sort_short_by_key(&mut racks, |rack| {
+    racks.sort_by_key(|rack| {
         let hash = rack.map_or(0, java_hash).cast_unsigned();
         (hash ^ hash >> 16) as usize & (buckets - 1)
     });
@@ -161,7 +160,7 @@ struct BrokerList {
 
 impl BrokerList {
     fn initialize(&mut self, random: &mut JavaRandom) {
-        sort_short_by_key(&mut self.brokers, |broker| *broker);
+        self.brokers.sort_unstable();
         self.start = random_index(random, self.brokers.len());
     }
 
@@ -225,7 +224,7 @@ impl RackList {
             rack.unfenced.initialize(random);
         }
         let mut turns: Vec<usize> = (0..names.len()).collect();
-        sort_short_by(&mut turns, |&a, &b| compare_names(names[a], names[b]));
+        turns.sort_by(|&a, &b| compare_names(names[a], names[b]));
         let unfenced_brokers = brokers.iter().filter(|broker| !broker.fenced).count();
         let offset = random_index(random, turns.len());
         Self {

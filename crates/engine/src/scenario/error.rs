@@ -1,6 +1,5 @@
 //! Mistakes in a file, with their positions.
 
-use crate::base::sort_short_by_key;
 use std::fmt;
 use std::ops::Range;
 
@@ -34,7 +33,7 @@ pub struct ScenarioErrors {
 impl ScenarioErrors {
     /// Sorts the mistakes by their position in the file.
     pub(super) fn new(mut errors: Vec<ScenarioError>, unread: Option<&'static str>) -> Self {
-        sort_short_by_key(&mut errors, |error| (error.line, error.column));
+        errors.sort_by_key(|error| (error.line, error.column));
         Self { errors, unread }
     }
 

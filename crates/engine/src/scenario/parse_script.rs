@@ -10,7 +10,7 @@ use super::parse_settings::{named, text_of};
 use super::reader::{Table, Value};
 use super::setting::check_key;
 use super::validate::{check_command, check_group, check_nodes};
-use crate::base::{Micros, sort_short_by_key};
+use crate::base::Micros;
 use crate::workload::{Burst, ListedEvent, Workload};
 use crate::world::{Command, Limits, Scope, Setup};
 
@@ -110,7 +110,7 @@ pub(super) fn read_events(script: &Table, setup: &mut Setup, doubts: &mut Doubts
         }
     }
     for topic in setup.topics.iter_mut() {
-        sort_short_by_key(&mut topic.workload.listed, |event| event.at_us);
+        topic.workload.listed.sort_by_key(|event| event.at_us);
     }
 }
 
@@ -189,7 +189,7 @@ pub(super) fn read_actions(
     for ((_, command), value) in commands.iter().zip(&values) {
         check(command, value, (&scripted, &*doubts), faults);
     }
-    sort_short_by_key(&mut commands, |(at, _)| *at);
+    commands.sort_by_key(|(at, _)| *at);
     commands
 }
 

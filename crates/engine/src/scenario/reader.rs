@@ -4,7 +4,7 @@
 use super::decimal;
 use super::error::{Place, Reading, ScenarioError, ScenarioErrors, error_at, meaning, nearest};
 use super::faults::{Faults, Told};
-use crate::base::{Micros, sort_short_by_key};
+use crate::base::Micros;
 use std::ops::{Range, RangeInclusive};
 use toml::de::{DeTable, DeValue};
 
@@ -171,7 +171,7 @@ impl<'a> Table<'a> {
         const SORTED: usize = 1_000;
         let mut fields: Vec<Value> = self.in_any_order().collect();
         if fields.len() <= SORTED {
-            sort_short_by_key(&mut fields, |field| field.name_span.start);
+            fields.sort_by_key(|field| field.name_span.start);
         }
         fields
     }

@@ -6,7 +6,7 @@ mod tests;
 
 use super::link::{Channels, Direction, Link, Parcel};
 use super::{LinkConfig, NetworkConfig, Setup};
-use crate::base::{Micros, NodeId, Random, ShortMap, sort_short_by_key};
+use crate::base::{Micros, NodeId, Random, ShortMap};
 use crate::wire::{Channel, Message};
 use faults::Faults;
 pub(super) use faults::Impairment;
@@ -128,7 +128,7 @@ impl Network {
                 }
             }
         }
-        sort_short_by_key(&mut told, |told| *told);
+        told.sort_unstable();
         told.dedup();
         told
     }

@@ -12,7 +12,7 @@ pub use topic::TopicSetup;
 pub(crate) use topic::topic_settings;
 
 use super::{Command, NetworkConfig};
-use crate::base::{BrokerIds, Micros, sort_short_by};
+use crate::base::{BrokerIds, Micros};
 use crate::broker::BrokerConfig;
 use crate::config::{Scope, config};
 use crate::consumer::ShareConsumerConfig;
@@ -195,7 +195,7 @@ impl Setup {
     /// Number of racks that have brokers.
     pub(crate) fn rack_count(&self) -> u64 {
         let mut names: Vec<&String> = self.racks.iter().collect();
-        sort_short_by(&mut names, Ord::cmp);
+        names.sort();
         names.dedup();
         names.len() as u64
     }

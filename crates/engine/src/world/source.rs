@@ -2,7 +2,7 @@
 
 use super::queue::Due;
 use super::{Focus, Limits, Scope, TopicSetup, World};
-use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId, sort_short_by_key};
+use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId};
 use crate::node::{NodeCommand, Subjects};
 use crate::producer::ListedRecord;
 use crate::trace::{CommandFact, Fact};
@@ -125,7 +125,7 @@ impl World {
         let limits = self.resolve_limits(&workload.limits);
         for (number, mut listed) in setup.producers_of(topic).zip(dealt) {
             let (producer, _) = &mut self.nodes.producers[usize::from(number) - 1];
-            sort_short_by_key(&mut listed, |(at, _)| *at);
+            listed.sort_by_key(|(at, _)| *at);
             producer.set_listed(listed);
             producer.configure(self.sources[topic].keying.clone(), workload.value_bytes);
             producer.set_source_kind(workload.source, &limits);

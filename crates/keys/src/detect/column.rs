@@ -2,10 +2,10 @@
 
 use super::json;
 use super::start::Start;
+use crate::distinct::distinct;
 use crate::import::{PatternRows, json_fields, parse_timestamp, parse_weight, sample_rows};
 use crate::layout::{DecimalMark, Field, Format};
 use crate::pattern::{Pattern, What};
-use crate::sorted::distinct;
 
 /// The number of rows to read.
 const MAX_ROWS: usize = 500;

@@ -2,7 +2,6 @@
 
 use super::skeleton::{JSON, is_mark, marks_in_front};
 use crate::pattern::{NO_HEADERS, Pattern, What};
-use crate::sorted::sorted;
 
 /// The names in front of the fields, in the order of the output. A timestamp has its name in its own text.
 const NAMES: [(&str, What); 7] = [
@@ -104,12 +103,12 @@ fn unnamed(rests: &[&str], separator: &str) -> Vec<What> {
     let is_json = with_json.clone().count() * 2 > rests.len();
     // The number of separators in most records: in front of a JSON value, otherwise in the whole text.
     let count = |text: &str| text.matches(separator).count() as u32;
-    let counts: Vec<u32> = if is_json {
+    let mut counts: Vec<u32> = if is_json {
         with_json.map(|rest| count(&rest[..rest.len() - JSON.len()])).collect()
     } else {
         rests.iter().map(|rest| count(rest)).collect()
     };
-    let counts = sorted(counts);
+    counts.sort_unstable();
     let usual = counts.get(counts.len() / 10).copied().unwrap_or(0);
     let is_none = |rest: &&str| rest.as_bytes().starts_with(NO_HEADERS);
     let is_header = |rest: &&str| {

@@ -2,9 +2,9 @@
 
 use super::start::Start;
 use super::{console, skeleton};
+use crate::distinct::distinct;
 use crate::layout::Format;
 use crate::pattern::Pattern;
-use crate::sorted::distinct;
 
 /// A line that begins with a number.
 struct Counted<'a> {

@@ -2,12 +2,12 @@
 
 use super::Doubt;
 use super::column::Column;
+use crate::distinct::distinct;
 use crate::import::key_of;
 use crate::key_encoding::KeyEncoding;
 use crate::layout::{KeyForm, Layout};
 use crate::placed::is_placed;
 use crate::schema_id::schema_id;
-use crate::sorted::distinct;
 use std::borrow::Cow;
 
 /// The texts that tools write for a record without a key.

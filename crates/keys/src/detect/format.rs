@@ -4,9 +4,9 @@ use super::column::columns;
 use super::roles::Roles;
 use super::start::Start;
 use super::{console, counted, json, names, separated, skeleton, template, text};
+use crate::distinct::distinct;
 use crate::layout::Format;
 use crate::pattern::Pattern;
-use crate::sorted::distinct;
 
 /// The number of records to read to find a tool's pattern.
 const MAX_RECORDS: usize = 200;

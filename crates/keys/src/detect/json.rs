@@ -2,9 +2,9 @@
 
 use super::names;
 use super::start::Start;
+use crate::distinct::distinct;
 use crate::import::{json_fields, value_end};
 use crate::layout::Format;
-use crate::sorted::distinct;
 
 /// The number of values to check.
 const LOOKED_AT: usize = 20;

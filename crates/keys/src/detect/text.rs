@@ -3,9 +3,9 @@
 use super::format::FormatDoubt;
 use super::skeleton::{closing_brackets, is_mark};
 use super::split::{Parts, key_and_numbers};
+use crate::distinct::distinct;
 use crate::layout::Format;
 use crate::pattern::{Pattern, What};
-use crate::sorted::distinct;
 
 /// Finds the pattern of these records, which end with `end`. Either numbers in them are metadata that a tool wrote, or
 /// all of them contain a text that can only be a separator.

@@ -6,7 +6,6 @@ use crate::call::Call;
 use crate::hash_order::{joined, names_by_hash, sorted};
 use crate::thrown::{Outcome, Stop, Thrown};
 use crate::tools::groups::group_names;
-use partitura_engine::base::sort_short_by_key;
 
 /// In the order of the tool's `HashMap`.
 const QUOTAS: [&str; 6] = [
@@ -125,7 +124,7 @@ fn quotas(call: &Call, entities: &[Entity]) {
     let configs = &call.image().configs;
     let mut resources = sorted(configs.all().iter().map(|entry| &*entry.resource).collect());
     // The default comes after the entities with a name.
-    sort_short_by_key(&mut resources, |resource| resource.ends_with('/'));
+    resources.sort_by_key(|resource| resource.ends_with('/'));
     let setup = &call.world().setup().broker;
     let of_run = [
         ("consumer_byte_rate", setup.consumer_byte_rate),
@@ -171,9 +170,7 @@ fn quotas(call: &Call, entities: &[Entity]) {
                 }
             }
             if !values.is_empty() {
-                sort_short_by_key(&mut values, |value| {
-                    QUOTAS.iter().position(|name| value.starts_with(name))
-                });
+                values.sort_by_key(|value| QUOTAS.iter().position(|name| value.starts_with(name)));
                 call.out(&format!("{what} configs for {title} are {}", values.join(", ")));
             }
         }

@@ -150,7 +150,7 @@ fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
         .map(|(kind, name)| Entity { kind, name })
         .chain(short)
         .collect();
-    partitura_engine::base::sort_short_by_key(&mut entities, |entity| entity.kind != "users");
+    entities.sort_by_key(|entity| entity.kind != "users");
     match &entities[..] {
         [] => return illegal("At least one entity type must be specified"),
         [_] => {}

@@ -8,7 +8,7 @@ use crate::call::Call;
 use crate::hash_order::{joined, names_by_hash, sorted};
 use crate::table::{row, spaced};
 use crate::thrown::{Outcome, Thrown};
-use partitura_engine::base::{ErrorCode, sort_short_by_key};
+use partitura_engine::base::ErrorCode;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::world::Command;
 
@@ -95,7 +95,7 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome
         Some(_) => call.out(&format!("Request succeeded for deleting offsets from group {name}.")),
     }
     // The tool sorts by the text, so partition 10 comes before 2.
-    sort_short_by_key(&mut rows, |row| row[..2].concat());
+    rows.sort_by_key(|row| row[..2].concat());
     call.print(&format!("\n{}", spaced("TOPIC:15|PARTITION=10|STATUS=15", &rows)));
     if fields.0.is_empty() {
         Ok(())

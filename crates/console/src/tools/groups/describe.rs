@@ -5,7 +5,7 @@ use crate::call::Call;
 use crate::hash_order::{TopicPartition, joined, sorted};
 use crate::table::{or_dash, row, spaced};
 use crate::thrown::Outcome;
-use partitura_engine::base::{NodeId, PartitionId, sort_short_by_key};
+use partitura_engine::base::{NodeId, PartitionId};
 use partitura_engine::coordinator::Group;
 use partitura_engine::wire::OffsetSpec;
 
@@ -58,7 +58,7 @@ fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<Strin
         .members()
         .map(|(node, id, partitions)| (partitions.to_vec(), row(&[id, &HOST, &client_id(call, node)])))
         .collect();
-    sort_short_by_key(&mut owners, |(partitions, _)| usize::MAX - partitions.len());
+    owners.sort_by_key(|(partitions, _)| usize::MAX - partitions.len());
     let unowned = group
         .offsets()
         .map(|(id, _)| id)

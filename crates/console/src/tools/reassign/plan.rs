@@ -6,7 +6,6 @@ use crate::options::not_a_number;
 use crate::thrown::{Outcome, Thrown};
 use crate::tools::json;
 use crate::tools::topics::too_few_brokers;
-use partitura_engine::base::sort_short_by;
 use partitura_engine::controller::java_random::JavaRandom;
 use partitura_engine::controller::striped_replica_placer::{UsableBroker, place};
 
@@ -37,7 +36,7 @@ impl Plan {
             }
             moves.push((partition, replicas));
         }
-        sort_short_by(&mut moves, |a, b| a.0.cmp(&b.0));
+        moves.sort_by(|a, b| a.0.cmp(&b.0));
         Ok(Self(moves))
     }
 

@@ -1,7 +1,7 @@
 //! The faults of a storm.
 
 use super::draw::{Draw, Theme};
-use crate::base::{BrokerId, Micros, NodeId, NodeSet, sort_short_by_key};
+use crate::base::{BrokerId, Micros, NodeId, NodeSet};
 use crate::trace::ProcessFault;
 use crate::world::{Command, Limits, Setup};
 
@@ -86,7 +86,7 @@ pub(super) fn draw(setup: &Setup, theme: Theme, calm_us: Micros, draw: &mut Draw
         at += faults.draw.millis(50, 2 * pace);
     }
     let mut list = faults.list;
-    sort_short_by_key(&mut list, |(at, _)| *at);
+    list.sort_by_key(|(at, _)| *at);
     list.retain(|(at, _)| *at < calm_us);
     list
 }

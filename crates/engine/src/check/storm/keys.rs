@@ -2,7 +2,7 @@
 //! storm does not change.
 
 use super::draw::Draw;
-use crate::base::{Micros, sort_short_by_key};
+use crate::base::Micros;
 use crate::producer::partitioner_class::{NamedPartitioner, PartitionerClass};
 use crate::wire::QuotaType;
 use crate::workload::{Dealing, KeyDistribution, KeyRule, SendLimit, SourceKind, ZipfExponent};
@@ -152,7 +152,7 @@ impl Keys {
             faults.push((at, change));
             at += self.draw.millis(200, 5_000);
         }
-        sort_short_by_key(faults, |(at, _)| *at);
+        faults.sort_by_key(|(at, _)| *at);
     }
 
     fn change(&mut self) -> Command {

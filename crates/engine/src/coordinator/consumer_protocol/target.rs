@@ -3,7 +3,7 @@
 use super::group::ConsumerGroup;
 use super::records::Changes;
 use crate::assignor::{MemberSubscription, range, server_uniform};
-use crate::base::{MemberId, PartitionId, ServerAssignor, TopicId, sort_short_by_key};
+use crate::base::{MemberId, PartitionId, ServerAssignor, TopicId};
 use crate::coordinator::runtime::Turn;
 use crate::trace::Fact;
 
@@ -105,7 +105,7 @@ pub(super) fn assign(
     let partition = |(topic, index): (TopicId, u32)| topic.partition_at(u16::try_from(index).unwrap_or(u16::MAX));
     let ascending = |share: Vec<(TopicId, u32)>| {
         let mut share: Vec<PartitionId> = share.into_iter().map(partition).collect();
-        sort_short_by_key(&mut share, |partition| *partition);
+        share.sort_unstable();
         share
     };
     shares.into_iter().map(ascending).collect()

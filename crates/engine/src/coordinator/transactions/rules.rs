@@ -1,7 +1,7 @@
 //! The transitions of a transactional id (`TransactionCoordinator`, `TransactionMetadata`). Each rule returns the next
 //! state, which counts only once it is committed in `__transaction_state`.
 
-use crate::base::{ErrorCode, Micros, ProducerEpoch, ProducerId, sort_short_by_key};
+use crate::base::{ErrorCode, Micros, ProducerEpoch, ProducerId};
 use crate::log::{TransactionMetadata, TransactionState};
 use crate::wire::{AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest};
 
@@ -66,7 +66,7 @@ pub(super) fn add_partitions(known: &TransactionMetadata, request: &AddPartition
     } else if request.verify_only {
         return Err(ErrorCode::TransactionAbortable);
     }
-    sort_short_by_key(&mut next.partitions, |partition| *partition);
+    next.partitions.sort_unstable();
     if known.state != TransactionState::Ongoing {
         (next.state, next.started_us) = (TransactionState::Ongoing, now);
     }

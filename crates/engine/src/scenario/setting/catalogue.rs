@@ -7,7 +7,7 @@ use super::kind::{Area, millis, number};
 use super::lists::{MoreGroup, MoreTopics};
 use crate::application::{Poison, RetryDelays, application_settings, downstream_settings, stream_settings};
 use crate::assignor::Strategy;
-use crate::base::{Assignment, BrokerIds, sort_short_by_key};
+use crate::base::{Assignment, BrokerIds};
 use crate::broker::broker_settings;
 use crate::consumer::consumer_settings;
 use crate::controller::controller_settings;
@@ -18,12 +18,12 @@ use crate::producer::partitioner_class::PartitionerClass;
 use crate::producer::producer_settings;
 use crate::share::ShareGroupSetup;
 use crate::systems::{other_brokers_settings, regions_settings, systems_settings};
-use crate::wire::share_settings;
-use crate::wire::{OffsetSpec, QuotaType};
+use crate::wire::{OffsetSpec, QuotaType, share_settings};
 use crate::work_queue::{WorkQueueConfig, work_queue_settings};
 use crate::workload::{KeyRule, SendLimit, rate_settings, workload_settings};
-use crate::world::{Command, Limits, LinkConfig, Scope, Setup, group_settings};
-use crate::world::{link_settings, setup_settings, topic_settings};
+use crate::world::{
+    Command, Limits, LinkConfig, Scope, Setup, group_settings, link_settings, setup_settings, topic_settings,
+};
 use std::sync::{Arc, OnceLock};
 
 const HOUR_MS: u64 = 3_600_000;
@@ -104,7 +104,7 @@ pub(super) fn all() -> &'static [&'static Setting] {
     static ALL: OnceLock<Vec<&Setting>> = OnceLock::new();
     ALL.get_or_init(|| {
         let mut all: Vec<&Setting> = PARTS.iter().copied().flatten().copied().flatten().collect();
-        sort_short_by_key(&mut all, |setting| setting.place);
+        all.sort_by_key(|setting| setting.place);
         all
     })
 }

@@ -1,7 +1,6 @@
 //! A setting of one topic or one group: `payments/acks`, `billing/max.poll.records`.
 
 use super::{Setting, is_group_name};
-use crate::base::sort_short_by_key;
 use crate::producer::ProducerConfig;
 use crate::scenario::decimal::shorten;
 use crate::scenario::validate::find_in;
@@ -187,7 +186,7 @@ impl ScopedSetting {
 /// Returns the index in `settings` of the first one that cannot be set, and the reason.
 pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), (usize, String)> {
     let mut places: Vec<usize> = (0..settings.len()).collect();
-    sort_short_by_key(&mut places, |place| settings[*place].0.order());
+    places.sort_by_key(|place| settings[*place].0.order());
     for &place in &places {
         let (setting, value) = &settings[place];
         setting.choose(value, setup).map_err(|message| (place, message))?;
