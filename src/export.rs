@@ -4,9 +4,9 @@
 
 use crate::session::{Plan, Session};
 use partitura_engine::base::{EventId, Micros};
-use partitura_engine::scenario::{Measure, Of};
+use partitura_engine::observe::{Measure, Of};
+use partitura_engine::sim::{Selection, World};
 use partitura_engine::trace::event_json;
-use partitura_engine::world::{Selection, World};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Format {
@@ -112,7 +112,8 @@ impl Export {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::scenario::{Scenario, parse_action};
+    use partitura_engine::setup::parse_action;
+    use partitura_lesson::Scenario;
     use std::rc::Rc;
 
     /// A run of 40 s with a crash by hand, at that moment.

@@ -1,7 +1,8 @@
 //! Numbers and times as the page writes them.
 
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{Unit, thousands};
+use partitura_engine::observe::Unit;
+use partitura_engine::setup::decimal::thousands;
 
 /// A narrow no-break space, between the thousands.
 pub const THIN: char = '\u{202f}';

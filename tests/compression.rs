@@ -1,8 +1,9 @@
 //! Compares the sizes of compressed batches with those of the Java client 4.4.0 (`tests/measured/compression.json`).
 
 use partitura_engine::log::{Codec, Content};
-use partitura_engine::scenario::{Measure, Setting};
-use partitura_engine::world::{Setup, World};
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::{Setting, Setup};
+use partitura_engine::sim::World;
 use serde_json::Value;
 
 fn rows(table: &str) -> Vec<Value> {

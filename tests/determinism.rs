@@ -1,11 +1,11 @@
 //! The same seed gives the same trace, on every machine and in every version. The tests compare digests on file.
 //! `links.rs` and the browser tests do the same for wasm.
 
+use partitura_engine::apps::workload::{KeyDistribution, KeyRule, Rate, ZipfExponent};
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
-use partitura_engine::scenario::{Setting, parse_action};
+use partitura_engine::setup::{Setting, Setup, parse_action};
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::workload::{KeyDistribution, KeyRule, Rate, ZipfExponent};
-use partitura_engine::world::{Command, Setup, World};
 
 /// A run with many features: Zipf-distributed keys, bursts, rebalances, records with and without keys, a crash, a
 /// network cut, a pause and a slow disk.

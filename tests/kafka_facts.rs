@@ -2,7 +2,7 @@
 //! `tests/measured/defaults.json` and `errors.csv`.
 
 use partitura_engine::base::ErrorCode;
-use partitura_engine::scenario::Setting;
+use partitura_engine::setup::Setting;
 use std::collections::BTreeMap;
 
 /// Settings with a default that differs from Kafka's, and the reasons.

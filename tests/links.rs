@@ -3,9 +3,8 @@
 //!
 //! `UPDATE=1 cargo test --test all links` rewrites the digests.
 
-use partitura::Link;
-use partitura::Session;
-use partitura_engine::scenario::{BUILT_IN, Scenario};
+use partitura::{Link, Session};
+use partitura_lesson::{BUILT_IN, Scenario};
 use serde_json::Value;
 use std::rc::Rc;
 

@@ -3,8 +3,9 @@
 
 use partitura::{Link, Session};
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{BUILT_IN, EMPTY, Measure, Of, Scenario};
-use partitura_engine::world::Selection;
+use partitura_engine::observe::{Measure, Of};
+use partitura_engine::sim::Selection;
+use partitura_lesson::{BUILT_IN, EMPTY, Scenario};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeSet;

@@ -1,10 +1,9 @@
 //! Checks that the start page in `index.html`, visible before the app loads, matches the
 //! scenarios. `UPDATE=1` rewrites it.
 
-use partitura::Palette;
-use partitura::{Copy, Picture};
-use partitura_engine::scenario::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, SUBJECTS, Scenario};
-use partitura_engine::world::World;
+use partitura::{Copy, Palette, Picture};
+use partitura_engine::sim::World;
+use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, SUBJECTS, Scenario};
 use std::fmt::Write as _;
 use std::fs;
 

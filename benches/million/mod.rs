@@ -1,8 +1,9 @@
 //! The run that both benchmarks measure, natively and in wasm: a million records of 100 bytes, end to end.
 
+use partitura_engine::apps::workload::Rate;
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::World;
 use partitura_engine::wire::Acks;
-use partitura_engine::workload::Rate;
-use partitura_engine::world::{Setup, World};
 
 /// The number of records in the run.
 pub(crate) const RECORDS: u64 = 1_000_000;

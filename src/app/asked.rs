@@ -13,7 +13,7 @@ use crate::ui::browser::focus;
 use crate::ui::tabs;
 use crate::why::{Link, Why, chain};
 use partitura_engine::base::EventId;
-use partitura_engine::scenario::Setting;
+use partitura_engine::setup::Setting;
 use partitura_engine::trace::Event;
 use std::rc::Rc;
 use yew::Context;

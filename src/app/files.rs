@@ -3,7 +3,7 @@
 use crate::session::link::Origin;
 use crate::session::{Plan, Session};
 use crate::ui::notices::Problems;
-use partitura_engine::scenario::{ScenarioError, ScenarioErrors};
+use partitura_lesson::{ScenarioError, ScenarioErrors};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;

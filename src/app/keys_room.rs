@@ -9,7 +9,7 @@ use crate::session::desk::Desk;
 use crate::session::intent::Intent;
 use crate::session::room::Room;
 use crate::stage::Palette;
-use partitura_engine::scenario::Setting;
+use partitura_engine::setup::Setting;
 use partitura_keys::KeyEncoding;
 use std::rc::Rc;
 use yew::{Context, Html, html};

@@ -11,7 +11,7 @@ use crate::ui::turns::Due;
 use crate::walk::live::Picture;
 use crate::walk::{live_view, progress, reader};
 use gloo::timers::callback::Timeout;
-use partitura_engine::scenario::Answers;
+use partitura_lesson::Answers;
 use yew::{Context, Html, create_portal};
 
 impl App {

@@ -7,7 +7,7 @@ use crate::lens::outlets;
 use crate::msg::MenuOf;
 use crate::session::intent::Intent;
 use gloo::timers::callback::Timeout;
-use partitura_engine::scenario::BEFORE_AN_INTERVIEW;
+use partitura_lesson::BEFORE_AN_INTERVIEW;
 use std::rc::Rc;
 use yew::{Context, Html, html};
 

@@ -3,7 +3,7 @@
 use crate::session::key_summary::KeySummary;
 use crate::session::link::Link;
 use crate::session::trial;
-use partitura_engine::scenario::Scenario;
+use partitura_lesson::Scenario;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::js_sys::{Array, Float64Array, Uint32Array};

@@ -3,7 +3,7 @@
 use crate::format::{counted, shortened};
 use crate::session::plan::SEED;
 use crate::session::{Session, Sides};
-use partitura_engine::scenario::{ScopedSetting, Setting};
+use partitura_engine::setup::{ScopedSetting, Setting};
 
 /// A setting whose values differ between the two runs.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -121,7 +121,7 @@ pub fn titles(left: &Session, right: &Session, differences: &[Difference]) -> Si
 mod tests {
     use super::*;
     use crate::session::Plan;
-    use partitura_engine::scenario::Scenario;
+    use partitura_lesson::Scenario;
     use std::rc::Rc;
 
     fn session(settings: &[(&str, &str)]) -> Session {

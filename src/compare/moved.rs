@@ -1,8 +1,8 @@
 //! Finds the keys whose partition differs between two runs.
 
 use partitura_engine::base::KeyId;
+use partitura_engine::sim::Focus;
 use partitura_engine::trace::PartitionWrites;
-use partitura_engine::world::Focus;
 
 /// Counts of keys and records whose partition differs between two runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -55,8 +55,9 @@ mod tests {
     use super::*;
     use crate::session::{Plan, Session};
     use partitura_engine::base::murmur2::{murmur2, to_positive};
-    use partitura_engine::scenario::{Scenario, Setting};
-    use partitura_engine::world::World;
+    use partitura_engine::setup::Setting;
+    use partitura_engine::sim::World;
+    use partitura_lesson::Scenario;
     use std::rc::Rc;
 
     const LITTLE: &str = r#"

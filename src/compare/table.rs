@@ -4,9 +4,9 @@ use super::moved::{Moved, moved};
 use crate::format::{capitalised, grouped, with_unit};
 use crate::session::{Session, Side};
 use partitura_engine::base::KeyId;
-use partitura_engine::scenario::{Better, Measure, Readings, Unit};
+use partitura_engine::observe::{Better, Measure, Readings, Unit};
 
-use partitura_engine::world::Focus;
+use partitura_engine::sim::Focus;
 
 /// The comparison in sections.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -170,8 +170,9 @@ fn better_side(better: Better, left: Option<u64>, right: Option<u64>) -> Option<
 mod tests {
     use super::*;
     use crate::session::Plan;
-    use partitura_engine::scenario::{Scenario, Setting, parse_action};
-    use partitura_engine::world::Command;
+    use partitura_engine::setup::{Setting, parse_action};
+    use partitura_engine::sim::Command;
+    use partitura_lesson::Scenario;
     use std::rc::Rc;
 
     fn run(settings: &[(&str, &str)]) -> Session {

@@ -3,7 +3,7 @@
 //! addresses, so the name of a host is that of its process.
 
 use crate::format::lasted;
-use partitura_engine::world::{GroupPartitionView, GroupView, MemberView};
+use partitura_engine::observe::{GroupPartitionView, GroupView, MemberView};
 
 /// Stands for a missing value.
 const MISSING: &str = "-";

@@ -4,9 +4,9 @@ use crate::Session;
 use crate::format::{counted, grouped, lasted};
 use crate::lens::ledger::Trial;
 use partitura_engine::base::{Micros, PartitionId};
-use partitura_engine::scenario::Setting;
+use partitura_engine::observe::GroupView;
+use partitura_engine::setup::Setting;
 use partitura_engine::trace::GroupHistory;
-use partitura_engine::world::GroupView;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Figure {
@@ -203,7 +203,7 @@ pub fn assignor_of(session: &Session) -> String {
 mod tests {
     use super::*;
     use crate::session::Plan;
-    use partitura_engine::scenario::Scenario;
+    use partitura_lesson::Scenario;
     use std::rc::Rc;
 
     #[test]

@@ -10,8 +10,8 @@ use crate::stage::consumer_box::number;
 use crate::stage::member::Member;
 use crate::why::Words;
 use partitura_engine::base::{Micros, PartitionId};
+use partitura_engine::observe::{ConsumerView, GroupView, View};
 use partitura_engine::trace::{GroupHistory, MemberDoes, Rebalance, Span, SpanEnd, Spell, Style};
-use partitura_engine::world::{ConsumerView, GroupView, View};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Scene {

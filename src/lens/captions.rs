@@ -5,7 +5,8 @@ use super::computation::lines;
 use crate::format::{counted, grouped};
 use crate::stage::Captions;
 use partitura_engine::base::KeyId;
-use partitura_engine::world::{Focus, View};
+use partitura_engine::observe::View;
+use partitura_engine::sim::Focus;
 
 /// The captions at one moment. They explain the partition of `about`, or of the last key if `about` is `None`.
 #[must_use]

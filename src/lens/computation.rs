@@ -3,10 +3,11 @@
 use crate::format::{grouped, shortened};
 use crate::lens::captions::signed;
 use partitura_engine::base::{Dictionary, KeyId, NodeId};
-use partitura_engine::producer::key_hash::{Algorithm, KeyHash, Sign};
-use partitura_engine::producer::keyless::Keyless;
-use partitura_engine::producer::partitioner_class::PartitionerClass;
-use partitura_engine::world::{Focus, LastSent, View};
+use partitura_engine::client::producer::key_hash::{Algorithm, KeyHash, Sign};
+use partitura_engine::client::producer::keyless::Keyless;
+use partitura_engine::client::producer::partitioner_class::PartitionerClass;
+use partitura_engine::observe::{LastSent, View};
+use partitura_engine::sim::Focus;
 
 /// Longer keys are shortened, in characters.
 const MOST_LETTERS: usize = 24;
@@ -143,7 +144,7 @@ impl Sent<'_> {
 mod tests {
     use super::*;
     use partitura_engine::base::murmur2::partition_for_key;
-    use partitura_engine::producer::key_hash::{crc32, fnv1a};
+    use partitura_engine::client::producer::key_hash::{crc32, fnv1a};
 
     /// The lines for a key and a partitioner, with ordinary spaces.
     fn said(class: &str, key: &str, partition: u32) -> Vec<String> {

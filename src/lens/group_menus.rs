@@ -6,11 +6,11 @@ use crate::stage::consumer_box::number;
 use crate::stage::label::{brief, grouped};
 use crate::stage::member::Member;
 use partitura_engine::base::NodeId;
+use partitura_engine::observe::{ConsumerView, GroupView, PartitionView, View};
+use partitura_engine::setup::{Limits, Setup};
+use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
-use partitura_engine::world::{
-    Command, ConsumerView, Focus, GroupView, Limits, PartitionView, ProcessState, Setup, View,
-};
 
 const NOT_RUNNING: &str = "It is not running.";
 const PAUSED: &str = "It is paused. Resume it first.";
@@ -246,7 +246,8 @@ fn reset(view: &View, title: &str, note: String, to: ResetTo) -> Entry {
 mod tests {
     use super::super::menus::{menu_of, more};
     use super::*;
-    use partitura_engine::world::{Setup, World};
+    use partitura_engine::setup::Setup;
+    use partitura_engine::sim::World;
 
     fn world() -> World {
         let mut world = World::new(&Setup::new(7, "worldcup"));

@@ -2,7 +2,7 @@
 
 use crate::format::{grouped, rate};
 use crate::stage::drains;
-use partitura_engine::world::{Drain, Drains, NeverWhy};
+use partitura_engine::observe::{Drain, Drains, NeverWhy};
 
 /// A row of the lag table.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Renders the table of lags.
 
 use super::lag::{LagRow, cures, rows, sum};
-use partitura_engine::world::Drain;
+use partitura_engine::observe::Drain;
 use yew::{Html, html};
 
 /// Renders the table, folded to its sum at first because it can be long.

@@ -4,9 +4,11 @@ use crate::session::Session;
 use crate::session::plan::{Action, Plan};
 use crate::stage::Palette;
 use partitura_engine::base::{EventId, Micros};
-use partitura_engine::scenario::{Readings, ScopedSetting, Setting, Span, Text};
+use partitura_engine::observe::{MergedSubject, Readings};
+use partitura_engine::setup::{ScopedSetting, Setting};
+use partitura_engine::sim::Focus;
 use partitura_engine::trace::LedgerColumn;
-use partitura_engine::world::{Focus, MergedSubject};
+use partitura_lesson::{Span, Text};
 use std::rc::Rc;
 
 /// A line of the ledger: a measure and its texts in this panel.
@@ -278,7 +280,7 @@ pub fn trials(first: &Plan, shown: &Session) -> Vec<Trial> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::scenario::Scenario;
+    use partitura_lesson::Scenario;
 
     fn session() -> Session {
         let scenario = Rc::new(Scenario::built_in("world-cup").unwrap());

@@ -6,9 +6,10 @@ use crate::format::shortened;
 use crate::stage::Target;
 use crate::stage::standing::{Standing, is_cut_off};
 use partitura_engine::base::{BrokerId, NodeId, NodeSet, PartitionId};
-use partitura_engine::scenario::{BUILT_IN, SUBJECTS, question_of};
+use partitura_engine::observe::{PartitionView, View};
+use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::world::{Command, Focus, PartitionView, ProcessState, View};
+use partitura_lesson::{BUILT_IN, SUBJECTS, question_of};
 
 /// A menu.
 #[derive(Debug, Clone, PartialEq)]
@@ -368,7 +369,8 @@ pub fn walkthroughs(open: Option<&str>) -> Menu {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::world::{CutView, Setup, World};
+    use partitura_engine::setup::Setup;
+    use partitura_engine::sim::{CutView, World};
 
     fn world() -> World {
         let mut setup = Setup::new(7, "worldcup");

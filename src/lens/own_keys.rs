@@ -1,8 +1,8 @@
 //! The field in which the user types or pastes keys for the records.
 
 use crate::format::counted;
-use partitura_engine::scenario::Setting;
-use partitura_engine::world::Command;
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::Command;
 use web_sys::HtmlTextAreaElement;
 use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast, html};
 

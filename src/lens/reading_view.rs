@@ -3,7 +3,7 @@
 use super::lag_view::lag_table;
 use crate::format::grouped;
 use partitura_engine::base::KeyId;
-use partitura_engine::world::Drain;
+use partitura_engine::observe::Drain;
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
 use yew::{Callback, Html, TargetCast, classes, html};

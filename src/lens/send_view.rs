@@ -3,7 +3,7 @@
 use crate::format::grouped;
 use crate::lens::captions::signed;
 use partitura_engine::base::murmur2::{murmur2, to_positive};
-use partitura_engine::world::Command;
+use partitura_engine::sim::Command;
 use web_sys::{HtmlInputElement, HtmlSelectElement, SubmitEvent};
 use yew::{Callback, Component, Context, Event, Html, InputEvent, Properties, TargetCast, html};
 

@@ -74,7 +74,7 @@ pub fn place_of(value: &str, forms: Forms) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::scenario::Setting;
+    use partitura_engine::setup::Setting;
 
     #[test]
     fn every_example_of_a_form_is_valid_and_recognised_as_that_form() {

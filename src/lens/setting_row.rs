@@ -9,7 +9,7 @@ use crate::session::Side;
 use crate::ui::icon::{Icon, sign};
 use crate::ui::term::Term;
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{Kind, Setting};
+use partitura_engine::setup::{Kind, Setting};
 use std::rc::Rc;
 use web_sys::{Event, HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast, classes, html};

@@ -1,7 +1,7 @@
 //! The order and grouping of settings in the panel. Settings of the current room come first.
 
 use crate::session::room::Room;
-use partitura_engine::scenario::{Area, Setting};
+use partitura_engine::setup::{Area, Setting};
 
 /// Settings under one heading.
 #[derive(Debug)]

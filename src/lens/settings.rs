@@ -2,8 +2,7 @@
 
 use crate::session::Session;
 use partitura_engine::base::ShortMap;
-use partitura_engine::scenario::{Setting, notes};
-use partitura_engine::world::Scope;
+use partitura_engine::setup::{Scope, Setting, notes};
 
 /// The settings of a run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

@@ -12,7 +12,7 @@ use crate::session::plan::SEED;
 use crate::session::room::Room;
 use crate::ui::icon::{Icon, sign};
 use partitura_engine::base::ShortMap;
-use partitura_engine::scenario::Setting;
+use partitura_engine::setup::Setting;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, HtmlInputElement};

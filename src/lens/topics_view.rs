@@ -5,7 +5,7 @@ use crate::format::counted;
 use crate::session::Session;
 use crate::session::intent::Intent;
 use crate::ui::button::button;
-use partitura_engine::world::{Focus, Selection};
+use partitura_engine::sim::{Focus, Selection};
 use yew::html;
 use yew::prelude::*;
 

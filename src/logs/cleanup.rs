@@ -3,9 +3,9 @@
 use super::strip::Frame;
 use crate::format::{counted, grouped, in_words, with_unit};
 use partitura_engine::base::Micros;
-use partitura_engine::broker::Replica;
 use partitura_engine::log::{Breach, Cleanable, LogConfig};
-use partitura_engine::scenario::Unit;
+use partitura_engine::observe::Unit;
+use partitura_engine::server::broker::Replica;
 
 /// The future of one replica's log.
 pub struct Cleanup<'a> {

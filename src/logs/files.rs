@@ -3,7 +3,7 @@
 use super::strip::Strip;
 use crate::format::{grouped, moment, with_unit};
 use partitura_engine::log::Log;
-use partitura_engine::scenario::Unit;
+use partitura_engine::observe::Unit;
 
 /// The most entries that are listed of each index.
 const ENTRIES: usize = 3;

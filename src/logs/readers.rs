@@ -5,8 +5,9 @@ use super::strip::{Content, Strip};
 use crate::format::grouped;
 use partitura_engine::base::PartitionId;
 use partitura_engine::log::Log;
+use partitura_engine::observe::View;
+use partitura_engine::sim::Focus;
 use partitura_engine::wire::IsolationLevel;
-use partitura_engine::world::{Focus, View};
 
 /// A group below a strip.
 #[derive(Debug, Clone, PartialEq, Eq)]

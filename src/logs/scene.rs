@@ -8,11 +8,11 @@ use super::writers::{self, Writer};
 use crate::format::{counted, grouped, with_unit};
 use crate::stage::{Palette, Tagged, Target};
 use crate::walk::points::Pointed;
-use partitura_engine::application::Guarantee;
+use partitura_engine::apps::application::Guarantee;
 use partitura_engine::base::{BrokerId, NodeId, PartitionId};
 use partitura_engine::log::{Codec, Log, LogConfig};
-use partitura_engine::scenario::Unit;
-use partitura_engine::world::{Focus, View};
+use partitura_engine::observe::{Unit, View};
+use partitura_engine::sim::Focus;
 
 /// The most partitions that are shown. If all topics fit, all are shown.
 const PARTITIONS: usize = 8;

@@ -3,11 +3,12 @@
 use super::cleanup::span;
 use crate::format::{capitalised, counted};
 use crate::why::node;
-use partitura_engine::application::{CallName, Guarantee};
+use partitura_engine::apps::application::{CallName, Guarantee};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::{TransactionMetadata, TransactionState};
+use partitura_engine::observe::View;
+use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::world::{Command, Focus, ProcessState, View};
 
 /// The most writers of a kind that are listed.
 const LISTED: usize = 6;

@@ -7,8 +7,8 @@ use crate::stage::Tile;
 use crate::ui::button::button;
 use crate::ui::number::number;
 use crate::why::node;
+use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::world::Command;
 use web_sys::Element;
 use yew::{Callback, Html, component, html, use_effect_with, use_node_ref};
 

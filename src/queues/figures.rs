@@ -7,7 +7,7 @@ use super::work::WorkBand;
 use crate::format::{counted, grouped, seconds};
 use crate::session::Session;
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::Readings;
+use partitura_engine::observe::Readings;
 
 /// A row of the comparison.
 #[derive(Debug, Clone, PartialEq)]

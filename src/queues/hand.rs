@@ -2,8 +2,8 @@
 
 use crate::stage::Tile;
 use partitura_engine::base::NodeId;
+use partitura_engine::sim::ProcessState;
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::world::ProcessState;
 
 /// Maximum number of workers in a band.
 pub const HANDS: usize = 12;

@@ -6,7 +6,8 @@ use super::topic::TopicBand;
 use super::work::WorkBand;
 use crate::session::Session;
 use crate::stage::Palette;
-use partitura_engine::world::{Limits, Setup, View};
+use partitura_engine::observe::View;
+use partitura_engine::setup::{Limits, Setup};
 
 /// The content of the room.
 #[derive(Debug, Clone, PartialEq)]

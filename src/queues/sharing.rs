@@ -5,8 +5,9 @@ use super::work::delivered;
 use crate::format::seconds;
 use crate::stage::{Palette, Tile};
 use partitura_engine::base::{Micros, NodeId, Offset};
-use partitura_engine::share::RecordState;
-use partitura_engine::world::{Focus, ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
+use partitura_engine::observe::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
+use partitura_engine::server::share::RecordState;
+use partitura_engine::sim::Focus;
 
 /// A share group at one moment.
 #[derive(Debug, Clone, PartialEq)]

@@ -5,7 +5,9 @@ use crate::format::{counted, grouped};
 use crate::session::Session;
 use crate::stage::{Palette, Tile};
 use partitura_engine::base::{NodeId, Offset};
-use partitura_engine::world::{ConsumerView, Focus, GroupPartitionView, GroupView, PartitionView, Setup, View};
+use partitura_engine::observe::{ConsumerView, GroupPartitionView, GroupView, PartitionView, View};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::Focus;
 
 /// The topic at one moment.
 #[derive(Debug, Clone, PartialEq)]

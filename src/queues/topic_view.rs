@@ -6,7 +6,7 @@ use super::topic::{PartitionRow, Reach, TopicBand};
 use crate::format::grouped;
 use crate::session::intent::Intent;
 use crate::ui::button::button;
-use partitura_engine::world::Command;
+use partitura_engine::sim::Command;
 use yew::{Callback, Html, html};
 
 /// Number of cells per partition in a narrow window. The style sheet has the same number.

@@ -3,10 +3,10 @@
 use super::hand::{Hand, Stands};
 use crate::format::{counted, seconds};
 use crate::stage::{Palette, Tile};
+use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::Micros;
+use partitura_engine::sim::{Focus, QueueView, QueuedView};
 use partitura_engine::wire::WorkItem;
-use partitura_engine::work_queue::WorkerState;
-use partitura_engine::world::{Focus, QueueView, QueuedView};
 
 /// The queue at one moment. Messages are listed up to [`CELLS`] of each kind.
 #[derive(Debug, Clone, PartialEq)]
@@ -125,7 +125,7 @@ fn is_stuck(queue: &QueueView, worker: u8, place: usize) -> bool {
 }
 
 fn hands(queue: &QueueView, palette: &Palette) -> Vec<Hand> {
-    let hand = |worker: &partitura_engine::world::WorkerView| {
+    let hand = |worker: &partitura_engine::sim::WorkerView| {
         let works_on = worker.works_on;
         let receives = |item: &WorkItem| {
             let held = queue.held.iter().rev().find(|held| held.item == *item);

@@ -4,10 +4,10 @@ use super::standing::StandRow;
 use crate::format::{grouped, seconds};
 use crate::lens::ledger::Trial;
 use crate::session::Session;
-use partitura_engine::application::FailurePolicy;
+use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::TopicId;
-use partitura_engine::scenario::{Readings, Setting};
-use partitura_engine::world::RetriesView;
+use partitura_engine::observe::{Readings, RetriesView};
+use partitura_engine::setup::Setting;
 
 /// One figure.
 #[derive(Debug, Clone, PartialEq)]

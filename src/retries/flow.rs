@@ -6,8 +6,8 @@ use crate::session::Session;
 use crate::session::account::tally::{Tally, Ways};
 use crate::stage::{Palette, Tile};
 use partitura_engine::base::{Micros, PartitionId, TopicId};
-use partitura_engine::consumer::Role;
-use partitura_engine::world::{FailedView, RetriesView, View};
+use partitura_engine::client::consumer::Role;
+use partitura_engine::observe::{FailedView, RetriesView, View};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Of {

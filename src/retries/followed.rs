@@ -5,11 +5,11 @@ use crate::format::{delay, moment, seconds};
 use crate::session::history::Mark;
 use crate::session::{RecordName, Session};
 use crate::stage::{Palette, Tile};
-use partitura_engine::application::Destination;
+use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::log::RetryHeaders;
+use partitura_engine::observe::{FailedView, RetriesView};
 use partitura_engine::trace::{JourneyStep, JourneyWhat, MarkKind};
-use partitura_engine::world::{FailedView, RetriesView};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Followed {

@@ -8,7 +8,7 @@ use super::switches::Switches;
 use crate::lens::ledger::Trial;
 use crate::session::{RecordName, Session};
 use crate::stage::Palette;
-use partitura_engine::world::View;
+use partitura_engine::observe::View;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Scene {

@@ -5,10 +5,10 @@ use crate::session::Session;
 use crate::session::account::tally::{BlockingRecord, PassedOver};
 use crate::stage::{Palette, Tile};
 use crate::why::node;
-use partitura_engine::application::FailurePolicy;
+use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::log::FailureWhy;
-use partitura_engine::world::{ReplicaView, RetriesView, View};
+use partitura_engine::observe::{ReplicaView, RetriesView, View};
 
 /// A record that blocks the ones behind it.
 #[derive(Debug, Clone, PartialEq)]
@@ -148,7 +148,7 @@ pub struct LetterRow {
 
 /// The dead letters that are kept in the view; there may be more.
 pub fn letters(retries: &RetriesView, palette: &Palette, now: Micros) -> Vec<LetterRow> {
-    let row = |letter: &partitura_engine::world::FailedView| LetterRow {
+    let row = |letter: &partitura_engine::observe::FailedView| LetterRow {
         tile: Tile::of(palette, letter.subject, letter.sequence),
         at: (letter.partition, letter.offset),
         error: letter.headers.error.name(),

@@ -1,9 +1,10 @@
 //! What makes records fail, and the policy for failures.
 
 use crate::session::Session;
-use partitura_engine::application::FailurePolicy;
-use partitura_engine::scenario::{BUILT_IN, Setting};
-use partitura_engine::world::View;
+use partitura_engine::apps::application::FailurePolicy;
+use partitura_engine::observe::View;
+use partitura_engine::setup::Setting;
+use partitura_lesson::BUILT_IN;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Switches {

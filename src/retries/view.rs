@@ -15,7 +15,7 @@ use crate::stage::Tile;
 use crate::ui::button::{Button, button, choice};
 use crate::ui::icon::{Icon, sign};
 use crate::ui::number::number;
-use partitura_engine::world::Command;
+use partitura_engine::sim::Command;
 use yew::{Callback, Html, html};
 
 /// `is_one`: no other run is beside this one.

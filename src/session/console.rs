@@ -4,7 +4,7 @@ use super::link::{Link, Origin};
 use super::{Plan, Session};
 use partitura_console::Run;
 use partitura_engine::base::Micros;
-use partitura_engine::world::{Command, World};
+use partitura_engine::sim::{Command, World};
 use std::rc::Rc;
 
 /// A run without a picture, for `partitura console`.

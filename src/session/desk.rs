@@ -20,7 +20,7 @@ use super::outlook::Outlook;
 use super::player::Player;
 use super::{Change, On, Session, Sides, pair};
 use partitura_engine::base::{Micros, ShortMap};
-use partitura_engine::scenario::{Speed, Step};
+use partitura_lesson::{Speed, Step};
 use std::rc::Rc;
 
 const SKIP_US: Micros = 5_000_000;

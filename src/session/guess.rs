@@ -1,7 +1,7 @@
 //! The answer to a question of a lesson, and the solution that the run has shown.
 
-use partitura_engine::scenario::{Answers, Ask, Solution, Text};
-use partitura_engine::world::World;
+use partitura_engine::sim::World;
+use partitura_lesson::{Answers, Ask, Solution, Text};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Given {

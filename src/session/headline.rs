@@ -4,10 +4,10 @@ use super::account::milestones::command_words_of;
 use crate::format::{capitalised, counted, shortened};
 use crate::why::{Words, node, sentence, subject};
 use partitura_engine::base::{Micros, NodeId, TopicId};
-use partitura_engine::scenario::ShownEvent;
+use partitura_engine::sim::Focus;
 use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName, Style};
 use partitura_engine::wire::QuorumRole;
-use partitura_engine::world::Focus;
+use partitura_lesson::ShownEvent;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Tone {
@@ -210,7 +210,7 @@ fn told(event: &Event, words: &Words) -> Option<(u8, Tone, String)> {
 #[cfg(test)]
 mod tests {
     use crate::session::{Plan, Session};
-    use partitura_engine::scenario::Scenario;
+    use partitura_lesson::Scenario;
     use std::rc::Rc;
 
     fn headline(id: &str, step: usize, at_us: u64) -> String {

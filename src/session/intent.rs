@@ -5,8 +5,8 @@ use super::guess::Given;
 use super::landmark::Landmark;
 use super::{On, Plan, Side};
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::Speed;
-use partitura_engine::world::{Command, Selection};
+use partitura_engine::sim::{Command, Selection};
+use partitura_lesson::Speed;
 
 /// An action on the run. Clicks and keys create it, and the desk carries it out or says why not.
 #[derive(Debug, Clone, PartialEq)]

@@ -2,7 +2,7 @@
 
 use super::account::Account;
 use partitura_engine::base::Micros;
-use partitura_engine::world::World;
+use partitura_engine::sim::World;
 
 /// The state of a session after everything that is due at one moment.
 pub(super) struct Keyframe {

@@ -20,9 +20,10 @@ pub use versus::Versus;
 use super::room::Room;
 use super::{Action, Plan};
 use partitura_engine::base::{BrokerIds, Micros};
-use partitura_engine::scenario::{Scenario, ScopedSetting, Setting};
-use partitura_engine::world::{Selection, Setup};
+use partitura_engine::setup::{ScopedSetting, Setting, Setup};
+use partitura_engine::sim::Selection;
 use partitura_keys::KeyEncoding;
+use partitura_lesson::Scenario;
 use std::rc::Rc;
 
 /// A run, and where one looks at it.

@@ -38,8 +38,9 @@ use crate::why::Words;
 use account::Account;
 use account::milestones::command_words;
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{Scenario, ScopedSetting, Setting, check_command, check_nodes};
-use partitura_engine::world::{Command, Selection, Setup, World};
+use partitura_engine::setup::{ScopedSetting, Setting, Setup, check_command, check_nodes};
+use partitura_engine::sim::{Command, Selection, World};
+use partitura_lesson::Scenario;
 use std::rc::Rc;
 use travel::Travel;
 

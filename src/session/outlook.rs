@@ -3,8 +3,8 @@
 use super::Session;
 use super::headline::Headline;
 use partitura_engine::base::{EventId, Micros, NodeId, TopicId};
+use partitura_engine::sim::Command;
 use partitura_engine::trace::{CommandFact, Event, Fact, GroupStateName, ProcessFault};
-use partitura_engine::world::Command;
 
 /// The same run, played ahead.
 pub struct Outlook {
@@ -106,7 +106,8 @@ impl Outlook {
 mod tests {
     use super::*;
     use crate::session::Plan;
-    use partitura_engine::scenario::{Scenario, parse_action};
+    use partitura_engine::setup::parse_action;
+    use partitura_lesson::Scenario;
     use std::rc::Rc;
 
     /// The result of an action, and the time until it.

@@ -48,7 +48,8 @@ pub fn step(left: &mut Session, right: &mut Session) -> bool {
 mod tests {
     use super::*;
     use crate::session::Plan;
-    use partitura_engine::scenario::{Scenario, Setting};
+    use partitura_engine::setup::Setting;
+    use partitura_lesson::Scenario;
     use std::rc::Rc;
 
     const SECOND: Micros = 1_000_000;

@@ -1,8 +1,9 @@
 //! What a run is made from. It fits in a link, and always gives the same run.
 
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{Scenario, ScopedSetting, apply_all, check_nodes, validate};
-use partitura_engine::world::{Command, Setup};
+use partitura_engine::setup::{ScopedSetting, Setup, apply_all, check_nodes, validate};
+use partitura_engine::sim::Command;
+use partitura_lesson::Scenario;
 use std::rc::Rc;
 
 /// The name of the seed as a setting. The settings catalogue does not contain the seed, because scenarios and

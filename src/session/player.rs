@@ -3,7 +3,7 @@
 //! The player says how far the run should get in a frame. A budget of wall-clock time decides how far it gets.
 
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::Speed;
+use partitura_lesson::Speed;
 
 #[derive(Debug, Clone)]
 pub struct Player {

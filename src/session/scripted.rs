@@ -1,10 +1,11 @@
 //! Turns a changed run into a scenario of its own: the settings become its settings, and the actions its script.
 
 use super::{Action, Plan};
+use partitura_engine::apps::workload::ListedEvent;
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{Scenario, validate, write_action};
-use partitura_engine::workload::ListedEvent;
-use partitura_engine::world::Command;
+use partitura_engine::setup::{validate, write_action};
+use partitura_engine::sim::Command;
+use partitura_lesson::Scenario;
 
 /// The run lasts this long after its last action, so that a session timeout can pass.
 const AFTERMATH_US: Micros = 15_000_000;
@@ -72,7 +73,8 @@ mod tests {
     use super::*;
     use crate::session::Session;
     use crate::session::link::Link;
-    use partitura_engine::scenario::{BUILT_IN, Measure, Span, Text};
+    use partitura_engine::observe::Measure;
+    use partitura_lesson::{BUILT_IN, Span, Text};
     use std::rc::Rc;
 
     fn plan(link: &str) -> Plan {

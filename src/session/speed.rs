@@ -1,6 +1,6 @@
 //! The stops of the speed slider: a 1–2–5 scale, which is even on a logarithmic axis.
 
-use partitura_engine::scenario::Speed;
+use partitura_lesson::Speed;
 
 /// In thousandths of real time, the slowest first. After them comes full speed.
 const STOPS: [u32; 13] = [

@@ -5,9 +5,10 @@ use super::intent::Intent;
 use super::{Plan, Session};
 use crate::session::{On, Side};
 use partitura_engine::base::{Micros, NodeId};
-use partitura_engine::scenario::{Scenario, Setting, Speed};
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::world::Command;
+use partitura_lesson::{Scenario, Speed};
 use std::rc::Rc;
 
 const SECOND: Micros = 1_000_000;

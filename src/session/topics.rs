@@ -1,8 +1,8 @@
 //! The topic and the group that a session shows, and changes to the list of topics.
 
 use super::{Change, Plan, Session};
-use partitura_engine::scenario::{ScopedSetting, Setting};
-use partitura_engine::world::{Focus, Limits, Scope, Selection};
+use partitura_engine::setup::{Limits, Scope, ScopedSetting, Setting};
+use partitura_engine::sim::{Focus, Selection};
 
 /// Names for new topics: as many as a run can have.
 const NAMES: [&str; Limits::MAX_TOPICS] = [

@@ -8,7 +8,7 @@ use super::keyframes::{Keyframe, Keyframes};
 use super::landmark::Landmark;
 use super::{Account, Session};
 use partitura_engine::base::Micros;
-use partitura_engine::world::World;
+use partitura_engine::sim::World;
 
 /// What a session keeps for jumps.
 #[derive(Default)]

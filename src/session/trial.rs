@@ -3,7 +3,7 @@
 use super::Session;
 use super::link::Link;
 use partitura_engine::base::murmur2::partition_for_key;
-use partitura_engine::scenario::Measure;
+use partitura_engine::observe::Measure;
 
 /// Plays a link to its moment, and returns these measures of its first topic and group, in their units. In a browser, its
 /// scenario must have arrived (`Scenario::take_in`).

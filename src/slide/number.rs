@@ -2,7 +2,7 @@
 
 use crate::format::{grouped, with_unit};
 use crate::session::Session;
-use partitura_engine::scenario::Measure;
+use partitura_engine::observe::Measure;
 
 /// What a teacher can choose besides the lag: the name on the slide, and the measure.
 const OTHERS: [(&str, &str); 4] = [

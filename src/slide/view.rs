@@ -9,7 +9,7 @@ use crate::ui::button::button;
 use crate::ui::icon::Icon;
 use crate::ui::transport;
 use crate::walk::{caption_view, reader};
-use partitura_engine::scenario::{Ask, Text};
+use partitura_lesson::{Ask, Text};
 use yew::{Callback, Html, html};
 
 /// The question that waits for an answer.

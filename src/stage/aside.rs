@@ -1,6 +1,6 @@
 //! Figures and signs that a lesson hides until its text speaks of them.
 
-use partitura_engine::scenario::{Answers, Step};
+use partitura_lesson::{Answers, Step};
 
 table! {
     /// Something that an expert looks for and that confuses a newcomer: the CSS class that hides it (`static/css/stage.css`),
@@ -57,7 +57,7 @@ pub fn spoken_of(step: &Step) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::scenario::{BUILT_IN, Scenario};
+    use partitura_lesson::{BUILT_IN, Scenario};
 
     #[test]
     fn a_step_shows_what_its_text_speaks_of() {

@@ -9,7 +9,7 @@ use super::palette::{self, Colour, Palette};
 use super::standing::Standing;
 use super::warmth::{Warmth, load};
 use partitura_engine::base::{BrokerId, BrokerIds, KeyId, LeaderEpoch, Micros};
-use partitura_engine::world::{PartitionView, RecordView, ReplicaView, TruncationView};
+use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
 
 /// State of a replica. The number of a follower says how many records it is behind.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

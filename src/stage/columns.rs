@@ -8,7 +8,8 @@ use super::standing::{Standing, controller_title, offices, place_badges};
 use super::warmth::{HeatBar, load};
 use crate::format::counted;
 use partitura_engine::base::{BrokerId, Micros};
-use partitura_engine::world::{BrokerView, ControllerView, ProcessState, View};
+use partitura_engine::observe::{BrokerView, ControllerView, View};
+use partitura_engine::sim::ProcessState;
 
 /// The column of a broker, with its head.
 #[derive(Debug, Clone, PartialEq)]

@@ -8,7 +8,7 @@ use super::layout::Captions;
 use super::member::Member;
 use super::warmth::{Warmth, load};
 use partitura_engine::base::NodeId;
-use partitura_engine::world::{ConsumerView, Drain, Drains, GroupView};
+use partitura_engine::observe::{ConsumerView, Drain, Drains, GroupView};
 
 /// A consumer with at least this lag is marked.
 pub const LAG_TO_WATCH: u64 = 100;

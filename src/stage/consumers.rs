@@ -7,7 +7,7 @@ use super::grid::Grid;
 use super::label::{Label, Tone, brief};
 use super::layout::Captions;
 use super::member::Member;
-use partitura_engine::world::{ConsumerView, View};
+use partitura_engine::observe::{ConsumerView, View};
 use std::ops::Range;
 
 #[derive(Debug, Clone, PartialEq)]

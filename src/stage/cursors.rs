@@ -6,7 +6,7 @@
 use super::face::Face;
 use super::label::grouped;
 use partitura_engine::base::Offset;
-use partitura_engine::world::{PartitionView, RecordView};
+use partitura_engine::observe::{PartitionView, RecordView};
 use std::fmt::Write;
 
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
@@ -94,7 +94,7 @@ mod tests {
     use super::super::layout::Layout;
     use super::super::sample;
     use super::*;
-    use partitura_engine::world::View;
+    use partitura_engine::observe::View;
 
     const SIZES: [(f64, f64); 5] = [
         (836.0, 700.0),

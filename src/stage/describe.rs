@@ -9,7 +9,7 @@ use super::strip::producers;
 use super::warmth::{Warmth, load};
 use super::{consumer_box as consumers, drains};
 use crate::format::counted;
-use partitura_engine::world::{BrokerView, Drains, PartitionView, View};
+use partitura_engine::observe::{BrokerView, Drains, PartitionView, View};
 
 /// Up to this many rows, all are described; beyond, only the unusual ones.
 const ROWS_IN_WORDS: usize = 8;

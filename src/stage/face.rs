@@ -5,7 +5,7 @@ use super::cells::{Role, Seen, Tile, Watermark};
 use super::geometry::{Point, Rect};
 use super::grid::{Detail, Grid};
 use super::label::{Label, Tone, brief};
-use partitura_engine::world::ReplicaView;
+use partitura_engine::observe::ReplicaView;
 
 /// Fewer records than this are always on their way to a follower in sync, so they are not shown as lag.
 const BEHIND_TO_SHOW: u64 = 10;

@@ -7,7 +7,7 @@ use super::palette::{Colour, Palette};
 use crate::ui::browser::{clear, context_of, now_ms, theme_values};
 use gloo::utils::window;
 use partitura_engine::base::KeyId;
-use partitura_engine::world::{Flight, FlightKind};
+use partitura_engine::observe::{Flight, FlightKind};
 use std::cell::RefCell;
 use std::f64::consts::TAU;
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 
 use super::consumer_box::number;
 use partitura_engine::base::{BrokerId, KeyId};
-use partitura_engine::world::{ConsumerView, View};
+use partitura_engine::observe::{ConsumerView, View};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Step {

@@ -2,7 +2,7 @@
 
 use super::geometry::{Point, Rect};
 use super::warmth::is_limited;
-use partitura_engine::world::View;
+use partitura_engine::observe::View;
 
 /// How much a row shows, by its height.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

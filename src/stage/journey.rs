@@ -3,7 +3,7 @@
 use super::geometry::Point;
 use super::layout::Layout;
 use partitura_engine::base::{BrokerId, NodeId, ShortMap};
-use partitura_engine::world::{Flight, FlightKind};
+use partitura_engine::observe::{Flight, FlightKind};
 
 /// A path of straight lines. It allocates nothing, because each flight makes one in each frame.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -2,7 +2,7 @@
 
 use super::aside::Aside;
 use super::geometry::{Point, Rect};
-use partitura_engine::scenario::thousands;
+use partitura_engine::setup::decimal::thousands;
 
 /// The colour of a text. The words say the same.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

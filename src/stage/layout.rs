@@ -13,7 +13,7 @@ use super::rows::{Row, RowHead};
 use super::standing::Standing;
 use super::strip::Strip;
 use partitura_engine::base::BrokerId;
-use partitura_engine::world::{Drain, ReplicaView, View};
+use partitura_engine::observe::{Drain, ReplicaView, View};
 
 /// What a [`View`] does not hold: texts, and figures that are computed over time.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

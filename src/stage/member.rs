@@ -2,7 +2,8 @@
 
 use super::label::Tone;
 use partitura_engine::base::Micros;
-use partitura_engine::world::{ConsumerView, ProcessState};
+use partitura_engine::observe::ConsumerView;
+use partitura_engine::sim::ProcessState;
 
 /// The state of a consumer. The state of its process comes first, then that of its application, then its membership.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

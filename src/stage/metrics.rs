@@ -1,7 +1,7 @@
 //! Kafka's metrics that count a partition, as badges.
 
 use super::label::{Badge, Kind};
-use partitura_engine::world::PartitionView;
+use partitura_engine::observe::PartitionView;
 
 table! {
     /// A metric, with the kind of its badge, its name from long to short, its name in JMX, and its meaning.

@@ -1,6 +1,6 @@
 //! The picture of the cluster: partitions as rows, brokers as columns, replicas as cells, records in flight above them.
 //!
-//! [`layout`] turns the engine's [`View`](partitura_engine::world::View) into rectangles, lines and labels. It is pure and
+//! [`layout`] turns the engine's [`View`](partitura_engine::observe::View) into rectangles, lines and labels. It is pure and
 //! tested natively. `view` turns these into SVG. `flights` draws what moves in each frame on a canvas above the SVG, along
 //! the paths of [`journey`].
 //!

@@ -2,7 +2,7 @@
 
 use crate::session::RecordName;
 use partitura_engine::base::{Dictionary, KeyId};
-use partitura_engine::world::RecordView;
+use partitura_engine::observe::RecordView;
 
 /// One of the eight colours of keys, or the neutral one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]

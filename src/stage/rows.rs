@@ -9,7 +9,7 @@ use super::metrics::{Metric, metrics};
 use super::palette::{Colour, Palette};
 use super::warmth::{HeatBar, Warmth, load};
 use partitura_engine::base::{BrokerIds, KeyId, Micros};
-use partitura_engine::world::{Drain, PartitionView, View};
+use partitura_engine::observe::{Drain, PartitionView, View};
 
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct RowHead {

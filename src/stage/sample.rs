@@ -3,11 +3,12 @@
 use super::layout::{Captions, Layout};
 use super::palette::Palette;
 use partitura_engine::base::{BrokerId, Dictionary, KeyId, NodeId};
-use partitura_engine::wire::QuorumRole;
-use partitura_engine::world::{
+use partitura_engine::observe::{
     BrokerView, ConsumerView, ControllerView, Drain, Drains, GroupPartitionView, GroupView, NeverWhy, OwnedView,
-    PartitionView, ProcessState, ProducerView, RecordView, ReplicaView, TruncationView, View,
+    PartitionView, ProducerView, RecordView, ReplicaView, TruncationView, View,
 };
+use partitura_engine::sim::ProcessState;
+use partitura_engine::wire::QuorumRole;
 
 pub(super) fn keys() -> (Dictionary, Vec<KeyId>) {
     let mut dictionary = Dictionary::default();

@@ -2,7 +2,8 @@
 
 use super::label::{Badge, Kind};
 use partitura_engine::base::{BrokerId, NodeSet};
-use partitura_engine::world::{BrokerView, ProcessState, View};
+use partitura_engine::observe::{BrokerView, View};
+use partitura_engine::sim::ProcessState;
 
 table! {
     /// The state of a broker, as a word and a CSS class. The state of its process comes first.
@@ -153,7 +154,7 @@ mod tests {
     use super::super::sample;
     use super::*;
     use partitura_engine::base::NodeId;
-    use partitura_engine::world::CutView;
+    use partitura_engine::sim::CutView;
 
     fn standings(view: &View) -> Vec<Standing> {
         view.brokers.iter().map(|broker| Standing::of(broker, view)).collect()

@@ -4,7 +4,7 @@ use super::geometry::Rect;
 use super::grid::Grid;
 use super::label::{Label, Tone, grouped, seconds};
 use super::layout::Captions;
-use partitura_engine::world::View;
+use partitura_engine::observe::View;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Strip {

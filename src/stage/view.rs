@@ -11,7 +11,7 @@ use super::parts::{Part, backdrop, heat, px, rect, text};
 use super::tags::{Tag, Tagged};
 use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
-use partitura_engine::world::View;
+use partitura_engine::observe::View;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::{Closure, JsValue};

@@ -2,7 +2,7 @@
 
 use super::geometry::Rect;
 use super::label::Tone;
-use partitura_engine::world::View;
+use partitura_engine::observe::View;
 
 table! {
     /// Load in proportion to the capacity, as a word, a CSS class and a colour.

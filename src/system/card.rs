@@ -3,8 +3,8 @@
 use crate::format::grouped;
 use crate::stage::{Palette, Tile};
 use partitura_engine::base::{KeyId, NodeId};
+use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::world::{Command, ProcessState, World};
 
 /// The most records on a card.
 pub const TILES: usize = 7;

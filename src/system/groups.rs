@@ -4,10 +4,11 @@ use super::card::{Card, Tone};
 use super::topics;
 use crate::format::{counted, grouped, lasted, short_moment};
 use crate::stage::Palette;
-use partitura_engine::application::{Operation, Side};
+use partitura_engine::apps::application::{Operation, Side};
+use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{NodeId, ShortMap};
-use partitura_engine::workload::KeyRule;
-use partitura_engine::world::{Focus, GroupView};
+use partitura_engine::observe::GroupView;
+use partitura_engine::sim::Focus;
 
 /// The most counts on a card, and the most windows.
 const COUNTS: usize = 4;

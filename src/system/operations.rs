@@ -3,7 +3,7 @@
 use super::card::{Card, Tone};
 use crate::format::counted;
 use partitura_engine::base::EventId;
-use partitura_engine::world::{Command, Focus, Metric, ProcessState, Rolled};
+use partitura_engine::sim::{Command, Focus, Metric, ProcessState, Rolled};
 
 /// An alert, whether it fires or not.
 #[derive(Debug, Clone, PartialEq, Eq)]

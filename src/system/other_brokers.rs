@@ -3,11 +3,11 @@
 use super::card::{Card, Tone};
 use crate::format::{capitalised, grouped, lasted};
 use crate::stage::Palette;
-use partitura_engine::application::{MigrationStep, Side};
+use partitura_engine::apps::application::{MigrationStep, Side};
+use partitura_engine::apps::systems::{OtherBroker, SqsQueue, Subscription};
 use partitura_engine::base::{NodeId, System};
-use partitura_engine::systems::{OtherBroker, SqsQueue, Subscription};
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::world::{Command, World};
 
 /// The most consumers whose messages are listed.
 const LISTED: usize = 6;

@@ -6,8 +6,8 @@ use super::{service, topics};
 use crate::format::capitalised;
 use crate::stage::Palette;
 use partitura_engine::base::{NodeId, System};
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::Region;
-use partitura_engine::world::{Command, World};
 
 /// A region: its own topic, and the copy of the other one's. `east` is the world of the run.
 pub(super) fn band(region: Region, east: &World, palette: &Palette) -> Option<Band> {

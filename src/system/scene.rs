@@ -4,8 +4,8 @@ use super::card::Card;
 use super::operations::{self, Lamp};
 use super::{groups, other_brokers, regions, service, topics};
 use crate::stage::Palette;
+use partitura_engine::sim::{Command, Focus};
 use partitura_engine::trace::Region;
-use partitura_engine::world::{Command, Focus};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Scene {

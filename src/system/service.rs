@@ -4,9 +4,9 @@ use super::card::{Card, TILES, Tone};
 use super::topics;
 use crate::format::grouped;
 use crate::stage::Palette;
+use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, SCHEMAS_TOPIC, ServiceWrites};
 use partitura_engine::base::{NodeId, System};
-use partitura_engine::systems::{CONNECT_OFFSETS_TOPIC, SCHEMAS_TOPIC, ServiceWrites};
-use partitura_engine::world::{Command, Focus, World};
+use partitura_engine::sim::{Command, Focus, World};
 
 pub(super) fn card(system: System, title: &str, world: &World) -> Card {
     let mut card = Card::new(system.name(), "", title);

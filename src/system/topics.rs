@@ -5,9 +5,9 @@ use super::groups;
 use crate::format::{counted, grouped, with_unit};
 use crate::stage::Palette;
 use partitura_engine::base::ErrorCode;
-use partitura_engine::scenario::Unit;
+use partitura_engine::observe::Unit;
+use partitura_engine::sim::Focus;
 use partitura_engine::wire::Credentials;
-use partitura_engine::world::Focus;
 
 /// The producers of a topic.
 pub(super) fn producers(topic: Focus) -> Card {

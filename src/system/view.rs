@@ -9,7 +9,7 @@ use crate::lens::outlets::Outlet;
 use crate::msg::Msg;
 use crate::session::intent::Intent;
 use crate::ui::button::button;
-use partitura_engine::world::Command;
+use partitura_engine::sim::Command;
 use yew::{Callback, Html, classes, html};
 
 pub fn room(scene: &Scene, on: &Callback<Msg>) -> Html {

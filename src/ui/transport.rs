@@ -5,7 +5,7 @@ use super::icon::{Icon, sign};
 use crate::session::desk::Desk;
 use crate::session::intent::Intent;
 use crate::session::speed;
-use partitura_engine::scenario::Speed;
+use partitura_lesson::Speed;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, NodeRef, TargetCast, html};
 

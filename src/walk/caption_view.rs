@@ -33,7 +33,7 @@ pub fn view(desk: &Desk, on_intent: &Callback<Intent>) -> Html {
         format!("In {seconds} s: {}.", ahead.text)
     });
     let is_watched = desk.is_lesson() && !desk.is_asking();
-    let has_ended = |step: &partitura_engine::scenario::Step| step.run_us.is_some() && now >= step.until_us();
+    let has_ended = |step: &partitura_lesson::Step| step.run_us.is_some() && now >= step.until_us();
     let is_over = desk.step().is_some_and(has_ended) && !desk.is_playing();
     let play = on_intent.reform(|_| Intent::TogglePlay);
     let (icon, label) = if desk.is_playing() {

@@ -1,6 +1,6 @@
 //! The order of the lessons.
 
-use partitura_engine::scenario::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, question_of};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, question_of};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Next {
@@ -30,7 +30,7 @@ pub fn place_before_interview(id: &str) -> Option<(usize, usize)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::scenario::Scenario;
+    use partitura_lesson::Scenario;
 
     #[test]
     fn lessons_before_an_interview_follow_each_other() {

@@ -1,7 +1,8 @@
 //! The small picture on the start page: partitions by brokers, with the last records of each copy.
 
 use crate::stage::{Colour, Palette};
-use partitura_engine::world::{BrokerView, ProcessState, ReplicaView, View};
+use partitura_engine::observe::{BrokerView, ReplicaView, View};
+use partitura_engine::sim::ProcessState;
 
 /// The picture of one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -61,8 +62,8 @@ impl Picture {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::scenario::Scenario;
-    use partitura_engine::world::World;
+    use partitura_engine::sim::World;
+    use partitura_lesson::Scenario;
 
     #[test]
     fn after_a_crash_another_copy_leads() {

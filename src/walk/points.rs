@@ -3,8 +3,8 @@
 use crate::session::RecordName;
 use crate::stage::{Tagged, Target};
 use partitura_engine::base::{BrokerId, Dictionary, KeyId};
-use partitura_engine::scenario::{self, Pointer};
-use partitura_engine::world::View;
+use partitura_engine::observe::View;
+use partitura_lesson::{self as lesson, Pointer};
 
 /// What a step points at.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -34,16 +34,12 @@ pub struct Pointed {
 /// What a step points at while its question is open: nothing that gives the answer away. A question about a log needs its
 /// room, and the copies in it. A question about the system needs that room.
 pub fn before_the_answer(pointers: &[Pointer]) -> Vec<Pointer> {
-    let log = scenario::Target::Room("log");
+    let log = lesson::Target::Room("log");
     let is_about_a_log = pointers.iter().any(|pointer| pointer.target == log);
     let is_needed = |pointer: &&Pointer| {
-        pointer.target == log
-            || matches!(
-                pointer.target,
-                scenario::Target::Replica(..) | scenario::Target::Offset(..)
-            )
+        pointer.target == log || matches!(pointer.target, lesson::Target::Replica(..) | lesson::Target::Offset(..))
     };
-    let is_system = |pointer: &&Pointer| pointer.target == scenario::Target::Room("system");
+    let is_system = |pointer: &&Pointer| pointer.target == lesson::Target::Room("system");
     let needed = pointers
         .iter()
         .filter(|pointer| is_system(pointer) || is_about_a_log && is_needed(pointer));
@@ -64,31 +60,31 @@ pub fn pointed(
     partition_of: impl Fn(KeyId, u32) -> Option<u16>,
 ) -> Pointed {
     let partitions = u16::try_from(view.partitions.len()).unwrap_or(u16::MAX);
-    let row = |row: &scenario::Row| row.index(partitions);
+    let row = |row: &lesson::Row| row.index(partitions);
     let mut found = Pointed::default();
     for Pointer { target, label, during } in pointers {
         let on_stage = match target {
-            scenario::Target::Partition(of) => Some(Target::Partition(row(of))),
-            scenario::Target::Replica(of, broker) => Some(Target::Replica(row(of), BrokerId(*broker))),
-            scenario::Target::Leader(of) => Some(Target::Leader(row(of))),
-            scenario::Target::HighWatermark(of) => Some(Target::HighWatermark(row(of))),
-            scenario::Target::Broker(broker) => Some(Target::Broker(BrokerId(*broker))),
-            scenario::Target::Coordinator => view.group.coordinator.map(Target::Broker),
-            scenario::Target::Producers | scenario::Target::Producer(_) => Some(Target::Producers),
-            scenario::Target::Consumers | scenario::Target::Group => Some(Target::Group),
-            scenario::Target::Consumer(number) => Some(Target::Consumer(*number)),
-            scenario::Target::Key(key) => texts.find_key(key).map(Target::Key),
+            lesson::Target::Partition(of) => Some(Target::Partition(row(of))),
+            lesson::Target::Replica(of, broker) => Some(Target::Replica(row(of), BrokerId(*broker))),
+            lesson::Target::Leader(of) => Some(Target::Leader(row(of))),
+            lesson::Target::HighWatermark(of) => Some(Target::HighWatermark(row(of))),
+            lesson::Target::Broker(broker) => Some(Target::Broker(BrokerId(*broker))),
+            lesson::Target::Coordinator => view.group.coordinator.map(Target::Broker),
+            lesson::Target::Producers | lesson::Target::Producer(_) => Some(Target::Producers),
+            lesson::Target::Consumers | lesson::Target::Group => Some(Target::Group),
+            lesson::Target::Consumer(number) => Some(Target::Consumer(*number)),
+            lesson::Target::Key(key) => texts.find_key(key).map(Target::Key),
             _ => None,
         };
         match target {
-            scenario::Target::Page => found.page = true,
-            scenario::Target::Ledger => found.ledger = true,
-            scenario::Target::Timeline => found.timeline = true,
-            scenario::Target::Clock => found.clock = true,
-            scenario::Target::Room(name) => found.room = Some(name),
-            scenario::Target::ShareGroups => found.share_groups = true,
-            scenario::Target::Setting(setting) => found.settings.push(setting.name),
-            scenario::Target::Record(subject, sequence) => {
+            lesson::Target::Page => found.page = true,
+            lesson::Target::Ledger => found.ledger = true,
+            lesson::Target::Timeline => found.timeline = true,
+            lesson::Target::Clock => found.clock = true,
+            lesson::Target::Room(name) => found.room = Some(name),
+            lesson::Target::ShareGroups => found.share_groups = true,
+            lesson::Target::Setting(setting) => found.settings.push(setting.name),
+            lesson::Target::Record(subject, sequence) => {
                 found.record = Some(RecordName {
                     subject: subject.clone(),
                     sequence: *sequence,
@@ -98,7 +94,7 @@ pub fn pointed(
         }
         found.stage.extend(on_stage);
         let tagged = match target {
-            scenario::Target::Record(subject, sequence) => texts.find_key(subject).map(|subject| Tagged::Record {
+            lesson::Target::Record(subject, sequence) => texts.find_key(subject).map(|subject| Tagged::Record {
                 subject,
                 sequence: *sequence,
                 partition: partition_of(subject, *sequence),
@@ -106,12 +102,12 @@ pub fn pointed(
             _ => on_stage.map(Tagged::Thing),
         };
         let label = label.clone().filter(|_| during.contains(&view.now_us));
-        if let scenario::Target::Offset(of, offset) = target {
+        if let lesson::Target::Offset(of, offset) = target {
             found.offsets.push((row(of), *offset, label.clone()));
         }
         match target {
-            scenario::Target::Part(name) => found.parts.push((name.clone(), label.clone())),
-            scenario::Target::Broker(number) => found.parts.push((format!("broker {number}"), label.clone())),
+            lesson::Target::Part(name) => found.parts.push((name.clone(), label.clone())),
+            lesson::Target::Broker(number) => found.parts.push((format!("broker {number}"), label.clone())),
             _ => {}
         }
         found.labels.extend(tagged.zip(label));

@@ -7,7 +7,7 @@ use crate::session::intent::Intent;
 use crate::ui::button::button;
 use crate::ui::icon::Icon;
 use crate::ui::term::Term;
-use partitura_engine::scenario::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
+use partitura_lesson::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, SubmitEvent};
 use yew::{Callback, Html, MouseEvent, TargetCast, html};
@@ -201,7 +201,7 @@ pub fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<Given>) -> 
             if let Some(hint) = hint { <p>{ prose(hint, glossary) }</p> }
             { match answers {
                 Answers::Choices(choices) => {
-                    let choice = |(index, choice): (usize, &partitura_engine::scenario::Choice)| html! {
+                    let choice = |(index, choice): (usize, &partitura_lesson::Choice)| html! {
                         <li>
                             { button("answer", format!("answer-{}", index + 1))
                                 .on(on_answer.reform(move |_| Given::Choice(index)))

@@ -194,8 +194,8 @@ fn a_missing_heartbeat_is_explained_by_the_fault_behind_it() {
 
 #[test]
 fn every_event_of_a_run_has_a_non_empty_sentence() {
-    let scenario = partitura_engine::scenario::Scenario::built_in("world-cup").unwrap();
-    let mut world = partitura_engine::world::World::new(&scenario.setup);
+    let scenario = partitura_lesson::Scenario::built_in("world-cup").unwrap();
+    let mut world = partitura_engine::sim::World::new(&scenario.setup);
     world.run_until(20_000_000);
     let words = Words {
         names: world.names(),

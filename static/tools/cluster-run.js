@@ -4,7 +4,7 @@
 const SCENARIO = "empty-cluster";
 const [{ roleOf }, { sum }, app, file] = await Promise.all([partitura.tool("cluster-settings"), partitura.tool("cluster-model"), partitura.app, partitura.file(`scenarios/${SCENARIO}.toml`)]);
 
-/** The limits of the engine (`crates/engine/src/limits.rs`). */
+/** The limits of the engine (`crates/engine/src/base/limits.rs`). */
 export const MOST = { brokers: 12, partitions: 128, consumers: 64, controllers: 5 };
 /** From this second on, the topic has its real placement and its group is stable. */
 export const READY = 10;

@@ -135,7 +135,7 @@ export function whiteboard(rough) {
   ];
 }
 
-/** The largest run. The counts are those of `crates/engine/src/limits.rs`. The two speeds keep a run light for a browser. */
+/** The largest run. The counts are those of `crates/engine/src/base/limits.rs`. The two speeds keep a run light for a browser. */
 const PLAYABLE = { brokers: 12, partitions: 128, consumers: 64, rate: 20_000, writes: 50e6 };
 
 /** The settings of a run with one group, `factor` times smaller. Nothing, if less than a record per second is left. */

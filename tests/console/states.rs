@@ -5,14 +5,14 @@ mod clients;
 use crate::cluster::{Cluster, SECOND};
 pub(crate) use clients::lead_share_consumers;
 use clients::{member, share_consumer, transaction};
-use partitura_engine::application::ProducerCall;
-use partitura_engine::consumer::Protocol;
-use partitura_engine::coordinator::partition_for::partition_for;
+use partitura_engine::apps::application::ProducerCall;
+use partitura_engine::client::consumer::Protocol;
 use partitura_engine::node::ConsumerCall;
-use partitura_engine::share::ShareCall;
+use partitura_engine::server::coordinator::partition_for::partition_for;
+use partitura_engine::server::share::ShareCall;
+use partitura_engine::sim::Command;
 use partitura_engine::trace::{AdminCall, Fields, Resource};
 use partitura_engine::wire::AcknowledgeType::{Accept, Reject, Release};
-use partitura_engine::world::Command;
 
 /// The settings of a cluster, by the text of `cluster` in its files.
 pub(crate) fn settings(description: &str) -> String {

@@ -1,9 +1,10 @@
 //! The cluster of the measurements: three combined nodes, one partition, twenty records a second.
 
 use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, LedgerColumn, LedgerFigures, ProcessFault};
 use partitura_engine::wire::Acks;
-use partitura_engine::world::{Command, Setup, World};
 use serde_json::Value;
 use std::collections::BTreeMap;
 

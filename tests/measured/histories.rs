@@ -2,8 +2,9 @@
 //! come, C goes, A goes, B goes, and nobody sends anything but one record where B is to hang.
 
 use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, ProcessFault};
-use partitura_engine::world::{Command, Setup, World};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -113,7 +114,7 @@ impl Measured {
                 "metadata.max.age.ms" => {
                     setup.groups[0].consumer.metadata_max_age_us = value.parse::<u64>().unwrap() * 1_000;
                 }
-                name => partitura_engine::scenario::Setting::named(name)
+                name => partitura_engine::setup::Setting::named(name)
                     .unwrap()
                     .apply(value, &mut setup)
                     .unwrap(),

@@ -1,9 +1,10 @@
 //! A simulated cluster that repeats the steps of a recorded one.
 
 use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId};
-use partitura_engine::scenario::{Measure, Setting, parse_action};
+use partitura_engine::observe::{Measure, PartitionView, View};
+use partitura_engine::setup::{Setting, Setup, parse_action};
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact};
-use partitura_engine::world::{Command, PartitionView, Setup, View, World};
 use serde_json::Value;
 
 pub(crate) const SECOND: Micros = 1_000_000;

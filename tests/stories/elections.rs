@@ -2,12 +2,13 @@
 
 use crate::Played;
 use crate::cluster::{Cluster, SECOND, brokers, moment, setup_of};
+use partitura_engine::apps::workload::ListedEvent;
 use partitura_engine::base::{BrokerId, Micros};
-use partitura_engine::producer::ProducerConfig;
+use partitura_engine::client::producer::ProducerConfig;
+use partitura_engine::observe::PartitionView;
+use partitura_engine::setup::Setup;
 use partitura_engine::trace::{Event, Fact, LedgerColumn};
 use partitura_engine::wire::Acks;
-use partitura_engine::workload::ListedEvent;
-use partitura_engine::world::{PartitionView, Setup};
 use serde_json::Value;
 use std::collections::BTreeSet;
 

@@ -135,7 +135,7 @@ impl<'a> Player<'a> {
                     .unwrap_or(self.program.leader(partition)?.high_watermark());
                 match self.program.world.delete_records(partition, before, 0) {
                     Ok(()) => json!({ "low_watermark": self.program.leader(partition)?.log().start() }),
-                    Err(error) => clients::error(partitura_engine::application::Exception::Of(error)),
+                    Err(error) => clients::error(partitura_engine::apps::application::Exception::Of(error)),
                 }
             }
             "isr" => self.isr(text(&step["topic"])),

@@ -11,12 +11,12 @@ pub(crate) use producers::{Outgoing, Sent};
 pub(crate) use settings::{Refusal, Settings};
 
 use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId};
-use partitura_engine::broker::Replica;
-use partitura_engine::consumer::{Consumer, Results};
+use partitura_engine::client::consumer::{Consumer, Results};
 use partitura_engine::node::ConsumerCall;
+use partitura_engine::server::broker::Replica;
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{AdminRequest, IsolationLevel, NewTopic, OffsetSpec};
-use partitura_engine::world::{Command, World};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;

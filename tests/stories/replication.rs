@@ -8,7 +8,7 @@ mod outages;
 use crate::cluster::setup_of;
 use crate::measured::Results;
 use crate::{Played, elections};
-use partitura_engine::world::Setup;
+use partitura_engine::setup::Setup;
 use serde_json::Value;
 
 /// Plays a story and adds the results that the recording contains.

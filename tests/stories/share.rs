@@ -7,10 +7,10 @@ mod tool;
 use crate::Played;
 use clients::{Clients, offsets_of};
 use partitura_engine::base::{BrokerId, ErrorCode, Micros, NodeId};
-use partitura_engine::share::settings;
-use partitura_engine::trace::ProcessFault;
-use partitura_engine::trace::{Fact, ShareStep};
-use partitura_engine::world::{Command, Setup, World};
+use partitura_engine::server::share::settings;
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::{Command, World};
+use partitura_engine::trace::{Fact, ProcessFault, ShareStep};
 use serde_json::{Value, json};
 
 const MS: Micros = 1_000;
@@ -206,7 +206,7 @@ impl<'a> Player<'a> {
 }
 
 fn is_for_letters(topic: &str) -> bool {
-    topic.starts_with(partitura_engine::share::DEAD_LETTER_PREFIX)
+    topic.starts_with(partitura_engine::server::share::DEAD_LETTER_PREFIX)
 }
 
 fn strings(list: &Value) -> impl Iterator<Item = &str> {

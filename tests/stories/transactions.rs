@@ -6,7 +6,7 @@ mod operator;
 
 use crate::Played;
 use crate::program::{MS, Needs, Program, Refusal, SECOND, Settings, fields, items, text};
-use partitura_engine::application::ProducerCall;
+use partitura_engine::apps::application::ProducerCall;
 use partitura_engine::base::{BrokerId, Micros, PartitionId, ProducerId};
 use partitura_engine::wire::OffsetCommitRequest;
 use serde_json::{Value, json};

@@ -1,6 +1,6 @@
 //! Partitions for records without a key.
 
-use partitura_engine::producer::built_in_partitioner::{LoadStats, next_partition};
+use partitura_engine::client::producer::built_in_partitioner::{LoadStats, next_partition};
 use serde::Deserialize;
 
 use crate::files;

@@ -1,6 +1,6 @@
 //! Where clients put records, as measured.
 
-use partitura_engine::producer::clients::Client;
+use partitura_engine::client::producer::clients::Client;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

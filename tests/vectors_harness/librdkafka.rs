@@ -1,6 +1,6 @@
 //! librdkafka's partitioners.
 
-use partitura_engine::producer::key_hash::ClientHash;
+use partitura_engine::client::producer::key_hash::ClientHash;
 
 use crate::files;
 use crate::murmur2::bytes;

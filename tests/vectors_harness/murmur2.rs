@@ -1,7 +1,7 @@
 //! Keys to hashes and partitions.
 
 use partitura_engine::base::murmur2::{murmur2, partition_for_key};
-use partitura_engine::producer::murmur2_steps::Murmur2Steps;
+use partitura_engine::client::producer::murmur2_steps::Murmur2Steps;
 
 use crate::files::{self, Row};
 use crate::tally::Tally;

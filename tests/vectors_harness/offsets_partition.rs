@@ -1,6 +1,6 @@
 //! Group and transactional ids to partitions of their internal topics.
 
-use partitura_engine::coordinator::partition_for::{abs, java_hash, partition_for};
+use partitura_engine::server::coordinator::partition_for::{abs, java_hash, partition_for};
 
 use crate::files;
 use crate::tally::Tally;

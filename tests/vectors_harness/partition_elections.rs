@@ -1,7 +1,7 @@
 //! The controller's choice of leaders, ISR and ELR.
 
 use partitura_engine::base::BrokerId;
-use partitura_engine::controller::partition_change::{Changed, ElectionRules, PartitionChange};
+use partitura_engine::server::controller::partition_change::{Changed, ElectionRules, PartitionChange};
 use partitura_engine::wire::{LeaderRecovery, PartitionState};
 use serde::Deserialize;
 

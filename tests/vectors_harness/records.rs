@@ -5,8 +5,7 @@ use std::rc::Rc;
 
 use partitura_engine::base::{Dictionary, Micros, NodeId};
 use partitura_engine::log::{Batch, BatchBuilder, BatchFormat, BatchSequence, LogConfig, Marker, Record};
-use partitura_engine::scenario::Setting;
-use partitura_engine::world::Setup;
+use partitura_engine::setup::{Setting, Setup};
 use serde_json::Value;
 
 /// A batch of that many records.

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use partitura_engine::controller::java_random::JavaRandom;
-use partitura_engine::controller::striped_replica_placer::{UsableBroker, place_with_rack_order, rack_order};
+use partitura_engine::server::controller::java_random::JavaRandom;
+use partitura_engine::server::controller::striped_replica_placer::{UsableBroker, place_with_rack_order, rack_order};
 use serde::Deserialize;
 
 use crate::files;

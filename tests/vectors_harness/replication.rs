@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use partitura_engine::base::{BrokerEpoch, BrokerId, ErrorCode, LeaderEpoch, Offset, PartitionId, ShortMap, TopicId};
-use partitura_engine::broker::{IsrProposal, Readable, Replica, Surroundings};
+use partitura_engine::server::broker::{IsrProposal, Readable, Replica, Surroundings};
 use partitura_engine::wire::{
     AlteredPartition, BrokerState, FetchPartition, FetchingReplica, LeaderRecovery, PartitionState,
 };

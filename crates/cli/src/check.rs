@@ -2,7 +2,7 @@
 
 use crate::end::Failure;
 use crate::input::read_scenario;
-use partitura_engine::scenario::notes;
+use partitura_engine::setup::notes;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 

@@ -1,7 +1,7 @@
 //! Reads scenario files.
 
 use crate::end::Failure;
-use partitura_engine::scenario::{Scenario, ScenarioErrors};
+use partitura_lesson::{Scenario, ScenarioErrors};
 use std::fs::File;
 use std::io::Read as _;
 use std::path::Path;

@@ -9,12 +9,13 @@ mod text;
 use crate::end::Failure;
 use partitura::Link;
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{
-    Scenario, ScopedSetting, apply_all, check_command, check_nodes, format_seconds, parse_action_for, parse_duration,
-    problems, validate,
+use partitura_engine::setup::decimal::{format_seconds, parse_duration};
+use partitura_engine::setup::{
+    ScopedSetting, apply_all, check_command, check_nodes, parse_action_for, problems, validate,
 };
+use partitura_engine::sim::Command;
 use partitura_engine::trace::event_json;
-use partitura_engine::world::Command;
+use partitura_lesson::Scenario;
 use played::{Playing, Run};
 use std::fs::File;
 use std::io::{self, BufWriter, Write as _};

@@ -4,8 +4,10 @@ use crate::end::Failure;
 use crate::input::read_scenario;
 use crate::table;
 use partitura_engine::base::{BrokerIds, Micros};
-use partitura_engine::scenario::{Scenario, format_seconds};
-use partitura_engine::world::{BrokerView, Focus, GroupView, PartitionView, ProcessState, View, World};
+use partitura_engine::observe::{BrokerView, GroupView, PartitionView, View};
+use partitura_engine::setup::decimal::format_seconds;
+use partitura_engine::sim::{Focus, ProcessState, World};
+use partitura_lesson::Scenario;
 use serde::Serialize;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -35,7 +37,7 @@ pub(crate) fn steps(args: &Args) -> Result<(), Failure> {
 
 fn played(scenario: &Scenario) -> Vec<Step> {
     let mut world = World::new(&scenario.setup);
-    let state_at = |(place, step): (usize, &partitura_engine::scenario::Step)| {
+    let state_at = |(place, step): (usize, &partitura_lesson::Step)| {
         world.run_until(step.at_us);
         Step::of(place + 1, step.title.clone(), world.focus(&step.selection))
     };
@@ -239,7 +241,7 @@ impl Broker {
 
 impl Partition {
     fn of(row: &PartitionView, view: &View) -> Self {
-        let is_leader = |replica: &&partitura_engine::world::ReplicaView| {
+        let is_leader = |replica: &&partitura_engine::observe::ReplicaView| {
             replica.partition == row.index && replica.is_leader && Some(replica.broker) == row.leader
         };
         let leader = view.replicas.iter().find(is_leader);

@@ -8,10 +8,10 @@ use crate::screen::{Screen, Stream};
 use crate::shell::Files;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::{BrokerId, ErrorCode, Offset, PartitionId};
-use partitura_engine::broker::Replica;
+use partitura_engine::server::broker::Replica;
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{AdminCall, Fields, Resource};
 use partitura_engine::wire::{IsolationLevel, MetadataImage, OffsetSpec, PartitionState, UNKNOWN_OFFSET};
-use partitura_engine::world::{Command, World};
 
 /// The port of the first broker. The others follow, and so do the controllers from [`CONTROLLER_PORT`].
 const BROKER_PORT: u32 = 9092;

@@ -7,7 +7,7 @@ use crate::shell::{BUILTINS, Files};
 use crate::terminal::bare;
 use crate::tools::{self, TOOLS};
 use partitura_engine::base::BrokerId;
-use partitura_engine::world::World;
+use partitura_engine::sim::World;
 
 /// The result of Tab.
 #[derive(Debug, Clone, PartialEq, Eq)]

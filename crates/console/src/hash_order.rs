@@ -1,6 +1,6 @@
 //! The order of a Java `HashMap`, which is the order of many tables.
 
-use partitura_engine::coordinator::partition_for::java_hash;
+use partitura_engine::server::coordinator::partition_for::java_hash;
 
 /// A partition as the tools name it. It need not exist.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

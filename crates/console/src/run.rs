@@ -1,6 +1,6 @@
 //! What a terminal needs of the run that it is attached to.
 
-use partitura_engine::world::{Command, World};
+use partitura_engine::sim::{Command, World};
 
 /// A run that can be read and acted on. The caller lets its time pass.
 pub trait Run {

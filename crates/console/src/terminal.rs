@@ -7,7 +7,7 @@ use crate::run::Run;
 use crate::screen::{Screen, Stream};
 use crate::shell::{Files, MOST_BYTES, MOST_FILES, Stage, Then, Unparsed, first_pipeline};
 use partitura_engine::base::BrokerId;
-use partitura_engine::world::World;
+use partitura_engine::sim::World;
 use process::Process;
 pub(crate) use process::bare;
 use std::collections::VecDeque;

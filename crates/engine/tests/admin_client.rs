@@ -1,8 +1,8 @@
 //! An administrator resets offsets while brokers fail.
 
 use partitura_engine::base::ErrorCode;
-use partitura_engine::scenario::{Setting, parse_action};
-use partitura_engine::world::{Setup, World};
+use partitura_engine::setup::{Setting, Setup, parse_action};
+use partitura_engine::sim::World;
 
 const SECOND: u64 = 1_000_000;
 

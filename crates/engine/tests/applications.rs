@@ -1,11 +1,12 @@
 //! Applications that fail: the effects of each failure policy and each commit strategy.
 
-use partitura_engine::application::{
+use partitura_engine::apps::application::{
     ApplicationConfig, CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays,
 };
+use partitura_engine::apps::workload::Rate;
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, JourneyWhat};
-use partitura_engine::workload::Rate;
-use partitura_engine::world::{Command, Setup, World};
 
 const SECOND: u64 = 1_000_000;
 

@@ -1,11 +1,12 @@
 //! Brokers with limited capacity, clients with quotas, and the effects of a hot partition.
 
+use partitura_engine::apps::workload::{KeyDistribution, Rate};
 use partitura_engine::base::{BrokerId, NodeId};
-use partitura_engine::scenario::Measure;
+use partitura_engine::observe::{Drains, Measure, NeverWhy};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::{Acks, Api, QuotaType};
-use partitura_engine::workload::{KeyDistribution, Rate};
-use partitura_engine::world::{Command, Drains, NeverWhy, Setup, World};
 
 /// One broker with two partitions. Every record is about `hot` or `cold`, which are in different partitions.
 fn setup(per_second: u32, hot_percent: u8) -> Setup {
@@ -32,7 +33,7 @@ fn setup(per_second: u32, hot_percent: u8) -> Setup {
 fn two_keys() -> Vec<String> {
     let of = |partition| {
         let mut keys = (0..).map(|n| format!("ad-{n}"));
-        keys.find(|key| partitura_engine::scenario::partition_of(key, 2) == partition)
+        keys.find(|key| partitura_engine::base::murmur2::partition_of(key, 2) == partition)
             .unwrap()
     };
     vec![of(0), of(1)]

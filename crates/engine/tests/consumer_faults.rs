@@ -1,10 +1,11 @@
 //! Consumers that fail: the effects on the group, repeated records, and the return of the consumer.
 
+use partitura_engine::apps::workload::Rate;
 use partitura_engine::base::{ErrorCode, Micros, NodeId};
-use partitura_engine::scenario::{Setting, parse_action};
+use partitura_engine::observe::ConsumerView;
+use partitura_engine::setup::{Setting, Setup, parse_action};
+use partitura_engine::sim::{ProcessState, World};
 use partitura_engine::trace::{Event, Fact, GroupStateName};
-use partitura_engine::workload::Rate;
-use partitura_engine::world::{ConsumerView, ProcessState, Setup, World};
 use std::collections::BTreeMap;
 
 const C1: NodeId = NodeId::Consumer(1);

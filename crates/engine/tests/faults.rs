@@ -1,10 +1,10 @@
 //! Runs with failures: nothing panics, the same seed gives the same run, and order is kept.
 
+use partitura_engine::apps::workload::Rate;
 use partitura_engine::base::{Micros, NodeId};
-use partitura_engine::scenario::parse_action;
+use partitura_engine::setup::{Setup, parse_action};
+use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_engine::trace::Fact;
-use partitura_engine::workload::Rate;
-use partitura_engine::world::{Command, ProcessState, Setup, World};
 use proptest::prelude::*;
 
 fn setup(seed: u64) -> Setup {

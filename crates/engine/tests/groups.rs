@@ -1,10 +1,11 @@
 //! Several groups on one topic, slow or stalled consumers, and changes of committed offsets.
 
+use partitura_engine::apps::workload::Rate;
 use partitura_engine::base::{ErrorCode, Micros, NodeId};
-use partitura_engine::scenario::{Measure, Setting, check_command, parse_action, write_action};
+use partitura_engine::observe::{GroupView, Measure};
+use partitura_engine::setup::{Setting, Setup, check_command, parse_action, write_action};
+use partitura_engine::sim::World;
 use partitura_engine::trace::{Fact, MemberDoes};
-use partitura_engine::workload::Rate;
-use partitura_engine::world::{GroupView, Setup, World};
 
 /// Two consumers on four partitions. One record is sent every ten milliseconds.
 fn setup(seed: u64) -> Setup {

@@ -1,9 +1,10 @@
 //! Keys of records, the costs of the remedies for a hot key, and the guarantee that no remedy loses records.
 
 use partitura_engine::base::{KeyId, Micros, NodeId};
-use partitura_engine::scenario::{Measure, Setting, validate};
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::{Setting, Setup, validate};
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::Fact;
-use partitura_engine::world::{Command, Setup, World};
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
@@ -125,7 +126,10 @@ fn a_key_rule_with_too_many_keys_is_refused_with_an_event() {
     world.command(&live("key", "compound:user:100000"));
     let refused = |event: &partitura_engine::trace::Event| event.fact == Fact::KeyRuleRefused { keys: 300_000 };
     assert!(world.trace().since(0).any(refused));
-    assert_eq!(*world.first().key_rule(), partitura_engine::workload::KeyRule::Subject);
+    assert_eq!(
+        *world.first().key_rule(),
+        partitura_engine::apps::workload::KeyRule::Subject
+    );
     world.run_until(2 * SECOND);
 }
 
@@ -235,10 +239,10 @@ fn a_queueing_source_continues_while_send_blocks_and_a_waiting_one_does_not() {
         ];
         let mut world = World::new(&setup(2, &settings));
         world.run_until(2 * SECOND);
-        world.command(&partitura_engine::scenario::parse_action("pause:b1").unwrap());
+        world.command(&partitura_engine::setup::parse_action("pause:b1").unwrap());
         world.run_until(6 * SECOND);
         let blocked = observe(&world, "backlog", None);
-        world.command(&partitura_engine::scenario::parse_action("resume:b1").unwrap());
+        world.command(&partitura_engine::setup::parse_action("resume:b1").unwrap());
         finish(&mut world);
         (blocked, observe(&world, "backlog", None), world)
     };
@@ -295,9 +299,9 @@ fn the_merge_step_does_not_wait_for_records_that_send_rejected() {
     ];
     let mut world = World::new(&setup(6, &settings));
     world.run_until(3 * SECOND);
-    world.command(&partitura_engine::scenario::parse_action("pause:b1").unwrap());
+    world.command(&partitura_engine::setup::parse_action("pause:b1").unwrap());
     world.run_until(8 * SECOND);
-    world.command(&partitura_engine::scenario::parse_action("resume:b1").unwrap());
+    world.command(&partitura_engine::setup::parse_action("resume:b1").unwrap());
     world.run_until(15 * SECOND);
     finish(&mut world);
     let figures = world.first().reads().merge_figures(world.now()).unwrap();

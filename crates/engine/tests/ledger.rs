@@ -1,10 +1,11 @@
 //! Compares the ledger with runs whose outcome is known.
 
+use partitura_engine::apps::workload::Rate;
 use partitura_engine::base::{Micros, NodeId, NodeSet};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, LedgerColumn, ProcessFault};
 use partitura_engine::wire::Acks;
-use partitura_engine::workload::Rate;
-use partitura_engine::world::{Command, Setup, World};
 
 fn setup(acks: Acks) -> Setup {
     let mut setup = Setup::new(11, "orders");

@@ -1,10 +1,10 @@
 //! The outcome of a run. Each figure has a run in which it is above zero, and all figures must add up.
 
-use partitura_engine::application::{CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays};
+use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays};
 use partitura_engine::base::{ErrorCode, Micros, NodeId};
-use partitura_engine::scenario::{Setting, parse_action, write_action};
+use partitura_engine::setup::{Setting, Setup, parse_action, write_action};
+use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
-use partitura_engine::world::{Setup, World};
 use std::collections::BTreeMap;
 
 const SECOND: Micros = 1_000_000;

@@ -1,9 +1,10 @@
 //! A quorum of three controllers instead of one.
 
+use partitura_engine::apps::workload::{KeyDistribution, Rate};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
 use partitura_engine::wire::QuorumRole;
-use partitura_engine::workload::{KeyDistribution, Rate};
-use partitura_engine::world::{Setup, World};
 
 fn setup(seed: u64) -> Setup {
     let mut setup = Setup::new(seed, "orders");

@@ -1,10 +1,12 @@
 //! Complete runs, and properties that hold with any settings.
 
+use partitura_engine::apps::workload::{KeyDistribution, KeyRule, ListedEvent, Rate, ZipfExponent};
 use partitura_engine::base::NodeId;
+use partitura_engine::observe::View;
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, readable};
 use partitura_engine::wire::Acks;
-use partitura_engine::workload::{KeyDistribution, KeyRule, ListedEvent, Rate, ZipfExponent};
-use partitura_engine::world::{Command, Setup, View, World};
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
@@ -162,7 +164,7 @@ fn another_producer_does_not_change_the_random_numbers_of_the_first() {
 #[test]
 fn bursts_start_and_end_on_time() {
     let mut setup = setup(2, 100);
-    setup.topics[0].workload.rate.bursts = vec![partitura_engine::workload::Burst {
+    setup.topics[0].workload.rate.bursts = vec![partitura_engine::apps::workload::Burst {
         from_us: 2_000_000,
         until_us: 3_000_000,
         per_second: 2_000,

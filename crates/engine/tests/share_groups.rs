@@ -2,9 +2,10 @@
 //! and the fate of each record.
 
 use partitura_engine::base::{Micros, NodeId};
-use partitura_engine::scenario::{Measure, Setting, parse_action, validate};
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::{Setting, Setup, parse_action, validate};
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, ShareStep};
-use partitura_engine::world::{Command, Setup, World};
 use std::collections::BTreeSet;
 
 const SECOND: Micros = 1_000_000;

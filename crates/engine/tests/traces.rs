@@ -15,9 +15,10 @@
 //! | `show WORDS` | leaves out lines without any of these words |
 
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{Setting, parse_action, parse_seconds, validate};
+use partitura_engine::setup::decimal::parse_seconds;
+use partitura_engine::setup::{Setting, Setup, parse_action, validate};
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::readable;
-use partitura_engine::world::{Command, Setup, World};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 

@@ -1,10 +1,11 @@
 //! Producers without enough memory or time, and workloads that change during the run.
 
+use partitura_engine::apps::workload::{Burst, KeyDistribution, ListedEvent, Rate};
 use partitura_engine::base::{ErrorCode, NodeId};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::{Acks, Api};
-use partitura_engine::workload::{Burst, KeyDistribution, ListedEvent, Rate};
-use partitura_engine::world::{Command, Setup, World};
 
 fn setup(rate: u32) -> Setup {
     let mut setup = Setup::new(7, "orders");

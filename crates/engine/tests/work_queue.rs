@@ -1,10 +1,11 @@
 //! The plain work queue beside the topic: the processing of the same records, and the limits of a queue.
 
+use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{Measure, Setting, parse_action, validate};
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::{Setting, Setup, parse_action, validate};
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, WorkStep};
-use partitura_engine::work_queue::WorkerState;
-use partitura_engine::world::{Command, Setup, World};
 
 const SECOND: Micros = 1_000_000;
 

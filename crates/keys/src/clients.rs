@@ -1,9 +1,9 @@
 //! The partition that each client chooses for a key, and the keys about which two clients disagree.
 
 use crate::keys::{Keys, Tally};
-use partitura_engine::producer::clients::Client;
-use partitura_engine::producer::key_hash::{Agreement, ClientHash};
-use partitura_engine::producer::keyless::Keyless;
+use partitura_engine::client::producer::clients::Client;
+use partitura_engine::client::producer::key_hash::{Agreement, ClientHash};
+use partitura_engine::client::producer::keyless::Keyless;
 
 /// The clients that put a key on the same partition.
 #[derive(Clone, Debug, Eq, PartialEq)]

@@ -1,8 +1,8 @@
 //! The clients that can write to one topic without putting a key on two partitions, and the settings that make other
 //! clients agree. The clients' partitioners decide both.
 
-use partitura_engine::producer::clients::Client;
-use partitura_engine::producer::key_hash::{Agreement, KeyHash};
+use partitura_engine::client::producer::clients::Client;
+use partitura_engine::client::producer::key_hash::{Agreement, KeyHash};
 
 /// Clients that put each key on the same partition with their default settings.
 #[derive(Clone, Debug, Eq, PartialEq)]

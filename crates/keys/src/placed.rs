@@ -3,7 +3,7 @@
 use crate::distinct::distinct;
 use crate::keys::{KeyAt, Keys};
 use crate::places::Places;
-use partitura_engine::producer::key_hash::ClientHash;
+use partitura_engine::client::producer::key_hash::ClientHash;
 use std::borrow::Cow;
 
 /// The client rule that the partitions in a file show.

@@ -3,7 +3,7 @@
 use crate::import::Import;
 use crate::keys::{KeyAt, Keys, Tally, Weight};
 use crate::stand_in::stand_in;
-use partitura_engine::scenario::{MAX_KEY_BYTES, MAX_KEYS};
+use partitura_engine::setup::{MAX_KEY_BYTES, MAX_KEYS};
 use std::collections::BTreeSet;
 
 /// The keys of a run, with whole weights.

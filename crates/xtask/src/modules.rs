@@ -4,6 +4,9 @@ use crate::Outcome;
 use crate::source::{self, Source};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// Modules that only group others. Each module inside them has a layer of its own.
+const GROUPS: [&str; 3] = ["apps", "client", "server"];
+
 /// The dependencies between the top-level modules of a crate, without those of tests.
 #[derive(Debug, Default)]
 pub(crate) struct Modules {
@@ -20,18 +23,12 @@ impl Modules {
     }
 
     fn of<'s>(sources: impl Iterator<Item = (&'s str, &'s Source)> + Clone) -> Self {
-        let module_of = |path: &str| {
-            path.split('/')
-                .next()
-                .unwrap_or_default()
-                .trim_end_matches(".rs")
-                .to_owned()
-        };
+        let module_of = |path: &str| module_name(path.trim_end_matches(".rs").split('/'));
         let roots = ["lib", "main"];
         let mut uses: BTreeMap<String, BTreeSet<String>> = sources
             .clone()
             .map(|(path, _)| (module_of(path), BTreeSet::new()))
-            .filter(|(module, _)| !roots.contains(&module.as_str()))
+            .filter(|(module, _)| !roots.contains(&module.as_str()) && !module.ends_with("::mod"))
             .collect();
         let names: BTreeSet<String> = uses.keys().cloned().collect();
         for (path, source) in sources.filter(|(_, source)| !source.is_test()) {
@@ -110,8 +107,18 @@ fn named_after<'c>(code: &'c str, root: &'c str) -> impl Iterator<Item = String>
     })
 }
 
+/// The module that a path in the code begins with.
 fn first_name(path: &str) -> String {
-    path.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect()
+    let end = path.find(|c: char| !c.is_alphanumeric() && !"_:".contains(c));
+    module_name(path[..end.unwrap_or(path.len())].split("::"))
+}
+
+/// The first part of a path, or the first two if it is in one of the [`GROUPS`].
+fn module_name<'p>(mut parts: impl Iterator<Item = &'p str>) -> String {
+    match (parts.next().unwrap_or_default(), parts.next()) {
+        (group, Some(inner)) if GROUPS.contains(&group) => format!("{group}::{inner}"),
+        (first, _) => first.to_owned(),
+    }
 }
 
 #[cfg(test)]
@@ -121,29 +128,28 @@ mod tests {
     /// The modules of the engine, the lowest layer first. A module may use only the modules before it.
     const ENGINE: &[&str] = &[
         "base",
-        "config",
-        "limits",
         "log",
         "wire",
-        "application",
-        "workload",
+        "apps::application",
+        "apps::workload",
         "trace",
-        "share",
+        "server::share",
         "node",
         "assignor",
-        "client",
-        "admin",
-        "producer",
-        "consumer",
-        "coordinator",
-        "quorum",
-        "controller",
-        "broker",
-        "work_queue",
-        "systems",
-        "world",
-        "scenario",
-        "check",
+        "client::common",
+        "client::admin",
+        "client::producer",
+        "client::consumer",
+        "client::share_consumer",
+        "server::coordinator",
+        "server::quorum",
+        "server::controller",
+        "server::broker",
+        "apps::work_queue",
+        "apps::systems",
+        "setup",
+        "sim",
+        "observe",
     ];
 
     #[test]
@@ -183,6 +189,19 @@ mod tests {
         assert_eq!(
             modules.upward(&["c", "b", "a"]),
             ["d has no layer", "c uses a", "d uses a"]
+        );
+    }
+
+    #[test]
+    fn the_modules_inside_a_group_have_layers_of_their_own() {
+        let modules = modules(&[
+            ("server/mod.rs", "mod a;\nmod b;"),
+            ("server/a/deep.rs", "use crate::server::b::{X, Y};"),
+            ("server/b.rs", ""),
+        ]);
+        assert_eq!(
+            modules.upward(&["server::a", "server::b"]),
+            ["server::a uses server::b"]
         );
     }
 

@@ -7,8 +7,9 @@ use crate::session::Session;
 use crate::session::plan::{Action, Plan};
 use crate::session::room::{Reading, Window};
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{Scenario, Setting, parse_action};
+use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::trace::{MemberDoes, SpanEnd};
+use partitura_lesson::Scenario;
 use std::rc::Rc;
 
 const SECOND: Micros = 1_000_000;

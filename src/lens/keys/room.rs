@@ -6,7 +6,7 @@ use super::figures::{Figures, Tile, figures};
 use super::run_load::RunLoad;
 use super::{MOST_PARTITIONS, clients, use_own};
 use crate::session::intent::Intent;
-use partitura_engine::world::Command;
+use partitura_engine::sim::Command;
 use partitura_keys::{Guess, Import, KeyAt, KeyEncoding, Keys, Layout, placed};
 use std::rc::Rc;
 use yew::{Callback, Component, Context, DragEvent, Html, Properties, html};

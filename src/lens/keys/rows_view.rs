@@ -8,7 +8,7 @@ use super::words::both_ends;
 use crate::format::{counted, grouped};
 use crate::ui::button::button;
 use crate::ui::icon::{Icon, sign};
-use partitura_engine::scenario::{Kind, Setting};
+use partitura_engine::setup::{Kind, Setting};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Context, Html, InputEvent, TargetCast, classes, html};
 

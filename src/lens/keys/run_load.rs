@@ -4,7 +4,7 @@ use super::figures::Tile;
 use crate::session::Session;
 use crate::stage::Palette;
 use partitura_engine::base::KeyId;
-use partitura_engine::scenario::Setting;
+use partitura_engine::setup::Setting;
 use partitura_keys::{Keys, ONE, Weight};
 
 /// Everything that the load of a run depends on.
@@ -130,7 +130,7 @@ fn weights_of(distribution: &str, own: &str, count: usize) -> Vec<Weight> {
 mod tests {
     use super::*;
     use crate::session::Plan;
-    use partitura_engine::scenario::{BUILT_IN, Scenario};
+    use partitura_lesson::{BUILT_IN, Scenario};
     use std::rc::Rc;
 
     fn permille(weights: &[Weight]) -> Vec<Weight> {

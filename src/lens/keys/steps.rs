@@ -2,7 +2,7 @@
 
 use crate::format::grouped;
 use crate::lens::captions::signed;
-use partitura_engine::producer::murmur2_steps::Murmur2Steps;
+use partitura_engine::client::producer::murmur2_steps::Murmur2Steps;
 
 /// A step of the computation.
 #[derive(Debug, Clone, PartialEq, Eq)]

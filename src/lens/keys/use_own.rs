@@ -2,7 +2,7 @@
 
 use super::words::percent;
 use crate::format::{capitalised, counted, grouped};
-use partitura_engine::scenario::{Kind, Setting};
+use partitura_engine::setup::{Kind, Setting};
 use partitura_keys::{
     Doubt, Field, Format, Guess, Import, Layout, Placed, Workload, about_schema_id, schema_ids, workload,
 };

@@ -3,7 +3,8 @@
 use super::*;
 use crate::logs::strip::{COLUMNS, Content};
 use crate::session::{Plan, Session};
-use partitura_engine::scenario::{Scenario, Setting};
+use partitura_engine::setup::Setting;
+use partitura_lesson::Scenario;
 use std::rc::Rc;
 
 fn session(id: &str, settings: &[(&str, &str)]) -> Session {

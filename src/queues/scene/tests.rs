@@ -5,9 +5,10 @@ use crate::queues::hand::Stands;
 use crate::queues::sharing::ShareDoes;
 use crate::session::Plan;
 use partitura_engine::base::NodeId;
-use partitura_engine::scenario::{Scenario, Setting};
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::world::Command;
+use partitura_lesson::Scenario;
 use std::rc::Rc;
 
 const SECOND: u64 = 1_000_000;

@@ -3,8 +3,9 @@
 use super::*;
 use crate::retries::flow::{CELLS, Of};
 use crate::session::Plan;
-use partitura_engine::scenario::{Scenario, Setting};
-use partitura_engine::world::Command;
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::Command;
+use partitura_lesson::Scenario;
 use std::rc::Rc;
 
 const SECOND: u64 = 1_000_000;

@@ -3,8 +3,8 @@
 use crate::session::history::Mark;
 use crate::why::Words;
 use partitura_engine::base::TopicId;
+use partitura_engine::sim::Command;
 use partitura_engine::trace::{CommandFact, Event, Fact, MarkKind, Value, fill};
-use partitura_engine::world::Command;
 use std::collections::VecDeque;
 
 /// The last milestones of a run.

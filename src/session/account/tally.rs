@@ -2,7 +2,7 @@
 //!
 //! It is taken from the trace as it grows, and bounded.
 
-use partitura_engine::application::Destination;
+use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{KeyId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::trace::{Event, Fact, PauseWhy};

@@ -1,8 +1,9 @@
 use super::*;
 use partitura_console::{Stream, Terminal};
 use partitura_engine::base::Random;
-use partitura_engine::scenario::{BUILT_IN, Measure, Scenario};
-use partitura_engine::world::Selection;
+use partitura_engine::observe::Measure;
+use partitura_engine::sim::Selection;
+use partitura_lesson::{BUILT_IN, Scenario};
 
 struct Typist {
     run: ConsoleRun,
@@ -349,7 +350,7 @@ fn random_commands_break_nothing() {
                 .run
                 .world()
                 .topics()
-                .flat_map(partitura_engine::world::Focus::groups)
+                .flat_map(partitura_engine::sim::Focus::groups)
             {
                 assert!(focus.view().partitions.len() <= 128);
                 Measure::all().for_each(|measure| _ = measure.read(focus, None, None));

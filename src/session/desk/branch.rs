@@ -5,7 +5,7 @@ use super::{Answer, Desk};
 use crate::session::history::Mark;
 use crate::session::{Action, Plan, Session, Sides};
 use partitura_engine::base::Micros;
-use partitura_engine::world::Command;
+use partitura_engine::sim::Command;
 use std::rc::Rc;
 
 /// More branches would push the picture aside. Undo still leads to older ones.

@@ -7,8 +7,8 @@ use crate::session::headline::Headline;
 use crate::session::outlook::Outlook;
 use crate::session::{On, Session};
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{Speed, Step};
-use partitura_engine::world::Command;
+use partitura_engine::sim::Command;
+use partitura_lesson::{Speed, Step};
 use std::ops::Range;
 
 /// Waiting that is skipped: `8 seconds later`.

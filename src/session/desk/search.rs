@@ -5,7 +5,7 @@ use crate::format::moment;
 use crate::session::Session;
 use crate::session::landmark::Landmark;
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::Condition;
+use partitura_engine::observe::Condition;
 
 /// A search looks at least this far ahead, and at least to the end of the timeline.
 const LEAST_US: Micros = 120_000_000;

@@ -3,7 +3,7 @@
 use super::{Answer, Desk};
 use crate::session::plan::SEED;
 use crate::session::{Change, On, Plan, Session, Side};
-use partitura_engine::scenario::Setting;
+use partitura_engine::setup::Setting;
 
 impl Desk {
     pub(super) fn alike(&mut self, name: &'static str, side: Side) -> Answer {

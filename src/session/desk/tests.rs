@@ -8,9 +8,11 @@ use crate::session::landmark::Landmark;
 use crate::session::link::Link;
 use crate::session::{Plan, Session, Side};
 use partitura_engine::base::{Micros, Random};
-use partitura_engine::scenario::{Measure, Solution, Step, parse_action};
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::parse_action;
+use partitura_engine::sim::Selection;
 use partitura_engine::trace::{Event, Fact};
-use partitura_engine::world::Selection;
+use partitura_lesson::{Solution, Step};
 
 const SECOND: Micros = 1_000_000;
 /// Broker 3 crashes after 6 s, and starts again after 24 s.

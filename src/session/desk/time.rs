@@ -4,7 +4,7 @@ use super::{Answer, Desk, Seek};
 use crate::session::history::History;
 use crate::session::{Session, Side, Sides, span};
 use partitura_engine::base::Micros;
-use partitura_engine::world::Selection;
+use partitura_engine::sim::Selection;
 use std::rc::Rc;
 
 /// The furthest moment that the person has reached, with the timeline up to there. What only a scout has played is not

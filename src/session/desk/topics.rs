@@ -3,7 +3,8 @@
 use super::{Answer, Desk};
 use crate::session::side::On;
 use crate::session::{Change, Plan, Session};
-use partitura_engine::world::{Limits, Selection};
+use partitura_engine::setup::Limits;
+use partitura_engine::sim::Selection;
 
 impl Desk {
     /// Shows another topic or group, at the same moment.

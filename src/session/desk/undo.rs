@@ -6,7 +6,7 @@ use crate::session::guess::Guess;
 use crate::session::intent::Intent;
 use crate::session::{Plan, Sides};
 use partitura_engine::base::Micros;
-use partitura_engine::world::Selection;
+use partitura_engine::sim::Selection;
 
 /// The most changes that can be undone.
 const MOST: usize = 100;

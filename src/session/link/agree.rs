@@ -3,7 +3,8 @@
 use super::LinkProblem;
 use super::read::Chosen;
 use crate::session::plan::unscoped;
-use partitura_engine::scenario::{Scenario, ScopedSetting, apply_all, validate};
+use partitura_engine::setup::{ScopedSetting, apply_all, validate};
+use partitura_lesson::Scenario;
 
 type Settings = Vec<(ScopedSetting, String)>;
 

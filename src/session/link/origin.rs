@@ -1,7 +1,7 @@
 //! Lessons of one's own in links: a file, or a run with a title and a task.
 
 use super::{Link, versus, write};
-use partitura_engine::scenario::{Scenario, ScenarioErrors};
+use partitura_lesson::{Scenario, ScenarioErrors};
 use std::rc::Rc;
 
 /// What a run starts from, if that is not a built-in lesson as it comes.

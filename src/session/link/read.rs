@@ -7,12 +7,13 @@ use crate::session::plan::with_script;
 use crate::session::room::Room;
 use crate::session::{Action, Plan, RecordName};
 use partitura_engine::base::{BrokerIds, Micros};
-use partitura_engine::scenario::{
-    BUILT_IN, Scenario, ScopedSetting, Setting, check_command, check_nodes, did_you_mean, parse_action,
-    parse_action_for, parse_seconds,
+use partitura_engine::setup::decimal::parse_seconds;
+use partitura_engine::setup::{
+    Limits, ScopedSetting, Setting, Setup, check_command, check_nodes, did_you_mean, parse_action, parse_action_for,
 };
-use partitura_engine::world::{Command, Limits, Setup};
+use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
+use partitura_lesson::{BUILT_IN, Scenario};
 use percent_encoding::percent_decode_str;
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! Tests that links survive writing and reading, and that damaged links are repaired.
 
 use super::*;
-use partitura_engine::world::Command;
+use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
 
 fn world_cup() -> Link {

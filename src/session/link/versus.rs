@@ -3,7 +3,8 @@
 use super::Link;
 use crate::session::plan::unscoped;
 use crate::session::{Action, Plan};
-use partitura_engine::scenario::{Scenario, ScopedSetting};
+use partitura_engine::setup::ScopedSetting;
+use partitura_lesson::Scenario;
 use std::rc::Rc;
 
 /// The differences of the right run.

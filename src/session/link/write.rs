@@ -2,8 +2,8 @@
 
 use super::{Action, Link, Room, Versus, versus};
 use partitura_engine::base::{BrokerIds, Micros};
-use partitura_engine::scenario::write_action_for;
-use partitura_engine::world::Command;
+use partitura_engine::setup::write_action_for;
+use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use std::fmt::Write as _;

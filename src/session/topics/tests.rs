@@ -2,8 +2,9 @@ use crate::session::desk::{Answer, Desk};
 use crate::session::intent::Intent;
 use crate::session::link::Link;
 use crate::session::{Plan, Session};
-use partitura_engine::scenario::{Scenario, parse_action};
-use partitura_engine::world::{Command, Scope, Selection};
+use partitura_engine::setup::{Scope, parse_action};
+use partitura_engine::sim::{Command, Selection};
+use partitura_lesson::Scenario;
 use std::rc::Rc;
 
 fn want(desk: &mut Desk, intent: Intent) {

@@ -4,7 +4,7 @@ use super::super::cells::Role;
 use super::super::rows::RowHead;
 use super::super::sample;
 use super::*;
-use partitura_engine::world::ProcessState;
+use partitura_engine::sim::ProcessState;
 
 const SIZES: [(f64, f64); 6] = [
     (836.0, 700.0),

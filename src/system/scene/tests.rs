@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::session::{Plan, Session};
-use partitura_engine::scenario::{BUILT_IN, Scenario, Target};
+use partitura_lesson::{BUILT_IN, Scenario, Target};
 use std::rc::Rc;
 
 fn session(id: &str) -> Session {

@@ -1,14 +1,15 @@
 //! The Java programs that ran beside the recorded commands.
 
 use crate::cluster::{Cluster, SECOND};
-use partitura_engine::application::{Destination, Handover, Partitioning, ProducerCall, RelayedRecord};
-use partitura_engine::consumer::{ConsumerConfig, ShareConsumerConfig};
+use partitura_engine::apps::application::{Destination, Handover, Partitioning, ProducerCall, RelayedRecord};
+use partitura_engine::client::consumer::ConsumerConfig;
+use partitura_engine::client::producer::ProducerConfig;
+use partitura_engine::client::share_consumer::ShareConsumerConfig;
 use partitura_engine::log::Record;
 use partitura_engine::node::ConsumerCall;
-use partitura_engine::producer::ProducerConfig;
-use partitura_engine::share::{AcknowledgementMode, ShareCall};
+use partitura_engine::server::share::{AcknowledgementMode, ShareCall};
+use partitura_engine::setup::Setup;
 use partitura_engine::wire::{AcknowledgeType, AcquireMode};
-use partitura_engine::world::Setup;
 
 /// Starts a member of a group that neither reads nor commits. `topics` has spaces between them.
 pub(super) fn member(

@@ -1,7 +1,7 @@
 //! The names of exceptions. Their classes are compared, and their messages are not.
 
 use super::{items, text};
-use partitura_engine::application::{Exception, Thrown};
+use partitura_engine::apps::application::{Exception, Thrown};
 use partitura_engine::base::ErrorCode;
 use serde_json::Value;
 

@@ -1,11 +1,10 @@
 //! The settings of a story. The engine's catalogue reads and checks them, as for a scenario file.
 
 use super::{Needs, fields};
-use partitura_engine::consumer::ConsumerConfig;
+use partitura_engine::client::consumer::ConsumerConfig;
+use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::log::Content;
-use partitura_engine::producer::ProducerConfig;
-use partitura_engine::scenario::{ScopedSetting, Setting, validate};
-use partitura_engine::world::{Setup, TopicSetup};
+use partitura_engine::setup::{ScopedSetting, Setting, Setup, TopicSetup, validate};
 use serde_json::{Value, json};
 
 /// The topic of the setup, which no story uses.

@@ -4,8 +4,9 @@ use super::{seconds, steps};
 use crate::cluster::{Cluster, SECOND, processed};
 use crate::measured::Results;
 use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::ProcessState;
 use partitura_engine::trace::Fact;
-use partitura_engine::world::{ProcessState, Setup};
 use serde_json::{Value, json};
 
 pub(super) fn play(story: &Value, setup: &Setup, results: &mut Results) -> Result<(), String> {

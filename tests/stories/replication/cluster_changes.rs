@@ -3,13 +3,13 @@
 use super::{seconds, steps, when};
 use crate::cluster::{Cluster, SECOND, processed};
 use crate::measured::Results;
+use partitura_engine::apps::workload::ListedEvent;
 use partitura_engine::base::{ErrorCode, Micros};
-use partitura_engine::consumer::Protocol;
-use partitura_engine::producer::ProducerConfig;
+use partitura_engine::client::consumer::Protocol;
+use partitura_engine::client::producer::ProducerConfig;
+use partitura_engine::setup::Setup;
 use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::{Acks, OffsetSpec};
-use partitura_engine::workload::ListedEvent;
-use partitura_engine::world::Setup;
 use serde_json::{Value, json};
 
 /// Adds `count` records with the same key at the same time.

@@ -4,9 +4,11 @@ use super::{seconds, when};
 use crate::cluster::{Cluster, SECOND, is_at, processed};
 use crate::measured::Results;
 use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
+use partitura_engine::observe::PartitionView;
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::Command;
 use partitura_engine::trace::{Event, Fact};
 use partitura_engine::wire::Api;
-use partitura_engine::world::{Command, PartitionView, Setup};
 use serde_json::{Value, json};
 
 /// A cluster at a given time whose coordinator leads no partition of the topic. Consumers can then continue to read

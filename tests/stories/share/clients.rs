@@ -2,14 +2,12 @@
 
 use super::{MS, class, exception, settings_of, strings};
 use partitura_engine::base::{ErrorCode, Micros, NodeId};
-use partitura_engine::consumer::{Acknowledged, Delivered, IllegalCall, ShareConsumerConfig};
-use partitura_engine::scenario::Setting;
-use partitura_engine::share::ShareCall;
-use partitura_engine::share::{AcknowledgementMode, ShareGroupSetup};
+use partitura_engine::client::share_consumer::{Acknowledged, Delivered, IllegalCall, ShareConsumerConfig};
+use partitura_engine::server::share::{AcknowledgementMode, ShareCall, ShareGroupSetup};
+use partitura_engine::setup::{Setting, Setup};
+use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::ProcessFault;
-use partitura_engine::wire::AcknowledgeType;
-use partitura_engine::wire::AcquireMode;
-use partitura_engine::world::{Command, Setup, World};
+use partitura_engine::wire::{AcknowledgeType, AcquireMode};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

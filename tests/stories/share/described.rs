@@ -4,8 +4,8 @@
 
 use partitura::Printed;
 use partitura_engine::base::LeaderEpoch;
-use partitura_engine::share::ShareOffsets;
-use partitura_engine::world::ShareGroupDescription;
+use partitura_engine::server::share::ShareOffsets;
+use partitura_engine::sim::ShareGroupDescription;
 
 /// The placeholder for a missing value.
 const MISSING: &str = "-";

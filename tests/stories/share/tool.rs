@@ -3,7 +3,7 @@
 use super::described;
 use partitura::Printed;
 use partitura_engine::base::ErrorCode;
-use partitura_engine::world::World;
+use partitura_engine::sim::World;
 
 /// The lines that the tool prints.
 ///

@@ -1,10 +1,11 @@
 //! The main results of a run: records that were lost, refused, never read or processed twice, and actions without
 //! effect.
 
-use partitura_engine::application::NeverRead;
+use partitura_engine::apps::application::NeverRead;
 use partitura_engine::base::{BrokerIds, ErrorCode, Micros};
-use partitura_engine::scenario::{Readings, write_action_for};
-use partitura_engine::world::{Command, Focus, GroupReads, NotDone, Scope, Selection, World};
+use partitura_engine::observe::{GroupReads, Readings};
+use partitura_engine::setup::{Scope, write_action_for};
+use partitura_engine::sim::{Command, Focus, NotDone, Selection, World};
 use serde::Serialize;
 
 /// The results, in the order of the output. `docs/run.md` explains each of them.

@@ -4,8 +4,8 @@ use crate::end::Failure;
 use crate::input::{fragment_of, read_link, read_scenario};
 use partitura::Link;
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::Scenario;
-use partitura_engine::world::{Command, World};
+use partitura_engine::sim::{Command, World};
+use partitura_lesson::Scenario;
 use std::path::Path;
 
 /// A scenario, and what a person did in it.

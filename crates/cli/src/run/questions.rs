@@ -1,7 +1,7 @@
 //! The right answers to the questions of a lesson, as its run shows them.
 
 use super::played::{Playing, Run};
-use partitura_engine::scenario::{Answers, Solution};
+use partitura_lesson::{Answers, Solution};
 use serde::Serialize;
 
 /// A question with its right answer.

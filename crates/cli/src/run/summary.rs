@@ -3,8 +3,10 @@
 use super::outcome::{Outcome, Unwritable};
 use super::questions::Question;
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{Measure, Readings, Scenario, notes};
-use partitura_engine::world::{Focus, World};
+use partitura_engine::observe::{Measure, Readings};
+use partitura_engine::setup::notes;
+use partitura_engine::sim::{Focus, World};
+use partitura_lesson::Scenario;
 use serde::Serialize;
 use std::collections::BTreeMap;
 

@@ -5,7 +5,7 @@ use super::summary::{Partition, Summary, Topic};
 use crate::table;
 use anstyle::{AnsiColor, Style};
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::format_seconds;
+use partitura_engine::setup::decimal::format_seconds;
 
 /// The largest number of partitions named in one result. `--json` has all of them.
 const NAMED: usize = 3;

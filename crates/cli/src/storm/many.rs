@@ -2,8 +2,8 @@
 
 use crate::end::Failure;
 use crate::table;
-use partitura_engine::check::Storm;
-use partitura_engine::check::storm::Outcome;
+use partitura_check::Storm;
+use partitura_check::storm::Outcome;
 use partitura_engine::node::Bug;
 use std::collections::BTreeMap;
 use std::io::{self, IsTerminal, Write};

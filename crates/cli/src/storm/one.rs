@@ -2,11 +2,11 @@
 
 use super::bug;
 use crate::end::Failure;
-use partitura_engine::check::Storm;
-use partitura_engine::check::storm::{play, shrink};
+use partitura_check::Storm;
+use partitura_check::storm::{play, shrink};
 use partitura_engine::node::Bug;
-use partitura_engine::scenario::{ScopedSetting, format_seconds};
-use partitura_engine::world::Scope;
+use partitura_engine::setup::decimal::format_seconds;
+use partitura_engine::setup::{Scope, ScopedSetting};
 use std::fmt::Write as _;
 use std::io::{self, Write as _};
 use std::path::Path;
@@ -89,7 +89,7 @@ fn describe(storm: &Storm, bug: Option<Bug>) -> String {
         let _ = writeln!(text, "with a mistake built in: {}", bug::name(bug));
     }
     for (at, command) in &storm.faults {
-        let action = partitura_engine::scenario::write_action(command).unwrap_or_default();
+        let action = partitura_engine::setup::write_action(command).unwrap_or_default();
         let _ = writeln!(text, "{:>10}  {action}", format_seconds(*at));
     }
     let _ = writeln!(text, "{:>10}  calm", format_seconds(storm.calm_us));

@@ -7,7 +7,8 @@ use crate::job::Job;
 use crate::thrown::{Outcome, Stop};
 use crate::tools::TOOLS;
 use partitura_engine::base::Micros;
-use partitura_engine::scenario::{parse_action_for, parse_seconds};
+use partitura_engine::setup::decimal::parse_seconds;
+use partitura_engine::setup::parse_action_for;
 
 /// Their names, for Tab.
 pub(crate) const BUILTINS: &str = "act cat date echo export grep head help link ls printf seq sleep sort tail wc";

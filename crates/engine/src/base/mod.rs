@@ -1,16 +1,18 @@
-//! Types that all other modules use: ids, error codes, small collections, hashes and random numbers.
+//! Types that all other modules use: ids, error codes, limits, small collections, hashes and random numbers.
 //!
 //! **Invariant:** this module uses no other module.
 
 mod assignment;
 mod broker_ids;
 mod chunked;
+mod config;
 mod dictionary;
 mod error;
 mod group;
 mod grown;
 mod id;
 mod intervals;
+mod limits;
 pub mod murmur2;
 mod named;
 mod node_set;
@@ -22,6 +24,8 @@ mod system;
 pub use assignment::Assignment;
 pub use broker_ids::BrokerIds;
 pub(crate) use chunked::Chunked;
+pub use config::Scope;
+pub(crate) use config::config;
 pub use dictionary::{Dictionary, KeyId, ValueId};
 pub use error::ErrorCode;
 pub use group::{InstanceId, MemberId, MemberState, ServerAssignor, Subscription};
@@ -31,6 +35,8 @@ pub use id::{
     ProducerEpoch, ProducerId, QuorumEpoch, Sequence, TopicId,
 };
 pub use intervals::Intervals;
+pub use limits::Limits;
+pub(crate) use limits::limits_settings;
 pub(crate) use named::named;
 pub use node_set::NodeSet;
 pub(crate) use partition_map::PartitionMap;

@@ -45,6 +45,13 @@ pub fn partition_for_key(key: &[u8], partitions: u32) -> u32 {
     to_positive(murmur2(key)).checked_rem(partitions).unwrap_or(0)
 }
 
+/// Returns the partition of a key in a topic with that number of partitions.
+#[must_use]
+pub fn partition_of(key: &str, partitions: u16) -> u16 {
+    let index = to_positive(murmur2(key.as_bytes())) % u32::from(partitions.max(1));
+    u16::try_from(index).unwrap_or(0)
+}
+
 #[cfg(test)]
 mod tests {
     use crate::base::murmur2::*;

@@ -1,7 +1,7 @@
 //! Random numbers of a node.
 
-use rand::Rng;
 use rand_pcg::Pcg64Mcg;
+use rand_pcg::rand_core::Rng;
 use xxhash_rust::xxh3::xxh3_128_with_seed;
 
 /// A random stream that depends only on the run's seed and the node's name, so that another node does not change it.

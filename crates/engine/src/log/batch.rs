@@ -292,10 +292,10 @@ impl Batch {
     }
 }
 
-#[cfg(test)]
+#[doc(hidden)]
 impl Batch {
-    /// A batch of producer 1 whose records are 100 bytes long and have the same key.
-    pub(crate) fn sample(ordinal: u32, records: u32) -> Rc<Self> {
+    /// For tests: a batch of producer 1 whose records are 100 bytes long and have the same key.
+    pub fn sample(ordinal: u32, records: u32) -> Rc<Self> {
         let mut dictionary = Dictionary::default();
         let key = dictionary.key("k").unwrap();
         let mut builder = super::BatchBuilder::new(0, u32::MAX);

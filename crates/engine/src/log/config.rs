@@ -1,8 +1,7 @@
 //! A topic's settings for its logs, by Kafka's names and with Kafka's defaults (`LogConfig`).
 
 use super::Codec;
-use crate::base::Micros;
-use crate::config::config;
+use crate::base::{Micros, config};
 
 const DAY_US: Micros = 86_400_000_000;
 

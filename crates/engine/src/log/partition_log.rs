@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 /// A partition's log on one broker (`UnifiedLog`): batches with ascending offsets, in segments.
 ///
-/// Its size is bounded by the limit on produced records ([`crate::world::Limits`]).
+/// Its size is bounded by the limit on produced records ([`crate::setup::Limits`]).
 #[derive(Debug, Clone)]
 pub struct Log {
     pub(super) config: Arc<LogConfig>,

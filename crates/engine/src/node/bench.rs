@@ -1,9 +1,9 @@
 //! A test bench for a single node.
 
 use super::{Bug, Ctx, Outbox, Subjects};
-use crate::application::Downstream;
+use crate::apps::application::Downstream;
 use crate::base::{Dictionary, Micros, NodeId, Random};
-use crate::share::ShareStates;
+use crate::server::share::ShareStates;
 use crate::trace::Trace;
 
 /// Everything that a [`Ctx`] borrows, for tests that drive nodes without a world.

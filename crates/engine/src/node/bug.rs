@@ -3,7 +3,7 @@
 macro_rules! bugs {
     ($($(#[$doc:meta])* $bug:ident,)*) => {
         /// A seeded bug. Only tests set one, and experiments that show earlier versions of Kafka
-        /// ([`crate::world::Setup::bug`]). Scenario files cannot.
+        /// ([`crate::setup::Setup::bug`]). Scenario files cannot.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Bug {
             $($(#[$doc])* $bug,)*

@@ -1,10 +1,10 @@
 //! The context of a node: everything that it may do while it handles one input.
 
 use super::{Bug, Timer};
-use crate::application::{Downstream, Handover};
+use crate::apps::application::{Downstream, Handover};
 use crate::base::{BrokerId, Dictionary, EventId, KeyId, Micros, NodeId, PartitionId, Random};
 use crate::log::Batch;
-use crate::share::ShareStates;
+use crate::server::share::ShareStates;
 use crate::trace::{Fact, Sent, Trace};
 use crate::wire::{Channel, Credentials, Message, Request, RequestBody, Response, ResponseBody, WorkMessage};
 use std::ops::Range;
@@ -202,7 +202,7 @@ impl<'w> Ctx<'w> {
         self.outbox.crashed = true;
     }
 
-    /// Whether the simulation accepts no more records ([`crate::world::Limits::records`]). Kafka has no such limit.
+    /// Whether the simulation accepts no more records ([`crate::setup::Limits::records`]). Kafka has no such limit.
     pub fn is_record_limit_reached(&self) -> bool {
         self.trace.counters().sent >= self.record_limit
     }

@@ -17,11 +17,11 @@ pub use ctx::{Ctx, Outbox, ReplyTo, Subjects};
 
 pub use crate::wire::NewTopic;
 
-use crate::application::{CallName, Handover, ProducerCall};
+use crate::apps::application::{CallName, Handover, ProducerCall};
+use crate::apps::workload::{Interval, KeySampler, Keying};
 use crate::base::{KeyId, Micros, NodeId, Offset, PartitionId, TopicId, ValueId};
-use crate::share::ShareCall;
+use crate::server::share::ShareCall;
 use crate::wire::{AdminRequest, Message, SeekTo};
-use crate::workload::{Interval, KeySampler, Keying};
 use std::sync::Arc;
 
 /// An input for a node.

@@ -237,7 +237,6 @@ impl Accounts {
     }
 
     /// For tests of the invariants: makes the merge steps report one finished record too many per subject.
-    #[cfg(test)]
     pub(crate) fn doctor_merge(&mut self) {
         self.merges(NodeId::Producer(1)).for_each(|merge| merge.doctor());
     }

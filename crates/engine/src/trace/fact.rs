@@ -6,7 +6,7 @@ use super::reason::{
 };
 use super::text::{Field, Value};
 use super::{CommandFact, Sent, ShareFact, WorkFact};
-use crate::application::Destination;
+use crate::apps::application::Destination;
 use crate::base::{
     BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, ProducerEpoch,
     ProducerId, QuorumEpoch, TopicId,
@@ -1197,9 +1197,9 @@ facts! {
 
 #[cfg(test)]
 mod tests {
-    use super::super::reason::SETTINGS;
     use super::*;
-    use crate::scenario::Setting;
+    use crate::setup::Setting;
+    use crate::trace::reason::SETTINGS;
     use std::collections::BTreeSet;
 
     #[test]

@@ -1,7 +1,7 @@
 //! The journeys of records whose first processing attempt failed: the places where they were, and the results there.
 
 use super::{Event, Fact};
-use crate::application::Destination;
+use crate::apps::application::Destination;
 use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use crate::log::FailureWhy;
 use std::collections::VecDeque;

@@ -244,7 +244,6 @@ impl Merge {
         line.map_or((0, 0), |line| (line.done, line.given_up.len() as u64))
     }
 
-    #[cfg(test)]
     pub(super) fn doctor(&mut self) {
         self.lines.iter_mut().for_each(|line| line.done += 1);
     }

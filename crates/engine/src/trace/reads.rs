@@ -5,7 +5,7 @@ use super::merge::Merge;
 use super::partials::Partials;
 use super::recent::Recent;
 use super::{Event, Fact, JourneyStep, LatencyHistogram, MergeFigures};
-use crate::application::Destination;
+use crate::apps::application::Destination;
 use crate::base::{KeyId, Micros, PartitionId, TopicId, grown};
 
 /// Sums over a group's work on a topic, including its retry topics.
@@ -127,7 +127,7 @@ impl Reads {
     /// Up to which sequence number the merge step has finished a subject, and how many of those records it has given up
     /// and not received since; `None` without a merge step.
     #[must_use]
-    pub(crate) fn merged_about(&self, subject: KeyId) -> Option<(u32, u64)> {
+    pub fn merged_about(&self, subject: KeyId) -> Option<(u32, u64)> {
         self.merge.as_ref().map(|merge| merge.done_about(subject))
     }
 

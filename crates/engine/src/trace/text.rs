@@ -1,12 +1,9 @@
 //! Texts about facts: templates with the names of fields in braces, and the format of each type of field.
 
-use super::FenceProducerWhy;
-use super::Region;
 use super::readable::{Names, readable_time};
 use super::reason::Reason;
-use super::{CommandFact, Sent, ShareFact, WorkFact};
-use crate::application::Destination;
-use crate::application::{CallName, MigrationStep};
+use super::{CommandFact, FenceProducerWhy, Region, Sent, ShareFact, WorkFact};
+use crate::apps::application::{CallName, Destination, MigrationStep};
 use crate::base::{BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, PartitionId, TopicId};
 use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis, TransactionState};
 use crate::wire::{Acks, Api, QuorumRole, QuotaType, Schema};

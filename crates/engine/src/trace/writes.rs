@@ -2,8 +2,7 @@
 
 use super::recent::Recent;
 use super::{Event, Fact, Ledger, ShareCounters};
-use crate::base::{ErrorCode, KeyId, Micros, ProducerEpoch, ShortMap, grown};
-use crate::limits::Limits;
+use crate::base::{ErrorCode, KeyId, Limits, Micros, ProducerEpoch, ShortMap, grown};
 
 /// Sums over a topic and its producers.
 #[derive(Debug, Clone, Default)]

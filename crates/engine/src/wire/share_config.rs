@@ -1,8 +1,7 @@
 //! Settings of share groups on the broker, which are part of the metadata.
 
 use super::OffsetSpec;
-use crate::base::Micros;
-use crate::config::config;
+use crate::base::{Micros, config};
 use std::sync::Arc;
 
 config! {

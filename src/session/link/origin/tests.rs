@@ -1,6 +1,8 @@
 use super::*;
 use crate::session::Session;
-use partitura_engine::scenario::{BUILT_IN, Readings, parse_action};
+use partitura_engine::observe::Readings;
+use partitura_engine::setup::parse_action;
+use partitura_lesson::BUILT_IN;
 
 const CHANGED: &str = "v1;scenario=broker-dies;seed=7;acks=1;step=2;at=5.000;@4.000=hold-script;@8.000=crash:b1";
 

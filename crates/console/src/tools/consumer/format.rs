@@ -6,9 +6,9 @@ use crate::thrown::{Outcome, Thrown, usage};
 use crate::tools::client::is_on;
 use crate::tools::uuid;
 use partitura_engine::base::{Offset, ValueId};
-use partitura_engine::consumer::Printed;
+use partitura_engine::client::consumer::Printed;
 use partitura_engine::log::{CoordinatorRecord, RetryHeaders};
-use partitura_engine::share::DeadLetter;
+use partitura_engine::server::share::DeadLetter;
 use partitura_engine::trace::Fields;
 
 /// A record with its texts.

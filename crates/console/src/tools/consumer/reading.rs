@@ -6,8 +6,8 @@ use crate::call::Call;
 use crate::job::Job;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::{EventId, Micros, NodeId};
+use partitura_engine::sim::Command;
 use partitura_engine::trace::{AdminCall, Fact, Fields, ProcessFault};
-use partitura_engine::world::Command;
 
 /// After this time without a record, a line of our own says what the consumer waits for.
 const PATIENCE_US: Micros = 6_000_000;

@@ -9,8 +9,8 @@ use crate::hash_order::{joined, names_by_hash, sorted};
 use crate::table::{row, spaced};
 use crate::thrown::{Outcome, Thrown};
 use partitura_engine::base::ErrorCode;
+use partitura_engine::sim::Command;
 use partitura_engine::trace::{AdminCall, Fields};
-use partitura_engine::world::Command;
 
 pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {
     names_by_hash(&mut names);

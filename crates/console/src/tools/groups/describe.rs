@@ -6,7 +6,7 @@ use crate::hash_order::{TopicPartition, joined, sorted};
 use crate::table::{or_dash, row, spaced};
 use crate::thrown::Outcome;
 use partitura_engine::base::{NodeId, PartitionId};
-use partitura_engine::coordinator::Group;
+use partitura_engine::server::coordinator::Group;
 use partitura_engine::wire::OffsetSpec;
 
 /// All simulated clients run on one machine.

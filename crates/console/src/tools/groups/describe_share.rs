@@ -7,7 +7,7 @@ use crate::hash_order::TopicPartition;
 use crate::table::{or_dash, row, spaced};
 use crate::thrown::Outcome;
 use crate::tools::uuid;
-use partitura_engine::share::{ShareGroup, ShareOffsets};
+use partitura_engine::server::share::{ShareGroup, ShareOffsets};
 use partitura_engine::wire::OffsetSpec;
 
 pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {

@@ -5,7 +5,7 @@ use crate::call::Call;
 use crate::hash_order::names_by_hash;
 use crate::table::{row, spaced};
 use crate::thrown::{Outcome, Stop};
-use partitura_engine::coordinator::Group;
+use partitura_engine::server::coordinator::Group;
 
 const STATES: &str = "Dead, CompletingRebalance, Empty, Assigning, PreparingRebalance, Stable, Reconciling";
 

@@ -4,11 +4,11 @@ use crate::call::Call;
 use crate::hash_order::sorted;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::BrokerId;
-use partitura_engine::broker::Broker;
-use partitura_engine::coordinator::{Group, OFFSETS_TOPIC, partition_of};
-use partitura_engine::share::ShareGroup;
+use partitura_engine::server::broker::Broker;
+use partitura_engine::server::coordinator::{Group, OFFSETS_TOPIC, partition_of};
+use partitura_engine::server::share::ShareGroup;
+use partitura_engine::sim::World;
 use partitura_engine::trace::{AdminCall, Fields};
-use partitura_engine::world::World;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {

@@ -10,7 +10,7 @@ use crate::hash_order::{TopicPartition, joined, names_by_hash, partitions_by_has
 use crate::table::{row, spaced};
 use crate::thrown::{Outcome, Stop, Thrown, usage};
 use partitura_engine::base::ErrorCode;
-use partitura_engine::coordinator::Group;
+use partitura_engine::server::coordinator::Group;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{OffsetSpec, check_topic_name};
 

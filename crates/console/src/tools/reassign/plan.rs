@@ -6,8 +6,8 @@ use crate::options::not_a_number;
 use crate::thrown::{Outcome, Thrown};
 use crate::tools::json;
 use crate::tools::topics::too_few_brokers;
-use partitura_engine::controller::java_random::JavaRandom;
-use partitura_engine::controller::striped_replica_placer::{UsableBroker, place};
+use partitura_engine::server::controller::java_random::JavaRandom;
+use partitura_engine::server::controller::striped_replica_placer::{UsableBroker, place};
 
 /// Partitions, sorted, each with the ids of its brokers.
 pub(super) struct Plan(pub(super) Vec<(TopicPartition, Vec<i64>)>);

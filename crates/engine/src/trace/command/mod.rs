@@ -21,8 +21,8 @@ pub use admin_call::{AdminCall, Fields, Resource};
 pub use table::{Command, CommandFact};
 
 use super::text::{Style, Value, fill};
+use crate::apps::workload::KeyRule;
 use crate::base::{BrokerId, BrokerList, KeyId, NodeId, named};
-use crate::workload::KeyRule;
 use std::ops::RangeInclusive;
 
 named! {

@@ -4,14 +4,12 @@ use super::{
     ActionForm, AdminCall, Argument, Arguments, CommandTexts, Fields, Kept, KeyFact, Limit, ProcessFault, Region,
     Resource,
 };
-use crate::application::{CallName, MigrationStep, Poison};
-use crate::base::{BrokerId, BrokerList, KeyId, Micros, NodeId, NodeSet, Offset};
-use crate::config::Scope;
-use crate::limits::Limits;
+use crate::apps::application::{CallName, MigrationStep, Poison};
+use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit};
+use crate::base::{BrokerId, BrokerList, KeyId, Limits, Micros, NodeId, NodeSet, Offset, Scope};
 use crate::log::{CleanupPolicy, MaxMillis};
 use crate::trace::text::{Field, Value};
 use crate::wire::{OffsetSpec, QuotaType, ResetTo, Schema, SeekTo};
-use crate::workload::{KeyDistribution, KeyRule, SendLimit};
 use std::hash::{Hash, Hasher};
 
 /// The last partition that a command can name.

@@ -1,0 +1,172 @@
+//! Runs all invariants after every step.
+
+use crate::history::History;
+use crate::invariant;
+use crate::snapshot::Change;
+use crate::violation::{Broken, Violation};
+use partitura_engine::base::{BrokerId, EventId, NodeId, NodeSet, PartitionId};
+use partitura_engine::client::producer::ProducerConfig;
+use partitura_engine::server::broker::{Broker, Replica};
+use partitura_engine::sim::{Focus, World};
+use partitura_engine::trace::Event;
+use partitura_engine::wire::IsolationLevel;
+
+/// A condition that must always hold.
+pub(super) trait Invariant {
+    /// Checks the changes of the last step.
+    ///
+    /// # Errors
+    /// A description of the violation.
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken>;
+}
+
+/// An invariant that remembers nothing is a function.
+impl<F: FnMut(&Moment) -> Result<(), Broken>> Invariant for F {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        self(moment)
+    }
+}
+
+/// A condition that must hold for one group's work on one topic.
+pub(super) trait GroupInvariant {
+    /// As [`Invariant::check`].
+    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken>;
+}
+
+/// Checks a rule for each topic and group whose settings promise it, with a memory for each.
+pub(super) struct EachGroup<T>(Vec<((usize, usize), T)>);
+
+impl<T: GroupInvariant + Default> EachGroup<T> {
+    pub(super) fn new(world: &World, holds: fn(Focus) -> bool) -> Box<Self> {
+        let holding = world.topics().flat_map(Focus::groups).filter(|focus| holds(*focus));
+        Box::new(Self(
+            holding
+                .map(|focus| ((focus.topic, focus.group), T::default()))
+                .collect(),
+        ))
+    }
+}
+
+impl<T: GroupInvariant> Invariant for EachGroup<T> {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        let mut rules = self.0.iter_mut();
+        rules.try_for_each(|((topic, group), rule)| rule.check(moment, moment.world.on(*topic, *group)))
+    }
+}
+
+/// The world after a step, with everything that invariants may read.
+pub(super) struct Moment<'a> {
+    pub(super) world: &'a World,
+    /// The committed records, and what Kafka allows to be lost.
+    pub(super) history: &'a History,
+    /// The last event before the step.
+    pub(super) seen: EventId,
+    /// The nodes that handled an input in this step.
+    pub(super) touched: NodeSet,
+}
+
+impl Moment<'_> {
+    pub(super) fn name_of(&self, partition: PartitionId) -> String {
+        self.world.names().partition(partition)
+    }
+
+    /// The settings of a producer, or those of the producers that a relay is a copy of.
+    pub(super) fn producer(&self, node: NodeId) -> &ProducerConfig {
+        let (world, setup) = (self.world, self.world.setup());
+        let topic = world
+            .topic_of(node)
+            .or_else(|| {
+                setup
+                    .find_topic(&setup.systems.service_topic)
+                    .filter(|_| matches!(node, NodeId::System(_)))
+            })
+            .or_else(|| Some(setup.topics_of(world.application_of(node)?)[0]));
+        &setup.topics[topic.unwrap_or(0)].producer
+    }
+
+    /// Whether a node is a consumer with `isolation.level=read_committed`.
+    pub(super) fn reads_committed(&self, node: NodeId) -> bool {
+        let group = self
+            .world
+            .application_of(node)
+            .filter(|_| matches!(node, NodeId::Consumer(_)));
+        group.is_some_and(|group| self.world.setup().groups[group].consumer.isolation == IsolationLevel::ReadCommitted)
+    }
+
+    /// The events of the step.
+    pub(super) fn events(&self) -> impl Iterator<Item = &Event> {
+        self.world.trace().since(self.seen)
+    }
+
+    /// The replicas that the step has changed.
+    pub(super) fn changes(&self) -> impl Iterator<Item = &Change> {
+        self.history.changes().iter()
+    }
+
+    /// A broker's replica of a partition.
+    pub(super) fn replica(&self, broker: BrokerId, partition: PartitionId) -> Option<&Replica> {
+        self.world.broker_of(broker)?.replica(partition)
+    }
+
+    /// The brokers that handled an input in this step.
+    pub(super) fn touched_brokers(&self) -> impl Iterator<Item = &Broker> {
+        let touched = |broker: &&Broker| self.touched.contains(NodeId::from(broker.id()));
+        self.world.brokers().filter(touched)
+    }
+}
+
+/// All invariants with their state.
+pub(super) struct Checker {
+    history: History,
+    invariants: Vec<(&'static str, Box<dyn Invariant>)>,
+    seen: EventId,
+}
+
+impl Checker {
+    /// A checker for a world that has not started.
+    pub(super) fn new(world: &World) -> Self {
+        Self {
+            history: History::new(world.setup()),
+            invariants: invariant::all(world),
+            seen: 0,
+        }
+    }
+
+    /// The history of committed records.
+    pub(super) fn history(&self) -> &History {
+        &self.history
+    }
+
+    /// Runs the world's next step and checks it. Returns `false` if there is none.
+    ///
+    /// # Errors
+    /// The first violated invariant.
+    pub(super) fn step(&mut self, world: &mut World) -> Result<bool, Box<Violation>> {
+        if !world.step() {
+            return Ok(false);
+        }
+        self.look(world).map(|()| true)
+    }
+
+    /// Checks all changes since the last call.
+    ///
+    /// # Errors
+    /// The first violated invariant.
+    pub(super) fn look(&mut self, world: &World) -> Result<(), Box<Violation>> {
+        let touched = world.touched();
+        self.history.update(world, touched, self.seen);
+        let moment = Moment {
+            world,
+            history: &self.history,
+            seen: self.seen,
+            touched,
+        };
+        for (name, invariant) in &mut self.invariants {
+            if let Err(broken) = invariant.check(&moment) {
+                return Err(Box::new(Violation::of(name, broken, world)));
+            }
+        }
+        self.seen = world.trace().count();
+        Ok(())
+    }
+}

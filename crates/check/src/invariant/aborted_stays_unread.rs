@@ -1,0 +1,61 @@
+//! Aborted records do not reach the application.
+
+use crate::{Broken, Moment};
+use partitura_engine::trace::Fact;
+
+/// **No aborted record reaches a `read_committed` consumer** (KIP-98), and a consumer drops no other record. Holds as long
+/// as no committed record is lost.
+pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+    let transactions = moment.history.transactions();
+    for event in moment.events().filter(|_| !transactions.is_void) {
+        let (partition, offsets, is_dropped) = match event.fact {
+            Fact::RecordProcessed { partition, offset, .. } => (partition, offset..offset + 1, false),
+            Fact::OffsetsSkipped { partition, from, to } => (partition, from..to, true),
+            _ => continue,
+        };
+        let Some(history) = moment.history.partition(partition) else {
+            continue;
+        };
+        let is_removed = |offset| {
+            let mut replicas = moment.world.brokers().filter_map(|broker| broker.replica(partition));
+            replicas.any(|replica| replica.log.config().cleanup.compact || replica.log.may_have_removed(offset))
+        };
+        for offset in offsets {
+            let Some(entry) = history
+                .committed_at(offset)
+                .filter(|entry| entry.record_at(offset).is_some())
+            else {
+                continue;
+            };
+            let is_hidden = moment.reads_committed(event.node) && transactions.is_aborted(partition, entry.base_offset);
+            let what = match (is_dropped, is_hidden) {
+                (false, true) => "processed the aborted record",
+                (true, false) if !is_removed(offset) => "dropped the valid record",
+                _ => continue,
+            };
+            return Err(Broken::at(
+                event.id,
+                format!("{} has {what} {}@{offset}", event.node, moment.name_of(partition)),
+            ));
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+    use partitura_engine::wire::IsolationLevel;
+
+    #[test]
+    fn an_aborted_record_in_an_application_is_noticed() {
+        let mut patient = Patient::with(|setup| {
+            setup.topics[0].producer.transactional_id = "patient".into();
+            setup.topics[0].producer.abort_percent = 100;
+            setup.groups[0].consumer.isolation = IsolationLevel::ReadCommitted;
+        });
+        let record = patient.record();
+        patient.process(patient.reader().0, 0, record.subject, record.sequence);
+        assert_eq!(patient.diagnosis(), Some("aborted-stays-unread"));
+    }
+}

@@ -1,0 +1,76 @@
+//! Assignments of group coordinators.
+
+use crate::{Broken, Moment};
+use partitura_engine::base::PartitionId;
+use partitura_engine::server::coordinator::Group;
+use partitura_engine::trace::Fact;
+
+/// **An assignment is legal**: members only get existing partitions of their topic, and each partition has at most
+/// one owner in a group (`ConsumerPartitionAssignor`). Checked at the coordinator when a group changes its state.
+/// Holds under all settings.
+pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+    if !moment
+        .events()
+        .any(|event| matches!(event.fact, Fact::GroupState { .. }))
+    {
+        return Ok(());
+    }
+    let groups = moment
+        .touched_brokers()
+        .flat_map(|broker| broker.coordinator().groups());
+    groups.into_iter().try_for_each(|group| look(group, moment))
+}
+
+fn look(group: &Group, moment: &Moment) -> Result<(), Broken> {
+    let image = moment.world.authoritative_image();
+    let mut seen: Vec<PartitionId> = Vec::new();
+    for (node, _, assigned) in group.members() {
+        for partition in assigned.iter() {
+            let name = || moment.name_of(*partition);
+            // A new active controller may have older metadata than the brokers.
+            let is_known = || {
+                moment
+                    .world
+                    .brokers()
+                    .any(|broker| broker.replica(*partition).is_some())
+            };
+            let exists = image.partitions.contains_key(partition) || is_known();
+            if !exists || !moment.world.subscribes(node, partition.topic) {
+                let message = format!("{node} has {} in {}, which is not to be had", name(), group.id());
+                return Err(Broken::new(message));
+            }
+            if seen.contains(partition) {
+                return Err(Broken::new(format!("{} is assigned twice in {}", name(), group.id())));
+            }
+            seen.push(*partition);
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::Patient;
+    use partitura_engine::base::NodeId;
+    use partitura_engine::trace::GroupStateName;
+
+    #[test]
+    fn a_partition_with_two_members_is_noticed() {
+        let mut patient = Patient::healthy();
+        let partition = patient.partition();
+        let settled = Fact::GroupState {
+            group: None,
+            state: GroupStateName::Stable,
+            generation: 1,
+            members: 3,
+        };
+        patient.claim(NodeId::User, settled);
+        assert_eq!(patient.diagnosis(), None);
+        for broker in (1..=3).map(partitura_engine::base::BrokerId) {
+            patient.world.doctor_broker(broker).doctor_assignments(&[partition]);
+        }
+        patient.claim(NodeId::User, settled);
+        assert_eq!(patient.diagnosis(), Some("assignment-is-legal"));
+    }
+}

@@ -1,0 +1,245 @@
+//! Committed offsets of all groups.
+
+use crate::Moment;
+use partitura_engine::base::{BrokerId, EventId, GroupId, LeaderEpoch, NodeId, Offset, PartitionId};
+use partitura_engine::server::broker::Broker;
+use partitura_engine::server::coordinator::Group;
+use partitura_engine::server::coordinator::partition_for::partition_for;
+use partitura_engine::sim::World;
+use partitura_engine::trace::{CommandFact, Event, Fact, GroupStateName, Sent};
+use partitura_engine::wire::Api;
+use std::collections::BTreeMap;
+
+/// A changed committed offset.
+#[derive(Debug, Clone)]
+pub(super) struct Commit {
+    pub(super) group: GroupId,
+    pub(super) partition: PartitionId,
+    pub(super) offset: Offset,
+    /// The previous offset.
+    pub(super) before: Option<Offset>,
+    /// Whether this may be an administrator's reset that has had no effect yet.
+    pub(super) was_reset: bool,
+    pub(super) event: EventId,
+    /// The event of the request, if it is known.
+    pub(super) asked: Option<EventId>,
+    /// Whether the request was sent before the previous one, to another broker ([`overtaken`]).
+    pub(super) overtaken: bool,
+}
+
+/// The latest committed offsets of all groups.
+#[derive(Debug, Default)]
+pub(super) struct Commits {
+    known: BTreeMap<(GroupId, PartitionId), (Offset, EventId)>,
+    /// The highest leader epoch of a coordinator that has reported commits of the group.
+    led_in: BTreeMap<GroupId, LeaderEpoch>,
+    /// Number of resets of a group by an administrator, and how many have taken effect, by partition.
+    resets: BTreeMap<GroupId, u32>,
+    taken: BTreeMap<(GroupId, PartitionId), u32>,
+}
+
+impl Commits {
+    /// The commits of this step. Of several commits for the same partition the last one counts.
+    pub(super) fn of_step(&mut self, moment: &Moment) -> Vec<Commit> {
+        let mut commits = Vec::new();
+        for event in moment.events() {
+            match (event.fact, event.node) {
+                (Fact::Commanded(CommandFact::ResetOffsets { group: Some(group), .. }), _) => {
+                    let group = moment.world.dictionary().key_text(group).clone();
+                    *self.resets.entry(group).or_default() += 1;
+                }
+                // A later group with this id starts again.
+                (
+                    Fact::GroupState {
+                        state: GroupStateName::Dead,
+                        group: Some(group),
+                        ..
+                    },
+                    _,
+                ) => {
+                    let group = moment.world.dictionary().key_text(group);
+                    self.known.retain(|(known, _), _| known != group);
+                }
+                (
+                    Fact::OffsetCommitted {
+                        group: Some(name),
+                        partition,
+                        offset,
+                    },
+                    NodeId::Broker(number),
+                ) => {
+                    let of_it =
+                        |group: &Group| (group.committed(partition) == Some(offset)).then_some((partition, offset));
+                    let name = moment.world.dictionary().key_text(name);
+                    for (broker, group) in coordinated(moment, number).filter(|(_, group)| group.id() == name) {
+                        let said = of_it(group).filter(|_| !self.is_late(moment, broker, group.id()));
+                        commits.extend(said.and_then(|said| self.take(moment, group.id(), said, event.id)));
+                    }
+                }
+                (Fact::CoordinatorLoaded { .. }, NodeId::Broker(number)) => {
+                    for (broker, group) in coordinated(moment, number) {
+                        if !self.is_late(moment, broker, group.id()) {
+                            commits.extend(self.found(moment, group, event.id));
+                        }
+                    }
+                }
+                _ => {}
+            }
+        }
+        commits
+    }
+
+    /// Stores a committed offset. Returns `None` if it is unchanged.
+    fn take(
+        &mut self,
+        moment: &Moment,
+        group: &GroupId,
+        (partition, offset): (PartitionId, Offset),
+        event: EventId,
+    ) -> Option<Commit> {
+        let last = self.known.insert((group.clone(), partition), (offset, event));
+        let before = last.map(|(offset, _)| offset);
+        let requests = || requests_of(moment.world, event).into_iter();
+        let of_group = |asked: &Asked| moment.world.group_of(asked.by) == Some(group);
+        (before != Some(offset)).then(|| Commit {
+            asked: requests().filter(of_group).map(|asked| asked.event).max(),
+            group: group.clone(),
+            partition,
+            offset,
+            before,
+            overtaken: last.is_some_and(|(before, last)| offset < before && overtaken(moment.world, event, last)),
+            was_reset: self.may_be_reset(group, partition),
+            event,
+        })
+    }
+
+    /// Offsets that a new coordinator has loaded and that are lower than the known ones: commits that its predecessor
+    /// had written, but not reported. Higher ones may still be lost, and count when they are reported.
+    fn found(&mut self, moment: &Moment, group: &Group, event: EventId) -> Vec<Commit> {
+        let is_back = |&(partition, offset): &(PartitionId, Offset)| {
+            let known = self.known.get(&(group.id().clone(), partition));
+            known.is_some_and(|(known, _)| offset < *known)
+        };
+        let back: Vec<(PartitionId, Offset)> = group.offsets().filter(is_back).collect();
+        let commits = back
+            .into_iter()
+            .filter_map(|said| self.take(moment, group.id(), said, event));
+        commits.collect()
+    }
+
+    /// Whether this is a deposed coordinator that was paused, and now reports commits replicated before the change. Its
+    /// successor has loaded them and may have committed more since.
+    fn is_late(&mut self, moment: &Moment, broker: &Broker, group: &GroupId) -> bool {
+        let Some(replica) = place_of(moment, group).and_then(|place| broker.replica(place)) else {
+            return false;
+        };
+        let latest = self.led_in.entry(group.clone()).or_insert(replica.leader_epoch);
+        *latest = replica.leader_epoch.max(*latest);
+        replica.leader_epoch < *latest
+    }
+
+    /// Whether the commit may be an administrator's reset. A commit that is accepted for this reason uses
+    /// up the reset ([`Commits::excuse`]).
+    fn may_be_reset(&self, group: &GroupId, partition: PartitionId) -> bool {
+        let wanted = self.resets.get(group).copied().unwrap_or(0);
+        let taken = self.taken.get(&(group.clone(), partition)).copied().unwrap_or(0);
+        taken < wanted
+    }
+
+    /// Counts the commit as a reset.
+    pub(super) fn excuse(&mut self, commit: &Commit) {
+        *self.taken.entry((commit.group.clone(), commit.partition)).or_default() += 1;
+    }
+}
+
+/// Whether a commit was requested before `last`, at another broker. Two connections have no common order: if a client
+/// commits elsewhere, its earlier commit may still be stored later, once that broker coordinates the group again. A
+/// commit names its generation, but not its coordinator.
+pub(crate) fn overtaken(world: &World, event: EventId, last: EventId) -> bool {
+    let (asked, last) = (requests_of(world, event), requests_of(world, last));
+    let is_before = |asked: &Asked, last: &Asked| asked.event < last.event && asked.of != last.of;
+    asked.iter().any(|asked| last.iter().any(|last| is_before(asked, last)))
+}
+
+/// An `OffsetCommit` request.
+#[derive(Debug, Clone, Copy)]
+struct Asked {
+    event: EventId,
+    by: NodeId,
+    of: NodeId,
+}
+
+/// The requests that may have caused a commit, newest first. If the commit had to wait for the high watermark, another
+/// message has moved that. Then these are all requests whose records that move has committed. Several groups may commit
+/// the same offset at once.
+fn requests_of(world: &World, commit: EventId) -> Vec<Asked> {
+    /// Request, append, two steps to each follower, high watermark, commit.
+    const STEPS: usize = 12;
+    let trace = world.trace();
+    let Some(told) = trace.get(commit) else {
+        return Vec::new();
+    };
+    let mut requests = Vec::new();
+    if let Fact::OffsetCommitted { partition, offset, .. } = told.fact
+        && let Some(Fact::HighWatermarkMoved { partition: log, to }) = trace.get(told.cause).map(|cause| cause.fact)
+    {
+        let mut from = 0;
+        for event in trace.before(told.cause).rev().filter(|event| event.node == told.node) {
+            match event.fact {
+                Fact::HighWatermarkMoved { partition, to } if partition == log => from = from.max(to),
+                Fact::Appended {
+                    partition: written,
+                    base_offset,
+                    ..
+                } if written == log => {
+                    if base_offset < from {
+                        break;
+                    }
+                    // The broker may have held the request behind another one of the same client.
+                    let cause = trace.get(event.cause);
+                    let held = cause.filter(|cause| matches!(cause.fact, Fact::RequestHeld { .. }));
+                    let request = held.map_or(cause, |held| trace.get(held.cause));
+                    let asked = request.and_then(asked).filter(|_| base_offset < to);
+                    let says =
+                        |sent: &Sent| sent.more > 0 || (sent.partition, sent.offset) == (Some(partition), offset);
+                    requests.extend(asked.filter(|(_, sent)| says(sent)).map(|(asked, _)| asked));
+                }
+                _ => {}
+            }
+        }
+    }
+    if requests.is_empty() {
+        let chain = std::iter::successors(Some(told), |event| trace.get(event.cause));
+        requests.extend(chain.take(STEPS).find_map(asked).map(|(asked, _)| asked));
+    }
+    requests
+}
+
+/// The event as a sent `OffsetCommit`, if it is one.
+fn asked(event: &Event) -> Option<(Asked, Sent)> {
+    match event.fact {
+        Fact::Sent(sent) if sent.api == Api::OffsetCommit && !sent.response => {
+            let (event, by, of) = (event.id, event.node, sent.to);
+            Some((Asked { event, by, of }, sent))
+        }
+        _ => None,
+    }
+}
+
+/// The group's partition of `__consumer_offsets`.
+fn place_of(moment: &Moment, group: &GroupId) -> Option<PartitionId> {
+    let (topic, state) = moment
+        .world
+        .authoritative_image()
+        .topic(partitura_engine::server::coordinator::OFFSETS_TOPIC)?;
+    let index = u16::try_from(partition_for(group, u32::from(state.partitions))).ok()?;
+    Some(topic.partition_at(index))
+}
+
+/// The groups that a broker coordinates.
+fn coordinated<'a>(moment: &'a Moment, broker: u8) -> impl Iterator<Item = (&'a Broker, &'a Group)> {
+    let broker = moment.world.broker_of(BrokerId(broker));
+    broker
+        .into_iter()
+        .flat_map(|broker| broker.coordinator().groups().map(move |group| (broker, group)))
+}

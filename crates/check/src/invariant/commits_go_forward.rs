@@ -1,0 +1,228 @@
+//! Committed offsets do not go back.
+
+use super::commits::{Commit, Commits};
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::apps::application::CommitStrategy;
+use partitura_engine::base::{EventId, GroupId, NodeId, Offset, PartitionId};
+use partitura_engine::trace::{Event, Fact};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// **A group's committed offset never goes back**, unless its application reads from an earlier offset (`seek()`,
+/// `auto.offset.reset`, a truncated log), or an administrator resets it. A removed member cannot move the offset of a
+/// partition that others now read, because the coordinator only accepts the current generation
+/// (`ClassicGroup.validateOffsetCommit`, `ConsumerGroup.validateOffsetCommit`). Holds under all settings, while no
+/// committed record is lost: a coordinator without its latest records continues from older offsets.
+///
+/// An application that commits before processing has already committed the end of a poll when a record blocks it. It
+/// seeks back to that record, and the next poll may return fewer records. The same happens after a `TimeoutException`
+/// of `commitSync()`, because the coordinator may have stored the commit.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    commits: Commits,
+    /// The position that an application was set to, if it differs from the committed offset. Removed when its commits
+    /// have reached it, or when a member starts from the committed offset.
+    from: BTreeMap<(GroupId, PartitionId), Offset>,
+    /// Partitions whose log was truncated under a reader. It still commits its old position, and then goes back.
+    truncated: BTreeSet<(GroupId, PartitionId)>,
+    /// The last position that an application was set to, with its event.
+    set_to: BTreeMap<(GroupId, PartitionId), (Offset, EventId)>,
+    /// The previous such position, if it was higher. Its commit may still be on its way.
+    left: BTreeMap<(GroupId, PartitionId), Offset>,
+    /// Where an application continues after `commitSync()` has thrown. The commit may be stored later.
+    thrown: BTreeMap<(GroupId, PartitionId), Offset>,
+}
+
+impl Rule {
+    /// Records changes of an application's position.
+    fn note(&mut self, event: &Event, moment: &Moment) {
+        let Some(group) = moment.world.group_of(event.node) else {
+            return;
+        };
+        if matches!(event.fact, Fact::CommitTimedOut { .. }) {
+            for (partition, offset) in processed(group, event.node, moment) {
+                self.thrown.insert((group.clone(), partition), offset);
+            }
+            return;
+        }
+        let (partition, offset) = match event.fact {
+            Fact::PositionSet {
+                partition,
+                committed: true,
+                ..
+            } => (partition, None),
+            Fact::PositionSet { partition, offset, .. } | Fact::LogTruncationDetected { partition, to: offset } => {
+                (partition, Some(offset))
+            }
+            Fact::PartitionPaused { partition, .. } => {
+                let processed = processed(group, event.node, moment);
+                match processed.into_iter().find(|(of, _)| *of == partition) {
+                    None => return,
+                    Some((_, offset)) => (partition, Some(offset)),
+                }
+            }
+            _ => return,
+        };
+        let key = (group.clone(), partition);
+        if matches!(event.fact, Fact::LogTruncationDetected { .. }) {
+            self.truncated.insert(key.clone());
+        }
+        match offset {
+            None => {
+                self.from.remove(&key);
+            }
+            Some(offset) => {
+                let from = self.from.entry(key.clone()).or_insert(offset);
+                if offset < *from {
+                    // The application may already have committed its previous position, such as an offset
+                    // beyond the log end.
+                    self.truncated.insert(key.clone());
+                    *from = offset;
+                }
+                let before = self.set_to.insert(key.clone(), (offset, event.id));
+                if let Some((before, _)) = before.filter(|(before, _)| offset < *before) {
+                    self.left.insert(key, before);
+                }
+            }
+        }
+    }
+
+    /// Whether the commit is allowed: it goes forward, or back at most to a position that the application was set to.
+    fn is_right(&mut self, commit: &Commit) -> bool {
+        let key = (commit.group.clone(), commit.partition);
+        let from = self.from.get(&key).copied().filter(|from| *from <= commit.offset);
+        let goes_back = commit.before.is_some_and(|before| commit.offset < before);
+        if !goes_back && self.left.get(&key) == Some(&commit.offset) {
+            // This commit is unrelated to the application's current position.
+            self.left.remove(&key);
+            return true;
+        }
+        // A commit requested before the last `seek()` does not use up that permission.
+        let set_at = self.set_to.get(&key).map(|(_, event)| *event);
+        let is_older = commit.asked.zip(set_at).is_some_and(|(asked, set)| asked < set);
+        let was_cut = goes_back && self.truncated.contains(&key);
+        if was_cut && !is_older {
+            self.truncated.remove(&key);
+        }
+        let thrown = self
+            .thrown
+            .get(&key)
+            .is_some_and(|from| goes_back && *from <= commit.offset);
+        if thrown {
+            self.thrown.remove(&key);
+        }
+        // After a commit from there, the position permits no further step back.
+        if !is_older && from.is_some_and(|from| goes_back || commit.before.is_none_or(|before| before <= from)) {
+            self.from.remove(&key);
+        }
+        !goes_back || was_cut || thrown || commit.overtaken || from.is_some()
+    }
+}
+
+/// How far an application has processed its partitions, if its commits may be ahead of that.
+fn processed(group: &GroupId, node: NodeId, moment: &Moment) -> Vec<(PartitionId, Offset)> {
+    let mut members = moment.world.consumers_of(group);
+    let member = members.find(|(number, _)| node == NodeId::Consumer(*number));
+    let consumer = member.map(|(_, consumer)| consumer);
+    let consumer = consumer.filter(|it| it.config().application.commit == CommitStrategy::BeforeProcessing);
+    consumer.map_or_else(Vec::new, |consumer| {
+        consumer
+            .owned()
+            .map(|owned| (owned.partition, owned.processed))
+            .collect()
+    })
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        for event in moment.events() {
+            self.note(event, moment);
+        }
+        for commit in self.commits.of_step(moment) {
+            if self.is_right(&commit) {
+                continue;
+            }
+            if commit.was_reset {
+                self.commits.excuse(&commit);
+                continue;
+            }
+
+            let mut written = moment
+                .history
+                .partitions()
+                .filter(|(id, _)| !moment.world.is_listed(id.topic));
+            if !written.any(|(_, p)| p.may_lack_records()) {
+                let name = moment.name_of(commit.partition);
+                let message = format!(
+                    "{} has committed {} of {name}, after {}",
+                    commit.group,
+                    commit.offset,
+                    commit.before.unwrap_or(0)
+                );
+                return Err(Broken::at(commit.event, message));
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+
+    #[test]
+    fn a_commit_that_goes_back_is_noticed() {
+        let mut patient = Patient::healthy();
+        assert_eq!(patient.diagnosis(), None);
+        patient.committed(2);
+        assert_eq!(patient.diagnosis(), Some("commits-go-forward"));
+    }
+
+    /// A cluster whose reader has committed and reads from offset 40.
+    fn reads_on() -> Patient {
+        let mut patient = Patient::healthy();
+        patient.set_to(40);
+        patient.committed(40);
+        assert_eq!(patient.diagnosis(), None);
+        patient
+    }
+
+    #[test]
+    fn a_consumer_that_seeks_back_may_commit_an_earlier_offset_once() {
+        let mut patient = reads_on();
+        patient.set_to(30);
+        patient.committed(32);
+        assert_eq!(patient.diagnosis(), None);
+        patient.committed(31);
+        assert_eq!(patient.diagnosis(), Some("commits-go-forward"));
+    }
+
+    #[test]
+    fn a_consumer_that_seeks_twice_may_commit_both_offsets() {
+        let mut patient = reads_on();
+        patient.set_to(50);
+        patient.set_to(30);
+        patient.committed(50);
+        patient.committed(30);
+        assert_eq!(patient.diagnosis(), None);
+        patient.committed(29);
+        assert_eq!(patient.diagnosis(), Some("commits-go-forward"));
+    }
+
+    #[test]
+    fn a_commit_before_the_seek_is_noticed() {
+        let mut patient = reads_on();
+        patient.set_to(30);
+        patient.committed(29);
+        assert_eq!(patient.diagnosis(), Some("commits-go-forward"));
+    }
+
+    #[test]
+    fn a_consumer_that_seeks_forward_may_not_commit_an_earlier_offset() {
+        let mut patient = reads_on();
+        patient.set_to(50);
+        patient.committed(52);
+        assert_eq!(patient.diagnosis(), None);
+        patient.committed(51);
+        assert_eq!(patient.diagnosis(), Some("commits-go-forward"));
+    }
+}

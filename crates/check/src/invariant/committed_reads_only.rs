@@ -1,0 +1,54 @@
+//! Consumers read only committed records.
+
+use crate::{Broken, Moment};
+use partitura_engine::trace::Fact;
+
+/// **Processed records are committed and stay**: each was below the high watermark of a leader, and all later leaders
+/// have the same record there. Holds as long as no committed record is lost ([`crate::Promise`]).
+pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+    for event in moment.events() {
+        let Fact::RecordProcessed {
+            partition,
+            offset,
+            subject,
+            sequence,
+            ..
+        } = event.fact
+        else {
+            continue;
+        };
+        let Some(history) = moment.history.partition(partition) else {
+            continue;
+        };
+        if history.promise().is_void() {
+            continue;
+        }
+        let committed = history.record_at(offset);
+        if committed.is_none_or(|record| (record.subject, record.sequence) != (subject, sequence)) {
+            let partition = moment.name_of(partition);
+            return Err(Broken::at(
+                event.id,
+                format!(
+                    "{} has processed {partition}@{offset}, which is not committed: that ends at {}",
+                    event.node,
+                    history.committed_end()
+                ),
+            ));
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+    use partitura_engine::base::NodeId;
+
+    #[test]
+    fn a_read_of_uncommitted_records_is_noticed() {
+        let mut patient = Patient::healthy();
+        let subject = patient.record().subject;
+        patient.process(NodeId::Consumer(1), 1_000_000, subject, 1);
+        assert_eq!(patient.diagnosis(), Some("committed-reads-only"));
+    }
+}

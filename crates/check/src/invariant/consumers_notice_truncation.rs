@@ -1,0 +1,206 @@
+//! Consumers notice truncated logs.
+
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::base::{KeyId, LeaderEpoch, NodeId, Offset, PartitionId};
+use partitura_engine::trace::{Event, Fact};
+use std::collections::BTreeMap;
+
+/// **A consumer does not silently continue after lost records**: if an unclean election has replaced records that it
+/// has processed, it is notified before it gets the following ones (KIP-320, `OffsetsForLeaderEpoch`,
+/// `SubscriptionState.maybeValidatePosition`). Holds under all settings.
+///
+/// Does not apply after a `seek()` back to a record that was fetched but not processed. `KafkaConsumer.seek` with only
+/// an offset has no epoch, so nothing is compared ("this will ensure we skip validation"). Such a seek is recognized
+/// by a repeated fetch.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    readings: BTreeMap<(NodeId, PartitionId), Reading>,
+}
+
+/// A reader's progress in a partition since its position was last set.
+#[derive(Debug, Default)]
+struct Reading {
+    /// The offset after the last fetched record.
+    fetched: Offset,
+    /// Leader epoch of the last fetched record.
+    epoch: Option<LeaderEpoch>,
+    /// The last processed record.
+    last: Option<Processed>,
+    /// Where the consumer continued after it noticed a truncation. Earlier records were in the application's hands
+    /// then, and are processed all the same.
+    continued_at: Offset,
+}
+
+/// A processed record.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Processed {
+    offset: Offset,
+    subject: KeyId,
+    sequence: u32,
+    /// The record's epoch is at most this one. The same record in a later epoch was sent again, and has
+    /// its offset by chance.
+    epoch: Option<LeaderEpoch>,
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        for event in moment.events() {
+            match event.fact {
+                Fact::PositionSet { partition, .. }
+                | Fact::PartitionRevoked { partition }
+                | Fact::PartitionLost { partition } => {
+                    self.readings.remove(&(event.node, partition));
+                }
+                Fact::LogTruncationDetected { partition, to } => {
+                    let reading = Reading {
+                        continued_at: to,
+                        ..Reading::default()
+                    };
+                    self.readings.insert((event.node, partition), reading);
+                }
+                Fact::RecordsFetched {
+                    partition,
+                    base_offset,
+                    records,
+                } => {
+                    let reading = self.readings.entry((event.node, partition)).or_default();
+                    if base_offset < reading.fetched {
+                        reading.last = None;
+                    }
+                    reading.fetched = base_offset + u64::from(records);
+                    reading.epoch = epoch_of(event.node, partition, moment);
+                }
+                Fact::RecordProcessed {
+                    partition,
+                    offset,
+                    subject,
+                    sequence,
+                    ..
+                } => {
+                    let reading = self.readings.entry((event.node, partition)).or_default();
+                    if offset < reading.continued_at {
+                        continue;
+                    }
+                    let now = Processed {
+                        offset,
+                        subject,
+                        sequence,
+                        epoch: reading.epoch,
+                    };
+                    let before = reading.last.replace(now);
+                    if let Some(before) = before.filter(|before| before.offset + 1 == offset) {
+                        compare(event, partition, before, now, moment)?;
+                    }
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+fn compare(event: &Event, id: PartitionId, before: Processed, now: Processed, moment: &Moment) -> Result<(), Broken> {
+    let Some(history) = moment.history.partition(id) else {
+        return Ok(());
+    };
+    let has = |record: Processed| {
+        let entry = history.committed_at(record.offset)?;
+        let (_, stored) = entry.record_at(record.offset)?;
+        let is_later = record.epoch.is_some_and(|epoch| entry.leader_epoch > epoch);
+        Some((stored.subject, stored.sequence) == (record.subject, record.sequence) && !is_later)
+    };
+    // Records fetched before the election, or from the previous leader, may be lost too. Then the
+    // consumer cannot know yet.
+    if has(now) == Some(true) && has(before) == Some(false) {
+        let partition = moment.name_of(id);
+        let message = format!(
+            "{} reads on at {partition}@{}, and what it has read before that is not there any more",
+            event.node, now.offset
+        );
+        return Err(Broken::at(event.id, message));
+    }
+    Ok(())
+}
+
+/// Leader epoch of the last fetched record.
+fn epoch_of(node: NodeId, partition: PartitionId, moment: &Moment) -> Option<LeaderEpoch> {
+    let NodeId::Consumer(number) = node else { return None };
+    let group = moment.world.group_of(node)?;
+    let (_, consumer) = moment.world.consumers_of(group).find(|(of, _)| *of == number)?;
+    let owned = consumer.owned().find(|owned| owned.partition == partition)?;
+    owned.last_epoch
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::Patient;
+    use partitura_engine::base::NodeSet;
+    use partitura_engine::node::Bug;
+    use partitura_engine::sim::Command;
+    use partitura_engine::trace::ProcessFault;
+
+    #[test]
+    fn a_consumer_without_an_epoch_reads_on() {
+        // While the consumers are cut off, the last replica loses its disk, and other records take the offsets of
+        // those that were read.
+        let process = |node, fault| Command::Process { node, fault };
+        let cut = Command::Cut {
+            from: (1..=3).map(NodeId::Consumer).collect(),
+            to: NodeSet::only(NodeId::Broker(1)),
+            both_ways: true,
+        };
+        let sick = |bug| {
+            let cut = cut.clone();
+            Patient::sick(|setup| {
+                setup.bug = bug;
+                setup.brokers = 1;
+                setup.broker.groups.offsets_topic_replication_factor = 1;
+                setup.topics[0].replication_factor = 1;
+                setup.broker.min_insync_replicas = 1;
+                setup.controller.min_insync_replicas = 1;
+                setup.controller.broker_session_timeout_us = 1_000_000;
+                setup.commands = vec![
+                    (3_000_000, Command::Rate(0)),
+                    (3_500_000, cut),
+                    (3_600_000, process(NodeId::Broker(1), ProcessFault::LoseDisk)),
+                    (5_000_000, process(NodeId::Broker(1), ProcessFault::Start)),
+                    (5_500_000, Command::Rate(500)),
+                    (7_500_000, Command::Heal),
+                ];
+            })
+        };
+        assert_eq!(sick(None), None);
+        assert_eq!(sick(Some(Bug::NoFetchFencing)), Some("consumers-notice-truncation"));
+    }
+
+    #[test]
+    fn a_consumer_that_seeks_back_notices_no_truncation() {
+        let finding = |set_back: Offset| {
+            let mut patient = Patient::healthy();
+            let (partition, (reader, end)) = (patient.partition(), patient.reader());
+            let batches = patient.batches(patient.leader());
+            let mut records = batches.iter().flat_map(|entry| entry.batch.records());
+            let last = records.nth(end as usize - 1).expect("it was processed");
+            let processed = |offset, sequence| Fact::RecordProcessed {
+                partition,
+                offset,
+                subject: last.subject,
+                sequence,
+                latency_us: 0,
+            };
+            let fetched = Fact::RecordsFetched {
+                partition,
+                base_offset: end - set_back,
+                records: 1,
+            };
+            patient.claim(reader, processed(end - 2, u32::MAX));
+            patient.claim(reader, fetched);
+            patient.claim(reader, processed(end - 1, last.sequence));
+            patient.finding(&mut Rule::default())
+        };
+        let found = finding(0).expect("it reads on behind a record that is not there");
+        assert!(found.contains("is not there any more"), "{found}");
+        assert_eq!(finding(1), None);
+    }
+}

@@ -1,0 +1,55 @@
+//! Each effect happens once.
+
+use crate::{Broken, GroupInvariant, Moment};
+use partitura_engine::apps::application::SinkFigures;
+use partitura_engine::base::KeyId;
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::Fact;
+use std::collections::BTreeSet;
+
+/// **With `sink.dedup` each record has its effect once**, however often it is processed: the sink has as many effects
+/// as there are processed records, and none is repeated.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    processed: BTreeSet<(KeyId, u32)>,
+}
+
+impl GroupInvariant for Rule {
+    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+        let mut last = None;
+        for event in moment.events() {
+            if let Fact::RecordProcessed { subject, sequence, .. } = event.fact
+                && focus.is_of_group(event)
+            {
+                self.processed.insert((subject, sequence));
+                last = Some(event.id);
+            }
+        }
+        let Some(event) = last else { return Ok(()) };
+        let SinkFigures { applied, repeated, .. } = focus.sink();
+        let records = self.processed.len() as u64;
+        if repeated > 0 || applied != records {
+            let message =
+                format!("{records} records were processed, but the sink has {applied} effects and {repeated} repeated");
+            return Err(Broken::at(event, message));
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::Patient;
+    use partitura_engine::base::NodeId;
+
+    #[test]
+    fn a_missing_effect_is_noticed() {
+        let mut patient = Patient::with(|setup| setup.groups[0].downstream.dedup = true);
+        assert_eq!(patient.finding_of_group(&mut Rule::default()), None);
+        let subject = patient.record().subject;
+        patient.process(NodeId::Consumer(1), 0, subject, 1_000_000);
+        let broken = patient.finding_of_group(&mut Rule::default()).expect("it is noticed");
+        assert!(broken.contains("and 0 repeated"), "{broken}");
+    }
+}

@@ -1,0 +1,52 @@
+//! Fenced brokers are in no ISR.
+
+use crate::{Broken, Moment};
+
+/// **A fenced broker neither leads nor is in an ISR**, according to the controller. Exception:
+/// without eligible leader replicas an ISR never becomes empty, so its last member stays even if
+/// it is fenced (`ReplicationControlManager.handleBrokerFenced`).
+pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+    if !moment.history.image_changed() {
+        return Ok(());
+    }
+    let image = moment.world.authoritative_image();
+    let last_may_stay = !moment.world.setup().controller.eligible_leader_replicas;
+    for (id, state) in image.partitions.iter() {
+        let fenced = |broker| image.brokers.get(broker).is_none_or(|state| state.fenced);
+        let in_isr = state.isr.iter().find(|broker| fenced(broker));
+        let in_isr = in_isr.filter(|_| !(last_may_stay && state.isr.len() == 1));
+        let leads = state.leader.as_ref().filter(|leader| fenced(leader));
+        if let Some(broker) = leads.or(in_isr) {
+            let what = if leads.is_some() { "leads" } else { "is in the ISR of" };
+            let partition = moment.name_of(*id);
+            return Err(Broken::new(format!("{broker} is fenced, and {what} {partition}")));
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+    use partitura_engine::base::NodeId;
+    use partitura_engine::node::Bug;
+    use partitura_engine::sim::Command;
+    use partitura_engine::trace::ProcessFault;
+
+    #[test]
+    fn a_fenced_broker_in_the_isr_is_noticed() {
+        let crash = Command::Process {
+            node: NodeId::Broker(1),
+            fault: ProcessFault::Crash,
+        };
+        let sick = |bug| {
+            Patient::sick(|setup| {
+                setup.bug = bug;
+                setup.controller.broker_session_timeout_us = 2_500_000;
+                setup.commands = vec![(4_000_000, crash.clone())];
+            })
+        };
+        assert_eq!(sick(Some(Bug::FencedStaysInIsr)), Some("fenced-in-no-isr"));
+        assert_eq!(sick(None), None);
+    }
+}

@@ -1,0 +1,43 @@
+//! A leader's high watermark never goes back.
+
+use crate::{Broken, Moment};
+
+/// **A leader's high watermark never goes back** within its epoch and process. Holds under all settings
+/// (`Partition.maybeIncrementLeaderHW`, `UnifiedLog.maybeIncrementHighWatermark`). A follower's may go back.
+pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+    for change in moment.changes() {
+        let Some(before) = change.before else { continue };
+        let same_leader = before.leads && change.now.leads && before.epoch == change.now.epoch;
+        if same_leader && change.now.high_watermark < before.high_watermark {
+            return Err(Broken::new(format!(
+                "the high watermark of {} at its leader {} has gone back from {} to {}",
+                moment.name_of(change.partition),
+                change.broker,
+                before.high_watermark,
+                change.now.high_watermark
+            )));
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+
+    #[test]
+    fn a_high_watermark_that_goes_back_is_noticed() {
+        let mut patient = Patient::healthy();
+        let leader = patient.leader();
+        patient.replica(leader).high_watermark -= 1;
+        assert_eq!(patient.diagnosis(), Some("high-watermark-monotonic"));
+    }
+
+    #[test]
+    fn the_high_watermark_of_a_follower_may_go_back() {
+        let mut patient = Patient::healthy();
+        let follower = patient.follower();
+        patient.replica(follower).high_watermark -= 1;
+        assert_eq!(patient.diagnosis(), None);
+    }
+}

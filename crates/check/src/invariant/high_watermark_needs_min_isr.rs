@@ -1,0 +1,87 @@
+//! The high watermark does not move below the minimum ISR.
+
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::base::NodeId;
+use partitura_engine::setup::Setup;
+use partitura_engine::trace::{Event, Fact};
+
+/// **The high watermark does not move while the ISR is smaller than the effective `min.insync.replicas`**, for every
+/// `acks`. Holds under all settings since KIP-966 (`Partition.maybeIncrementLeaderHW`). The minimum is the topic's, as
+/// the leader knows it, but at most the number of replicas.
+#[derive(Debug)]
+pub(super) struct Rule {
+    min_isr: u8,
+}
+
+impl Rule {
+    /// Uses the cluster's `min.insync.replicas` as default.
+    pub(super) fn new(setup: &Setup) -> Self {
+        Self {
+            min_isr: setup.broker.min_insync_replicas.max(1),
+        }
+    }
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        // A resumed process handles many inputs in one step, so its state at the move is unknown.
+        if moment.events().any(|event| event.fact == Fact::ProcessResumed) {
+            return Ok(());
+        }
+        for change in moment.changes() {
+            let Some(before) = change.before else { continue };
+            let moved = before.leads
+                && change.now.leads
+                && before.epoch == change.now.epoch
+                && change.now.high_watermark > before.high_watermark;
+            // Logs learn of a changed minimum after everything else (`Broker::configure_logs`).
+            let applies = |event: &Event| {
+                event.node == NodeId::from(change.broker) && matches!(event.fact, Fact::MetadataApplied { .. })
+            };
+            if moment.events().any(applies) {
+                continue;
+            }
+            // If the ISR has changed in the same step, it may have been large enough at the move.
+            if !moved || before.isr != change.now.isr {
+                continue;
+            }
+            let Some(broker) = moment.world.broker_of(change.broker) else {
+                continue;
+            };
+            let image = broker.image();
+            let Some(state) = image.partitions.get(&change.partition) else {
+                continue;
+            };
+            let topic = image.topics.get(&change.partition.topic);
+            let wanted = topic
+                .and_then(|topic| topic.min_insync_replicas)
+                .unwrap_or(self.min_isr);
+            let effective = usize::from(wanted).min(state.replicas.len());
+            if (change.now.isr.len() as usize) < effective {
+                return Err(Broken::new(format!(
+                    "the high watermark of {} moved to {} at {} with in-sync replicas {}, and {effective} are needed",
+                    moment.name_of(change.partition),
+                    change.now.high_watermark,
+                    change.broker,
+                    change.now.isr,
+                )));
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+
+    #[test]
+    fn a_high_watermark_that_advances_below_min_isr_is_noticed() {
+        let mut patient = Patient::healthy();
+        let leader = patient.leader();
+        patient.replica(leader).doctor_isr(&[leader]);
+        assert_eq!(patient.diagnosis(), Some("isr-within-maximal"), "and still it stands");
+        patient.replica(leader).high_watermark += 1;
+        assert_eq!(patient.diagnosis(), Some("high-watermark-needs-min-isr"));
+    }
+}

@@ -1,0 +1,60 @@
+//! The leader waits for every replica that the controller may elect.
+
+use crate::{Broken, Moment};
+use partitura_engine::base::{BrokerId, BrokerSet, PartitionId};
+use partitura_engine::wire::PartitionState;
+
+/// **The controller's ISR is within the leader's maximal ISR**: every replica that the controller may elect
+/// counts for the leader's high watermark. A leader counts a proposed expansion at once, but a proposed removal
+/// only after its commit (KIP-497, `PendingPartitionChange.maximalIsr`). Holds under all settings for the leader
+/// of the controller's epoch, except for one gap in Kafka: metadata that repeats a known state makes the leader
+/// drop its open proposal ([`partitura_engine::server::broker::Replica::taken_back`]).
+pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+    let image = moment.world.authoritative_image();
+    if moment.history.image_changed() {
+        return image
+            .partitions
+            .iter()
+            .try_for_each(|(id, state)| compare(*id, state, moment));
+    }
+    let changed = moment.changes().filter(|change| change.now.leads);
+    changed
+        .filter_map(|change| Some((change.partition, image.partitions.get(&change.partition)?)))
+        .try_for_each(|(id, state)| compare(id, state, moment))
+}
+
+fn compare(id: PartitionId, state: &PartitionState, moment: &Moment) -> Result<(), Broken> {
+    let Some(leader) = state.leader else { return Ok(()) };
+    let Some(replica) = moment.replica(leader, id) else {
+        return Ok(());
+    };
+    // A standby controller may have older metadata than the leader.
+    let is_past = state.partition_epoch < replica.partition_epoch();
+    if !replica.is_leader() || replica.leader_epoch != state.leader_epoch || is_past {
+        return Ok(());
+    }
+    let maximal = replica.maximal_isr().unwrap_or_default();
+    let proposed = replica.taken_back();
+    let is_beyond = |broker: &BrokerId| !maximal.contains(*broker) && !proposed.contains(*broker);
+    let beyond: BrokerSet = state.isr.iter().copied().filter(is_beyond).collect();
+    if beyond.is_empty() {
+        return Ok(());
+    }
+    Err(Broken::new(format!(
+        "the controller has {beyond} in the ISR of {}, and its leader {leader} counts on {maximal} only",
+        moment.name_of(id),
+    )))
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+
+    #[test]
+    fn an_electable_replica_outside_the_maximal_isr_is_noticed() {
+        let mut patient = Patient::healthy();
+        let (leader, follower) = (patient.leader(), patient.follower());
+        patient.replica(leader).doctor_isr(&[leader, follower]);
+        assert_eq!(patient.diagnosis(), Some("isr-within-maximal"));
+    }
+}

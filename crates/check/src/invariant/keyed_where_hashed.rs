@@ -1,0 +1,100 @@
+//! A key always maps to its partition.
+
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::base::{KeyId, NodeId};
+use partitura_engine::client::producer::partitioner_class::PartitionerClass;
+use partitura_engine::trace::{CommandFact, Fact};
+use std::collections::BTreeSet;
+
+/// **A record with a key is in the partition that its producer's partitioner computes**, for the topic's current number
+/// of partitions or an earlier one that the producer still knew. Holds for partitioners that use the key, without
+/// `partitioner.ignore.keys`, and for keys that were never sent to an explicit partition.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    given: BTreeSet<KeyId>,
+}
+
+/// The partition for a key; `None` if the key does not decide.
+fn place(ignores_keys: bool, class: &PartitionerClass, key: &str, partitions: u32) -> Option<u32> {
+    let hash = class.by_key().hash()?;
+    if ignores_keys && class.is_built_in() {
+        return None;
+    }
+    hash.partition(class.part_of(key).as_bytes(), partitions)
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        let world = moment.world;
+        for event in moment.events() {
+            let (partition, key, number) = match (event.fact, event.node) {
+                (
+                    Fact::Commanded(CommandFact::Send {
+                        key: Some(key),
+                        partition: Some(_),
+                        ..
+                    }),
+                    _,
+                ) => {
+                    self.given.insert(key);
+                    continue;
+                }
+                (
+                    Fact::RecordSent {
+                        partition,
+                        key: Some(key),
+                        ..
+                    },
+                    NodeId::Producer(number),
+                ) if !self.given.contains(&key) => (partition, key, number),
+                _ => continue,
+            };
+            let focus = world.on_topic(world.topic_of(event.node).unwrap_or(0));
+            let (class, at_first) = (focus.partitioner_of(number), focus.topic().partitions.into());
+            let ignores_keys = focus.topic().producer.partitioner_ignore_keys;
+            let text = world.dictionary().key_text(key);
+            let topic = world.authoritative_image().partitions.keys();
+            let now = topic.filter(|id| id.topic == partition.topic).count();
+            let now = u32::try_from(now).unwrap_or(u32::MAX).max(at_first);
+            let mut places = (at_first..=now).filter_map(|count| place(ignores_keys, &class, text, count));
+            let mut decides = false;
+            let right = places.any(|place| {
+                decides = true;
+                place == u32::from(partition.index)
+            });
+            if decides && !right {
+                let partition = world.names().partition(partition);
+                let message = format!(
+                    "{} has put the key {text} into {partition}, where {class} does not",
+                    event.node
+                );
+                return Err(Broken::at(event.id, message));
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::Patient;
+    use partitura_engine::base::PartitionId;
+
+    #[test]
+    fn a_key_in_the_wrong_partition_is_noticed() {
+        let mut patient = Patient::with(|setup| setup.topics[0].partitions = 4);
+        let partition = patient.partition();
+        let record = patient.record();
+        for (index, expected) in [(0, None), (1, Some("keyed-where-hashed"))] {
+            let sent = Fact::RecordSent {
+                partition: PartitionId { index, ..partition },
+                key: record.key,
+                subject: record.subject,
+                sequence: 1,
+            };
+            patient.claim(NodeId::Producer(1), sent);
+            assert_eq!(patient.diagnosis(), expected);
+        }
+    }
+}

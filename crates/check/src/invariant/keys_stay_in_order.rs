@@ -1,0 +1,116 @@
+//! Retries keep the order of each key.
+
+use crate::{Broken, GroupInvariant, Moment};
+use partitura_engine::base::{GroupId, Intervals, KeyId, NodeId, Offset, PartitionId};
+use partitura_engine::setup::Limits;
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::Fact;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// **With `retry.keep.order` the records of a key are processed in order**, also across retry topics. The order is that
+/// of the original topic's partition. Records that were given up are ignored, and so are redriven dead letters, because
+/// later records did not wait for them.
+///
+/// Holds if the relays are idempotent, and nothing is read twice or sent on in vain: a record that is read again
+/// follows later ones. So a partition is only checked while it and its retry topics have one reader each that reads
+/// from a single position on, and no longer after a relay has failed.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    /// The last processed record of each key, by its original offset.
+    last: BTreeMap<(u16, KeyId), Offset>,
+    /// Partitions that already have a reader.
+    read: BTreeSet<(GroupId, PartitionId)>,
+    /// Partitions with records that are read again.
+    disturbed: Intervals,
+    is_over: bool,
+}
+
+impl Rule {
+    /// Excludes a partition whose records are read again. A retry topic may have fewer partitions than the original topic,
+    /// so one of its partitions can hold records of several.
+    fn disturb(&mut self, partition: PartitionId, moment: &Moment) {
+        let topics = &moment.world.authoritative_image().topics;
+        let count = topics.get(&partition.topic).map_or(0, |topic| topic.partitions).max(1);
+        for index in (partition.index..Limits::MAX_PARTITIONS).step_by(count.into()) {
+            self.disturbed.add(u32::from(index)..u32::from(index) + 1);
+        }
+    }
+}
+
+/// Key, original partition and original offset of a record; `None` for a redriven one.
+fn origin(moment: &Moment, partition: PartitionId, offset: Offset) -> Option<(KeyId, u16, Offset)> {
+    let entry = moment.history.partition(partition)?.committed_at(offset)?;
+    let (place, record) = entry.record_at(offset)?;
+    let key = record.key?;
+    match entry.batch.headers().get(place) {
+        None => Some((key, partition.index, offset)),
+        Some(headers) if headers.redrives == 0 => {
+            Some((key, headers.original_partition.index, headers.original_offset))
+        }
+        Some(_) => None,
+    }
+}
+
+impl GroupInvariant for Rule {
+    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+        for event in moment.events().filter(|event| focus.is_of_group(event)) {
+            if self.is_over {
+                break;
+            }
+            match (event.fact, event.node) {
+                (Fact::RecordsFailed { .. }, NodeId::Relay(_)) => self.is_over = true,
+                (Fact::LogTruncationDetected { partition, .. }, _) => self.disturb(partition, moment),
+                (Fact::PositionSet { partition, .. }, node) => {
+                    let group = moment.world.group_of(node).cloned();
+                    if group.is_some_and(|group| !self.read.insert((group, partition))) {
+                        self.disturb(partition, moment);
+                    }
+                }
+                (Fact::RecordProcessed { partition, offset, .. }, _) => {
+                    let Some((key, index, first)) = origin(moment, partition, offset) else {
+                        continue;
+                    };
+                    let last = self.last.entry((index, key)).or_insert(first);
+                    if first < *last && !self.disturbed.contains(index.into()) {
+                        let text = moment.world.dictionary().key_text(key);
+                        let message = format!(
+                            "the record of {text} at offset {first} of partition {index} is processed after the one at {last}"
+                        );
+                        return Err(Broken::at(event.id, message));
+                    }
+                    *last = first.max(*last);
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::Patient;
+    use partitura_engine::log::Record;
+
+    #[test]
+    fn an_earlier_record_of_a_key_after_a_later_one_is_noticed() {
+        let mut patient = Patient::with(|setup| setup.groups[0].consumers = 1);
+        assert_eq!(patient.finding_of_group(&mut Rule::default()), None);
+        let entries = patient.batches(patient.leader());
+        let records: Vec<(Offset, Record)> = entries
+            .iter()
+            .flat_map(|entry| (entry.base_offset..).zip(entry.batch.records().iter().copied()))
+            .collect();
+        let is_followed = |(offset, record): &&(Offset, Record)| {
+            records
+                .iter()
+                .any(|(later, other)| later > offset && other.key == record.key)
+        };
+        let (offset, record) = *records.iter().find(is_followed).expect("a key comes again");
+        let (reader, _) = patient.reader();
+        patient.process(reader, offset, record.subject, record.sequence);
+        let found = patient.finding_of_group(&mut Rule::default());
+        assert!(found.is_some_and(|found| found.contains(&format!("at offset {offset} of partition 0"))));
+    }
+}

@@ -1,0 +1,89 @@
+//! Lagging replicas leave the ISR.
+
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::base::{BrokerId, Micros, PartitionId};
+use partitura_engine::setup::Setup;
+use partitura_engine::trace::Fact;
+use std::collections::BTreeMap;
+
+/// **A replica that has not caught up for `replica.lag.time.max.ms` leaves the ISR, or its leader has proposed that.**
+/// The leader checks every half of that time (`ReplicaManager.maybeShrinkIsr`), so the removal may be that much late.
+/// Holds under all settings, while the leader's process is not paused.
+#[derive(Debug)]
+pub(super) struct Rule {
+    lag_time_max_us: Micros,
+    /// Lagging members that their leader has not noticed, with the time since when.
+    behind: BTreeMap<(BrokerId, PartitionId), (BrokerId, Micros)>,
+}
+
+impl Rule {
+    /// Uses the cluster's `replica.lag.time.max.ms`.
+    pub(super) fn new(setup: &Setup) -> Self {
+        Self {
+            lag_time_max_us: setup.broker.replica_lag_time_max_us,
+            behind: BTreeMap::new(),
+        }
+    }
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        let now = moment.world.now();
+        for event in moment.events() {
+            if matches!(event.fact, Fact::ProcessResumed | Fact::BrokerStarted) {
+                self.behind
+                    .retain(|(leader, _), _| partitura_engine::base::NodeId::from(*leader) != event.node);
+            }
+        }
+        let running = moment.touched_brokers();
+        for broker in running.filter(|broker| moment.world.is_running(broker.id().into())) {
+            let me = broker.id();
+            for (id, replica) in broker.replicas() {
+                let lagging = replica.lagging_member(me, now, self.lag_time_max_us);
+                // A partition has one proposal at a time, and the next one waits for the answer.
+                let Some(lagging) = lagging.filter(|_| !broker.has_proposed(id)) else {
+                    self.behind.remove(&(me, id));
+                    continue;
+                };
+                let (who, since) = *self.behind.entry((me, id)).or_insert((lagging, now));
+                if who != lagging {
+                    self.behind.insert((me, id), (lagging, now));
+                } else if now - since > self.lag_time_max_us / 2 + 1_000 {
+                    let partition = moment.name_of(id);
+                    return Err(Broken::new(format!(
+                        "{lagging} is behind in {partition} for more than {} ms, and {me} has it in its ISR",
+                        (self.lag_time_max_us + now - since) / 1000,
+                    )));
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+    use partitura_engine::base::NodeId;
+    use partitura_engine::node::Bug;
+    use partitura_engine::sim::Command;
+    use partitura_engine::trace::ProcessFault;
+
+    #[test]
+    fn a_lagging_follower_in_the_isr_is_noticed() {
+        let pause = Command::Process {
+            node: NodeId::Broker(1),
+            fault: ProcessFault::Pause,
+        };
+        let sick = |bug| {
+            Patient::sick(|setup| {
+                setup.bug = bug;
+                setup.broker.replica_lag_time_max_us = 1_000_000;
+                setup.topics[0].partitions = 3;
+                setup.commands = vec![(4_000_000, pause.clone())];
+            })
+        };
+        assert_eq!(sick(Some(Bug::IsrNeverShrinks)), Some("lagging-leaves-isr"));
+        assert_eq!(sick(None), None);
+    }
+}

@@ -1,0 +1,99 @@
+//! Logs match up to the high watermark.
+
+use crate::history::is_same;
+use crate::{Broken, Invariant, Moment, PartitionHistory};
+use partitura_engine::base::{BrokerId, Offset, PartitionId};
+use partitura_engine::server::broker::Replica;
+use std::collections::BTreeMap;
+
+/// **Logs match up to the high watermark**: below its own high watermark every replica has the committed batches,
+/// with the same epochs. Holds as long as no committed record is lost ([`crate::Promise`]). After a loss it
+/// holds for replicas that have matched once, except in older epochs, where a deposed leader may commit records that
+/// no other replica has.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    /// The offset up to which a replica has matched; `None` if it need not match.
+    matched: BTreeMap<(BrokerId, PartitionId), Option<Offset>>,
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        for change in moment.changes() {
+            let (broker, id) = (change.broker, change.partition);
+            let Some(history) = moment.history.partition(id) else {
+                continue;
+            };
+            if history.was_cut() {
+                let of_partition = self.matched.iter_mut().filter(|((_, of), _)| *of == id);
+                of_partition.for_each(|(_, matched)| *matched = None);
+            }
+            let Some(replica) = moment.replica(broker, id) else {
+                continue;
+            };
+            let void = history.promise().is_void();
+            let matched = self.matched.entry((broker, id)).or_insert((!void).then_some(0));
+            let is_new_epoch = change.before.is_none_or(|before| before.epoch != change.now.epoch);
+            if void && (is_new_epoch || change.now.epoch < history.epoch()) {
+                *matched = None;
+            }
+            // Checks only new records, and those that replaced truncated ones.
+            let from = matched.unwrap_or(0).min(replica.log.end());
+            match mismatch(history, replica, from) {
+                None => *matched = Some(replica.high_watermark.min(replica.log.end())),
+                Some(_) if matched.is_none() => {}
+                Some(offset) => {
+                    return Err(Broken::new(format!(
+                        "{broker} has something else at {}@{offset}, below its high watermark {}, than what is committed",
+                        moment.name_of(id),
+                        replica.high_watermark
+                    )));
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The first offset from `from` on, below the replica's high watermark, that differs from the committed records.
+fn mismatch(history: &PartitionHistory, replica: &Replica, from: Offset) -> Option<Offset> {
+    let below = replica.high_watermark.min(replica.log.end());
+    // A follower keeps what differs before the log start offset, because its leader has forgotten those epochs.
+    let from = from.max(replica.log.start());
+    let mut at = from;
+    for entry in replica.log.entries_from(from) {
+        if entry.end_offset() > below {
+            break;
+        }
+        let same = history
+            .committed_at(entry.base_offset)
+            .map_or(history.has_unseen(), |committed| is_same(committed, entry));
+        if !same {
+            return Some(at);
+        }
+        at = entry.end_offset();
+    }
+    None
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+    use partitura_engine::log::Log;
+
+    #[test]
+    fn two_swapped_batches_are_noticed() {
+        let mut patient = Patient::healthy();
+        let follower = patient.follower();
+        let mut entries = patient.batches(follower);
+        assert_eq!(patient.first_impression(), None);
+        let place = (1..entries.len() - 1).find(|n| entries[*n].batch.len() == entries[n - 1].batch.len());
+        let place = place.expect("two batches of a size");
+        entries.swap(place - 1, place);
+        let mut log = Log::default();
+        for entry in entries {
+            log.append(entry.batch, entry.leader_epoch);
+        }
+        patient.replica(follower).log = log;
+        assert_eq!(patient.first_impression(), Some("log-matching"));
+    }
+}

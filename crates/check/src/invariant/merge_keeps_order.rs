@@ -1,0 +1,104 @@
+//! The merge step releases records in order.
+
+use crate::{Broken, GroupInvariant, Moment};
+use partitura_engine::base::{Intervals, KeyId};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::Fact;
+use std::collections::BTreeMap;
+
+/// **The merge step never releases a record before an earlier one of the same subject, unless it has given that one
+/// up**: up to the released sequence number, exactly the given-up records are missing. And **it loses nothing**: each
+/// processed record was released, is held, or was a duplicate. Holds with `order.repair`.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    came: BTreeMap<KeyId, Intervals>,
+    processed: u64,
+}
+
+impl GroupInvariant for Rule {
+    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+        let reads = focus.reads();
+        let before = self.processed;
+        for event in moment.events() {
+            if let Fact::RecordProcessed { subject, sequence, .. } = event.fact
+                && focus.is_of_group(event)
+            {
+                self.processed += 1;
+                self.came.entry(subject).or_default().add(sequence..sequence + 1);
+            }
+        }
+        if before == self.processed {
+            return Ok(());
+        }
+        if let Some(figures) = reads.merge_figures(moment.world.now()) {
+            let accounted = figures.released + figures.held + figures.duplicates;
+            if accounted != self.processed {
+                let message = format!(
+                    "{} records came to the merge step, and it knows of {accounted}",
+                    self.processed
+                );
+                return Err(Broken::new(message));
+            }
+        }
+        for event in moment.events() {
+            let Fact::RecordProcessed { subject, .. } = event.fact else {
+                continue;
+            };
+            if !focus.is_of_group(event) {
+                continue;
+            }
+            let Some((done, given_up)) = reads.merged_about(subject) else {
+                continue;
+            };
+            let all = 1..done.saturating_add(1);
+            let came = self.came.get(&subject).into_iter().flat_map(|came| came.common(&all));
+            let came: u64 = came.map(|stretch| u64::from(stretch.end - stretch.start)).sum();
+            if came + given_up != u64::from(done) {
+                let name = moment.world.dictionary().key_text(subject);
+                let message = format!(
+                    "the merge step has let go all about {name} up to number {done}: {came} of them came, and {given_up} \
+                     were given up"
+                );
+                return Err(Broken::at(event.id, message));
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::Patient;
+    use partitura_engine::base::NodeId;
+
+    /// Processes a later record of the first subject: the next one for `ahead` 1.
+    fn comes(patient: &mut Patient, ahead: u32) {
+        let subject = patient.record().subject;
+        let (done, _) = patient.world.first().reads().merged_about(subject).unwrap();
+        patient.process(NodeId::Consumer(1), 0, subject, done + ahead);
+    }
+
+    #[test]
+    fn a_record_that_overtakes_another_is_noticed() {
+        let mut patient = Patient::with(|setup| setup.groups[0].order_repair = true);
+        assert_eq!(patient.finding_of_group(&mut Rule::default()), None);
+        comes(&mut patient, 2);
+        assert_eq!(patient.finding_of_group(&mut Rule::default()), None, "it is held");
+        patient.world.doctor_merge();
+        let broken = patient.finding_of_group(&mut Rule::default()).expect("it is noticed");
+        assert!(broken.contains("and 0 were given up"), "{broken}");
+    }
+
+    #[test]
+    fn a_record_lost_in_the_merge_step_is_noticed() {
+        let mut patient = Patient::with(|setup| setup.groups[0].order_repair = true);
+        let mut invariant = Rule {
+            processed: 1,
+            ..Rule::default()
+        };
+        comes(&mut patient, 1);
+        let broken = patient.finding_of_group(&mut invariant).expect("it is noticed");
+        assert!(broken.contains("and it knows of"), "{broken}");
+    }
+}

@@ -1,0 +1,98 @@
+//! The controllers' logs match.
+
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::base::{EventId, NodeId, QuorumEpoch};
+use partitura_engine::server::controller::Controller;
+use partitura_engine::wire::{MetadataEntry, QuorumRole};
+use std::collections::BTreeMap;
+
+/// **Metadata logs match up to the high watermark**: every controller has the committed records below its own high
+/// watermark, and every new leader of the quorum has all of them (KIP-595). Holds under all settings, because
+/// controllers do not lose their disks.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    /// The committed records, each with its epoch and the event that led to it.
+    committed: Vec<(QuorumEpoch, EventId)>,
+    /// The epoch in which each was committed. It may be later than the record's: a leader commits older records
+    /// together with one of its own.
+    committed_in: Vec<QuorumEpoch>,
+    /// By controller: the length of its log that has matched, and the last epoch that it led.
+    matched: BTreeMap<u8, (usize, QuorumEpoch)>,
+}
+
+fn identity(entry: &MetadataEntry) -> (QuorumEpoch, EventId) {
+    (entry.epoch, entry.cause)
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        let touched = |c: &&Controller| moment.touched.contains(NodeId::Controller(c.number()));
+        for controller in moment.world.controllers().filter(touched) {
+            self.compare(controller)?;
+        }
+        Ok(())
+    }
+}
+
+impl Rule {
+    fn compare(&mut self, controller: &Controller) -> Result<(), Broken> {
+        let (log, number) = (controller.metadata_log(), controller.number());
+        let (seen, led) = self.matched.get(&number).copied().unwrap_or_default();
+        let below = usize::try_from(controller.high_watermark())
+            .unwrap_or(usize::MAX)
+            .min(log.len());
+        // After a restart the high watermark starts at 0, and the log is checked again.
+        for (place, entry) in log.iter().enumerate().take(below).skip(seen) {
+            match self.committed.get(place) {
+                None => {
+                    self.committed.push(identity(entry));
+                    self.committed_in.push(controller.epoch());
+                }
+                Some(committed) if *committed == identity(entry) => {}
+                Some(committed) => {
+                    return Err(Broken::new(format!(
+                        "ctrl{number} has committed record {place} of epoch {}, where one of epoch {} was committed",
+                        entry.epoch, committed.0
+                    )));
+                }
+            }
+        }
+        let leads = controller.role() == QuorumRole::Leader && controller.epoch() != led;
+        if leads {
+            let agreed = self
+                .committed
+                .iter()
+                .zip(log)
+                .take_while(|(committed, entry)| **committed == identity(entry));
+            let agreed = agreed.count();
+            // A leader of an older epoch need not have records that were committed later.
+            if self
+                .committed_in
+                .get(agreed)
+                .is_some_and(|epoch| *epoch < controller.epoch())
+            {
+                return Err(Broken::new(format!(
+                    "ctrl{number} leads the quorum in epoch {} without record {agreed}, which was committed in epoch {}",
+                    controller.epoch(),
+                    self.committed_in[agreed]
+                )));
+            }
+        }
+        let led = if leads { controller.epoch() } else { led };
+        self.matched.insert(number, (below, led));
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+
+    #[test]
+    fn a_different_record_at_an_offset_is_noticed() {
+        let mut patient = Patient::with(|setup| setup.controllers = 3);
+        assert_eq!(patient.first_impression(), None);
+        patient.world.doctor_controller(2).doctor_log();
+        assert_eq!(patient.first_impression(), Some("metadata-logs-match"));
+    }
+}

@@ -1,0 +1,92 @@
+//! The invariants, one per file.
+
+mod aborted_stays_unread;
+mod acknowledged_survive;
+mod assignment_is_legal;
+pub(super) mod commits;
+mod commits_go_forward;
+mod committed_reads_only;
+mod committed_within_high_watermark;
+mod consumers_notice_truncation;
+mod effects_once;
+mod fenced_in_no_isr;
+mod fenced_writes_abort;
+mod high_watermark_monotonic;
+mod high_watermark_needs_min_isr;
+mod isr_within_maximal;
+mod keyed_where_hashed;
+mod keys_stay_in_order;
+mod lagging_leaves_isr;
+mod leader_completeness;
+mod log_matching;
+mod merge_keeps_order;
+mod metadata_logs_match;
+mod no_duplicates;
+mod nothing_passed_over;
+mod numbering;
+mod one_end_for_each_record;
+mod one_leader_per_epoch;
+mod one_owner_per_generation;
+mod partials_add_up;
+mod producer_order;
+mod queue_keeps_messages;
+mod results_once;
+mod shared_with_one_at_a_time;
+mod stable_before_open;
+mod throttled_unread;
+mod transactions_are_atomic;
+
+use crate::Invariant;
+use crate::checker::EachGroup;
+use partitura_engine::apps::application::FailurePolicy;
+use partitura_engine::sim::{Focus, World};
+
+/// The invariants, with their names. The simplest come first, because only the first
+/// violation is reported.
+pub(super) fn all(world: &World) -> Vec<(&'static str, Box<dyn Invariant>)> {
+    let setup = world.setup();
+    // A relay that is not idempotent may itself change the order or send a record twice.
+    let keeps_order = |focus: Focus| {
+        let application = &focus.group().consumer.application;
+        application.keep_order
+            && application.policy == FailurePolicy::RetryTopics
+            && focus.topic().producer.is_idempotent()
+    };
+    #[rustfmt::skip]
+    let all: Vec<(&str, Box<dyn Invariant>)> = vec![
+        ("metadata-logs-match", Box::new(metadata_logs_match::Rule::default())),
+        ("fenced-in-no-isr", Box::new(fenced_in_no_isr::check)),
+        ("one-leader-per-epoch", Box::new(one_leader_per_epoch::Rule::default())),
+        ("high-watermark-monotonic", Box::new(high_watermark_monotonic::check)),
+        ("high-watermark-needs-min-isr", Box::new(high_watermark_needs_min_isr::Rule::new(setup))),
+        ("isr-within-maximal", Box::new(isr_within_maximal::check)),
+        ("lagging-leaves-isr", Box::new(lagging_leaves_isr::Rule::new(setup))),
+        ("committed-reads-only", Box::new(committed_reads_only::check)),
+        ("stable-before-open", Box::new(stable_before_open::check)),
+        ("aborted-stays-unread", Box::new(aborted_stays_unread::check)),
+        ("fenced-writes-abort", Box::new(fenced_writes_abort::check)),
+        ("transactions-are-atomic", Box::new(transactions_are_atomic::check)),
+        ("results-once", Box::new(results_once::Rule::default())),
+        ("consumers-notice-truncation", Box::new(consumers_notice_truncation::Rule::default())),
+        ("keyed-where-hashed", Box::new(keyed_where_hashed::Rule::default())),
+        ("throttled-unread", Box::new(throttled_unread::check)),
+        ("partials-add-up", EachGroup::<partials_add_up::Rule>::new(world, |_| true)),
+        ("assignment-is-legal", Box::new(assignment_is_legal::check)),
+        ("committed-within-high-watermark", Box::new(committed_within_high_watermark::Rule::default())),
+        ("one-owner-per-generation", Box::new(one_owner_per_generation::Rule::default())),
+        ("commits-go-forward", Box::new(commits_go_forward::Rule::default())),
+        ("one-end-for-each-record", Box::new(one_end_for_each_record::Rule::default())),
+        ("acknowledged-survive", Box::new(acknowledged_survive::Rule::default())),
+        ("no-duplicates", Box::new(no_duplicates::Rule::default())),
+        ("producer-order", Box::new(producer_order::Rule::default())),
+        ("nothing-passed-over", Box::new(nothing_passed_over::Rule::default())),
+        ("effects-once", EachGroup::<effects_once::Rule>::new(world, |focus| focus.group().downstream.dedup)),
+        ("keys-stay-in-order", EachGroup::<keys_stay_in_order::Rule>::new(world, keeps_order)),
+        ("shared-with-one-at-a-time", Box::new(shared_with_one_at_a_time::Rule::new(setup))),
+        ("queue-keeps-messages", Box::new(queue_keeps_messages::Rule::default())),
+        ("merge-keeps-order", EachGroup::<merge_keeps_order::Rule>::new(world, |focus| focus.group().order_repair)),
+        ("leader-completeness", Box::new(leader_completeness::check)),
+        ("log-matching", Box::new(log_matching::Rule::default())),
+    ];
+    all
+}

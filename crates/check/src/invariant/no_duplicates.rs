@@ -1,0 +1,43 @@
+//! Records of an idempotent producer are stored once.
+
+use super::numbering::Numbering;
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::base::Intervals;
+
+/// **No record of an idempotent producer is committed twice** (KIP-98, `ProducerStateManager`). Holds with
+/// `enable.idempotence`, as long as no committed record is lost ([`crate::Promise`]), and except for the
+/// gaps that [`Numbering`] describes.
+#[derive(Debug, Default)]
+pub(super) struct Rule(Numbering<Intervals>);
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        self.0.check(moment, |stored, partition, entry| {
+            let (first, records) = (entry.batch.ordinal, entry.batch.len());
+            if stored.add(first..first.saturating_add(records)) == u64::from(records) {
+                return Ok(());
+            }
+            Err(format!(
+                "records {first} to {} of {} in {} are committed again at offset {}",
+                first + records - 1,
+                entry.batch.producer,
+                moment.name_of(partition),
+                entry.base_offset
+            ))
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+
+    #[test]
+    fn a_duplicate_batch_is_noticed() {
+        let mut patient = Patient::healthy();
+        let leader = patient.leader();
+        let first = patient.batches(leader)[0].batch.clone();
+        patient.commit(first);
+        assert_eq!(patient.diagnosis(), Some("no-duplicates"));
+    }
+}

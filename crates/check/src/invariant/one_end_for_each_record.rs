@@ -1,0 +1,228 @@
+//! Every record ends in exactly one way.
+
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::apps::application::Destination;
+use partitura_engine::base::{EventId, Intervals, KeyId, NodeId, Offset, PartitionId};
+use partitura_engine::trace::Fact;
+use std::collections::BTreeMap;
+
+/// **Every record that an application reads ends in exactly one way**: processed, skipped by its policy, sent to a
+/// retry or dead-letter topic, or taken as a dead letter. So a consumer finishes the records of a partition in order,
+/// starting at its position, without repetition or gap. And **records reported as stored in a retry or dead-letter
+/// topic are there**, at that offset.
+///
+/// Together with [`super::NothingPassedOver`], and with all groups at the end of their topics when the storm is
+/// over, every record reaches its end. Holds under all settings; for records that were sent on, while no
+/// committed record is lost.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    /// The next offset that the consumer must finish.
+    next: BTreeMap<(NodeId, PartitionId), Offset>,
+    /// The same for records polled before its position was set again.
+    in_hand: BTreeMap<(NodeId, PartitionId), Offset>,
+    /// Offsets without a record for the application, from and to.
+    gaps: BTreeMap<(NodeId, PartitionId, Offset), Offset>,
+    /// Records that were sent on and are not stored yet.
+    under_way: BTreeMap<(NodeId, PartitionId, Offset), (KeyId, u32)>,
+    /// Dead letters taken by a consumer. It does not take them again while it holds them.
+    taken: BTreeMap<(NodeId, PartitionId), Intervals>,
+}
+
+impl Rule {
+    fn end(&mut self, node: NodeId, (partition, offset): (PartitionId, Offset)) -> Result<(), String> {
+        let key = (node, partition);
+        for next in [self.in_hand.get_mut(&key), self.next.get_mut(&key)]
+            .into_iter()
+            .flatten()
+        {
+            while let Some(to) = self.gaps.get(&(node, partition, *next)).filter(|_| *next < offset) {
+                *next = *to;
+            }
+        }
+        if let Some(in_hand) = self.in_hand.get_mut(&(node, partition)).filter(|next| **next == offset) {
+            *in_hand += 1;
+            return Ok(());
+        }
+        match self.next.get_mut(&(node, partition)) {
+            Some(next) if *next == offset => {
+                *next += 1;
+                Ok(())
+            }
+            Some(next) if *next < offset => Err(format!("{node} leaves out offset {next}, and is done with {offset}")),
+            Some(_) => Err(format!("{node} is done with offset {offset} for the second time")),
+            None => Err(format!(
+                "{node} is done with offset {offset}, and reads it from nowhere"
+            )),
+        }
+    }
+
+    /// Handles a taken dead letter. Earlier ones that the consumer already holds are not taken again.
+    fn take(&mut self, node: NodeId, (partition, offset): (PartitionId, Offset)) {
+        let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);
+        let taken = self.taken.entry((node, partition)).or_default();
+        if let Some(next) = self.next.get_mut(&(node, partition)) {
+            while *next < offset && taken.contains(narrow(*next)) {
+                *next += 1;
+            }
+        }
+        taken.add(narrow(offset)..narrow(offset) + 1);
+    }
+
+    fn forget(&mut self, node: NodeId) {
+        self.next.retain(|(of, _), _| *of != node);
+        self.in_hand.retain(|(of, _), _| *of != node);
+        self.under_way.retain(|(of, ..), _| *of != node);
+        self.taken.retain(|(of, _), _| *of != node);
+    }
+
+    fn note(&mut self, node: NodeId, fact: Fact) -> Result<(), (PartitionId, String)> {
+        match fact {
+            Fact::PositionSet { partition, offset, .. } | Fact::LogTruncationDetected { partition, to: offset } => {
+                if let Some(before) = self.next.insert((node, partition), offset) {
+                    self.in_hand.insert((node, partition), before);
+                }
+            }
+            Fact::OffsetsSkipped { partition, from, to } => _ = self.gaps.insert((node, partition, from), to),
+            Fact::Polled { .. } => self.in_hand.retain(|(of, _), _| *of != node),
+            Fact::PartitionRevoked { partition } | Fact::PartitionLost { partition } => {
+                self.next.remove(&(node, partition));
+                self.in_hand.remove(&(node, partition));
+            }
+            Fact::ConsumerStarted => self.forget(node),
+            Fact::RecordSkipped { partition, offset, .. }
+                if self.under_way.remove(&(node, partition, offset)).is_some() => {}
+            Fact::DeadLetterTaken { partition, offset, .. } => {
+                self.take(node, (partition, offset));
+                return self.end(node, (partition, offset)).map_err(|text| (partition, text));
+            }
+            Fact::RecordProcessed { partition, offset, .. } | Fact::RecordSkipped { partition, offset, .. } => {
+                return self.end(node, (partition, offset)).map_err(|text| (partition, text));
+            }
+            Fact::RecordSentOn {
+                partition,
+                offset,
+                subject,
+                sequence,
+                to,
+                ..
+            } => {
+                self.under_way.insert((node, partition, offset), (subject, sequence));
+                // A redrive is not an end, because the dead letter was counted before.
+                if to != Destination::Main {
+                    return self.end(node, (partition, offset)).map_err(|text| (partition, text));
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Whether the record is at the reported position. Unknown after committed records were lost.
+    fn is_stored(moment: &Moment, (partition, offset): (PartitionId, Offset), record: (KeyId, u32)) -> bool {
+        let Some(history) = moment.history.partition(partition) else {
+            return true;
+        };
+        if history.may_lack_records() {
+            return true;
+        }
+        let found = history.record_at(offset);
+        found.is_some_and(|found| (found.subject, found.sequence) == record)
+    }
+
+    fn stored(&mut self, moment: &Moment, event: EventId, node: NodeId, fact: Fact) -> Result<(), Broken> {
+        let Fact::RecordStoredOn {
+            partition,
+            offset,
+            subject,
+            sequence,
+        } = fact
+        else {
+            return Ok(());
+        };
+        let record = (subject, sequence);
+        let from = self
+            .under_way
+            .iter()
+            .find(|((of, ..), sent)| *of == node && **sent == record);
+        if let Some(from) = from.map(|(from, _)| *from) {
+            self.under_way.remove(&from);
+        }
+        if Self::is_stored(moment, (partition, offset), record) {
+            return Ok(());
+        }
+        let name = moment.name_of(partition);
+        let subject = moment.world.dictionary().key_text(subject);
+        let message = format!("{subject} {sequence} is said to be stored in {name} at {offset}, and is not there");
+        Err(Broken::at(event, message))
+    }
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        for event in moment.events() {
+            let NodeId::Consumer(_) = event.node else { continue };
+            self.note(event.node, event.fact).map_err(|(partition, message)| {
+                let name = moment.name_of(partition);
+                Broken::at(event.id, format!("{message} of {name}"))
+            })?;
+            self.stored(moment, event.id, event.node, event.fact)?;
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::Patient;
+
+    /// Skips the reader's next record, or one that is `ahead` of it.
+    fn skipped(patient: &mut Patient, ahead: Offset) {
+        let partition = patient.partition();
+        let (node, next) = patient.reader();
+        let record = patient.record();
+        let skipped = Fact::RecordSkipped {
+            partition,
+            offset: next + ahead,
+            subject: record.subject,
+            sequence: 1,
+        };
+        patient.claim(node, skipped);
+    }
+
+    #[test]
+    fn a_skipped_record_is_noticed() {
+        let mut patient = Patient::healthy();
+        skipped(&mut patient, 0);
+        assert_eq!(patient.diagnosis(), None);
+        skipped(&mut patient, 5);
+        assert_eq!(patient.diagnosis(), Some("one-end-for-each-record"));
+    }
+
+    #[test]
+    fn a_record_that_ends_twice_is_noticed() {
+        let mut patient = Patient::healthy();
+        skipped(&mut patient, 0);
+        skipped(&mut patient, 0);
+        assert_eq!(patient.diagnosis(), Some("one-end-for-each-record"));
+    }
+
+    #[test]
+    fn a_record_missing_in_its_partition_is_noticed() {
+        let mut patient = Patient::healthy();
+        let (partition, leader) = (patient.partition(), patient.leader());
+        let first = patient.batches(leader)[0].clone();
+        let record = first.batch.records()[0];
+        let (node, _) = patient.reader();
+        let stored = |sequence| Fact::RecordStoredOn {
+            partition,
+            offset: first.base_offset,
+            subject: record.subject,
+            sequence,
+        };
+        patient.claim(node, stored(record.sequence));
+        assert_eq!(patient.diagnosis(), None);
+        patient.claim(node, stored(1_000_000));
+        assert_eq!(patient.diagnosis(), Some("one-end-for-each-record"));
+    }
+}

@@ -1,0 +1,42 @@
+//! A partition has one leader per epoch.
+
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::base::{BrokerId, LeaderEpoch, PartitionId};
+use std::collections::BTreeMap;
+
+/// **At most one broker leads a partition in an epoch.** Holds under all settings, because every
+/// change of leader raises the leader epoch
+/// (`PartitionChangeBuilder.triggerLeaderEpochBumpForShrinkIfNeeded`, `PartitionRegistration.merge`).
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    leaders: BTreeMap<(PartitionId, LeaderEpoch), BrokerId>,
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        for change in moment.changes().filter(|change| change.became_leader()) {
+            let (id, epoch, broker) = (change.partition, change.now.epoch, change.broker);
+            let first = *self.leaders.entry((id, epoch)).or_insert(broker);
+            if first != broker {
+                let partition = moment.name_of(id);
+                return Err(Broken::new(format!(
+                    "{broker} leads {partition} in epoch {epoch}, in which {first} has led"
+                )));
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+
+    #[test]
+    fn two_leaders_of_one_epoch_are_noticed() {
+        let mut patient = Patient::healthy();
+        let (leader, follower) = (patient.leader(), patient.follower());
+        *patient.replica(follower) = patient.replica(leader).clone();
+        assert_eq!(patient.diagnosis(), Some("one-leader-per-epoch"));
+    }
+}

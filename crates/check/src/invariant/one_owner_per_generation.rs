@@ -1,0 +1,166 @@
+//! A partition has one owner per generation.
+
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::base::{GroupId, NodeId, PartitionId};
+use partitura_engine::client::consumer::Consumer;
+use partitura_engine::trace::{Event, Fact, GroupStateName};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// **No partition is owned by two members of a group in the same generation.** When a member gets a partition, no other
+/// member of that generation still has it. A removed member that does not know it yet is in an older generation. Holds
+/// under all settings, while no committed record is lost, because a coordinator that has lost a generation counts it
+/// again. The same happens if a coordinator takes over before a generation is stored, so the current owners are only
+/// checked for groups that have never moved.
+///
+/// With the consumer protocol a member may learn of a partition late: its heartbeat between the assignment and `poll()`
+/// does not list it yet. If the next generation moves the partition, the coordinator takes that heartbeat as a
+/// confirmation and does not wait (`CurrentAssignmentBuilder.ownsRevokedPartitions`). Then both own it until the first
+/// member has revoked it.
+///
+/// A new group with the id of a deleted one starts counting again (`GroupMetadataManager.getOrMaybeCreateClassicGroup`,
+/// `getOrMaybeCreateConsumerGroup`). Old members that do not know it yet belong to the deleted group.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    owners: BTreeMap<(GroupId, PartitionId), (u32, NodeId)>,
+    /// Members that have had partitions since the group started.
+    members: BTreeSet<(GroupId, NodeId)>,
+    /// Whether any group has moved to another coordinator.
+    has_moved: bool,
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        for event in moment.events() {
+            match event.fact {
+                Fact::CoordinatorLoaded { groups: 1.., .. } => self.has_moved = true,
+                // The group starts again. Also if a coordinator had answered from a
+                // generation that was written but never committed, as Kafka's does for a
+                // `SyncGroup` in a stable group (`GroupMetadataManager.classicGroupSync`).
+                Fact::GroupState {
+                    state: GroupStateName::Dead,
+                    group: Some(group),
+                    ..
+                }
+                | Fact::GroupState {
+                    generation: 0,
+                    group: Some(group),
+                    ..
+                } => self.forget(moment.world.dictionary().key_text(group)),
+                // The next coordinator did not find such a generation, and counts it again.
+                Fact::GroupState {
+                    state: GroupStateName::CompletingRebalance,
+                    group: Some(group),
+                    generation,
+                    ..
+                } if self.has_moved => {
+                    let group = moment.world.dictionary().key_text(group);
+                    self.owners
+                        .retain(|(of, _), (given_in, _)| of != group || *given_in < generation);
+                }
+                Fact::PartitionAssigned { partition, generation } => {
+                    self.note(event, (partition, generation), moment)?;
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Rule {
+    fn forget(&mut self, group: &GroupId) {
+        self.owners.retain(|(of, _), _| of != group);
+        self.members.retain(|(of, _)| of != group);
+    }
+
+    fn note(&mut self, event: &Event, given: (PartitionId, u32), moment: &Moment) -> Result<(), Broken> {
+        let (partition, generation) = given;
+        let Some(group) = moment.world.group_of(event.node) else {
+            return Ok(());
+        };
+        self.members.insert((group.clone(), event.node));
+        let before = self.owners.insert((group.clone(), partition), (generation, event.node));
+        let before = before.filter(|(of, owner)| *of == generation && *owner != event.node);
+        let still = || self.still_owns(moment, group, given, event.node);
+        let Some(other) = before.map(|(_, owner)| owner).or_else(still) else {
+            return Ok(());
+        };
+        let mut partitions = moment.history.partitions();
+        if partitions.any(|(_, p)| p.may_lack_records()) {
+            return Ok(());
+        }
+        let name = moment.name_of(partition);
+        let message = format!(
+            "{name} belongs to {other} and to {} in generation {generation} of {group}",
+            event.node
+        );
+        Err(Broken::at(event.id, message))
+    }
+
+    /// Another member of this generation that still owns the partition.
+    fn still_owns(
+        &self,
+        moment: &Moment,
+        group: &GroupId,
+        (partition, generation): (PartitionId, u32),
+        but: NodeId,
+    ) -> Option<NodeId> {
+        if self.has_moved {
+            return None;
+        }
+        let owns = |consumer: &Consumer| {
+            consumer.generation() == Some(generation)
+                && consumer.owned().any(|owned| owned.partition == partition)
+                && !consumer.is_giving_up(partition)
+        };
+        let is_member = |node: NodeId| self.members.contains(&(group.clone(), node)) && moment.world.is_there(node);
+        let others = moment.world.consumers_of(group);
+        let mut others = others.map(|(number, consumer)| (NodeId::Consumer(number), consumer));
+        let other = others.find(|(node, consumer)| *node != but && owns(consumer) && is_member(*node));
+        other.map(|(node, _)| node)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::Patient;
+
+    #[test]
+    fn two_owners_in_one_generation_are_noticed() {
+        let mut patient = Patient::healthy();
+        let partition = patient.partition();
+        let assigned = |generation| Fact::PartitionAssigned { partition, generation };
+        patient.claim(NodeId::Consumer(1), assigned(70));
+        patient.claim(NodeId::Consumer(2), assigned(71));
+        assert_eq!(patient.diagnosis(), None);
+        patient.claim(NodeId::Consumer(3), assigned(71));
+        assert_eq!(patient.diagnosis(), Some("one-owner-per-generation"));
+    }
+
+    #[test]
+    fn a_deleted_group_has_no_owners() {
+        let mut patient = Patient::healthy();
+        let partition = patient.partition();
+        let assigned = Fact::PartitionAssigned {
+            partition,
+            generation: 70,
+        };
+        let name = patient.world.setup().groups[0].consumer.group.clone();
+        let group = patient.world.dictionary().find_key(&name);
+        assert_ne!(group, None);
+        let dead = Fact::GroupState {
+            group,
+            state: GroupStateName::Dead,
+            generation: 70,
+            members: 0,
+        };
+        patient.claim(NodeId::Consumer(1), assigned);
+        let leader = patient.leader();
+        patient.claim(leader.into(), dead);
+        patient.claim(NodeId::Consumer(2), assigned);
+        assert_eq!(patient.diagnosis(), None);
+        patient.claim(NodeId::Consumer(3), assigned);
+        assert_eq!(patient.diagnosis(), Some("one-owner-per-generation"));
+    }
+}

@@ -1,0 +1,48 @@
+//! Partial counts add up.
+
+use crate::{Broken, GroupInvariant, Moment};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::Fact;
+
+/// **The partial counts of all consumers and keys of a subject add up to its processed records**, whatever the rule for
+/// keys was and is. Holds as long as no two subjects share a key, because a partial count belongs to a key.
+#[derive(Debug, Default)]
+pub(super) struct Rule;
+
+impl GroupInvariant for Rule {
+    fn check(&mut self, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+        for event in moment.events() {
+            let Fact::RecordProcessed { subject, .. } = event.fact else {
+                continue;
+            };
+            let processed = focus.reads().about(subject).processed;
+            let (total, _) = focus.reads().total_about(subject);
+            if total != processed {
+                let name = moment.world.dictionary().key_text(subject);
+                let message = format!("{processed} records about {name} are processed, and the counts make {total}");
+                return Err(Broken::at(event.id, message));
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+    use partitura_engine::apps::workload::KeyRule;
+    use partitura_engine::base::NodeId;
+
+    #[test]
+    fn a_record_missing_in_all_counts_is_noticed() {
+        let mut patient = Patient::with(|setup| {
+            setup.topics[0].workload.key = KeyRule::Salt {
+                shards: 4,
+                only: Vec::new(),
+            };
+        });
+        let record = patient.record();
+        patient.process(NodeId::Consumer(1), 0, record.subject, record.sequence);
+        assert_eq!(patient.diagnosis(), Some("partials-add-up"));
+    }
+}

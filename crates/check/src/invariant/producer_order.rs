@@ -1,0 +1,44 @@
+//! Records of an idempotent producer stay in order.
+
+use super::numbering::Numbering;
+use crate::{Broken, Invariant, Moment};
+
+/// **The records of an idempotent producer are committed in the order in which they were sent**, except for failed
+/// ones. Sequence numbers ensure that with up to five requests in flight (KIP-98, KAFKA-5494). Holds with
+/// `enable.idempotence`, as long as no committed record is lost ([`crate::Promise`]), and except for the
+/// gaps that [`Numbering`] describes.
+#[derive(Debug, Default)]
+pub(super) struct Rule(Numbering<u32>);
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        self.0.check(moment, |next, partition, entry| {
+            let first = entry.batch.ordinal;
+            if first < *next {
+                return Err(format!(
+                    "record {first} of {} in {} is committed at offset {} after record {}",
+                    entry.batch.producer,
+                    moment.name_of(partition),
+                    entry.base_offset,
+                    *next - 1
+                ));
+            }
+            *next = first.saturating_add(entry.batch.len());
+            Ok(())
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+    use partitura_engine::log::Batch;
+
+    #[test]
+    fn a_batch_after_a_later_one_is_noticed() {
+        let mut patient = Patient::healthy();
+        patient.commit(Batch::sample(1_000, 1));
+        patient.commit(Batch::sample(999, 1));
+        assert_eq!(patient.diagnosis(), Some("producer-order"));
+    }
+}

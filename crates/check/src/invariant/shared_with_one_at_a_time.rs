@@ -1,0 +1,181 @@
+//! Members of share groups.
+
+use crate::{Broken, Invariant, Moment, PartitionHistory};
+use partitura_engine::base::{Intervals, NodeId, Offset, PartitionId};
+use partitura_engine::setup::Setup;
+use partitura_engine::trace::{Event, Fact, ShareFact, ShareStep};
+use std::collections::BTreeMap;
+
+/// **A record of a share group is held by one member at a time, is delivered no more often than
+/// `group.share.delivery.count.limit`, and is not delivered again once it is done** (KIP-932,
+/// `SharePartition.acquire`). A record is done when it was accepted, rejected or archived.
+///
+/// The rule applies to the state of each leader separately, because a deposed leader that does not know it yet still
+/// hands out records. A done record may come back after committed data was lost. Whether every record gets done is
+/// checked at the end of a storm.
+#[derive(Debug)]
+pub(super) struct Rule {
+    limit: u16,
+    /// The group of each member, from the first member on.
+    group_of: Vec<u8>,
+    held: BTreeMap<(NodeId, u8, PartitionId, Offset), NodeId>,
+    done: BTreeMap<(u8, PartitionId), Intervals>,
+}
+
+impl Rule {
+    pub(super) fn new(setup: &Setup) -> Self {
+        let groups = (0..).zip(setup.share_groups());
+        Self {
+            limit: setup.broker.sharing.delivery_count_limit,
+            group_of: groups
+                .flat_map(|(number, (_, group))| std::iter::repeat_n(number, group.consumers.into()))
+                .collect(),
+            held: BTreeMap::new(),
+            done: BTreeMap::new(),
+        }
+    }
+
+    fn note(&mut self, event: &Event, fact: ShareFact, moment: &Moment) -> Result<(), String> {
+        let NodeId::ShareConsumer(number) = fact.member else {
+            return Ok(()); // The record was acquired under an earlier leader.
+        };
+        let place = usize::from(number).saturating_sub(1);
+        let Some(group) = self.group_of.get(place).copied() else {
+            return Ok(());
+        };
+        let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);
+        for offset in fact.first..fact.first + u64::from(fact.records) {
+            let key = (event.node, group, fact.partition, offset);
+            match fact.step {
+                ShareStep::Acquired => {
+                    if let Some(other) = self.held.insert(key, fact.member) {
+                        return Err(format!("offset {offset} goes to {}, and {other} has it", fact.member));
+                    }
+                    let done = self.done.get(&(group, fact.partition));
+                    let lost = moment.history.partition(fact.partition);
+                    let has_lost = lost.is_some_and(PartitionHistory::may_lack_records);
+                    let may_come_again = has_lost || !leads(moment, event.node, fact.partition);
+                    if done.is_some_and(|done| done.contains(narrow(offset))) && !may_come_again {
+                        return Err(format!("offset {offset} goes to {}, and is done", fact.member));
+                    }
+                }
+                ShareStep::Accepted | ShareStep::Rejected | ShareStep::Archived => {
+                    self.held.remove(&key);
+                    // The next leader need not know what a deposed leader marks as done.
+                    if leads(moment, event.node, fact.partition) {
+                        let done = self.done.entry((group, fact.partition)).or_default();
+                        done.add(narrow(offset)..narrow(offset) + 1);
+                    }
+                }
+                ShareStep::Released | ShareStep::LockExpired | ShareStep::SessionEnded => {
+                    self.held.remove(&key);
+                }
+                ShareStep::Renewed
+                | ShareStep::AcknowledgeRefused
+                | ShareStep::DeadLettered
+                | ShareStep::DeadLetterLost => {}
+            }
+        }
+        if fact.step == ShareStep::Acquired && fact.delivery_count > self.limit {
+            return Err(format!(
+                "offset {} is delivered for the {}th time, and {} is the limit",
+                fact.first, fact.delivery_count, self.limit
+            ));
+        }
+        Ok(())
+    }
+}
+
+/// Whether the broker leads according to the controller, and not only by its own metadata.
+fn leads(moment: &Moment, node: NodeId, partition: PartitionId) -> bool {
+    let Some(state) = moment.world.authoritative_image().partitions.get(&partition) else {
+        return false;
+    };
+    let broker = state.leader.filter(|leader| NodeId::from(*leader) == node);
+    let replica = broker.and_then(|broker| moment.replica(broker, partition));
+    replica.is_some_and(|replica| replica.leader_epoch == state.leader_epoch)
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        for event in moment.events() {
+            match event.fact {
+                Fact::Share(fact) => self.note(event, fact, moment).map_err(|message| {
+                    let name = moment.name_of(fact.partition);
+                    Broken::at(event.id, format!("{name}: {message}"))
+                })?,
+                // A new leader starts with a new state.
+                Fact::BecameLeader { partition, .. } | Fact::BecameFollower { partition, .. } => {
+                    self.held
+                        .retain(|(node, _, of, _), _| (*node, *of) != (event.node, partition));
+                }
+                Fact::ProcessCrashed | Fact::ProcessStopped => self.held.retain(|(node, ..), _| *node != event.node),
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::Patient;
+    use partitura_engine::server::share::ShareGroupSetup;
+
+    fn patient() -> Patient {
+        Patient::with(|setup| {
+            setup.topics[0].share_groups = vec![ShareGroupSetup {
+                name: "workers".to_owned(),
+                consumers: 2,
+            }];
+        })
+    }
+
+    fn step(patient: &Patient, step: ShareStep, member: u8, delivery_count: u16) -> Fact {
+        Fact::Share(ShareFact {
+            step,
+            member: NodeId::ShareConsumer(member),
+            partition: patient.partition(),
+            first: 900_000,
+            records: 2,
+            delivery_count,
+        })
+    }
+
+    #[test]
+    fn a_record_held_by_two_members_is_noticed() {
+        let mut patient = patient();
+        let leader = patient.leader().into();
+        for (what, member) in [
+            (ShareStep::Acquired, 1),
+            (ShareStep::Released, 1),
+            (ShareStep::Acquired, 2),
+        ] {
+            patient.claim(leader, step(&patient, what, member, 1));
+        }
+        assert_eq!(patient.diagnosis(), None);
+        patient.claim(leader, step(&patient, ShareStep::Acquired, 1, 2));
+        assert_eq!(patient.diagnosis(), Some("shared-with-one-at-a-time"));
+    }
+
+    #[test]
+    fn a_delivery_above_the_limit_is_noticed() {
+        let mut patient = patient();
+        let leader = patient.leader().into();
+        patient.claim(leader, step(&patient, ShareStep::Acquired, 1, 6));
+        assert_eq!(patient.diagnosis(), Some("shared-with-one-at-a-time"));
+    }
+
+    #[test]
+    fn a_done_record_that_is_delivered_again_is_noticed() {
+        let mut patient = patient();
+        let leader = patient.leader().into();
+        for what in [ShareStep::Acquired, ShareStep::Accepted] {
+            patient.claim(leader, step(&patient, what, 1, 1));
+        }
+        assert_eq!(patient.diagnosis(), None);
+        patient.claim(leader, step(&patient, ShareStep::Acquired, 2, 1));
+        assert_eq!(patient.diagnosis(), Some("shared-with-one-at-a-time"));
+    }
+}

@@ -1,0 +1,64 @@
+//! The last stable offset waits for open transactions.
+
+use crate::{Broken, Moment};
+use partitura_engine::trace::Fact;
+
+/// **The last stable offset never passes an open transaction** (KIP-98), and so no `read_committed` consumer does. Holds as
+/// long as no committed record is lost, and until retention deletes the transaction's first record.
+pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+    for part in moment.history.transactions().open() {
+        let (id, first) = (part.partition, part.first_offset());
+        let mut replicas = moment.world.brokers().filter_map(|broker| broker.replica(id));
+        if replicas.any(|replica| replica.log.start() > first) {
+            continue;
+        }
+        let open = || {
+            format!(
+                "the transaction of pid {} is open from {}@{first}",
+                part.producer_id,
+                moment.name_of(id)
+            )
+        };
+        for change in moment
+            .changes()
+            .filter(|change| change.partition == id && change.now.leads)
+        {
+            let stable = moment
+                .replica(change.broker, id)
+                .map_or(0, |leader| leader.log.last_stable(leader.high_watermark));
+            if stable > first {
+                return Err(Broken::new(format!(
+                    "{}, and {} says that {stable} is stable",
+                    open(),
+                    change.broker
+                )));
+            }
+        }
+        for event in moment.events() {
+            if let Fact::RecordProcessed { partition, offset, .. } = event.fact
+                && partition == id
+                && offset >= first
+                && moment.reads_committed(event.node)
+            {
+                return Err(Broken::at(
+                    event.id,
+                    format!("{}, and {} has processed {offset}", open(), event.node),
+                ));
+            }
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+    use partitura_engine::log::ProducerStates;
+
+    #[test]
+    fn a_leader_that_forgets_a_transaction_is_noticed() {
+        let mut patient = Patient::in_transaction();
+        *patient.replica(patient.leader()).log.producers_mut() = ProducerStates::default();
+        assert_eq!(patient.first_impression(), Some("stable-before-open"));
+    }
+}

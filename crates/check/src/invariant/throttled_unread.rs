@@ -1,0 +1,32 @@
+//! Brokers do not read from throttled clients.
+
+use crate::{Broken, Moment};
+
+/// **A broker does not read from the connection of a throttled client**: the connection stays muted until the throttle
+/// time is over, or is closed (KIP-219, `ClientQuotaManager.throttle`, `ThrottledChannel`).
+pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+    for broker in moment.touched_brokers() {
+        if let Some((client, until)) = broker.throttled_but_read(moment.world.now()) {
+            let message = format!(
+                "{} reads from {client}, which it holds back until {until} µs",
+                broker.id()
+            );
+            return Err(Broken::new(message));
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+
+    #[test]
+    fn a_read_from_a_throttled_connection_is_noticed() {
+        let mut patient = Patient::with(|setup| setup.broker.producer_byte_rate = 200);
+        assert_eq!(patient.diagnosis(), None);
+        let leader = patient.leader();
+        patient.world.doctor_broker(leader).doctor_throttled();
+        assert_eq!(patient.diagnosis(), Some("throttled-unread"));
+    }
+}

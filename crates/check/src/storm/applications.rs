@@ -1,0 +1,305 @@
+//! Applications in a storm: their commit strategy, failure policy, share of failing records, and the group protocol.
+//! Drawn from a random stream of its own, so that the rest of the storm does not change.
+
+use super::aim::StormTarget;
+use super::draw::Draw;
+use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays};
+use partitura_engine::base::{Micros, NodeId, ServerAssignor};
+use partitura_engine::client::consumer::Protocol;
+use partitura_engine::setup::{GroupSetup, OF_CLASSIC_GROUPS, Setting, Setup};
+use partitura_engine::sim::Command;
+use partitura_engine::trace::ProcessFault;
+use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
+
+/// Percentage of storms with unusual applications.
+const SHARE_PERCENT: u32 = 50;
+
+/// In bytes. Smaller batches hold one or two records, and each batch takes a round trip.
+const SMALL_BATCH: u32 = 2_000;
+
+/// The most consumers that a storm adds later.
+const LATER: u8 = 16;
+
+/// The unusual applications of a storm.
+pub(super) struct Applications {
+    draw: Draw,
+    /// Whether some records cannot be processed.
+    fails: bool,
+    /// Whether applications seek, and offsets are reset.
+    rewinds: bool,
+    /// Whether consumers fail, including those of retry topics.
+    dies: bool,
+}
+
+impl Applications {
+    /// Draws the applications of the storm with that seed, and puts them into `setup`. Returns `None`
+    /// when they stay ordinary.
+    pub(super) fn of(seed: u64, setup: &mut Setup) -> Option<Self> {
+        let mut draw = Draw::named(seed, "storm applications");
+        if !draw.percent(SHARE_PERCENT) {
+            return None;
+        }
+        setup.stormy_group_mut().consumers = setup.stormy_group().consumers.max(draw.small(1, 3));
+        let (fails, rewinds, dies) = (draw.percent(75), draw.percent(25), draw.percent(60));
+        let mut applications = Self {
+            draw,
+            fails,
+            rewinds,
+            dies,
+        };
+        applications.protocol(setup);
+        applications.commits(setup);
+        applications.failures(setup);
+        Some(applications)
+    }
+
+    fn protocol(&mut self, setup: &mut Setup) {
+        let draw = &mut self.draw;
+        if !draw.percent(40) {
+            return;
+        }
+        setup.stormy_group_mut().consumer.protocol = Protocol::Consumer;
+        for (name, _) in OF_CLASSIC_GROUPS {
+            let put_back = Setting::find(name).map(|setting| setting.apply(&setting.default(), setup));
+            debug_assert_eq!(
+                put_back,
+                Some(Ok(())),
+                "invariant storm-is-within-the-settings is broken"
+            );
+        }
+        setup.stormy_group_mut().consumer.remote_assignor =
+            draw.one_of(&[None, Some(ServerAssignor::Uniform), Some(ServerAssignor::Range)]);
+        let groups = &mut setup.broker.groups;
+        groups.consumer_heartbeat_interval_us = draw.millis(200, 600);
+        groups.consumer_session_timeout_us = groups.consumer_heartbeat_interval_us * draw.between(3, 8);
+        groups.consumer_assignment_interval_us = draw.one_of(&[0, 100_000, 1_000_000]);
+    }
+
+    fn commits(&mut self, setup: &mut Setup) {
+        let draw = &mut self.draw;
+        let is_slow = setup.network.client.latency_us + setup.network.client.jitter_us > 3_000;
+        let application = &mut setup.stormy_group_mut().consumer.application;
+        application.commit = draw.one_of(&[
+            CommitStrategy::EachPoll,
+            CommitStrategy::EachPoll,
+            CommitStrategy::EachRecord,
+            CommitStrategy::BeforeProcessing,
+        ]);
+        // Committing each record over a slow network takes longer than [`super::Storm::PATIENCE_US`].
+        if is_slow && application.commit == CommitStrategy::EachRecord {
+            application.commit = CommitStrategy::EachPoll;
+        }
+        application.auto_commit = draw.percent(15);
+        application.auto_commit_interval_us = draw.millis(100, 2_000);
+        setup.stormy_group_mut().downstream.dedup = draw.percent(50);
+        if draw.percent(10) {
+            setup.stormy_group_mut().consumer.auto_offset_reset = draw.one_of(&[Some(OffsetSpec::Latest), None]);
+        }
+    }
+
+    fn failures(&mut self, setup: &mut Setup) {
+        let draw = &mut self.draw;
+        let application = &mut setup.stormy_group_mut().consumer.application;
+        application.policy = draw.one_of(&[
+            FailurePolicy::Stop,
+            FailurePolicy::Skip,
+            FailurePolicy::InPlace,
+            FailurePolicy::RetryTopics,
+            FailurePolicy::RetryTopics,
+            FailurePolicy::RetryTopics,
+        ]);
+        application.delays = draw.one_of(&[
+            RetryDelays::Listed(vec![200_000]),
+            RetryDelays::Listed(vec![100_000, 1_000_000]),
+            RetryDelays::Exponential {
+                first_us: 50_000,
+                factor: 4,
+                count: 3,
+            },
+        ]);
+        application.jitter_percent = draw.one_of(&[0, 20]);
+        application.dead_letters = draw.percent(75);
+        application.keep_order = draw.percent(50);
+        application.retry_consumers = draw.small(1, 2);
+        // With small batches, an application may fail to forward all records of one `poll()` within
+        // `max.poll.interval.ms`. The group would remove it again and again, in Kafka too, so that the storm
+        // could not end well.
+        if application.policy == FailurePolicy::RetryTopics && setup.stormy_topic().producer.batch_size < SMALL_BATCH {
+            setup.stormy_group_mut().consumer.max_poll_records = setup.stormy_group().consumer.max_poll_records.min(20);
+        }
+    }
+
+    /// Adds the faults of applications and their consumers before `calm_us`.
+    pub(super) fn add_faults(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+        if self.fails {
+            for _ in 0..self.draw.small(1, 5) {
+                self.add_failure(calm_us, faults);
+            }
+        }
+        if self.rewinds {
+            for _ in 0..self.draw.small(1, 3) {
+                self.add_rewind(setup, calm_us, faults);
+            }
+        }
+        if self.dies {
+            for _ in 0..self.draw.small(1, 5) {
+                self.add_death(setup, calm_us, faults);
+            }
+        }
+        faults.sort_by_key(|(at, _)| *at);
+    }
+
+    fn moment(&mut self, calm_us: Micros) -> Micros {
+        self.draw.between(3_000_000, calm_us - 3_000_000)
+    }
+
+    fn add_failure(&mut self, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+        let at = self.moment(calm_us);
+        let until = at + self.draw.millis(200, 2_900);
+        let (begins, ends) = match self.draw.below(5) {
+            0 => (Command::Downstream { down: true }, Command::Downstream { down: false }),
+            1 => {
+                let percent = self.draw.one_of(&[5, 30, 90]);
+                (Command::FailurePercent(percent), Command::FailurePercent(0))
+            }
+            2 => {
+                let redrive = Command::Redrive(None);
+                (redrive.clone(), redrive)
+            }
+            _ => (Command::Poison(self.poison()), Command::Poison(Vec::new())),
+        };
+        faults.push((at, begins));
+        if self.draw.percent(70) {
+            faults.push((until, ends));
+        }
+    }
+
+    fn poison(&mut self) -> Vec<Poison> {
+        let mut rules = vec![Poison {
+            what: PoisonWhat::Key(format!("key-{}", self.draw.small(1, 8))),
+            crash: self.draw.percent(15),
+        }];
+        if self.draw.percent(40) {
+            rules.push(Poison {
+                what: PoisonWhat::Offset {
+                    partition: self.draw.below(3) as u16,
+                    offset: self.draw.between(0, 200),
+                },
+                crash: self.draw.percent(15),
+            });
+        }
+        rules
+    }
+
+    fn add_rewind(&mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+        let at = self.moment(calm_us);
+        let (partition, offset) = (self.draw.below(3) as u16, self.draw.between(0, 300));
+        if self.draw.percent(50) {
+            let to = match self.draw.below(4) {
+                0 => SeekTo::Earliest,
+                1 => SeekTo::Latest,
+                _ => SeekTo::Offset { partition, offset },
+            };
+            let consumer = self.draw.small(1, consumers(setup));
+            return faults.push((at, Command::Seek { consumer, to }));
+        }
+        let to = match self.draw.below(4) {
+            0 => ResetTo::All(OffsetSpec::Earliest),
+            1 => ResetTo::All(OffsetSpec::Latest),
+            2 => ResetTo::All(OffsetSpec::Timestamp(self.draw.millis(1_000, 20_000))),
+            _ => ResetTo::Offset { partition, offset },
+        };
+        let chosen = setup.groups.get(1).unwrap_or(setup.stormy_group());
+        let (group, members) = (chosen.name().to_owned(), chosen.consumers);
+        let resize = |consumers| Command::Group {
+            group: group.clone(),
+            consumers,
+        };
+        faults.push((at, resize(0)));
+        let reset = match to {
+            // One reset in eight deletes the group.
+            ResetTo::Offset { offset, .. } if offset % 2 == 1 => Command::DeleteGroup { group: group.clone() },
+            to => Command::ResetOffsets {
+                group: group.clone(),
+                to,
+            },
+        };
+        // Some resets come while the group still has members. Kafka refuses those.
+        faults.push((at + self.draw.millis(10, 1_500), reset));
+        faults.push((at + 2_000_000, resize(members)));
+    }
+
+    fn add_death(&mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+        let at = self.moment(calm_us);
+        let until = at + self.draw.millis(0, 2_900);
+        let node = NodeId::Consumer(self.draw.small(1, consumers(setup)));
+        let (begins, ends) = match self.draw.below(3) {
+            0 | 1 => (ProcessFault::Crash, ProcessFault::Start),
+            _ => {
+                // A slow consumer has records in hand when it is paused.
+                let slow = |processing_us| Command::Slow {
+                    consumer: node.number(),
+                    processing_us,
+                };
+                let slow_us = self.draw.millis(20, 300);
+                faults.push((at - 1_000_000, slow(Some(slow_us))));
+                faults.push((until + 500_000, slow(None)));
+                (ProcessFault::Pause, ProcessFault::Resume)
+            }
+        };
+        faults.push((at, Command::Process { node, fault: begins }));
+        faults.push((until, Command::Process { node, fault: ends }));
+    }
+}
+
+/// The number of consumers at the start, over all groups, retry topics and dead letter topics.
+pub(super) fn consumers(setup: &Setup) -> u8 {
+    let beside = |group: &GroupSetup| {
+        group
+            .side_roles()
+            .into_iter()
+            .map(|role| group.consumers_for(role))
+            .sum::<u8>()
+    };
+    setup.groups.iter().map(|group| group.consumers + beside(group)).sum()
+}
+
+/// Ends all trouble of applications: from then on every record can be processed.
+pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command> {
+    let mut relief = Vec::new();
+    let mut kills = false;
+    for (_, command) in faults {
+        let (name, command) = command.split();
+        let ends = match command {
+            Command::Downstream { down: true } => Command::Downstream { down: false },
+            Command::FailurePercent(1..) => Command::FailurePercent(0),
+            Command::Poison(rules) if !rules.is_empty() => {
+                kills |= rules.iter().any(|rule| rule.crash);
+                Command::Poison(Vec::new())
+            }
+            _ => continue,
+        };
+        let ends = name.map_or(ends.clone(), |name| ends.given_to(name));
+        if !relief.contains(&ends) {
+            relief.push(ends);
+        }
+    }
+    if kills {
+        // Consumers that a record has killed are started again.
+        let sharers = setup.share_consumer_count();
+        let killed = (1..=consumers(setup) + LATER).map(NodeId::Consumer);
+        let killed = killed.chain((1..=sharers).map(NodeId::ShareConsumer));
+        let killed = killed.chain((1..=setup.work_queue.workers).map(NodeId::Worker));
+        relief.extend(killed.map(|node| Command::Process {
+            node,
+            fault: ProcessFault::Start,
+        }));
+    }
+    relief
+}
+
+/// Sends the dead letters back, once all records can be processed.
+pub(super) fn redrive(setup: &Setup) -> impl Iterator<Item = Command> {
+    let groups = (0..setup.groups.len()).filter(|group| setup.groups[*group].consumer.application.has_dead_letters());
+    groups.map(|group| setup.addressed(Command::Redrive(None), group))
+}

@@ -1,0 +1,297 @@
+//! Whether a cluster has recovered from a storm.
+
+use super::retried::{unretried, unshared, unworked};
+use super::settled::unsettled;
+use crate::invariant::commits::overtaken;
+use crate::{Checker, PartitionHistory};
+use partitura_engine::apps::systems::SCHEMAS_TOPIC;
+use partitura_engine::base::{EventId, Micros, Offset, PartitionId};
+use partitura_engine::log::{LogConfig, TransactionMetadata, TransactionState};
+use partitura_engine::observe::{ConsumerView, GroupPartitionView, View};
+use partitura_engine::server::broker::Broker;
+use partitura_engine::server::coordinator::{OFFSETS_TOPIC, is_internal_topic};
+use partitura_engine::sim::{Command, Focus, ProcessState, World};
+use partitura_engine::trace::Fact;
+use partitura_engine::wire::{Acks, IsolationLevel, OffsetSpec, PartitionState};
+use std::collections::BTreeMap;
+
+/// The first thing that has not recovered after a storm, when all processes and links work and no producer sends.
+/// Every replica must be in sync, every acknowledged record readable as far as Kafka promises it, and every group
+/// stable and caught up.
+pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
+    let image = world.authoritative_image();
+    if let Some(broker) = world
+        .topics()
+        .flat_map(|topic| topic.view().brokers)
+        .find(|b| b.process != ProcessState::Running || !b.unfenced)
+    {
+        return Some(format!(
+            "{} is {:?}, unfenced: {}",
+            broker.id, broker.process, broker.unfenced
+        ));
+    }
+    let replicated = image
+        .partitions
+        .iter()
+        .find_map(|(id, state)| unreplicated(*id, state, world));
+    let unfinished = |topic: Focus| {
+        let view = topic.view();
+        unsent(&view)
+            .or_else(|| {
+                topic
+                    .groups()
+                    .filter(|focus| !may_hang(*focus, checker) && !has_lost_its_schema(*focus, checker))
+                    .find_map(|focus| {
+                        let reads_count = reads_count(focus, checker);
+                        unread(focus, &view, reads_count)
+                            .or_else(|| unretried(focus, reads_count))
+                            .filter(|_| !has_incomplete_groups(world))
+                            .or_else(|| unmerged(focus))
+                    })
+            })
+            .or_else(|| unshared(topic))
+            .or_else(|| unkept(topic, checker))
+    };
+    replicated
+        .or_else(|| world.topics().find_map(unfinished))
+        .or_else(|| unworked(world))
+        .or_else(|| unended(world, checker))
+        .or_else(|| unsettled(world, checker))
+}
+
+/// Whether a group may wait for a transaction that no coordinator ends, because its state or its marker was lost.
+fn may_hang(focus: Focus, checker: &Checker) -> bool {
+    let consumer = &focus.group().consumer;
+    let waits = consumer.isolation == IsolationLevel::ReadCommitted || !consumer.application.output_topic.is_empty();
+    let mut replicas = focus.world().brokers().flat_map(Broker::replicas);
+    waits
+        && checker.history().transactions().is_void
+        && replicas.any(|(_, replica)| replica.log.last_stable(replica.high_watermark) < replica.high_watermark)
+}
+
+/// Whether a group waits for a schema that was lost with the records of the registry's topic.
+fn has_lost_its_schema(focus: Focus, checker: &Checker) -> bool {
+    let topic = focus.authoritative_image().topic(SCHEMAS_TOPIC).map(|(id, _)| id);
+    let mut partitions = checker.history().partitions();
+    focus.own_consumers().any(|(_, consumer)| consumer.waits_for_schema())
+        && partitions.any(|(id, history)| Some(id.topic) == topic && history.promise().is_void())
+}
+
+/// A transaction that has not ended.
+fn unended(world: &World, checker: &Checker) -> Option<String> {
+    let is_open = |state: &TransactionMetadata| state.state == TransactionState::Ongoing || state.decision().is_some();
+    if let Some((id, state)) = world.transactions().find(|(_, state)| is_open(state)) {
+        return Some(format!("the transaction of {id} is {}", state.state.name()));
+    }
+    let part = checker.history().transactions().open().next()?;
+    let name = world.names().partition(part.partition);
+    Some(format!(
+        "the transaction from {name}@{} on has no marker",
+        part.first_offset()
+    ))
+}
+
+/// A number that changes as long as any work is done: records processed, copied to replicas (without Kafka's own
+/// topics), and given up by producers.
+pub(super) fn work_done(world: &World) -> u64 {
+    let image = world.authoritative_image();
+    let is_internal = |id: &PartitionId| {
+        image
+            .topics
+            .get(&id.topic)
+            .is_some_and(|topic| is_internal_topic(&topic.name))
+    };
+    let partitions = image.partitions.iter().filter(|(id, _)| !is_internal(id));
+    let ends = partitions.flat_map(|(id, state)| {
+        let replicas = state
+            .replicas
+            .iter()
+            .filter_map(|broker| world.broker_of(*broker)?.replica(*id));
+        replicas.map(|replica| replica.log.end())
+    });
+    let processed = world
+        .topics()
+        .flat_map(Focus::groups)
+        .map(|focus| focus.reads().processed);
+    let failed = world.topics().map(|topic| topic.writes().failed);
+    ends.chain(processed).chain(failed).sum()
+}
+
+fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Option<String> {
+    let name = world.names().partition(id);
+    let Some(leader) = state.leader else {
+        return Some(format!("{name} has no leader"));
+    };
+    if state.isr.len() < state.replicas.len() || !state.adding.is_empty() || !state.removing.is_empty() {
+        return Some(format!(
+            "{name} has replicas {:?} and in sync {:?}, adding {:?}, removing {:?}",
+            state.replicas, state.isr, state.adding, state.removing
+        ));
+    }
+    let replica = |broker| world.broker_of(broker).and_then(|b| b.replica(id));
+    let Some(first) = replica(leader).filter(|r| r.is_leader() && r.leader_epoch == state.leader_epoch) else {
+        return Some(format!("{leader} does not know that it leads {name}"));
+    };
+    for broker in state.replicas.iter() {
+        let Some(other) = replica(*broker) else {
+            return Some(format!("{broker} does not know that it has {name}"));
+        };
+        // With `enable.auto.commit` consumers commit all the time, even the same offsets.
+        let offsets = world.authoritative_image().topic(OFFSETS_TOPIC);
+        let is_written = world
+            .setup()
+            .groups
+            .iter()
+            .any(|group| group.consumer.application.auto_commit)
+            && offsets.is_some_and(|(topic, _)| topic == id.topic);
+        if !is_written && (other.log.end(), other.high_watermark) != (first.log.end(), first.log.end()) {
+            return Some(format!(
+                "{name} ends at {} at its leader {leader}, and at {broker} at {}, with a high watermark of {}",
+                first.log.end(),
+                other.log.end(),
+                other.high_watermark
+            ));
+        }
+    }
+    None
+}
+
+fn unsent(view: &View) -> Option<String> {
+    let busy = view
+        .producers
+        .iter()
+        .find(|p| p.waiting > 0 || p.in_flight > 0 || p.backlog > 0)?;
+    Some(format!(
+        "{} has {} records that wait, {} in front of send(), and {} requests in flight",
+        busy.node, busy.waiting, busy.backlog, busy.in_flight
+    ))
+}
+
+/// The first thing that a group lacks: a stable state with all its consumers, one owner for each partition, and no lag.
+fn unread(world: Focus, view: &View, reads_count: bool) -> Option<String> {
+    let group = view.groups.iter().find(|group| group.id == world.group().name())?;
+    // A consumer whose `poll()` threw has left its group for good.
+    let runs = |c: &&ConsumerView| *c.group == *group.id && c.process != ProcessState::Stopped;
+    let members: Vec<&ConsumerView> = view.consumers.iter().filter(runs).collect();
+    if members.is_empty() {
+        return None;
+    }
+    if let Some(gone) = members.iter().find(|c| c.process != ProcessState::Running || c.stalled) {
+        return Some(format!("{} of {} is {:?}", gone.node, group.id, gone.process));
+    }
+    if group.state != "Stable" || group.members as usize != members.len() {
+        return Some(format!(
+            "{} is {:?} with {} members at {:?}, and there are {} consumers",
+            group.id,
+            group.state,
+            group.members,
+            group.coordinator,
+            members.len()
+        ));
+    }
+    for row in &view.partitions {
+        let owners = members.iter().flat_map(|c| &c.owned);
+        let owners = owners.filter(|owned| owned.partition == row.index).count();
+        if owners != 1 {
+            return Some(format!(
+                "partition {} is owned by {owners} consumers of {}",
+                row.index, group.id
+            ));
+        }
+    }
+
+    let is_read = |partition: &GroupPartitionView| {
+        let mut owned = members.iter().flat_map(|c| &c.owned);
+        owned.any(|owned| owned.partition == partition.partition && Some(owned.processed) >= partition.end)
+    };
+    let is_behind = |partition: &&GroupPartitionView| partition.lag > 0 && !(reads_count && is_read(partition));
+    let behind = group.partitions.iter().find(is_behind)?;
+    Some(format!(
+        "{} is {} records behind in {}-{}",
+        group.id,
+        behind.lag,
+        world.topic().name,
+        behind.partition
+    ))
+}
+
+/// Whether the consumer's position counts instead of the committed offset. Without new records a consumer does not
+/// commit again. So the committed offset may stay behind when commits were lost, timed out or were overtaken by an
+/// older one, when a consumer was reset to the end of an empty partition, and when the last offsets have no records.
+fn reads_count(world: Focus, checker: &Checker) -> bool {
+    let is_output = world
+        .setup()
+        .groups
+        .iter()
+        .any(|group| group.consumer.application.output_topic == world.topic().name);
+    let has_gaps =
+        is_output || world.topic().log != LogConfig::default() || !world.topic().producer.transactional_id.is_empty();
+    has_gaps
+        || has_forgotten(&world, checker)
+        || skips(world)
+        || world.reads().commits_timed_out > 0
+        || was_overtaken(&world)
+}
+
+/// Whether a commit was stored after a later one, which can happen on two connections.
+fn was_overtaken(world: &World) -> bool {
+    let mut last: BTreeMap<_, (Offset, EventId)> = BTreeMap::new();
+    world.trace().since(0).any(|event| {
+        let Fact::OffsetCommitted {
+            group,
+            partition,
+            offset,
+        } = event.fact
+        else {
+            return false;
+        };
+        let before = last.insert((group, partition), (offset, event.id));
+        before.is_some_and(|(before, id)| offset < before && overtaken(world, event.id, id))
+    })
+}
+
+/// Whether an unclean election has truncated `__consumer_offsets` into its compacted part. The log then has neither the
+/// old nor the new record of some keys. A group that is loaded from it may never assign its partitions again.
+fn has_incomplete_groups(world: &World) -> bool {
+    let offsets = world.authoritative_image().topic(OFFSETS_TOPIC).map(|(topic, _)| topic);
+    let mut cleaned_to = BTreeMap::new();
+    world.trace().since(0).any(|event| match event.fact {
+        Fact::LogCleaned { partition, to, .. } if Some(partition.topic) == offsets => {
+            cleaned_to.insert((event.node, partition), to);
+            false
+        }
+        Fact::Truncated { partition, to, .. } => {
+            let cleaned = cleaned_to.get(&(event.node, partition));
+            to > 0 && cleaned.is_some_and(|cleaned| to < *cleaned)
+        }
+        _ => false,
+    })
+}
+
+/// Whether committed offsets of groups may be lost.
+fn has_forgotten(world: &World, checker: &Checker) -> bool {
+    let forgot = |(id, partition): (PartitionId, &PartitionHistory)| !world.is_listed(id.topic) && partition.has_lost();
+    checker.history().partitions().any(forgot)
+}
+
+/// Whether applications may start behind records that they have not committed.
+fn skips(world: Focus) -> bool {
+    let setup = world.setup();
+    let seeks = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::Seek { .. });
+    world.group().consumer.auto_offset_reset != Some(OffsetSpec::Earliest) || setup.commands.iter().any(seeks)
+}
+
+fn unmerged(world: Focus) -> Option<String> {
+    let held = world.reads().merge_figures(world.now())?.held;
+    // With acks=1 an acknowledged record can be lost. The merge step then holds the records after it for ever.
+    (held > 0 && world.ledger().lost == 0).then(|| format!("the merge step still holds {held} records"))
+}
+
+fn unkept(world: Focus, checker: &Checker) -> Option<String> {
+    let void = checker.history().partitions().any(|(_, p)| p.promise().is_void());
+    if void || world.topic().producer.acks != Acks::All {
+        return None;
+    }
+    let figures = world.ledger();
+    (figures.lost > 0).then(|| format!("{} acknowledged records are lost", figures.lost))
+}

@@ -1,0 +1,99 @@
+//! Consumer groups in a storm: more groups, and consumers that crash, stop, pause and hang. Drawn from a random stream
+//! of its own, so that the rest of the storm does not change.
+
+use super::aim::StormTarget;
+use super::draw::Draw;
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::Command;
+use partitura_engine::trace::ProcessFault;
+
+/// Percentage of storms with more groups.
+const SHARE_PERCENT: u32 = 40;
+
+/// The groups of a storm.
+pub(super) struct Groups {
+    draw: Draw,
+}
+
+impl Groups {
+    /// Draws further groups and more consumers for the storm with that seed. Returns `None` when
+    /// the groups stay ordinary.
+    pub(super) fn of(seed: u64, setup: &mut Setup) -> Option<Self> {
+        let mut draw = Draw::named(seed, "storm groups");
+        if !draw.percent(SHARE_PERCENT) {
+            return None;
+        }
+        setup.stormy_group_mut().consumers = draw.small(1, 4);
+        for name in ["billing", "audit"] {
+            if draw.percent(40) {
+                let group = setup.groups.add(name, draw.small(1, 2));
+                if draw.percent(50) {
+                    group.consumer.processing_us = 500;
+                    group.overrides.push("processing.ms");
+                }
+            }
+        }
+        Some(Self { draw })
+    }
+
+    /// Adds the faults of consumers before `calm_us`.
+    pub(super) fn add_faults(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+        let consumers: u8 = setup.groups.iter().map(|group| group.consumers).sum();
+        for _ in 0..self.draw.small(2, 8) {
+            let consumer = self.draw.small(1, consumers);
+            let at = self.draw.between(3_000_000, calm_us - 3_000_000);
+            let until = at + self.draw.millis(0, 2_500);
+            let node = NodeId::Consumer(consumer);
+            let process = |fault| Command::Process { node, fault };
+            let stall = |stalled| Command::Stall { consumer, stalled };
+            let (begins, ends) = match self.draw.below(4) {
+                0 => (process(ProcessFault::Crash), process(ProcessFault::Start)),
+                1 => (process(ProcessFault::Stop), process(ProcessFault::Start)),
+                2 => (process(ProcessFault::Pause), process(ProcessFault::Resume)),
+                _ => (stall(true), stall(false)),
+            };
+            faults.push((at, begins));
+            faults.push((until, ends));
+        }
+        faults.sort_by_key(|(at, _)| *at);
+    }
+}
+
+/// Ends all trouble of consumers.
+pub(super) fn relief(faults: &[(Micros, Command)]) -> Vec<Command> {
+    let mut relief = Vec::new();
+    for (_, command) in faults {
+        match command {
+            Command::Process {
+                node: node @ (NodeId::Consumer(_) | NodeId::ShareConsumer(_) | NodeId::Worker(_)),
+                fault,
+            } if *fault != ProcessFault::Start => {
+                let to = |fault| Command::Process { node: *node, fault };
+                // Workers only crash and start.
+                let resumed = (!matches!(node, NodeId::Worker(_))).then_some(ProcessFault::Resume);
+                relief.extend(resumed.into_iter().chain([ProcessFault::Start]).map(to));
+            }
+            Command::CrashAfter { consumer, .. } => relief.push(Command::Process {
+                node: NodeId::Consumer(*consumer),
+                fault: ProcessFault::Start,
+            }),
+            Command::Stall {
+                consumer,
+                stalled: true,
+            } => relief.push(Command::Stall {
+                consumer: *consumer,
+                stalled: false,
+            }),
+            Command::Slow {
+                consumer,
+                processing_us: Some(_),
+            } => relief.push(Command::Slow {
+                consumer: *consumer,
+                processing_us: None,
+            }),
+            _ => {}
+        }
+    }
+    relief
+}

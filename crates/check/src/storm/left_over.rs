@@ -1,0 +1,92 @@
+//! Groups that Kafka leaves without an owner for a partition until the next rebalance.
+
+use super::Storm;
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::client::consumer::{Protocol, Role};
+use partitura_engine::observe::GroupView;
+use partitura_engine::sim::{Command, World};
+use partitura_engine::trace::{Fact, GroupStateName, ProcessFault};
+
+/// The groups whose static members returned between the two halves of a cooperative rebalance.
+///
+/// In a cooperative group a partition moves in two rebalances. In the first one the owner gives the partition up and
+/// joins again (`ConsumerCoordinator.onJoinComplete`); in the second one another member gets it. Until the second
+/// assignment is stored, the log holds only the first. If the coordinator then moves, and the member that would join
+/// again is restarted, static members return to a stable generation and none of them joins again
+/// (`GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin`). The partition has no owner until the next
+/// rebalance, which the storm therefore triggers.
+fn left_over(world: &World) -> Vec<String> {
+    let groups: Vec<GroupView> = world.topics().flat_map(|topic| topic.view().groups).collect();
+    let waits = |group: &&GroupView| is_static_and_cooperative(&group.id, world) && lacks_an_owner(group, world);
+    let waiting = groups.iter().filter(waits);
+    waiting
+        .filter(|group| has_come_back(&group.id, world))
+        .map(|group| group.id.clone())
+        .collect()
+}
+
+/// The commands that trigger a rebalance of those groups, with their times. An ordinary group gets more consumers for a
+/// while. In a group that reads a retry topic, one consumer is away for longer than its session timeout.
+pub(super) fn help(world: &World, now: Micros) -> Vec<(Micros, Command)> {
+    let mut commands = Vec::new();
+    for group in left_over(world) {
+        let beside = world
+            .consumers_of(&group)
+            .find(|(_, consumer)| consumer.role() != Role::Main);
+        let Some((number, consumer)) = beside else {
+            let consumers = Storm::HELPED_TO;
+            commands.push((now, Command::Group { group, consumers }));
+            continue;
+        };
+        let node = NodeId::Consumer(number);
+        let back_at = now + 2 * consumer.config().session_timeout_us;
+        let fault = |fault| Command::Process { node, fault };
+        commands.extend([(now, fault(ProcessFault::Crash)), (back_at, fault(ProcessFault::Start))]);
+    }
+    commands
+}
+
+fn is_static_and_cooperative(group: &str, world: &World) -> bool {
+    world.consumers_of(group).any(|(_, consumer)| {
+        let config = consumer.config();
+        config.protocol == Protocol::Classic
+            && !config.instance_id.is_empty()
+            && config.strategies.iter().all(|strategy| strategy.is_cooperative())
+    })
+}
+
+/// Whether the group is stable and a partition has no owner.
+fn lacks_an_owner(group: &GroupView, world: &World) -> bool {
+    let id = group.id.clone();
+    let coordinator = group.coordinator.and_then(|broker| world.broker_of(broker));
+    let group = coordinator.and_then(|broker| broker.coordinator().group(&group.id));
+    let Some(group) = group.filter(|group| group.state() == GroupStateName::Stable) else {
+        return false;
+    };
+    let given = |id| group.members().any(|(.., share)| share.contains(&id));
+    let image = world.authoritative_image();
+    let names = world
+        .consumers_of(&id)
+        .take(1)
+        .flat_map(|(_, consumer)| &consumer.config().topics);
+    let mut topics = names.filter_map(|name| image.topic(name));
+    topics.any(|(topic, _)| image.partitions_of(topic).any(|(id, _)| !given(id)))
+}
+
+/// Whether a static member has returned since the group last changed its state.
+fn has_come_back(id: &str, world: &World) -> bool {
+    let key = world.dictionary().find_key(id);
+    let mut came_back = false;
+    for event in world.trace().since(0) {
+        match event.fact {
+            Fact::GroupState { group, .. } if group == key => came_back = false,
+            Fact::StaticMemberReplaced { consumer, .. }
+                if world.group_of(consumer).is_some_and(|group| **group == *id) =>
+            {
+                came_back = true;
+            }
+            _ => {}
+        }
+    }
+    came_back
+}

@@ -1,0 +1,174 @@
+//! Transactions, retention and compaction in a storm. Drawn from a random stream of its own, so that the rest of the storm
+//! does not change.
+
+use super::aim;
+use super::aim::StormTarget;
+use super::applications::consumers;
+use super::draw::Draw;
+use super::topics::set;
+use partitura_engine::base::{EventId, Micros};
+use partitura_engine::setup::{Setup, parse_action};
+use partitura_engine::sim::{Command, World};
+use partitura_engine::trace::{Fact, ProcessFault};
+
+/// Percentage of storms with all three.
+const PERCENT: u32 = 50;
+/// Written in transactions.
+const INPUT: &str = "transfers";
+/// Written by an application that reads [`INPUT`].
+const OUTPUT: &str = "balances";
+const PROCESSOR: &str = "bookkeeping";
+
+/// Adds two topics with their clients to some storms, and their faults before `calm_us`.
+pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+    let mut draw = Draw::named(setup.seed, "storm logs");
+    if !draw.percent(PERCENT) {
+        return;
+    }
+    brokers(setup, &mut draw);
+    let first_consumer = consumers(setup) + 1;
+    let policies = draw.one_of(&[
+        ["delete", "compact"],
+        ["compact", "delete"],
+        ["compact,delete", "compact"],
+    ]);
+    for (topic, policy) in [INPUT, OUTPUT].into_iter().zip(policies) {
+        add_topic(topic, setup, &mut draw);
+        log(topic, policy, setup, &mut draw);
+    }
+    set(setup, OUTPUT, "rate", &0);
+    transactions(INPUT, setup, &mut draw);
+    add_groups(setup, &mut draw);
+    if draw.percent(25) {
+        log(aim::TOPIC, "delete", setup, &mut draw);
+    }
+    if draw.percent(25) && setup.stormy_topic().producer.is_idempotent() {
+        transactions(aim::TOPIC, setup, &mut draw);
+    }
+    for _ in 0..draw.small(1, 6) {
+        let at = draw.between(3_000_000, calm_us - 3_000_000);
+        let consumer = draw.small(first_consumer, consumers(setup));
+        let actions = trouble((first_consumer, consumer), setup, &mut draw);
+        for (action, at) in actions.split(' ').zip([at, at + draw.millis(100, 2_900)]) {
+            faults.push((at, parse_action(action).expect("invariant storm-has-valid-actions")));
+        }
+    }
+    faults.sort_by_key(|(at, _)| *at);
+}
+
+pub(super) fn brokers(setup: &mut Setup, draw: &mut Draw) {
+    let broker = &mut setup.broker;
+    broker.log_initial_task_delay_us = draw.millis(500, 3_000);
+    broker.log_retention_check_interval_us = draw.millis(500, 3_000);
+    broker.log_cleaner_backoff_us = draw.millis(500, 3_000);
+    broker.groups.offsets_topic_segment_bytes = draw.one_of(&[10_000, 20_000, 1 << 20]);
+    let transactions = &mut broker.groups.transactions;
+    transactions.version = draw.one_of(&[1, 2, 2, 2]);
+    transactions.abort_interval_us = draw.millis(200, 2_000);
+    transactions.partitions = draw.between(1, 2) as u16;
+    transactions.replication_factor = setup.brokers.min(3);
+    transactions.min_insync_replicas = broker.min_insync_replicas;
+}
+
+pub(super) fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
+    setup.topics.add(topic);
+    let copies = setup.stormy_topic().replication_factor;
+    set(setup, topic, "partitions", &draw.small(1, 3));
+    set(setup, topic, "replication.factor", &copies);
+    set(setup, topic, "producers", &draw.small(1, 2));
+    set(setup, topic, "acks", &"all");
+    set(setup, topic, "enable.idempotence", &true);
+    set(setup, topic, "key", &"subject");
+    // The brokers' capacity was drawn for the stormy topic, so the others add little load.
+    set(setup, topic, "rate", &draw.one_of(&[2, 5, 10]));
+    set(setup, topic, "value.bytes", &10);
+    set(setup, topic, "send.limit", &"");
+    set(
+        setup,
+        topic,
+        "compression.type",
+        &draw.one_of(&["none", "none", "lz4", "zstd"]),
+    );
+}
+
+fn log(topic: &str, policy: &str, setup: &mut Setup, draw: &mut Draw) {
+    set(setup, topic, "cleanup.policy", &policy);
+    set(setup, topic, "internal.segment.bytes", &draw.one_of(&[0, 20_000]));
+    set(setup, topic, "segment.ms", &draw.between(300, 4_000));
+    set(setup, topic, "retention.ms", &draw.between(1_000, 15_000));
+    set(setup, topic, "retention.bytes", &draw.one_of(&[-1, -1, 3_000]));
+    set(setup, topic, "delete.retention.ms", &draw.one_of(&[1_000, 86_400_000]));
+    set(
+        setup,
+        topic,
+        "min.cleanable.dirty.ratio",
+        &draw.one_of(&["0.01", "0.5"]),
+    );
+}
+
+fn transactions(topic: &str, setup: &mut Setup, draw: &mut Draw) {
+    set(setup, topic, "transactional.id", &topic);
+    set(setup, topic, "transaction.timeout.ms", &draw.between(1_000, 6_000));
+    set(setup, topic, "transaction.interval.ms", &draw.one_of(&[50, 300, 900]));
+    set(setup, topic, "transaction.abort.percent", &draw.one_of(&[0, 20, 50]));
+}
+
+/// The application, and a reader of its results.
+fn add_groups(setup: &mut Setup, draw: &mut Draw) {
+    for (group, topic) in [(PROCESSOR, INPUT), ("statements", OUTPUT)] {
+        setup.groups.add(group, draw.small(1, 2));
+        set(setup, group, "group.topics", &topic);
+        set(setup, group, "failure.policy", &"in-place");
+        set(setup, group, "max.poll.records", &draw.one_of(&[5, 10]));
+        set(setup, group, "order.repair", &"off");
+        let level = if draw.percent(85) {
+            "read_committed"
+        } else {
+            "read_uncommitted"
+        };
+        set(setup, group, "isolation.level", &level);
+    }
+    set(setup, PROCESSOR, "dead.letters", &"off");
+    set(setup, PROCESSOR, "output.topic", &OUTPUT);
+    let guarantee = if draw.percent(75) {
+        "exactly_once_v2"
+    } else {
+        draw.one_of(&["at_least_once", "outbox"])
+    };
+    set(setup, PROCESSOR, "processing.guarantee", &guarantee);
+    set(
+        setup,
+        PROCESSOR,
+        "restart.transactional.id",
+        &draw.one_of(&["same", "same", "new"]),
+    );
+}
+
+/// An action and, after a space, the one that ends it.
+fn trouble((processor, consumer): (u8, u8), setup: &Setup, draw: &mut Draw) -> String {
+    let broker = draw.small(1, setup.brokers);
+    match draw.below(7) {
+        0 => format!("crash:c{consumer} start:c{consumer}"),
+        1 | 2 => format!("pause:c{consumer} resume:c{consumer}"),
+        3 | 4 => {
+            let call = draw.one_of(&["poll", "begin", "send", "send-offsets", "commit"]);
+            format!("crash-after:c{processor}:{call} start:c{processor}")
+        }
+        5 => format!("cut:c{processor}:b{broker} heal"),
+        _ => format!("cut:p{}:b{broker} heal", setup.producer_count()),
+    }
+}
+
+/// Starts the applications that `crash-after` has killed since an event. The call that kills one may come after the
+/// storm's last start.
+pub(super) fn restarts(world: &World, seen: EventId) -> Vec<Command> {
+    let events = world.trace().since(seen);
+    let killed = events.filter(|event| matches!(event.fact, Fact::KilledAfter { .. }));
+    let fault = ProcessFault::Start;
+    killed
+        .map(|event| Command::Process {
+            node: event.node,
+            fault,
+        })
+        .collect()
+}

@@ -1,0 +1,173 @@
+//! Storms: random clusters, settings and faults, followed by a calm in which the cluster must recover.
+
+mod aim;
+mod applications;
+mod converge;
+mod draw;
+mod faults;
+mod groups;
+mod keys;
+mod left_over;
+mod logs;
+mod play;
+mod retried;
+mod scenario;
+mod settled;
+mod sharing;
+mod shrink;
+mod systems;
+mod topics;
+
+pub use draw::Theme;
+pub use play::{Outcome, play};
+pub use shrink::shrink;
+
+use partitura_engine::base::{BrokerId, Micros, NodeId};
+use partitura_engine::node::Bug;
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::Command;
+use partitura_engine::trace::ProcessFault;
+use partitura_engine::wire::QuotaType;
+
+/// A random run: a setup, faults, and the time when the faults end.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Storm {
+    /// The preferred kind of trouble.
+    pub theme: Theme,
+    /// The setup without commands. [`Storm::setup`] adds them.
+    pub calm_setup: Setup,
+    /// The faults, ascending by time.
+    pub faults: Vec<(Micros, Command)>,
+    /// The time in µs when the faults end: all links are healed, all processes started, and producers stop sending.
+    pub calm_us: Micros,
+    /// The time in µs when the cluster must have recovered.
+    pub until_us: Micros,
+}
+
+impl Storm {
+    /// The time in µs in which a cluster must recover.
+    pub const PATIENCE_US: Micros = 60_000_000;
+
+    /// When all processes are started once more, in µs after the calm has begun.
+    const STARTED_AGAIN_US: [Micros; 3] = [3_000_000, 8_000_000, 15_000_000];
+
+    const HELPED_AFTER_US: Micros = 20_000_000;
+
+    /// When dead letters are sent back, in µs after the calm has begun.
+    const REDRIVEN_AFTER_US: [Micros; 3] = [12_000_000, 25_000_000, Self::LAST_REDRIVEN_AFTER_US];
+    const LAST_REDRIVEN_AFTER_US: Micros = 40_000_000;
+
+    /// More consumers than any group of a storm has at the start.
+    const HELPED_TO: u8 = 7;
+
+    /// The storm with that seed.
+    pub fn of(seed: u64) -> Self {
+        draw::storm(seed)
+    }
+
+    /// Plays the storm with that seed, optionally with a built-in bug.
+    pub fn run(seed: u64, bug: Option<Bug>) -> Outcome {
+        let mut storm = Self::of(seed);
+        storm.calm_setup.bug = bug;
+        play(&storm)
+    }
+
+    /// The setup of the run with all its commands, as in a scenario file.
+    pub fn setup(&self) -> Setup {
+        let mut setup = self.calm_setup.clone();
+        setup.commands = self.faults.clone();
+        setup
+            .commands
+            .extend(self.relief().into_iter().map(|command| (self.calm_us, command)));
+        // A process that was still stopping when the calm began has stopped by then.
+        for later in Self::STARTED_AGAIN_US {
+            // A request fails while there is no active controller, so quotas are lifted again, too.
+            let starts = self.processes(&[ProcessFault::Start]);
+            let commands = starts
+                .into_iter()
+                .chain(self.lifted())
+                .chain(groups::relief(&self.faults))
+                .chain(systems::relief(&self.calm_setup))
+                .chain(applications::relief(&self.calm_setup, &self.faults));
+            setup
+                .commands
+                .extend(commands.map(|command| (self.calm_us + later, command)));
+        }
+        for later in Self::REDRIVEN_AFTER_US {
+            let redrive = applications::redrive(&self.calm_setup);
+            setup
+                .commands
+                .extend(redrive.map(|command| (self.calm_us + later, command)));
+        }
+        // After a change of `min.insync.replicas` a partition may have no eligible leader. Then an administrator has
+        // to force an election.
+        for topic in 0..setup.topics.len() {
+            let configures = |(_, command): (Micros, &Command)| matches!(command, Command::MinInsyncReplicas(_));
+            if setup.commands_for(topic).any(configures) {
+                let elect = setup.addressed(Command::ElectLeaders { unclean: true }, topic);
+                setup.commands.push((self.calm_us + Self::HELPED_AFTER_US, elect));
+            }
+        }
+        // The leader of a group may have computed its assignment from older metadata than it has now, because a
+        // response was lost. It then does not notice the new partitions. The next rebalance assigns them.
+        let adds = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
+        if self.faults.iter().any(adds) {
+            let resize = |group| setup.addressed(Command::Consumers(Self::HELPED_TO), group);
+            let more: Vec<Command> = (0..setup.groups.len()).map(resize).collect();
+            let at = self.calm_us + Self::HELPED_AFTER_US;
+            setup.commands.extend(more.into_iter().map(|command| (at, command)));
+        }
+        setup.commands.sort_by_key(|(at, _)| *at);
+        setup
+    }
+
+    /// Ends all trouble.
+    fn relief(&self) -> Vec<Command> {
+        let stop = |topic| self.calm_setup.addressed(Command::Rate(0), topic);
+        let mut relief: Vec<Command> = (0..self.calm_setup.topics.len()).map(stop).collect();
+        relief.push(Command::Heal);
+        relief.extend(self.processes(&[ProcessFault::Resume, ProcessFault::Start]));
+        relief.extend((1..=self.calm_setup.brokers).map(|number| Command::SlowDisk {
+            broker: BrokerId(number),
+            bytes_per_s: None,
+        }));
+        relief.extend(self.lifted());
+        relief.extend(groups::relief(&self.faults));
+        relief.extend(systems::relief(&self.calm_setup));
+        relief.extend(applications::relief(&self.calm_setup, &self.faults));
+        relief
+    }
+
+    /// Removes client quotas and send limits.
+    fn lifted(&self) -> Vec<Command> {
+        let setup = &self.calm_setup;
+        let mut lifted = Vec::new();
+        let limits = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::SendLimits(_));
+        for (index, topic) in setup.topics.iter().enumerate() {
+            if !topic.workload.limits.is_empty() || self.faults.iter().any(limits) {
+                lifted.push(setup.addressed(Command::SendLimits(Vec::new()), index));
+            }
+        }
+        let from_start = [
+            (QuotaType::Produce, setup.broker.producer_byte_rate),
+            (QuotaType::Fetch, setup.broker.consumer_byte_rate),
+        ];
+        for (quota, rate) in from_start {
+            let altered =
+                |(_, command): &(Micros, Command)| matches!(command, Command::ClientQuota(of, _) if *of == quota);
+            if rate > 0 || self.faults.iter().any(altered) {
+                lifted.push(Command::ClientQuota(quota, 0));
+            }
+        }
+        lifted
+    }
+
+    fn processes(&self, faults: &[ProcessFault]) -> Vec<Command> {
+        let setup = &self.calm_setup;
+        let own = if setup.combined { 0 } else { setup.controllers };
+        let nodes = (1..=own).map(NodeId::Controller);
+        let nodes = nodes.chain((1..=setup.brokers).map(NodeId::Broker));
+        let to = |node| faults.iter().map(move |fault| Command::Process { node, fault: *fault });
+        nodes.flat_map(to).collect()
+    }
+}

@@ -1,0 +1,136 @@
+//! Plays a storm and checks all invariants.
+
+use super::{Storm, Theme, applications, converge, left_over, logs};
+use crate::{Broken, Checker, Violation};
+use partitura_engine::base::Micros;
+use partitura_engine::sim::World;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+/// The most inputs of a run. A run with more does not end.
+const MOST_INPUTS: u64 = 6_000_000;
+/// The number of events kept for the causal chain of a failure.
+const KEPT_EVENTS: usize = 200_000;
+/// How often the run is checked for recovery.
+const LOOK_EVERY_US: Micros = 500_000;
+
+/// After [`Storm::until_us`] a run continues as long as any work was done within this time.
+const AT_WORK_FOR_US: Micros = 5_000_000;
+/// Dead letters are sent back after this time without work.
+const REDRIVEN_AGAIN_US: Micros = 2_000_000;
+/// A record that fails every time would be sent back for ever.
+const MOST_REDRIVES: u32 = 10;
+
+/// The result of a storm.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Outcome {
+    /// The seed.
+    pub seed: u64,
+    /// The preferred kind of trouble.
+    pub theme: Theme,
+    /// The number of faults, including the commands that end one.
+    pub faults: usize,
+    /// The number of events.
+    pub events: u64,
+    /// The number of records sent.
+    pub records: u64,
+    /// The virtual time when the cluster had recovered, or when an invariant was broken.
+    pub ended_us: Micros,
+    /// The broken invariant, if any.
+    pub violation: Option<Box<Violation>>,
+}
+
+/// Plays the storm until the cluster has recovered or an invariant is broken. A panic counts
+/// as the invariant `no-panic`.
+pub fn play(storm: &Storm) -> Outcome {
+    let mut setup = storm.setup();
+    setup.limits.trace_events = KEPT_EVENTS;
+    let mut outcome = Outcome {
+        seed: setup.seed,
+        theme: storm.theme,
+        faults: storm.faults.len(),
+        events: 0,
+        records: 0,
+        ended_us: 0,
+        violation: None,
+    };
+    let mut world = World::new(&setup);
+    let played = catch_unwind(AssertUnwindSafe(|| play_out(storm, &mut world)));
+    outcome.violation = match played {
+        Ok(Ok(())) => None,
+        Ok(Err(violation)) => Some(violation),
+        Err(panic) => {
+            let said = panic.downcast_ref::<String>().cloned();
+            let said = said.or_else(|| panic.downcast_ref::<&str>().map(|text| (*text).to_owned()));
+            let broken = Broken::new(said.unwrap_or_else(|| "something panicked".to_owned()));
+            Some(Box::new(Violation::of("no-panic", broken, &world)))
+        }
+    };
+    outcome.events = world.trace().count();
+    outcome.records = world.trace().counters().sent;
+    outcome.ended_us = world.now();
+    outcome
+}
+
+fn play_out(storm: &Storm, world: &mut World) -> Result<(), Box<Violation>> {
+    let mut checker = Checker::new(world);
+    let mut inputs = 0u64;
+    let mut look_at = storm.calm_us + LOOK_EVERY_US;
+    let mut help_at = Some(storm.calm_us + Storm::HELPED_AFTER_US);
+    // The work done so far, and the time when it last changed.
+    let mut work = (0, storm.calm_us);
+    let mut redrives = 0;
+    let mut seen = 0;
+    // `send()` handles one record after the other, and may block for `max.block.ms` with each.
+    let blocks = storm
+        .calm_setup
+        .topics
+        .iter()
+        .map(|topic| topic.producer.max_block_us + LOOK_EVERY_US);
+    let at_work_for = blocks.fold(AT_WORK_FOR_US, Micros::max);
+    while world
+        .next_event_at()
+        .is_some_and(|at| at <= storm.until_us.max(work.1 + at_work_for))
+    {
+        if world.next_event_at().is_some_and(|at| at > look_at) {
+            if converge::unconverged(world, &checker).is_none() {
+                return Ok(());
+            }
+            if look_at > storm.calm_us + Storm::STARTED_AGAIN_US[2] {
+                for command in logs::restarts(world, seen) {
+                    world.schedule(look_at, command);
+                }
+            }
+            seen = world.trace().count();
+            let done = converge::work_done(world);
+            if done != work.0 {
+                work = (done, look_at);
+            } else if redrives < MOST_REDRIVES
+                && look_at > storm.calm_us + Storm::LAST_REDRIVEN_AFTER_US
+                && look_at == work.1 + REDRIVEN_AGAIN_US
+            {
+                redrives += 1;
+                // Includes the letters that died since the last time.
+                for command in applications::redrive(&storm.calm_setup) {
+                    world.schedule(look_at, command);
+                }
+            }
+            look_at += LOOK_EVERY_US;
+        }
+        if let Some(now) = help_at.filter(|help_at| world.next_event_at().is_some_and(|at| at > *help_at)) {
+            help_at = None;
+            for (at, command) in left_over::help(world, now) {
+                world.schedule(at, command);
+            }
+        }
+        checker.step(world)?;
+        inputs += 1;
+        if inputs > MOST_INPUTS {
+            let broken = Broken::new(format!("{MOST_INPUTS} inputs, and no end"));
+            return Err(Box::new(Violation::of("time-goes-on", broken, world)));
+        }
+    }
+    match converge::unconverged(world, &checker) {
+        None => Ok(()),
+        Some(what) => Err(Box::new(Violation::of("all-is-well-again", Broken::new(what), world))),
+    }
+}

@@ -1,0 +1,91 @@
+//! Whether retry topics, share groups and the work queue are finished.
+
+use partitura_engine::base::{NodeId, Offset, PartitionId, TopicId};
+use partitura_engine::client::consumer::{Consumer, Role};
+use partitura_engine::sim::{Focus, World};
+use partitura_engine::wire::OffsetSpec;
+
+/// The first thing left to do in a group's retry topics and dead-letter topic, once all records can be processed.
+pub(super) fn unretried(focus: Focus, reads_count: bool) -> Option<String> {
+    let mut roles = focus.group().side_roles().into_iter();
+    roles.find_map(|role| unread_beside(&focus, &focus.group().name_for(role), reads_count))
+}
+
+/// The same for a group that reads a retry topic or a dead letter topic. A consumer whose `poll()` threw
+/// does not come back.
+fn unread_beside(world: &World, group: &str, reads_count: bool) -> Option<String> {
+    let beside = |(_, consumer): &(u8, &Consumer)| consumer.role() != Role::Main;
+    let all: Vec<(u8, &Consumer)> = world.consumers_of(group).filter(beside).collect();
+    let there: Vec<&(u8, &Consumer)> = all
+        .iter()
+        .filter(|(number, _)| world.is_there(NodeId::Consumer(*number)))
+        .collect();
+    let (_, first) = there.first()?;
+    let (topic, partitions) = partitions_of(world, first.config().topics.first()?)?;
+    for index in 0..partitions {
+        let id = topic.partition_at(index);
+        let end = end_of(world, id);
+        let mut owners = there
+            .iter()
+            .flat_map(|(_, consumer)| consumer.owned())
+            .filter(|owned| owned.partition == id);
+        let (Some(owned), None) = (owners.next(), owners.next()) else {
+            return Some(format!("not one consumer of {group} has partition {index}"));
+        };
+        let committed = world.group_named(group).and_then(|(_, group)| group.committed(id));
+        let counts = first.role() != Role::DeadLetter && !reads_count;
+        if owned.processed < end || counts && committed.unwrap_or(0) < end {
+            return Some(format!(
+                "{group} has processed up to {} of {end} in partition {index}, and committed {committed:?}",
+                owned.processed
+            ));
+        }
+    }
+    let letters: usize = there.iter().map(|(_, consumer)| consumer.dead_letters().len()).sum();
+    (letters > 0).then(|| format!("{group} has {letters} dead letters in hand"))
+}
+
+fn partitions_of(world: &World, topic: &str) -> Option<(TopicId, u16)> {
+    let (id, state) = world.authoritative_image().topic(topic)?;
+    Some((id, state.partitions))
+}
+
+fn end_of(world: &World, id: PartitionId) -> Offset {
+    let leader = world.authoritative_image().leader(id);
+    let replica = leader.and_then(|leader| world.broker_of(leader)?.replica(id));
+    replica.map_or(0, |replica| replica.high_watermark)
+}
+
+pub(super) fn unshared(focus: Focus) -> Option<String> {
+    let world = focus.world();
+    let from_start = world.setup().broker.sharing.auto_offset_reset == OffsetSpec::Earliest;
+    for group in focus.share_groups() {
+        if group.members.iter().all(|member| member.closed) {
+            continue;
+        }
+        if let Some(behind) = group.partitions.iter().find(|partition| partition.lag > 0) {
+            return Some(format!(
+                "{} records of partition {} are not done in the share group {}: {} with members, {} that anybody may have",
+                behind.lag, behind.partition, group.id, behind.acquired, behind.available
+            ));
+        }
+        let (topic, partitions) = partitions_of(world, &focus.topic().name)?;
+        let is_read = |index| group.partitions.iter().any(|partition| partition.partition == index);
+        let has_some = |index: &u16| end_of(world, topic.partition_at(*index)) > 0;
+        let unread = (0..partitions).filter(has_some).find(|index| !is_read(*index));
+        if let Some(index) = unread.filter(|_| from_start) {
+            return Some(format!("the share group {} has never read partition {index}", group.id));
+        }
+    }
+    None
+}
+
+pub(super) fn unworked(world: &World) -> Option<String> {
+    let queue = world.work_queue()?;
+    (queue.ready + queue.in_flight > 0).then(|| {
+        format!(
+            "{} messages wait in the work queue, and {} are with workers",
+            queue.ready, queue.in_flight
+        )
+    })
+}

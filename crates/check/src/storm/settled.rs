@@ -1,0 +1,95 @@
+//! What the systems around Kafka promise when a storm is over.
+
+use crate::Checker;
+use partitura_engine::apps::application::{Guarantee, Operation, Restore};
+use partitura_engine::apps::systems::ServiceWrites;
+use partitura_engine::base::{NodeId, System};
+use partitura_engine::sim::{Focus, ProcessState, World};
+use partitura_engine::trace::Region;
+
+/// The first promise that does not hold. Those about records hold only as long as Kafka has lost none.
+pub(super) fn unsettled(world: &World, checker: &Checker) -> Option<String> {
+    let history = checker.history();
+    let has_lost =
+        history.partitions().any(|(_, partition)| partition.promise().is_void()) || history.transactions().is_void;
+    let of_records = || {
+        let mut groups = world.topics().flat_map(Focus::groups);
+        disagreement(world)
+            .or_else(|| unmirrored(world))
+            .or_else(|| groups.find_map(miscounted))
+    };
+    let is_rolling = world.rolling().is_some_and(|rolling| !rolling.is_done);
+    is_rolling
+        .then(|| "the rolling restart has not ended".to_owned())
+        .or_else(|| {
+            System::OTHER_BROKERS
+                .into_iter()
+                .find_map(|product| undelivered(world, product))
+        })
+        .or_else(|| if has_lost { None } else { of_records() })
+}
+
+/// The second of two writes may be missing, but never the first. With an outbox, none is missing.
+fn disagreement(world: &World) -> Option<String> {
+    let (both, writes) = (world.agreement()?, world.setup().systems.service_writes);
+    let is_wrong = both.only_in_database > 0 && writes != ServiceWrites::DatabaseFirst
+        || both.only_in_kafka > 0 && writes != ServiceWrites::KafkaFirst;
+    is_wrong.then(|| format!("the database and the topic disagree: {both:?}"))
+}
+
+/// MirrorMaker copies every record, and a translated offset skips none.
+fn unmirrored(world: &World) -> Option<String> {
+    [Region::East, Region::West].into_iter().find_map(|region| {
+        let missing = (
+            world.mirrored_from(region)?.not_copied,
+            world
+                .unprocessed_from(region)
+                .filter(|_| has_consumer(world.mirrored()))
+                .unwrap_or(0),
+        );
+        (missing != (0, 0)).then(|| {
+            format!(
+                "{} records of {} are not copied, and {} not processed",
+                missing.0,
+                region.name(),
+                missing.1
+            )
+        })
+    })
+}
+
+/// A replay, or a changelog with exactly-once, counts each record once. At least once promises nothing: a consumer that
+/// has lost its partition is not fenced, and can overwrite a count with an older one.
+fn miscounted(focus: Focus) -> Option<String> {
+    let application = &focus.group().consumer.application;
+    if application.stream.operation != Operation::Count || !has_consumer(Some(focus)) {
+        return None;
+    }
+    let counted: u64 = focus.counts(None).sum();
+    let records: u64 = focus.longest_logs().map(|replica| replica.log().end()).sum();
+    let has_changelog = application.stream.restore == Restore::Changelog;
+    let is_promised = !has_changelog || application.guarantee == Guarantee::ExactlyOnce;
+    let may_repeat = has_changelog && focus.setup().broker.groups.transactions.version < 2;
+    let is_wrong = is_promised && (counted < records || counted > records && !may_repeat);
+    is_wrong.then(|| format!("{} has counted {counted} of {records} records", focus.group().name()))
+}
+
+/// A consumer whose `poll()` threw has stopped for good.
+fn has_consumer(group: Option<Focus>) -> bool {
+    let runs = |group: Focus| {
+        group
+            .own_consumers()
+            .any(|(number, _)| group.process_of(NodeId::Consumer(number)) != Some(ProcessState::Stopped))
+    };
+    group.is_some_and(runs)
+}
+
+/// Each message of another broker is processed, a dead letter or refused, if a consumer may get it.
+fn undelivered(world: &World, product: System) -> Option<String> {
+    let broker = world.other_broker(product)?;
+    let (figures, waiting) = (broker.figures(), broker.waiting());
+    let is_served = broker.consumers().first().is_some_and(|consumer| consumer.is_up);
+    let is_lost = figures.processed() + figures.dead + figures.dropped + waiting < figures.published;
+    (is_lost || is_served && waiting > 0)
+        .then(|| format!("{} has {waiting} messages that wait: {figures:?}", product.name()))
+}

@@ -1,0 +1,80 @@
+//! Share groups and a work queue in a storm. Drawn from a random stream of its own, so that the rest of the
+//! storm does not change.
+
+use super::aim::StormTarget;
+use super::draw::Draw;
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::server::share::{AcknowledgementMode, ShareGroupSetup};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::Command;
+use partitura_engine::trace::ProcessFault;
+use partitura_engine::wire::OffsetSpec;
+
+/// Percentage of storms with share groups, a work queue, or both.
+const SHARE_PERCENT: u32 = 30;
+
+/// The share groups and the work queue of a storm.
+pub(super) struct Sharing {
+    draw: Draw,
+}
+
+impl Sharing {
+    /// Draws them for the storm with that seed, and puts them into `setup`. Returns `None` when there are none.
+    pub(super) fn of(seed: u64, setup: &mut Setup) -> Option<Self> {
+        let mut draw = Draw::named(seed, "storm sharing");
+        if !draw.percent(SHARE_PERCENT) {
+            return None;
+        }
+        let has_queue = draw.percent(40);
+        if !has_queue || draw.percent(60) {
+            share_groups(setup, &mut draw);
+        }
+        if has_queue {
+            let queue = &mut setup.work_queue;
+            queue.workers = draw.small(1, 3);
+            queue.visibility_timeout_us = draw.millis(300, 4_000);
+            queue.max_receives = draw.one_of(&[0, 1, 4]);
+        }
+        Some(Self { draw })
+    }
+
+    /// Adds the faults of share consumers and workers before `calm_us`.
+    pub(super) fn add_faults(mut self, setup: &Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+        let sharers = setup.share_consumer_count();
+        for _ in 0..self.draw.small(0, 6) {
+            let at = self.draw.between(2_000_000, calm_us - 3_000_000);
+            let until = at + self.draw.millis(0, 2_900);
+            let place = self.draw.small(1, sharers + setup.work_queue.workers);
+            let (node, stops) = if place <= sharers {
+                (NodeId::ShareConsumer(place), self.draw.below(3))
+            } else {
+                (NodeId::Worker(place - sharers), 0)
+            };
+            let (begins, ends) = match stops {
+                0 => (ProcessFault::Crash, ProcessFault::Start),
+                1 => (ProcessFault::Stop, ProcessFault::Start),
+                _ => (ProcessFault::Pause, ProcessFault::Resume),
+            };
+            faults.push((at, Command::Process { node, fault: begins }));
+            faults.push((until, Command::Process { node, fault: ends }));
+        }
+        faults.sort_by_key(|(at, _)| *at);
+    }
+}
+
+fn share_groups(setup: &mut Setup, draw: &mut Draw) {
+    for name in ["workers", "helpers"] {
+        if name == "workers" || draw.percent(30) {
+            setup.stormy_topic_mut().share_groups.push(ShareGroupSetup {
+                name: name.to_owned(),
+                consumers: draw.small(1, 3),
+            });
+        }
+    }
+    setup.stormy_topic_mut().acknowledgement_mode =
+        draw.one_of(&[AcknowledgementMode::Implicit, AcknowledgementMode::Explicit]);
+    let sharing = &mut setup.broker.sharing;
+    sharing.record_lock_duration_us = draw.millis(500, 4_000);
+    sharing.delivery_count_limit = draw.one_of(&[2, 3, 5]);
+    sharing.auto_offset_reset = draw.one_of(&[OffsetSpec::Earliest, OffsetSpec::Earliest, OffsetSpec::Latest]);
+}

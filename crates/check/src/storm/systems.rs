@@ -1,0 +1,183 @@
+//! The systems around Kafka in a storm: a service with its database, a stream application, other brokers, a second
+//! region, or an operator. Drawn from a random stream of its own, so that the rest of the storm does not change.
+
+use super::applications::consumers;
+use super::draw::Draw;
+use super::logs::add_topic;
+use super::topics::set;
+use partitura_engine::base::{Micros, NodeId, System};
+use partitura_engine::setup::{Setting, Setup, parse_action};
+use partitura_engine::sim::Command;
+use partitura_engine::trace::ProcessFault;
+
+/// Percentage of storms with one of them.
+const PERCENT: u32 = 40;
+/// The topic and the group of the system.
+const TOPIC: &str = "bookings";
+const GROUP: &str = "tickets";
+const CHANGELOG: &str = "tickets-changelog";
+
+/// Sets a system up. Returns the troubles that it can have: each is an action and, after a space, the one that ends it.
+type Kind = fn(&mut Setup, &mut Draw) -> Vec<String>;
+
+/// Adds a system to some storms, and its faults before `calm_us`.
+pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+    let mut draw = Draw::named(setup.seed, "storm systems");
+    if !draw.percent(PERCENT) {
+        return;
+    }
+    let kinds: [Kind; 7] = [service, service, stream, stream, other_brokers, regions, operator];
+    let troubles = draw.one_of(&kinds)(setup, &mut draw);
+    for _ in 0..draw.small(1, 5) {
+        let (at, actions) = (draw.between(3_000_000, calm_us - 3_000_000), draw.one_of(&troubles));
+        for (action, at) in actions.split(' ').zip([at, at + draw.millis(100, 2_900)]) {
+            faults.push((at, parse_action(action).expect("invariant storm-has-valid-actions")));
+        }
+    }
+    faults.sort_by_key(|(at, _)| *at);
+}
+
+/// Ends the requests to the service, and starts the systems that are down.
+pub(super) fn relief(setup: &Setup) -> impl Iterator<Item = Command> {
+    let systems = [System::Service, System::Connect, System::Registry].into_iter();
+    let starts = systems
+        .filter(|system| setup.systems.has(*system))
+        .map(|system| Command::Process {
+            node: NodeId::System(system),
+            fault: ProcessFault::Start,
+        });
+    starts.chain(setup.systems.has(System::Service).then_some(Command::ServiceRate(0)))
+}
+
+fn set_for_run(setup: &mut Setup, setting: &str, value: &impl ToString) {
+    let setting = Setting::named(setting).expect("invariant storm-knows-its-settings");
+    let applied = setting.apply(&value.to_string(), setup);
+    applied.expect("invariant storm-is-within-the-settings");
+}
+
+/// Adds the topic and its group. Returns the troubles of one of its consumers.
+fn topic_and_group(topics: &str, setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+    let first = consumers(setup) + 1;
+    for topic in topics.split(',') {
+        add_topic(topic, setup, draw);
+        set(setup, topic, "transactional.id", &"");
+        set(setup, topic, "cleanup.policy", &"delete");
+        set(setup, topic, "retention.ms", &-1);
+        set(setup, topic, "retention.bytes", &-1);
+    }
+    setup.groups.add(GROUP, draw.small(1, 2));
+    set(setup, GROUP, "group.topics", &topics);
+    set(setup, GROUP, "failure.policy", &"in-place");
+    set(setup, GROUP, "dead.letters", &"off");
+    set(setup, GROUP, "commit", &draw.one_of(&["each-poll", "each-record"]));
+    set(setup, GROUP, "enable.auto.commit", &false);
+    set(setup, GROUP, "order.repair", &"off");
+    set(setup, GROUP, "auto.offset.reset", &"earliest");
+    set(setup, GROUP, "max.poll.records", &draw.one_of(&[5, 10]));
+    let consumer = draw.small(first, consumers(setup));
+    vec![
+        format!("crash:c{consumer} start:c{consumer}"),
+        format!("pause:c{consumer} resume:c{consumer}"),
+    ]
+}
+
+fn service(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+    let mut troubles = topic_and_group(TOPIC, setup, draw);
+    set(setup, TOPIC, "rate", &0);
+    set_for_run(setup, "service.topic", &TOPIC);
+    set_for_run(setup, "service.rate", &draw.one_of(&[2, 10]));
+    let writes = draw.one_of(&["database-first", "kafka-first", "outbox", "outbox", "kafka-only"]);
+    set_for_run(setup, "service.writes", &writes);
+    set_for_run(setup, "offset.flush.interval.ms", &draw.between(500, 5_000));
+    if writes != "outbox" && draw.percent(50) {
+        set_for_run(setup, "schema.registry", &"on");
+        troubles.extend(["optional-field", "required-field"].map(|new| format!("service.schema:{new}")));
+    }
+    troubles.push("crash-between start:service".to_owned());
+    let systems = [System::Service, System::Database, System::Connect, System::Registry];
+    for name in systems
+        .into_iter()
+        .filter(|system| setup.systems.has(*system))
+        .map(System::name)
+    {
+        troubles.extend([
+            format!("crash:{name} start:{name}"),
+            format!("pause:{name} resume:{name}"),
+        ]);
+    }
+    troubles
+}
+
+fn stream(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+    let first = consumers(setup) + 1;
+    let mut troubles = topic_and_group(TOPIC, setup, draw);
+    set(setup, GROUP, "stream.operation", &"count");
+    set(setup, GROUP, "restore.ms", &draw.one_of(&[0, 5]));
+    if draw.percent(70) {
+        super::logs::brokers(setup, draw);
+        add_topic(CHANGELOG, setup, draw);
+        same_partitions(CHANGELOG, setup);
+        set(setup, CHANGELOG, "cleanup.policy", &"compact");
+        set(setup, CHANGELOG, "segment.ms", &draw.between(300, 4_000));
+        set(setup, GROUP, "state.restore", &"changelog");
+        set(setup, GROUP, "output.topic", &CHANGELOG);
+        let guarantee = draw.one_of(&["exactly_once_v2", "exactly_once_v2", "at_least_once"]);
+        set(setup, GROUP, "processing.guarantee", &guarantee);
+        troubles.push(format!("crash-after:c{first}:send start:c{first}"));
+    }
+    troubles
+}
+
+/// Makes a topic fit to get the records of [`TOPIC`], and no others.
+fn same_partitions(topic: &str, setup: &mut Setup) {
+    let partitions = setup
+        .find_topic(TOPIC)
+        .map_or(1, |topic| setup.topics[topic].partitions);
+    set(setup, topic, "partitions", &partitions);
+    set(setup, topic, "rate", &0);
+}
+
+/// They get the records of the stormy topic, and the faults of its consumers.
+fn other_brokers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+    set_for_run(setup, "rabbitmq.queue", &"on");
+    set_for_run(setup, "rabbitmq.prefetch", &draw.one_of(&[0, 1, 10]));
+    set_for_run(setup, "rabbitmq.priority.key", &draw.one_of(&["", "key-1"]));
+    set_for_run(setup, "sqs.queue", &draw.one_of(&["standard", "fifo"]));
+    set_for_run(setup, "sqs.visibility.timeout.ms", &draw.between(1_000, 3_000));
+    set_for_run(setup, "sqs.max.receive.count", &draw.one_of(&[0, 3]));
+    let subscription = draw.one_of(&["exclusive", "failover", "shared", "key_shared"]);
+    set_for_run(setup, "pulsar.subscription", &subscription);
+    set_for_run(setup, "pulsar.negative.ack.delay.ms", &draw.between(500, 3_000));
+    set_for_run(setup, "delivery.delay.ms", &draw.one_of(&[0, 0, 1_000]));
+    vec!["crash:pulsar".to_owned(), "heal".to_owned()]
+}
+
+fn regions(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+    let copy = format!("west.{TOPIC}");
+    let mut troubles = topic_and_group(&format!("{TOPIC},{copy}"), setup, draw);
+    same_partitions(&copy, setup);
+    set_for_run(setup, "mirror.topic", &TOPIC);
+    set_for_run(setup, "mirror.direction", &"both-ways");
+    set_for_run(setup, "offset.flush.interval.ms", &draw.between(500, 5_000));
+    set_for_run(setup, "sync.group.offsets.enabled", &true);
+    set_for_run(setup, "sync.group.offsets.interval.seconds", &draw.between(1, 3));
+    set_for_run(setup, "offset.lag.max", &draw.one_of(&[0, 10, 100]));
+    let faults = [
+        "crash:mirror start:mirror",
+        "region:west:down region:west:up",
+        "failover:west failover:east",
+    ];
+    troubles.extend(faults.map(str::to_owned));
+    troubles
+}
+
+fn operator(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+    set_for_run(setup, "alerts", &"on");
+    set_for_run(
+        setup,
+        "restart.order",
+        &draw.one_of(&["wait-for-isr", "wait-for-isr", "no-wait", "all-at-once"]),
+    );
+    set_for_run(setup, "restart.down.ms", &draw.between(0, 2_000));
+    vec!["rolling-restart".to_owned(), "upgrade".to_owned()]
+}

@@ -1,0 +1,98 @@
+//! Reports of broken invariants.
+
+use partitura_engine::base::{EventId, Micros};
+use partitura_engine::sim::World;
+use partitura_engine::trace::{Event, readable};
+use std::fmt;
+
+/// A broken invariant: the message, and the event that shows the fault.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Broken {
+    /// The message for a person.
+    pub(super) message: String,
+    /// The event that shows the fault; `None` means the last event of the step.
+    pub(super) event: Option<EventId>,
+}
+
+impl Broken {
+    /// A fault without a particular event.
+    pub(super) fn new(message: String) -> Self {
+        Self { message, event: None }
+    }
+
+    /// A fault that an event shows.
+    pub(super) fn at(event: EventId, message: String) -> Self {
+        Self {
+            message,
+            event: Some(event),
+        }
+    }
+}
+
+/// A broken invariant with its causes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Violation {
+    /// The name of the invariant.
+    pub invariant: &'static str,
+    /// The seed of the run.
+    pub seed: u64,
+    /// The virtual time.
+    pub at: Micros,
+    /// The message for a person.
+    pub message: String,
+    /// The event that shows the fault, then its cause, the cause of that, and so on.
+    pub chain: Vec<Event>,
+    /// The chain as readable lines.
+    pub lines: Vec<String>,
+}
+
+impl Violation {
+    /// Adds time, seed and causal chain from the world.
+    pub(super) fn of(invariant: &'static str, broken: Broken, world: &World) -> Self {
+        let trace = world.trace();
+        let chain = trace.chain(broken.event.unwrap_or(trace.count()));
+        let names = world.names();
+        Self {
+            invariant,
+            seed: world.setup().seed,
+            at: world.now(),
+            message: broken.message,
+            lines: chain.iter().map(|event| readable(event, &names)).collect(),
+            chain,
+        }
+    }
+}
+
+/// The most lines of a chain that are printed.
+const SHOWN: usize = 24;
+
+impl fmt::Display for Violation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self {
+            invariant,
+            seed,
+            at,
+            message,
+            lines,
+            ..
+        } = self;
+        let (seconds, micros) = (at / 1_000_000, at % 1_000_000);
+        write!(
+            f,
+            "{invariant} is broken, seed {seed}, at {seconds}.{micros:06}: {message}"
+        )?;
+        // Long chains are mostly polling. The first and last lines say most.
+        let cut = lines.len() > SHOWN;
+        for (place, line) in lines.iter().enumerate() {
+            if cut && (SHOWN / 2..lines.len() - SHOWN / 2).contains(&place) {
+                if place == SHOWN / 2 {
+                    write!(f, "\n  … {} more …", lines.len() - SHOWN)?;
+                }
+                continue;
+            }
+            let because = if place == 0 { "" } else { "because " };
+            write!(f, "\n  {because}{line}")?;
+        }
+        Ok(())
+    }
+}

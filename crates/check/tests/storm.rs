@@ -1,0 +1,285 @@
+//! Random storms of faults, and a check that they detect deliberate bugs.
+
+use partitura_check::Storm;
+use partitura_check::storm::{play, shrink};
+use partitura_engine::node::Bug;
+use partitura_lesson::Scenario;
+use rayon::prelude::*;
+
+/// Number of seeds in each test run. For more: `partitura storm --seeds 0..20000`.
+const SEEDS: u64 = 500;
+/// Maximum number of storms until a bug must be detected.
+const PATIENCE: u64 = 3_000;
+
+#[test]
+fn every_storm_ends_without_a_violation() {
+    let violations = (0..SEEDS)
+        .into_par_iter()
+        .filter_map(|seed| Storm::run(seed, None).violation);
+    let failures: Vec<String> = violations.map(|violation| violation.to_string()).collect();
+    assert!(
+        failures.is_empty(),
+        "{} failures:\n{}",
+        failures.len(),
+        failures.join("\n\n")
+    );
+}
+
+/// Storms that once failed, reduced by [`shrink`].
+#[test]
+fn storms_that_once_failed_pass() {
+    let found = [
+        // A new coordinator confirmed a partition from a state that was never committed. The next coordinator did not
+        // know the transaction, and a later one committed its record.
+        include_str!("storms/a-loaded-transaction-that-was-never-committed.toml"),
+        // A paused broker answered OFFSET_OUT_OF_RANGE to an old fetch. The consumer reset its position a second time, and
+        // committed results twice.
+        include_str!("storms/out-of-range-for-an-earlier-position.toml"),
+        // An unclean election cut `__consumer_offsets` where it was compacted, so a group had lost a part of its state.
+        include_str!("storms/a-compacted-log-of-groups-was-truncated.toml"),
+        // A follower had restarted its log at the leader's log start offset. The next leader had an empty log, and the
+        // follower never truncated.
+        include_str!("storms/a-follower-ahead-without-an-epoch.toml"),
+        // A new leader had another batch before its log start offset, which no client can read: a false alarm.
+        include_str!("storms/a-difference-before-the-log-start.toml"),
+        // A consumer stopped for good: its old leader answered while records of a newer leader were in the buffer.
+        include_str!("storms/two-leaders-answer.toml"),
+        // After `seekToBeginning()`, the application received records of an earlier fetch instead of
+        // those from the beginning.
+        include_str!("storms/fetched-before-the-seek.toml"),
+        // The log rejected the end of a member's session. The member returned without a session timeout, and
+        // kept its partitions for ever.
+        include_str!("storms/a-member-that-never-expires.toml"),
+        // A paused leader overwrote its successor's state of a share group, so that finished
+        // records were delivered again.
+        include_str!("storms/a-former-leader-writes.toml"),
+        // A share consumer learned that a partition had no leader, and never refreshed its metadata.
+        include_str!("storms/nobody-looks-for-a-leader.toml"),
+        // A paused coordinator reported a commit after its successor had stored many newer ones: a false alarm.
+        include_str!("storms/a-former-coordinator-tells-late.toml"),
+        // After a seek, a commit of a lower offset was written, but its coordinator died before it reported the commit.
+        // The next coordinator found it in the log.
+        include_str!("storms/written-and-not-yet-told.toml"),
+        // A consumer that commits before processing, and stops at a failed record, has already committed the records
+        // after it. Kafka behaves the same.
+        include_str!("storms/a-commit-ahead-of-a-record-that-fails.toml"),
+        // Static members returned after one had given up a partition and before another had received it. In Kafka, the
+        // partition has no owner until the next rebalance.
+        include_str!("storms/given-up-and-handed-to-nobody.toml"),
+        // The former leader of a share partition could not persist the release of a record, but
+        // delivered the record again.
+        include_str!("storms/a-former-leader-gives-up-its-account.toml"),
+        // A consumer that must commit before it processes seeks back. In Kafka's client, a seek to an offset
+        // has no leader epoch. After an unclean election, the consumer therefore continues in another
+        // leader's log without an error.
+        include_str!("storms/set-back-without-an-epoch.toml"),
+        // A paused leader returned its last records after another leader had appended the same records, sent again, at
+        // the same offsets: a false alarm.
+        include_str!("storms/the-same-record-at-the-same-offset.toml"),
+        // Records of partition 3 were in partition 0 of a retry topic with three partitions, and were read
+        // again there: a false alarm.
+        include_str!("storms/a-retry-topic-with-fewer-partitions.toml"),
+        // While no controller was active, the page and the invariants used metadata that a former controller had
+        // written but not committed.
+        include_str!("storms/what-a-former-controller-had-written.toml"),
+        // Two groups committed the same offset, and one commit was attributed to the other group: a false alarm.
+        include_str!("storms/a-commit-of-another-group.toml"),
+        // Retries with one record per batch took longer than a minute, which is correct behaviour.
+        include_str!("storms/more-to-do-than-a-minute-is-long.toml"),
+        // A leader advanced its high watermark with the minimum ISR that its metadata still had,
+        // as in Kafka: a false alarm.
+        include_str!("storms/another-minimum-and-a-watermark-at-once.toml"),
+        // A broker was stopped before it had registered. That is not a controlled shutdown, so a broker with a
+        // lost disk may become leader.
+        include_str!("storms/stopped-before-it-had-registered.toml"),
+        // `commitSync()` had thrown, and no later records caused another commit.
+        include_str!("storms/a-commit-that-timed-out-at-the-end.toml"),
+        // A consumer commits an offset that was truncated meanwhile, and then resets its position.
+        include_str!("storms/committed-after-the-log-was-cut.toml"),
+        // A disconnected controller had written that all replicas were in sync, but the change was never committed.
+        include_str!("storms/an-isr-that-was-never-committed.toml"),
+        // Records became dead letters after the last redrive.
+        include_str!("storms/dead-letters-that-come-late.toml"),
+        // A closing consumer tried to continue with its records once its forwarded records were
+        // stored, but it had none left.
+        include_str!("storms/closed-in-the-middle-of-a-flush.toml"),
+        // A heartbeat was sent between an assignment and `poll()`, and listed fewer partitions than the member was
+        // about to own. Kafka's coordinator assigns the rest to other members at once.
+        include_str!("storms/asked-to-give-up-what-it-had-just-got.toml"),
+        // `commitSync()` threw and the application went back, but the commit was stored nevertheless.
+        include_str!("storms/a-commit-that-timed-out-was-stored.toml"),
+        // An application moved beyond the end of the log and committed that offset. `auto.offset.reset` then
+        // moved it back: a false alarm.
+        include_str!("storms/sought-behind-the-end.toml"),
+        // The active controller was paused, and the view used a former controller with a longer, uncommitted log.
+        include_str!("storms/a-controller-that-had-written-further.toml"),
+        // A disk became fast again while its broker was down, and the broker did not notice the change.
+        include_str!("storms/a-disk-that-became-fast-while-its-broker-was-down.toml"),
+        // Static members of a retry topic's group returned in the middle of a rebalance. One partition
+        // has no owner, as in Kafka.
+        include_str!("storms/a-retry-group-with-a-partition-for-nobody.toml"),
+        // As above, but `auto.offset.reset` moved back only to the position of the very first start.
+        include_str!("storms/sought-behind-the-end-and-set-back-to-the-beginning.toml"),
+        // A client closed its connection while a commit was under way, and committed higher
+        // offsets at another coordinator.
+        include_str!("storms/a-commit-overtaken-on-another-connection.toml"),
+        // A leader was paused while another one led, leads again, and relies on its former knowledge of its
+        // followers. Kafka behaves the same.
+        include_str!("storms/a-leader-that-missed-its-successor.toml"),
+        // A controller was elected but disconnected. It learned of its election after a later leader had committed
+        // records that it lacks: a false alarm.
+        include_str!("storms/a-controller-that-leads-too-late.toml"),
+        // Consumers sent automatic commits while they joined. The commits were rejected, the consumers joined again,
+        // and the group never became stable.
+        include_str!("storms/auto-commits-during-a-rebalance.toml"),
+        // A coordinator had written a commit that did not reach its followers, and another group committed the
+        // same offset: a false alarm.
+        include_str!("storms/a-commit-that-only-its-coordinator-knew.toml"),
+        // The responses of a former leader were lost. Its successor had stored more than five new batches when the old
+        // ones were sent again, and does not recognise them any more, as in Kafka.
+        include_str!("storms/sent-again-after-more-than-five-batches.toml"),
+        // A leader was elected while it was paused. It resumed, stored records and stopped at the
+        // same moment: a false alarm.
+        include_str!("storms/led-for-a-moment.toml"),
+        // A commit took three seconds to arrive, while another broker coordinated the group, and
+        // was stored after newer ones.
+        include_str!("storms/a-commit-that-was-slow.toml"),
+        // Two groups committed in one batch of the log, and one was mistaken for the other: a false alarm.
+        include_str!("storms/two-groups-commit-at-once.toml"),
+        // The last active controller died, and the view used a former one that was disconnected and had older metadata.
+        include_str!("storms/a-former-controller-is-left.toml"),
+        // The new process of a broker accepted the response to its former process as its own,
+        // and never sent a heartbeat.
+        include_str!("storms/answered-on-a-connection-that-was-closed.toml"),
+        // A former leader committed a record after its successor had lost its disk and led with an
+        // empty log: a false alarm.
+        include_str!("storms/committed-when-the-successor-was-empty.toml"),
+        // A former leader committed records that its successor had too, after a third broker had
+        // lost its disk: a false alarm.
+        include_str!("storms/committed-by-a-former-leader-beside-a-lost-disk.toml"),
+        // A producer waited `max.block.ms` for each of eight records with partitions that do not exist: a false alarm.
+        include_str!("storms/waited-in-send-one-after-the-other.toml"),
+        // A leader had forgotten one of the unanswered batches. The producer sent that batch and the later ones again,
+        // with a new producer epoch.
+        include_str!("storms/came-again-with-one-that-was-forgotten.toml"),
+        // A further group committed after each record, and was still reading when the time was over: a false alarm.
+        include_str!("storms/a-further-group-was-still-reading.toml"),
+        // A broker stopped between its registration and the response. It counts as killed, and another
+        // disk was lost: a false alarm.
+        include_str!("storms/stopped-before-it-knew-its-epoch.toml"),
+        // The brokers had little capacity, and a follower was still copying when the time was over: a false alarm.
+        include_str!("storms/a-follower-was-still-copying.toml"),
+        // The active controller was paused and the previous one resumed. The view used the
+        // metadata of the previous one.
+        include_str!("storms/a-former-controller-woke-up-when-the-active-one-stood-still.toml"),
+        // After an unclean election, the former coordinator stored commits that did not reach its
+        // successor: a false alarm.
+        include_str!("storms/a-former-coordinator-committed-what-its-successor-lacks.toml"),
+        // After a `seek()`, the group committed a lower offset. The broker had delayed that request, and the commit was
+        // attributed to another group.
+        include_str!("storms/a-commit-that-was-held-went-back-first.toml"),
+        // A coordinator answered a heartbeat from a write of five seconds before, which was never committed.
+        include_str!("storms/answered-from-a-write-that-had-timed-out.toml"),
+        // A commit from before a `seek()` was stored after it, and used up the permission to go back: a false alarm.
+        include_str!("storms/a-late-commit-from-before-two-seeks.toml"),
+        // The first generation of a group was never committed, so that a later generation had the
+        // same number: a false alarm.
+        include_str!("storms/the-first-generation-came-twice.toml"),
+        // With acks=1, acknowledged records were lost. The merge step waits for them for ever: a false alarm.
+        include_str!("storms/the-merge-step-waits-for-what-is-lost.toml"),
+        // A consumer noticed a truncation while its application still had records of the old log: a false alarm.
+        include_str!("storms/records-in-hand-at-a-truncation.toml"),
+        // A coordinator answered from a generation that it had loaded, and that its successor did not have.
+        include_str!("storms/a-generation-that-was-never-committed.toml"),
+    ];
+    for text in found {
+        let storm = Storm::of_scenario(&Scenario::parse(text).expect("it opens"));
+        assert_eq!(play(&storm).violation.map(|violation| violation.to_string()), None);
+    }
+}
+
+#[test]
+fn seeds_that_once_failed_pass() {
+    for seed in [
+        20_163, 23_646, 1_004_070, 1_005_423, 1_005_780, 1_012_430, 1_027_578, 29_007_100, 29_100_336,
+    ] {
+        assert_eq!(Storm::run(seed, None).violation, None, "seed {seed}");
+    }
+}
+
+#[test]
+fn the_same_seed_gives_the_same_storm() {
+    for seed in [3, 17] {
+        assert_eq!(Storm::run(seed, None), Storm::run(seed, None));
+    }
+}
+
+#[test]
+fn a_failing_storm_can_be_shrunk_and_written_as_a_scenario() {
+    let mut storm = Storm::of(0);
+    storm.calm_setup.bug = Some(Bug::ElectOutsideIsr);
+    let broken = play(&storm).violation.expect("it is noticed").invariant;
+    let small = shrink(&storm, 100, |_| {}).expect("it fails");
+    assert!(small.troubles() < storm.troubles());
+    assert_eq!(
+        play(&small).violation.map(|violation| violation.invariant),
+        Some(broken)
+    );
+    let text = small.scenario(Some(broken)).to_toml();
+    let mut read = Storm::of_scenario(&Scenario::parse(&text).expect("it opens"));
+    read.calm_setup.bug = small.calm_setup.bug;
+    assert_eq!(play(&read).violation.map(|violation| violation.invariant), Some(broken));
+}
+
+/// Plays storms with a deliberate bug until an invariant is violated, and checks that it is one
+/// of the expected invariants.
+fn notices(bug: Bug, by: &[&str]) {
+    let noticed = (0..PATIENCE).find_map(|seed| Storm::run(seed, Some(bug)).violation);
+    let violation = noticed.unwrap_or_else(|| panic!("{bug:?} is not noticed in {PATIENCE} storms"));
+    assert!(by.contains(&violation.invariant), "{bug:?}: {violation}");
+}
+
+/// One test per bug, so that they run in parallel. Each line has the bug and the invariants that may detect it first.
+macro_rules! noticed {
+    ($($test:ident: $bug:ident by $($invariant:literal),+;)*) => {
+        $(#[test] fn $test() { notices(Bug::$bug, &[$($invariant),+]); })*
+
+        #[test]
+        fn every_bug_has_a_test() {
+            assert_eq!([$(Bug::$bug),*], Bug::ALL);
+        }
+    };
+}
+
+noticed! {
+    no_truncation: NoTruncation by "log-matching", "leader-completeness", "all-is-well-again";
+    truncation_to_the_high_watermark: TruncateToHighWatermark by "leader-completeness", "log-matching";
+    a_single_lookup_of_the_epoch: SingleEpochLookup by "log-matching", "leader-completeness";
+    no_fencing_of_fetches: NoFetchFencing by "consumers-notice-truncation";
+    elections_outside_the_isr: ElectOutsideIsr by "leader-completeness", "acknowledged-survive";
+    an_isr_that_never_shrinks: IsrNeverShrinks by "lagging-leaves-isr";
+    an_isr_that_expands_early: IsrExpandsEarly by "leader-completeness";
+    acks_all_by_the_leader_alone: AcksAllByLeaderAlone by "acknowledged-survive";
+    a_high_watermark_from_the_log_end: HighWatermarkFromLogEnd by "leader-completeness";
+    a_high_watermark_below_the_minimum_isr: HighWatermarkBelowMinIsr
+        by "high-watermark-needs-min-isr", "leader-completeness";
+    no_look_at_sequences: NoSequenceCheck by "no-duplicates", "producer-order";
+    duplicates_that_are_appended: DuplicatesAppended by "no-duplicates";
+    an_epoch_that_is_not_bumped: EpochNotBumped by "one-leader-per-epoch", "log-matching";
+    reads_beyond_the_high_watermark: ReadsBeyondHighWatermark by "committed-reads-only";
+    a_fenced_broker_in_the_isr: FencedStaysInIsr by "fenced-in-no-isr";
+    no_look_at_the_partition_epoch: NoPartitionEpochCheck by "isr-within-maximal", "leader-completeness";
+    votes_for_stale_logs: VoteForStaleLog by "metadata-logs-match";
+    an_unclean_shutdown_that_keeps_the_isr: UncleanShutdownKeepsIsr
+        by "acknowledged-survive", "leader-completeness", "fenced-in-no-isr";
+    a_generation_that_is_not_bumped: GenerationNotBumped by "one-owner-per-generation", "commits-go-forward";
+    commits_of_former_members: StaleCommitAccepted by "commits-go-forward";
+    partitions_handed_out_early: HandedOutBeforeRevoked by "one-owner-per-generation", "commits-go-forward";
+    commits_before_the_record_is_stored: CommittedBeforeStored by "nothing-passed-over";
+    a_sink_that_forgets: DedupForgets by "effects-once";
+    locks_that_nobody_minds: LockIgnored by "shared-with-one-at-a-time";
+    reads_of_open_transactions: ReadsOpenTransactions by "stable-before-open", "aborted-stays-unread";
+    aborted_records_that_are_delivered: AbortedDelivered by "aborted-stays-unread";
+    a_marker_that_is_given_up: MarkerNotRetried by "transactions-are-atomic";
+    no_fencing_of_producers: ProducerNotFenced by "fenced-writes-abort", "transactions-are-atomic", "no-duplicates";
+}

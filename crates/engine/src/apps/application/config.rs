@@ -1,0 +1,279 @@
+//! Settings of an application: when it commits, and how it handles records that it cannot process.
+
+use crate::base::{Micros, Offset, config, named};
+
+/// When the application calls `commitSync`, if `enable.auto.commit` is off.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+pub enum CommitStrategy {
+    /// After all records of a poll. After a crash, uncommitted records are read again.
+    #[default]
+    EachPoll,
+    /// After each record. At most one record is read again, but each costs a request and a response.
+    EachRecord,
+    /// Before the records of a poll are processed. After a crash, unprocessed records are lost.
+    BeforeProcessing,
+}
+
+/// How the application handles a record that it cannot process.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+pub enum FailurePolicy {
+    /// It retries forever, with the last of the delays. The record blocks its partition.
+    #[default]
+    Stop,
+    /// It skips the record.
+    Skip,
+    /// It retries after each delay, without polling in between.
+    InPlace,
+    /// It sends the record to a retry topic and continues with the next one.
+    RetryTopics,
+}
+
+/// `processing.guarantee`: how an application keeps its results and its offsets together.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Guarantee {
+    /// It commits its offsets after its results are stored.
+    AtLeastOnce,
+    /// Results and offsets are in one transaction (KIP-447).
+    ExactlyOnce,
+    /// It writes each result to its database once, and publishes it from there.
+    Outbox,
+}
+
+named! {
+    /// A call of an application after which a person can kill it.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    pub enum CallName {
+        /// It has records.
+        Poll = "poll",
+        /// Its transaction has begun.
+        Begin = "begin",
+        /// Its results are stored.
+        Send = "send",
+        /// Its offsets are a part of the transaction.
+        SendOffsets = "send-offsets",
+        /// Its transaction is committed.
+        Commit = "commit",
+    }
+}
+
+config! {
+    /// An application's own settings.
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    pub struct ApplicationConfig as application_settings {
+        /// When the application commits: after all records of a poll, so a crash repeats some; after each record, so a
+        /// crash repeats at most one, but each record costs a request; or before processing, so a crash loses some.
+        #[setting(900, "commit", Consumers, Choice(&["each-poll", "each-record", "before-processing"]))]
+        pub commit: CommitStrategy = CommitStrategy::EachPoll,
+        /// Which offset the application commits: the one after its last record, or the consumer's position. They differ
+        /// after a transaction, whose marker takes an offset: then the first leaves a lag of 1.
+        #[setting(885, "committed.offset", Consumers, Choice(&["last-record", "position"]))]
+        pub commits_position: bool = false,
+        /// The topic to which the application writes a result for each record. Empty for none.
+        #[setting(1700, "output.topic", Transactions, OPTIONAL_NAME, inherited(false))]
+        pub output_topic: String = String::new(),
+        /// How results and offsets stay together. at_least_once: it commits after the results are stored, so a crash
+        /// repeats some. exactly_once_v2: both are in one transaction. outbox: results go to a table of its database
+        /// first, and are published from there, at least once.
+        #[setting(1710, "processing.guarantee", Transactions, Choice(&["at_least_once", "exactly_once_v2", "outbox"]))]
+        pub guarantee: Guarantee = Guarantee::AtLeastOnce,
+        /// Whether a restarted application keeps its transactional.id. With the same id it aborts its old transaction at
+        /// once. With a new one, readers wait until that has timed out.
+        #[setting(1720, "restart.transactional.id", Transactions, Choice(&["same", "new"]))]
+        pub has_new_id_at_restart: bool = false,
+        /// Its state, and what it does with it.
+        pub stream: super::StreamConfig = super::StreamConfig::default(),
+        /// With schema.registry: the schema that the application was built with. It fails at a record that lacks one of
+        /// its fields.
+        #[setting(
+            1835, "consumer.schema", Systems,
+            Choice(&["first", "optional-field", "required-field", "without-field", "other-type"])
+        )]
+        pub schema: crate::wire::Schema = crate::wire::Schema::First,
+        /// Whether the consumer itself commits, inside poll(), what earlier polls returned. Kafka's default is true;
+        /// here the application commits, as commit says. Records since the last commit are processed again after a
+        /// crash.
+        #[setting(870, "enable.auto.commit", Consumers, Switch)]
+        pub auto_commit: bool = false,
+        /// With enable.auto.commit: time between two commits. Longer means fewer requests, but more records are
+        /// processed again after a crash.
+        #[setting(880, "auto.commit.interval.ms", Consumers, millis(1, HOUR_MS))]
+        pub auto_commit_interval_us: Micros = 5_000_000,
+        /// Whether the application closes its consumer when poll() throws. If not, the consumer still sends heartbeats,
+        /// and its partitions are not read until max.poll.interval.ms is over.
+        #[setting(890, "close.on.exception", Consumers, Switch)]
+        pub closes_on_exception: bool = true,
+        /// What an application does with a record that fails. stop: it tries again forever, and the partition waits.
+        /// skip: the record is skipped, and lost. in-place: it tries again after each delay, while later records wait
+        /// and max.poll.interval.ms runs. retry-topics: the record goes to a retry topic for each delay, and later
+        /// records overtake it.
+        #[setting(
+            940, "failure.policy", Consumers, Choice(&["stop", "skip", "in-place", "retry-topics"]),
+            inherited(false)
+        )]
+        pub policy: FailurePolicy = FailurePolicy::Stop,
+        /// The waits before the second attempt, the third, and so on: 1000,5000,30000. exponential:1000:3:4 means four
+        /// waits from 1 000 ms on, each three times the one before. With retry-topics, each wait has its own topic.
+        /// More waits survive a longer outage, but keep a hopeless record longer.
+        #[setting(950, "retry.delays.ms", Consumers, form::<RetryDelays>())]
+        pub delays: RetryDelays = RetryDelays::default(),
+        /// How much longer or shorter each wait is, at random. So records that failed together do not come back
+        /// together.
+        #[setting(960, "retry.jitter.percent", Consumers, number(0, 100))]
+        pub jitter_percent: u8 = 0,
+        /// With in-place and retry-topics: whether a record goes to the dead-letter topic after its last attempt, where
+        /// people can look at it and send it back. If not, it is skipped.
+        #[setting(970, "dead.letters", Consumers, Choice(&["off", "on"]))]
+        pub dead_letters: bool = true,
+        /// With retry-topics: whether later records of a key follow the one that is retried, so that they stay in
+        /// order. Consumers then have to look up each key, and one failure delays the whole key.
+        #[setting(980, "retry.keep.order", Consumers, Choice(&["off", "on"]))]
+        pub keep_order: bool = false,
+        /// With retry-topics: number of consumers of each retry topic.
+        #[setting(990, "retry.consumers", Consumers, number(1, 3))]
+        pub retry_consumers: u8 = 1,
+    }
+}
+
+impl ApplicationConfig {
+    /// The most retry topics.
+    pub const MAX_TIERS: u8 = 6;
+
+    /// Number of retry topics.
+    pub fn tiers(&self) -> u8 {
+        match self.policy {
+            FailurePolicy::RetryTopics => self.delays.count().min(Self::MAX_TIERS),
+            _ => 0,
+        }
+    }
+
+    /// Whether the application uses a dead-letter topic.
+    pub fn has_dead_letters(&self) -> bool {
+        self.dead_letters && matches!(self.policy, FailurePolicy::InPlace | FailurePolicy::RetryTopics)
+    }
+
+    /// Whether the application sends records on, which needs a producer in each consumer's process.
+    pub fn sends_on(&self) -> bool {
+        self.tiers() > 0 || self.has_dead_letters()
+    }
+
+    /// The calls that the application makes for each poll, in their order.
+    pub fn calls(&self) -> &'static [CallName] {
+        match self.guarantee {
+            _ if self.output_topic.is_empty() => &[CallName::Poll],
+            Guarantee::ExactlyOnce => &CallName::ALL,
+            Guarantee::AtLeastOnce | Guarantee::Outbox => &[CallName::Poll, CallName::Send],
+        }
+    }
+}
+
+/// The delays before attempts 2, 3 and so on.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum RetryDelays {
+    /// A list of delays.
+    Listed(Vec<Micros>),
+    /// Each delay is `factor` times the one before.
+    Exponential {
+        /// The first delay.
+        first_us: Micros,
+        /// Multiplier of each further delay.
+        factor: u32,
+        /// Number of delays.
+        count: u8,
+    },
+}
+
+impl Default for RetryDelays {
+    fn default() -> Self {
+        RetryDelays::Listed(vec![1_000_000, 5_000_000, 30_000_000])
+    }
+}
+
+impl RetryDelays {
+    /// The longest delay. Longer ones are cut.
+    pub const LONGEST_US: Micros = 3_600_000_000;
+
+    /// Number of delays.
+    pub fn count(&self) -> u8 {
+        match self {
+            RetryDelays::Listed(listed) => u8::try_from(listed.len()).unwrap_or(u8::MAX),
+            RetryDelays::Exponential { count, .. } => *count,
+        }
+    }
+
+    /// The delay after that many failed attempts, from 1; `None` after the last one.
+    pub fn after(&self, attempts: u32) -> Option<Micros> {
+        let place = attempts.checked_sub(1)?;
+        match self {
+            RetryDelays::Listed(listed) => listed.get(place as usize).copied(),
+            RetryDelays::Exponential {
+                first_us,
+                factor,
+                count,
+            } => (place < u32::from(*count)).then(|| {
+                let times = u64::from(*factor).saturating_pow(place);
+                first_us.saturating_mul(times).min(Self::LONGEST_US)
+            }),
+        }
+    }
+
+    /// Like [`RetryDelays::after`], but repeats the last delay forever.
+    pub fn after_for_ever(&self, attempts: u32) -> Micros {
+        let last = u32::from(self.count());
+        self.after(attempts.clamp(1, last.max(1))).unwrap_or(1_000_000)
+    }
+}
+
+/// A rule for poison records.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Poison {
+    /// The poison records.
+    pub what: PoisonWhat,
+    /// Whether such a record kills the process instead of failing.
+    pub crash: bool,
+}
+
+/// The records that a rule selects.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum PoisonWhat {
+    /// All records of this subject.
+    Key(String),
+    /// The record at this position of the topic.
+    Offset {
+        /// The partition's number.
+        partition: u16,
+        /// The record's offset.
+        offset: Offset,
+    },
+}
+
+impl Poison {
+    /// The most rules.
+    pub const MOST: usize = 100;
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn exponential_delays_grow_by_their_factor_and_end() {
+        let delays = RetryDelays::Exponential {
+            first_us: 1_000,
+            factor: 3,
+            count: 4,
+        };
+        let waits: Vec<Option<Micros>> = (0..6).map(|attempts| delays.after(attempts)).collect();
+        assert_eq!(waits, [None, Some(1_000), Some(3_000), Some(9_000), Some(27_000), None]);
+        assert_eq!(delays.after_for_ever(99), 27_000);
+    }
+
+    #[test]
+    fn no_delay_is_longer_than_an_hour() {
+        let delays = RetryDelays::Exponential {
+            first_us: 3_000_000,
+            factor: 1_000,
+            count: 9,
+        };
+        assert_eq!(delays.after(9), Some(RetryDelays::LONGEST_US));
+    }
+}

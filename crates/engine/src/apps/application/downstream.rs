@@ -1,0 +1,158 @@
+//! The systems behind a group that are not Kafka: the service that processing calls, the sink that it writes to,
+//! and the store of keys in retry.
+
+use super::{Handled, KeysInRetry, Poison, Sink, SinkFigures};
+use crate::base::{KeyId, Offset, PartitionId, Random, config, grown};
+use crate::log::{FailureWhy, Record};
+
+/// Result of an attempt to process a record.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Outcome {
+    /// The record is processed.
+    Done,
+    /// The attempt failed.
+    Failed(FailureWhy),
+    /// The record killed the process.
+    Crash,
+}
+
+config! {
+    /// Initial state of the service that processing calls, and of the sink.
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    pub struct DownstreamConfig as downstream_settings {
+        /// Records that always fail: key:goal-42 for all about goal-42, offset:1:17 for the one at offset 17 of
+        /// partition 1. Several have commas between them; none is for none. With crash: in front, such a record kills
+        /// the process.
+        #[setting(
+            910, "poison", Consumers, form::<Vec<Poison>>(),
+            live(rules => Command::Poison(rules)), inherited(false)
+        )]
+        pub poison: Vec<Poison> = Vec::new(),
+        /// Percentage of processing attempts that fail at random. Another attempt may succeed.
+        #[setting(
+            920, "failure.percent", Consumers, number(0, 100),
+            live(n => Command::FailurePercent(n)), inherited(false)
+        )]
+        pub failure_percent: u8 = 0,
+        /// The service that the application calls. While it is down, every attempt fails.
+        #[setting(
+            930, "downstream", Consumers, Choice(&["up", "down"]),
+            live(down => Command::Downstream { down }), inherited(false)
+        )]
+        pub down: bool = false,
+        /// Whether the sink behind the application recognises repeated records, so that they have no second effect.
+        /// That needs a lookup for each record, and memory for all of them.
+        #[setting(1000, "sink.dedup", Consumers, Choice(&["off", "on"]))]
+        pub dedup: bool = false,
+    }
+}
+
+/// The service that processing calls, the sinks, and the store of keys in retry.
+#[derive(Debug, Clone, Default)]
+pub struct Downstream {
+    /// The table from which the application publishes its results, with `processing.guarantee=outbox`.
+    pub outbox: super::OutboxTable,
+    /// The move from a queue to Kafka, if this group is its target.
+    pub migration: Option<Box<super::Migration>>,
+    /// The sums of a stream application.
+    pub stream: super::StreamFigures,
+    failure_percent: u8,
+    down: bool,
+    dedup: bool,
+    poison_subjects: Vec<(KeyId, bool)>,
+    poison_places: Vec<(u16, Offset, bool)>,
+    /// Keys with records in retry topics.
+    pub keys: KeysInRetry,
+    /// The progress of the application, in all partitions that it reads.
+    pub handled: Handled,
+    /// One for each topic of `group.topics`, because each topic numbers its records for itself.
+    sinks: Vec<Sink>,
+}
+
+impl Downstream {
+    /// A service with these settings. Poison records are [set](Downstream::set_poison) separately, because
+    /// they refer to subjects.
+    pub fn new(config: &DownstreamConfig) -> Self {
+        Self {
+            failure_percent: config.failure_percent,
+            down: config.down,
+            dedup: config.dedup,
+            ..Self::default()
+        }
+    }
+
+    /// Whether no attempt can fail at the moment.
+    pub fn is_calm(&self) -> bool {
+        !self.down
+            && self.failure_percent == 0
+            && self.poison_subjects.is_empty()
+            && self.poison_places.is_empty()
+            && self.keys.is_empty()
+    }
+
+    /// Whether the service is down.
+    pub fn is_down(&self) -> bool {
+        self.down
+    }
+
+    /// Stops or starts the service.
+    pub fn set_down(&mut self, down: bool) {
+        self.down = down;
+    }
+
+    /// Changes the percentage of attempts that fail at random.
+    pub fn set_failure_percent(&mut self, percent: u8) {
+        self.failure_percent = percent;
+    }
+
+    /// Replaces the poison records, given by subject or by partition and offset. The flag tells whether the
+    /// record kills the process.
+    pub fn set_poison(&mut self, subjects: Vec<(KeyId, bool)>, places: Vec<(u16, Offset, bool)>) {
+        (self.poison_subjects, self.poison_places) = (subjects, places);
+    }
+
+    /// Decides an attempt to process a record, given its original partition and offset. Draws a random number only if
+    /// attempts can fail at random.
+    pub fn attempt(&self, record: &Record, first_at: (PartitionId, Offset), random: &mut Random) -> Outcome {
+        let by_subject = self
+            .poison_subjects
+            .iter()
+            .find(|(subject, _)| *subject == record.subject);
+        let here =
+            |(partition, offset, _): &&(u16, Offset, bool)| (first_at.0.index, first_at.1) == (*partition, *offset);
+        let by_place = self.poison_places.iter().find(here);
+        let kills = by_subject
+            .map(|(_, crash)| *crash)
+            .or(by_place.map(|(.., crash)| *crash));
+        match kills {
+            Some(true) => Outcome::Crash,
+            Some(false) => Outcome::Failed(FailureWhy::Poison),
+            None if self.down => Outcome::Failed(FailureWhy::Outage),
+            None if self.failure_percent > 0 && random.below(100) < u32::from(self.failure_percent) => {
+                Outcome::Failed(FailureWhy::Transient)
+            }
+            None => Outcome::Done,
+        }
+    }
+
+    /// Applies the effects of records to the sink of a subscribed topic. `forgets` is a built-in mistake
+    /// ([`crate::node::Bug::DedupForgets`]).
+    #[inline]
+    pub fn apply(&mut self, subscription: usize, records: &[Record], forgets: bool) {
+        let dedup = self.dedup && !forgets;
+        let sink = grown(&mut self.sinks, subscription);
+        for record in records {
+            sink.apply(record.subject, record.sequence, dedup);
+        }
+    }
+
+    /// The sink of a subscribed topic, once it has an effect.
+    pub fn sink(&self, subscription: usize) -> Option<&Sink> {
+        self.sinks.get(subscription)
+    }
+
+    /// The counters of the sink of a subscribed topic, by its index in `group.topics`.
+    pub fn figures(&self, subscription: usize) -> SinkFigures {
+        self.sinks.get(subscription).map(Sink::figures).unwrap_or_default()
+    }
+}

@@ -1,0 +1,6 @@
+//! Everything in a run that is not Kafka: the workload, the applications, and the systems around the cluster.
+
+pub mod application;
+pub mod systems;
+pub mod work_queue;
+pub mod workload;

@@ -1,0 +1,169 @@
+//! Settings of the systems around Kafka.
+
+use super::OtherBrokersConfig;
+use crate::base::{Micros, config, named};
+use crate::wire::{Compatibility, Schema};
+
+named! {
+    /// Where the service writes for each request.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+    pub enum ServiceWrites {
+        /// To its database, and then to Kafka.
+        DatabaseFirst = "database-first",
+        /// To Kafka, and then to its database.
+        KafkaFirst = "kafka-first",
+        /// Only to its database: the row, and the event in an outbox table, in one transaction.
+        Outbox = "outbox",
+        /// Only to Kafka. It has no database.
+        KafkaOnly = "kafka-only",
+    }
+}
+
+named! {
+    /// When the operator stops the next broker.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+    pub enum RestartOrder {
+        /// When no partition is under-replicated.
+        WaitForIsr = "wait-for-isr",
+        /// As soon as the process of the last broker has started.
+        NoWait = "no-wait",
+        /// Together with all others.
+        AllAtOnce = "all-at-once",
+    }
+}
+
+named! {
+    /// Which region copies from the other.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+    pub enum MirrorDirection {
+        /// West copies from east.
+        OneWay = "one-way",
+        /// Each copies from the other.
+        BothWays = "both-ways",
+    }
+}
+
+config! {
+    /// The systems around Kafka. By default there are none.
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    pub struct SystemsConfig as systems_settings {
+        /// The topic of a service that takes requests, and writes an event for each. Empty for no service.
+        #[setting(1800, "service.topic", Systems, OPTIONAL_NAME)]
+        pub service_topic: String = String::new(),
+        /// Requests per second to the service. They are about the keys of its topic.
+        #[setting(1805, "service.rate", Systems, number(0, 1_000), live(n => Command::ServiceRate(n)))]
+        pub service_rate: u32 = 2,
+        /// Where the service writes. With two writes, a crash between them leaves the database and Kafka different.
+        /// With outbox it writes only to its database, and Kafka Connect copies each event from the database's log.
+        #[setting(1810, "service.writes", Systems, Choice(&["database-first", "kafka-first", "outbox", "kafka-only"]))]
+        pub service_writes: ServiceWrites = ServiceWrites::DatabaseFirst,
+        /// How often Kafka Connect and MirrorMaker store their position. After a crash they copy the records since
+        /// then again.
+        #[setting(1815, "offset.flush.interval.ms", Systems, millis(100, HOUR_MS))]
+        pub offset_flush_interval_us: Micros = 60_000_000,
+        /// Whether the service registers its schema in a schema registry. Its records then have only the schema's id.
+        #[setting(1820, "schema.registry", Systems, Choice(&["off", "on"]))]
+        pub has_registry: bool = false,
+        /// What the registry demands of a new schema. BACKWARD: it can read the old records. FORWARD: the old schema
+        /// can read its records. FULL: both.
+        #[setting(1825, "schema.compatibility.level", Systems, Choice(&["BACKWARD", "FORWARD", "FULL", "NONE"]))]
+        pub compatibility: Compatibility = Compatibility::Backward,
+        /// The service's schema: the first one, or that with one change. A change during a run deploys a new version
+        /// of the service.
+        #[setting(
+            1830, "service.schema", Systems,
+            Choice(&["first", "optional-field", "required-field", "without-field", "other-type"]),
+            live(schema => Command::Deploy(schema))
+        )]
+        pub schema: Schema = Schema::First,
+        /// Whether a monitoring reads Kafka's metrics every second, and fires alerts.
+        #[setting(1900, "alerts", Systems, Choice(&["off", "on"]))]
+        pub has_alerts: bool = false,
+        /// With alerts: the lag of a group in one partition at which records-lag-max fires.
+        #[setting(1905, "alert.lag.records", Systems, number(1, 1_000_000_000))]
+        pub alert_lag: u64 = 1_000,
+        /// When a rolling restart or an upgrade stops the next broker: when all replicas are in sync again, as soon as
+        /// the last process has started, or together with all others. Only the first keeps all partitions writable.
+        #[setting(1910, "restart.order", Systems, Choice(&["wait-for-isr", "no-wait", "all-at-once"]))]
+        pub restart_order: RestartOrder = RestartOrder::WaitForIsr,
+        /// How long each broker is down in a rolling restart or an upgrade.
+        #[setting(1915, "restart.down.ms", Systems, millis(0, HOUR_MS))]
+        pub restart_down_us: Micros = 4_000_000,
+        /// The second region.
+        pub regions: RegionsConfig = RegionsConfig::default(),
+        /// The models of other message brokers.
+        pub others: OtherBrokersConfig = OtherBrokersConfig::default(),
+    }
+}
+
+config! {
+    /// A second cluster in another region, and MirrorMaker 2 between both (KIP-382).
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    pub struct RegionsConfig as regions_settings {
+        /// The topic that MirrorMaker copies to a second cluster. This cluster is then the region east. The region west
+        /// has the same settings. There the copy of orders is east.orders. Empty for one region. All actions are
+        /// for east, except region and failover.
+        #[setting(1850, "mirror.topic", Systems, OPTIONAL_NAME)]
+        pub topic: String = String::new(),
+        /// Whether east also copies the topic of west, as west.orders. Without that there is no way back after a
+        /// failover.
+        #[setting(1855, "mirror.direction", Systems, Choice(&["one-way", "both-ways"]))]
+        pub direction: MirrorDirection = MirrorDirection::OneWay,
+        /// How long a message takes from one region to the other.
+        #[setting(1860, "mirror.latency.ms", Systems, millis(10, 1_000))]
+        pub latency_us: Micros = 80_000,
+        /// Whether MirrorMaker translates the offsets of the topic's group, and commits them in the other region.
+        /// Without them, consumers there start by auto.offset.reset.
+        #[setting(1865, "sync.group.offsets.enabled", Systems, Switch)]
+        pub syncs_group_offsets: bool = false,
+        /// How often MirrorMaker does that. A failover repeats the records since the last time.
+        #[setting(1870, "sync.group.offsets.interval.seconds", Systems, number(1, 3_600))]
+        pub sync_interval_s: u32 = 60,
+        /// After how many records MirrorMaker notes which offsets of both regions belong together. A translated offset
+        /// can be that many records too early, and more for a group with a large lag.
+        #[setting(1875, "offset.lag.max", Systems, number(0, 1_000_000))]
+        pub offset_lag_max: u64 = 100,
+        /// Records per second that the producers in west send from the start, when both regions are active.
+        #[setting(1880, "west.rate", Systems, number(0, 100_000))]
+        pub west_rate: u32 = 0,
+        /// Consumers of the topic's group in west at the start.
+        #[setting(1885, "west.consumers", Systems, number(0, 12))]
+        pub west_consumers: u8 = 0,
+        /// Whether this is the setup of the region west, which the world derives from that of east.
+        pub is_west: bool = false,
+    }
+}
+
+impl RegionsConfig {
+    /// The name of the copy of the other region's topic (`DefaultReplicationPolicy`).
+    pub fn copy(&self) -> String {
+        format!("{}.{}", if self.is_west { "east" } else { "west" }, self.topic)
+    }
+
+    /// Whether a topic is the mirrored one, or the copy.
+    pub fn concerns(&self, topic: &str) -> bool {
+        !self.topic.is_empty() && (topic == self.topic || topic == self.copy())
+    }
+}
+
+impl SystemsConfig {
+    /// Whether the run has this system.
+    pub fn has(&self, system: crate::base::System) -> bool {
+        use crate::base::System;
+        let (has_service, regions) = (!self.service_topic.is_empty(), &self.regions);
+        match system {
+            System::Service => has_service,
+            System::Database => has_service && self.service_writes != ServiceWrites::KafkaOnly,
+            System::Connect => has_service && self.service_writes == ServiceWrites::Outbox,
+            System::Registry => self.has_registry,
+            System::Mirror => {
+                !regions.topic.is_empty() && (regions.is_west || regions.direction == MirrorDirection::BothWays)
+            }
+            System::Link => !regions.topic.is_empty(),
+            System::RabbitMq => self.others.has_rabbitmq,
+            System::Sqs => self.others.sqs.is_some(),
+            System::Pulsar => self.others.pulsar.is_some(),
+            System::Monitor | System::Operator | System::Console => false,
+        }
+    }
+}

@@ -1,0 +1,139 @@
+//! A worker of Kafka Connect with one source task. The task reads the outbox from the database's log, as Debezium does.
+
+use super::CONNECT_OFFSETS_TOPIC;
+use super::writer::{Client, Writer, keyed};
+use crate::apps::application::{Destination, Partitioning};
+use crate::base::{BrokerId, KeyId, Micros, NodeId, System};
+use crate::client::common::Reader;
+use crate::node::{Alarm, Ctx, Input, Timer};
+use crate::trace::Fact;
+use crate::wire::{Message, WorkMessage};
+
+/// How often the task asks the database for new entries.
+const POLL_US: Micros = 100_000;
+
+/// The worker. It keeps nothing on its disk: its position is in `connect-offsets` (`KafkaOffsetBackingStore`).
+#[derive(Debug, Clone)]
+pub struct Connect {
+    client: Client,
+    /// The key of its position.
+    name: KeyId,
+    flush_interval_us: Micros,
+    writer: Writer<Written>,
+    /// Reads the position after a start.
+    loader: Option<Reader>,
+    /// The next entry of the database's log.
+    next: u32,
+    /// The position in `connect-offsets`.
+    stored: u32,
+    poll_alarm: Alarm,
+    flush_alarm: Alarm,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Written {
+    /// The entry with this log sequence number.
+    Event(u32),
+    Position(u32),
+}
+
+impl Connect {
+    pub(crate) fn new(client: Client, name: KeyId, flush_interval_us: Micros) -> Self {
+        Self {
+            writer: Writer::new(&client, Some(CONNECT_OFFSETS_TOPIC)),
+            loader: Some(Reader::to_the_end_of(CONNECT_OFFSETS_TOPIC, client.bootstrap.clone())),
+            client,
+            name,
+            flush_interval_us,
+            next: 0,
+            stored: 0,
+            poll_alarm: Alarm::default(),
+            flush_alarm: Alarm::default(),
+        }
+    }
+
+    pub(super) fn killed(&mut self) {
+        *self = Self::new(self.client.clone(), self.name, self.flush_interval_us);
+    }
+
+    pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
+        match input {
+            Input::Message {
+                from: NodeId::Broker(from),
+                message,
+            } if Reader::owns(&message) => {
+                let read = self
+                    .loader
+                    .as_mut()
+                    .map(|loader| loader.receive(BrokerId(from), message, ctx.now()));
+                if let Some(last) = read.unwrap_or_default().last() {
+                    (self.next, self.stored) = (last.record.sequence, last.record.sequence);
+                }
+            }
+            Input::Message {
+                message: Message::Work(WorkMessage::LogEntry { lsn, item }),
+                ..
+            } if lsn == self.next && self.loader.is_none() => {
+                self.next += 1;
+                let (subject, sequence) = (item.subject, item.sequence);
+                ctx.record_as_cause(Fact::ChangeCaptured { subject, sequence });
+                let record = keyed(subject, sequence, item.value_bytes);
+                self.writer.send(record, Written::Event(lsn), ctx);
+            }
+            Input::Timer(Timer::Request) if self.poll_alarm.rang(ctx.now()) => self.poll_database(ctx),
+            Input::Timer(Timer::Flush) if self.flush_alarm.rang(ctx.now()) => self.flush(ctx),
+            input => match self.writer.on(input, ctx) {
+                Some((Written::Position(position), Ok(_))) => {
+                    self.stored = position;
+                    ctx.record(Fact::PositionStored);
+                }
+                // A task fails when it cannot write a record (`errors.tolerance=none`).
+                Some((Written::Event(_), Err(_))) => return ctx.crash(),
+                _ => {}
+            },
+        }
+        if self.loader.take_if(|loader| loader.is_done()).is_some() {
+            ctx.record_as_cause(Fact::TaskResumed {
+                position: self.next.into(),
+            });
+            self.poll_database(ctx);
+            self.flush(ctx);
+        }
+        self.loader.iter_mut().for_each(|loader| loader.poll(ctx));
+    }
+
+    fn poll_database(&mut self, ctx: &mut Ctx) {
+        self.poll_alarm.arm(ctx.now() + POLL_US, Timer::Request, ctx);
+        if !self.writer.is_full() {
+            let (next, confirmed) = (self.next, self.stored);
+            ctx.work(
+                NodeId::System(System::Database),
+                WorkMessage::ReadLog { next, confirmed },
+            );
+        }
+    }
+
+    /// Stores the position before the first event that Kafka has not acknowledged (`SubmittedRecords`).
+    fn flush(&mut self, ctx: &mut Ctx) {
+        self.flush_alarm
+            .arm(ctx.now() + self.flush_interval_us, Timer::Flush, ctx);
+        let oldest = self.writer.pending().find_map(|written| match written {
+            Written::Event(lsn) => Some(*lsn),
+            Written::Position(_) => None,
+        });
+        let position = oldest.unwrap_or(self.next);
+        if position > self.stored && !self.writer.is_full() {
+            let (to, record) = (
+                (Destination::Output(0), Partitioning::Index(0)),
+                keyed(self.name, position, 20),
+            );
+            self.writer.send_to(to, record, None, Written::Position(position), ctx);
+        }
+    }
+
+    /// How many entries of the database's log it has read, and the position that it has stored. `None` until it has
+    /// read that position.
+    pub fn positions(&self) -> Option<(u32, u32)> {
+        self.loader.is_none().then_some((self.next, self.stored))
+    }
+}

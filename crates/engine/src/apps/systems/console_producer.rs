@@ -1,0 +1,89 @@
+//! The process of `kafka-console-producer`.
+
+use super::writer::{Client, Writer};
+use crate::apps::application::{Destination, Exception, Handover, Partitioning, ProducerCall};
+use crate::log::Record;
+use crate::node::{Ctx, Input};
+
+/// A producer for lines that a person types. With a transactional id it only fences that id's producers.
+#[derive(Debug, Clone)]
+pub struct ConsoleProducer {
+    writer: Writer<Record>,
+    topic: std::sync::Arc<str>,
+    batch_size: u32,
+    /// For records without a key: a random number that chooses the partition, and the bytes sent there (KIP-794).
+    sticky: Option<(u32, u32)>,
+    is_in_call: bool,
+    failed: Vec<(Record, Exception)>,
+}
+
+impl ConsoleProducer {
+    /// The most failures that are kept.
+    pub const MOST_FAILED: usize = 1_000;
+
+    pub(crate) fn new(client: &Client) -> Self {
+        Self {
+            writer: Writer::new(client, None),
+            topic: client.config.topic.clone(),
+            batch_size: client.config.batch_size,
+            sticky: None,
+            is_in_call: false,
+            failed: Vec::new(),
+        }
+    }
+
+    /// The topic that it writes to.
+    #[must_use]
+    pub fn topic(&self) -> &str {
+        &self.topic
+    }
+
+    /// Whether a record or a call has no result yet.
+    #[must_use]
+    pub fn is_busy(&self) -> bool {
+        self.is_in_call || self.writer.pending().len() > 0
+    }
+
+    /// The first records that could not be sent, with the reason.
+    #[must_use]
+    pub fn failed(&self) -> &[(Record, Exception)] {
+        &self.failed
+    }
+
+    pub(crate) fn send(&mut self, record: Record, partition: Option<u16>, ctx: &mut Ctx) {
+        let to = match (partition, record.key) {
+            (Some(index), _) => Partitioning::Index(index),
+            (None, Some(_)) => Partitioning::ByKey,
+            (None, None) => {
+                self.sticky.take_if(|(_, bytes)| *bytes >= self.batch_size);
+                let (choice, bytes) = self.sticky.get_or_insert_with(|| (ctx.random().below(u32::MAX), 0));
+                *bytes = bytes.saturating_add(record.value_bytes);
+                Partitioning::Available(*choice)
+            }
+        };
+        self.writer.send_to((Destination::Main, to), record, None, record, ctx);
+    }
+
+    /// `initTransactions()`, which is all that `Admin.fenceProducers` does.
+    pub(crate) fn fence(&mut self, ctx: &mut Ctx) {
+        self.is_in_call = true;
+        self.on(Input::Handover(Handover::Call(ProducerCall::Init)), ctx);
+    }
+
+    /// `flush()`.
+    pub(crate) fn flush(&mut self, ctx: &mut Ctx) {
+        if !std::mem::replace(&mut self.is_in_call, true) {
+            self.on(Input::Handover(Handover::Call(ProducerCall::Flush)), ctx);
+        }
+    }
+
+    pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
+        if let Input::Handover(Handover::Returned(..)) = input {
+            self.is_in_call = false;
+        } else if let Some((record, Err(exception))) = self.writer.on(input, ctx)
+            && self.failed.len() < Self::MOST_FAILED
+        {
+            self.failed.push((record, exception));
+        }
+    }
+}

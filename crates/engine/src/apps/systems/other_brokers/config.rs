@@ -1,0 +1,98 @@
+//! Settings of the models of other message brokers. `docs/handbook/other-brokers.md` has the source of each default.
+
+use crate::apps::application::MigrationStep;
+use crate::base::{Micros, config, named};
+
+named! {
+    /// The type of an SQS queue.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+    pub enum SqsQueue {
+        /// No order.
+        Standard = "standard",
+        /// In order for each message group, which is the key here.
+        Fifo = "fifo",
+    }
+}
+
+named! {
+    /// The type of a subscription of Pulsar.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+    pub enum Subscription {
+        /// One consumer. Others are refused.
+        Exclusive = "exclusive",
+        /// One consumer works, and the next one takes over.
+        Failover = "failover",
+        /// All consumers in turn, without order.
+        Shared = "shared",
+        /// All consumers. Each key belongs to one of them.
+        KeyShared = "key_shared",
+    }
+}
+
+config! {
+    /// The models of other message brokers.
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    pub struct OtherBrokersConfig as other_brokers_settings {
+        /// Whether a model of RabbitMQ gets the records of queue.topic, too. It has as many consumers as that topic's
+        /// first group, and they are as slow and crash as those do.
+        #[setting(2000, "rabbitmq.queue", OtherBrokers, Choice(&["off", "on"]))]
+        pub has_rabbitmq: bool = false,
+        /// The exchange routes a message to the queue if its key begins with this. It drops all others. Empty is for
+        /// all keys.
+        #[setting(2005, "rabbitmq.binding.key", OtherBrokers, OPTIONAL_NAME)]
+        pub binding_key: String = String::new(),
+        /// How many messages a consumer may have without an acknowledgement. 0 is no limit: then a slow consumer gets
+        /// as many as the others, and they wait for it.
+        #[setting(2010, "rabbitmq.prefetch", OtherBrokers, number(0, 65_535))]
+        pub prefetch: u32 = 0,
+        /// Messages with this key have a high priority. They overtake those in the queue, but not those that a
+        /// consumer has already.
+        #[setting(2015, "rabbitmq.priority.key", OtherBrokers, OPTIONAL_NAME)]
+        pub priority_key: String = String::new(),
+        /// How often a message may come back. After that it goes to the dead-letter exchange.
+        #[setting(2020, "rabbitmq.delivery.limit", OtherBrokers, number(0, 1_000))]
+        pub delivery_limit: u32 = 20,
+        /// A model of Amazon SQS that gets the same records: a standard queue without order, or a FIFO queue with
+        /// order for each key and at most 300 messages per second.
+        #[setting(2030, "sqs.queue", OtherBrokers, Choice(&["off", "standard", "fifo"]))]
+        pub sqs: Option<SqsQueue> = None,
+        /// How long SQS hides a message that a consumer has. A message that fails, or whose consumer dies, comes back
+        /// only then. If the work takes longer, it is done twice.
+        #[setting(2035, "sqs.visibility.timeout.ms", OtherBrokers, millis(1, 12 * HOUR_MS))]
+        pub visibility_timeout_us: Micros = 30_000_000,
+        /// After how many receives a message goes to the dead-letter queue. 0 is never.
+        #[setting(2040, "sqs.max.receive.count", OtherBrokers, number(0, 1_000))]
+        pub max_receive_count: u32 = 0,
+        /// The most hidden messages. At this limit SQS delivers nothing more. The real limit cannot be set.
+        #[setting(2045, "sqs.in.flight.max", OtherBrokers, number(1, 120_000))]
+        pub in_flight_max: u32 = 120_000,
+        /// A model of Apache Pulsar that gets the same records, with one subscription of this type.
+        #[setting(2050, "pulsar.subscription", OtherBrokers, Choice(&["off", "exclusive", "failover", "shared", "key_shared"]))]
+        pub pulsar: Option<Subscription> = None,
+        /// How many messages a consumer of Pulsar takes in advance. Those wait for it if it is slow.
+        #[setting(2055, "pulsar.receiver.queue.size", OtherBrokers, number(1, 10_000))]
+        pub receiver_queue_size: u32 = 1_000,
+        /// When Pulsar delivers a message again after a negative acknowledgement. Later messages do not wait for it.
+        #[setting(2060, "pulsar.negative.ack.delay.ms", OtherBrokers, millis(1, HOUR_MS))]
+        pub negative_ack_delay_us: Micros = 60_000_000,
+        /// Whether Pulsar keeps acknowledged messages, so that they can be read again.
+        #[setting(2065, "pulsar.retention", OtherBrokers, Choice(&["off", "on"]))]
+        pub has_retention: bool = false,
+        /// How long each message should wait before its delivery. SQS can do that, and so can Pulsar with a shared
+        /// subscription. Kafka and RabbitMQ deliver at once.
+        #[setting(2070, "delivery.delay.ms", OtherBrokers, millis(0, 900_000))]
+        pub delay_us: Micros = 0,
+        /// A move from RabbitMQ to Kafka. queue: producers write only to the queue. shadow: they write to both, and
+        /// Kafka's consumers read without effects. switched: Kafka's consumers have the effects. kafka: producers
+        /// write only to Kafka.
+        #[setting(
+            2080, "migration.step", OtherBrokers, Choice(&["off", "queue", "shadow", "switched", "kafka"]),
+            live(step => Command::Migration(step))
+        )]
+        pub migration: MigrationStep = MigrationStep::Off,
+        /// What decides which side has the effect of a message. at-once: the step when it is processed, so messages
+        /// between the two readers are lost or repeated. by-send-time: the step when it was sent.
+        #[setting(2085, "migration.switch", OtherBrokers, Choice(&["at-once", "by-send-time"]))]
+        pub switches_by_send_time: bool = true,
+    }
+}

@@ -1,0 +1,127 @@
+//! A schema registry with one subject. It keeps its schemas in a topic of Kafka, as Confluent's does.
+
+use super::SCHEMAS_TOPIC;
+use super::writer::{Client, Writer, keyed};
+use crate::base::{BrokerId, KeyId, NodeId};
+use crate::client::common::Reader;
+use crate::node::{Ctx, Input};
+use crate::trace::Fact;
+use crate::wire::{Compatibility, Message, Schema, WorkMessage};
+
+/// The registry. It answers only after it has read `_schemas` to the end.
+#[derive(Debug, Clone)]
+pub struct Registry {
+    client: Client,
+    compatibility: Compatibility,
+    /// The keys in `_schemas`, in the order of [`Schema::ALL`].
+    keys: Vec<KeyId>,
+    writer: Writer<(NodeId, Schema)>,
+    loader: Option<Reader>,
+    /// The versions. The place of each, from 1, is also its id.
+    schemas: Vec<Schema>,
+}
+
+impl Registry {
+    pub(crate) fn new(client: Client, compatibility: Compatibility, keys: Vec<KeyId>) -> Self {
+        Self {
+            writer: Writer::new(&client, None),
+            loader: Some(Reader::to_the_end_of(SCHEMAS_TOPIC, client.bootstrap.clone())),
+            client,
+            compatibility,
+            keys,
+            schemas: Vec::new(),
+        }
+    }
+
+    pub(super) fn killed(&mut self) {
+        *self = Self::new(self.client.clone(), self.compatibility, self.keys.clone());
+    }
+
+    pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
+        match input {
+            Input::Message {
+                from: NodeId::Broker(from),
+                message,
+            } if Reader::owns(&message) => {
+                let read = self
+                    .loader
+                    .as_mut()
+                    .map(|loader| loader.receive(BrokerId(from), message, ctx.now()));
+                for read in read.unwrap_or_default() {
+                    let place = self.keys.iter().position(|key| *key == read.record.subject);
+                    place.into_iter().for_each(|place| self.add(Schema::ALL[place]));
+                }
+            }
+            Input::Message {
+                from,
+                message: Message::Work(message),
+            } if self.loader.is_none() => match message {
+                WorkMessage::Register(schema) => self.register(from, schema, ctx),
+                WorkMessage::FindSchema(id) => {
+                    if let Some(&schema) = self.schemas.get(usize::from(id).wrapping_sub(1)) {
+                        ctx.work(from, WorkMessage::Registered { schema, id: Some(id) });
+                    }
+                }
+                _ => {}
+            },
+            input => match self.writer.on(input, ctx) {
+                Some(((from, schema), Ok(_))) => {
+                    self.add(schema);
+                    let id = self.id_of(schema).unwrap_or(0);
+                    ctx.record_as_cause(Fact::SchemaRegistered {
+                        schema: schema.name(),
+                        id,
+                    });
+                    self.register(from, schema, ctx);
+                }
+                // The record may be stored all the same, so the ids in memory are no longer certain.
+                Some((_, Err(_))) => {
+                    self.schemas.clear();
+                    self.loader = Some(Reader::to_the_end_of(SCHEMAS_TOPIC, self.client.bootstrap.clone()));
+                }
+                None => {}
+            },
+        }
+        self.loader.take_if(|loader| loader.is_done());
+        self.loader.iter_mut().for_each(|loader| loader.poll(ctx));
+    }
+
+    fn add(&mut self, schema: Schema) {
+        if !self.schemas.contains(&schema) {
+            self.schemas.push(schema);
+        }
+    }
+
+    fn id_of(&self, schema: Schema) -> Option<u8> {
+        (1..)
+            .zip(&self.schemas)
+            .find(|(_, known)| **known == schema)
+            .map(|(id, _)| id)
+    }
+
+    /// A known schema gets its id again. A new one is stored first, one at a time.
+    fn register(&mut self, from: NodeId, schema: Schema, ctx: &mut Ctx) {
+        let id = self.id_of(schema);
+        let is_allowed = |latest: &Schema| self.compatibility.allows(*latest, schema);
+        if id.is_none() && self.schemas.last().is_none_or(is_allowed) {
+            if let Some(key) = self
+                .keys
+                .get(schema as usize)
+                .filter(|_| self.writer.pending().len() == 0)
+            {
+                let record = keyed(*key, self.schemas.len() as u32 + 1, 200);
+                self.writer.send(record, (from, schema), ctx);
+            }
+            return;
+        } else if id.is_none() {
+            let (schema, level) = (schema.name(), self.compatibility.name());
+            ctx.record_as_cause(Fact::SchemaRefused { schema, level });
+        }
+        ctx.work(from, WorkMessage::Registered { schema, id });
+    }
+
+    /// The versions, the oldest first.
+    pub fn schemas(&self) -> &[Schema] {
+        &self.schemas
+    }
+}

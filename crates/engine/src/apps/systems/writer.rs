@@ -1,0 +1,102 @@
+//! The producer inside a system.
+
+use crate::apps::application::{Destination, Exception, Handover, Partitioning, RelayedRecord};
+use crate::base::{BrokerId, KeyId, Offset, PartitionId};
+use crate::client::producer::{Producer, ProducerConfig};
+use crate::log::{Record, Timestamp};
+use crate::node::{Ctx, Input};
+use std::sync::Arc;
+
+/// What a system needs to connect to Kafka.
+#[derive(Debug, Clone)]
+pub(crate) struct Client {
+    /// Its `topic` is the first one that the system writes to.
+    pub(crate) config: Arc<ProducerConfig>,
+    pub(crate) bootstrap: Arc<[BrokerId]>,
+}
+
+/// A producer with `acks=all`, and the records that it has no result for. `T` is what the system knows about each.
+#[derive(Debug, Clone)]
+pub(super) struct Writer<T> {
+    producer: Producer,
+    /// By ticket, ascending.
+    pending: Vec<(u32, T)>,
+    last_ticket: u32,
+}
+
+/// Where a record is stored, or why it is not.
+pub(super) type Stored = Result<(PartitionId, Offset), Exception>;
+
+impl<T> Writer<T> {
+    /// The most records without a result. A system that has as many reads no further ones.
+    pub(super) const MOST_PENDING: usize = 2_000;
+
+    /// `also` is a second topic, for [`Destination::Output`].
+    pub(super) fn new(client: &Client, also: Option<&str>) -> Self {
+        let mut producer = Producer::new(1, client.config.clone(), client.bootstrap.clone());
+        producer.make_relay(also.into_iter().map(Into::into).collect(), None);
+        Self {
+            producer,
+            pending: Vec::new(),
+            last_ticket: 0,
+        }
+    }
+
+    /// Calls `send()` for the first topic. The key chooses the partition.
+    pub(super) fn send(&mut self, record: Record, about: T, ctx: &mut Ctx) {
+        self.send_to((Destination::Main, Partitioning::ByKey), record, None, about, ctx);
+    }
+
+    pub(super) fn send_to(
+        &mut self,
+        (to, partition): (Destination, Partitioning),
+        record: Record,
+        timestamp: Option<Timestamp>,
+        about: T,
+        ctx: &mut Ctx,
+    ) {
+        self.last_ticket += 1;
+        self.pending.push((self.last_ticket, about));
+        let relayed = RelayedRecord {
+            ticket: self.last_ticket,
+            to,
+            partition,
+            record,
+            headers: None,
+            timestamp,
+        };
+        self.producer
+            .on(Input::Handover(Handover::Send(Box::new(relayed))), ctx);
+    }
+
+    /// Passes an input to the producer. Returns the result of a `send()`, if the input is one.
+    pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) -> Option<(T, Stored)> {
+        let Input::Handover(Handover::Sent { ticket, stored }) = input else {
+            self.producer.on(input, ctx);
+            return None;
+        };
+        let place = self.pending.iter().position(|(known, _)| *known == ticket)?;
+        Some((self.pending.remove(place).1, stored))
+    }
+
+    /// The records without a result, the oldest first.
+    pub(super) fn pending(&self) -> impl ExactSizeIterator<Item = &T> {
+        self.pending.iter().map(|(_, about)| about)
+    }
+
+    pub(super) fn is_full(&self) -> bool {
+        self.pending.len() >= Self::MOST_PENDING
+    }
+}
+
+/// A record with its subject as key.
+pub(super) fn keyed(subject: KeyId, sequence: u32, value_bytes: u32) -> Record {
+    Record {
+        key: Some(subject),
+        subject,
+        sequence,
+        value: None,
+        value_bytes,
+        timestamp_delta_us: 0,
+    }
+}

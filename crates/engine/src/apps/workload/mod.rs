@@ -1,0 +1,55 @@
+//! The workload: rates, bursts, key distributions, and records that a scenario lists.
+
+mod key_rule;
+mod keys;
+mod shares;
+mod source;
+
+pub use key_rule::{KeyRule, Keying};
+pub use keys::{KeyDistribution, KeySampler, ZipfExponent};
+pub(crate) use source::rate_settings;
+pub use source::{Burst, Dealing, Interval, ListedEvent, Rate, SendLimit, SourceKind};
+
+use crate::base::config;
+
+config! {
+    /// The records that the producers of a run send, all of them together.
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    pub struct Workload as workload_settings {
+        /// Rate over all producers.
+        pub rate: Rate = Rate::default(),
+        /// The keys, one per line: at most 10 000 of at most 256 bytes each. The first is the hot one.
+        #[setting(460, "own.keys", Workload, Keys, live(keys => Command::Keys(keys)))]
+        pub keys: Vec<String> = Vec::new(),
+        /// How often each key comes: all the same, by Zipf's law, the first one with that share, or by own.weights. A
+        /// frequent key makes one partition hot, because a key cannot be split.
+        #[setting(450, "keys", Workload, Distribution, live(distribution => Command::Distribution(distribution)))]
+        pub distribution: KeyDistribution = KeyDistribution::Uniform,
+        /// With keys = weights: how often each of own.keys comes, in the same order. 600,300,100 makes 60, 30 and 10 %.
+        #[setting(540, "own.weights", Workload, form::<Vec<u32>>(), live(weights => Command::Weights(weights)))]
+        pub weights: Vec<u32> = Vec::new(),
+        /// The key of a record. subject: what it is about, so records about one thing stay in order, in one partition.
+        /// none: the partitioner chooses. salt:8: the subject and a random number from 0 to 7. That spreads a hot
+        /// subject, but its order is lost, and one read becomes eight; salt:8:ad-1 salts only ad-1. compound:region:6:
+        /// the subject and one of six regions, in order within each region; a distribution may follow, as in keys.
+        #[setting(530, "key", Workload, form::<KeyRule>(), live(rule => Command::Key(rule)))]
+        pub key: KeyRule = KeyRule::Subject,
+        /// Who sends the records about a subject: always the same producer, or all of them, as when several services
+        /// write the same keys. Kafka keeps the order of one producer, but not between two.
+        #[setting(550, "subjects", Workload, Choice(&["dealt", "all"]))]
+        pub subjects: Dealing = Dealing::Dealt,
+        /// What the application does while send() blocks: it waits and makes no records, or new records pile up in
+        /// front of send(). Above 100 000 for each producer, they are dropped.
+        #[setting(560, "source", Workload, Choice(&["waits", "queues"]))]
+        pub source: SourceKind = SourceKind::Waits,
+        /// Limit in the application: with ad-1:100, each producer sends at most 100 records per second about ad-1. The
+        /// rest waits in front of send(), in order, and the partition stays cool. Above 100 000, records are dropped.
+        #[setting(570, "send.limit", Workload, form::<Vec<SendLimit>>(), live(limits => Command::SendLimits(limits)))]
+        pub limits: Vec<SendLimit> = Vec::new(),
+        /// Size of a record's value, in bytes. Larger ones fill batches, disks and the network sooner.
+        #[setting(470, "value.bytes", Workload, number(0, Limits::MAX_VALUE_BYTES as u64))]
+        pub value_bytes: u32 = 100,
+        /// Records that are sent at given times, besides those that the rate makes.
+        pub listed: Vec<ListedEvent> = Vec::new(),
+    }
+}

@@ -1,0 +1,80 @@
+//! Declares each setting once.
+
+/// Declares a struct of settings, their defaults, and their lines in the catalogue.
+///
+/// ```text
+/// /// How long a batch waits for more records. Longer means larger batches.
+/// #[setting(620, "linger.ms", Producers, millis(0, HOUR_MS))]
+/// pub linger_us: Micros = 5_000,
+/// ```
+///
+/// The doc comment is also the help text, on the page and in `scenarios/README.md`. The attribute has the place in lists and
+/// links, the name (Kafka's, if there is one), the [area](crate::setup::Area) and the [values](crate::setup::Kind). After
+/// them may follow:
+///
+/// - `live(n => Command::Rate(n))`: the command that changes the setting during a run;
+/// - `then(function)`: runs after a change of the field, for what depends on it;
+/// - `via(read, write)`: for a field that does not have the value itself;
+/// - `inherited(false)`: without a name in front, it sets only the first topic or group, and not the others;
+/// - `per_topic(field)`: a default of the cluster, which a topic overrides with that field of its own.
+///
+/// Only `scenario::setting::catalogue` reads the attribute, so names in it are those of that module. It gets the lines from the
+/// macro that is named after `as`. A field without the attribute cannot be set.
+macro_rules! config {
+    (
+        $(#[$of_struct:meta])+
+        pub struct $Config:ident as $lines:ident {
+            $(
+                $(#[doc = $about:literal])+
+                $(#[setting($place:literal, $name:literal, $($setting:tt)+)])?
+                pub $field:ident: $type:ty = $default:expr,
+            )+
+        }
+    ) => {
+        $(#[$of_struct])+
+        pub struct $Config {
+            $(
+                $(#[doc = $about])+
+                $(#[doc = concat!("\n`", $name, "`")])?
+                pub $field: $type,
+            )+
+        }
+
+        impl Default for $Config {
+            fn default() -> Self {
+                Self { $($field: $default,)+ }
+            }
+        }
+
+        macro_rules! $lines {
+            ($part:tt) => {
+                &[$(setting!($part $field [$($about)+] $($place, $name, $($setting)+)?)),+]
+            };
+        }
+        pub(crate) use $lines;
+    };
+}
+pub(crate) use config;
+
+/// The part of a run that a setting or a command applies to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Scope {
+    /// The run as a whole.
+    Run,
+    /// One topic, with its producers.
+    Topic,
+    /// One consumer group, with its application.
+    Group,
+}
+
+impl Scope {
+    /// Its name in files and messages.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Run => "run",
+            Self::Topic => "topic",
+            Self::Group => "group",
+        }
+    }
+}

@@ -1,0 +1,296 @@
+//! The client behind `kafka-consumer-groups --reset-offsets` and `--delete` (`ConsumerGroupCommand`, `KafkaAdminClient`).
+//!
+//! A reset asks the leaders for the offsets of their logs, and commits them for the group. The commit has no
+//! generation, so the coordinator accepts it only for a group without members.
+
+use crate::base::{BrokerId, ErrorCode, EventId, GroupId, Micros, NodeId, Offset, PartitionId, ShortMap};
+use crate::client::common::{Backoff, ClientConfig, ClientKind, Coordinator, InFlight, Metadata, NetworkClient};
+use crate::node::{Ctx, Input, Timer};
+use crate::trace::{Command, Fact};
+use crate::wire::{
+    Api, FindCoordinatorResponse, ListOffsetsRequest, Message, OffsetCommitRequest, OffsetSpec, RequestBody, ResetTo,
+    Response, ResponseBody,
+};
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+/// `retry.backoff.ms` of the admin client.
+pub(crate) const RETRY_BACKOFF_US: Micros = 100_000;
+/// `default.api.timeout.ms` of the admin client.
+pub(crate) const API_TIMEOUT_US: Micros = 60_000_000;
+
+/// An administrator's client. It makes one call after the other, as at a terminal.
+#[derive(Debug, Clone)]
+pub(crate) struct AdminClient {
+    requests: NetworkClient,
+    metadata: Metadata,
+    /// The first one is in progress. Each action of the run adds at most one.
+    calls: VecDeque<Call>,
+    /// Number of finished calls. Requests carry it, so that late responses are ignored.
+    round: u32,
+    /// When the first call times out.
+    deadline_us: Micros,
+    /// The coordinator of the first call's group.
+    coordinator: Coordinator,
+    /// The offsets that leaders have reported for the first call.
+    offsets: ShortMap<PartitionId, Offset>,
+    /// Failed calls, until the world collects them.
+    pub(crate) refused: Vec<(Command, ErrorCode)>,
+}
+
+/// What a call does with its group.
+#[derive(Debug, Clone)]
+pub(crate) enum Work {
+    /// Resets its offsets in these topics.
+    Reset(Vec<Arc<str>>, ResetTo),
+    Commit(Vec<(PartitionId, Offset)>),
+    DeleteOffsets(Vec<PartitionId>),
+    Delete,
+    /// Only finds its coordinator.
+    Find,
+}
+
+/// A call about one group.
+#[derive(Debug, Clone)]
+pub(crate) struct Call {
+    pub(crate) group: GroupId,
+    pub(crate) work: Work,
+    pub(crate) command: Command,
+    /// The event of the command.
+    pub(crate) cause: EventId,
+}
+
+impl AdminClient {
+    /// A client with Kafka's defaults (`AdminClientConfig`).
+    pub(crate) fn new(bootstrap: Arc<[BrokerId]>) -> Self {
+        let kind = ClientKind::Consumer;
+        let config = ClientConfig {
+            kind,
+            credentials: crate::wire::Credentials::Valid,
+            max_in_flight: 1,
+            request_timeout_us: 30_000_000,
+            retry: Backoff::new(kind, RETRY_BACKOFF_US, 1_000_000),
+            reconnect: Backoff::new(kind, 50_000, 1_000_000),
+        };
+        Self {
+            requests: NetworkClient::new(config),
+            metadata: Metadata::new(bootstrap),
+            calls: VecDeque::new(),
+            round: 0,
+            deadline_us: 0,
+            coordinator: Coordinator::default(),
+            offsets: ShortMap::new(),
+            refused: Vec::new(),
+        }
+    }
+
+    /// Starts a call, or queues it behind the one in progress.
+    pub(crate) fn call(&mut self, call: Call, ctx: &mut Ctx) {
+        self.calls.push_back(call);
+        if self.calls.len() == 1 {
+            self.begin(ctx);
+            self.advance(ctx);
+        }
+    }
+
+    /// Whether a call is in progress.
+    pub(crate) fn is_busy(&self) -> bool {
+        !self.calls.is_empty()
+    }
+
+    /// Begins the first call, if there is one.
+    fn begin(&mut self, ctx: &mut Ctx) {
+        let Some(call) = self.calls.front() else { return };
+        ctx.set_cause(call.cause);
+        if let Work::Commit(offsets) = &call.work {
+            offsets
+                .iter()
+                .for_each(|(partition, offset)| _ = self.offsets.insert(*partition, *offset));
+        }
+        self.deadline_us = ctx.now() + API_TIMEOUT_US;
+        ctx.timer(self.deadline_us, Timer::CallTimeout);
+        self.metadata.request_update();
+    }
+
+    /// Handles one input.
+    pub(crate) fn on(&mut self, input: Input, ctx: &mut Ctx) {
+        match input {
+            Input::Message { from, message } => match (from, message) {
+                (_, Message::Response(response)) => self.on_response(response, ctx),
+                (NodeId::Broker(broker), Message::Disconnect(channel)) => {
+                    let lost = self.requests.disconnected(BrokerId(broker), channel, ctx);
+                    self.on_lost(&lost.unwrap_or_default(), ctx);
+                }
+                _ => {}
+            },
+            Input::Timer(Timer::RequestTimeout) => {
+                let lost = self.requests.close_overdue(ctx);
+                self.on_lost(&lost, ctx);
+            }
+            Input::Timer(Timer::Reconnect) => _ = self.requests.on_reconnect_timer(ctx),
+            Input::Timer(Timer::Metadata) => self.metadata.on_timer(ctx),
+            _ => {}
+        }
+        self.advance(ctx);
+    }
+
+    fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
+        let Some(asked) = self.requests.take(response.correlation) else {
+            return;
+        };
+        match response.body {
+            ResponseBody::Metadata(image) => self.metadata.update(image, None),
+            _ if asked.round != self.round => {}
+            ResponseBody::FindCoordinator(found) => self.on_coordinator(&found, ctx),
+            ResponseBody::ListOffsets(listed) => {
+                if listed.partitions.iter().any(|one| one.error != ErrorCode::None) {
+                    return self.retry(ctx);
+                }
+                for one in &listed.partitions {
+                    self.offsets.insert(one.partition, one.base_offset);
+                }
+            }
+            ResponseBody::OffsetCommit(answer) => self.on_result(answer.error, ctx),
+            ResponseBody::DeleteGroups(error) | ResponseBody::OffsetDelete(error) => self.on_result(error, ctx),
+            _ => {}
+        }
+    }
+
+    fn on_coordinator(&mut self, found: &FindCoordinatorResponse, ctx: &mut Ctx) {
+        if self.coordinator.found(found, ctx).is_none() {
+            self.retry(ctx);
+        }
+    }
+
+    /// `AlterConsumerGroupOffsetsHandler.handleError`, `DeleteGroupsHandler.handleError`.
+    fn on_result(&mut self, error: ErrorCode, ctx: &mut Ctx) {
+        match error {
+            ErrorCode::CoordinatorLoadInProgress | ErrorCode::CoordinatorNotAvailable | ErrorCode::NotCoordinator => {
+                self.retry(ctx);
+            }
+            _ => self.finish(error, ctx),
+        }
+    }
+
+    fn on_lost(&mut self, lost: &[InFlight], ctx: &mut Ctx) {
+        if !lost.is_empty() && !self.calls.is_empty() {
+            self.retry(ctx);
+        }
+    }
+
+    /// Looks for the leaders and the coordinator again, after a backoff.
+    fn retry(&mut self, ctx: &mut Ctx) {
+        self.metadata.request_update();
+        self.coordinator.forget();
+        let at = self.coordinator.back_off(&self.requests, ctx);
+        ctx.timer(at, Timer::GroupRetry);
+    }
+
+    fn advance(&mut self, ctx: &mut Ctx) {
+        while let Some(call) = self.calls.front().cloned()
+            && let Err(error) = self.send_next(&call, ctx)
+        {
+            self.finish(error, ctx);
+        }
+    }
+
+    /// Sends the requests that the call needs next, if they are not in flight. An error code, even `NONE`, ends the call.
+    fn send_next(&mut self, call: &Call, ctx: &mut Ctx) -> Result<(), ErrorCode> {
+        let now = ctx.now();
+        if now >= self.deadline_us {
+            return Err(ErrorCode::RequestTimedOut);
+        }
+        self.metadata.refresh(&mut self.requests, ctx);
+        if self.metadata.is_update_requested() {
+            return Ok(());
+        }
+        self.coordinator
+            .find(&call.group, self.round, &self.metadata, &mut self.requests, ctx);
+        let Some(coordinator) = self.coordinator.broker() else {
+            return Ok(());
+        };
+        let body = match &call.work {
+            Work::Reset(topics, to) if !self.list_offsets(topics, *to, ctx)? => return Ok(()),
+            // The tool limits a requested offset to the end of the log.
+            Work::Reset(_, ResetTo::Offset { offset, .. }) => self.commit(&call.group, *offset),
+            Work::Reset(..) | Work::Commit(_) => self.commit(&call.group, Offset::MAX),
+            Work::DeleteOffsets(partitions) => {
+                RequestBody::OffsetDelete(Box::new((call.group.clone(), partitions.clone())))
+            }
+            Work::Delete => RequestBody::DeleteGroups(call.group.clone()),
+            Work::Find => return Err(ErrorCode::None),
+        };
+        if !self.requests.is_waiting(body.api()) && self.requests.can_ask(coordinator, body.api(), now) {
+            self.requests.send(coordinator, self.round, body, ctx);
+        }
+        Ok(())
+    }
+
+    /// Asks the leaders for the offsets that are missing. Returns whether all are there.
+    fn list_offsets(&mut self, topics: &[Arc<str>], to: ResetTo, ctx: &mut Ctx) -> Result<bool, ErrorCode> {
+        let Some(image) = self.metadata.image() else {
+            return Ok(false);
+        };
+        let (spec, only) = match to {
+            ResetTo::All(spec) => (spec, None),
+            ResetTo::Offset { partition, .. } => (OffsetSpec::Latest, Some(partition)),
+        };
+        let mut missing: ShortMap<BrokerId, Vec<PartitionId>> = ShortMap::new();
+        for (topic, _) in topics.iter().filter_map(|name| image.topic(name)) {
+            for (id, state) in image.partitions_of(topic) {
+                if only.is_none_or(|only| only == id.index) && self.offsets.get(&id).is_none() {
+                    missing
+                        .or_default(state.leader.ok_or(ErrorCode::LeaderNotAvailable)?)
+                        .push(id);
+                }
+            }
+        }
+        if missing.is_empty() && self.offsets.is_empty() {
+            return Err(ErrorCode::UnknownTopicOrPartition);
+        }
+        for (leader, partitions) in missing.iter() {
+            if self.requests.can_ask(*leader, Api::ListOffsets, ctx.now()) {
+                let partitions = partitions.clone();
+                let body = RequestBody::ListOffsets(ListOffsetsRequest {
+                    isolation: crate::wire::IsolationLevel::ReadUncommitted,
+                    spec,
+                    partitions,
+                });
+                self.requests.send(*leader, self.round, body, ctx);
+            }
+        }
+        Ok(missing.is_empty())
+    }
+
+    fn commit(&self, group: &GroupId, most: Offset) -> RequestBody {
+        RequestBody::OffsetCommit(OffsetCommitRequest {
+            group: group.clone(),
+            member: "".into(),
+            instance: None,
+            generation: None,
+            offsets: self
+                .offsets
+                .iter()
+                .map(|(id, offset)| (*id, most.min(*offset)))
+                .collect(),
+        })
+    }
+
+    /// Records the result of the first call, and turns to the next one.
+    fn finish(&mut self, error: ErrorCode, ctx: &mut Ctx) {
+        let Some(call) = self.calls.pop_front() else { return };
+        let partitions = self.offsets.len() as u32;
+        (self.round, self.coordinator, self.offsets) = (self.round + 1, Coordinator::default(), ShortMap::new());
+        match (ctx.dictionary().find_key(&call.group), call.work, error) {
+            // The coordinator records the deletion of a group.
+            (None, ..) | (_, Work::Delete, ErrorCode::None) | (_, Work::Find | Work::DeleteOffsets(_), _) => {}
+            (Some(group), _, ErrorCode::None) => _ = ctx.record(Fact::OffsetsReset { group, partitions }),
+            (Some(group), Work::Delete, _) => _ = ctx.record(Fact::GroupDeletionRefused { group, error }),
+            (Some(group), ..) => _ = ctx.record(Fact::OffsetResetRefused { group, error }),
+        }
+        if error != ErrorCode::None {
+            self.refused.push((call.command, error));
+        }
+        self.begin(ctx);
+    }
+}

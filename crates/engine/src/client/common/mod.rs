@@ -1,0 +1,45 @@
+//! Shared code of producers, consumers, share consumers and administrators, as in Kafka (`org.apache.kafka.clients`):
+//! connections, requests in flight, backoff, metadata and the group's coordinator.
+//!
+//! **Invariant:** this module depends on neither records nor members. The owner of a request handles its response.
+
+mod backoff;
+mod coordinator;
+mod metadata;
+mod network;
+mod reader;
+
+pub(crate) use backoff::Backoff;
+pub(crate) use coordinator::Coordinator;
+pub(crate) use metadata::{Metadata, Refresh};
+pub(crate) use network::{InFlight, NetworkClient};
+pub(crate) use reader::{Reader, is_of};
+
+use crate::base::Micros;
+
+/// The settings that all clients have (`CommonClientConfigs`).
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct ClientConfig {
+    pub(crate) kind: ClientKind,
+    pub(crate) credentials: crate::wire::Credentials,
+    /// `max.in.flight.requests.per.connection`. Only batches count.
+    pub(crate) max_in_flight: usize,
+    /// `request.timeout.ms`.
+    pub(crate) request_timeout_us: Micros,
+    /// `retry.backoff.ms` and `retry.backoff.max.ms`.
+    pub(crate) retry: Backoff,
+    /// `reconnect.backoff.ms` and `reconnect.backoff.max.ms`.
+    pub(crate) reconnect: Backoff,
+}
+
+/// The kind of client. Kafka's clients share one `NetworkClient`; the simulated ones differ in details.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ClientKind {
+    /// Sends batches immediately on a connection that was never lost. A lost connection is first tested with a Metadata
+    /// request, as Kafka's client does with ApiVersions, because each request with a batch counts as one of the batch's
+    /// attempts.
+    Producer,
+    /// Sends any request on a closed connection, which opens it. Fetches and heartbeats are simply repeated. An
+    /// administrator does the same.
+    Consumer,
+}

@@ -1,0 +1,158 @@
+//! A consumer's settings, by Kafka's names and with Kafka's defaults (`ConsumerConfig`).
+
+use super::{Protocol, Role};
+use crate::apps::application::ApplicationConfig;
+use crate::assignor::Strategy;
+use crate::base::{GroupId, InstanceId, Micros, ServerAssignor, config};
+use crate::client::common::{Backoff, ClientConfig, ClientKind};
+use crate::wire::{IsolationLevel, OffsetSpec};
+use std::sync::Arc;
+
+config! {
+    /// A consumer's settings.
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    pub struct ConsumerConfig as consumer_settings {
+        /// Name of the group. Its hash picks a partition of __consumer_offsets, whose leader coordinates the group.
+        #[setting(140, "group.id", Group, Name, inherited(false))]
+        pub group: GroupId = "readers".into(),
+        /// The topics that the group reads. Empty is for the first topic. The group shares out the partitions of all of
+        /// them together, so one rebalance concerns them all.
+        #[setting(
+            145, "group.topics", Group, form::<Vec<Arc<str>>>(),
+            then(Setup::share_client_settings), inherited(false)
+        )]
+        pub topics: Vec<Arc<str>> = Vec::new(),
+        /// How members share the partitions. classic: all join again, and one of them assigns the partitions. consumer
+        /// (KIP-848): the coordinator assigns them, and only partitions that move stop. Such a partition has no owner
+        /// for up to two heartbeats.
+        #[setting(1170, "group.protocol", Group, Choice(&["classic", "consumer"]))]
+        pub protocol: Protocol = Protocol::Classic,
+        /// With group.protocol=consumer: how the coordinator assigns partitions. uniform is even and moves few; range
+        /// gives blocks and moves more.
+        // `None` leaves the choice to the broker, which takes uniform.
+        #[setting(1180, "group.remote.assignor", Group, Choice(&["uniform", "range"]))]
+        pub remote_assignor: Option<ServerAssignor> = None,
+        /// How the group shares out partitions: by the first rule that all members know. With cooperative-sticky alone,
+        /// members keep their partitions during a rebalance, and only those that move stop; that takes two rebalances.
+        /// With any other rule in the list, as in Kafka's default, all members first give up everything.
+        // The preferred one first; at least one.
+        #[setting(1050, "partition.assignment.strategy", Consumers, form::<Vec<Strategy>>())]
+        pub strategies: Vec<Strategy> = vec![Strategy::Range, Strategy::CooperativeSticky],
+        /// Empty: the group rebalances each time a member comes or goes. With worker, consumer 1 is always worker-1,
+        /// and so on. After a restart it gets its partitions back without a rebalance. Until it is back or its session
+        /// ends, they are not read.
+        // KIP-345.
+        #[setting(1060, "group.instance.id", Consumers, OPTIONAL_NAME)]
+        pub instance_id: Arc<str> = "".into(),
+        /// How long a member may miss heartbeats before it is removed. Shorter finds a crash sooner, but a pause can
+        /// look like one.
+        #[setting(800, "session.timeout.ms", Consumers, millis(1, HOUR_MS))]
+        pub session_timeout_us: Micros = 45_000_000,
+        /// How often a member sends a heartbeat to the coordinator. The answer announces a rebalance, so a longer
+        /// interval delays it.
+        #[setting(810, "heartbeat.interval.ms", Consumers, millis(1, HOUR_MS))]
+        pub heartbeat_interval_us: Micros = 3_000_000,
+        /// How long the application may work between two polls before it loses its partitions.
+        #[setting(790, "max.poll.interval.ms", Consumers, millis(1, HOUR_MS))]
+        pub max_poll_interval_us: Micros = 300_000_000,
+        /// How many records poll() returns at most. More means fewer commits, but more repeats after a crash.
+        #[setting(780, "max.poll.records", Consumers, number(1, INT))]
+        pub max_poll_records: u32 = 500,
+        /// Where a group starts to read if it has no committed offset. Kafka's default is latest, which skips older
+        /// records; here it is earliest. With none, the consumer stops with an exception.
+        #[setting(820, "auto.offset.reset", Consumers, form::<Option<OffsetSpec>>())]
+        pub auto_offset_reset: Option<OffsetSpec> = Some(OffsetSpec::Earliest),
+        /// With read_committed, a consumer gets no aborted record, and nothing behind an open transaction. With
+        /// read_uncommitted it gets everything, and sooner.
+        #[setting(825, "isolation.level", Consumers, Choice(&["read_uncommitted", "read_committed"]))]
+        pub isolation: IsolationLevel = IsolationLevel::ReadUncommitted,
+        /// How many bytes a fetch waits for. More saves requests, but delays records when few come.
+        #[setting(830, "fetch.min.bytes", Consumers, number(1, INT))]
+        pub fetch_min_bytes: u32 = 1,
+        /// How long a broker holds a fetch that finds too little.
+        #[setting(840, "fetch.max.wait.ms", Consumers, millis(0, HOUR_MS))]
+        pub fetch_max_wait_us: Micros = 500_000,
+        /// Largest answer to a consumer's fetch, over all partitions, in bytes.
+        #[setting(850, "fetch.max.bytes", Consumers, number(1, INT))]
+        pub fetch_max_bytes: u32 = 52_428_800,
+        /// How many bytes of each partition an answer to a consumer has at most.
+        #[setting(860, "max.partition.fetch.bytes", Consumers, number(1, INT))]
+        pub max_partition_fetch_bytes: u32 = 1_048_576,
+        /// `request.timeout.ms`, as that of the producers. So are the other settings without a name here.
+        pub request_timeout_us: Micros = 30_000_000,
+        /// How long commitSync() tries before it throws a TimeoutException. The application then continues, and the
+        /// next commit stores the offsets.
+        #[setting(770, "default.api.timeout.ms", Consumers, millis(1, HOUR_MS))]
+        pub default_api_timeout_us: Micros = 60_000_000,
+        /// How long `close()` tries to commit and to leave: the `timeout` that the application hands to it.
+        pub close_timeout_us: Micros = 30_000_000,
+        /// `retry.backoff.ms`, doubled at each failure, by a random fifth more or less (KIP-580).
+        pub retry_backoff_us: Micros = 100_000,
+        /// `retry.backoff.max.ms`.
+        pub retry_backoff_max_us: Micros = 1_000_000,
+        /// `reconnect.backoff.ms`, doubled at each failure, by a random fifth more or less.
+        pub reconnect_backoff_us: Micros = 50_000,
+        /// `reconnect.backoff.max.ms`.
+        pub reconnect_backoff_max_us: Micros = 1_000_000,
+        /// `metadata.max.age.ms`.
+        pub metadata_max_age_us: Micros = 300_000_000,
+        /// How long the application works on each record. If records come faster, the lag grows.
+        #[setting(760, "processing.ms", Consumers, millis(0, HOUR_MS))]
+        pub processing_us: Micros = 0,
+        /// Part of the application that it belongs to.
+        pub role: Role = Role::Main,
+        /// The application's own settings.
+        pub application: ApplicationConfig = ApplicationConfig::default(),
+        /// Whether its deserializer knows a schema registry.
+        pub has_registry: bool = false,
+        /// `client.id`; empty for the default. A client with one also has its `group.instance.id` as it is given.
+        pub client_id: Arc<str> = "".into(),
+        /// Set for `kafka-console-consumer`.
+        pub printing: Option<super::Printing> = None,
+        /// Topic that the records in its retry topics come from.
+        pub original_topic: Arc<str> = "".into(),
+    }
+}
+
+impl ConsumerConfig {
+    /// Settings for the network client.
+    pub(crate) fn client(&self) -> ClientConfig {
+        let kind = ClientKind::Consumer;
+        ClientConfig {
+            kind,
+            credentials: crate::wire::Credentials::Valid,
+            max_in_flight: 100, // `ConsumerUtils.CONSUMER_MAX_INFLIGHT_REQUESTS_PER_CONNECTION`
+            request_timeout_us: self.request_timeout_us,
+            retry: Backoff::new(kind, self.retry_backoff_us, self.retry_backoff_max_us),
+            reconnect: Backoff::new(kind, self.reconnect_backoff_us, self.reconnect_backoff_max_us),
+        }
+    }
+
+    /// Whether members keep their partitions while they join. Kafka takes the best protocol that *all* listed assignors
+    /// know, so a single eager one makes the whole group eager (`ConsumerCoordinator`'s constructor).
+    pub(super) fn is_cooperative(&self) -> bool {
+        self.strategies.iter().all(|strategy| strategy.is_cooperative())
+    }
+
+    /// The `group.instance.id` of the consumer with this number.
+    pub(super) fn instance_of(&self, number: u8) -> Option<InstanceId> {
+        let numbered = || format!("{}-{number}", self.instance_id).into();
+        (!self.instance_id.is_empty()).then(|| {
+            if self.client_id.is_empty() {
+                numbered()
+            } else {
+                self.instance_id.clone()
+            }
+        })
+    }
+
+    /// Kafka's defaults, but for `auto.offset.reset`: a group that starts late would otherwise miss the first records.
+    #[must_use]
+    pub fn new(topic: &str) -> Self {
+        Self {
+            topics: vec![topic.into()],
+            original_topic: topic.into(),
+            ..Self::default()
+        }
+    }
+}

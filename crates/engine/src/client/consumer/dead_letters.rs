@@ -1,0 +1,147 @@
+//! Dead letters in hand: a consumer of the dead-letter topic holds them until a user sends them back.
+//!
+//! Dead letters in hand are not committed, so the partition's next owner holds them again after a crash. The committed
+//! offset advances up to the first letter that was not sent back.
+
+use super::poll::Phase;
+use super::processing::InHand;
+use super::{Consumer, Role};
+use crate::apps::application::Destination;
+use crate::base::{Micros, Offset, PartitionId};
+use crate::log::RetryHeaders;
+use crate::node::Ctx;
+use crate::trace::{Fact, PauseWhy};
+
+/// How long a partition is paused when there is no room for more dead letters.
+const FULL_US: Micros = 10_000_000;
+
+/// A dead letter in hand.
+#[derive(Debug, Clone, Copy)]
+pub struct DeadLetter {
+    /// Its partition of the dead-letter topic.
+    pub partition: PartitionId,
+    /// Its offset in that partition.
+    pub offset: Offset,
+    /// The record.
+    pub record: crate::log::Record,
+    /// Headers with the history of its retries.
+    pub headers: RetryHeaders,
+    /// Whether the letter is being sent back.
+    pub is_leaving: bool,
+}
+
+/// The letters in hand, in order of arrival.
+#[derive(Debug, Clone, Default)]
+pub(super) struct DeadLetters {
+    letters: Vec<DeadLetter>,
+}
+
+impl DeadLetters {
+    /// The most letters that an application holds.
+    const MOST: usize = 1_000;
+
+    fn place(&self, partition: PartitionId, offset: Offset) -> Option<usize> {
+        let here = |letter: &DeadLetter| (letter.partition, letter.offset) == (partition, offset);
+        self.letters.iter().position(here)
+    }
+}
+
+impl Consumer {
+    /// The dead letters in hand.
+    #[must_use]
+    pub fn dead_letters(&self) -> &[DeadLetter] {
+        &self.application.letters.letters
+    }
+
+    /// Moves the records of the last poll to the dead letters in hand. Pauses their partition if there is no room.
+    pub(super) fn take_dead_letters(&mut self, ctx: &mut Ctx) {
+        let fetcher = &self.fetcher;
+        let letters = &mut self.application.letters.letters;
+        letters.retain(|letter| fetcher.slot(letter.partition).is_some());
+        while let Some(hand) = self.in_hand() {
+            if self.application.letters.letters.len() >= DeadLetters::MOST {
+                return self.pause_here(&hand, ctx.now() + FULL_US, PauseWhy::Full, ctx);
+            }
+            self.take_one();
+            self.fetcher.owned[hand.slot].processed = hand.offset + 1;
+            let Some(headers) = hand.headers else { continue };
+            if self.application.letters.place(hand.partition, hand.offset).is_some() {
+                continue;
+            }
+            ctx.record(Fact::DeadLetterTaken {
+                partition: hand.partition,
+                offset: hand.offset,
+                subject: hand.record.subject,
+                sequence: hand.record.sequence,
+            });
+            self.application.letters.letters.push(DeadLetter {
+                partition: hand.partition,
+                offset: hand.offset,
+                record: hand.record,
+                headers,
+                is_leaving: false,
+            });
+        }
+    }
+
+    /// Sends dead letters back to their topic: the one at a partition and offset, or all. Their attempts restart at 0,
+    /// and their headers count the redrives.
+    pub(super) fn redrive(&mut self, only: Option<(u16, Offset)>, ctx: &mut Ctx) {
+        if self.config.role != Role::DeadLetter {
+            return;
+        }
+        let wanted = |letter: &DeadLetter| {
+            !letter.is_leaving && only.is_none_or(|at| at == (letter.partition.index, letter.offset))
+        };
+        for place in 0..self.application.letters.letters.len() {
+            let letter = self.application.letters.letters[place];
+            // Letters of a lost partition belong to its new owner.
+            let Some(slot) = self.fetcher.slot(letter.partition).filter(|_| wanted(&letter)) else {
+                continue;
+            };
+            self.application.letters.letters[place].is_leaving = true;
+            let hand = InHand {
+                slot,
+                partition: letter.partition,
+                offset: letter.offset,
+                record: letter.record,
+                sent_us: letter.headers.sent_us,
+                headers: Some(letter.headers),
+            };
+            let headers = RetryHeaders {
+                attempt: 0,
+                due_us: ctx.now(),
+                redrives: letter.headers.redrives + 1,
+                ..letter.headers
+            };
+            self.hand_to_relay(&hand, Destination::Main, headers, ctx);
+        }
+    }
+
+    /// Removes a dead letter that is stored in its topic again.
+    pub(super) fn redriven(&mut self, partition: PartitionId, offset: Offset, now: Micros) {
+        if let Some(place) = self.application.letters.place(partition, offset) {
+            self.application.letters.letters.remove(place);
+        }
+        self.commit_redriven(now);
+    }
+
+    /// Commits each partition up to its first dead letter in hand.
+    fn commit_redriven(&mut self, now: Micros) {
+        if self.application.phase != Phase::Polling {
+            return;
+        }
+        let letters = &self.application.letters.letters;
+        let reached = self.fetcher.owned.iter().filter_map(|owned| {
+            let in_hand = letters.iter().filter(|letter| letter.partition == owned.id);
+            let first = in_hand.map(|letter| letter.offset).min();
+            let reached = first.unwrap_or(owned.processed);
+            (reached > owned.committed.unwrap_or(0)).then_some((owned.id, reached))
+        });
+        self.application.commit = reached.collect();
+        if !self.application.commit.is_empty() {
+            self.application.phase = Phase::Committing;
+            self.application.polled_at = now;
+        }
+    }
+}

@@ -1,0 +1,330 @@
+//! Fetching: one request at a time to each leader, for the partitions whose buffer is empty (`AbstractFetch`,
+//! `FetchBuffer`, `FetchCollector`).
+
+use super::Consumer;
+use super::gaps::Aborted;
+use super::owned::{Owned, Place};
+use super::poll::Run;
+use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId};
+use crate::client::common::{InFlight, NetworkClient};
+use crate::log::LogEntry;
+use crate::node::{Alarm, Bug, Ctx, Timer};
+use crate::trace::Fact;
+use crate::wire::{
+    Api, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, MetadataImage, OffsetSpec, RequestBody,
+};
+use std::collections::VecDeque;
+
+/// Fetched records of one partition that are not all handed out yet (`CompletedFetch`).
+#[derive(Debug, Clone)]
+struct Completed {
+    slot: usize,
+    entries: Vec<LogEntry>,
+    aborted: Aborted,
+    /// Index of the first entry with records left.
+    next: usize,
+    why: EventId,
+}
+
+/// The owned partitions and their buffered records. Each partition buffers at most one fetch, which
+/// `max.partition.fetch.bytes` limits.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Fetcher {
+    /// Ascending by partition. A partition's index in this list is its slot.
+    pub(super) owned: Vec<Owned>,
+    completed: VecDeque<Completed>,
+    turns: u64,
+    alarm: Alarm,
+}
+
+impl Fetcher {
+    /// Replaces the owned partitions. Partitions that stay keep their position and buffer; new ones have neither. The
+    /// application must not hold records, because they refer to partitions by slot.
+    pub(super) fn take_over(&mut self, partitions: &[PartitionId], since: u32) {
+        let mut before = std::mem::take(&mut self.owned);
+        let ids: Vec<PartitionId> = before.iter().map(|owned| owned.id).collect();
+        let kept = before.extract_if(.., |owned| partitions.contains(&owned.id));
+        self.owned = kept.collect();
+        for id in partitions {
+            if !ids.contains(id) {
+                self.owned.push(Owned::new(*id, since));
+            }
+        }
+        self.owned.sort_by_key(|owned| owned.id);
+        let owned = &self.owned;
+        self.completed.retain_mut(|fetch| {
+            let slot = owned.binary_search_by_key(&ids[fetch.slot], |owned| owned.id);
+            fetch.slot = slot.unwrap_or(fetch.slot);
+            slot.is_ok()
+        });
+    }
+
+    pub(super) fn give_up(&mut self) -> Vec<Owned> {
+        self.completed.clear();
+        std::mem::take(&mut self.owned)
+    }
+
+    pub(super) fn slot(&self, partition: PartitionId) -> Option<usize> {
+        self.owned.binary_search_by_key(&partition, |owned| owned.id).ok()
+    }
+
+    /// The partition's slot, if the partition was already owned in the round `asked`, in which a request was sent.
+    pub(super) fn slot_since(&self, partition: PartitionId, asked: u32) -> Option<usize> {
+        self.slot(partition).filter(|slot| self.owned[*slot].since <= asked)
+    }
+
+    /// Updates leaders and epochs from the metadata. The backoff does not apply to a new leader.
+    pub(super) fn follow_leaders(&mut self, image: &MetadataImage) {
+        for owned in &mut self.owned {
+            let state = image.partitions.get(&owned.id);
+            let leader = state.and_then(|state| state.leader);
+            let epoch = state.map_or(0, |state| state.leader_epoch);
+            if (leader, epoch) != (owned.leader, owned.leader_epoch) {
+                owned.retry_at = 0;
+            }
+            (owned.leader, owned.leader_epoch) = (leader, epoch);
+        }
+    }
+
+    /// Discards the partition's buffered records.
+    pub(super) fn drop_buffered(&mut self, slot: usize) {
+        self.completed.retain(|fetch| fetch.slot != slot);
+    }
+
+    /// Resets the position of all partitions, or of those of one topic (`SubscriptionState.requestOffsetReset`).
+    pub(super) fn reset_all(&mut self, to: OffsetSpec, topic: Option<TopicId>) {
+        for (slot, owned) in self.owned.iter_mut().enumerate() {
+            if topic.is_none_or(|topic| topic == owned.id.topic) {
+                self.completed.retain(|fetch| fetch.slot != slot);
+                (owned.place, owned.reset) = (Place::Reset, Some(to));
+                owned.fetched = owned.position;
+            }
+        }
+    }
+
+    pub(super) fn back_off(&mut self, slot: usize, backoff_us: Micros, ctx: &mut Ctx) {
+        let retry_at = ctx.now() + backoff_us;
+        self.owned[slot].retry_at = retry_at;
+        self.alarm.arm(retry_at, Timer::FetchRetry, ctx);
+    }
+
+    pub(super) fn on_timer(&mut self, ctx: &mut Ctx) {
+        let now = ctx.now();
+        if self.alarm.rang(now)
+            && let Some(next) = self
+                .owned
+                .iter()
+                .map(|owned| owned.retry_at)
+                .filter(|at| *at > now)
+                .min()
+        {
+            self.alarm.arm(next, Timer::FetchRetry, ctx);
+        }
+    }
+
+    /// Takes up to `max_records` from the buffers, one partition after the other, in the order in which the fetches
+    /// arrived. Returns the number of records, and the event that recorded the first fetch.
+    pub(super) fn collect(
+        &mut self,
+        max_records: u32,
+        into: &mut VecDeque<Run>,
+        ctx: &mut Ctx,
+    ) -> Option<(u32, EventId)> {
+        let why = self.completed.front()?.why;
+        let mut left = max_records;
+        while left > 0
+            && let Some(fetch) = self.completed.front_mut()
+        {
+            let owned = &mut self.owned[fetch.slot];
+            while left > 0
+                && let Some(entry) = fetch.entries.get(fetch.next)
+            {
+                // A batch may begin before the position: brokers send whole batches.
+                let from = entry.place_of(owned.position);
+                let records = if fetch.aborted.has(entry, ctx) {
+                    0
+                } else {
+                    entry.stretch_from(from) as u32
+                };
+                let (from, to) = (from as u32, from as u32 + records.min(left));
+                left -= to - from;
+                if from < to {
+                    owned.skip_to(entry.offset_at(from as usize), ctx);
+                    (owned.position, owned.skipped_from) = (entry.offset_at(to as usize - 1) + 1, None);
+                    into.push_back(Run {
+                        slot: fetch.slot,
+                        entry: entry.clone(),
+                        from,
+                        to,
+                    });
+                }
+                fetch.next += usize::from(records == 0 || owned.position >= entry.end_offset());
+            }
+            if fetch.next == fetch.entries.len() {
+                owned.skip_to(owned.fetched, ctx);
+                self.completed.pop_front();
+            }
+        }
+        (left < max_records).then_some((max_records - left, why))
+    }
+
+    /// The partitions that can be fetched now, by leader. A partition is fetched only when its buffer is empty.
+    fn fetchable(&self, requests: &NetworkClient, max_bytes: u32, ctx: &Ctx) -> Vec<(BrokerId, Vec<FetchPartition>)> {
+        let now = ctx.now();
+        // Before KIP-320, consumers did not send the epoch of the last fetched record.
+        let says_epoch = !ctx.has_bug(Bug::NoFetchFencing);
+        let idle = |owned: &&Owned| {
+            owned.place == Place::Known
+                && owned.fetched == owned.position
+                && owned.retry_at <= now
+                && owned.paused_until <= now
+        };
+        let mut ready: Vec<(BrokerId, &Owned)> = self
+            .owned
+            .iter()
+            .filter(idle)
+            .filter_map(|owned| Some((owned.leader?, owned)))
+            .filter(|(leader, _)| requests.can_ask(*leader, Api::Fetch, now))
+            .collect();
+        ready.sort_by_key(|(leader, owned)| (*leader, owned.turn));
+        ready
+            .chunk_by(|(a, _), (b, _)| a == b)
+            .map(|chunk| {
+                let ask = |(_, owned): &(BrokerId, &Owned)| FetchPartition {
+                    last_fetched_epoch: owned.last_epoch.filter(|_| says_epoch),
+                    partition: owned.id,
+                    fetch_offset: owned.position,
+                    current_leader_epoch: owned.leader_epoch,
+                    max_bytes,
+                    is_idle: false,
+                };
+                (chunk[0].0, chunk.iter().map(ask).collect())
+            })
+            .collect()
+    }
+}
+
+impl Consumer {
+    /// Sends a fetch to every leader that has none in flight.
+    pub(super) fn send_fetches(&mut self, ctx: &mut Ctx) {
+        if self.fetcher.owned.iter().any(|owned| owned.leader.is_none()) {
+            self.metadata.request_update();
+            self.metadata.refresh(&mut self.requests, ctx);
+        }
+        let fetches = self
+            .fetcher
+            .fetchable(&self.requests, self.config.max_partition_fetch_bytes, ctx);
+        for (leader, partitions) in fetches {
+            let fetch = FetchRequest {
+                replica: None,
+                isolation: self.config.isolation,
+                max_wait_us: self.config.fetch_max_wait_us,
+                min_bytes: self.config.fetch_min_bytes,
+                max_bytes: self.config.fetch_max_bytes,
+                partitions,
+            };
+            let round = self.membership.round;
+            self.requests.send(leader, round, RequestBody::Fetch(fetch), ctx);
+        }
+    }
+
+    pub(super) fn on_fetched(&mut self, asked: InFlight, response: FetchResponse, ctx: &mut Ctx) {
+        if response.throttle_ms > 0 {
+            self.requests.throttle(asked.to, response.throttle_ms, ctx);
+        }
+        for fetched in response.partitions {
+            let Some(slot) = self.fetcher.slot_since(fetched.partition, asked.round) else {
+                continue;
+            };
+            // A response is stale if a newer leader has answered meanwhile, so that it begins before the buffered
+            // records (`FetchCollector`: "Discarding stale fetch response"). It is also stale if the application has
+            // moved the position ("since it no longer has valid position").
+            let owned = &self.fetcher.owned[slot];
+            let is_stale = owned.fetched != owned.position || owned.place != Place::Known;
+            // Only a response for the present position may move it ("the fetched offset does not match the current offset").
+            let moves_position = fetched.error == ErrorCode::OffsetOutOfRange || fetched.diverging.is_some();
+            match fetched.error {
+                ErrorCode::None | ErrorCode::OffsetOutOfRange if is_stale => {}
+                _ if moves_position && fetched.fetch_offset != owned.position => {}
+                ErrorCode::None if fetched.diverging.is_some() => self.rewind(slot, &fetched, ctx),
+                ErrorCode::None => self.buffer(slot, fetched, ctx),
+                ErrorCode::OffsetOutOfRange => {
+                    let (partition, offset, start) = (owned.id, owned.position, fetched.log_start);
+                    if offset < start {
+                        ctx.record_as_cause(Fact::PositionDeleted {
+                            partition,
+                            offset,
+                            start,
+                        });
+                    }
+                    self.fetcher.owned[slot].place = Place::Reset;
+                }
+                error => {
+                    self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
+                    if error.refreshes_metadata() {
+                        self.metadata.request_update();
+                    }
+                }
+            }
+        }
+    }
+
+    /// Moves the position back to where the leader's log diverges from the fetched records (KIP-320,
+    /// `OffsetFetcher.maybeValidatePositions`). Kafka's client does so if `auto.offset.reset` is set. Records that were
+    /// handed to the application stay processed.
+    fn rewind(&mut self, slot: usize, fetched: &FetchedPartition, ctx: &mut Ctx) {
+        let owned = &mut self.fetcher.owned[slot];
+        let Some(end) = fetched.diverging else { return };
+        let to = end.end_offset.min(owned.position);
+        owned.seek(to);
+        owned.last_epoch = Some(end.epoch);
+        owned.high_watermark = fetched.high_watermark;
+        ctx.record(Fact::LogTruncationDetected {
+            partition: owned.id,
+            to,
+        });
+    }
+
+    fn buffer(&mut self, slot: usize, fetched: FetchedPartition, ctx: &mut Ctx) {
+        let owned = &mut self.fetcher.owned[slot];
+        (owned.high_watermark, owned.last_stable) = (fetched.high_watermark, fetched.last_stable);
+        if owned.paused_until > ctx.now() {
+            return; // The fetch was sent before the pause.
+        }
+        let (Some(first), Some(last)) = (fetched.entries.first(), fetched.entries.last()) else {
+            return;
+        };
+        let (end, last_epoch) = (last.end_offset(), last.leader_epoch);
+        if end <= owned.position || first.base_offset.min(fetched.fetch_offset) > owned.position {
+            return; // The fetch was sent before the position moved.
+        }
+        let base_offset = first.base_offset.max(owned.position);
+        let records = u32::try_from(end - base_offset).unwrap_or(u32::MAX);
+        let why = ctx.record(Fact::RecordsFetched {
+            partition: owned.id,
+            base_offset,
+            records,
+        });
+        self.fetcher.turns += 1;
+        owned.turn = self.fetcher.turns;
+        owned.last_epoch = Some(last_epoch);
+        owned.fetched = end;
+        self.fetcher.completed.push_back(Completed {
+            slot,
+            entries: fetched.entries,
+            aborted: Aborted(fetched.aborted),
+            next: 0,
+            why,
+        });
+    }
+
+    /// Pauses fetches from a broker that does not respond, and requests new metadata.
+    pub(super) fn back_off_fetches(&mut self, broker: BrokerId, ctx: &mut Ctx) {
+        for slot in 0..self.fetcher.owned.len() {
+            if self.fetcher.owned[slot].leader == Some(broker) {
+                self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
+            }
+        }
+        self.metadata.request_update();
+    }
+}

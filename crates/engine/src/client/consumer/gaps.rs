@@ -1,0 +1,42 @@
+//! Offsets without a record for the application: markers, aborted records, and gaps of compaction (`CompletedFetch`).
+
+use super::owned::Owned;
+use crate::base::Offset;
+use crate::client::common::is_of;
+use crate::log::{AbortedTransaction, LogEntry};
+use crate::node::{Bug, Ctx};
+use crate::trace::Fact;
+
+/// The aborted transactions that a fetch has reported to a `read_committed` consumer.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Aborted(pub(super) Vec<AbortedTransaction>);
+
+impl Aborted {
+    /// Whether the batch belongs to one of them. The broker sends such batches, and the client drops them.
+    #[inline]
+    pub(super) fn has(&self, entry: &LogEntry, ctx: &Ctx) -> bool {
+        self.0.iter().any(|aborted| is_of(aborted, entry)) && !ctx.has_bug(Bug::AbortedDelivered)
+    }
+}
+
+impl Owned {
+    /// Moves the position over offsets without records.
+    #[inline]
+    pub(super) fn skip_to(&mut self, to: Offset, ctx: &mut Ctx) {
+        if to > self.position {
+            let (partition, from) = (self.id, std::mem::replace(&mut self.position, to));
+            self.skipped_from = Some(self.skipped_from.unwrap_or(from));
+            ctx.downstream.handled.done(partition, from..to);
+            ctx.record(Fact::OffsetsSkipped { partition, from, to });
+        }
+    }
+
+    /// Counts the skipped offsets behind the last record as processed, once that record is. Returns whether it has.
+    pub(super) fn catch_up(&mut self) -> bool {
+        let has_moved = self.skipped_from.take_if(|from| *from == self.processed).is_some();
+        if has_moved {
+            self.processed = self.position;
+        }
+        has_moved
+    }
+}

@@ -1,0 +1,98 @@
+//! Heartbeats: Kafka's second thread (`AbstractCoordinator.HeartbeatThread`). They continue while the application
+//! works.
+
+use super::Consumer;
+use super::membership::MemberState;
+use crate::base::ErrorCode;
+use crate::client::common::InFlight;
+use crate::node::{Ctx, Timer};
+use crate::wire::{Api, HeartbeatRequest, RequestBody};
+
+impl Consumer {
+    /// Starts the heartbeats, after the response to JoinGroup.
+    pub(super) fn start_heartbeats(&mut self, ctx: &mut Ctx) {
+        self.membership.heard_of_coordinator(ctx.now());
+        self.next_heartbeat(ctx);
+    }
+
+    /// Sets the timer for the next heartbeat, after `heartbeat.interval.ms`. Replaces the previous timer.
+    fn next_heartbeat(&mut self, ctx: &mut Ctx) {
+        self.membership.heartbeats += 1;
+        self.membership.heartbeat_due = false;
+        ctx.timer_in(
+            self.config.heartbeat_interval_us,
+            Timer::GroupHeartbeat(self.membership.heartbeats),
+        );
+    }
+
+    /// Makes the next heartbeat due as soon as the coordinator is found again, because the last one may have been lost
+    /// with its connection (`Heartbeat.failHeartbeat`).
+    pub(super) fn hurry_heartbeat(&mut self, ctx: &mut Ctx) {
+        if let Some(modern) = &mut self.modern {
+            return modern.start_over();
+        }
+        if self.sends_heartbeats() {
+            self.next_heartbeat(ctx);
+            self.membership.heartbeat_due = true;
+        }
+    }
+
+    fn sends_heartbeats(&self) -> bool {
+        matches!(self.membership.state, MemberState::Syncing | MemberState::Stable)
+    }
+
+    pub(super) fn on_heartbeat_timer(&mut self, number: u32, ctx: &mut Ctx) {
+        if self.modern.is_some() {
+            return self.on_group_heartbeat_timer(number, ctx);
+        }
+        if number != self.membership.heartbeats || !self.sends_heartbeats() {
+            return;
+        }
+        let now = ctx.now();
+        if now >= self.membership.heard_at + self.config.session_timeout_us
+            && let Some(broker) = self.coordinator.broker()
+        {
+            self.lose_coordinator(broker, ctx);
+        }
+        self.next_heartbeat(ctx);
+        self.membership.heartbeat_due = !self.requests.is_waiting(Api::Heartbeat);
+        self.send_heartbeat(ctx);
+    }
+
+    /// Sends a due heartbeat as soon as the coordinator can be reached.
+    pub(super) fn send_heartbeat(&mut self, ctx: &mut Ctx) {
+        if self.modern.is_some() {
+            return self.send_group_heartbeat(ctx);
+        }
+        let Some(generation) = self.membership.generation.filter(|_| self.sends_heartbeats()) else {
+            return;
+        };
+        if self.membership.heartbeat_due && self.ready_coordinator(ctx.now()).is_some() {
+            self.membership.heartbeat_due = false;
+            let heartbeat = HeartbeatRequest {
+                group: self.config.group.clone(),
+                member: self.membership.member.clone(),
+                instance: self.membership.instance.clone(),
+                generation,
+            };
+            self.ask_coordinator(RequestBody::Heartbeat(heartbeat), ctx);
+        }
+    }
+
+    pub(super) fn on_heartbeat_answer(&mut self, asked: InFlight, error: ErrorCode, ctx: &mut Ctx) {
+        let same_generation = asked.round == self.membership.round;
+        match error {
+            ErrorCode::None => {
+                self.membership.heard_of_coordinator(ctx.now());
+                self.coordinator.succeeded();
+            }
+            // The member has already joined again.
+            ErrorCode::RebalanceInProgress if self.membership.state != MemberState::Stable => {}
+            ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration if !same_generation => {}
+            error => {
+                self.membership.heard_of_coordinator(ctx.now());
+                self.on_group_error(Api::Heartbeat, error, ctx);
+            }
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! The client's side of the consumer group protocol (KIP-848; `ConsumerMembershipManager`,
+//! `ConsumerHeartbeatRequestManager`).
+//!
+//! There is one request, the heartbeat, and the coordinator assigns the partitions. The next `poll()` takes the
+//! assignment over (`reconcile`): it revokes partitions that are no longer assigned, and starts to read new ones. The
+//! others are read without a pause. The next heartbeat acknowledges the assignment, and is sent immediately. A fenced
+//! member loses all its partitions and joins again.
+
+mod heartbeat;
+mod reconcile;
+
+use super::Consumer;
+use crate::base::{MemberId, Micros, PartitionId, Random};
+use crate::node::Ctx;
+use std::sync::Arc;
+
+/// `group.protocol`: how a consumer takes part in its group.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Protocol {
+    /// JoinGroup and SyncGroup: all members join again, and one of them assigns the partitions.
+    #[default]
+    Classic,
+    /// KIP-848: the coordinator assigns the partitions, and each member takes over its own independently.
+    Consumer,
+}
+
+/// A member's state (`org.apache.kafka.clients.consumer.internals.MemberState`).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum State {
+    /// Not in the group, and not joining yet.
+    Unsubscribed,
+    /// Is about to join, or waits for the response.
+    Joining,
+    /// Has received an assignment that the next `poll()` takes over.
+    Reconciling,
+    /// Has taken over the assignment, and is about to acknowledge it.
+    Acknowledging,
+    /// Has taken over and acknowledged its assignment.
+    Stable,
+    /// Was fenced by the coordinator: the next `poll()` drops all partitions and joins again.
+    Fenced,
+    /// Has left, because the application does not poll: the next `poll()` drops all partitions and joins again.
+    Stale,
+    /// Has left permanently.
+    Left,
+}
+
+/// The part of a membership that only this protocol has. The member id, the epoch and the round are in the same fields
+/// as with the classic protocol.
+#[derive(Debug, Clone)]
+pub(super) struct Modern {
+    pub(super) state: State,
+    /// The partitions that the coordinator has assigned.
+    target: Arc<[PartitionId]>,
+    /// The owned partitions in the last heartbeat.
+    told: Option<Arc<[PartitionId]>>,
+    /// Whether the next heartbeat contains all fields.
+    is_full: bool,
+    /// Whether a heartbeat is due.
+    is_due: bool,
+    /// Heartbeat interval in the last response; 0 before the first one.
+    interval_us: Micros,
+}
+
+impl Modern {
+    pub(super) fn new() -> Self {
+        Self {
+            state: State::Unsubscribed,
+            target: [].into(),
+            told: None,
+            is_full: true,
+            is_due: false,
+            interval_us: 0,
+        }
+    }
+
+    /// Makes a heartbeat with all fields due, because the coordinator may have missed the last one.
+    pub(super) fn start_over(&mut self) {
+        self.is_full = true;
+        self.is_due = true;
+    }
+
+    fn join(&mut self) {
+        self.state = State::Joining;
+        self.target = [].into();
+        self.told = None;
+        self.is_full = true;
+    }
+
+    fn is_in_group(&self) -> bool {
+        matches!(
+            self.state,
+            State::Joining | State::Reconciling | State::Acknowledging | State::Stable
+        )
+    }
+}
+
+impl Consumer {
+    /// Called by `poll()`: joins, drops lost partitions, and takes over the assignment. Returns whether records can be
+    /// read.
+    pub(super) fn poll_modern(&mut self, ctx: &mut Ctx) -> bool {
+        match self.modern.as_ref().map(|modern| modern.state) {
+            Some(State::Unsubscribed) => self.join_modern(ctx),
+            Some(State::Fenced | State::Stale) => {
+                self.give_up_partitions(true, ctx);
+                self.join_modern(ctx);
+            }
+            Some(State::Reconciling) => self.reconcile(ctx),
+            _ => {}
+        }
+        self.send_group_heartbeat(ctx);
+        // Before partitions are revoked, the member waits for a commit.
+        let waits = matches!(&self.modern, Some(modern) if modern.state == State::Reconciling);
+        self.membership.generation.is_some() && !waits
+    }
+
+    /// Whether the partition is no longer assigned to this member, but not revoked yet. The next `poll()` revokes it,
+    /// after a commit of the processed records.
+    pub fn is_giving_up(&self, partition: PartitionId) -> bool {
+        let modern = self.modern.as_ref().filter(|modern| modern.state == State::Reconciling);
+        modern.is_some_and(|modern| !modern.target.contains(&partition))
+    }
+
+    fn join_modern(&mut self, ctx: &mut Ctx) {
+        if self.membership.member.is_empty() {
+            self.membership.member = member_id(ctx.random());
+        }
+        if let Some(modern) = &mut self.modern {
+            modern.join();
+        }
+    }
+}
+
+/// A random UUID, in the 22 characters in which Kafka writes one (`Uuid.randomUuid`).
+fn member_id(random: &mut Random) -> MemberId {
+    const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+    let mut bits = u128::from(random.bits()) << 64 | u128::from(random.bits());
+    bits = bits & !(0xf << 76) | 4 << 76; // version 4
+    bits = bits & !(3 << 62) | 2 << 62; // variant 2
+    let letter = |place: u32| {
+        let six = if place < 21 {
+            bits >> (122 - 6 * place)
+        } else {
+            bits << 4
+        };
+        char::from(LETTERS[(six & 63) as usize])
+    };
+    (0..22).map(letter).collect::<String>().into()
+}

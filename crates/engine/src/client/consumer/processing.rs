@@ -1,0 +1,227 @@
+//! Processes the records that `poll()` has returned, one after the other.
+
+use super::poll::{Phase, Run};
+use super::{Consumer, Role};
+use crate::apps::application::{CommitStrategy, Operation, Outcome};
+use crate::base::{Micros, Offset, PartitionId};
+use crate::client::common::NetworkClient;
+use crate::log::{Record, RetryHeaders};
+use crate::node::{Bug, Ctx, Timer};
+use crate::trace::Fact;
+
+/// The record in hand.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct InHand {
+    pub(super) slot: usize,
+    pub(super) partition: PartitionId,
+    pub(super) offset: Offset,
+    pub(super) record: Record,
+    /// When `send()` was called for the record in its current topic.
+    pub(super) sent_us: Micros,
+    pub(super) headers: Option<RetryHeaders>,
+}
+
+impl InHand {
+    /// Partition and offset of the record before it was sent on for the first time.
+    pub(super) fn first_at(&self) -> (PartitionId, Offset) {
+        let here = (self.partition, self.offset);
+        self.headers.map_or(here, |h| (h.original_partition, h.original_offset))
+    }
+}
+
+impl Consumer {
+    /// Processes the records in hand, as far as possible without waiting.
+    pub(super) fn work(&mut self, ctx: &mut Ctx) {
+        while self.application.phase == Phase::Processing {
+            if self.application.work.is_empty() {
+                return self.settle();
+            }
+            if self.config.role == Role::DeadLetter {
+                self.take_dead_letters(ctx);
+                continue;
+            }
+            if !self.is_plain(ctx) && self.sets_aside(ctx) {
+                continue;
+            }
+            if self.processing_us() > 0 || self.is_stalled() {
+                return self.start_record(ctx);
+            }
+            if !self.handle_front(ctx) {
+                return;
+            }
+        }
+    }
+
+    /// Whether the record in hand is certain to be processed.
+    fn is_plain(&self, ctx: &Ctx) -> bool {
+        self.config.role == Role::Main
+            && self.application.failed.is_none()
+            && !self.config.has_registry
+            && ctx.downstream.is_calm()
+    }
+
+    fn start_record(&mut self, ctx: &mut Ctx) {
+        self.try_in(self.processing_us(), ctx);
+    }
+
+    /// Schedules the next attempt at the record in hand.
+    pub(super) fn try_in(&mut self, after_us: Micros, ctx: &mut Ctx) {
+        self.application.timer += 1;
+        ctx.timer_in(after_us, Timer::Processed(self.application.timer));
+    }
+
+    /// Handles the end of a record's processing time. `go_on` does the rest.
+    pub(super) fn on_processed(&mut self, number: u32, ctx: &mut Ctx) {
+        if number != self.application.timer || self.application.phase != Phase::Processing || self.hangs(number) {
+            return;
+        }
+        if !self.application.work.is_empty() && self.handle_front(ctx) {
+            self.work(ctx);
+        }
+    }
+
+    /// Processes the first record in hand, or its whole run if records take no time. Returns whether the application
+    /// continues immediately.
+    fn handle_front(&mut self, ctx: &mut Ctx) -> bool {
+        if !self.is_plain(ctx) {
+            return self.attempt(ctx);
+        }
+        let whole = self.processing_us() == 0 && !self.commits_by_itself(CommitStrategy::EachRecord);
+        let record = if whole {
+            self.application.work.pop_front()
+        } else {
+            self.take_one()
+        };
+        if let Some(record) = record {
+            self.process(&record, ctx);
+        }
+        self.after_record();
+        true
+    }
+
+    /// Removes the record in hand, and returns it as a run of its own.
+    pub(super) fn take_one(&mut self) -> Option<Run> {
+        let run = self.application.work.front_mut()?;
+        let record = Run {
+            to: run.from + 1,
+            ..run.clone()
+        };
+        run.from += 1;
+        if run.from == run.to {
+            self.application.work.pop_front();
+        }
+        Some(record)
+    }
+
+    /// The record in hand.
+    pub(super) fn in_hand(&self) -> Option<InHand> {
+        let run = self.application.work.front()?;
+        let batch = &run.entry.batch;
+        let record = *batch.records().get(run.from as usize)?;
+        Some(InHand {
+            slot: run.slot,
+            partition: self.fetcher.owned[run.slot].id,
+            offset: run.entry.offset_at(run.from as usize),
+            record,
+            sent_us: batch.sent_us(run.from as usize),
+            headers: batch.headers().get(run.from as usize).copied(),
+        })
+    }
+
+    /// Called after each finished record. Starts a commit with `CommitStrategy::EachRecord`.
+    pub(super) fn after_record(&mut self) {
+        if self.commits_by_itself(CommitStrategy::EachRecord) {
+            self.settle();
+        }
+    }
+
+    /// Tries to process the record in hand. Returns whether the application continues immediately.
+    fn attempt(&mut self, ctx: &mut Ctx) -> bool {
+        let Some(hand) = self.in_hand() else { return true };
+        let outcome = match self.deserialize(&hand.record, ctx) {
+            None => return false,
+            Some(Outcome::Done) => ctx.downstream.attempt(&hand.record, hand.first_at(), ctx.random),
+            Some(failed) => failed,
+        };
+        match outcome {
+            Outcome::Done => {
+                self.application.failed = None;
+                self.application.stopped.passed(hand.partition);
+                if let Some(key) = hand.record.key.filter(|_| self.config.application.keep_order) {
+                    ctx.downstream
+                        .keys
+                        .leave(key, (hand.record.subject, hand.record.sequence));
+                }
+                if let Some(record) = self.take_one() {
+                    self.process(&record, ctx);
+                }
+                self.after_record();
+                true
+            }
+            Outcome::Failed(why) => self.fail(hand, why, ctx),
+            Outcome::Crash => {
+                ctx.record_as_cause(Fact::ApplicationCrashed {
+                    partition: hand.partition,
+                    offset: hand.offset,
+                    subject: hand.record.subject,
+                    sequence: hand.record.sequence,
+                });
+                self.die(ctx);
+                false
+            }
+        }
+    }
+
+    /// Marks each record of the run as processed. Hot path: this runs up to a million times, so nothing else belongs
+    /// here.
+    pub(super) fn process(&mut self, run: &Run, ctx: &mut Ctx) {
+        let owned = &mut self.fetcher.owned[run.slot];
+        let batch = &run.entry.batch;
+        let age_us = ctx.now().saturating_sub(batch.base_timestamp_us);
+        let first = run.entry.offset_at(run.from as usize);
+        let mut offset = first;
+        let counts = ctx.counts_partials();
+        let records = &batch.records()[run.from as usize..run.to as usize];
+        let headers = batch.headers();
+        for (place, record) in (run.from as usize..).zip(records) {
+            let latency_us = match headers.get(place) {
+                Some(headers) => ctx.now().saturating_sub(headers.sent_us),
+                None => age_us.saturating_sub(u64::from(record.timestamp_delta_us)),
+            };
+            ctx.record_often(Fact::RecordProcessed {
+                partition: owned.id,
+                offset,
+                subject: record.subject,
+                sequence: record.sequence,
+                latency_us,
+            });
+            if counts {
+                ctx.count_partial(owned.id, record.key, record.subject);
+            }
+            offset += 1;
+        }
+        owned.processed = offset;
+        let subscription = self.metadata.place_of(owned.id.topic, &self.config.topics);
+        let forgets = ctx.has_bug(Bug::DedupForgets);
+        ctx.downstream.apply(subscription, records, forgets);
+        let partition = owned.id;
+        ctx.downstream.handled.done(partition, first..offset);
+        let operation = self.config.application.stream.operation;
+        if operation != Operation::None || ctx.downstream.migration.is_some() {
+            self.operate(partition, run, ctx);
+        }
+        if operation == Operation::None && self.guarantee().is_some() {
+            self.write_results(partition, records, ctx);
+        }
+    }
+
+    /// Kills the process. It sends no requests and finishes nothing.
+    pub(super) fn die(&mut self, ctx: &mut Ctx) {
+        self.membership.round += 1;
+        self.fetcher.give_up();
+        self.application = super::poll::Application::default();
+        self.requests = NetworkClient::new(self.config.client());
+        self.life = super::Life::Closed;
+        ctx.crash();
+    }
+}

@@ -1,0 +1,161 @@
+//! Rebuilds the state of a partition before the application processes it (`StoreChangelogReader`). The state is only in
+//! memory, so each new assignment begins with nothing.
+
+use super::owned::Place;
+use super::stream::event_time;
+use super::{Consumer, Store};
+use crate::apps::application::{Operation, Restore};
+use crate::base::{BrokerId, Micros};
+use crate::client::common::Reader;
+use crate::node::Ctx;
+use crate::trace::Fact;
+use crate::wire::Message;
+
+/// The restore consumer's `max.partition.fetch.bytes`. It is small, so that the page can show the progress.
+const FETCH_BYTES: u32 = 4_096;
+
+/// A restore that is under way.
+#[derive(Debug, Clone)]
+pub(super) struct Restoring {
+    reader: Reader,
+    since_us: Micros,
+    records: u64,
+}
+
+impl Consumer {
+    /// Gives each partition its store. Returns whether the application has to wait for one.
+    #[cold]
+    pub(super) fn restores(&mut self, ctx: &mut Ctx) -> bool {
+        let config = self.config.clone();
+        let stream = &config.application.stream;
+        if self.refuses_topics(ctx) {
+            return true;
+        }
+        let table = self.metadata.image().and_then(|image| image.topic(&stream.table));
+        let is_kept = |topic| stream.operation == Operation::Count || table.is_some_and(|(table, _)| table == topic);
+        let owned = || self.fetcher.owned.iter().filter(|owned| is_kept(owned.id.topic));
+        let (stores, restoring) = (&mut self.application.stores, &mut self.application.restoring);
+        stores.retain(|store| owned().any(|owned| (owned.id, owned.since) == (store.partition, store.since)));
+        // The position is known only after the last owner's transaction has ended, so its changelog is complete.
+        if owned().any(|owned| owned.place != Place::Known) {
+            return true;
+        }
+        let is_replay = stream.restore == Restore::Replay || stream.operation == Operation::Join;
+        for owned in owned() {
+            if stores.iter().any(|store| store.partition == owned.id) {
+                continue;
+            }
+            let store = stores.push_mut(Store::new(owned.id, owned.since));
+            store.is_restored = stream.restore == Restore::None || is_replay && owned.position == 0;
+            if !store.is_restored {
+                let topic = match stream.operation {
+                    Operation::Join => stream.table.as_str().into(),
+                    _ if is_replay => config.topics[0].clone(),
+                    _ => config.application.output_topic.as_str().into(),
+                };
+                let restoring = restoring.get_or_insert_with(|| {
+                    ctx.record_as_cause(Fact::RestoreBegun {
+                        from: if is_replay { "its input" } else { "its changelog" },
+                    });
+                    Box::new(Restoring {
+                        reader: Reader::new(topic, self.metadata.bootstrap().clone(), FETCH_BYTES),
+                        since_us: ctx.now(),
+                        records: 0,
+                    })
+                });
+                restoring
+                    .reader
+                    .read(owned.id.index, 0, is_replay.then_some(owned.position));
+            }
+        }
+        let Some(Restoring {
+            reader,
+            since_us,
+            records,
+        }) = restoring.as_deref_mut()
+        else {
+            return false;
+        };
+        reader
+            .cursors
+            .retain(|cursor| stores.iter().any(|store| store.partition.index == cursor.index));
+        reader.poll(ctx);
+        if !reader.is_done() || ctx.now() < reader.not_before_us {
+            return true;
+        }
+        let (records, took_us) = (*records, ctx.now() - *since_us);
+        (ctx.downstream.stream.restored, ctx.downstream.stream.restore_us) = (records, took_us);
+        ctx.record_as_cause(Fact::StateRestored {
+            records: records as u32,
+            took_us,
+        });
+        stores.iter_mut().for_each(|store| store.is_restored = true);
+        *restoring = None;
+        false
+    }
+
+    /// Applies the records of a response. The application is busy with them for a while.
+    pub(super) fn on_restored(&mut self, from: BrokerId, message: Message, ctx: &Ctx) {
+        let Some(restoring) = &mut self.application.restoring else {
+            return;
+        };
+        let stream = &self.config.application.stream;
+        let read = restoring.reader.receive(from, message, ctx.now());
+        restoring.records += read.len() as u64;
+        let busy = &mut restoring.reader.not_before_us;
+        *busy = ctx.now().max(*busy) + read.len() as u64 * stream.restore_us;
+        for read in read {
+            let mut stores = self.application.stores.iter_mut();
+            let Some(store) = stores.find(|store| store.partition.index == read.partition.index) else {
+                continue;
+            };
+            let (subject, window) = (read.record.subject, (stream.window_us, stream.grace_us));
+            match (stream.operation, stream.restore) {
+                (Operation::Join, _) => store.set_row(&read.record),
+                (_, Restore::Replay) => {
+                    _ = store.count(subject, event_time(&read.record, read.timestamp, stream), window);
+                }
+                _ => {
+                    if let Some((start, _)) = store.count(subject, read.timestamp, window) {
+                        store.counts.insert((start, subject), read.record.sequence);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Kafka Streams throws if the topics of a join have different numbers of partitions (`CopartitionedTopicsEnforcer`),
+    /// or an input and its changelog (`InternalTopicManager`).
+    fn refuses_topics(&mut self, ctx: &mut Ctx) -> bool {
+        let (application, inputs) = (&self.config.application, &self.config.topics);
+        let stream = &application.stream;
+        let Some(image) = self.metadata.image() else {
+            return false;
+        };
+        let count = |name: &str| image.topic(name).map(|(id, _)| image.partitions_of(id).count());
+        let differs = |name: &str| {
+            count(name)
+                .zip(count(&inputs[0]))
+                .is_some_and(|(own, first)| own != first)
+        };
+        let differ = match stream.operation {
+            Operation::Join => stream.checks_partitions && inputs.iter().any(|topic| differs(topic)),
+            _ => stream.restore == Restore::Changelog && differs(&application.output_topic),
+        };
+        if differ {
+            ctx.downstream.stream.is_refused = true;
+            ctx.record_as_cause(Fact::NotCopartitioned);
+            self.close();
+        }
+        differ
+    }
+
+    /// The offsets that a restore has read, and those that it has to read, as far as they are known.
+    #[must_use]
+    pub fn restore_progress(&self) -> Option<(u64, u64)> {
+        let cursors = self.application.restoring.as_ref()?.reader.cursors.iter();
+        Some(cursors.fold((0, 0), |(read, all), cursor| {
+            (read + cursor.position, all + cursor.end.unwrap_or(0))
+        }))
+    }
+}

@@ -1,0 +1,199 @@
+//! A producer's settings, by Kafka's names and with Kafka's defaults (`ProducerConfig`).
+
+use super::partitioner_class::PartitionerClass;
+use crate::base::{Micros, config};
+use crate::client::common::{Backoff, ClientConfig, ClientKind};
+use crate::log::{BatchFormat, Codec, Content};
+use crate::wire::Acks;
+use std::sync::Arc;
+
+config! {
+    /// A producer's settings.
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    pub struct ProducerConfig as producer_settings {
+        /// Topic that it writes to.
+        pub topic: Arc<str> = "".into(),
+        /// Which acknowledgements the producer waits for: none, the leader's, or all in-sync replicas'. With all,
+        /// writes take longer. With 0 or 1, acknowledged records can be lost.
+        #[setting(610, "acks", Producers, Choice(&["0", "1", "all"]))]
+        pub acks: Acks = Acks::All,
+        /// How long a batch waits for more records. Longer means larger batches and fewer requests, but later records.
+        // 5 ms since Kafka 4.0 (KIP-1030).
+        #[setting(620, "linger.ms", Producers, millis(0, HOUR_MS))]
+        pub linger_us: Micros = 5_000,
+        /// Largest batch, in bytes; one record always fits. Records without a key stay with a partition until about
+        /// this many bytes are sent.
+        #[setting(630, "batch.size", Producers, number(0, 100_000_000))]
+        pub batch_size: u32 = 16_384,
+        /// What the producers show to a broker with security.protocol=SASL_SSL. read-only is a user without an ACL to
+        /// write. Each mistake has its own error, and not each error names the mistake.
+        #[setting(
+            1925, "credentials", Systems,
+            Choice(&["valid", "no-password", "wrong-password", "read-only", "expired-certificate"]), inherited(false)
+        )]
+        pub credentials: crate::wire::Credentials = crate::wire::Credentials::Valid,
+        /// How the producer compresses each batch. It saves network and disk, but only in batches of many records.
+        #[setting(632, "compression.type", Producers, Choice(&["none", "gzip", "snappy", "lz4", "zstd"]))]
+        pub compression: Codec = Codec::None,
+        /// What the values look like, which decides how well they compress: small JSON events, large JSON orders, lines
+        /// of a log, random bytes, or one repeated letter.
+        #[setting(472, "value.content", Workload, Choice(&["event", "order", "log", "random", "repeated"]))]
+        pub content: Content = Content::Event,
+        /// How many bytes may wait in the producer. When the memory is full, send() blocks.
+        #[setting(640, "buffer.memory", Producers, number(0, 1 << 40))]
+        pub buffer_memory: u64 = 33_554_432,
+        /// How long send() waits for metadata or memory before it fails.
+        #[setting(650, "max.block.ms", Producers, millis(0, HOUR_MS))]
+        pub max_block_us: Micros = 60_000_000,
+        /// Largest request of a producer, in bytes.
+        #[setting(660, "max.request.size", Producers, number(1, INT))]
+        pub max_request_size: u32 = 1_048_576,
+        /// How many requests to a broker may be unanswered. More hide the delay of the network. Without idempotence, a
+        /// retry can then swap batches.
+        #[setting(670, "max.in.flight.requests.per.connection", Producers, number(1, 1_000))]
+        pub max_in_flight: u32 = 5,
+        /// How often a batch is sent again. Usually delivery.timeout.ms ends this first.
+        #[setting(680, "retries", Producers, number(0, INT))]
+        pub retries: u32 = 2_147_483_647,
+        /// How long producers and consumers wait before they try again; doubled each time.
+        // A random fifth more or less (KIP-580).
+        #[setting(690, "retry.backoff.ms", Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
+        pub retry_backoff_us: Micros = 100_000,
+        /// Longest time that producers and consumers wait before they try again.
+        #[setting(700, "retry.backoff.max.ms", Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
+        pub retry_backoff_max_us: Micros = 1_000_000,
+        /// How long producers and consumers wait for an answer, and a leader for its followers.
+        #[setting(710, "request.timeout.ms", Producers, millis(1, HOUR_MS), then(Setup::share_client_settings))]
+        pub request_timeout_us: Micros = 30_000_000,
+        /// How long a record may take before it fails, from the first record of its batch on. At least linger.ms plus
+        /// request.timeout.ms; the default grows with them.
+        #[setting(720, "delivery.timeout.ms", Producers, millis(1, HOUR_MS))]
+        pub delivery_timeout_us: Micros = Self::DELIVERY_TIMEOUT_US,
+        /// Whether batches are numbered, so that brokers drop repeats and keep the order. It needs acks=all and
+        /// retries. Without them it is off, or refused if you set it to true. It allows at most 5 requests in flight.
+        // See `ProducerConfig::is_idempotent`.
+        #[setting(350, "enable.idempotence", Producers, Switch)]
+        pub enable_idempotence: bool = true,
+        /// How long a client waits before it reconnects to a broker that refused it; doubled each time. Longer spares
+        /// the broker, but the client is back later.
+        // A random fifth more or less.
+        #[setting(360, "reconnect.backoff.ms", Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
+        pub reconnect_backoff_us: Micros = 50_000,
+        /// Longest time that a client waits before it reconnects.
+        #[setting(370, "reconnect.backoff.max.ms", Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
+        pub reconnect_backoff_max_us: Micros = 1_000_000,
+        /// How often producers and consumers refresh their metadata when nothing goes wrong. A group can take this long
+        /// to notice new partitions.
+        #[setting(730, "metadata.max.age.ms", Producers, millis(1, HOUR_MS), then(Setup::share_client_settings))]
+        pub metadata_max_age_us: Micros = 300_000_000,
+        /// Whether records without a key go to partitions with short queues more often.
+        #[setting(740, "partitioner.adaptive.partitioning.enable", Producers, Switch)]
+        pub adaptive_partitioning: bool = true,
+        /// Which partitioner the producers use; with commas, each has its own, in turn. Two with different hashes put
+        /// the same key on two partitions, and its order is lost. round-robin and uniform-sticky ignore keys.
+        /// default-2.4 is that of Kafka 2.4 to 3.2. Names with an underscore are librdkafka's. The name of a client
+        /// does what that client does. prefix:3 and part:|:1 hash only a part of the key, so keys with the same part
+        /// stay together.
+        // Never empty.
+        #[setting(1020, "partitioner.class", Producers, form::<Vec<PartitionerClass>>())]
+        pub partitioners: Vec<PartitionerClass> = vec![PartitionerClass::default()],
+        /// Whether the default partitioner ignores keys: the load is even, but keys have no order. No effect with
+        /// another partitioner.class.
+        #[setting(1030, "partitioner.ignore.keys", Producers, Switch)]
+        pub partitioner_ignore_keys: bool = false,
+        /// How long batches may wait for a broker before records without a key avoid it. 0 turns this off: then the
+        /// records for its partitions fill the memory.
+        #[setting(1040, "partitioner.availability.timeout.ms", Producers, millis(0, HOUR_MS))]
+        pub partitioner_availability_timeout_us: Micros = 0,
+        /// With an id, the producers write in transactions; each adds its number to it. A new producer with the same id
+        /// fences the old one. Empty for no transactions.
+        #[setting(1500, "transactional.id", Transactions, OPTIONAL_NAME, inherited(false))]
+        pub transactional_id: Arc<str> = "".into(),
+        /// How long a transaction may be open, from its first record. Then the coordinator aborts it. Until then,
+        /// read_committed consumers wait for it.
+        #[setting(1510, "transaction.timeout.ms", Transactions, millis(1, YEARS_MS))]
+        pub transaction_timeout_us: Micros = 60_000_000,
+        /// Meant for transactions that another system decides (KIP-939). Kafka 4.4 accepts it, and it changes nothing:
+        /// the transaction still times out.
+        #[setting(1515, "transaction.two.phase.commit.enable", Transactions, Switch)]
+        pub two_phase_commit: bool = false,
+        /// How long after its first record the application ends a transaction. Longer needs fewer markers, but readers
+        /// wait. With 0 you begin and end transactions yourself.
+        #[setting(1520, "transaction.interval.ms", Transactions, millis(0, HOUR_MS))]
+        pub transaction_interval_us: Micros = 100_000,
+        /// Percentage of its transactions that the application aborts instead of committing them.
+        #[setting(1530, "transaction.abort.percent", Transactions, number(0, 100))]
+        pub abort_percent: u8 = 0,
+    }
+}
+
+impl ProducerConfig {
+    /// Settings for a topic, with Kafka's defaults.
+    #[must_use]
+    pub fn new(topic: &str) -> Self {
+        Self {
+            topic: topic.into(),
+            ..Self::default()
+        }
+    }
+
+    /// The partitioner of a producer. Producers are numbered from 1.
+    #[must_use]
+    pub fn partitioner_of(&self, producer: u8) -> PartitionerClass {
+        let mut in_turn = self.partitioners.iter().cycle();
+        let class = in_turn.nth(usize::from(producer.saturating_sub(1)));
+        class.cloned().unwrap_or_default()
+    }
+
+    /// The most requests in flight with which batches can be numbered
+    /// (`ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION_FOR_IDEMPOTENCE`).
+    pub const MOST_IN_FLIGHT: u32 = 5;
+
+    /// `delivery.timeout.ms`, or more if it has its default and `linger.ms` and `request.timeout.ms` need more
+    /// (`KafkaProducer.configureDeliveryTimeout`).
+    #[must_use]
+    pub fn delivery_timeout(&self) -> Micros {
+        if self.delivery_timeout_us == Self::DELIVERY_TIMEOUT_US {
+            self.delivery_timeout_us.max(self.least_delivery_timeout())
+        } else {
+            self.delivery_timeout_us
+        }
+    }
+
+    /// Sum of `linger.ms` and `request.timeout.ms`: a batch can wait for both, one after the other.
+    #[must_use]
+    pub fn least_delivery_timeout(&self) -> Micros {
+        self.linger_us.saturating_add(self.request_timeout_us)
+    }
+
+    const DELIVERY_TIMEOUT_US: Micros = 120_000_000;
+
+    /// Settings for the producer's network client.
+    pub(super) fn format(&self) -> BatchFormat {
+        BatchFormat {
+            codec: self.compression,
+            content: self.content,
+            is_transactional: !self.transactional_id.is_empty(),
+            ..BatchFormat::default()
+        }
+    }
+
+    pub(super) fn client(&self) -> ClientConfig {
+        let kind = ClientKind::Producer;
+        ClientConfig {
+            kind,
+            credentials: self.credentials,
+            max_in_flight: self.max_in_flight.max(1) as usize,
+            request_timeout_us: self.request_timeout_us,
+            retry: Backoff::new(kind, self.retry_backoff_us, self.retry_backoff_max_us),
+            reconnect: Backoff::new(kind, self.reconnect_backoff_us, self.reconnect_backoff_max_us),
+        }
+    }
+
+    /// Returns whether batches get sequence numbers. As in Kafka, the default is overridden if another setting rules it
+    /// out (`ProducerConfig.maybeOverrideEnableIdempotence`).
+    #[must_use]
+    pub fn is_idempotent(&self) -> bool {
+        self.enable_idempotence && self.acks == Acks::All && self.retries > 0
+    }
+}

@@ -1,0 +1,276 @@
+//! The producer's copy of the cluster's metadata.
+
+use super::partitioner::Reachable;
+use crate::base::{BrokerId, LeaderEpoch, Micros, PartitionId, TopicId};
+use crate::client::common::Refresh;
+use crate::wire::MetadataImage;
+use std::sync::Arc;
+
+/// The producer's view of the cluster: as old as its last Metadata response (`ProducerMetadata`).
+#[derive(Debug, Clone)]
+pub(super) struct ProducerMetadata {
+    bootstrap: Arc<[BrokerId]>,
+    /// Brokers that can be asked: the bootstrap servers at first, then the live brokers.
+    brokers: Vec<BrokerId>,
+    topic: Option<TopicId>,
+    /// Further topics that a relay writes to. Their ids are unknown at first.
+    others: Vec<(Arc<str>, Option<TopicId>)>,
+    /// Partitions of the topic, followed by those of the further topics in the order in which they become known.
+    partitions: Vec<Leadership>,
+    /// Ids of the partitions in requests, in the same order.
+    ids: Vec<PartitionId>,
+    /// Order in which the sender visits the partitions: ascending. Kafka's client uses the order of a hash map.
+    order: Vec<u32>,
+    /// Partitions with a leader, in the order of `order`.
+    available: Vec<u32>,
+    /// Time at which the topic became known.
+    known_since_us: Option<Micros>,
+    pub(super) refresh: Refresh,
+    /// Number of successive responses without news, and of successive failed requests.
+    same_again: u32,
+    failed: u32,
+}
+
+/// Leader and leader epoch of a partition.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Leadership {
+    leader: Option<BrokerId>,
+    epoch: LeaderEpoch,
+}
+
+impl ProducerMetadata {
+    pub(super) fn new(bootstrap: Arc<[BrokerId]>, max_age_us: Micros) -> Self {
+        Self {
+            brokers: bootstrap.to_vec(),
+            bootstrap,
+            topic: None,
+            others: Vec::new(),
+            partitions: Vec::new(),
+            ids: Vec::new(),
+            order: Vec::new(),
+            available: Vec::new(),
+            known_since_us: None,
+            refresh: Refresh::new(true, Some(max_age_us)),
+            same_again: 0,
+            failed: 0,
+        }
+    }
+
+    /// Number of partitions of the topic; 0 while it is unknown.
+    pub(super) fn partitions(&self) -> u32 {
+        u32::try_from(self.partitions.len()).unwrap_or(0)
+    }
+
+    /// The topic as a partitioner needs it.
+    pub(super) fn reachable(&self) -> Reachable<'_> {
+        Reachable {
+            available: &self.available,
+            partitions: self.partitions(),
+        }
+    }
+
+    /// Returns whether the topic was known before `now`. Records that waited for the metadata are placed at the moment
+    /// it arrives, when librdkafka has not yet assigned the partitions to its broker threads.
+    pub(super) fn is_settled(&self, now: Micros) -> bool {
+        self.known_since_us.is_some_and(|since| since < now)
+    }
+
+    /// All partitions, in the order in which the sender visits them.
+    pub(super) fn order(&self) -> &[u32] {
+        &self.order
+    }
+
+    /// Changes the order in which the sender visits the partitions.
+    #[cfg(test)]
+    pub(super) fn set_order(&mut self, order: &[u32]) {
+        self.order = order.to_vec();
+        self.find_available();
+    }
+
+    /// Returns whether each partition has a leader.
+    pub(super) fn has_all_leaders(&self) -> bool {
+        self.available.len() == self.partitions.len()
+    }
+
+    pub(super) fn leader(&self, partition: u32) -> Option<BrokerId> {
+        self.partitions.get(partition as usize)?.leader
+    }
+
+    /// Leader epoch of the partition.
+    pub(super) fn leader_epoch(&self, partition: u32) -> LeaderEpoch {
+        self.partitions.get(partition as usize).map_or(0, |known| known.epoch)
+    }
+
+    /// Id of the partition in requests.
+    pub(super) fn partition_id(&self, partition: u32) -> Option<PartitionId> {
+        self.ids.get(partition as usize).copied()
+    }
+
+    /// Adds further topics to write to.
+    pub(super) fn write_also(&mut self, topics: Vec<Arc<str>>) {
+        self.others = topics.into_iter().map(|name| (name, None)).collect();
+    }
+
+    /// Index of a partition among all known ones. `topic` is 0 for the producer's topic, and from 1 for the further
+    /// ones.
+    pub(super) fn place(&self, topic: usize, index: u32) -> Option<u32> {
+        let topic = match topic.checked_sub(1) {
+            None => self.topic,
+            Some(other) => self.others.get(other).and_then(|(_, id)| *id),
+        }?;
+        let count = self.ids.iter().filter(|known| known.topic == topic).count();
+        // A further topic has as many partitions as the producer's topic had at first.
+        let index = u16::try_from(index.checked_rem(u32::try_from(count).ok()?)?).ok()?;
+        let id = PartitionId { topic, index };
+        let place = self.ids.iter().position(|known| *known == id)?;
+        u32::try_from(place).ok()
+    }
+
+    pub(super) fn brokers(&self) -> &[BrokerId] {
+        &self.brokers
+    }
+
+    pub(super) fn bootstrap(&self) -> &[BrokerId] {
+        &self.bootstrap
+    }
+
+    /// Requests a metadata update (`Metadata.requestUpdate`).
+    pub(super) fn request_update(&mut self) {
+        self.refresh.is_requested = true;
+    }
+
+    /// Notes a failed metadata request. Returns the number of successive failures (`Metadata.failedUpdate`).
+    pub(super) fn note_failure(&mut self) -> u32 {
+        (self.failed, self.same_again) = (self.failed + 1, 0);
+        self.failed
+    }
+
+    /// Applies a metadata response. Returns the number of successive responses without news (`Metadata.update`).
+    ///
+    /// A partition keeps its state if the response has an older leader epoch, because that broker lags behind (KIP-320,
+    /// `Metadata.updateLatestMetadata`).
+    pub(super) fn update(&mut self, image: &MetadataImage, topic_name: &str, now: Micros) -> u32 {
+        self.refresh.updated(now);
+        self.failed = 0;
+        self.same_again += 1;
+        let live = image.brokers.iter().filter(|(_, state)| !state.fenced);
+        self.brokers.clear();
+        self.brokers.extend(live.map(|(broker, _)| *broker));
+        let Some((topic, _)) = image.topic(topic_name) else {
+            self.request_update();
+            return self.same_again;
+        };
+        self.topic = Some(topic);
+        self.known_since_us.get_or_insert(now);
+        let known = self.partitions();
+        self.take_over(image, topic);
+        for other in 0..self.others.len() {
+            match image.topic(&self.others[other].0) {
+                Some((topic, _)) => {
+                    self.others[other].1 = Some(topic);
+                    self.take_over(image, topic);
+                }
+                None => self.request_update(),
+            }
+        }
+        self.order.extend(known..self.partitions());
+        self.find_available();
+        self.refresh.is_requested |= self.available.len() < self.partitions.len();
+        self.same_again
+    }
+
+    fn take_over(&mut self, image: &MetadataImage, topic: TopicId) {
+        for (id, state) in image.partitions_of(topic) {
+            let told = Leadership {
+                leader: state.leader,
+                epoch: state.leader_epoch,
+            };
+            // The topic's own partitions come first, in order. Partitions that were added after the further topics
+            // became known come later.
+            let place = usize::from(id.index);
+            let place = if self.ids.get(place) == Some(&id) {
+                Some(place)
+            } else {
+                self.ids.iter().position(|known| *known == id)
+            };
+            match place.map(|place| &mut self.partitions[place]) {
+                Some(known) => {
+                    if told.epoch > known.epoch {
+                        self.same_again = 0;
+                    }
+                    if told.epoch >= known.epoch {
+                        *known = told;
+                    }
+                }
+                None => {
+                    self.partitions.push(told);
+                    self.ids.push(id);
+                    self.same_again = 0;
+                }
+            }
+        }
+    }
+
+    fn find_available(&mut self) {
+        self.available.clear();
+        let with_leader = |index: &u32| self.partitions[*index as usize].leader.is_some();
+        self.available.extend(self.order.iter().copied().filter(with_leader));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::wire::{MetadataRecord, PartitionState};
+
+    fn image(leaders: &[(Option<u8>, LeaderEpoch)]) -> MetadataImage {
+        let mut image = MetadataImage::default();
+        let topic = TopicId(0);
+        let name: Arc<str> = "orders".into();
+        image.apply(&MetadataRecord::Topic { topic, name });
+        for (index, (leader, epoch)) in (0..).zip(leaders) {
+            let replicas: Arc<[BrokerId]> = [BrokerId(1), BrokerId(2)].into();
+            let mut state = PartitionState::new(replicas.clone(), replicas, leader.map(BrokerId));
+            state.leader_epoch = *epoch;
+            let partition = PartitionId { topic, index };
+            image.apply(&MetadataRecord::Partition {
+                partition,
+                state,
+                because: 0,
+            });
+        }
+        image
+    }
+
+    #[test]
+    fn an_older_leader_epoch_is_ignored() {
+        let mut metadata = ProducerMetadata::new([BrokerId(1)].into(), 1_000);
+        metadata.update(&image(&[(Some(1), 0), (Some(2), 3)]), "orders", 0);
+        metadata.update(&image(&[(Some(2), 1), (Some(1), 2)]), "orders", 1);
+        assert_eq!(
+            (metadata.leader(0), metadata.leader(1)),
+            (Some(BrokerId(2)), Some(BrokerId(2)))
+        );
+        assert_eq!((metadata.leader_epoch(0), metadata.leader_epoch(1)), (1, 3));
+    }
+
+    #[test]
+    fn metadata_of_a_lagging_broker_does_not_remove_partitions() {
+        let mut metadata = ProducerMetadata::new([BrokerId(1)].into(), 1_000);
+        metadata.update(&image(&[(Some(1), 0), (Some(1), 0)]), "orders", 0);
+        metadata.update(&image(&[(Some(1), 0)]), "orders", 1);
+        assert_eq!(metadata.partitions(), 2);
+    }
+
+    #[test]
+    fn metadata_is_requested_with_backoff_while_a_partition_has_no_leader() {
+        let mut metadata = ProducerMetadata::new([BrokerId(1)].into(), 1_000);
+        assert_eq!(metadata.update(&image(&[(Some(1), 0)]), "orders", 0), 0);
+        assert_eq!(metadata.refresh.due(), Some(1_000));
+        assert_eq!(metadata.update(&image(&[(None, 1)]), "orders", 5), 0, "that is news");
+        assert_eq!(metadata.refresh.due(), Some(5));
+        assert_eq!(metadata.update(&image(&[(None, 1)]), "orders", 6), 1);
+        assert_eq!(metadata.update(&image(&[(None, 1)]), "orders", 7), 2);
+        assert_eq!((metadata.leader(0), metadata.reachable().available), (None, &[][..]));
+    }
+}

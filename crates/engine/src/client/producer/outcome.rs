@@ -1,0 +1,154 @@
+//! Outcomes of batches: acknowledged, retried, split or failed.
+
+use super::Producer;
+use super::queued_batch::QueuedBatch;
+use crate::base::{ErrorCode, Offset};
+use crate::client::common::InFlight;
+use crate::node::Ctx;
+use crate::trace::Fact;
+use crate::wire::ProduceResponse;
+
+impl Producer {
+    pub(super) fn on_produced(&mut self, asked: InFlight, produced: &ProduceResponse, ctx: &mut Ctx) {
+        if produced.throttle_ms > 0 {
+            self.requests.throttle(asked.to, produced.throttle_ms, ctx);
+        }
+        let batches = self.sender.take_batches(asked.correlation);
+        self.relay.record_errors.clone_from(&produced.record_errors);
+        for ((partition, batch), result) in batches.into_iter().zip(&produced.partitions) {
+            self.complete(partition, batch, result.error, result.base_offset, ctx);
+        }
+        self.run_sender(ctx);
+    }
+
+    /// Handles the result of a batch (`Sender.completeBatch`).
+    pub(super) fn complete(
+        &mut self,
+        partition: u32,
+        batch: QueuedBatch,
+        error: ErrorCode,
+        base_offset: Offset,
+        ctx: &mut Ctx,
+    ) {
+        // For DuplicateSequenceNumber the batch is stored, but the broker no longer knows its offset.
+        let written = matches!(error, ErrorCode::None | ErrorCode::DuplicateSequenceNumber);
+        if written {
+            let (ordinal, records) = (batch.ordinal, batch.records());
+            self.idempotence
+                .acknowledged(partition, ordinal, records, batch.sequence());
+        }
+        if batch.expired {
+            return; // The application already has the error.
+        }
+        if error.refreshes_metadata() {
+            self.metadata.request_update();
+        }
+        if written {
+            self.acknowledge(partition, &batch, base_offset, ctx);
+        } else if error == ErrorCode::MessageTooLarge && batch.records() > 1 {
+            self.split(partition, batch, ctx);
+        } else if self.is_too_old(&batch, ctx.now()) {
+            self.expire(partition, &batch, error, ctx);
+        } else if batch.attempts <= self.config.retries && self.may_retry(partition, &batch, error) {
+            self.retry(partition, batch, error, ctx);
+        } else {
+            // After the last retry it is unknown whether an earlier attempt was written.
+            let known = batch.attempts <= self.config.retries;
+            self.idempotence.failed(partition, batch.ordinal, error, known);
+            self.fail(partition, &batch, error, ctx);
+        }
+    }
+
+    pub(super) fn acknowledge(&mut self, partition: u32, batch: &QueuedBatch, base_offset: Offset, ctx: &mut Ctx) {
+        if let Some(id) = self.metadata.partition_id(partition) {
+            ctx.record(Fact::BatchAcknowledged {
+                partition: id,
+                base_offset,
+                records: batch.records(),
+                ordinal: batch.ordinal,
+            });
+            ctx.acknowledged(id, batch.first_sent_us());
+            self.relayed_are_stored(partition, batch, id, base_offset, ctx);
+        }
+        self.accumulator.release(batch);
+    }
+
+    pub(super) fn fail(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
+        self.report_failure(partition, batch, error, ctx);
+        self.fail_transaction(error, ctx);
+    }
+
+    pub(super) fn report_failure(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
+        if let Some(id) = self.metadata.partition_id(partition) {
+            ctx.record(Fact::RecordsFailed {
+                partition: id,
+                error,
+                records: batch.records(),
+                ordinal: batch.ordinal,
+            });
+            self.relayed_have_failed(partition, batch, error, ctx);
+        }
+        self.accumulator.release(batch);
+    }
+
+    fn split(&mut self, partition: u32, batch: QueuedBatch, ctx: &mut Ctx) {
+        self.accumulator.release(&batch);
+        let (records, ordinal) = (batch.records(), batch.ordinal);
+        let parts = batch.split(ctx.me(), self.config.batch_size, ctx.dictionary());
+        let batches = u32::try_from(parts.len()).unwrap_or(u32::MAX);
+        let cause = match self.metadata.partition_id(partition) {
+            Some(id) => ctx.record(Fact::BatchSplit {
+                partition: id,
+                records,
+                batches,
+            }),
+            None => ctx.cause(),
+        };
+        self.idempotence
+            .split(partition, ordinal, parts.iter().map(QueuedBatch::records));
+        for mut part in parts.into_iter().rev() {
+            part.cause = cause;
+            self.accumulator.hold(&part);
+            self.put_back(partition, part);
+        }
+    }
+
+    /// Returns whether the batch can be retried (`Sender.canRetry`).
+    fn may_retry(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode) -> bool {
+        let about_numbers = if self.config.is_idempotent() {
+            self.idempotence.may_retry(partition, batch.ordinal, error)
+        } else {
+            None
+        };
+        about_numbers.unwrap_or(error.is_retriable())
+    }
+
+    /// Puts the batch back into its queue, where it waits for its backoff.
+    fn retry(&mut self, partition: u32, mut batch: QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
+        let (records, attempt) = (batch.records(), batch.attempts + 1);
+        let cause = match self.metadata.partition_id(partition) {
+            Some(id) => ctx.record(Fact::BatchRetried {
+                partition: id,
+                error,
+                records,
+                ordinal: batch.ordinal,
+                attempt,
+            }),
+            None => ctx.cause(),
+        };
+        let wait = self.requests.retry_backoff(batch.attempts.max(1) - 1, ctx);
+        batch.retry_at(ctx.now() + wait, cause);
+        self.put_back(partition, batch);
+    }
+
+    /// Puts a batch back into its queue. Without idempotence the batch goes to the front, so two batches of a partition
+    /// that fail one after the other are swapped: more than one request in flight can reorder records. With
+    /// idempotence, the sequence number decides the place.
+    pub(super) fn put_back(&mut self, partition: u32, batch: QueuedBatch) {
+        if self.config.is_idempotent() {
+            self.accumulator.insert_in_order(partition, batch);
+        } else {
+            self.accumulator.push_front(partition, batch);
+        }
+    }
+}

@@ -1,0 +1,199 @@
+//! A producer in the process of a consumer. It relays the records of the consumer's application, and reports the
+//! outcome of each record, like the callback of `send()`.
+
+use super::Producer;
+use super::append::Placed;
+use super::application::{Attempt, Pending};
+use super::queued_batch::QueuedBatch;
+use crate::apps::application::{Destination, Exception, Handover, Partitioning, RelayedRecord, Thrown};
+use crate::base::murmur2::to_positive;
+use crate::base::{ErrorCode, NodeId, Offset, PartitionId};
+use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
+use crate::node::Ctx;
+use crate::trace::Fact;
+use std::sync::Arc;
+
+/// Records that a relay has not finished. Bounded by its consumer: at most the records of one poll, or its dead
+/// letters.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Relay {
+    /// Records that are not in a batch yet.
+    waiting: Vec<RelayedRecord>,
+    /// Records in a batch: index of the partition, ordinal there, and ticket.
+    batched: Vec<(u32, u32, u32)>,
+    /// Index of the dead-letter topic, which is the last of the further topics.
+    dead_letters: usize,
+    /// The records that the last response has named as invalid.
+    pub(super) record_errors: Vec<(PartitionId, u32)>,
+}
+
+impl Producer {
+    /// Turns the producer into a relay that writes to these retry topics and to the dead-letter topic.
+    pub fn make_relay(&mut self, tiers: Vec<Arc<str>>, dead_letters: Option<Arc<str>>) {
+        self.relay.dead_letters = tiers.len() + 1;
+        let mut topics = tiers;
+        topics.extend(dead_letters);
+        self.metadata.write_also(topics);
+    }
+
+    /// Calls `send()` for a relayed record.
+    pub(super) fn send_on(&mut self, relayed: RelayedRecord, ctx: &mut Ctx) {
+        let RelayedRecord {
+            ticket,
+            record,
+            headers,
+            ..
+        } = relayed;
+        let key_bytes = record.key.map(|key| ctx.dictionary().key_bytes(key));
+        let bytes = estimate_upper_bound(
+            key_bytes,
+            Some(record.value_bytes),
+            headers.map_or(NO_HEADER_BYTES, |headers| headers.bytes),
+        );
+        if bytes > self.config.max_request_size || u64::from(bytes) > self.config.buffer_memory {
+            ctx.record(Fact::RecordTooLarge { key: record.key, bytes });
+            self.fail_transaction(ErrorCode::MessageTooLarge, ctx);
+            return self.tell_relayed(ticket, Err(Exception::Of(ErrorCode::MessageTooLarge)), ctx);
+        }
+        self.relay.waiting.push(relayed);
+        let pending = Pending {
+            key: record.key,
+            subject: record.subject,
+            sequence: record.sequence,
+            value: record.value,
+            value_bytes: record.value_bytes,
+            partition: None,
+            chosen: None,
+            ticket: Some(ticket),
+            cause: ctx.cause(),
+        };
+        self.hand_over(pending, ctx);
+    }
+
+    /// Appends a relayed record to a batch.
+    pub(super) fn try_relay(&mut self, ticket: u32, ctx: &mut Ctx) -> Attempt {
+        let waiting = &self.relay.waiting;
+        let Some(index) = waiting.iter().position(|relayed| relayed.ticket == ticket) else {
+            return Attempt::Done;
+        };
+        let RelayedRecord {
+            to,
+            partition,
+            record,
+            headers,
+            timestamp,
+            ..
+        } = waiting[index].clone();
+        let topic = match to {
+            Destination::Main => 0,
+            Destination::Tier(tier) => usize::from(tier),
+            Destination::Output(place) => usize::from(place) + 1,
+            Destination::DeadLetters => self.relay.dead_letters,
+        };
+        let partition = match partition {
+            Partitioning::Index(index) => index.into(),
+            Partitioning::Available(choice) => {
+                let available = self.metadata.reachable().available;
+                let place = (choice as usize).checked_rem(available.len());
+                place.map_or(choice, |place| available[place])
+            }
+            Partitioning::ByKey => to_positive(ctx.dictionary().key_hash(record.key.unwrap_or(record.subject))),
+        };
+        let Some(place) = self.metadata.place(topic, partition) else {
+            self.metadata.request_update();
+            return Attempt::NoMetadata;
+        };
+        let (now, batch_size, memory) = (ctx.now(), self.config.batch_size, self.config.buffer_memory);
+        let appended = self.accumulator.append_relayed(
+            place,
+            (record, (headers, timestamp)),
+            now,
+            batch_size,
+            memory,
+            ctx.dictionary(),
+        );
+        let Some((appended, ordinal)) = appended else {
+            return Attempt::NoMemory;
+        };
+        self.relay.waiting.remove(index);
+        match self.add_to_transaction(place, ctx) {
+            Ok(()) => self.relay.batched.push((place, ordinal, ticket)),
+            // `send()` throws only what is no `ApiException`.
+            Err(Thrown {
+                class: class @ Exception::Of(_),
+                ..
+            }) => self.tell_relayed(ticket, Err(class), ctx),
+            Err(thrown) => ctx.hand_over(
+                NodeId::Consumer(ctx.me().number()),
+                Handover::Refused { ticket, thrown },
+            ),
+        }
+        let placed = Placed {
+            partition: place,
+            appended,
+        };
+        let cause = ctx.cause();
+        let sent = self.note_appended(placed, record, ctx);
+        if appended.new_batch || appended.all_full {
+            ctx.set_cause(sent);
+            self.run_sender(ctx);
+            ctx.set_cause(cause);
+        }
+        Attempt::Done
+    }
+
+    pub(super) fn relayed_are_stored(
+        &mut self,
+        partition: u32,
+        batch: &QueuedBatch,
+        id: PartitionId,
+        base_offset: Offset,
+        ctx: &mut Ctx,
+    ) {
+        for (ordinal, ticket) in self.take_batched(partition, batch) {
+            let offset = base_offset + u64::from(ordinal - batch.ordinal);
+            self.tell_relayed(ticket, Ok((id, offset)), ctx);
+        }
+    }
+
+    pub(super) fn relayed_have_failed(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
+        let is_aborted = self.transactions.as_ref().is_some_and(|own| own.is_aborting());
+        let id = self.metadata.partition_id(partition);
+        for (ordinal, ticket) in self.take_batched(partition, batch) {
+            let is_named = id.is_some_and(|id| self.relay.record_errors.contains(&(id, ordinal - batch.ordinal)));
+            let exception = match error {
+                ErrorCode::TransactionAbortable if is_aborted => Exception::TransactionAborted,
+                ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp if !is_named => Exception::Kafka,
+                error => Exception::Of(error),
+            };
+            self.tell_relayed(ticket, Err(exception), ctx);
+        }
+    }
+
+    /// Removes the relayed records of a batch from the list. Returns their ordinals and tickets.
+    fn take_batched(&mut self, partition: u32, batch: &QueuedBatch) -> Vec<(u32, u32)> {
+        if self.relay.batched.is_empty() {
+            return Vec::new();
+        }
+        let ordinals = batch.ordinal..batch.ordinal + batch.records();
+        let of_it = |(place, ordinal, _): &mut (u32, u32, u32)| *place == partition && ordinals.contains(ordinal);
+        let taken = self.relay.batched.extract_if(.., of_it);
+        taken.map(|(_, ordinal, ticket)| (ordinal, ticket)).collect()
+    }
+
+    /// Reports the outcome of a relayed record to the consumer, like the callback of `send()`.
+    pub(super) fn tell_relayed(
+        &mut self,
+        ticket: u32,
+        stored: Result<(PartitionId, Offset), Exception>,
+        ctx: &mut Ctx,
+    ) {
+        self.relay.waiting.retain(|relayed| relayed.ticket != ticket);
+        let application = match ctx.me() {
+            NodeId::Relay(number) => NodeId::Consumer(number),
+            system @ NodeId::System(_) => system,
+            _ => return,
+        };
+        ctx.hand_over(application, Handover::Sent { ticket, stored });
+    }
+}

@@ -1,0 +1,160 @@
+//! Requests that any broker can answer, for metadata and the producer id, and the handling of lost connections.
+
+use super::Producer;
+use super::idempotence::Identity;
+use crate::base::{BrokerId, ErrorCode};
+use crate::client::common::InFlight;
+use crate::node::{Ctx, Timer};
+use crate::trace::Fact;
+use crate::wire::{Api, Channel, InitProducerIdResponse, MetadataImage, RequestBody};
+
+impl Producer {
+    /// Sends a request to any broker. If the only candidate has a lost connection, tests that connection first; the
+    /// sender's next round then sends the request. Returns the correlation id of a request that was sent.
+    pub(super) fn ask_any(&mut self, body: RequestBody, ctx: &mut Ctx) -> Option<u32> {
+        let known = self.metadata.brokers();
+        let mut found = self.requests.least_loaded(known, ctx);
+        if found.is_none() && !known.iter().any(|broker| self.requests.is_ready(*broker)) {
+            // No known broker can be reached: falls back to `bootstrap.servers` (KIP-899).
+            found = self.requests.least_loaded(self.metadata.bootstrap(), ctx);
+        }
+        match found {
+            Some(broker) if self.requests.is_ready(broker) => return Some(self.requests.send(broker, 0, body, ctx)),
+            Some(broker) => self.test_connection(broker, ctx),
+            None => {}
+        }
+        None
+    }
+
+    /// Sends a Metadata request on a lost connection, to test whether the broker is back.
+    pub(super) fn test_connection(&mut self, broker: BrokerId, ctx: &mut Ctx) {
+        if self.requests.can_connect(broker, ctx.now()) {
+            self.requests.send(broker, 0, RequestBody::Metadata, ctx);
+        }
+    }
+
+    /// Requests metadata if an update is due: after the backoff if one was requested, and after `metadata.max.age.ms`
+    /// in any case (`NetworkClient.DefaultMetadataUpdater.maybeUpdate`).
+    pub(super) fn maybe_ask_metadata(&mut self, ctx: &mut Ctx) {
+        if self.metadata.refresh.is_due(&self.requests, ctx) {
+            self.ask_any(RequestBody::Metadata, ctx);
+        }
+    }
+
+    pub(super) fn on_metadata_timer(&mut self, ctx: &mut Ctx) {
+        if self.metadata.refresh.alarm.rang(ctx.now()) {
+            self.run_sender(ctx);
+        }
+    }
+
+    pub(super) fn on_metadata(&mut self, image: &MetadataImage, ctx: &mut Ctx) {
+        let same_again = self.metadata.update(image, &self.config.topic, ctx.now());
+        if let Some(before) = same_again.checked_sub(1) {
+            self.metadata.refresh.back_off(before, &self.requests, ctx);
+        }
+        if self.metadata.partitions() > 0 {
+            self.accumulator.resize(self.metadata.partitions());
+            self.send_blocked(ctx);
+        }
+        self.run_sender(ctx);
+    }
+
+    /// Returns whether the producer has an id, or needs none. Otherwise requests an id from any broker: without
+    /// transactions no coordinator is needed (`Sender.runOnce`,
+    /// `TransactionManager.bumpIdempotentEpochAndResetIdIfNeeded`).
+    pub(super) fn has_producer_id(&mut self, ctx: &mut Ctx) -> bool {
+        // A producer with transactions gets its id from its coordinator. Until then its batches only grow older.
+        if !self.config.is_idempotent() || self.transactions.is_some() || self.idempotence.identity().is_some() {
+            return true;
+        }
+        if !self.requests.is_waiting(Api::InitProducerId) && self.sender.id_not_before_us <= ctx.now() {
+            self.ask_any(RequestBody::InitProducerId, ctx);
+        }
+        false
+    }
+
+    pub(super) fn on_producer_id_timer(&mut self, ctx: &mut Ctx) {
+        if self.sender.id_alarm.rang(ctx.now()) {
+            self.run_sender(ctx);
+        }
+    }
+
+    pub(super) fn on_producer_id(&mut self, answer: InitProducerIdResponse, ctx: &mut Ctx) {
+        if answer.error == ErrorCode::None {
+            let (producer_id, epoch) = (answer.producer_id, answer.epoch);
+            self.idempotence.set_identity(Identity { producer_id, epoch });
+            ctx.record_as_cause(Fact::ProducerIdAssigned { producer_id, epoch });
+        } else {
+            self.ask_for_id_later(ctx);
+        }
+        // Without an id no batch can be sent, and a missing right does not go away (`Sender.maybeAbortBatches`).
+        for partition in
+            (0..self.accumulator.partitions()).filter(|_| answer.error == ErrorCode::ClusterAuthorizationFailed)
+        {
+            while let Some(batch) = self.accumulator.pop(partition) {
+                self.fail(partition, &batch, answer.error, ctx);
+            }
+        }
+        self.run_sender(ctx);
+    }
+
+    fn ask_for_id_later(&mut self, ctx: &mut Ctx) {
+        let at = ctx.now() + self.config.retry_backoff_us;
+        self.sender.id_not_before_us = at;
+        self.sender.id_alarm.arm(at, Timer::ProducerId, ctx);
+    }
+
+    /// Handles a connection that the broker has closed: its process has ended or never ran, or an `acks=0` request has
+    /// failed.
+    pub(super) fn on_disconnect(&mut self, broker: BrokerId, channel: Channel, ctx: &mut Ctx) {
+        let was_connected = self.requests.is_connected(broker);
+        if let Some(lost) = self.requests.disconnected(broker, channel, ctx) {
+            self.on_lost(&lost, was_connected, ErrorCode::NetworkException, ctx);
+        }
+    }
+
+    /// Closes the connections with overdue responses.
+    pub(super) fn on_request_timeout(&mut self, ctx: &mut Ctx) {
+        if !self.requests.has_timed_out(ctx.now()) {
+            return;
+        }
+        let trigger = ctx.cause();
+        while let Some(late) = self.requests.overdue(ctx.now()) {
+            ctx.set_cause(late.cause);
+            let was_connected = self.requests.is_connected(late.to);
+            let lost = self.requests.close(late.to, late.channel, ctx);
+            self.on_lost(&lost, was_connected, ErrorCode::RequestTimedOut, ctx);
+            ctx.set_cause(trigger);
+        }
+        self.requests.watch_deadlines(ctx);
+    }
+
+    /// Handles the requests that are lost with a connection. Batches are retried, the oldest first, so without
+    /// idempotence the newest ends up at the front (`InFlightRequests.clearAll`). Metadata is refreshed, because the
+    /// broker may no longer lead any partition. That happens after a backoff if a metadata request was lost on an
+    /// established connection (`Metadata.failedUpdate`), and at once otherwise.
+    fn on_lost(&mut self, lost: &[InFlight], was_connected: bool, error: ErrorCode, ctx: &mut Ctx) {
+        for request in lost {
+            self.on_transaction_response(request.correlation, None, ctx);
+            for (partition, batch) in self.sender.take_batches(request.correlation) {
+                self.complete(partition, batch, error, 0, ctx);
+            }
+        }
+        let is_lost = |api| lost.iter().any(|request| request.api == api);
+        if was_connected && is_lost(Api::Metadata) {
+            let before = self.metadata.note_failure() - 1;
+            self.metadata.refresh.back_off(before, &self.requests, ctx);
+        }
+        if is_lost(Api::InitProducerId) {
+            self.ask_for_id_later(ctx);
+        }
+        self.metadata.request_update();
+        self.run_sender(ctx);
+    }
+
+    pub(super) fn on_reconnect_timer(&mut self, ctx: &mut Ctx) {
+        if self.requests.on_reconnect_timer(ctx) {
+            self.run_sender(ctx);
+        }
+    }
+}

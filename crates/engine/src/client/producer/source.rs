@@ -1,0 +1,202 @@
+//! The source in front of `send()`: the application's own rate limits for some subjects, and the records that wait for
+//! them.
+//!
+//! This is independent of Kafka: a record that waits here does not exist for the producer yet. Its delay still counts.
+
+use super::Producer;
+use super::application::Pending;
+use crate::apps::workload::SourceKind;
+use crate::base::{KeyId, Micros};
+use crate::node::{Alarm, Ctx, Timer};
+use crate::trace::Fact;
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+/// Maximum number of records in front of one producer's `send()`. Further records are dropped, and the trace reports
+/// them.
+pub(super) const MOST_WAITING: u64 = 100_000;
+
+/// The rate limits, each with the records that wait for it.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Limits {
+    limits: Vec<Limit>,
+    waiting: u64,
+    alarm: Alarm,
+}
+
+/// A rate limit for one subject.
+#[derive(Debug, Clone)]
+struct Limit {
+    subject: KeyId,
+    /// Minimum time between two records, in nanoseconds: whole microseconds would distort high rates.
+    apart_ns: u64,
+    /// Earliest time of the next record, in nanoseconds.
+    next_ns: u64,
+    queue: VecDeque<Pending>,
+}
+
+impl Limit {
+    fn allows(&self, now: Micros) -> bool {
+        self.next_ns <= now * 1000
+    }
+
+    /// Counts a record against the limit. A record that was only delayed to the next whole microsecond counts as on
+    /// time.
+    fn take(&mut self, now: Micros) {
+        let now_ns = now * 1000;
+        let from = if now_ns - self.next_ns < 1000 {
+            self.next_ns
+        } else {
+            now_ns
+        };
+        self.next_ns = from + self.apart_ns;
+    }
+
+    fn due_us(&self) -> Micros {
+        self.next_ns.div_ceil(1000)
+    }
+}
+
+impl Limits {
+    /// Returns whether there are no limits.
+    pub(super) fn is_empty(&self) -> bool {
+        self.limits.is_empty()
+    }
+
+    /// Number of records that wait for a limit.
+    pub(super) fn waiting(&self) -> u64 {
+        self.waiting
+    }
+
+    /// Removes and returns all waiting records.
+    pub(super) fn clear(&mut self) -> impl Iterator<Item = Pending> {
+        self.waiting = 0;
+        let queues = self.limits.iter_mut().map(|limit| std::mem::take(&mut limit.queue));
+        queues.collect::<Vec<_>>().into_iter().flatten()
+    }
+
+    fn of(&mut self, subject: KeyId) -> Option<&mut Limit> {
+        self.limits.iter_mut().find(|limit| limit.subject == subject)
+    }
+
+    /// Removes the next record that a limit allows now, the earliest first.
+    fn pop(&mut self, now: Micros) -> Option<Pending> {
+        let ready = self
+            .limits
+            .iter_mut()
+            .filter(|limit| !limit.queue.is_empty() && limit.allows(now));
+        let limit = ready.min_by_key(|limit| limit.next_ns)?;
+        limit.take(now);
+        self.waiting -= 1;
+        limit.queue.pop_front()
+    }
+
+    fn next_due(&self) -> Option<Micros> {
+        let waiting = self.limits.iter().filter(|limit| !limit.queue.is_empty());
+        waiting.map(Limit::due_us).min()
+    }
+
+    /// Replaces the limits. Returns the records that waited for removed limits, in order.
+    fn set(&mut self, limits: &[(KeyId, u32)], now: Micros) -> Vec<Pending> {
+        let mut old = std::mem::take(&mut self.limits);
+        for (subject, per_second) in limits {
+            let apart_ns = 1_000_000_000 / u64::from((*per_second).max(1));
+            let known = old.iter().position(|limit| limit.subject == *subject);
+            let mut limit = known.map_or_else(
+                || Limit {
+                    subject: *subject,
+                    apart_ns,
+                    next_ns: 0,
+                    queue: VecDeque::new(),
+                },
+                |place| old.remove(place),
+            );
+            limit.apart_ns = apart_ns;
+            limit.next_ns = limit.next_ns.min(now * 1000 + apart_ns);
+            self.limits.push(limit);
+        }
+        let free: Vec<Pending> = old.into_iter().flat_map(|limit| limit.queue).collect();
+        self.waiting -= free.len() as u64;
+        free
+    }
+}
+
+impl Producer {
+    /// Sets the source's behaviour while `send()` blocks, and its limits in records per second.
+    pub fn set_source_kind(&mut self, kind: SourceKind, limits: &Arc<[(KeyId, u32)]>) {
+        self.application.kind = kind;
+        self.application.limits.set(limits, 0);
+    }
+
+    pub(super) fn set_limits(&mut self, limits: &[(KeyId, u32)], ctx: &mut Ctx) {
+        let cause = ctx.cause();
+        for pending in self.application.limits.set(limits, ctx.now()) {
+            ctx.set_cause(pending.cause);
+            self.hand_over(pending, ctx);
+        }
+        ctx.set_cause(cause);
+        self.release_limited(ctx);
+    }
+
+    /// Handles a new record of the source: passes it to `send()`, queues it for its limit, or drops it.
+    pub(super) fn offer(&mut self, pending: Pending, ctx: &mut Ctx) {
+        let now = ctx.now();
+        let (blocked, full) = (self.application.piles_up(), self.application.backlog() >= MOST_WAITING);
+        let limit = self.application.limits.of(pending.subject);
+        let held = limit
+            .as_ref()
+            .is_some_and(|limit| !limit.queue.is_empty() || !limit.allows(now));
+        if full && (held || blocked) {
+            ctx.record(Fact::SourceDropped {
+                subject: pending.subject,
+                sequence: pending.sequence,
+            });
+            return;
+        }
+        match limit {
+            Some(limit) if held => {
+                if limit.queue.is_empty() {
+                    ctx.record(Fact::SourceQueued {
+                        subject: pending.subject,
+                    });
+                }
+                limit.queue.push_back(pending);
+                let due = limit.due_us();
+                self.application.limits.waiting += 1;
+                if !self.application.is_blocked() {
+                    self.application.limits.alarm.arm(due, Timer::SourceLimit, ctx);
+                }
+            }
+            limit => {
+                if let Some(limit) = limit {
+                    limit.take(now);
+                }
+                self.hand_over(pending, ctx);
+            }
+        }
+    }
+
+    pub(super) fn on_source_limit(&mut self, ctx: &mut Ctx) {
+        if self.application.limits.alarm.rang(ctx.now()) {
+            self.release_limited(ctx);
+        }
+    }
+
+    /// Sends the records that the limits allow now. While `send()` blocks they wait too, because there is only one
+    /// thread.
+    pub(super) fn release_limited(&mut self, ctx: &mut Ctx) {
+        let cause = ctx.cause();
+        while !self.application.is_blocked()
+            && let Some(pending) = self.application.limits.pop(ctx.now())
+        {
+            ctx.set_cause(pending.cause);
+            self.hand_over(pending, ctx);
+        }
+        ctx.set_cause(cause);
+        if !self.application.is_blocked()
+            && let Some(due) = self.application.limits.next_due()
+        {
+            self.application.limits.alarm.arm(due, Timer::SourceLimit, ctx);
+        }
+    }
+}

@@ -1,0 +1,365 @@
+//! The transactions of a producer (`TransactionManager`): its state, and the calls that change it. `requests` has what the
+//! sender does for them, and `source` an application that writes in transactions.
+
+mod requests;
+mod source;
+
+pub(super) use source::TransactionalSource;
+
+use super::Producer;
+use super::idempotence::Idempotence;
+use crate::apps::application::{Exception, Handover, ProducerCall, Thrown};
+use crate::base::{ErrorCode, Micros, NodeId, named};
+use crate::client::common::Coordinator;
+use crate::node::{Alarm, Ctx, Timer};
+use crate::trace::Fact;
+use crate::wire::{OffsetCommitRequest, TransactionalId};
+use std::mem::discriminant;
+
+named! {
+    /// `TransactionManager.State`.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+    pub enum ProducerTransactionState {
+        /// Before `initTransactions()`.
+        #[default]
+        Uninitialized = "UNINITIALIZED",
+        /// It waits for a producer id and an epoch.
+        Initializing = "INITIALIZING",
+        /// Between two transactions.
+        Ready = "READY",
+        /// After `beginTransaction()`.
+        InTransaction = "IN_TRANSACTION",
+        /// It sends its last records, and then EndTxn.
+        Committing = "COMMITTING_TRANSACTION",
+        /// It drops the records that it has not sent, and then sends EndTxn.
+        Aborting = "ABORTING_TRANSACTION",
+        /// Only an abort is allowed.
+        AbortableError = "ABORTABLE_ERROR",
+        /// Only `close()` is allowed.
+        FatalError = "FATAL_ERROR",
+    }
+}
+use ProducerTransactionState as State;
+
+/// The state of a producer with a `transactional.id`.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Transactions {
+    id: TransactionalId,
+    state: State,
+    /// The reason for an error state.
+    error: Option<Exception>,
+    /// Whether it speaks `transaction.version` 2. That is decided when it starts.
+    bumps_epoch: bool,
+    /// The partitions that it may write to, by their index in the producer.
+    partitions: Vec<u32>,
+    /// Partitions that the coordinator has to add first, before `transaction.version` 2.
+    unadded: Vec<u32>,
+    /// Whether the coordinator may know of the transaction. If not, it ends without a request.
+    is_started: bool,
+    /// Offsets on their way, and whether their group's partition has been added.
+    offsets: Option<(Box<OffsetCommitRequest>, bool)>,
+    /// Whether a batch has failed, so that only a new epoch makes the sequence numbers safe again (KIP-360).
+    needs_new_epoch: bool,
+    /// The transaction coordinator and the group coordinator.
+    coordinators: [Coordinator; 2],
+    in_flight: Option<requests::Asked>,
+    retry_alarm: Alarm,
+}
+
+/// The call that the application waits for.
+#[derive(Debug, Clone)]
+pub(super) struct Calling {
+    call: ProducerCall,
+    /// The end of `max.block.ms`; `None` after it has thrown. The work continues, and only the same call may follow.
+    until_us: Option<Micros>,
+    /// The result of work that ended after the timeout.
+    result: Option<Result<(), Thrown>>,
+}
+
+impl Transactions {
+    pub(super) fn new(id: TransactionalId) -> Self {
+        Self { id, ..Self::default() }
+    }
+
+    /// `maybeFailWithError`.
+    fn check(&self) -> Result<(), Thrown> {
+        let Some(error) = self.error else { return Ok(()) };
+        let is_fenced = matches!(
+            error,
+            Exception::Of(ErrorCode::ProducerFenced | ErrorCode::InvalidProducerEpoch)
+        );
+        Err(Thrown {
+            class: if is_fenced { error } else { Exception::Kafka },
+            cause: (!is_fenced).then_some(error),
+            is_fatal: self.state == State::FatalError,
+        })
+    }
+
+    fn transition(&mut self, from: State, to: State) -> Result<(), Thrown> {
+        self.check()?;
+        if self.state != from {
+            return Err(Exception::IllegalState.into());
+        }
+        self.state = to;
+        Ok(())
+    }
+
+    /// Starts the work for a call. Returns whether the application has to wait for it.
+    fn start(&mut self, call: &ProducerCall) -> Result<bool, Thrown> {
+        match call {
+            ProducerCall::Init => self.transition(State::Uninitialized, State::Initializing)?,
+            ProducerCall::Begin => self.transition(State::Ready, State::InTransaction)?,
+            ProducerCall::Commit => self.transition(State::InTransaction, State::Committing)?,
+            ProducerCall::SendOffsets(offsets) => {
+                self.transition(State::InTransaction, State::InTransaction)?;
+                self.is_started |= self.bumps_epoch;
+                self.offsets = Some((offsets.clone(), self.bumps_epoch));
+            }
+            ProducerCall::Abort => {
+                if self.state == State::AbortableError {
+                    (self.state, self.error) = (State::InTransaction, None);
+                }
+                self.transition(State::InTransaction, State::Aborting)?;
+                (self.unadded, self.offsets) = (Vec::new(), None);
+            }
+            ProducerCall::Flush | ProducerCall::Close | ProducerCall::Reopen => {}
+        }
+        Ok(*call != ProducerCall::Begin)
+    }
+
+    /// Whether batches of a partition may be sent (`isSendToPartitionAllowed`).
+    pub(super) fn has_partition(&self, partition: u32) -> bool {
+        self.partitions.contains(&partition)
+    }
+
+    /// Whether the transaction can no longer commit, so that its records need not be sent.
+    pub(super) fn is_doomed(&self) -> bool {
+        matches!(self.state, State::Aborting | State::AbortableError | State::FatalError)
+    }
+
+    pub(super) fn is_aborting(&self) -> bool {
+        self.state == State::Aborting
+    }
+}
+
+impl Producer {
+    /// Makes a call. Its result goes to the application when it is there.
+    pub(super) fn call(&mut self, call: ProducerCall, ctx: &mut Ctx) {
+        let call = match (call, self.transaction()) {
+            (ProducerCall::Close, Some((_, State::InTransaction | State::AbortableError))) => ProducerCall::Abort,
+            (ProducerCall::Close, _) => ProducerCall::Flush,
+            (call, _) => call,
+        };
+        let earlier = self.calling.take_if(|earlier| earlier.until_us.is_none());
+        let started = match (earlier, &mut self.transactions) {
+            (_, _) if call == ProducerCall::Reopen => Ok(true),
+            (Some(earlier), _) if discriminant(&earlier.call) == discriminant(&call) => {
+                earlier.result.map_or(Ok(true), |result| result.map(|()| false))
+            }
+            (Some(earlier), _) => {
+                self.calling = Some(earlier);
+                Err(Exception::IllegalState.into())
+            }
+            (None, _) if call == ProducerCall::Flush => Ok(true),
+            (None, Some(transactions)) => transactions.start(&call),
+            (None, None) => Err(Exception::IllegalState.into()),
+        };
+        if started != Ok(true) {
+            return self.tell_application(call, started.map(|_| ()), ctx);
+        }
+        if matches!(call, ProducerCall::Commit | ProducerCall::Abort) {
+            ctx.record_as_cause(Fact::TransactionEnding {
+                commit: call == ProducerCall::Commit,
+            });
+        }
+        let has_timeout = !matches!(call, ProducerCall::Flush | ProducerCall::Reopen);
+        let until_us = if has_timeout {
+            // An application tries again after a timeout, so even a call that does not block must take some time.
+            ctx.now() + self.config.max_block_us.max(1_000)
+        } else {
+            Micros::MAX
+        };
+        if has_timeout {
+            self.call_alarm.arm(until_us, Timer::CallTimeout, ctx);
+        }
+        self.calling = Some(Calling {
+            call,
+            until_us: Some(until_us),
+            result: None,
+        });
+        self.run_sender(ctx);
+    }
+
+    pub(super) fn on_call_timer(&mut self, ctx: &mut Ctx) {
+        let has_rung = self.call_alarm.rang(ctx.now());
+        let Some(calling) = self.calling.as_mut().filter(|_| has_rung) else {
+            return;
+        };
+        match calling.until_us {
+            Some(until_us) if until_us <= ctx.now() => {
+                calling.until_us = None;
+                let call = calling.call.clone();
+                self.tell_application(call, Err(Exception::Of(ErrorCode::RequestTimedOut).into()), ctx);
+            }
+            Some(Micros::MAX) | None => {}
+            Some(until_us) => self.call_alarm.arm(until_us, Timer::CallTimeout, ctx),
+        }
+    }
+
+    /// Ends the call that the application waits for.
+    fn finish_call(&mut self, result: Result<(), Thrown>, ctx: &mut Ctx) {
+        match self.calling.take() {
+            Some(calling) if calling.until_us.is_some() => self.tell_application(calling.call, result, ctx),
+            late => {
+                self.calling = late.map(|late| Calling {
+                    result: Some(result),
+                    ..late
+                });
+            }
+        }
+    }
+
+    fn tell_application(&mut self, call: ProducerCall, result: Result<(), Thrown>, ctx: &mut Ctx) {
+        match result {
+            Err(thrown) => {
+                let exception = thrown.cause.unwrap_or(thrown.class).name();
+                ctx.record_as_cause(Fact::CallThrew {
+                    call: call.name(),
+                    exception,
+                });
+            }
+            Ok(()) if matches!(call, ProducerCall::Flush | ProducerCall::Begin) => {}
+            Ok(()) => _ = ctx.record_as_cause(Fact::CallReturned { call: call.name() }),
+        }
+        let application = match ctx.me() {
+            NodeId::Relay(number) => NodeId::Consumer(number),
+            me => me,
+        };
+        ctx.hand_over(application, Handover::Returned(call, result));
+    }
+
+    /// Whether batches are sent without waiting for `linger.ms`.
+    #[inline]
+    pub(super) fn is_flushing(&self) -> bool {
+        self.calling
+            .as_ref()
+            .is_some_and(|calling| matches!(calling.call, ProducerCall::Flush | ProducerCall::Commit))
+    }
+
+    /// Whether any record has no outcome yet (`RecordAccumulator.hasIncomplete`).
+    fn has_incomplete(&self) -> bool {
+        let sent = self.sender.requests.iter().flat_map(|request| &request.batches);
+        self.accumulator.records() > 0 || sent.into_iter().any(|(_, batch)| !batch.expired)
+    }
+
+    /// Ends `flush()` when every record has its outcome.
+    pub(super) fn check_flush(&mut self, ctx: &mut Ctx) {
+        let flushes = self
+            .calling
+            .as_ref()
+            .is_some_and(|calling| calling.call == ProducerCall::Flush);
+        if flushes && !self.has_incomplete() && !self.application.is_blocked() {
+            self.finish_call(Ok(()), ctx);
+        }
+    }
+
+    /// Replaces the state by that of a new producer, once the old one has nothing in flight.
+    fn reopen(&mut self) {
+        let is_asked = self
+            .calling
+            .as_ref()
+            .is_some_and(|calling| calling.call == ProducerCall::Reopen);
+        let is_quiet = self.sender.requests.is_empty() && self.accumulator.records() == 0;
+        if let Some(old) = self
+            .transactions
+            .as_deref_mut()
+            .filter(|old| is_asked && old.state != State::Initializing)
+        {
+            if is_quiet && old.in_flight.is_none() {
+                *old = Transactions::new(old.id.clone());
+                old.state = State::Initializing;
+                self.idempotence = Idempotence::new(true);
+            } else {
+                old.state = State::FatalError;
+            }
+        }
+    }
+
+    /// Makes a partition a part of the transaction (`maybeAddPartition`). Kafka's `send()` does this after it has appended
+    /// the record. So a record stays in the buffer although `send()` throws, and goes out with a later transaction.
+    pub(super) fn add_to_transaction(&mut self, partition: u32, ctx: &mut Ctx) -> Result<(), Thrown> {
+        let Some(transactions) = &mut self.transactions else {
+            return Ok(());
+        };
+        let mut allowed = transactions.transition(State::InTransaction, State::InTransaction);
+        if self.calling.as_ref().is_some_and(|calling| calling.until_us.is_none()) {
+            allowed = allowed.and(Err(Exception::IllegalState.into()));
+        }
+        if let Err(thrown) = allowed {
+            let exception = thrown.cause.unwrap_or(thrown.class).name();
+            ctx.record(Fact::CallThrew {
+                call: "send",
+                exception,
+            });
+        } else if !transactions.has_partition(partition) && !transactions.unadded.contains(&partition) {
+            transactions.is_started |= transactions.bumps_epoch;
+            let list = if transactions.bumps_epoch {
+                &mut transactions.partitions
+            } else {
+                &mut transactions.unadded
+            };
+            list.push(partition);
+            // Batches may have waited for this.
+            self.sender.wake(ctx);
+        }
+        allowed
+    }
+
+    /// Handles a record that has failed: the transaction cannot commit (`maybeTransitionToErrorState`).
+    pub(super) fn fail_transaction(&mut self, error: ErrorCode, ctx: &mut Ctx) {
+        let Some(transactions) = &mut self.transactions else {
+            return;
+        };
+        transactions.needs_new_epoch = !transactions.bumps_epoch;
+        let is_fatal = matches!(error, ErrorCode::ProducerFenced | ErrorCode::InvalidProducerIdMapping);
+        let is_unclear = error.is_retriable() || error == ErrorCode::InvalidTxnState;
+        let error = if is_unclear {
+            ErrorCode::TransactionAbortable
+        } else {
+            error
+        };
+        self.enter_error(Exception::Of(error), is_fatal, ctx);
+    }
+
+    fn enter_error(&mut self, error: Exception, is_fatal: bool, ctx: &mut Ctx) {
+        let Some(transactions) = &mut self.transactions else {
+            return;
+        };
+        transactions.state = match transactions.state {
+            State::FatalError => return,
+            _ if is_fatal => State::FatalError,
+            State::InTransaction | State::Committing => State::AbortableError,
+            _ => return,
+        };
+        (transactions.error, transactions.offsets) = (Some(error), None);
+        if self
+            .calling
+            .as_ref()
+            .is_some_and(|calling| calling.call != ProducerCall::Flush)
+        {
+            let thrown = Thrown {
+                is_fatal,
+                ..error.into()
+            };
+            self.finish_call(Err(thrown), ctx);
+        }
+    }
+
+    /// The `transactional.id` and the state, if it has transactions.
+    #[must_use]
+    pub fn transaction(&self) -> Option<(&TransactionalId, ProducerTransactionState)> {
+        self.transactions
+            .as_ref()
+            .map(|transactions| (&transactions.id, transactions.state))
+    }
+}

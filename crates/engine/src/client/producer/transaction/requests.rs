@@ -1,0 +1,267 @@
+//! The sender's requests for a transaction, one at a time (`Sender.maybeSendAndPollTransactionalRequest`).
+
+use super::{State, Transactions};
+use crate::apps::application::Exception;
+use crate::base::ErrorCode;
+use crate::client::producer::Producer;
+use crate::client::producer::idempotence::Identity;
+use crate::node::{Ctx, Timer};
+use crate::trace::Fact;
+use crate::wire::{
+    AddOffsetsRequest, AddPartitionsRequest, Api, EndTransactionRequest, InitTransactionsRequest, RequestBody,
+    ResponseBody, Transactional, TransactionalCommitRequest,
+};
+
+/// The request in flight.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Asked {
+    pub(super) correlation: u32,
+    /// The place of its coordinator in [`Transactions::coordinators`].
+    coordinator: usize,
+    /// Number of partitions that it adds.
+    adds: usize,
+}
+
+impl Producer {
+    /// The producer as transactional requests name it.
+    pub(in crate::client::producer) fn transactional(&self) -> Option<Transactional> {
+        let (transactions, identity) = (self.transactions.as_ref()?, self.idempotence.identity()?);
+        Some(Transactional {
+            id: transactions.id.clone(),
+            producer_id: identity.producer_id,
+            epoch: identity.epoch,
+            bumps_epoch: transactions.bumps_epoch,
+        })
+    }
+
+    /// Sends the next request that the transaction needs.
+    pub(in crate::client::producer) fn run_transaction(&mut self, ctx: &mut Ctx) {
+        self.reopen();
+        self.drop_doomed_batches(ctx);
+        self.reopen();
+        let is_flushed = !self.has_incomplete();
+        let Some(transactions) = self.transactions.as_deref_mut().filter(|own| own.in_flight.is_none()) else {
+            return;
+        };
+        let ends = is_flushed && matches!(transactions.state, State::Committing | State::Aborting);
+        if ends && !transactions.is_started && transactions.unadded.is_empty() {
+            self.complete_transaction(ctx);
+        }
+        if let Some(body) = self.next_request(ends) {
+            self.send_to_coordinator(body, ctx);
+        }
+    }
+
+    /// Fails the batches that wait, once the transaction cannot commit (`RecordAccumulator.abortUndrainedBatches`).
+    fn drop_doomed_batches(&mut self, ctx: &mut Ctx) {
+        let Some(transactions) = self.transactions.as_ref().filter(|own| own.is_doomed()) else {
+            return;
+        };
+        let error = transactions
+            .error
+            .map_or(ErrorCode::TransactionAbortable, Exception::code);
+        for partition in 0..self.accumulator.partitions() {
+            while let Some(batch) = self.accumulator.pop(partition) {
+                if let Some(transactions) = self.transactions.as_mut().filter(|_| batch.attempts > 0) {
+                    transactions.needs_new_epoch = !transactions.bumps_epoch;
+                }
+                self.idempotence.failed(partition, batch.ordinal, error, false);
+                self.report_failure(partition, &batch, error, ctx);
+            }
+        }
+    }
+
+    fn next_request(&self, ends: bool) -> Option<RequestBody> {
+        let transactions = self.transactions.as_ref()?;
+        if transactions.state == State::Initializing {
+            return Some(RequestBody::InitTransactions(InitTransactionsRequest {
+                id: transactions.id.clone(),
+                timeout_us: self.config.transaction_timeout_us,
+                current: self.idempotence.identity().map(|own| (own.producer_id, own.epoch)),
+            }));
+        }
+        let producer = self.transactional().filter(|_| transactions.error.is_none())?;
+        Some(match &transactions.offsets {
+            _ if !transactions.unadded.is_empty() => {
+                let ids = transactions
+                    .unadded
+                    .iter()
+                    .filter_map(|index| self.metadata.partition_id(*index));
+                RequestBody::AddPartitionsToTxn(AddPartitionsRequest {
+                    producer,
+                    partitions: ids.collect(),
+                    verify_only: false,
+                })
+            }
+            Some((commit, false)) => {
+                let group = commit.group.clone();
+                RequestBody::AddOffsetsToTxn(AddOffsetsRequest { producer, group })
+            }
+            Some((commit, true)) => {
+                let commit = (**commit).clone();
+                RequestBody::TxnOffsetCommit(Box::new(TransactionalCommitRequest { producer, commit }))
+            }
+            None if ends && transactions.is_started => {
+                let commit = transactions.state == State::Committing;
+                RequestBody::EndTxn(EndTransactionRequest { producer, commit })
+            }
+            None => return None,
+        })
+    }
+
+    /// Sends a request to its coordinator, or first asks which broker that is.
+    fn send_to_coordinator(&mut self, body: RequestBody, ctx: &mut Ctx) {
+        let Some(transactions) = self.transactions.as_deref_mut() else {
+            return;
+        };
+        let group = match &body {
+            RequestBody::TxnOffsetCommit(request) => Some(&request.commit.group),
+            // Looking for the group's coordinator creates `__consumer_offsets`.
+            RequestBody::AddOffsetsToTxn(request) if transactions.coordinators[1].broker().is_none() => {
+                Some(&request.group)
+            }
+            _ => None,
+        };
+        let (place, adds) = (usize::from(group.is_some()), transactions.unadded.len());
+        let coordinator = &transactions.coordinators[place];
+        if coordinator.not_before() > ctx.now() {
+            return transactions
+                .retry_alarm
+                .arm(coordinator.not_before(), Timer::GroupRetry, ctx);
+        }
+        let correlation = match (coordinator.broker(), group) {
+            (Some(_), _) => coordinator
+                .ready(&self.requests, ctx.now())
+                .map(|to| self.requests.send(to, 0, body, ctx)),
+            (None, Some(group)) => self.ask_any(RequestBody::FindCoordinator(group.clone()), ctx),
+            (None, None) => {
+                let find = RequestBody::FindTransactionCoordinator(transactions.id.clone());
+                self.ask_any(find, ctx)
+            }
+        };
+        if let Some(transactions) = &mut self.transactions {
+            transactions.in_flight = correlation.map(|correlation| Asked {
+                correlation,
+                coordinator: place,
+                adds,
+            });
+        }
+    }
+
+    pub(in crate::client::producer) fn on_transaction_timer(&mut self, ctx: &mut Ctx) {
+        if self
+            .transactions
+            .as_mut()
+            .is_some_and(|own| own.retry_alarm.rang(ctx.now()))
+        {
+            self.run_sender(ctx);
+        }
+    }
+
+    /// Handles the end of a request; without a body, the request was lost. Ignores other requests.
+    pub(in crate::client::producer) fn on_transaction_response(
+        &mut self,
+        correlation: u32,
+        body: Option<ResponseBody>,
+        ctx: &mut Ctx,
+    ) {
+        let Some(transactions) = self.transactions.as_deref_mut() else {
+            return;
+        };
+        let Some(asked) = transactions.in_flight.take_if(|asked| asked.correlation == correlation) else {
+            return;
+        };
+        let coordinator = &mut transactions.coordinators[asked.coordinator];
+        let error = body.as_ref().map_or(ErrorCode::NotCoordinator, ResponseBody::error);
+        if error.is_retriable() {
+            if matches!(error, ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable) {
+                coordinator.forget();
+            }
+            // A request that was lost may have added partitions.
+            transactions.is_started |= body.is_none() && asked.adds > 0;
+            // The producer waits `retry.backoff.ms` each time; the pause does not grow.
+            coordinator.succeeded();
+            coordinator.back_off(&self.requests, ctx);
+            return;
+        }
+        match body {
+            Some(ResponseBody::FindCoordinator(found) | ResponseBody::FindTransactionCoordinator(found)) => {
+                coordinator.found(&found, ctx);
+            }
+            Some(body) if error != ErrorCode::None => {
+                let (exception, is_fatal) = transactions.exception_for(body.api(), error);
+                self.enter_error(exception, is_fatal, ctx);
+            }
+            Some(body) => self.on_transaction_success(&body, asked.adds, ctx),
+            None => {}
+        }
+    }
+
+    fn on_transaction_success(&mut self, body: &ResponseBody, adds: usize, ctx: &mut Ctx) {
+        let Some(transactions) = self.transactions.as_deref_mut() else {
+            return;
+        };
+        match body {
+            ResponseBody::InitTransactions(next) | ResponseBody::EndTxn(next) => {
+                if transactions.state == State::FatalError {
+                    return;
+                }
+                let (producer_id, epoch) = (next.producer_id, next.epoch);
+                if body.api() == Api::InitTransactions {
+                    transactions.bumps_epoch = next.bumps_epoch;
+                    transactions.needs_new_epoch = false;
+                    ctx.record_as_cause(Fact::ProducerIdAssigned { producer_id, epoch });
+                }
+                self.idempotence.set_identity(Identity { producer_id, epoch });
+                self.complete_transaction(ctx);
+            }
+            ResponseBody::AddPartitionsToTxn(_) => {
+                let added = transactions.unadded.drain(..adds.min(transactions.unadded.len()));
+                transactions.partitions.extend(added);
+                transactions.is_started = true;
+            }
+            ResponseBody::AddOffsetsToTxn(_) => {
+                transactions
+                    .offsets
+                    .iter_mut()
+                    .for_each(|(_, is_added)| *is_added = true);
+                transactions.is_started = true;
+            }
+            _ if transactions.offsets.take().is_some() => self.finish_call(Ok(()), ctx),
+            _ => {}
+        }
+    }
+
+    /// `resetTransactionState`.
+    fn complete_transaction(&mut self, ctx: &mut Ctx) {
+        let Some(transactions) = self.transactions.as_deref_mut() else {
+            return;
+        };
+        (transactions.partitions, transactions.is_started) = (Vec::new(), false);
+        if transactions.needs_new_epoch {
+            transactions.state = State::Initializing;
+        } else {
+            transactions.state = State::Ready;
+            self.finish_call(Ok(()), ctx);
+        }
+    }
+}
+
+impl Transactions {
+    /// The exception for an error of a coordinator, and whether it is fatal.
+    fn exception_for(&self, api: Api, error: ErrorCode) -> (Exception, bool) {
+        match error {
+            ErrorCode::InvalidProducerEpoch | ErrorCode::ProducerFenced => {
+                (Exception::Of(ErrorCode::ProducerFenced), true)
+            }
+            ErrorCode::UnknownMemberId
+            | ErrorCode::IllegalGeneration
+            | ErrorCode::StaleMemberEpoch
+            | ErrorCode::GroupIdNotFound => (Exception::CommitFailed, false),
+            ErrorCode::FencedInstanceId => (Exception::Of(error), false),
+            ErrorCode::TransactionAbortable => (Exception::Of(error), self.state == State::Aborting),
+            _ if api == Api::InitTransactions => (Exception::Kafka, true),
+            _ => (Exception::Of(error), true),
+        }
+    }
+}

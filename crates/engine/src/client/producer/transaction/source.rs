@@ -1,0 +1,81 @@
+//! An application that sends its records in transactions: it commits some time after the first record of each, and begins
+//! the next one at once. Without that time, a person makes the calls.
+
+use super::State;
+use crate::apps::application::{ProducerCall, Thrown};
+use crate::client::producer::Producer;
+use crate::node::{Alarm, Ctx, Timer};
+
+/// The application's part of its transactions.
+#[derive(Debug, Clone, Default)]
+pub(in crate::client::producer) struct TransactionalSource {
+    /// Whether its only thread is in a call, so that it cannot send.
+    pub(in crate::client::producer) is_calling: bool,
+    /// Whether the next record has only waited for that call. Its `max.block.ms` has not begun.
+    pub(in crate::client::producer) has_queued: bool,
+    commit_alarm: Alarm,
+    /// Calls of a person that wait for the thread.
+    waiting: Vec<ProducerCall>,
+}
+
+impl Producer {
+    /// Makes a call for the application, after the one that is running.
+    pub(in crate::client::producer) fn call_for_source(&mut self, call: ProducerCall, ctx: &mut Ctx) {
+        if self.source.is_calling {
+            return self.source.waiting.push(call);
+        }
+        (self.source.is_calling, self.source.commit_alarm) = (true, Alarm::default());
+        self.call(call, ctx);
+    }
+
+    /// Schedules the end of the transaction after a `send()`.
+    pub(in crate::client::producer) fn on_sent_in_transaction(&mut self, ctx: &mut Ctx) {
+        let interval_us = self.config.transaction_interval_us;
+        if interval_us > 0 {
+            self.source
+                .commit_alarm
+                .arm(ctx.now() + interval_us, Timer::AutoCommit, ctx);
+        }
+    }
+
+    pub(in crate::client::producer) fn on_commit_timer(&mut self, ctx: &mut Ctx) {
+        if self.source.commit_alarm.rang(ctx.now()) {
+            let percent = self.config.abort_percent;
+            let aborts = percent > 0 && ctx.random().below(100) < percent.into();
+            self.call_for_source(
+                if aborts {
+                    ProducerCall::Abort
+                } else {
+                    ProducerCall::Commit
+                },
+                ctx,
+            );
+        }
+    }
+
+    /// Continues after a call. The records of a failed transaction are not sent again.
+    pub(in crate::client::producer) fn on_returned(
+        &mut self,
+        call: ProducerCall,
+        result: Result<(), Thrown>,
+        ctx: &mut Ctx,
+    ) {
+        self.source.is_calling = false;
+        let is_automatic = self.config.transaction_interval_us > 0;
+        let is_ready = self.transaction().is_some_and(|(_, state)| state == State::Ready);
+        let next = match result {
+            Err(thrown) if is_automatic => Some(thrown.remedy(call)),
+            _ if is_automatic && is_ready => Some(ProducerCall::Begin),
+            _ => (!self.source.waiting.is_empty()).then(|| self.source.waiting.remove(0)),
+        };
+        match next {
+            // A producer that Kafka never accepts would otherwise be opened again without a pause.
+            Some(ProducerCall::Reopen) => {
+                self.source.is_calling = true;
+                ctx.timer_in(self.config.retry_backoff_max_us, Timer::Reopen);
+            }
+            Some(next) => self.call_for_source(next, ctx),
+            None => self.send_blocked(ctx),
+        }
+    }
+}

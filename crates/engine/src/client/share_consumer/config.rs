@@ -1,0 +1,20 @@
+//! A share consumer's settings.
+
+use crate::client::consumer::ConsumerConfig;
+use crate::server::share::AcknowledgementMode;
+use crate::wire::AcquireMode;
+
+/// A share consumer's settings: those that it shares with other consumers, and its own.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ShareConsumerConfig {
+    /// Group, topic, and settings for fetching and processing.
+    pub consumer: ConsumerConfig,
+    /// `share.acknowledgement.mode`.
+    pub acknowledgement_mode: AcknowledgementMode,
+    /// `share.acquire.mode`.
+    pub acquire_mode: AcquireMode,
+    /// Whether the application is driven from outside, call by call: see [`ShareCall`](super::ShareCall).
+    pub is_led: bool,
+    /// Index of its group among the run's share groups, from 0.
+    pub group_number: u8,
+}

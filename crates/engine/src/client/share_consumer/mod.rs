@@ -1,0 +1,365 @@
+//! A share consumer (KIP-932, `ShareConsumerImpl`): a member of a share group, which acquires records instead of
+//! partitions.
+//!
+//! Its application polls, processes record after record, and acknowledges each with the result. Acknowledgements are
+//! sent with the next fetch to the same broker. In `implicit` mode the next `poll()` accepts all records that the last
+//! one returned, and `close()` accepts none of them.
+
+mod by_hand;
+mod config;
+mod fetching;
+mod membership;
+
+pub use by_hand::{Acknowledged, Delivered, Hand, IllegalCall};
+pub use config::ShareConsumerConfig;
+
+use crate::apps::application::Outcome;
+use crate::base::{BrokerId, KeyId, NodeId, Offset, PartitionId, ShortMap};
+use crate::client::common::{InFlight, Metadata, NetworkClient};
+use crate::log::{FailureWhy, Record};
+use crate::node::{Ctx, Input, NodeCommand, Timer};
+use crate::server::share::AcknowledgementMode;
+use crate::trace::Fact;
+use crate::wire::{AcknowledgeType, AcknowledgementBatch, Api, Channel, Message, Response, ResponseBody, ShareMember};
+use membership::Membership;
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+/// A share consumer: a client of the brokers, and a member of its share group.
+#[derive(Debug, Clone)]
+pub struct ShareConsumer {
+    me: ShareMember,
+    config: Arc<ShareConsumerConfig>,
+    is_closed: bool,
+    /// Whether `close()` was called. The consumer closes when the brokers have answered its last acknowledgements.
+    is_closing: bool,
+    requests: NetworkClient,
+    metadata: Metadata,
+    membership: Membership,
+    /// Acquired records that `poll()` has not returned yet.
+    buffer: VecDeque<Fetched>,
+    /// Records that `poll()` has returned and the application has not processed yet.
+    in_hand: VecDeque<Fetched>,
+    /// In implicit mode: processed records, which the next `poll()` accepts.
+    done: Vec<Fetched>,
+    /// Acknowledgements that were not sent yet.
+    acknowledgements: ShortMap<PartitionId, Vec<AcknowledgementBatch>>,
+    /// Number of the current record's timer. Older timers are ignored.
+    round: u32,
+    /// Set if the application is driven from outside.
+    hand: Option<Box<Hand>>,
+}
+
+/// An acquired record.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Fetched {
+    partition: PartitionId,
+    offset: Offset,
+    delivery_count: u16,
+    subject: KeyId,
+    sequence: u32,
+    /// Whether this is the last acquired record of its batch.
+    ends_batch: bool,
+}
+
+impl ShareConsumer {
+    /// A share consumer that is not started yet. `bootstrap` is `bootstrap.servers`.
+    #[must_use]
+    pub fn new(number: u8, config: Arc<ShareConsumerConfig>, bootstrap: Arc<[BrokerId]>) -> Self {
+        Self {
+            me: ShareMember {
+                node: NodeId::ShareConsumer(number),
+                life: 1,
+            },
+            is_closed: false,
+            is_closing: false,
+            requests: NetworkClient::new(config.consumer.client()),
+            metadata: Metadata::new(bootstrap),
+            membership: Membership::default(),
+            buffer: VecDeque::new(),
+            in_hand: VecDeque::new(),
+            done: Vec::new(),
+            acknowledgements: ShortMap::new(),
+            round: 0,
+            hand: config.is_led.then(Box::default),
+            config,
+        }
+    }
+
+    /// The consumer after a restart of its process, which makes it another member.
+    #[must_use]
+    pub fn restarted(&self, number: u8, bootstrap: Arc<[BrokerId]>) -> Self {
+        let mut next = Self::new(number, self.config.clone(), bootstrap);
+        next.me.life = self.me.life + 1;
+        // The caller can still read the results that the callback received before the restart.
+        if let (Some(hand), Some(before)) = (&mut next.hand, &self.hand) {
+            hand.told.clone_from(&before.told);
+        }
+        next
+    }
+
+    /// Handles one input.
+    pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
+        if self.is_closed {
+            return;
+        }
+        match input {
+            Input::Start => self.metadata.request_update(),
+            Input::Message {
+                message: Message::Response(response),
+                ..
+            } => self.on_response(response, ctx),
+            Input::Message {
+                from: NodeId::Broker(broker),
+                message: Message::Disconnect(channel),
+            } => self.on_disconnect(BrokerId(broker), channel, ctx),
+            Input::Timer(timer) => self.on_timer(timer, ctx),
+            Input::Command(NodeCommand::Close) if !self.is_closing => self.close(ctx),
+            Input::Command(NodeCommand::Lead(call)) => self.execute(call, ctx),
+            Input::Message { .. } | Input::Command(_) | Input::Handover(_) => return,
+        }
+        if self.is_closing {
+            self.finish_close(ctx);
+        } else {
+            self.go_on(ctx);
+        }
+    }
+
+    fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
+        let Some(asked) = self.requests.take(response.correlation) else {
+            return;
+        };
+        match response.body {
+            ResponseBody::Metadata(image) => self.metadata.update(image, None),
+            ResponseBody::FindCoordinator(found) => self.on_coordinator(&found, ctx),
+            ResponseBody::ShareGroupHeartbeat(answer) => self.on_heartbeat(&answer, ctx),
+            ResponseBody::ShareFetch(fetched) => self.on_fetched(asked.to, &fetched, ctx),
+            _ => {}
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx) {
+        match timer {
+            Timer::RequestTimeout => {
+                let lost = self.requests.close_overdue(ctx);
+                self.on_lost(&lost, ctx);
+            }
+            Timer::Metadata => self.metadata.on_timer(ctx),
+            Timer::GroupHeartbeat(number) => self.membership.on_timer(number, ctx.now()),
+            Timer::Reconnect => {
+                self.requests.on_reconnect_timer(ctx);
+            }
+            Timer::Processed(round) if round == self.round => self.finish_record(ctx),
+            _ => {}
+        }
+    }
+
+    /// Handles a connection that a broker has closed or refused.
+    fn on_disconnect(&mut self, broker: BrokerId, channel: Channel, ctx: &mut Ctx) {
+        if let Some(lost) = self.requests.disconnected(broker, channel, ctx) {
+            self.metadata.request_update();
+            if channel == Channel::Coordinator {
+                self.forget_coordinator(ctx);
+            }
+            self.on_lost(&lost, ctx);
+        }
+    }
+
+    /// Handles lost requests. Their acknowledgements are lost too, and the broker delivers those records again.
+    fn on_lost(&mut self, lost: &[InFlight], ctx: &mut Ctx) {
+        for request in lost {
+            self.metadata.request_update();
+            match request.api {
+                Api::FindCoordinator | Api::ShareGroupHeartbeat => self.forget_coordinator(ctx),
+                Api::ShareFetch => self.note_answered(request.to, None),
+                _ => {}
+            }
+        }
+    }
+
+    /// Continues as far as the last input allows.
+    fn go_on(&mut self, ctx: &mut Ctx) {
+        if self.hand.as_ref().is_some_and(|hand| !hand.has_begun) {
+            return; // The first poll() joins the group.
+        }
+        let config = &self.config.consumer;
+        let is_topic_known = self.metadata.knows(&config.topics);
+        if !is_topic_known {
+            self.metadata.request_update();
+        }
+        self.metadata.refresh(&mut self.requests, ctx);
+        if !is_topic_known {
+            return;
+        }
+        let coordinator = &mut self.membership.coordinator;
+        coordinator.find(&config.group, 0, &self.metadata, &mut self.requests, ctx);
+        self.send_heartbeat(ctx);
+        if self.hand.is_some() {
+            self.lead(ctx);
+        } else if self.in_hand.is_empty() {
+            self.poll(ctx);
+        }
+        self.look_for_leaders(ctx);
+    }
+
+    /// `poll()`: in implicit mode, accepts the records of the last poll. Then returns the buffered records, or fetches
+    /// more.
+    fn poll(&mut self, ctx: &mut Ctx) {
+        for record in std::mem::take(&mut self.done) {
+            self.say(&record, AcknowledgeType::Accept);
+        }
+        if self.buffer.is_empty() {
+            self.send_fetches(true, ctx);
+            return;
+        }
+        self.send_fetches(false, ctx);
+        self.in_hand = self.take_buffered(ctx);
+        self.begin_record(ctx);
+    }
+
+    /// The records that `poll()` returns: whole batches, until there are at least `max.poll.records`
+    /// (`ShareFetchCollector.collect`).
+    fn take_buffered(&mut self, ctx: &mut Ctx) -> VecDeque<Fetched> {
+        let most = self.config.consumer.max_poll_records.max(1) as usize;
+        let ends = self.buffer.iter().skip(most - 1).position(|record| record.ends_batch);
+        let count = ends.map_or(self.buffer.len(), |place| place + most);
+        if count > 0 {
+            ctx.record_as_cause(Fact::Polled {
+                records: u32::try_from(count).unwrap_or(u32::MAX),
+            });
+        }
+        self.buffer.drain(..count).collect()
+    }
+
+    fn begin_record(&mut self, ctx: &mut Ctx) {
+        self.round = self.round.wrapping_add(1);
+        ctx.timer_in(self.config.consumer.processing_us, Timer::Processed(self.round));
+    }
+
+    /// Handles the end of the processing time of the first record in hand.
+    fn finish_record(&mut self, ctx: &mut Ctx) {
+        let Some(record) = self.in_hand.pop_front() else {
+            return;
+        };
+        let about = Record {
+            key: None,
+            subject: record.subject,
+            sequence: record.sequence,
+            value: None,
+            value_bytes: 0,
+            timestamp_delta_us: 0,
+        };
+        let first_at = (record.partition, record.offset);
+        match ctx.downstream.attempt(&about, first_at, ctx.random) {
+            Outcome::Done => {
+                ctx.record_as_cause(Fact::ShareProcessed {
+                    group: self.config.group_number,
+                    partition: record.partition,
+                    offset: record.offset,
+                    subject: record.subject,
+                    sequence: record.sequence,
+                    delivery_count: record.delivery_count,
+                });
+                self.settle(record, AcknowledgeType::Accept);
+            }
+            Outcome::Failed(why) => self.fail(record, why, ctx),
+            Outcome::Crash => {
+                ctx.record_as_cause(Fact::ApplicationCrashed {
+                    partition: record.partition,
+                    offset: record.offset,
+                    subject: record.subject,
+                    sequence: record.sequence,
+                });
+                self.is_closed = true;
+                return ctx.crash();
+            }
+        }
+        if !self.in_hand.is_empty() {
+            self.begin_record(ctx);
+        }
+    }
+
+    /// Handles a failed attempt. In explicit mode the application releases a record that may succeed later, and rejects
+    /// one that cannot. In implicit mode the next `poll()` accepts the record like all others, and it is lost.
+    fn fail(&mut self, record: Fetched, why: FailureWhy, ctx: &mut Ctx) {
+        ctx.record_as_cause(Fact::ShareFailed {
+            partition: record.partition,
+            offset: record.offset,
+            subject: record.subject,
+            sequence: record.sequence,
+            delivery_count: record.delivery_count,
+            why,
+        });
+        let kind = match why {
+            FailureWhy::Poison => AcknowledgeType::Reject,
+            _ => AcknowledgeType::Release,
+        };
+        self.settle(record, kind);
+    }
+
+    /// Finishes a record. Only in explicit mode is it acknowledged with its result.
+    fn settle(&mut self, record: Fetched, kind: AcknowledgeType) {
+        match self.config.acknowledgement_mode {
+            AcknowledgementMode::Implicit => self.done.push(record),
+            AcknowledgementMode::Explicit => self.say(&record, kind),
+        }
+    }
+
+    /// Queues an acknowledgement for the next request.
+    fn say(&mut self, record: &Fetched, kind: AcknowledgeType) {
+        let said = self.acknowledgements.or_default(record.partition);
+        match said.last_mut() {
+            Some(batch) if batch.kind == kind && batch.last + 1 == record.offset => batch.last = record.offset,
+            _ => said.push(AcknowledgementBatch {
+                first: record.offset,
+                last: record.offset,
+                kind,
+            }),
+        }
+    }
+
+    /// `close()`: sends the queued acknowledgements. The brokers release all other records, and the consumer leaves the
+    /// group. In implicit mode the whole last poll is released, even its processed records (`ShareConsumerImpl.close`).
+    fn close(&mut self, ctx: &mut Ctx) {
+        self.done.clear();
+        self.buffer.clear();
+        self.in_hand.clear();
+        self.say_all();
+        self.send_final(ctx);
+        self.is_closing = true;
+    }
+
+    /// Leaves the group once the brokers have answered (`ShareConsumerImpl.sendAcknowledgementsAndLeaveGroup`).
+    fn finish_close(&mut self, ctx: &mut Ctx) {
+        if !self.requests.is_waiting(Api::ShareFetch) {
+            self.leave(ctx);
+            self.is_closed = true;
+            ctx.record_as_cause(Fact::ConsumerClosed);
+            ctx.exit();
+        }
+    }
+
+    /// Number of acquired records without an acknowledgement.
+    #[must_use]
+    pub fn holds(&self) -> u64 {
+        (self.buffer.len() + self.in_hand.len() + self.done.len()) as u64
+    }
+
+    /// Whether the application is processing records.
+    #[must_use]
+    pub fn is_busy(&self) -> bool {
+        !self.in_hand.is_empty()
+    }
+
+    /// Whether the consumer has closed or crashed.
+    #[must_use]
+    pub fn is_closed(&self) -> bool {
+        self.is_closed
+    }
+
+    /// The assigned partitions, which other members may read too.
+    #[must_use]
+    pub fn assignment(&self) -> &[PartitionId] {
+        self.membership.assignment()
+    }
+}

@@ -1,0 +1,136 @@
+//! Time to drain: when a partition's lag reaches zero at the current rates, or why it never does.
+
+use crate::base::{Micros, PartitionId};
+use crate::client::consumer::OwnedPartition;
+use crate::sim::Focus;
+use crate::wire::PartitionState;
+
+/// A partition's lag, and when it reaches zero.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Drain {
+    /// Index of the partition.
+    pub partition: u16,
+    /// The leader's high watermark less the group's committed offset.
+    pub lag: u64,
+    /// Records per second sent to the partition, averaged over the last seconds.
+    pub in_per_s: u32,
+    /// Records per second of the partition that the group processed, averaged over the last seconds.
+    pub out_per_s: u32,
+    /// Time until the lag is zero.
+    pub when: Drains,
+}
+
+/// Time until a lag is zero.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Drains {
+    /// There is no lag, or only records that are in flight (at most those of one second) or wait for the next commit.
+    Empty,
+    /// The lag reaches zero after this time, at the current rates.
+    In(Micros),
+    /// The lag never reaches zero at the current rates.
+    Never(NeverWhy),
+}
+
+/// Why a lag never reaches zero.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum NeverWhy {
+    /// The partition has no leader, so it cannot be read.
+    NoLeader,
+    /// No consumer of the group owns it.
+    NoOwner,
+    /// The consumer has processed no records of the partition in the last seconds.
+    Stalled,
+    /// The consumer is not faster than the producers.
+    NotFaster,
+}
+
+impl Focus<'_> {
+    /// The lag of each partition of the topic, ascending, and the time until it is zero.
+    #[must_use]
+    pub fn drain(&self) -> Vec<Drain> {
+        let owned = self.owned_partitions();
+        let group = self.group_named(self.group().name()).map(|(_, group)| group);
+        let drains = self.topic_partitions().map(|(id, state)| {
+            let counted = self.writes().partitions.get(usize::from(id.index));
+            let high_watermark = self.readable_end(id);
+            let committed = group.and_then(|group| group.committed(id)).unwrap_or(0);
+            let lag = high_watermark.saturating_sub(committed);
+            let owner = owned.iter().find(|owned| owned.partition == id);
+            let processed = owner.map_or(committed, |owned| owned.processed.max(committed));
+            let left = high_watermark.saturating_sub(processed);
+            let in_per_s = counted.map_or(0, |counted| counted.in_per_s(self.now));
+            let out_per_s = self.reads().out_per_s(id.index, self.now);
+            Drain {
+                partition: id.index,
+                lag,
+                in_per_s,
+                out_per_s,
+                when: self.drains(id, state, (owner.is_some(), lag), left, (in_per_s, out_per_s)),
+            }
+        });
+        drains.collect()
+    }
+
+    fn owned_partitions(&self) -> Vec<OwnedPartition> {
+        let consumers = self.consumers_of(&self.group().consumer.group);
+        consumers.flat_map(|(_, consumer)| consumer.owned()).collect()
+    }
+
+    fn drains(
+        &self,
+        id: PartitionId,
+        state: &PartitionState,
+        (owned, lag): (bool, u64),
+        left: u64,
+        (in_per_s, out_per_s): (u32, u32),
+    ) -> Drains {
+        let lives = state.leader.is_some_and(|leader| self.is_there(leader.into()));
+        let has_some = lag > 0 || in_per_s > 0;
+        // Without a leader, the end of the log is unknown.
+        if !lives && (has_some || self.writes().partitions.len() > usize::from(id.index)) {
+            return Drains::Never(NeverWhy::NoLeader);
+        }
+        if !owned && has_some {
+            return Drains::Never(NeverWhy::NoOwner);
+        }
+        at_rates(left, in_per_s, out_per_s)
+    }
+}
+
+/// Time until the records that are left, and those that arrive meanwhile, are processed at these rates. Processed
+/// records only wait for the next commit, which does not depend on the rates.
+fn at_rates(left: u64, in_per_s: u32, out_per_s: u32) -> Drains {
+    if left <= u64::from(in_per_s) {
+        return Drains::Empty;
+    }
+    match (out_per_s, out_per_s.saturating_sub(in_per_s)) {
+        (0, _) => Drains::Never(NeverWhy::Stalled),
+        (_, 0) => Drains::Never(NeverWhy::NotFaster),
+        (_, faster) => {
+            let us = u128::from(left) * 1_000_000 / u128::from(faster);
+            Drains::In(Micros::try_from(us).unwrap_or(Micros::MAX))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lag_shrinks_at_the_difference_of_the_rates() {
+        assert_eq!(at_rates(1_000, 0, 100), Drains::In(10_000_000));
+        assert_eq!(at_rates(1_000, 60, 100), Drains::In(25_000_000));
+        assert_eq!(at_rates(1_000, 100, 100), Drains::Never(NeverWhy::NotFaster));
+        assert_eq!(at_rates(1_000, 100, 99), Drains::Never(NeverWhy::NotFaster));
+        assert_eq!(at_rates(1_000, 100, 0), Drains::Never(NeverWhy::Stalled));
+    }
+
+    #[test]
+    fn records_in_flight_are_not_lag() {
+        assert_eq!(at_rates(0, 0, 0), Drains::Empty);
+        assert_eq!(at_rates(100, 100, 100), Drains::Empty, "no more than comes in a second");
+        assert_eq!(at_rates(101, 100, 100), Drains::Never(NeverWhy::NotFaster));
+        assert_eq!(at_rates(1, 0, 0), Drains::Never(NeverWhy::Stalled));
+    }
+}

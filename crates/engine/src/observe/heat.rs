@@ -1,0 +1,70 @@
+//! Heat: load divided by capacity over the last seconds, in thousandths.
+
+use crate::base::{BrokerId, Micros, PartitionId};
+use crate::client::consumer::Consumer;
+use crate::server::broker::{Broker, Capacity};
+use crate::sim::Focus;
+
+/// Load per second.
+#[derive(Debug, Clone, Copy, Default)]
+struct Load {
+    records_per_s: u64,
+    bytes_per_s: u64,
+}
+
+impl Focus<'_> {
+    /// Total time that `send()` was blocked so far, summed over the producers.
+    #[must_use]
+    pub fn blocked_us(&self) -> Micros {
+        let producers = self.producers();
+        producers.map(|(_, producer)| producer.blocked_us(self.now)).sum()
+    }
+
+    /// The load that producers put on a partition.
+    fn load(&self, partition: PartitionId) -> Load {
+        let topic = self.trace.accounts.topic_with(partition.topic);
+        let writes = topic.map(|topic| self.trace.accounts.writes(topic));
+        let counted = writes.and_then(|writes| writes.partitions.get(usize::from(partition.index)));
+        counted.map_or_else(Load::default, |counted| {
+            let records_per_s = u64::from(counted.in_per_s(self.now));
+            Load {
+                records_per_s,
+                bytes_per_s: counted.bytes_of(records_per_s),
+            }
+        })
+    }
+
+    /// The share of the leader's capacity that a partition needs.
+    pub(crate) fn partition_heat(&self, partition: PartitionId, leader: Option<BrokerId>) -> Option<u32> {
+        heat(self.broker(leader?)?.capacity(), self.load(partition))
+    }
+
+    /// The load on a broker divided by its capacity. Counts the records of all topics, as leader and as follower.
+    pub(crate) fn broker_heat(&self, broker: &Broker) -> Option<u32> {
+        let capacity = broker.capacity();
+        if !capacity.is_limited() {
+            return None;
+        }
+        let mut all = Load::default();
+        for (id, state) in self.image().partitions.iter() {
+            if state.leader.is_some() && state.replicas.contains(&broker.id()) {
+                let load = self.load(*id);
+                all.records_per_s += load.records_per_s;
+                all.bytes_per_s += load.bytes_per_s;
+            }
+        }
+        heat(capacity, all)
+    }
+
+    /// The load on a consumer's partitions divided by the rate at which it can process records.
+    pub(crate) fn consumer_heat(&self, consumer: &Consumer) -> Option<u32> {
+        let each_us = Some(consumer.processing_us()).filter(|us| *us > 0)?;
+        let owned = consumer.owned().map(|owned| self.load(owned.partition).records_per_s);
+        let busy_us = u128::from(owned.sum::<u64>()) * u128::from(each_us);
+        Some(u32::try_from((busy_us + 500) / 1_000).unwrap_or(u32::MAX))
+    }
+}
+
+fn heat(capacity: Capacity, load: Load) -> Option<u32> {
+    capacity.heat_permille(load.records_per_s, load.bytes_per_s)
+}

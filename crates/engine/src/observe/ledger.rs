@@ -1,0 +1,243 @@
+//! The ledger of the world: acknowledgements to the applications, compared with the leaders' logs.
+
+use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, ShortMap};
+use crate::sim::accounts::audit::Audit;
+use crate::sim::queue::Due;
+use crate::sim::{Focus, World};
+use crate::trace::{LedgerColumn, LedgerFigures, LedgerLine};
+use crate::wire::{Acks, Message, RequestBody};
+use std::borrow::Cow;
+use std::collections::BinaryHeap;
+use std::ops::Range;
+
+/// Identifies a record by partition, producer and ordinal.
+type RecordId = (u16, NodeId, u32);
+
+impl Focus<'_> {
+    /// Number of records in each column of the ledger.
+    #[must_use]
+    pub fn ledger(&self) -> LedgerFigures {
+        self.ledger_by_partition().into_iter().sum()
+    }
+
+    /// Number of records in each column of the ledger, by partition from 0.
+    #[must_use]
+    pub fn ledger_by_partition(&self) -> Vec<LedgerFigures> {
+        let audit = self.audited();
+        let mut partitions: Vec<LedgerFigures> = Vec::new();
+        for (producer, partition, lane) in self.writes().ledger.lanes() {
+            let figures = LedgerFigures {
+                sent: lane.sent.into(),
+                acknowledged: lane.acknowledged.count(),
+                refused: lane.refused.count(),
+                retried: lane.retried.count(),
+                duplicated: audit.found(producer, partition).map_or(0, |found| found.twice.count()),
+                lost: self.lost(&audit, producer, partition).into_iter().map(length).sum(),
+            };
+            let index = usize::from(partition);
+            if index >= partitions.len() {
+                partitions.resize(index + 1, LedgerFigures::default());
+            }
+            partitions[index] = [partitions[index], figures].into_iter().sum();
+        }
+        partitions
+    }
+
+    /// The first `most` records of a column, in the order in which they entered it; duplicated and lost records in the
+    /// order of sending. Lists only the first [`Ledger::LINES`](crate::trace::Ledger::LINES) records of the run.
+    #[must_use]
+    pub fn ledger_lines(&self, column: LedgerColumn, most: usize) -> Vec<LedgerLine> {
+        let audit = self.audited();
+        let ledger = &self.writes().ledger;
+        let listed: Vec<(RecordId, EventId)> = match column {
+            LedgerColumn::Sent => {
+                let sent = ledger.lines().take(most);
+                sent.map(|line| ((line.partition, line.producer, line.ordinal), line.event))
+                    .collect()
+            }
+            LedgerColumn::Acknowledged | LedgerColumn::Refused | LedgerColumn::Retried => {
+                let told = ledger.told(column).flat_map(|told| {
+                    let ids = told.ordinals.clone().map(|n| (told.partition, told.producer, n));
+                    ids.map(|id| (id, told.event))
+                });
+                told.take(most).collect()
+            }
+            LedgerColumn::Duplicated => {
+                let ids = ledger.lanes().flat_map(|(producer, partition, _)| {
+                    let twice = audit
+                        .found(producer, partition)
+                        .into_iter()
+                        .flat_map(|f| f.twice.iter());
+                    twice.flatten().map(move |n| (partition, producer, n))
+                });
+                self.in_order_of_sending(ids, most, |id| self.told_of(LedgerColumn::Retried, id))
+            }
+            LedgerColumn::Lost => {
+                let ids = ledger.lanes().flat_map(|(producer, partition, _)| {
+                    let lost = self.lost(&audit, producer, partition).into_iter().flatten();
+                    lost.map(move |n| (partition, producer, n))
+                });
+                self.in_order_of_sending(ids, most, |id| self.lost_by(id))
+            }
+        };
+        let offsets = self.offsets_of(&listed);
+        let lines = listed.into_iter().filter_map(|(id, event)| {
+            let sent = ledger.line(id.1, id.0, id.2)?;
+            Some(LedgerLine {
+                producer: sent.producer,
+                partition: sent.partition,
+                key: sent.key,
+                subject: sent.subject,
+                sequence: sent.sequence,
+                sent_us: sent.sent_us,
+                offset: offsets.get(&id).copied(),
+                event: self.trace.get(event).map_or(0, |event| event.id),
+            })
+        });
+        lines.collect()
+    }
+
+    /// Returns whether the producer treats the record as stored, as far as `acks` tells. `ordinal` is that of the
+    /// record: its batch's ordinal plus its place in the batch.
+    #[must_use]
+    pub fn is_acknowledged(&self, partition: PartitionId, producer: NodeId, ordinal: u32) -> bool {
+        let lane = self.writes().ledger.lane(producer, partition.index);
+        lane.is_some_and(|lane| lane.acknowledged.contains(ordinal))
+    }
+
+    fn audited(&self) -> Cow<'_, Audit> {
+        if self.audits[self.topic].is_fresh(*self) {
+            return Cow::Borrowed(&self.audits[self.topic]);
+        }
+        let mut audit = self.audits[self.topic].clone();
+        audit.refresh(*self);
+        Cow::Owned(audit)
+    }
+
+    /// Ordinals that are acknowledged, but neither in the leader's log nor in flight: with acks=0 a producer does not
+    /// wait until its records have arrived. Records held by a cut count as lost until they arrive.
+    fn lost(&self, audit: &Audit, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
+        let Some(lane) = self.writes().ledger.lane(producer, partition) else {
+            return Vec::new();
+        };
+        let mut gone = Intervals::default();
+        match audit.found(producer, partition) {
+            Some(found) => lane
+                .acknowledged
+                .without(&found.stored)
+                .for_each(|range| _ = gone.add(range)),
+            None => gone.clone_from(&lane.acknowledged),
+        }
+        let mut missing: Vec<Range<u32>> = gone.without(&lane.expired).collect();
+        if self.topic().producer.acks == Acks::None {
+            for arriving in self.on_their_way(producer, partition) {
+                missing = missing.into_iter().flat_map(|range| cut(range, &arriving)).collect();
+            }
+        }
+        missing
+    }
+
+    fn on_their_way(&self, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
+        let messages = self.queue.iter().filter_map(|(_, due)| match due {
+            Due::Message(parcel) if parcel.from == producer => Some(&parcel.message),
+            _ => None,
+        });
+        let batches = messages.filter_map(|message| match message {
+            Message::Request(request) => match &request.body {
+                RequestBody::Produce(produce) => Some(&produce.batches),
+                _ => None,
+            },
+            _ => None,
+        });
+        let batches = batches.flatten().filter(|(id, _)| id.index == partition);
+        batches
+            .map(|(_, batch)| batch.ordinal..batch.ordinal.saturating_add(batch.len()))
+            .collect()
+    }
+
+    fn in_order_of_sending(
+        &self,
+        ids: impl Iterator<Item = RecordId>,
+        most: usize,
+        why: impl Fn(RecordId) -> Option<EventId>,
+    ) -> Vec<(RecordId, EventId)> {
+        let ledger = &self.writes().ledger;
+        // A heap sorts many records with little code.
+        let by_sending: BinaryHeap<(EventId, RecordId)> = ids
+            .filter_map(|id| Some((ledger.line(id.1, id.0, id.2)?.event, id)))
+            .collect();
+        let first = by_sending.into_sorted_vec().into_iter().take(most);
+        first.map(|(_, id)| (id, why(id).unwrap_or(0))).collect()
+    }
+
+    fn told_of(&self, column: LedgerColumn, (partition, producer, ordinal): RecordId) -> Option<EventId> {
+        let told = self.writes().ledger.told(column);
+        let mut of_it = told.filter(|t| (t.partition, t.producer) == (partition, producer));
+        of_it.find(|t| t.ordinals.contains(&ordinal)).map(|t| t.event)
+    }
+
+    /// The election of the leader whose log has another record, or none, at the record's offset. For a record that was
+    /// never stored (acks=0), its acknowledgement.
+    fn lost_by(&self, id: RecordId) -> Option<EventId> {
+        let (index, producer, ordinal) = id;
+        let ledger = &self.writes().ledger;
+        if self.topic().producer.acks == Acks::None {
+            return self.told_of(LedgerColumn::Acknowledged, id);
+        }
+        let mut told = ledger.told(LedgerColumn::Acknowledged);
+        let told = told.find(|t| (t.partition, t.producer) == (index, producer) && t.ordinals.contains(&ordinal))?;
+        let offset = told.base_offset + u64::from(ordinal - told.ordinals.start);
+        let (partition, state) = self.topic_partitions().find(|(id, _)| id.index == index)?;
+        let (_, log) = self.speaker(partition, state)?;
+        let instead = log.entries_from(offset).next().map(|entry| entry.leader_epoch);
+        ledger.election(partition, instead.unwrap_or(state.leader_epoch))
+    }
+
+    /// The first offset of each record in the leaders' logs, found in one pass.
+    fn offsets_of(&self, listed: &[(RecordId, EventId)]) -> ShortMap<RecordId, Offset> {
+        let mut offsets: ShortMap<RecordId, Option<Offset>> = listed.iter().map(|(id, _)| (*id, None)).collect();
+        for (id, state) in self.topic_partitions() {
+            let Some((_, log)) = self.speaker(id, state) else {
+                continue;
+            };
+            for entry in log.entries_from(log.start()) {
+                let first = entry.batch.ordinal;
+                let from = (id.index, entry.batch.producer, first);
+                let to = (
+                    id.index,
+                    entry.batch.producer,
+                    first.saturating_add(entry.batch.offsets()),
+                );
+                for ((_, _, ordinal), offset) in offsets.range_mut(from..to) {
+                    let there = entry.base_offset + u64::from(ordinal - first);
+                    *offset = offset.or(entry.record_at(there).map(|_| there));
+                }
+            }
+        }
+        offsets.into_iter().filter_map(|(id, at)| Some((id, at?))).collect()
+    }
+}
+
+fn length(range: Range<u32>) -> u64 {
+    u64::from(range.end - range.start)
+}
+
+/// The parts of a range that are outside of another range.
+fn cut(range: Range<u32>, without: &Range<u32>) -> impl Iterator<Item = Range<u32>> {
+    let before = range.start..range.end.min(without.start.max(range.start));
+    let after = range.start.max(without.end.min(range.end))..range.end;
+    let apart = without.start >= range.end || without.end <= range.start;
+    let parts = if apart { [range, 0..0] } else { [before, after] };
+    parts.into_iter().filter(|part| !part.is_empty())
+}
+
+impl World {
+    /// Reads the new records in the logs, so that later queries need not.
+    pub(crate) fn audit(&mut self) {
+        let mut audits = std::mem::take(&mut self.audits);
+        for (audit, topic) in audits.iter_mut().zip(self.topics()) {
+            audit.refresh(topic);
+        }
+        self.audits = audits;
+    }
+}

@@ -1,0 +1,259 @@
+//! The catalogue of measures: every number that can be read from a run, defined once.
+//!
+//! Checkpoints, questions, `partitura run --json`, the comparison of two runs and the panels of the page use it. A new
+//! measure is one entry in [`table`]. Values are integers, so they are the same on every machine.
+
+mod condition;
+mod readings;
+mod table;
+
+pub use condition::Condition;
+pub use readings::Readings;
+
+use crate::setup::did_you_mean;
+use crate::sim::Focus;
+
+/// A number that can be read from a run.
+pub struct Measure {
+    /// Name in scenario files and in `partitura run --json`.
+    pub name: &'static str,
+    /// The subjects for which the measure exists.
+    pub of: Of,
+    /// Unit of the value in files.
+    pub unit: Unit,
+    /// Description, without a capital letter and a full stop. Empty in a browser, unless the page compares the measure.
+    pub about: &'static str,
+    /// Place in the comparison of two runs. `None` if the measure is not compared.
+    pub compared: Option<Compared>,
+    read: fn(&Readings) -> Option<u64>,
+}
+
+/// The subjects for which a measure exists. If a measure is not kept by key, `key` selects the key's partition.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Of {
+    /// The run as a whole.
+    Run,
+    /// One partition; `partition` or `key` must be given.
+    Partition,
+    /// One key; `key` must be given.
+    Key,
+    /// The run or a partition.
+    RunOrPartition,
+    /// The run or a key.
+    RunOrKey,
+    /// The run, a partition or a key.
+    Any,
+}
+
+/// Unit of a measure. Some [`Readings`] are more precise than the values in files.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Unit {
+    /// Records, messages, partitions and the like.
+    Count,
+    /// Microseconds.
+    Us,
+    /// Milliseconds. The reading is in microseconds.
+    Ms,
+    /// Bytes.
+    Bytes,
+    /// Thousandths of a whole.
+    Permille,
+    /// Hundredths of an average. The reading is in thousandths.
+    Hundredths,
+    /// Number of a broker; 0 for none.
+    Broker,
+    /// Number of a consumer; 0 for none.
+    Consumer,
+}
+
+/// Place of a measure in the comparison of two runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Compared {
+    /// Title of the section.
+    pub section: &'static str,
+    /// Label of the line.
+    pub label: &'static str,
+    /// Whether a smaller or a larger value is better.
+    pub better: Better,
+}
+
+/// Direction in which a measure improves.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Better {
+    /// Smaller values are better.
+    Less,
+    /// Larger values are better.
+    More,
+    /// It depends on the purpose.
+    Neither,
+}
+
+impl Measure {
+    const fn new(
+        name: &'static str,
+        (of, unit): (Of, Unit),
+        about: &'static str,
+        compared: Option<Compared>,
+        read: fn(&Readings) -> Option<u64>,
+    ) -> Self {
+        let about = if compared.is_some() { about } else { about };
+        Self {
+            name,
+            of,
+            unit,
+            about,
+            compared,
+            read,
+        }
+    }
+
+    /// All measures.
+    pub fn all() -> impl Iterator<Item = &'static Measure> + Clone {
+        table::MEASURES.iter()
+    }
+
+    /// Finds a measure by its name.
+    ///
+    /// # Errors
+    ///
+    /// Returns a message with the most similar name if there is no such measure.
+    pub fn named(name: &str) -> Result<&'static Measure, String> {
+        Self::all().find(|measure| measure.name == name).ok_or_else(|| {
+            let hint = did_you_mean(name, Self::all().map(|measure| measure.name));
+            format!(
+                "nothing to observe is called \"{}\"{hint}",
+                crate::setup::decimal::shorten(name)
+            )
+        })
+    }
+
+    /// All measures that exist for the run as a whole, with their current values.
+    #[must_use]
+    pub fn of_run(world: Focus) -> Vec<(&'static str, u64)> {
+        let mut readings = Readings::of(world);
+        let of_run = Self::all().filter(|measure| measure.allows(false, false));
+        let read = |measure: &'static Measure| (measure.name, measure.in_file(readings.get(measure, None, None)));
+        of_run.map(read).collect()
+    }
+
+    /// The header of a CSV file: `now_us`, then the names of the measures.
+    #[must_use]
+    pub fn csv_head(measures: &[&Measure]) -> String {
+        let names = measures.iter().map(|measure| measure.name);
+        let names: Vec<&str> = std::iter::once("now_us").chain(names).collect();
+        names.join(",") + "\n"
+    }
+
+    /// A line of that file: the current time, then the value of each measure for the run as a whole.
+    #[must_use]
+    pub fn csv_line(measures: &[&Measure], world: Focus) -> String {
+        let mut readings = Readings::of(world);
+        let values = measures
+            .iter()
+            .map(|measure| measure.in_file(readings.get(measure, None, None)));
+        let values: Vec<String> = std::iter::once(world.now())
+            .chain(values)
+            .map(|n| n.to_string())
+            .collect();
+        values.join(",") + "\n"
+    }
+
+    /// Current value in the measure's [unit](Self::unit), for the run, a partition, or a key (or the key's partition).
+    #[must_use]
+    pub fn read(&self, world: Focus, partition: Option<u16>, key: Option<&str>) -> u64 {
+        self.in_file(Readings::of(world).get(self, partition, key))
+    }
+
+    /// Converts a reading to the unit of files. A missing reading is 0.
+    fn in_file(&self, reading: Option<u64>) -> u64 {
+        let reading = reading.unwrap_or(0);
+        match self.unit {
+            Unit::Ms => reading / 1_000,
+            Unit::Hundredths => (reading + 5) / 10,
+            _ => reading,
+        }
+    }
+
+    /// Returns whether the measure exists for the run (both `false`), for a partition, or for a key.
+    #[must_use]
+    pub fn allows(&self, partition: bool, key: bool) -> bool {
+        match self.of {
+            Of::Run => !partition && !key,
+            Of::Partition => partition != key,
+            Of::Key => key && !partition,
+            Of::RunOrPartition | Of::Any => !(partition && key),
+            Of::RunOrKey => !partition,
+        }
+    }
+}
+
+impl std::fmt::Debug for Measure {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Measure({})", self.name)
+    }
+}
+
+impl PartialEq for Measure {
+    fn eq(&self, other: &Self) -> bool {
+        self.name == other.name
+    }
+}
+
+impl Eq for Measure {}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::setup::Setup;
+    use crate::sim::World;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn every_measure_is_0_before_the_run_begins() {
+        let mut setup = Setup::new(1, "topic");
+        setup.groups[0].consumers = 0;
+        let world = World::new(&setup);
+        let mut names = BTreeSet::new();
+        // Processes already run before the first event.
+        let is_at_work = |name| ["live_brokers", "active_controller"].contains(&name);
+        for measure in Measure::all().filter(|measure| !is_at_work(measure.name)) {
+            assert!(names.insert(measure.name));
+            for (partition, key) in [(None, None), (Some(63), None), (None, Some("nobody"))] {
+                assert_eq!(measure.read(world.first(), partition, key), 0, "{measure:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn measures_are_written_as_csv() {
+        let mut world = World::new(&Setup::new(1, "topic"));
+        world.run_until(2_000_000);
+        let measures = ["partitions", "live_brokers", "lost"].map(|name| Measure::named(name).unwrap());
+        assert_eq!(Measure::csv_head(&measures), "now_us,partitions,live_brokers,lost\n");
+        let brokers = world.setup().brokers;
+        let expected = format!("2000000,{},{brokers},0\n", world.setup().topics[0].partitions);
+        assert_eq!(Measure::csv_line(&measures, world.first()), expected);
+    }
+
+    #[test]
+    fn an_unknown_name_gets_a_suggestion() {
+        let wrong = Measure::named("out_of_oder").unwrap_err();
+        assert_eq!(
+            wrong,
+            "nothing to observe is called \"out_of_oder\"; did you mean out_of_order?"
+        );
+    }
+
+    #[test]
+    fn measures_allow_only_their_own_subjects() {
+        let allows = |name| {
+            let measure = Measure::named(name).unwrap();
+            [(false, false), (true, false), (false, true), (true, true)].map(|(p, k)| measure.allows(p, k))
+        };
+        assert_eq!(allows("failed"), [true, false, false, false]);
+        assert_eq!(allows("log_end"), [false, true, true, false]);
+        assert_eq!(allows("sent"), [true, true, true, false]);
+        assert_eq!(allows("out_of_order"), [true, false, true, false]);
+        assert_eq!(allows("partitions_of_key"), [false, false, true, false]);
+    }
+}

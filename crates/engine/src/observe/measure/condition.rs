@@ -1,0 +1,116 @@
+//! A comparison of a measure with a number, as a person types it: `lag > 100`, `lag P2 = 0`.
+
+use super::{Measure, Of};
+use crate::setup::decimal;
+use crate::sim::Focus;
+use std::cmp::Ordering::{self, Equal, Greater, Less};
+
+/// The signs, each with the results of a comparison that it accepts. Longer signs come first.
+const SIGNS: [(&str, &[Ordering]); 7] = [
+    (">=", &[Greater, Equal]),
+    ("<=", &[Less, Equal]),
+    ("!=", &[Less, Greater]),
+    ("==", &[Equal]),
+    (">", &[Greater]),
+    ("<", &[Less]),
+    ("=", &[Equal]),
+];
+
+/// A condition on the run at one moment.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Condition {
+    measure: &'static Measure,
+    partition: Option<u16>,
+    accepts: &'static [Ordering],
+    bound: u64,
+}
+
+impl Condition {
+    /// Reads `measure sign number`, with an optional partition after the measure. The number has the measure's unit.
+    ///
+    /// # Errors
+    ///
+    /// Returns a message that names the wrong part. `partitions` is the number of partitions that exist.
+    pub fn parse(text: &str, partitions: u16) -> Result<Self, String> {
+        let split = |(sign, accepts): &(&str, _)| Some((text.split_once(sign)?, *accepts));
+        let found = SIGNS.iter().find_map(split);
+        let ((left, bound), accepts) = found.ok_or("a condition needs >, < or =, as in lag > 100")?;
+        let (name, partition) = left.trim().split_once(' ').unwrap_or((left.trim(), ""));
+        let measure = Measure::named(name)?;
+        let index = |text: &str| text.strip_prefix(['P', 'p'])?.parse().ok().filter(|n| *n < partitions);
+        let partition = match partition.trim() {
+            "" => None,
+            text => Some(index(text).ok_or_else(|| format!("there is no partition {}", decimal::shorten(text)))?),
+        };
+        if !measure.allows(partition.is_some(), false) {
+            return Err(match measure.of {
+                Of::Key => format!("{name} is counted for each key, and a condition cannot name a key"),
+                Of::Partition => format!("{name} needs a partition, as in {name} P0"),
+                _ => format!("{name} is not counted for each partition"),
+            });
+        }
+        Ok(Self {
+            measure,
+            partition,
+            accepts,
+            bound: decimal::parse(bound.trim(), 0)?,
+        })
+    }
+
+    /// The current value of the measure.
+    #[must_use]
+    pub fn value(&self, world: Focus) -> u64 {
+        self.measure.read(world, self.partition, None)
+    }
+
+    /// Returns whether the condition is true now.
+    #[must_use]
+    pub fn holds(&self, world: Focus) -> bool {
+        self.accepts.contains(&self.value(world).cmp(&self.bound))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::setup::Setup;
+    use crate::sim::World;
+
+    #[test]
+    fn each_sign_compares_as_it_is_read() {
+        let mut world = World::new(&Setup::new(1, "orders"));
+        world.run_until(1_000_000);
+        let events = world.trace().count();
+        let results = |sign: &str| {
+            [events - 1, events, events + 1].map(|bound| {
+                let condition = Condition::parse(&format!(" events{sign} {bound} "), 1).unwrap();
+                condition.holds(world.first())
+            })
+        };
+        assert_eq!(results(">"), [true, false, false]);
+        assert_eq!(results(">="), [true, true, false]);
+        assert_eq!(results(" ="), [false, true, false]);
+        assert_eq!(results("=="), [false, true, false]);
+        assert_eq!(results("!="), [true, false, true]);
+        assert_eq!(results("<="), [false, true, true]);
+        assert_eq!(results("<"), [false, false, true]);
+    }
+
+    #[test]
+    fn a_mistake_is_named() {
+        assert_eq!(Condition::parse("lag  P2 > 5", 3).unwrap().partition, Some(2));
+        for (text, expected) in [
+            ("lag", "needs >, < or ="),
+            ("lagg > 1", "did you mean"),
+            ("lag > many", "\"many\" is not a number"),
+            ("lag > -1", "\"-1\" is not a number"),
+            ("lag P3 > 1", "there is no partition P3"),
+            ("share > 1", "share needs a partition"),
+            ("skew P0 > 1", "not counted for each partition"),
+            ("aggregate > 1", "for each key"),
+        ] {
+            let message = Condition::parse(text, 3).unwrap_err();
+            assert!(message.contains(expected), "{text}: {message}");
+        }
+    }
+}

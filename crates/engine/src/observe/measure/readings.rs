@@ -1,0 +1,321 @@
+//! The state of a run at one moment, as the measures read it.
+
+use super::{Measure, Of};
+use crate::apps::application::NeverRead;
+use crate::apps::systems::{OtherBroker, OtherBrokerFigures};
+use crate::base::murmur2::partition_of;
+use crate::base::{KeyId, Micros, System};
+use crate::log::{LogEntry, Record};
+use crate::observe::{
+    Drain, Drains, EffectFigures, GroupPartitionView, PartitionView, ReplicaView, SharePartitionView, View,
+};
+use crate::server::broker::Replica;
+use crate::sim::{Focus, Mirrored, ProcessState, QueueView};
+use crate::trace::{Counters, GroupHistory, LedgerFigures, MergeFigures, Reads, Region, WorkCounters, Writes};
+use std::cell::OnceCell;
+
+/// The values of measures at one moment. Parts that several measures need are computed once.
+pub struct Readings<'w> {
+    pub(super) world: Focus<'w>,
+    asked: Asked,
+    view: OnceCell<View>,
+    ledger: OnceCell<Vec<LedgerFigures>>,
+    effects: OnceCell<EffectFigures>,
+}
+
+/// The subject whose value is read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Asked {
+    Run,
+    Partition(u16),
+    /// A key; `None` if the run does not know it.
+    Key(Option<KeyId>),
+}
+
+impl<'w> Readings<'w> {
+    /// Creates the readings for the current state of a world.
+    #[must_use]
+    pub fn of(world: Focus<'w>) -> Self {
+        Self {
+            world,
+            asked: Asked::Run,
+            view: OnceCell::new(),
+            ledger: OnceCell::new(),
+            effects: OnceCell::new(),
+        }
+    }
+
+    /// Value of a measure by its name, for the run or a partition. 0 if there is none.
+    #[must_use]
+    pub fn named(&mut self, name: &str, partition: Option<u16>) -> u64 {
+        let measure = Measure::all().find(|measure| measure.name == name);
+        debug_assert!(measure.is_some(), "no measure is called {name}");
+        let value = measure.and_then(|measure| self.get(measure, partition, None));
+        value.unwrap_or(0)
+    }
+
+    /// Value for a partition, a key (or the key's partition), or the run. Times are in microseconds, also if files use
+    /// another unit.
+    #[must_use]
+    pub fn get(&mut self, measure: &Measure, partition: Option<u16>, key: Option<&str>) -> Option<u64> {
+        let by_key = matches!(measure.of, Of::Key | Of::RunOrKey | Of::Any);
+        self.asked = match (partition, key) {
+            (Some(partition), _) => Asked::Partition(partition),
+            (None, Some(key)) if by_key => Asked::Key(self.world.dictionary().find_key(key)),
+            (None, Some(key)) => {
+                let partitions = self.world.topic().partitions.max(self.world.partition_count());
+                Asked::Partition(partition_of(key, partitions))
+            }
+            (None, None) => Asked::Run,
+        };
+        (measure.read)(self)
+    }
+}
+
+/// Returns whether the process runs.
+pub(super) fn runs(process: ProcessState) -> bool {
+    matches!(process, ProcessState::Running | ProcessState::ShuttingDown)
+}
+
+/// Parts of a run that the entries of the table use.
+impl Readings<'_> {
+    pub(super) fn counters(&self) -> &Counters {
+        self.world.trace().counters()
+    }
+
+    /// A counter that is kept for the topic, by partition and by key.
+    pub(super) fn count(
+        &self,
+        all: u64,
+        partition: fn(Focus, usize) -> Option<u64>,
+        key: fn(Focus, KeyId) -> u64,
+    ) -> u64 {
+        match self.asked {
+            Asked::Run => all,
+            Asked::Partition(index) => partition(self.world, index.into()).unwrap_or(0),
+            Asked::Key(known) => known.map_or(0, |known| key(self.world, known)),
+        }
+    }
+
+    pub(super) fn writes(&self) -> &Writes {
+        self.world.writes()
+    }
+
+    pub(super) fn reads(&self) -> &Reads {
+        self.world.reads()
+    }
+
+    /// Percentile of the time from `send()` to the end of processing, accurate to 0.8 %.
+    pub(super) fn percentile_us(&self, permille: u64) -> Option<Micros> {
+        let latency = &self.world.reads().latency;
+        (latency.count() > 0).then(|| latency.percentile_us(permille))
+    }
+
+    /// Value for the selected key, 0 if the key is unknown, or `run` if no key is selected.
+    pub(super) fn of_key(&self, of: impl FnOnce(KeyId) -> u64, run: impl FnOnce() -> u64) -> u64 {
+        match self.asked {
+            Asked::Key(key) => key.map_or(0, of),
+            Asked::Run | Asked::Partition(_) => run(),
+        }
+    }
+
+    pub(super) fn view(&self) -> &View {
+        self.view.get_or_init(|| self.world.view())
+    }
+
+    fn is_asked(&self, partition: u16) -> bool {
+        !matches!(self.asked, Asked::Partition(index) if index != partition)
+    }
+
+    /// The selected partition.
+    pub(super) fn partition(&self) -> Option<&PartitionView> {
+        let Asked::Partition(index) = self.asked else {
+            return None;
+        };
+        self.view().partitions.get(usize::from(index))
+    }
+
+    /// Sum over all partitions, or the value of the selected one.
+    pub(super) fn partitions(&self, value: fn(&PartitionView) -> u64) -> u64 {
+        let partitions = self.view().partitions.iter();
+        partitions.filter(|row| self.is_asked(row.index)).map(value).sum()
+    }
+
+    /// Load divided by capacity, for the partition's leader or for the busiest broker.
+    pub(super) fn heat(&self) -> Option<u64> {
+        let hottest = || {
+            self.view()
+                .brokers
+                .iter()
+                .filter_map(|broker| broker.heat_permille)
+                .max()
+        };
+        let heat = match self.asked {
+            Asked::Run => hottest(),
+            Asked::Partition(_) | Asked::Key(_) => self.partition().and_then(|row| row.heat_permille),
+        };
+        heat.map(u64::from)
+    }
+
+    /// The leader replicas.
+    pub(super) fn leaders(&self) -> impl Iterator<Item = &ReplicaView> {
+        let replicas = self.view().replicas.iter();
+        replicas.filter(move |replica| replica.is_leader && self.is_asked(replica.partition))
+    }
+
+    /// Sum over the leaders, or the value of the selected partition's leader.
+    pub(super) fn logs(&self, value: impl Fn(&Replica) -> u64) -> u64 {
+        self.leader_logs().into_iter().map(value).sum()
+    }
+
+    fn leader_logs(&self) -> Vec<&Replica> {
+        let asked = (0..self.world.partition_count()).filter(|index| self.is_asked(*index));
+        asked.filter_map(|index| self.world.leader_of(index)).collect()
+    }
+
+    /// Number of tombstones, or of other records, that the leaders have from their log start offsets on.
+    pub(super) fn stored(&self, tombstones: bool) -> u64 {
+        self.logs(|leader| {
+            let (log, key) = (leader.log(), self.asked);
+            let counts = |(offset, record): &(u64, &Record)| {
+                let is_asked = !matches!(key, Asked::Key(key) if key != Some(record.subject));
+                is_asked && *offset >= log.start() && record.is_tombstone() == tombstones
+            };
+            log.entries_from(log.start())
+                .flat_map(LogEntry::records)
+                .filter(counts)
+                .count() as u64
+        })
+    }
+
+    /// Largest difference between the log ends of a leader and a follower.
+    pub(super) fn followers_behind(&self) -> Option<u64> {
+        let behind = self.leaders().flat_map(|leader| {
+            let replicas = self.view().replicas.iter();
+            let copies = replicas.filter(move |replica| replica.partition == leader.partition);
+            copies.map(move |replica| leader.log_end.saturating_sub(replica.log_end))
+        });
+        behind.max()
+    }
+
+    pub(super) fn ledger(&self) -> LedgerFigures {
+        let partitions = self.ledger.get_or_init(|| self.world.ledger_by_partition());
+        let asked = (0..).zip(partitions).filter(|(index, _)| self.is_asked(*index));
+        asked.map(|(_, figures)| *figures).sum()
+    }
+
+    pub(super) fn effects(&self) -> &EffectFigures {
+        self.effects.get_or_init(|| self.world.effects())
+    }
+
+    /// Records that the group will never read. Includes its retry topics if no partition is selected.
+    pub(super) fn never_read(&self) -> NeverRead {
+        if let Asked::Partition(index) = self.asked {
+            let groups = self.world.group_reads();
+            let own = groups
+                .iter()
+                .find(|group| group.group == self.world.group().name())
+                .and_then(|group| group.partitions.get(usize::from(index)));
+            return own.copied().unwrap_or_default();
+        }
+        let effects = self.effects();
+        NeverRead {
+            records: effects.lost,
+            skipped_by_reset: effects.skipped_by_reset,
+        }
+    }
+
+    /// Longest time for which a partition was not writable.
+    pub(super) fn unavailable_us(&self) -> Option<Micros> {
+        let partitions = self.view().partitions.iter().map(|row| row.index);
+        let asked = partitions.filter(|index| self.is_asked(*index));
+        asked.map(|index| self.world.longest_unavailable_us(index)).max()
+    }
+
+    /// Number of records in the busiest partition and in all partitions, and the number of partitions.
+    pub(super) fn spread(&self) -> (u64, u64, u64) {
+        let sent = || self.view().partitions.iter().map(|row| row.sent);
+        (sent().max().unwrap_or(0), sent().sum(), sent().count() as u64)
+    }
+
+    pub(super) fn drains(&self) -> impl Iterator<Item = Drain> {
+        let drains = self.world.drain().into_iter();
+        drains.filter(move |drain| self.is_asked(drain.partition))
+    }
+
+    /// Longest time that a partition needs to drain, without those that never will.
+    pub(super) fn longest_drain_us(&self) -> Option<Micros> {
+        let finite = self.drains().filter_map(|drain| match drain.when {
+            Drains::In(us) => Some(us),
+            Drains::Empty | Drains::Never(_) => None,
+        });
+        finite.max()
+    }
+
+    /// Figures of `order.repair`, if it is on.
+    pub(super) fn repair(&self) -> Option<MergeFigures> {
+        self.world.reads().merge_figures(self.world.now())
+    }
+
+    /// The history of the group.
+    pub(super) fn history(&self) -> Option<&GroupHistory> {
+        self.world.history()
+    }
+
+    /// Partitions from the point of view of the group.
+    pub(super) fn group(&self) -> impl Iterator<Item = &GroupPartitionView> {
+        let partitions = self.view().group.partitions.iter();
+        partitions.filter(move |row| self.is_asked(row.partition))
+    }
+
+    /// Partitions from the point of view of the other groups.
+    pub(super) fn other_groups(&self) -> impl Iterator<Item = &GroupPartitionView> {
+        let view = self.view();
+        // Groups that read retries or dead letters come last. They have no offsets in this topic.
+        let of_topic = view.groups.iter().take(self.world.groups().count());
+        let others = of_topic.filter(move |group| group.id != view.group.id);
+        let partitions = others.flat_map(|group| &group.partitions);
+        partitions.filter(move |row| self.is_asked(row.partition))
+    }
+
+    /// A counter of the work queue, if the topic has one.
+    pub(super) fn work(&self, value: impl FnOnce(&WorkCounters) -> u64) -> u64 {
+        let has_queue = self.world.setup().topic_of_work_queue() == self.world.topic;
+        if has_queue { value(&self.counters().work) } else { 0 }
+    }
+
+    /// A value of the work queue, if there is one.
+    pub(super) fn queue(&self, value: fn(&QueueView) -> u64) -> Option<u64> {
+        self.world.work_queue().as_ref().map(value)
+    }
+
+    pub(super) fn other(&self, product: System) -> Option<&OtherBrokerFigures> {
+        self.world.other_broker(product).map(OtherBroker::figures)
+    }
+
+    pub(super) fn longest_at(&self, product: System) -> Option<Micros> {
+        let figures = self.other(product)?;
+        Some(self.of_key(|key| figures.longest_us(Some(key)), || figures.longest_us(None)))
+    }
+
+    /// Sum over the records of both regions.
+    pub(super) fn mirrored(&self, value: fn(Mirrored) -> u64) -> Option<u64> {
+        Region::ALL
+            .into_iter()
+            .map(|region| self.world.mirrored_from(region).map(value))
+            .sum()
+    }
+
+    /// Sum over the partitions of all share groups.
+    pub(super) fn shared(&self, value: fn(&SharePartitionView) -> u64) -> u64 {
+        let groups = self.world.share_groups();
+        groups.iter().flat_map(|group| &group.partitions).map(value).sum()
+    }
+
+    /// Number of members of share groups.
+    pub(super) fn share_members(&self) -> u64 {
+        let groups = self.world.share_groups();
+        let members = groups.iter().flat_map(|group| &group.members);
+        members.filter(|member| member.is_member).count() as u64
+    }
+}

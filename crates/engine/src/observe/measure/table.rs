@@ -1,0 +1,362 @@
+//! The table of measures.
+//!
+//! An entry is `name (of, unit) "what it counts" [section "label" better] = reading;`. Without a unit, it is `Count`.
+//! Entries with brackets are compared when two runs are side by side, in this order. `s` is the [`Readings`].
+
+use super::readings::runs;
+use super::{Better, Compared, Measure, Of, Readings, Unit};
+use crate::apps::systems::{OtherBroker, OtherBrokerFigures as Figures, Service};
+use crate::base::System;
+use crate::observe::Drains;
+use crate::sim::{Metric, Rolled};
+use crate::trace::{GroupHistory, Region, SlowestAck};
+
+macro_rules! measures {
+    (|$s:ident| $(
+        $name:ident ($of:ident $(, $unit:ident)?) $about:literal
+        $([$section:ident $label:literal $better:ident])? = $read:expr;
+    )*) => {
+        pub(super) static MEASURES: &[Measure] = &[$(Measure::new(
+            stringify!($name),
+            (Of::$of, [$(Unit::$unit,)? Unit::Count][0]),
+            $about,
+            [$(Some(Compared { section: $section, label: $label, better: Better::$better }),)? None][0],
+            |$s: &Readings| Option::<u64>::from($read),
+        ),)*];
+    };
+}
+
+const LOAD: &str = "Load, delay";
+const ORDER: &str = "Order";
+const RECORDS: &str = "Records";
+const COST: &str = "Cost";
+const GROUP: &str = "Group";
+
+measures! { |s|
+    // Load and delay.
+    skew (Run, Hundredths) "records in the busiest partition, divided by the average. 1.00 is even"
+        [LOAD "skew" Less] = { let (most, all, partitions) = s.spread(); (most * partitions * 1_000).checked_div(all) };
+    p50_us (Run, Us) "half of the records took at most this long, from send() to the end of processing"
+        [LOAD "delay p50" Less] = s.percentile_us(500);
+    p99_us (Run, Us) "99 of 100 records took at most this long, from send() to the end of processing"
+        [LOAD "delay p99" Less] = s.percentile_us(990);
+    latency_us (Run, Us) "average time from send() to the end of processing"
+        = s.reads().latency_sum_us.checked_div(s.reads().processed);
+    lag (RunOrPartition) "records that the group has not committed yet"
+        [LOAD "lag now" Less] = s.partitions(|row| row.lag);
+    lag_ms (RunOrPartition, Ms) "age of the oldest record that the group has not committed"
+        = s.group().map(|row| row.lag_us).max();
+    unprocessed (RunOrPartition) "committed records that the group has not processed yet"
+        = s.partitions(|row| row.unprocessed);
+    drain_ms (RunOrPartition, Ms) "when the lag is gone at the rates of the last seconds; of the run: the longest. \
+        Partitions whose lag does not shrink count only in never_drains" = s.longest_drain_us();
+    never_drains (RunOrPartition) "partitions whose lag does not shrink at the rates of the last seconds"
+        = s.drains().filter(|drain| matches!(drain.when, Drains::Never(_))).count() as u64;
+    backlog (Run) "records that wait in front of send(), because it blocks or the application limits itself"
+        [LOAD "waiting at source" Less] = s.view().producers.iter().map(|producer| producer.backlog).sum::<u64>();
+    dropped (Run) "records that did not fit in the queue at the source" = s.writes().dropped;
+    waiting (Run) "records that wait in the producers"
+        = s.view().producers.iter().map(|producer| producer.waiting).sum::<u64>();
+    buffered_bytes (Run, Bytes) "used bytes of buffer.memory, all producers together"
+        = s.view().producers.iter().map(|producer| producer.buffered_bytes).sum::<u64>();
+    heat (RunOrPartition, Permille) "load of the partition over its leader's capacity; of the run: that of the hottest \
+        broker" = s.heat();
+    queue_ms (Run, Ms) "how long a write would wait now at the broker with the longest queue"
+        = s.view().brokers.iter().map(|broker| broker.queue_us).max();
+    share (Partition, Permille) "the partition's share of all records"
+        = s.partition().map(|row| u64::from(row.share_permille));
+    recent_share (Partition, Permille) "the partition's share of the records of the last five seconds"
+        = s.partition().map(|row| u64::from(row.recent_permille));
+    max_share (Run, Permille) "the busiest partition's share of all records"
+        = { let (most, all, _) = s.spread(); (most * 1_000 + all / 2).checked_div(all) };
+    mean_hold_us (Run, Us) "how long order.repair holds a record on average, to put it back in order"
+        [LOAD "wait for order" Less] = s.repair().map(|all| all.delay_sum_us.checked_div(all.released).unwrap_or(0));
+    longest_hold_ms (Run, Ms) "longest time that order.repair has held a record"
+        = s.repair().map(|all| all.longest_delay_us);
+    held (RunOrKey) "records that order.repair is holding"
+        = s.of_key(|key| s.reads().held_about(key), || s.repair().map_or(0, |all| all.held));
+    most_held (Run) "most records that order.repair has held at a time" = s.repair().map(|all| all.most_held);
+
+    // Order.
+    out_of_order (RunOrKey) "records that were processed after a later one about the same thing"
+        [ORDER "out of order" Less] = s.of_key(|key| s.reads().about(key).out_of_order, || s.reads().out_of_order);
+    out_of_order_after_merge (Run) "records that order.repair could not put back in order"
+        [ORDER "after order repair" Less] = s.repair().map(|all| all.out_of_order);
+    partitions_of_key (Key) "partitions with records about the key"
+        = s.of_key(|key| s.writes().about(key).partitions().into(), || 0);
+    keys_spread (Run) "keys with records in more than one partition"
+        = s.writes().subjects.iter().filter(|key| key.partitions() > 1).count() as u64;
+    aggregate (Key) "processed records about the key's subject, added up over all consumers and keys"
+        = s.of_key(|key| s.reads().total_about(key).0, || 0);
+    partials (RunOrKey) "counts that are added up for that total; of the run: the most of any subject"
+        = s.of_key(|key| s.reads().total_about(key).1.into(), || s.reads().most_partials().into());
+
+    // Records.
+    sent (Any) "records that send() took" [RECORDS "sent" Neither]
+        = s.count(s.writes().sent, |f, p| Some(f.writes().partitions.get(p)?.sent), |f, k| f.writes().about(k).sent);
+    acknowledged (RunOrPartition) "records that producers count as stored" [RECORDS "acknowledged" More]
+        = s.count(s.writes().acknowledged, |f, p| Some(f.writes().partitions.get(p)?.acknowledged), |_, _| 0);
+    processed (Any) "records that consumers have processed"
+        = s.count(
+            s.reads().processed,
+            |f, p| Some(f.reads().partitions.get(p)?.processed),
+            |f, k| f.reads().about(k).processed,
+        );
+    failed (Run) "records that failed, as the application was told; also those that send() itself refused"
+        = s.writes().failed;
+    refused (RunOrPartition) "records that failed, as the application was told"
+        [RECORDS "refused" Less] = s.ledger().refused;
+    lost (RunOrPartition) "acknowledged records that are missing in the leader’s log"
+        [RECORDS "lost" Less] = s.ledger().lost;
+    duplicated (RunOrPartition) "records that are in the leader’s log more than once"
+        [RECORDS "duplicated" Less] = s.ledger().duplicated;
+    retried_records (RunOrPartition) "records that producers sent more than once. Retries of an application do not \
+        count" [RECORDS "retried by producers" Less] = s.ledger().retried;
+    redelivered (Run) "how often the group processed a record again, for example one that was not committed before a \
+        crash" [RECORDS "processed again" Less] = s.effects().repeated + s.effects().ignored;
+    lost_by_group (RunOrPartition) "records that the group will never read: auto.offset.reset skipped them, or the \
+        group committed past them" [RECORDS "never read" Less] = s.never_read().records;
+    skipped_by_reset (RunOrPartition) "records of lost_by_group that auto.offset.reset skipped"
+        = s.never_read().skipped_by_reset;
+    effects (Run) "records that had an effect in the sink, each counted once" = s.effects().applied;
+    effects_repeated (Run) "effects that were repeated, because a record was processed again" = s.effects().repeated;
+    effects_ignored (Run) "repeated effects that the sink prevented, because it knew the record" = s.effects().ignored;
+    truncated (Run) "records that replicas deleted, because their leader did not have them"
+        = s.writes().truncated;
+
+    // Cost.
+    unavailable_ms (RunOrPartition, Ms) "the longest time that a partition could not be written to"
+        [COST "not writable" Less] = s.unavailable_us().unwrap_or(0);
+    blocked_ms (Run, Ms) "how long send() blocked, all producers together: buffer.memory was full, or metadata was \
+        missing" [COST "send() blocked" Less] = s.world.blocked_us();
+    throttled_ms (Run, Ms) "how long brokers throttled clients that were over quota, all together"
+        [COST "throttled" Neither] = s.counters().throttled_ms * 1_000;
+    longest_ack_ms (Run, Ms) "longest time from send() to the acknowledgement so far"
+        = s.writes().ledger.slowest_ack().as_ref().map(SlowestAck::waited_us);
+    batches (Run) "batches that producers sent. Fewer batches have more records each" [COST "batches" Neither]
+        = s.writes().batches;
+    retried (Run) "batches that were sent again" = s.writes().retried;
+    messages (Run) "requests and responses between all processes" [COST "messages" Neither] = s.counters().messages;
+    bytes (Run, Bytes) "the size of all messages" [COST "bytes" Neither] = s.counters().bytes;
+    log_bytes (RunOrPartition, Bytes) "size of the leader's log" [COST "on one disk" Less]
+        = s.logs(|leader| leader.log().bytes());
+    events (Run) "events of the trace" = s.world.trace().count();
+    producer_epoch (Run) "highest epoch of an idempotent producer" = u64::from(s.writes().producer_epoch);
+    refused_requests (Run) "refused requests of administrators, for all topics" = s.world.refused_requests();
+
+    // The group.
+    rebalances (Run) "how often the group shared out its partitions again. To move one, cooperative groups need two"
+        [GROUP "rebalances" Less] = s.history().map_or(0, |group| group.rebalanced);
+    last_generation (Run) "it grows with each rebalance. With KIP-848 it is the group epoch, which counts from 2"
+        [GROUP "generation" Neither] = s.history().map_or(0, |group| u64::from(group.last_generation()));
+    unowned_ms (RunOrPartition, Ms) "total time without an owner, for the partition with the most of it"
+        [GROUP "without owner" Less] = s.group().map(|row| row.unowned_us).max().unwrap_or(0);
+    unowned_all_ms (Run, Ms) "total time without an owner, all partitions together"
+        = s.group().map(|row| row.unowned_us).sum::<u64>();
+    partitions_moved (Run) "partitions that changed their owner, all rebalances together"
+        [GROUP "partitions moved" Less] = s.history().map_or(0, GroupHistory::moved);
+    stopped_ms (Run, Ms) "how long members with work owned nothing because of a rebalance, all together"
+        [GROUP "members stopped" Less] = s.history().map_or(0, |group| group.stopped_us(s.world.now()));
+    rebalancing_ms (Run, Ms) "how long the group has rebalanced, all finished rebalances together"
+        = s.history().map(|group| group.rebalancing_us);
+    coordinator (Run, Broker) "id of the broker that coordinates the group; 0 for none"
+        = s.view().group.coordinator.map(|broker| u64::from(s.view().broker_ids.of(broker)));
+    group_members (Run) "members of the group, at its coordinator" = u64::from(s.view().group.members);
+    group_generation (Run) "the group's generation, at its coordinator" = u64::from(s.view().group.generation);
+    group_stable (Run) "1 when the group is Stable, else 0" = u64::from(s.view().group.state == "Stable");
+    owner (Partition, Consumer) "number of the consumer that owns the partition; 0 for none"
+        = s.group().next().and_then(|row| row.owner).map(u64::from);
+    committed (Partition) "the group's committed offset" = s.group().next().and_then(|row| row.committed);
+    auto_commits (Run) "commits that consumers made automatically" = s.reads().auto_commits;
+    consumers (Run) "consumers that run"
+        = s.view().consumers.iter().filter(|consumer| runs(consumer.process)).count() as u64;
+    consumers_with_work (Run) "consumers that own a partition"
+        = s.view().consumers.iter().filter(|consumer| !consumer.owned.is_empty()).count() as u64;
+    partitions_owned (Run) "partitions that a consumer owns"
+        = s.view().consumers.iter().map(|consumer| consumer.owned.len() as u64).sum::<u64>();
+    groups (Run) "groups that have a member" = s.view().groups.iter().filter(|group| group.members > 0).count() as u64;
+    lag_elsewhere (RunOrPartition) "records between the committed offsets of the other groups and the high watermarks"
+        = s.other_groups().map(|row| row.lag).sum::<u64>();
+    processed_elsewhere (Run) "records that consumers of other groups have processed"
+        = s.view().groups.iter().map(|group| group.processed).sum::<u64>() - s.reads().processed;
+
+    // Failures.
+    failed_attempts (Run) "failed attempts to process a record" = s.reads().retries.failed_attempts;
+    skipped (Run) "records that an application skipped, because of its failure policy" = s.reads().retries.skipped;
+    in_retry (Run) "records in retry topics that are not finished" = s.world.retries().in_retry();
+    dead_letters (Run) "records in the dead-letter topic that were not sent back" = s.world.retries().dead;
+    redriven (Run) "dead letters that were sent back" = s.reads().retries.redriven;
+
+    // The cluster.
+    partitions (Run) "partitions of the topic, once it exists" = s.view().partitions.len() as u64;
+    log_end (Partition) "the leader's log end offset" = s.leaders().next().map(|replica| replica.log_end);
+    high_watermark (Partition) "the leader's high watermark" = s.leaders().next().map(|replica| replica.high_watermark);
+    uncommitted (RunOrPartition) "records between high watermark and log end, at the leaders"
+        = s.leaders().map(|replica| replica.log_end.saturating_sub(replica.high_watermark)).sum::<u64>();
+    followers_behind (RunOrPartition) "records that the slowest follower is behind its leader" = s.followers_behind();
+    in_sync (RunOrPartition) "replicas in the ISR, leaders included" = s.partitions(|row| row.isr.len() as u64);
+    eligible (RunOrPartition) "replicas outside the ISR that may lead (KIP-966)"
+        = s.partitions(|row| row.elr.len() as u64);
+    under_replicated (RunOrPartition) "partitions with a replica that is not in sync: UnderReplicatedPartitions"
+        = s.partitions(|row| row.under_replicated.into());
+    under_min_isr (RunOrPartition) "partitions with fewer replicas in sync than min.insync.replicas: \
+        UnderMinIsrPartitionCount" = s.partitions(|row| row.under_min_isr.into());
+    offline (RunOrPartition) "partitions without a leader: OfflinePartitionsCount"
+        = s.partitions(|row| row.offline.into());
+    leader (Partition, Broker) "id of the broker that leads; 0 for none. If a broker has the id 0, ask offline, too"
+        = s.partition().and_then(|row| row.leader).map(|leader| u64::from(s.view().broker_ids.of(leader)));
+    leader_epoch (Partition) "the partition's leader epoch" = s.partition().map(|row| u64::from(row.leader_epoch));
+    leaders_spread (Run) "difference in led partitions between the busiest and the idlest broker" = {
+        let leads = || s.view().brokers.iter().map(|broker| u64::from(broker.leads));
+        leads().max().unwrap_or(0) - leads().min().unwrap_or(0)
+    };
+    brokers (Run) "brokers that are registered and not fenced"
+        = s.view().brokers.iter().filter(|broker| broker.unfenced).count() as u64;
+    live_brokers (Run) "brokers whose process runs"
+        = s.view().brokers.iter().filter(|broker| runs(broker.process)).count() as u64;
+    fenced_brokers (Run) "brokers that are registered and fenced" = s.world.fenced_brokers();
+    active_controller (Run) "number of the active controller; 0 for none" = s.view().active_controller.map(u64::from);
+
+    // The logs of the leaders.
+    log_start (Partition) "the leader's log start offset" = s.logs(|leader| leader.log().start());
+    segments (RunOrPartition) "segments of the leader's log" = s.logs(|leader| leader.log().segments().len() as u64);
+    bytes_per_record (RunOrPartition, Bytes) "size of the leader's log, divided by its offsets"
+        = s.logs(|leader| leader.log().bytes()).checked_div(s.logs(|leader| leader.log().end() - leader.log().start()));
+    stored (Any) "records with a value in the leader's log, also aborted ones" = s.stored(false);
+    tombstones (Any) "tombstones in the leader's log" = s.stored(true);
+    dirty (Partition, Permille) "the share of the closed segments that the cleaner has not compacted yet"
+        = s.logs(|leader| leader.log().cleanable(leader.high_watermark(), s.world.now().cast_signed()).dirty_permille());
+
+    // Transactions.
+    last_stable (Partition) "the leader's last stable offset: read_committed consumers read up to it"
+        = s.logs(|leader| leader.log().last_stable(leader.high_watermark()));
+    unstable (RunOrPartition) "offsets between the last stable offset and the high watermark"
+        = s.logs(|leader| leader.high_watermark() - leader.log().last_stable(leader.high_watermark()));
+    calls_threw (Run) "calls of producers with transactions that threw an exception, in all topics"
+        = s.counters().thrown.values().sum::<u64>();
+    written_by_applications (RunOrPartition) "records that consumers' applications wrote to the topic: results, and \
+        dead letters that were sent back"
+        = s.count(s.writes().relayed, |f, p| Some(f.writes().partitions.get(p)?.relayed), |_, _| 0);
+    transactions_committed (Run) "transactions whose commit is complete, in all topics"
+        = s.counters().transactions_committed;
+    transactions_aborted (Run) "transactions whose abort is complete, in all topics" = s.counters().transactions_aborted;
+
+    // The work queue.
+    queue_ready (Run) "messages that wait in the work queue" = s.queue(|queue| queue.ready);
+    queue_in_flight (Run) "messages that workers have" = s.queue(|queue| queue.in_flight);
+    queue_queued (Run) "messages that the work queue took" = s.work(|work| work.queued);
+    queue_refused (Run) "messages that the work queue had no room for" = s.work(|work| work.refused);
+    queue_delivered (Run) "deliveries to workers" = s.work(|work| work.delivered);
+    queue_deleted (Run) "messages that were acknowledged and deleted" = s.work(|work| work.deleted);
+    queue_redelivered (Run) "messages of the work queue that came back" = s.work(|work| work.reappeared);
+    queue_late (Run) "acknowledgements after the visibility timeout" = s.work(|work| work.late);
+    queue_dead (Run) "dead letters of the work queue" = s.work(|work| work.dead);
+    queue_processed (RunOrKey) "how often workers processed a record; of a key: records that were processed at \
+        least once" = s.work(|work| s.of_key(|key| work.done_about(key), || work.processed));
+    queue_processed_again (Run) "how often workers processed a record again" = s.work(|work| work.processed_again);
+    queue_failed (Run) "how often a worker failed to process a record" = s.work(|work| work.failed);
+    queue_out_of_order (RunOrKey) "records that workers processed after a later one about the same thing"
+        = s.work(|work| s.of_key(|key| work.out_of_order_about(key), || work.out_of_order));
+
+    // Share groups.
+    share_members (Run) "members of share groups" = s.share_members();
+    share_lag (Run) "records that share groups have not finished" = s.shared(|partition| partition.lag);
+    share_in_flight (Run) "records that members of share groups have" = s.shared(|partition| partition.acquired.into());
+    share_acquired (Run) "deliveries to share groups" = s.writes().share.acquired;
+    share_acquired_again (Run) "deliveries to share groups after the first of a record"
+        = s.writes().share.acquired_again;
+    share_accepted (Run) "records that share groups accepted" = s.writes().share.accepted;
+    share_released (Run) "records that were released" = s.writes().share.released;
+    share_rejected (Run) "records that were rejected" = s.writes().share.rejected;
+    share_renewed (Run) "locks that were renewed" = s.writes().share.renewed;
+    share_lock_expired (Run) "locks that ran out" = s.writes().share.lock_expired;
+    share_session_ended (Run) "records that came back because their member was gone" = s.writes().share.session_ended;
+    share_archived (Run) "records that were delivered too often" = s.writes().share.archived;
+    share_refused (Run) "records whose acknowledgement was refused" = s.writes().share.refused;
+    share_dead_lettered (Run) "records that share groups wrote to a dead-letter topic"
+        = s.writes().share.dead_lettered;
+    share_processed (Run) "how often share consumers processed a record" = s.writes().share.processed;
+    share_failed (Run) "how often a share consumer failed to process a record" = s.writes().share.failed;
+    share_processed_again (Run) "how often share consumers processed a record again"
+        = s.writes().share.processed_again;
+    share_out_of_order (Run) "records that share consumers processed after a later one about the same thing"
+        = s.writes().share.out_of_order;
+
+    // Stream applications.
+    counted (RunOrKey) "the counts in the stores of the group, added up"
+        = s.of_key(|key| s.world.counts(Some(key)).sum(), || s.world.counts(None).sum());
+    stores_of_key (Key) "stores that have a count of the key" = s.of_key(|key| s.world.counts(Some(key)).count() as u64, || 0);
+    miscounted (Run) "the difference between these counts and the records that the group has processed. Late records \
+        count as missing" = s.world.counts(None).sum::<u64>().abs_diff(s.effects().applied);
+    late_records (Run) "records that came after their window had closed" = s.world.stream().late;
+    joined (Run) "records whose row a join has found" = s.world.stream().joined;
+    unjoined (Run) "records whose row it has not found" = s.world.stream().unjoined;
+    restored (Run) "records that the last restore of a state has read" = s.world.stream().restored;
+    restore_ms (Run, Ms) "how long that restore took" = s.world.stream().restore_us;
+
+    // The service, its database and its registry.
+    requests (Run) "requests that the service has taken" = s.world.service().map(Service::requests);
+    service_failed (Run) "events that the service could not send" = s.world.service().map(Service::failed);
+    rows (Run) "rows in the service's database" = s.world.agreement().map(|both| both.rows);
+    only_in_database (Run) "rows without an event in the topic" = s.world.agreement().map(|both| both.only_in_database);
+    only_in_kafka (Run) "events without a row" = s.world.agreement().map(|both| both.only_in_kafka);
+    events_repeated (Run) "events that are in the service's topic again" = s.world.agreement().map(|both| both.repeated);
+    schemas (Run) "schemas in the registry" = s.world.registry().map(|registry| registry.schemas().len() as u64);
+
+    // Two regions.
+    not_mirrored (Run) "records of east that are not in west"
+        = s.world.mirrored_from(Region::East).map(|east| east.not_copied);
+    processed_in_both (Run) "records that the group has processed in both regions"
+        = s.mirrored(|from| from.processed_twice);
+    processed_nowhere (Run) "records that it has processed in neither"
+        = Region::ALL.into_iter().map(|region| s.world.unprocessed_from(region)).sum::<Option<u64>>();
+    written_in_west (Run) "records that producers have written in west"
+        = s.world.mirrored_from(Region::West).map(|west| west.written);
+
+    // Other brokers.
+    rabbitmq_processed (Run) "messages that the consumers of RabbitMQ have processed, each counted once"
+        = s.other(System::RabbitMq).map(Figures::processed);
+    rabbitmq_waiting (Run) "its messages without an acknowledgement"
+        = s.world.other_broker(System::RabbitMq).map(OtherBroker::waiting);
+    rabbitmq_repeated (Run) "how often they processed a message again" = s.other(System::RabbitMq).map(Figures::repeated);
+    rabbitmq_out_of_order (Run) "messages that they processed after a later one about the same thing"
+        = s.other(System::RabbitMq).map(|figures| figures.out_of_order);
+    rabbitmq_longest_ms (RunOrKey, Ms) "its longest time from send() to the end of processing"
+        = s.longest_at(System::RabbitMq);
+    rabbitmq_dead (Run) "its dead letters" = s.other(System::RabbitMq).map(|figures| figures.dead);
+    rabbitmq_dropped (Run) "messages that it did not take" = s.other(System::RabbitMq).map(|figures| figures.dropped);
+    sqs_processed (Run) "messages that the consumers of SQS have processed, each counted once"
+        = s.other(System::Sqs).map(Figures::processed);
+    sqs_waiting (Run) "its messages without an acknowledgement"
+        = s.world.other_broker(System::Sqs).map(OtherBroker::waiting);
+    sqs_repeated (Run) "how often they processed a message again" = s.other(System::Sqs).map(Figures::repeated);
+    sqs_out_of_order (Run) "messages that they processed after a later one about the same thing"
+        = s.other(System::Sqs).map(|figures| figures.out_of_order);
+    sqs_longest_ms (RunOrKey, Ms) "its longest time from send() to the end of processing"
+        = s.longest_at(System::Sqs);
+    sqs_dead (Run) "its dead letters" = s.other(System::Sqs).map(|figures| figures.dead);
+    sqs_dropped (Run) "messages that it did not take" = s.other(System::Sqs).map(|figures| figures.dropped);
+    pulsar_processed (Run) "messages that the consumers of Pulsar have processed, each counted once"
+        = s.other(System::Pulsar).map(Figures::processed);
+    pulsar_waiting (Run) "its messages without an acknowledgement"
+        = s.world.other_broker(System::Pulsar).map(OtherBroker::waiting);
+    pulsar_repeated (Run) "how often they processed a message again" = s.other(System::Pulsar).map(Figures::repeated);
+    pulsar_out_of_order (Run) "messages that they processed after a later one about the same thing"
+        = s.other(System::Pulsar).map(|figures| figures.out_of_order);
+    pulsar_longest_ms (RunOrKey, Ms) "its longest time from send() to the end of processing"
+        = s.longest_at(System::Pulsar);
+    migration_pending (Run) "messages of a migration that have had no effect so far"
+        = s.world.migration().map(|(_, pending)| pending);
+    migration_repeated (Run) "effects that both sides of a migration have had"
+        = s.world.migration().map(|(migration, _)| migration.effects().repeated);
+    migration_differences (Run) "messages for both sides that only one has processed so far"
+        = s.world.migration().map(|(migration, _)| migration.differences());
+
+    // Running it.
+    alerts (Run) "alerts that fire" = s.world.alerts().len() as u64;
+    at_min_isr (Run) "partitions with exactly min.insync.replicas in sync, in all topics: AtMinIsrPartitionCount"
+        = s.world.metric(Metric::AtMinIsr);
+    disk_percent (Run) "how much of the fullest disk is used, with disk.bytes" = s.world.metric(Metric::Disk);
+    restarted_brokers (Run) "brokers that the last rolling restart or upgrade has started again"
+        = s.world.rolling().map(|all| all.brokers.iter().filter(|one| **one == Rolled::Started).count() as u64);
+}

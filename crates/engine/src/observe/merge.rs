@@ -1,0 +1,62 @@
+//! The cost of reading a subject as a whole: totals that are summed from partial counts.
+
+use crate::base::KeyId;
+use crate::sim::Focus;
+
+/// Totals of one subject, and the number of places that they come from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct MergedSubject {
+    /// The subject.
+    pub subject: KeyId,
+    /// Records sent about it.
+    pub sent: u64,
+    /// Records of the subject that were processed.
+    pub processed: u64,
+    /// The total, summed from the partial counts.
+    pub aggregate: u64,
+    /// Number of partial counts, and so of reads, that the total needs.
+    pub partials: u32,
+    /// Partitions that its records went to. Tracked for the first 4 096 subjects.
+    pub partitions: u32,
+    /// Records that were processed after a later one.
+    pub out_of_order: u64,
+    /// Records that the merge step holds.
+    pub held: u64,
+}
+
+impl Focus<'_> {
+    /// The subjects with the most records, the most frequent first.
+    #[must_use]
+    pub fn merged_subjects(&self) -> Vec<MergedSubject> {
+        const SHOWN: usize = 20;
+        let mut subjects: Vec<(usize, u64)> = Vec::with_capacity(SHOWN + 1);
+        let counted = self.writes().subjects.iter().enumerate();
+        for (place, counters) in counted.filter(|(_, counters)| counters.sent > 0) {
+            let rank = subjects.partition_point(|(_, sent)| *sent >= counters.sent);
+            if rank < SHOWN {
+                subjects.insert(rank, (place, counters.sent));
+                subjects.truncate(SHOWN);
+            }
+        }
+        let subjects = subjects.into_iter();
+        let merged = subjects.filter_map(|(place, _)| self.merged_subject(self.dictionary.key_at(place)?));
+        merged.collect()
+    }
+
+    /// The totals of one subject.
+    #[must_use]
+    pub fn merged_subject(&self, subject: KeyId) -> Option<MergedSubject> {
+        let counted = self.writes().subjects.get(subject.index())?;
+        let (aggregate, partials) = self.reads().total_about(subject);
+        Some(MergedSubject {
+            subject,
+            sent: counted.sent,
+            processed: self.reads().about(subject).processed,
+            aggregate,
+            partials,
+            partitions: counted.partitions(),
+            out_of_order: self.reads().about(subject).out_of_order,
+            held: self.reads().held_about(subject),
+        })
+    }
+}

@@ -1,0 +1,31 @@
+//! Reads a world: snapshots as plain data, the ledger, and the catalogue of measures.
+//!
+//! **Invariant:** observing changes nothing. A run is the same whether or not it is watched.
+
+mod drain;
+mod flights;
+mod group_reads;
+mod health;
+mod heat;
+mod ledger;
+mod measure;
+mod merge;
+mod retries;
+mod share_groups;
+mod snapshot;
+mod system_figures;
+mod transactions;
+mod view;
+
+pub use drain::{Drain, Drains, NeverWhy};
+pub use group_reads::GroupReads;
+pub use health::TopicHealth;
+pub use measure::{Better, Compared, Condition, Measure, Of, Readings, Unit};
+pub use merge::MergedSubject;
+pub use retries::{EffectFigures, FailedView, RetriesView, TierView};
+pub use share_groups::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
+pub use system_figures::Agreement;
+pub use view::{
+    BrokerView, ConsumerView, ControllerView, Flight, FlightKind, GroupPartitionView, GroupView, LastSent, MemberView,
+    OwnedView, PartitionView, ProducerView, RecordView, ReplicaView, TruncationView, View,
+};

@@ -1,0 +1,228 @@
+//! Views of failed records: the retry topics, the dead letters, and the side effects of processing.
+
+use crate::apps::application::SinkFigures;
+use crate::base::{KeyId, Micros, Offset, PartitionId, TopicId};
+use crate::client::consumer::{Consumer, ConsumerState, Role};
+use crate::log::{Record, RetryHeaders};
+use crate::server::coordinator::Group;
+use crate::sim::Focus;
+use crate::trace::RetryCounters;
+
+/// Records that failed, by the place where they are now.
+#[derive(Debug, Clone, Default)]
+pub struct RetriesView {
+    /// The retry topics, ascending.
+    pub tiers: Vec<TierView>,
+    /// The dead letters that a consumer holds, in order of arrival; the first [`RetriesView::LISTED`].
+    pub dead_letters: Vec<FailedView>,
+    /// Number of records in the dead-letter topic that were not sent back, fetched or not.
+    pub dead: u64,
+    /// Sums over the run.
+    pub counters: RetryCounters,
+}
+
+impl RetriesView {
+    /// Highest number of records listed per topic.
+    pub const LISTED: usize = 50;
+
+    /// Records in retry topics that are not finished.
+    #[must_use]
+    pub fn in_retry(&self) -> u64 {
+        self.tiers.iter().map(|tier| tier.waiting).sum()
+    }
+}
+
+/// A retry topic.
+#[derive(Debug, Clone)]
+pub struct TierView {
+    /// Number of the retry topic, from 1.
+    pub tier: u8,
+    /// Name of the topic.
+    pub topic: String,
+    /// The group that reads the topic.
+    pub group: String,
+    /// How long a record waits in the topic, without jitter.
+    pub delay_us: Micros,
+    /// Number of records that wait.
+    pub waiting: u64,
+    /// The first records of each partition, at most [`RetriesView::LISTED`] in all.
+    pub first: Vec<FailedView>,
+}
+
+/// A failed record at its current place.
+#[derive(Debug, Clone, Copy)]
+pub struct FailedView {
+    /// Its partition.
+    pub partition: u16,
+    /// Its offset.
+    pub offset: Offset,
+    /// Its key.
+    pub key: Option<KeyId>,
+    /// The subject of the record.
+    pub subject: KeyId,
+    /// Sequence number within the subject, from 1.
+    pub sequence: u32,
+    /// The headers that the application added.
+    pub headers: RetryHeaders,
+    /// Whether the record is a dead letter that is being sent back.
+    pub is_leaving: bool,
+}
+
+/// Side effects of a group's processing, counted per record.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct EffectFigures {
+    /// Effects that happened, each counted once.
+    pub applied: u64,
+    /// Effects that happened again.
+    pub repeated: u64,
+    /// Repeated effects that `sink.dedup` suppressed.
+    pub ignored: u64,
+    /// Records that the group has passed without an effect and will never read: no consumer of the group holds them any
+    /// more.
+    pub lost: u64,
+    /// Lost records that `auto.offset.reset` skipped.
+    pub skipped_by_reset: u64,
+}
+
+impl Focus<'_> {
+    /// The records that failed, and their current places.
+    #[must_use]
+    pub fn retries(&self) -> RetriesView {
+        let mut view = RetriesView {
+            counters: self.reads().retries,
+            ..RetriesView::default()
+        };
+        for role in self.group().side_roles() {
+            match role {
+                Role::Main => {}
+                Role::Retry(tier) => view.tiers.push(self.tier_view(tier)),
+                Role::DeadLetter => {
+                    view.dead = self.waiting_for(role).map(|(_, from, end)| end - from.min(end)).sum();
+                    let name = self.group().name_for(role);
+                    for consumer in self.open_consumers().filter(|consumer| **consumer.group() == *name) {
+                        view.dead += consumer.dead_letters().len() as u64;
+                        let room = RetriesView::LISTED.saturating_sub(view.dead_letters.len());
+                        let letters = consumer.dead_letters().iter().take(room).map(|letter| {
+                            let failed = failed_view(letter.partition, letter.offset, &letter.record, letter.headers);
+                            FailedView {
+                                is_leaving: letter.is_leaving,
+                                ..failed
+                            }
+                        });
+                        view.dead_letters.extend(letters);
+                    }
+                }
+            }
+        }
+        view
+    }
+
+    /// Side effects of the group, including its retry topics.
+    #[must_use]
+    pub fn effects(&self) -> EffectFigures {
+        let figures = self.sink();
+        let never = self.never_read_in_all();
+        EffectFigures {
+            applied: figures.applied,
+            repeated: figures.repeated,
+            ignored: figures.ignored,
+            lost: never.records,
+            skipped_by_reset: never.skipped_by_reset,
+        }
+    }
+
+    /// The counters of the group's sink for the topic.
+    pub fn sink(&self) -> SinkFigures {
+        let subscription = self
+            .setup
+            .topics_of(self.group)
+            .iter()
+            .position(|topic| *topic == self.topic);
+        self.downstreams[self.group].figures(subscription.unwrap_or(0))
+    }
+
+    fn open_consumers(&self) -> impl Iterator<Item = &Consumer> {
+        let consumers = self.nodes.consumers.iter().map(|(consumer, _)| consumer);
+        consumers.filter(|consumer| consumer.state() != ConsumerState::Closed)
+    }
+
+    /// The position of the partition's owner in the group of a role.
+    fn processed_by_owner(&self, role: Role, id: PartitionId) -> Option<Offset> {
+        let name = self.group().name_for(role);
+        let of_role = self
+            .open_consumers()
+            .filter(|consumer| consumer.role() == role && **consumer.group() == *name);
+        let mut owned = of_role.flat_map(Consumer::owned);
+        owned.find(|owned| owned.partition == id).map(|owned| owned.processed)
+    }
+
+    pub(crate) fn partitions_for(&self, role: Role) -> impl Iterator<Item = PartitionId> {
+        let name = self.topic_for(role);
+        let (topic, partitions) = self
+            .image()
+            .topic(&name)
+            .map_or((TopicId(0), 0), |(topic, state)| (topic, state.partitions));
+        (0..partitions).map(move |index| topic.partition_at(index))
+    }
+
+    fn group_for(&self, role: Role) -> Option<&Group> {
+        self.group_named(&self.group().name_for(role)).map(|(_, group)| group)
+    }
+
+    /// For each partition of a role's topic: the first unfinished offset, and the end of the log.
+    fn waiting_for(&self, role: Role) -> impl Iterator<Item = (PartitionId, Offset, Offset)> {
+        let group = self.group_for(role);
+        self.partitions_for(role).map(move |id| {
+            let committed = group.and_then(|group| group.committed(id)).unwrap_or(0);
+            let processed = self.processed_by_owner(role, id).unwrap_or(0);
+            let end = self.leader_replica(id).map_or(0, |replica| replica.log().end());
+            (id, committed.max(processed), end)
+        })
+    }
+
+    fn tier_view(&self, tier: u8) -> TierView {
+        let role = Role::Retry(tier);
+        let mut view = TierView {
+            tier,
+            topic: self.topic_for(role),
+            group: self.group().name_for(role),
+            delay_us: self.group().consumer.application.delays.after(tier.into()).unwrap_or(0),
+            waiting: 0,
+            first: Vec::new(),
+        };
+        // Each partition gets its share of the list, so that the list contains the head of each.
+        let partitions = self.partitions_for(role).count().max(1);
+        let share = (RetriesView::LISTED / partitions).max(1);
+        for (id, from, end) in self.waiting_for(role) {
+            view.waiting += end.saturating_sub(from);
+            let most = RetriesView::LISTED.min(view.first.len() + share);
+            let Some(replica) = self.leader_replica(id) else {
+                continue;
+            };
+            for entry in replica.log().entries_from(from) {
+                let batch = &entry.batch;
+                for ((offset, record), headers) in entry.records().zip(batch.headers()) {
+                    if offset >= from && view.first.len() < most {
+                        view.first.push(failed_view(id, offset, record, *headers));
+                    }
+                }
+                if view.first.len() >= most {
+                    break;
+                }
+            }
+        }
+        view
+    }
+}
+
+fn failed_view(partition: PartitionId, offset: Offset, record: &Record, headers: RetryHeaders) -> FailedView {
+    FailedView {
+        partition: partition.index,
+        offset,
+        key: record.key,
+        subject: record.subject,
+        sequence: record.sequence,
+        headers,
+        is_leaving: false,
+    }
+}

@@ -1,0 +1,180 @@
+//! Views of share groups.
+
+use crate::base::{BrokerId, Micros, NodeId, Offset, PartitionId};
+use crate::server::broker::Broker;
+use crate::server::share::{RecordState, ShareGroup, SharePartition};
+use crate::sim::{Focus, ProcessState};
+
+/// A share group, as its coordinator and the partitions' leaders have it.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct ShareGroupView {
+    /// `group.id`.
+    pub id: String,
+    /// The broker that coordinates the group.
+    pub coordinator: Option<BrokerId>,
+    /// The group epoch; 0 before the first member has joined.
+    pub epoch: u32,
+    /// Its consumers, ascending.
+    pub members: Vec<ShareMemberView>,
+    /// The group's state in each partition of the topic that it has read, ascending.
+    pub partitions: Vec<SharePartitionView>,
+}
+
+/// A share consumer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ShareMemberView {
+    /// The consumer's node.
+    pub node: NodeId,
+    /// State of its process.
+    pub process: ProcessState,
+    /// Whether the coordinator counts it as a member.
+    pub is_member: bool,
+    /// The partitions assigned to it. Other members can have them, too.
+    pub partitions: Vec<u16>,
+    /// Records that it has acquired and not processed.
+    pub holds: u64,
+    /// Whether its application is processing a record.
+    pub busy: bool,
+    /// Whether the consumer has closed.
+    pub closed: bool,
+}
+
+/// A share group's state in a partition, from the partition's leader.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SharePartitionView {
+    /// Index of the partition.
+    pub partition: u16,
+    /// Share-partition start offset: all records before it are acknowledged or archived.
+    pub start: Offset,
+    /// End of the window: no record from here on was ever acquired.
+    pub end: Offset,
+    /// Records below the high watermark that are not finished.
+    pub lag: u64,
+    /// Records between start and end that are acquired.
+    pub acquired: u32,
+    /// Records between start and end that any member can acquire.
+    pub available: u32,
+    /// Records between start and end that are finished, but come after an unfinished one.
+    pub finished: u32,
+    /// The first records of the window, at most [`SharePartitionView::SHOWN`].
+    pub records: Vec<SharedRecordView>,
+}
+
+/// A record between the start and the end of the window.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct SharedRecordView {
+    /// Its offset.
+    pub offset: Offset,
+    /// Its state.
+    pub state: RecordState,
+    /// Delivery count.
+    pub delivery_count: u16,
+    /// The member that has acquired the record, or the last one that had.
+    pub member: NodeId,
+    /// When the acquisition lock expires; `None` if the record is not acquired.
+    pub locked_until_us: Option<Micros>,
+}
+
+impl SharePartitionView {
+    /// Highest number of records listed per partition.
+    pub const SHOWN: usize = 64;
+}
+
+impl Focus<'_> {
+    /// The share groups, in the order of `share.groups`.
+    #[must_use]
+    pub fn share_groups(&self) -> Vec<ShareGroupView> {
+        let before = self.setup.share_groups().filter(|(topic, _)| *topic < self.topic);
+        let mut next: usize = before.map(|(_, group)| usize::from(group.consumers)).sum();
+        let groups = self.topic().share_groups.iter().map(|group| {
+            let first = next;
+            next += usize::from(group.consumers);
+            self.share_group(&group.name, first..next)
+        });
+        groups.collect()
+    }
+
+    fn share_group(&self, name: &str, consumers: std::ops::Range<usize>) -> ShareGroupView {
+        let coordinator = self
+            .nodes
+            .brokers
+            .iter()
+            .map(|(broker, _)| broker)
+            .find(|broker| self.is_there(broker.id().into()) && broker.coordinates(name));
+        let group = coordinator.and_then(|broker| broker.coordinator().share_group(name));
+        let members = consumers.filter_map(|place| {
+            let (consumer, _) = self.nodes.share_consumers.get(place)?;
+            let node = NodeId::ShareConsumer(u8::try_from(place + 1).ok()?);
+            let mut joined = group.into_iter().flat_map(ShareGroup::members);
+            Some(ShareMemberView {
+                node,
+                process: self
+                    .processes
+                    .of(node)
+                    .map_or(ProcessState::Stopped, |process| process.state),
+                is_member: joined.any(|member| member.member.node == node),
+                partitions: consumer.assignment().iter().map(|id| id.index).collect(),
+                holds: consumer.holds(),
+                busy: consumer.is_busy(),
+                closed: consumer.is_closed(),
+            })
+        });
+        ShareGroupView {
+            id: name.to_owned(),
+            coordinator: coordinator.map(Broker::id),
+            epoch: group.map_or(0, |group| u32::try_from(group.epoch()).unwrap_or(0)),
+            members: members.collect(),
+            partitions: self.share_partitions(name),
+        }
+    }
+
+    fn share_partitions(&self, group: &str) -> Vec<SharePartitionView> {
+        let Some(topic) = self.topic_id() else {
+            return Vec::new();
+        };
+        let count = self.image().topics.get(&topic).map_or(0, |topic| topic.partitions);
+        let seen = (0..count).filter_map(|index| {
+            let id = PartitionId { topic, index };
+            let broker = self.broker(self.image().leader(id)?)?;
+            let high_watermark = broker.replica(id)?.high_watermark;
+            Some(partition_view(
+                index,
+                broker.share_partition(group, id)?,
+                high_watermark,
+            ))
+        });
+        seen.collect()
+    }
+}
+
+fn partition_view(partition: u16, shared: &SharePartition, high_watermark: Offset) -> SharePartitionView {
+    let mut view = SharePartitionView {
+        partition,
+        start: shared.start(),
+        end: shared.end(),
+        lag: 0,
+        acquired: 0,
+        available: 0,
+        finished: 0,
+        records: Vec::new(),
+    };
+    for (offset, record) in shared.records() {
+        match record.state {
+            RecordState::Acquired => view.acquired += 1,
+            RecordState::Available => view.available += 1,
+            RecordState::Acknowledged | RecordState::Archived => view.finished += 1,
+        }
+        if view.records.len() < SharePartitionView::SHOWN {
+            view.records.push(SharedRecordView {
+                offset,
+                state: record.state,
+                delivery_count: record.delivery_count,
+                member: record.member.node,
+                locked_until_us: (record.state == RecordState::Acquired).then_some(record.locked_until_us),
+            });
+        }
+    }
+    view.lag = high_watermark.saturating_sub(shared.start())
+        - u64::from(view.finished).min(high_watermark.saturating_sub(shared.start()));
+    view
+}

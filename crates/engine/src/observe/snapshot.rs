@@ -1,0 +1,130 @@
+//! Fills the [`View`] of a world.
+
+mod clients;
+mod columns;
+mod groups;
+mod rows;
+
+use super::{RecordView, View};
+use crate::base::{BrokerId, KeyId, Micros, NodeId, Offset, PartitionId};
+use crate::server::broker::{Broker, Replica};
+use crate::sim::{Focus, World};
+
+impl Focus<'_> {
+    /// A snapshot of the current moment.
+    #[must_use]
+    pub fn view(&self) -> View {
+        let mut view = View {
+            now_us: self.now,
+            broker_ids: self.setup.broker_ids.clone(),
+            ..View::default()
+        };
+        view.brokers = self.broker_views();
+        view.controllers = self.controller_views();
+        view.active_controller = self.active_controller();
+        view.cuts = self.network.cuts().collect();
+        view.producers = self.producer_views();
+        view.consumers = self.consumer_views();
+        view.groups = self.group_views();
+        if let Some(own) = view.groups.iter().find(|group| group.id == self.group().name()) {
+            view.group = own.clone();
+        }
+        if let Some(topic) = self.topic_id() {
+            view.partitions = self.partition_views(topic);
+            view.replicas = self.replica_views(topic);
+        }
+        view
+    }
+
+    /// Number of partitions of the topic.
+    #[must_use]
+    pub fn partition_count(&self) -> u16 {
+        let partitions = self.topic_id().map(|topic| self.image().partitions_of(topic).count());
+        partitions.map_or(0, |count| u16::try_from(count).unwrap_or(u16::MAX))
+    }
+
+    /// The leader's replica of a partition of the topic.
+    #[must_use]
+    pub fn leader_of(&self, partition: u16) -> Option<&Replica> {
+        self.leader_replica(self.topic_id()?.partition_at(partition))
+    }
+
+    /// The record at an offset of the leader's log, if there is one.
+    #[must_use]
+    pub fn record_at(&self, partition: u16, offset: Offset) -> Option<RecordView> {
+        let id = PartitionId {
+            topic: self.topic_id()?,
+            index: partition,
+        };
+        let replica = self.leader_replica(id)?;
+        let entry = replica
+            .log
+            .entries_from(offset)
+            .next()
+            .filter(|_| offset >= replica.log.start())?;
+        entry
+            .record_at(offset)
+            .map(|(place, _)| self.record_view(id, entry, place))
+    }
+
+    /// Finds the partition of a record by its subject and its sequence number within the subject, from 1. Reads the
+    /// leaders' logs.
+    #[must_use]
+    pub fn partition_of_record(&self, subject: KeyId, sequence: u32) -> Option<u16> {
+        let topic = self.topic_id()?;
+        (0..self.partition_count()).find(|index| {
+            let replica = self.leader_replica(PartitionId { topic, index: *index });
+            let mut entries = replica.into_iter().flat_map(|replica| replica.log.entries_backwards());
+            entries.any(|entry| {
+                let mut records = entry.batch.records().iter();
+                records.any(|record| (record.subject, record.sequence) == (subject, sequence))
+            })
+        })
+    }
+}
+
+impl World {
+    /// When a broker next checks retention, and when its cleaner next runs. `None` if the broker is down.
+    #[must_use]
+    pub fn next_log_tasks(&self, broker: BrokerId) -> Option<[Option<Micros>; 2]> {
+        self.broker(broker)
+            .filter(|_| self.is_there(broker.into()))
+            .map(Broker::next_log_tasks)
+    }
+
+    pub(crate) fn broker(&self, id: BrokerId) -> Option<&Broker> {
+        self.nodes
+            .brokers
+            .get(usize::from(id.0).checked_sub(1)?)
+            .map(|(broker, _)| broker)
+    }
+
+    /// Returns whether a node's process is running or paused.
+    #[must_use]
+    pub fn is_there(&self, node: NodeId) -> bool {
+        self.processes.is_there(node)
+    }
+
+    /// The end of the readable part of a partition. While the partition has no live leader, the highest high watermark
+    /// among its replicas: committed records do not disappear.
+    pub(crate) fn readable_end(&self, partition: PartitionId) -> Offset {
+        let leader = self.image().leader(partition);
+        if let Some(replica) = self.leader_replica(partition)
+            && leader.is_some_and(|leader| self.is_there(leader.into()))
+        {
+            return replica.high_watermark;
+        }
+        let replicas = self
+            .nodes
+            .brokers
+            .iter()
+            .filter_map(|(broker, _)| broker.replica(partition));
+        replicas.map(|replica| replica.high_watermark).max().unwrap_or(0)
+    }
+
+    /// The leader's replica, with the leader from the authoritative metadata.
+    pub(crate) fn leader_replica(&self, partition: PartitionId) -> Option<&Replica> {
+        let leader = self.image().leader(partition)?;
+        self.broker(leader)?.replica(partition)
+    }
+}

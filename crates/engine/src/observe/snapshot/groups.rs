@@ -1,0 +1,121 @@
+//! Views of the groups: their members, and their progress in each partition.
+
+use crate::base::{Micros, Offset, PartitionId};
+use crate::observe::{GroupPartitionView, GroupView, MemberView};
+use crate::server::broker::Replica;
+use crate::server::coordinator::Group;
+use crate::sim::Focus;
+use crate::trace::GroupStateName;
+
+impl Focus<'_> {
+    pub(super) fn group_views(&self) -> Vec<GroupView> {
+        self.group_names().iter().map(|name| self.group_view(name)).collect()
+    }
+
+    fn group_view(&self, name: &str) -> GroupView {
+        let found = self.group_named(name);
+        let group = found.map(|(_, group)| group);
+        let history = self.group_key(name).and_then(|key| self.trace.groups().of(key));
+        let reads = self
+            .setup
+            .find_group(name)
+            .and_then(|group| self.trace.accounts.reads(self.topic, group));
+        let mut view = GroupView {
+            id: name.to_owned(),
+            partitions: self.group_partitions(name, group),
+            rebalances: history.map_or(0, |history| history.rebalanced),
+            processed: reads.map_or(0, |reads| reads.processed),
+            ..GroupView::default()
+        };
+        if let Some((broker, group)) = found {
+            view.state = group.state().name();
+            view.generation = group.generation();
+            view.coordinator = Some(broker.id());
+            view.protocol = if group.uses_consumer_protocol() {
+                "consumer"
+            } else {
+                "classic"
+            };
+            view.member_list = self.members(group);
+            view.members = u32::try_from(view.member_list.len()).unwrap_or(u32::MAX);
+        } else if history.is_some_and(|history| history.is_dead) {
+            // DescribeGroups reports a group that does not exist as Dead.
+            view.state = GroupStateName::Dead.name();
+        }
+        view
+    }
+
+    fn members(&self, group: &Group) -> Vec<MemberView> {
+        let topic = self.topic_id();
+        let members = group.members().map(|(node, id, partitions)| MemberView {
+            consumer: node.number(),
+            id: id.clone(),
+            instance_id: group.instance_of(id),
+            assigned: partitions
+                .iter()
+                .filter(|partition| Some(partition.topic) == topic)
+                .map(|partition| partition.index)
+                .collect(),
+        });
+        members.collect()
+    }
+
+    fn group_partitions(&self, name: &str, group: Option<&Group>) -> Vec<GroupPartitionView> {
+        let history = self.group_key(name).and_then(|key| self.trace.groups().of(key));
+        let of_topic = self.topic_partitions().map(|(id, _)| {
+            let is_led = self
+                .image()
+                .leader(id)
+                .is_some_and(|broker| self.is_there(broker.into()));
+            let leader = self.leader_replica(id).filter(|_| is_led);
+            let end = leader.map(|replica| replica.high_watermark);
+            let committed = self.committed_by(name, group, id);
+            let lag = end.unwrap_or(0).saturating_sub(committed.unwrap_or(0));
+            GroupPartitionView {
+                partition: id.index,
+                committed,
+                end,
+                lag,
+                lag_us: leader
+                    .filter(|_| lag > 0)
+                    .map_or(0, |replica| self.age_of(replica, committed.unwrap_or(0))),
+                owner: self.owner(name, id),
+                unowned_us: history.map_or(0, |history| history.unowned_us(id, self.now)),
+            }
+        });
+        of_topic.collect()
+    }
+
+    /// The group's committed offset: from its coordinator, or, while it has none, the latest that one of its consumers
+    /// knows.
+    pub(crate) fn committed_by(&self, name: &str, group: Option<&Group>, id: PartitionId) -> Option<Offset> {
+        if let Some(group) = group {
+            return group.committed(id);
+        }
+        let owned = self.consumers_of(name).filter_map(|(_, consumer)| {
+            let mut owned = consumer.owned();
+            owned.find(|owned| owned.partition == id)?.committed
+        });
+        owned.max()
+    }
+
+    /// The partition's owner, as the consumers of the group see it. If two consumers claim the partition, the one with
+    /// the higher generation: the other has not noticed yet that it lost the partition.
+    fn owner(&self, group: &str, partition: PartitionId) -> Option<u8> {
+        let owners = self.consumers_of(group).filter(|(_, consumer)| {
+            let mut owned = consumer.owned();
+            owned.any(|owned| owned.partition == partition)
+        });
+        let latest = owners.max_by_key(|(_, consumer)| consumer.generation());
+        latest.map(|(number, _)| number)
+    }
+
+    /// The age of the record at an offset.
+    fn age_of(&self, replica: &Replica, offset: Offset) -> Micros {
+        let mut entries = replica.log.entries_from(offset);
+        let oldest = entries.find(|entry| entry.place_of(offset) < entry.batch.records().len());
+        oldest.map_or(0, |entry| {
+            self.now.saturating_sub(entry.batch.sent_us(entry.place_of(offset)))
+        })
+    }
+}

@@ -1,0 +1,156 @@
+//! Views of the partitions, their replicas and their records.
+
+use crate::base::{KeyId, NodeId, Offset, PartitionId, TopicId};
+use crate::log::LogEntry;
+use crate::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
+use crate::server::broker::{Replica, Truncation};
+use crate::sim::Focus;
+use crate::wire::PartitionState;
+
+/// Highest number of keys listed per partition.
+const TOP_KEYS: usize = 8;
+
+impl Focus<'_> {
+    pub(super) fn partition_views(&self, topic: TopicId) -> Vec<PartitionView> {
+        let counters = self.writes();
+        let recent = |index: usize| counters.partitions.get(index).map_or(0, |p| p.recent(self.now));
+        let image = self.image();
+        let all: Vec<(PartitionId, &PartitionState)> = image.partitions_of(topic).collect();
+        let all_recent: u64 = (0..all.len()).map(recent).sum();
+        let group = self.group_named(self.group().name()).map(|(_, group)| group);
+        let views = all.into_iter().map(|(id, state)| {
+            let index = usize::from(id.index);
+            let counted = counters.partitions.get(index);
+            let sent = counted.map_or(0, |p| p.sent);
+            let high_watermark = self.readable_end(id);
+            let committed = self.committed_by(&self.group().consumer.group, group, id);
+            let position = self.position(id);
+            // Kafka computes these metrics at leaders only.
+            let (is_led, min_isr) = (state.leader.is_some(), self.effective_min_isr(topic, state));
+            PartitionView {
+                index: id.index,
+                leader: state.leader,
+                leader_epoch: state.leader_epoch,
+                replicas: state.replicas.to_vec(),
+                isr: state.isr.to_vec(),
+                elr: state.elr.to_vec(),
+                last_known_leader: state.last_known_leader,
+                under_replicated: is_led && state.isr.len() < state.replicas.len().saturating_sub(state.adding.len()),
+                offline: !is_led,
+                under_min_isr: is_led && state.isr.len() < min_isr,
+                at_min_isr: is_led && state.isr.len() == min_isr,
+                adding: state.adding.to_vec(),
+                removing: state.removing.to_vec(),
+                reassigning: !state.adding.is_empty() || !state.removing.is_empty(),
+                unavailable_since_us: self.unavailable_since(id.index),
+                sent,
+                share_permille: permille(sent, counters.sent),
+                recent_permille: permille(recent(index), all_recent),
+                top: self.top_keys(index),
+                lag: high_watermark.saturating_sub(committed.unwrap_or(0)),
+                unprocessed: high_watermark.saturating_sub(position.or(committed).unwrap_or(0)),
+                heat_permille: self.partition_heat(id, state.leader),
+                committed,
+                position,
+                in_per_s: counted.map_or(0, |p| p.in_per_s(self.now)),
+                out_per_s: self.reads().out_per_s(id.index, self.now),
+            }
+        });
+        views.collect()
+    }
+
+    /// The position of the partition's owner in the group. `None` if the owner has no position yet. If two
+    /// consumers claim the partition, the higher position.
+    fn position(&self, id: PartitionId) -> Option<Offset> {
+        let living = self
+            .consumers_of(self.group().name())
+            .filter(|(number, _)| self.is_there(NodeId::Consumer(*number)));
+        let owned = living.filter_map(|(_, consumer)| consumer.owned().find(|owned| owned.partition == id));
+        let placed = owned.filter(|owned| owned.processed > 0 || owned.committed.is_none());
+        placed.map(|owned| owned.processed).max()
+    }
+
+    fn top_keys(&self, partition: usize) -> Vec<(KeyId, u64)> {
+        let Some(counted) = self.writes().partitions.get(partition) else {
+            return Vec::new();
+        };
+        let top = counted.top(TOP_KEYS).into_iter();
+        top.filter_map(|(index, count)| Some((self.dictionary.key_at(index)?, count)))
+            .collect()
+    }
+
+    pub(super) fn replica_views(&self, topic: TopicId) -> Vec<ReplicaView> {
+        let image = self.image();
+        let placed = image
+            .partitions_of(topic)
+            .flat_map(|(id, state)| state.replicas.iter().map(move |b| (id, state, *b)));
+        let views = placed.filter_map(|(id, state, broker)| {
+            let replica = self.broker(broker)?.replica(id)?;
+            let leader = state.leader.filter(|leader| *leader != broker);
+            let leader = leader.and_then(|leader| self.broker(leader)?.replica(id));
+            Some(ReplicaView {
+                partition: id.index,
+                broker,
+                is_leader: replica.is_leader() && self.is_there(broker.into()),
+                in_sync: state.isr.contains(&broker),
+                leader_epoch: replica.leader_epoch,
+                log_start: replica.log.start(),
+                log_end: replica.log.end(),
+                high_watermark: replica.high_watermark,
+                parts_at: leader.map_or(replica.log.end(), |leader| replica.log.parts_at(&leader.log)),
+                last: self.last_records(id, replica),
+                truncated: replica
+                    .truncation()
+                    .map(|truncation| self.truncation_view(id, truncation)),
+            })
+        });
+        views.collect()
+    }
+}
+
+fn permille(part: u64, whole: u64) -> u32 {
+    u32::try_from((part * 1000 + whole / 2).checked_div(whole).unwrap_or(0)).unwrap_or(1000)
+}
+
+/// Each record of a batch, as the batch's log entry and the record's place in the batch.
+fn places(entry: &LogEntry) -> impl DoubleEndedIterator<Item = (&LogEntry, usize)> {
+    (0..entry.batch.records().len()).map(move |place| (entry, place))
+}
+
+impl Focus<'_> {
+    fn last_records(&self, id: PartitionId, replica: &Replica) -> Vec<RecordView> {
+        let newest_first = replica.log.entries_backwards().flat_map(|entry| places(entry).rev());
+        let newest_first = newest_first.take_while(|(entry, place)| entry.offset_at(*place) >= replica.log.start());
+        let newest_first = newest_first.map(|(entry, place)| self.record_view(id, entry, place));
+        let mut last: Vec<RecordView> = newest_first.take(ReplicaView::LAST).collect();
+        last.reverse();
+        last
+    }
+
+    fn truncation_view(&self, id: PartitionId, truncation: &Truncation) -> TruncationView {
+        let records = truncation.first.iter().flat_map(places);
+        // A batch may start before the offset to which the log was truncated.
+        let gone = records.filter(|(entry, place)| entry.offset_at(*place) >= truncation.to);
+        let gone = gone.map(|(entry, place)| self.record_view(id, entry, place));
+        TruncationView {
+            at_us: truncation.at_us,
+            to: truncation.to,
+            records: truncation.records,
+            first: gone.take(ReplicaView::LAST).collect(),
+        }
+    }
+
+    pub(super) fn record_view(&self, id: PartitionId, entry: &LogEntry, place: usize) -> RecordView {
+        let record = &entry.batch.records()[place];
+        let ordinal = entry.batch.ordinal.wrapping_add(entry.batch.offset_delta(place));
+        RecordView {
+            offset: entry.offset_at(place),
+            key: record.key,
+            subject: record.subject,
+            sequence: record.sequence,
+            value: record.value,
+            acknowledged: self.is_acknowledged(id, entry.batch.producer, ordinal),
+            sent_us: entry.batch.sent_us(place),
+        }
+    }
+}

@@ -1,0 +1,37 @@
+//! The transactions of a run, as their coordinators and their producers see them.
+
+use crate::base::{BrokerId, NodeId};
+use crate::log::TransactionMetadata;
+use crate::server::coordinator::{TRANSACTIONS_TOPIC, partition_of};
+use crate::sim::World;
+use crate::wire::TransactionalId;
+
+impl World {
+    /// ListTransactions: all transactional ids, as the running coordinators have them.
+    pub fn transactions(&self) -> impl Iterator<Item = (&TransactionalId, &TransactionMetadata)> {
+        let running = self.brokers().filter(|broker| self.is_there(broker.id().into()));
+        running.flat_map(|broker| {
+            let leads = |id: &str| self.transaction_coordinator(id) == Some(broker.id());
+            broker.coordinator().transactions().filter(move |(id, _)| leads(id))
+        })
+    }
+
+    /// The broker that coordinates a transactional id.
+    #[must_use]
+    pub fn transaction_coordinator(&self, id: &str) -> Option<BrokerId> {
+        self.image().leader(partition_of(id, TRANSACTIONS_TOPIC, self.image())?)
+    }
+
+    /// The living producer with a transactional id: a producer of a topic, or that of a consumer's application.
+    #[must_use]
+    pub fn transaction_owner(&self, id: &str) -> Option<NodeId> {
+        let producers = (1..).map(NodeId::Producer).zip(self.nodes.producers.iter().map(Some));
+        let relays = (1..)
+            .map(NodeId::Relay)
+            .zip(self.nodes.relays.iter().map(Option::as_ref));
+        producers.chain(relays).find_map(|(node, producer)| {
+            let (own, _) = producer?.0.transaction()?;
+            (**own == *id && self.is_there(node)).then_some(node)
+        })
+    }
+}

@@ -1,0 +1,397 @@
+//! A snapshot of a world as plain data: for the screen, the checkpoints and the summary.
+//!
+//! **Invariant:** a view changes nothing. Code that draws the world holds `&World`.
+
+use crate::base::{
+    BrokerId, BrokerIds, GroupId, InstanceId, KeyId, LeaderEpoch, MemberId, Micros, NodeId, Offset, PartitionId,
+    QuorumEpoch, ValueId,
+};
+use crate::sim::{CutView, ProcessState};
+use crate::wire::QuorumRole;
+
+/// One moment of a run, seen from one topic and one group.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct View {
+    /// Time of the snapshot.
+    pub now_us: Micros,
+    /// The topic's partitions, ascending. Empty until the topic exists.
+    pub partitions: Vec<PartitionView>,
+    /// The brokers, ascending.
+    pub brokers: Vec<BrokerView>,
+    /// Their ids, for texts.
+    pub broker_ids: BrokerIds,
+    /// The replicas, by partition and then in the order of assignment.
+    pub replicas: Vec<ReplicaView>,
+    /// The controllers, ascending.
+    pub controllers: Vec<ControllerView>,
+    /// The leader of the quorum, if a majority follows it. `None` means that no partition can get a new leader.
+    pub active_controller: Option<u8>,
+    /// The cuts of the network, as the commands named them.
+    pub cuts: Vec<CutView>,
+    /// The producers, ascending.
+    pub producers: Vec<ProducerView>,
+    /// The consumers, ascending, including those that have crashed or ended and can be restarted. Without those that
+    /// were closed because their group was made smaller.
+    pub consumers: Vec<ConsumerView>,
+    /// The group of the focus.
+    pub group: GroupView,
+    /// The topic's groups, then those that read their retry topics and dead-letter topics.
+    pub groups: Vec<GroupView>,
+}
+
+/// A partition of the topic.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PartitionView {
+    /// Index of the partition.
+    pub index: u16,
+    /// The leader.
+    pub leader: Option<BrokerId>,
+    /// Leader epoch: the number of leader changes.
+    pub leader_epoch: LeaderEpoch,
+    /// Replicas in the order of assignment.
+    pub replicas: Vec<BrokerId>,
+    /// The in-sync replicas, ascending.
+    pub isr: Vec<BrokerId>,
+    /// The eligible leader replicas, ascending (KIP-966).
+    pub elr: Vec<BrokerId>,
+    /// The last leader, if there is no leader and only this one may lead again (KIP-966): `LastKnownElr` of
+    /// `kafka-topics`.
+    pub last_known_leader: Option<BrokerId>,
+    /// Whether the ISR is smaller than the replica set (metric `UnderReplicatedPartitions`).
+    pub under_replicated: bool,
+    /// Whether the partition has no leader (metric `OfflinePartitionsCount`).
+    pub offline: bool,
+    /// Whether the ISR is smaller than `min.insync.replicas` (metric `UnderMinIsrPartitionCount`).
+    pub under_min_isr: bool,
+    /// Whether the ISR is exactly as large as `min.insync.replicas` (metric `AtMinIsrPartitionCount`).
+    pub at_min_isr: bool,
+    /// Whether a reassignment is in progress (metric `ReassigningPartitions`).
+    pub reassigning: bool,
+    /// Replicas that the reassignment adds.
+    pub adding: Vec<BrokerId>,
+    /// Replicas that the reassignment removes.
+    pub removing: Vec<BrokerId>,
+    /// Since when no write can succeed, because there is no live leader, or too few in-sync replicas for acks=all.
+    /// `None` while the partition is writable.
+    pub unavailable_since_us: Option<Micros>,
+    /// Records sent to the partition.
+    pub sent: u64,
+    /// Share of all records of the run, in thousandths.
+    pub share_permille: u32,
+    /// Share of the records of the last seconds, in thousandths.
+    pub recent_permille: u32,
+    /// The most frequent keys and their counts, in descending order, at most eight. For records without keys, their
+    /// subjects.
+    pub top: Vec<(KeyId, u64)>,
+    /// The leader's high watermark less the group's committed offset.
+    pub lag: u64,
+    /// The leader's high watermark less the position of the partition's owner, or less the committed offset if there is
+    /// no owner.
+    pub unprocessed: u64,
+    /// Load on the partition divided by its leader's capacity, in thousandths; `None` without a limit or without a
+    /// leader.
+    pub heat_permille: Option<u32>,
+    /// The committed offset of the group: the next record to read after a restart. `None` if there is none.
+    pub committed: Option<Offset>,
+    /// The next record that its owner in the group will process. `None` without an owner, as during a rebalance.
+    pub position: Option<Offset>,
+    /// Records per second sent to the partition, averaged over the last seconds.
+    pub in_per_s: u32,
+    /// Records per second of the partition that the group processed, averaged over the last seconds.
+    pub out_per_s: u32,
+}
+
+/// A broker.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct BrokerView {
+    /// Id of the broker.
+    pub id: BrokerId,
+    /// Rack of the broker.
+    pub rack: Option<String>,
+    /// Whether the broker is registered and not fenced.
+    pub unfenced: bool,
+    /// State of its process.
+    pub process: ProcessState,
+    /// Time of the last change of `process`.
+    pub process_since_us: Micros,
+    /// The controller in the same process, if there is one.
+    pub controller: Option<u8>,
+    /// Disk throughput limit in bytes per second; `None` for no limit.
+    pub disk_bytes_per_s: Option<u64>,
+    /// When the authoritative controller last received a heartbeat or a registration from the broker.
+    pub heard_us: Option<Micros>,
+    /// Number of the topic's partitions that it leads.
+    pub leads: u32,
+    /// Whether the broker is the group's coordinator.
+    pub coordinates: bool,
+    /// acks=all produce requests that wait for followers.
+    pub parked_produces: u32,
+    /// Fetch requests that wait for records.
+    pub parked_fetches: u32,
+    /// Requests that wait for an earlier one on the same connection.
+    pub held: u32,
+    /// Times of its last heartbeats, the newest first, at most nine.
+    pub heartbeats_us: Vec<Micros>,
+    /// Load on the broker, as leader and as follower, divided by its capacity, in thousandths; `None` without a limit.
+    pub heat_permille: Option<u32>,
+    /// How long a write that arrives now would wait.
+    pub queue_us: Micros,
+}
+
+/// A replica of a partition.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ReplicaView {
+    /// Index of the partition.
+    pub partition: u16,
+    /// The broker that has the replica.
+    pub broker: BrokerId,
+    /// Whether the broker considers itself the leader. `false` if the broker is not running.
+    pub is_leader: bool,
+    /// Whether the controller has the replica in the ISR.
+    pub in_sync: bool,
+    /// The leader epoch that the broker knows.
+    pub leader_epoch: LeaderEpoch,
+    /// Log start offset.
+    pub log_start: Offset,
+    /// Log end offset.
+    pub log_end: Offset,
+    /// The high watermark that the broker knows.
+    pub high_watermark: Offset,
+    /// The offset from which the log differs from the leader's. The replica will delete the records from there on.
+    pub parts_at: Offset,
+    /// The last records, the oldest first, at most [`ReplicaView::LAST`].
+    pub last: Vec<RecordView>,
+    /// The last truncation, if there was one.
+    pub truncated: Option<TruncationView>,
+}
+
+/// A truncation of a replica's log.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct TruncationView {
+    /// Time of the truncation.
+    pub at_us: Micros,
+    /// Log end offset after the truncation.
+    pub to: Offset,
+    /// Number of deleted records.
+    pub records: u64,
+    /// The first deleted records, at most [`ReplicaView::LAST`].
+    pub first: Vec<RecordView>,
+}
+
+/// A controller.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ControllerView {
+    /// Its number.
+    pub number: u8,
+    /// The broker that shares its process.
+    pub with_broker: Option<BrokerId>,
+    /// State of its process.
+    pub process: ProcessState,
+    /// Its role in the quorum, as it sees itself.
+    pub role: QuorumRole,
+    /// Its quorum epoch.
+    pub epoch: QuorumEpoch,
+    /// End offset of its metadata log.
+    pub log_end: Offset,
+    /// High watermark of its metadata log.
+    pub high_watermark: Offset,
+}
+
+impl ReplicaView {
+    /// Highest number of records listed per replica.
+    pub const LAST: usize = 8;
+}
+
+/// A record in a log.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RecordView {
+    /// Its offset.
+    pub offset: Offset,
+    /// Its key.
+    pub key: Option<KeyId>,
+    /// The subject of the record.
+    pub subject: KeyId,
+    /// Sequence number within the subject, from 1.
+    pub sequence: u32,
+    /// Text of the record.
+    pub value: Option<ValueId>,
+    /// Time of `send()`.
+    pub sent_us: Micros,
+    /// Whether its producer treats the record as stored, as far as `acks` tells.
+    pub acknowledged: bool,
+}
+
+/// A producer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ProducerView {
+    /// The producer's node.
+    pub node: NodeId,
+    /// Records in the accumulator.
+    pub waiting: u64,
+    /// Batches in flight, without a response yet.
+    pub in_flight: u32,
+    /// Whether `send()` is blocked.
+    pub blocked: bool,
+    /// Records that wait at the source, in front of `send()`: because `send()` is blocked, or because of `send.limit`.
+    pub backlog: u64,
+    /// The last record that was sent.
+    pub last: Option<LastSent>,
+    /// Bytes used of `buffer.memory`.
+    pub buffered_bytes: u64,
+    /// Until when the producer is throttled, because it exceeded its quota. `None` if it is not.
+    pub throttled_until_us: Option<Micros>,
+}
+
+/// The last record that a producer sent, and its partition.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct LastSent {
+    /// Time of `send()`.
+    pub at_us: Micros,
+    /// Its key.
+    pub key: Option<KeyId>,
+    /// The subject of the record.
+    pub subject: KeyId,
+    /// The partition that the partitioner or the application chose.
+    pub partition: u16,
+}
+
+/// A consumer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ConsumerView {
+    /// The consumer's node.
+    pub node: NodeId,
+    /// Its group.
+    pub group: GroupId,
+    /// State of its process.
+    pub process: ProcessState,
+    /// Time of the last change of `process`.
+    pub process_since_us: Micros,
+    /// The generation of its membership; `None` if it is not a member.
+    pub generation: Option<u32>,
+    /// Whether its application hangs: it does not call `poll()`, but heartbeats continue.
+    pub stalled: bool,
+    /// Processing time per record, if a command has changed it for this consumer.
+    pub slow_us: Option<Micros>,
+    /// A short description of its current activity.
+    pub state: &'static str,
+    /// The partitions that it owns.
+    pub owned: Vec<OwnedView>,
+    /// Number of partitions that it owns in other topics.
+    pub owned_elsewhere: usize,
+    /// Lag of its partitions, relative to its committed offsets.
+    pub lag: u64,
+    /// Whether its application is processing a record.
+    pub busy: bool,
+    /// Load on its partitions divided by the rate at which it can process records, in thousandths; `None` if processing
+    /// takes no time.
+    pub heat_permille: Option<u32>,
+}
+
+/// A partition that a consumer owns.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct OwnedView {
+    /// Index of the partition.
+    pub partition: u16,
+    /// The next offset to process.
+    pub processed: Offset,
+    /// The committed offset: the next one to read after a restart.
+    pub committed: Option<Offset>,
+    /// Records that are fetched, but not processed.
+    pub buffered: u64,
+}
+
+/// A consumer group.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct GroupView {
+    /// `group.id`.
+    pub id: String,
+    /// State at the coordinator, by Kafka's name; empty before the group has a coordinator.
+    pub state: &'static str,
+    /// Generation of the group.
+    pub generation: u32,
+    /// The broker that coordinates the group.
+    pub coordinator: Option<BrokerId>,
+    /// Number of members at the coordinator.
+    pub members: u32,
+    /// The protocol: `classic` or `consumer`; empty before the group has a coordinator.
+    pub protocol: &'static str,
+    /// The members at the coordinator.
+    pub member_list: Vec<MemberView>,
+    /// The topic's partitions, ascending, as `kafka-consumer-groups --describe` lists them.
+    pub partitions: Vec<GroupPartitionView>,
+    /// Number of rebalances that have begun.
+    pub rebalances: u64,
+    /// Records of the topic that its application has processed; 0 for the group of a retry topic.
+    pub processed: u64,
+}
+
+/// A member of a group at its coordinator.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MemberView {
+    /// The consumer's number.
+    pub consumer: u8,
+    /// Its member id.
+    pub id: MemberId,
+    /// `group.instance.id` of a static member.
+    pub instance_id: Option<InstanceId>,
+    /// The partitions of the topic assigned to it, ascending.
+    pub assigned: Vec<u16>,
+}
+
+/// A group's progress in a partition of the topic.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct GroupPartitionView {
+    /// Index of the partition.
+    pub partition: u16,
+    /// The committed offset: the next one to read after a restart.
+    pub committed: Option<Offset>,
+    /// The leader's high watermark. `None` without a live leader.
+    pub end: Option<Offset>,
+    /// High watermark less committed offset; 0 without a live leader.
+    pub lag: u64,
+    /// Age of the oldest record that is not committed, by its timestamp; 0 if all are committed.
+    pub lag_us: Micros,
+    /// The consumer that owns the partition, as the consumers see it.
+    pub owner: Option<u8>,
+    /// Total time without an owner, since the partition had its first one.
+    pub unowned_us: Micros,
+}
+
+/// A batch in flight between two nodes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Flight {
+    /// The event that sent the batch. Identifies the flight until it arrives.
+    pub id: u64,
+    /// The sender.
+    pub from: NodeId,
+    /// The receiver.
+    pub to: NodeId,
+    /// Time of departure.
+    pub sent_us: Micros,
+    /// Time of arrival.
+    pub arrives_us: Micros,
+    /// The partition of the records.
+    pub partition: PartitionId,
+    /// Subjects of the records, at most [`Flight::SHOWN`].
+    pub subjects: Vec<KeyId>,
+    /// Number of records.
+    pub records: u32,
+    /// The kind of request that carries the records.
+    pub kind: FlightKind,
+}
+
+impl Flight {
+    /// Highest number of records of a batch that are shown one by one.
+    pub const SHOWN: usize = 6;
+}
+
+/// The kind of a flight.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FlightKind {
+    /// From a producer to a leader.
+    Produce,
+    /// From a leader to a follower.
+    Replicate,
+    /// From a leader to a consumer.
+    Consume,
+}

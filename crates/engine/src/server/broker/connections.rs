@@ -1,0 +1,154 @@
+//! Connections: at most one request at a time is handled on each.
+
+use crate::base::{EventId, Micros, NodeId, ShortMap};
+use crate::node::{Ctx, ReplyTo};
+use crate::trace::Fact;
+use crate::wire::{Channel, Request};
+use std::collections::VecDeque;
+
+/// A request that waits until the one before it is answered.
+#[derive(Debug, Clone)]
+pub(super) struct Held {
+    pub(super) request: Request,
+    pub(super) cause: EventId,
+}
+
+/// The broker's connections. A channel is muted from the moment a request is read until its response is sent, so a
+/// parked acks=all produce holds back later requests (`SocketServer.Processor`, `KafkaChannel.mute`).
+#[derive(Debug, Clone, Default)]
+pub(super) struct Connections {
+    channels: ShortMap<(NodeId, Channel), State>,
+    /// Unmuted connections that have another request waiting.
+    released: VecDeque<(NodeId, Channel)>,
+    /// Connections of throttled clients, each with the end of its throttle time.
+    throttled: Vec<(Micros, ReplyTo)>,
+    held: usize,
+}
+
+#[derive(Debug, Clone, Default)]
+struct State {
+    connection: u32,
+    muted: bool,
+    /// Bounded by the client's in-flight limit: a client that gives up its requests closes the connection.
+    waiting: VecDeque<Held>,
+}
+
+impl Connections {
+    /// Returns the request if it may be handled now, and holds it otherwise.
+    pub(super) fn receive(&mut self, from: NodeId, request: Request, ctx: &mut Ctx) -> Option<Request> {
+        let state = self.channels.or_default((from, request.channel));
+        if !state.muted {
+            state.muted = true;
+            return Some(request);
+        }
+        let cause = ctx.record(Fact::RequestHeld {
+            from,
+            api: request.body.api(),
+        });
+        state.waiting.push_back(Held { request, cause });
+        self.held += 1;
+        None
+    }
+
+    /// The return address of a request on the connection that is open now.
+    pub(super) fn reply_to(&self, node: NodeId, channel: Channel, correlation: u32) -> ReplyTo {
+        let state = self.channels.get(&(node, channel));
+        ReplyTo {
+            node,
+            channel,
+            connection: state.map_or(0, |state| state.connection),
+            correlation,
+        }
+    }
+
+    /// Unmutes the connection after a response. Returns `false` if the connection is closed, so that no response can be
+    /// sent.
+    pub(super) fn release(&mut self, to: ReplyTo) -> bool {
+        let Some(state) = self.channels.get_mut(&(to.node, to.channel)) else {
+            return false;
+        };
+        if state.connection != to.connection {
+            return false;
+        }
+        state.muted = false;
+        if !state.waiting.is_empty() {
+            self.released.push_back((to.node, to.channel));
+        }
+        true
+    }
+
+    /// Keeps the connection muted until `until`, although its request is answered. Returns `false` if the connection is
+    /// closed.
+    pub(super) fn throttle(&mut self, to: ReplyTo, until: Micros) -> bool {
+        let state = self.channels.get(&(to.node, to.channel));
+        let is_open = state.is_some_and(|state| state.connection == to.connection);
+        if is_open {
+            self.throttled.push((until, to));
+        }
+        is_open
+    }
+
+    /// Unmutes connections whose throttle time is over. Returns the end of the next one.
+    pub(super) fn end_throttles(&mut self, now: Micros) -> Option<Micros> {
+        let over: Vec<(Micros, ReplyTo)> = self.throttled.extract_if(.., |(until, _)| *until <= now).collect();
+        for (_, to) in over {
+            self.release(to);
+        }
+        self.throttled.iter().map(|(until, _)| *until).min()
+    }
+
+    /// Drops unread requests. The client's next request opens a new connection.
+    pub(super) fn close(&mut self, with: NodeId, channel: Channel) {
+        let state = self.channels.or_default((with, channel));
+        self.held -= state.waiting.len();
+        self.throttled
+            .retain(|(_, to)| (to.node, to.channel) != (with, channel));
+        let connection = state.connection.wrapping_add(1);
+        *state = State {
+            connection,
+            ..State::default()
+        };
+    }
+
+    /// The next held request that may be handled now.
+    pub(super) fn next_released(&mut self) -> Option<(NodeId, Held)> {
+        while let Some(key) = self.released.pop_front() {
+            let Some(state) = self.channels.get_mut(&key) else {
+                continue;
+            };
+            if state.muted {
+                continue;
+            }
+            if let Some(held) = state.waiting.pop_front() {
+                state.muted = true;
+                self.held -= 1;
+                return Some((key.0, held));
+            }
+        }
+        None
+    }
+
+    /// A connection that should be muted because of a quota, but is not. For the invariants.
+    pub(super) fn throttled_but_read(&self, now: Micros) -> Option<(NodeId, Micros)> {
+        let read = |to: &ReplyTo| {
+            let state = self.channels.get(&(to.node, to.channel));
+            state.is_none_or(|state| !state.muted || state.connection != to.connection)
+        };
+        let mut throttled = self.throttled.iter();
+        let found = throttled.find(|(until, to)| *until > now && read(to));
+        found.map(|(until, to)| (to.node, *until))
+    }
+
+    pub(super) fn doctor_throttled(&mut self) {
+        for (_, to) in &self.throttled {
+            if let Some(state) = self.channels.get_mut(&(to.node, to.channel)) {
+                state.muted = false;
+            }
+        }
+    }
+
+    /// Number of held requests.
+    pub(super) fn held(&self) -> usize {
+        self.held
+    }
+}

@@ -1,0 +1,274 @@
+//! A broker's link to the controllers. The broker follows the metadata log, registers, sends heartbeats, and sends
+//! requests that only the active controller can answer.
+//!
+//! The broker learns the active controller as an observer of the quorum (`observer`). After `NOT_CONTROLLER` or a
+//! timeout it tries again, possibly with another controller (`NodeToControllerChannelManager`).
+
+mod lifecycle;
+mod observer;
+#[cfg(test)]
+mod tests;
+
+use super::Broker;
+use crate::base::{BrokerEpoch, ErrorCode, EventId, Micros, NodeId};
+use crate::node::{Alarm, Ctx, Timer};
+use crate::trace::Fact;
+use crate::wire::{Channel, RequestBody, Response, ResponseBody};
+use lifecycle::Lifecycle;
+use observer::Observer;
+use std::sync::Arc;
+
+/// Pause before the next try (`NodeToControllerRequestThread.doWork`).
+const PAUSE_US: Micros = 100_000;
+
+#[derive(Debug, Clone)]
+pub(super) struct ControllerLink {
+    voters: Arc<[NodeId]>,
+    rack: Option<Arc<str>>,
+    observer: Observer,
+    lifecycle: Lifecycle,
+    asks: Asks,
+    pub(super) is_creating_topic: bool,
+    correlation: u32,
+    /// The event that started the process: the cause of registrations and heartbeats.
+    since: EventId,
+    alarm: Alarm,
+}
+
+/// A request without a response yet.
+#[derive(Debug, Clone, Copy)]
+struct InFlight {
+    to: NodeId,
+    correlation: u32,
+    deadline_us: Micros,
+}
+
+impl InFlight {
+    fn is(&self, from: NodeId, correlation: u32) -> bool {
+        self.to == from && self.correlation == correlation
+    }
+}
+
+impl ControllerLink {
+    /// The link of a broker that has never run.
+    pub(super) fn new(voters: Arc<[NodeId]>, rack: Option<Arc<str>>) -> Self {
+        Self {
+            voters,
+            rack,
+            observer: Observer::default(),
+            lifecycle: Lifecycle::default(),
+            asks: Asks::default(),
+            is_creating_topic: false,
+            correlation: 0,
+            since: 0,
+            alarm: Alarm::default(),
+        }
+    }
+
+    /// The link of the broker's next process. After a `clean` stop the broker can report that it lost nothing
+    /// (KIP-966).
+    pub(super) fn restarted(&self, clean: bool) -> Self {
+        Self {
+            lifecycle: self.lifecycle.restarted(clean),
+            observer: self.observer.restarted(),
+            ..Self::new(self.voters.clone(), self.rack.clone())
+        }
+    }
+
+    /// Without its disk the broker can no longer report a clean shutdown.
+    pub(super) fn lose_disk(&mut self) {
+        self.lifecycle.lose_disk();
+    }
+
+    /// Times of the last heartbeats, newest first.
+    pub(super) fn heartbeats_us(&self) -> impl Iterator<Item = Micros> {
+        self.lifecycle.heartbeats_us()
+    }
+
+    /// The broker epoch, once the broker is registered.
+    pub(super) fn broker_epoch(&self) -> Option<BrokerEpoch> {
+        self.lifecycle.registered_at()
+    }
+
+    #[cfg(test)]
+    pub(super) fn is_fenced(&self) -> bool {
+        self.lifecycle.is_fenced()
+    }
+
+    /// Whether the broker is stopping.
+    pub(super) fn is_shutting_down(&self) -> bool {
+        self.lifecycle.is_shutting_down()
+    }
+
+    /// Sends a request to a controller, with a timeout of `patience_us`.
+    fn request(&mut self, to: NodeId, body: RequestBody, patience_us: Micros, ctx: &mut Ctx) -> InFlight {
+        self.correlation = self.correlation.wrapping_add(1);
+        let in_flight = InFlight {
+            to,
+            correlation: self.correlation,
+            deadline_us: ctx.now() + patience_us,
+        };
+        ctx.request(to, Channel::Data, in_flight.correlation, body);
+        self.arm(in_flight.deadline_us, ctx);
+        in_flight
+    }
+
+    fn arm(&mut self, at: Micros, ctx: &mut Ctx) {
+        let cause = ctx.cause();
+        ctx.set_cause(self.since);
+        self.alarm.arm(at, Timer::ControllerLink, ctx);
+        ctx.set_cause(cause);
+    }
+}
+
+impl Broker {
+    pub(super) fn start(&mut self, ctx: &mut Ctx) {
+        self.controller.since = ctx.record_as_cause(Fact::BrokerStarted);
+        self.controller.lifecycle.next_us = Some(ctx.now());
+        self.fetch_metadata_log(ctx);
+    }
+
+    /// Returns the body of a controller's response. `None` if no request waits for it, or if it is `NOT_CONTROLLER`,
+    /// which leads to a retry.
+    pub(super) fn awaited_from_controller(
+        &mut self,
+        from: NodeId,
+        response: Response,
+        ctx: &mut Ctx,
+    ) -> Option<ResponseBody> {
+        let Response { correlation, body, .. } = response;
+        let not_controller = body.error() == ErrorCode::NotController;
+        if self.controller.observer.answered(from, correlation) {
+            return Some(body);
+        }
+        if self.controller.lifecycle.answered(from, correlation) {
+            if not_controller {
+                self.communicate_in(PAUSE_US, ctx);
+                return None;
+            }
+            return Some(body);
+        }
+        if not_controller {
+            self.ask_again(|ask| ask.is(from, correlation), ctx);
+            return None;
+        }
+        self.controller.asks.answered(from, correlation).then_some(body)
+    }
+
+    /// A controller closed the connection or is unreachable: its open requests are sent again.
+    pub(super) fn on_controller_disconnect(&mut self, from: NodeId, ctx: &mut Ctx) {
+        self.lose_metadata_fetch(|fetch| fetch.to == from, ctx);
+        if self.controller.lifecycle.lost(|request| request.to == from) {
+            self.communicate_in(PAUSE_US, ctx);
+        }
+        self.ask_again(|ask| ask.to == from, ctx);
+    }
+
+    /// Handles timeouts and retries.
+    pub(super) fn on_controller_link_timer(&mut self, ctx: &mut Ctx) {
+        let now = ctx.now();
+        if !self.controller.alarm.rang(now) {
+            return;
+        }
+        let late = |request: &InFlight| request.deadline_us <= now;
+        self.lose_metadata_fetch(late, ctx);
+        self.fetch_metadata_log(ctx);
+        if self.controller.lifecycle.lost(late) {
+            self.communicate_after_failure(ctx);
+        }
+        self.communicate(ctx);
+        self.ask_again(late, ctx);
+        self.send_asks(ctx);
+        let controller = &self.controller;
+        let moments = [
+            controller.observer.next_deadline(),
+            controller.lifecycle.next_deadline(),
+            controller.asks.next_deadline(),
+        ];
+        // Overdue requests wait for an active controller, not for time.
+        if let Some(next) = moments.into_iter().flatten().filter(|at| *at > now).min() {
+            self.controller.arm(next, ctx);
+        }
+    }
+
+    /// Called when the quorum reports a new leader.
+    fn on_active_controller_known(&mut self, ctx: &mut Ctx) {
+        self.communicate(ctx);
+        self.send_asks(ctx);
+    }
+}
+
+/// Open requests. Few: each part of the broker has at most one.
+#[derive(Debug, Clone, Default)]
+struct Asks(Vec<Ask>);
+
+#[derive(Debug, Clone)]
+struct Ask {
+    body: RequestBody,
+    cause: EventId,
+    in_flight: Option<InFlight>,
+    /// Earliest time to send it.
+    at: Micros,
+}
+
+impl Asks {
+    /// Removes the request that this response answers. Returns `false` if there is none.
+    fn answered(&mut self, from: NodeId, correlation: u32) -> bool {
+        let is_it = |ask: &Ask| ask.in_flight.is_some_and(|request| request.is(from, correlation));
+        let place = self.0.iter().position(is_it);
+        place.map(|place| self.0.remove(place)).is_some()
+    }
+
+    fn next_deadline(&self) -> Option<Micros> {
+        let moments = self.0.iter();
+        moments
+            .map(|ask| ask.in_flight.map_or(ask.at, |request| request.deadline_us))
+            .min()
+    }
+}
+
+impl Broker {
+    /// Sends a request to the active controller as soon as one is known, and repeats it until it is answered.
+    pub(in crate::server::broker) fn ask_controller(&mut self, body: RequestBody, ctx: &mut Ctx) {
+        self.controller.asks.0.push(Ask {
+            body,
+            cause: ctx.cause(),
+            in_flight: None,
+            at: ctx.now(),
+        });
+        self.send_asks(ctx);
+    }
+
+    fn send_asks(&mut self, ctx: &mut Ctx) {
+        let Some(active) = self.controller.observer.active_controller() else {
+            return;
+        };
+        let (now, cause) = (ctx.now(), ctx.cause());
+        let patience = self.config.session_timeout_us;
+        for place in 0..self.controller.asks.0.len() {
+            let ask = &self.controller.asks.0[place];
+            if ask.in_flight.is_none() && ask.at <= now {
+                ctx.set_cause(ask.cause);
+                let body = ask.body.clone();
+                self.controller.asks.0[place].in_flight = Some(self.controller.request(active, body, patience, ctx));
+            }
+        }
+        ctx.set_cause(cause);
+    }
+
+    /// Schedules lost requests again, after a pause.
+    fn ask_again(&mut self, which: impl Fn(&InFlight) -> bool, ctx: &mut Ctx) {
+        let at = ctx.now() + PAUSE_US;
+        let mut lost = false;
+        for ask in &mut self.controller.asks.0 {
+            if ask.in_flight.as_ref().is_some_and(&which) {
+                ask.in_flight = None;
+                ask.at = at;
+                lost = true;
+            }
+        }
+        if lost {
+            self.controller.arm(at, ctx);
+        }
+    }
+}

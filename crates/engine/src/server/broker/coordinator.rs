@@ -1,0 +1,118 @@
+//! The broker as coordinator: passes inputs to its [`Coordinator`](crate::server::coordinator::Coordinator), stores its
+//! records, and sends its responses.
+
+use super::Broker;
+use super::purgatory::Completion;
+use crate::base::{BrokerId, ErrorCode, GroupId, Offset, PartitionId};
+use crate::node::{Ctx, ReplyTo};
+use crate::server::coordinator::{CoordinatorEvent, Effect, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, partition_of};
+use crate::wire::{Acks, FindCoordinatorResponse, RequestBody, ResponseBody};
+
+/// `offsets.commit.timeout.ms`.
+const OFFSETS_COMMIT_TIMEOUT_US: u64 = 5_000_000;
+
+impl Broker {
+    /// The coordinator of a group: the leader of the group's partition of `__consumer_offsets`.
+    pub(super) fn coordinator_for(&self, group: &str) -> Result<BrokerId, ErrorCode> {
+        let partition = partition_of(group, OFFSETS_TOPIC, &self.image).ok_or(ErrorCode::UnknownTopicOrPartition)?;
+        self.image.leader(partition).ok_or(ErrorCode::CoordinatorNotAvailable)
+    }
+
+    pub(super) fn find_coordinator(&mut self, to: ReplyTo, group: &GroupId, ctx: &mut Ctx) {
+        let config = &self.config.groups;
+        let size = (
+            config.offsets_topic_partitions,
+            config.offsets_topic_replication_factor,
+            None,
+        );
+        let found = self.find_leader(group, OFFSETS_TOPIC, size, ctx);
+        self.answer(to, ResponseBody::FindCoordinator(found), ctx);
+    }
+
+    pub(super) fn find_transaction_coordinator(&mut self, to: ReplyTo, id: &str, ctx: &mut Ctx) {
+        let config = &self.config.groups.transactions;
+        let size = (
+            config.partitions,
+            config.replication_factor,
+            Some(config.min_insync_replicas),
+        );
+        let found = self.find_leader(id, TRANSACTIONS_TOPIC, size, ctx);
+        self.answer(to, ResponseBody::FindTransactionCoordinator(found), ctx);
+    }
+
+    /// The leader of an id's partition of an internal topic. The first request creates the topic
+    /// (`AutoTopicCreationManager`).
+    fn find_leader(
+        &mut self,
+        id: &str,
+        topic: &str,
+        (partitions, replication_factor, min_insync_replicas): (u16, u8, Option<u8>),
+        ctx: &mut Ctx,
+    ) -> FindCoordinatorResponse {
+        let partition = partition_of(id, topic, &self.image);
+        if partition.is_none() && !std::mem::replace(&mut self.controller.is_creating_topic, true) {
+            let name = topic.into();
+            self.ask_controller(
+                RequestBody::CreateTopics {
+                    name,
+                    partitions,
+                    replication_factor,
+                    min_insync_replicas,
+                },
+                ctx,
+            );
+        }
+        let coordinator = partition.and_then(|partition| self.image.leader(partition));
+        let error = coordinator.map_or(ErrorCode::CoordinatorNotAvailable, |_| ErrorCode::None);
+        FindCoordinatorResponse { error, coordinator }
+    }
+
+    pub(super) fn coordinate(&mut self, event: CoordinatorEvent, ctx: &mut Ctx) {
+        let effects = self.coordinator.on(event, &self.image, ctx);
+        self.carry_out(effects, ctx);
+        self.send_markers(ctx);
+    }
+
+    /// Lets the coordinator load a partition that this broker now leads (`BrokerMetadataPublisher.updateCoordinator`).
+    /// The log must already be in its final state.
+    pub(super) fn load_coordinator(&mut self, partition: PartitionId, ctx: &mut Ctx) {
+        let Some(replica) = self.replicas.get(partition) else {
+            return;
+        };
+        let effects = {
+            let mut entries = replica.log.entries_from(replica.log.start());
+            let event = CoordinatorEvent::Elected {
+                partition,
+                log: &mut entries,
+                uncommitted_end: Some(replica.log.end()).filter(|end| *end > replica.high_watermark),
+            };
+            self.coordinator.on(event, &self.image, ctx)
+        };
+        self.carry_out(effects, ctx);
+    }
+
+    fn carry_out(&mut self, effects: Vec<Effect>, ctx: &mut Ctx) {
+        for effect in effects {
+            match effect {
+                Effect::Reply(to, body) => self.answer(to, body, ctx),
+                Effect::Await(token, partition, until) => self.await_commit(token, partition, until, ctx),
+                Effect::Store(token, partition, batch) => {
+                    let records = u64::from(batch.len());
+                    match self.append(partition, batch, Acks::All, ctx) {
+                        Ok(base_offset) => {
+                            self.coordinator.appended(token, base_offset + records);
+                            self.await_commit(token, partition, base_offset + records, ctx);
+                            self.complete_delayed(ctx);
+                        }
+                        Err(error) => self.coordinate(CoordinatorEvent::Stored(token, Err(error)), ctx),
+                    }
+                }
+            }
+        }
+    }
+
+    fn await_commit(&mut self, token: u64, partition: PartitionId, until: Offset, ctx: &mut Ctx) {
+        let waits = vec![(partition, until)];
+        self.park_produce(waits, OFFSETS_COMMIT_TIMEOUT_US, Completion::Stored(token), ctx);
+    }
+}

@@ -1,0 +1,369 @@
+//! What a leader knows of its followers: their progress, the ISR, and open proposals to the controller (KIP-497).
+
+use super::replica::{Replica, Role, Surroundings};
+use crate::base::{BrokerEpoch, BrokerId, BrokerSet, ErrorCode, EventId, LeaderEpoch, Micros, Offset, PartitionId};
+use crate::node::Bug;
+use crate::wire::{AlterPartition, AlteredPartition, FetchingReplica, LeaderRecovery};
+use std::sync::Arc;
+
+/// The state that only a leader has.
+#[derive(Debug, Clone)]
+pub(super) struct Leading {
+    /// The other replicas.
+    pub(super) followers: Vec<Follower>,
+    /// The ISR committed by the controller, in Kafka's order.
+    isr: Arc<[BrokerId]>,
+    /// `isr`, as a set.
+    committed: BrokerSet,
+    /// The unanswered proposal. At most one at a time.
+    pending: Option<IsrProposal>,
+    /// Replicas of proposals that were withdrawn because metadata repeated the known state.
+    taken_back: BrokerSet,
+    /// End of the log when this leader epoch began.
+    pub(super) epoch_start: Offset,
+}
+
+/// A follower as its leader knows it (`Replica.ReplicaState`).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Follower {
+    pub(super) broker: BrokerId,
+    /// The offset of the follower's last fetch. The follower has everything before it. `None` before its first fetch.
+    pub(super) log_end: Option<Offset>,
+    /// When the follower last had the whole log; `None` for never.
+    last_caught_up_us: Option<Micros>,
+    /// End of the leader's log at the follower's last fetch.
+    leader_end_at_fetch: Option<Offset>,
+    last_fetch_us: Option<Micros>,
+    /// The follower's broker epoch, from its fetches (KIP-903).
+    epoch: Option<BrokerEpoch>,
+    /// The event of the follower's last fetch.
+    pub(super) heard: EventId,
+}
+
+/// A leader's proposal for another ISR.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct IsrProposal {
+    /// The committed ISR.
+    pub from: BrokerSet,
+    /// The proposed ISR in Kafka's order, each member with the broker epoch that the leader knows (KIP-903).
+    pub new_isr: Vec<(BrokerId, Option<BrokerEpoch>)>,
+    /// The proposer's leader epoch.
+    pub leader_epoch: LeaderEpoch,
+    /// The partition epoch that the proposal is based on.
+    pub partition_epoch: u32,
+}
+
+/// Effect of the controller's answer to a proposal.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Altered {
+    /// The new ISR is committed.
+    Committed,
+    /// The proposal was refused, or the answer is out of date.
+    Unchanged,
+    /// The proposal has to be sent again.
+    Retry,
+}
+
+impl IsrProposal {
+    /// The proposed members.
+    pub fn to(&self) -> BrokerSet {
+        self.new_isr.iter().map(|(broker, _)| *broker).collect()
+    }
+
+    /// The proposal in its wire form. After an unclean election there is nothing to recover in the simulation, so the
+    /// leader always reports `RECOVERED` (`Partition.makeLeader`).
+    pub fn request(&self, partition: PartitionId) -> AlterPartition {
+        AlterPartition {
+            partition,
+            leader_epoch: self.leader_epoch,
+            partition_epoch: self.partition_epoch,
+            new_isr: self.new_isr.clone(),
+            recovery: LeaderRecovery::Recovered,
+        }
+    }
+}
+
+impl Follower {
+    pub(super) fn new(broker: BrokerId) -> Self {
+        Self {
+            broker,
+            log_end: None,
+            last_caught_up_us: None,
+            leader_end_at_fetch: None,
+            last_fetch_us: None,
+            epoch: None,
+            heard: 0,
+        }
+    }
+
+    /// Starts a new leader epoch. In-sync followers get `replica.lag.time.max.ms` to catch up. Others do not count as
+    /// caught up, so they cannot hold the high watermark back (`Replica.resetReplicaState`).
+    pub(super) fn reset(&mut self, now: Micros, leader_end: Offset, was_leader: bool, in_sync: bool) {
+        let since = in_sync.then_some(now);
+        let known = *self;
+        *self = Self::new(self.broker);
+        self.last_caught_up_us = since;
+        self.heard = known.heard;
+        if was_leader {
+            self.log_end = known.log_end;
+            self.epoch = known.epoch;
+            self.leader_end_at_fetch = Some(leader_end);
+            self.last_fetch_us = since;
+        }
+    }
+
+    /// Records a fetch from `offset`. The follower is caught up now if it has the whole log. If it has all that existed
+    /// at its previous fetch, it was caught up at that time (`Replica.updateFetchState`).
+    fn fetched(&mut self, offset: Offset, leader_end: Offset, now: Micros, epoch: BrokerEpoch) {
+        if offset >= leader_end {
+            self.last_caught_up_us = self.last_caught_up_us.max(Some(now));
+        } else if self.leader_end_at_fetch.is_none_or(|end| offset >= end) {
+            self.last_caught_up_us = self.last_caught_up_us.max(self.last_fetch_us);
+        }
+        self.leader_end_at_fetch = self.leader_end_at_fetch.max(Some(leader_end));
+        self.log_end = Some(offset);
+        self.last_fetch_us = Some(now);
+        self.epoch = Some(epoch);
+    }
+
+    /// Whether the follower has the whole log, or had it within `replica.lag.time.max.ms` (`Replica.isCaughtUp`).
+    pub(super) fn is_caught_up(&self, leader_end: Offset, around: &Surroundings) -> bool {
+        let recently = |at: Micros| around.now.saturating_sub(at) <= around.lag_time_max_us;
+        self.log_end == Some(leader_end) || self.last_caught_up_us.is_some_and(recently)
+    }
+
+    /// Whether the follower may join an ISR: not fenced, not shutting down, and fetching with its registered broker
+    /// epoch (`Partition.isReplicaIsrEligible`, KIP-903).
+    pub(super) fn is_eligible(&self, around: &Surroundings) -> bool {
+        let registered = around.brokers.get(&self.broker);
+        registered.is_some_and(|state| state.is_active() && self.epoch == Some(state.epoch))
+    }
+}
+
+impl Leading {
+    pub(super) fn new(isr: Arc<[BrokerId]>, epoch_start: Offset) -> Self {
+        Self {
+            followers: Vec::new(),
+            committed: isr.iter().copied().collect(),
+            isr,
+            pending: None,
+            taken_back: BrokerSet::default(),
+            epoch_start,
+        }
+    }
+
+    pub(super) fn isr(&self) -> &[BrokerId] {
+        &self.isr
+    }
+
+    pub(super) fn is_in_sync(&self, broker: BrokerId) -> bool {
+        self.committed.contains(broker)
+    }
+
+    /// The committed ISR and all proposed members. A proposed member counts at once, a proposed removal only after its
+    /// commit. So every replica that the controller could elect is included.
+    pub(super) fn maximal_isr(&self) -> BrokerSet {
+        let joining = self.pending.as_ref().map(IsrProposal::to).unwrap_or_default();
+        self.committed.iter().chain(joining.iter()).collect()
+    }
+
+    /// Whether the replica counts for the high watermark.
+    pub(super) fn counts(&self, broker: BrokerId) -> bool {
+        let joins = |proposal: &IsrProposal| proposal.new_isr.iter().any(|(member, _)| *member == broker);
+        self.committed.contains(broker) || self.pending.as_ref().is_some_and(joins)
+    }
+
+    /// Sets the committed ISR and drops the proposal.
+    pub(super) fn commit(&mut self, isr: Arc<[BrokerId]>) {
+        self.committed = isr.iter().copied().collect();
+        self.isr = isr;
+        self.pending = None;
+        self.taken_back = BrokerSet::default();
+    }
+
+    /// Handles metadata that repeats the known partition state. Kafka then drops the open proposal
+    /// (`Partition.makeLeader`, `updateAssignmentAndIsr`), although the controller may already have accepted it. Until
+    /// the next state arrives, the controller may count a replica that the leader does not.
+    pub(super) fn commit_again(&mut self, isr: Arc<[BrokerId]>) {
+        let proposed = self.pending.as_ref().map(IsrProposal::to).unwrap_or_default();
+        let taken_back = self.taken_back.iter().chain(proposed.iter()).collect();
+        self.commit(isr);
+        self.taken_back = taken_back;
+    }
+
+    pub(super) fn taken_back(&self) -> BrokerSet {
+        self.taken_back
+    }
+
+    fn epoch_of(&self, broker: BrokerId, around: &Surroundings) -> Option<BrokerEpoch> {
+        if broker == around.me {
+            return around.brokers.get(&broker).map(|state| state.epoch);
+        }
+        let follower = self.followers.iter().find(|follower| follower.broker == broker);
+        follower.and_then(|follower| follower.epoch)
+    }
+}
+
+impl Replica {
+    /// Records a follower's valid fetch from `offset`. Returns whether the follower's log end has changed
+    /// (`Partition.updateFollowerFetchState`). `heard` is the event of the fetch.
+    ///
+    /// # Errors
+    /// `NOT_LEADER_OR_FOLLOWER` if the follower has registered again since the fetch was sent (KIP-903).
+    pub fn note_fetch(
+        &mut self,
+        by: FetchingReplica,
+        offset: Offset,
+        heard: EventId,
+        around: &Surroundings,
+    ) -> Result<bool, ErrorCode> {
+        let leader_end = self.log.end();
+        let Role::Leader(leading) = &mut self.role else {
+            return Err(ErrorCode::NotLeaderOrFollower);
+        };
+        let follower = leading.followers.iter_mut().find(|f| f.broker == by.broker);
+        let follower = follower.ok_or(ErrorCode::UnknownLeaderEpoch)?;
+        // Looked up only when the epoch has changed: followers fetch very often.
+        let is_same_life = follower.epoch == Some(by.epoch);
+        if !is_same_life && around.brokers.get(&by.broker).is_some_and(|b| b.epoch > by.epoch) {
+            return Err(ErrorCode::NotLeaderOrFollower);
+        }
+        let before = follower.log_end;
+        follower.fetched(offset, leader_end, around.now, by.epoch);
+        follower.heard = heard;
+        Ok(follower.log_end != before)
+    }
+
+    /// Proposes to add the follower if it has reached the high watermark and the start of this leader epoch
+    /// (`Partition.maybeExpandIsr`). The follower counts for the high watermark from now on.
+    #[inline]
+    pub fn expand_isr(&mut self, follower: BrokerId, around: &Surroundings) -> Option<IsrProposal> {
+        let leading = self.leading()?;
+        if leading.is_in_sync(follower) || leading.pending.is_some() {
+            return None;
+        }
+        let known = leading.followers.iter().find(|known| known.broker == follower)?;
+        let reaches = |offset: Offset| known.log_end.is_some_and(|end| end >= offset);
+        let in_sync = reaches(self.high_watermark) && reaches(leading.epoch_start);
+        if !known.is_eligible(around) || !(in_sync || around.has_bug(Bug::IsrExpandsEarly)) {
+            return None;
+        }
+        let members = leading.isr.iter().copied().chain([follower]).collect();
+        Some(self.propose(members, around))
+    }
+
+    /// Proposes to drop followers that have not caught up for `replica.lag.time.max.ms` (`Partition.maybeShrinkIsr`).
+    /// The check runs every half of that time, so a removal takes up to one and a half times as long.
+    pub fn shrink_isr(&mut self, around: &Surroundings) -> Option<IsrProposal> {
+        let leading = self.leading()?;
+        if leading.pending.is_some() || around.has_bug(Bug::IsrNeverShrinks) {
+            return None;
+        }
+        let end = self.log.end();
+        let stays = |member: &&BrokerId| {
+            let follower = leading.followers.iter().find(|known| known.broker == **member);
+            **member == around.me || follower.is_some_and(|follower| follower.is_caught_up(end, around))
+        };
+        let members: Vec<BrokerId> = leading.isr.iter().filter(stays).copied().collect();
+        (members.len() < leading.isr.len()).then(|| self.propose(members, around))
+    }
+
+    /// An ISR member that has not caught up for `replica.lag.time.max.ms` while no proposal is open. For the
+    /// invariants.
+    pub fn lagging_member(&self, me: BrokerId, now: Micros, lag_time_max_us: Micros) -> Option<BrokerId> {
+        let leading = self.leading().filter(|leading| leading.pending.is_none())?;
+        let end = self.log.end();
+        let caught_up = |follower: &Follower| {
+            let recently = |at: Micros| now.saturating_sub(at) <= lag_time_max_us;
+            follower.log_end == Some(end) || follower.last_caught_up_us.is_some_and(recently)
+        };
+        leading.isr.iter().copied().find(|member| {
+            let follower = leading.followers.iter().find(|known| known.broker == *member);
+            *member != me && !follower.is_some_and(caught_up)
+        })
+    }
+
+    /// Sets a wrong ISR, for tests of the invariants.
+    #[doc(hidden)]
+    pub fn doctor_isr(&mut self, isr: &[BrokerId]) {
+        if let Role::Leader(leading) = &mut self.role {
+            leading.commit(isr.into());
+        }
+    }
+
+    fn propose(&mut self, mut members: Vec<BrokerId>, around: &Surroundings) -> IsrProposal {
+        // Kafka's leader has them in a hash set, which returns small numbers in ascending order.
+        members.sort_unstable();
+        let (leader_epoch, partition_epoch) = (self.leader_epoch, self.partition_epoch);
+        let mut proposal = IsrProposal {
+            from: BrokerSet::default(),
+            new_isr: Vec::new(),
+            leader_epoch,
+            partition_epoch,
+        };
+        if let Role::Leader(leading) = &mut self.role {
+            proposal.from = leading.committed;
+            proposal.new_isr = members
+                .into_iter()
+                .map(|member| (member, leading.epoch_of(member, around)))
+                .collect();
+            leading.pending = Some(proposal.clone());
+        }
+        proposal
+    }
+
+    /// Handles the controller's answer to a proposal (`Partition.handleAlterPartitionUpdate`,
+    /// `handleAlterPartitionError`). If the ISR has changed, the caller must advance the high watermark.
+    pub fn on_altered(&mut self, proposal: &IsrProposal, answer: &AlteredPartition) -> Altered {
+        let (leader_epoch, partition_epoch) = (self.leader_epoch, self.partition_epoch);
+        let Role::Leader(leading) = &mut self.role else {
+            return Altered::Unchanged;
+        };
+        if leading.pending.as_ref() != Some(proposal) {
+            return Altered::Unchanged; // An election or another change came first.
+        }
+        match answer.error {
+            ErrorCode::None if answer.leader_epoch != leader_epoch || answer.partition_epoch < partition_epoch => {
+                Altered::Unchanged
+            }
+            ErrorCode::None => {
+                leading.commit(answer.isr.as_slice().into());
+                self.partition_epoch = answer.partition_epoch;
+                Altered::Committed
+            }
+            // Refused for certain: the ISR is unchanged, and the next fetch or check may propose again.
+            ErrorCode::IneligibleReplica => {
+                leading.pending = None;
+                Altered::Unchanged
+            }
+            // The leader's metadata is out of date. The proposed members count until newer metadata arrives.
+            ErrorCode::FencedLeaderEpoch
+            | ErrorCode::InvalidUpdateVersion
+            | ErrorCode::InvalidRequest
+            | ErrorCode::NewLeaderElected
+            | ErrorCode::UnknownTopicOrPartition => Altered::Unchanged,
+            _ => Altered::Retry,
+        }
+    }
+
+    /// Drops a proposal that was never sent, because an earlier one for this partition is in flight
+    /// (`OPERATION_NOT_ATTEMPTED`).
+    pub(super) fn withdraw(&mut self, proposal: &IsrProposal) {
+        if let Role::Leader(leading) = &mut self.role
+            && leading.pending.as_ref() == Some(proposal)
+        {
+            leading.pending = None;
+        }
+    }
+
+    /// The last fetch of a replica that the proposal removes: the cause of its removal.
+    pub(super) fn last_heard_of_lagging(&self, proposal: &IsrProposal) -> Option<EventId> {
+        let stays = proposal.to();
+        let leading = self.leading()?;
+        let left_out = leading.followers.iter().filter(|follower| {
+            let member = leading.is_in_sync(follower.broker);
+            member && !stays.contains(follower.broker)
+        });
+        left_out.map(|follower| follower.heard).find(|heard| *heard > 0)
+    }
+}

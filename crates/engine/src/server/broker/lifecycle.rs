@@ -1,0 +1,96 @@
+//! How a broker process starts, stops and dies, as far as its replicas are concerned.
+
+use super::share::Sharing;
+use super::{Broker, Connections, Fetcher, Proposals, Purgatory, Quotas};
+use crate::base::ShortMap;
+use crate::node::{Alarm, Ctx, Timer};
+use crate::server::broker::producer_ids::ProducerIds;
+use crate::server::coordinator::Coordinator;
+use std::sync::Arc;
+
+impl Broker {
+    /// Rebuilds the producer state of all logs, as after a start from disk.
+    pub(super) fn load_producers(&mut self, ctx: &Ctx) {
+        let expiration_us = self.config.producer_id_expiration_us;
+        for replica in self.replicas.values_mut() {
+            replica
+                .log
+                .reload_producers(self.stopped_in_order, ctx.now(), expiration_us);
+        }
+    }
+
+    /// Starts the periodic tasks (`ReplicaManager.startup`).
+    pub(super) fn start_tasks(&mut self, ctx: &mut Ctx) {
+        self.arm_isr_check(ctx);
+        self.arm_checkpoint(ctx);
+        self.start_log_tasks(ctx);
+    }
+
+    fn arm_checkpoint(&mut self, ctx: &mut Ctx) {
+        let at = ctx.now() + self.config.high_watermark_checkpoint_interval_us;
+        self.checkpoint.arm(at, Timer::HighWatermarkCheckpoint, ctx);
+    }
+
+    pub(super) fn on_checkpoint_timer(&mut self, ctx: &mut Ctx) {
+        if self.checkpoint.rang(ctx.now()) {
+            self.checkpoint_high_watermarks();
+            self.arm_checkpoint(ctx);
+        }
+    }
+
+    fn checkpoint_high_watermarks(&mut self) {
+        for replica in self.replicas.values_mut() {
+            replica.checkpoint();
+        }
+    }
+
+    /// Writes the high watermark checkpoints and exits, once the controller has moved the leaderships away
+    /// (`BrokerServer.shutdown`, `ReplicaManager.shutdown`).
+    pub(super) fn on_may_stop(&mut self, ctx: &mut Ctx) {
+        self.checkpoint_high_watermarks();
+        ctx.exit();
+    }
+
+    /// Resets the broker to what is on disk, after its process was killed or has exited (`clean`). The next input is
+    /// [`crate::node::Input::Start`].
+    ///
+    /// The logs stay complete, because the page cache survives a killed process. The high watermarks are those of the
+    /// last checkpoint.
+    pub fn killed(&mut self, clean: bool) {
+        for replica in self.replicas.values_mut() {
+            *replica = replica.restarted();
+        }
+        self.image = Arc::default();
+        self.connections = Connections::default();
+        self.purgatory = Purgatory::default();
+        self.fetchers = ShortMap::<_, Fetcher>::new();
+        self.proposals = Proposals::default();
+        self.producer_ids = ProducerIds::default();
+        self.disk = self.disk.restarted();
+        self.quotas = Quotas::default();
+        self.throttle_alarm = Alarm::default();
+        self.controller = self.controller.restarted(clean);
+        self.coordinator = Coordinator::new(self.config.groups.clone(), self.config.sharing.clone());
+        self.sharing = Sharing::default();
+        self.appended.clear();
+        self.isr_check = Alarm::default();
+        self.checkpoint = Alarm::default();
+        self.log_tasks = super::log_manager::LogTasks::default();
+        self.peers = super::peers::Peers::new(&self.config);
+        self.has_caught_up = false;
+        self.lives += 1;
+        self.stopped_in_order = clean;
+    }
+
+    /// Deletes the log directories. The metadata log has its own disk (`metadata.log.dir`) and stays.
+    pub fn lose_disk(&mut self) {
+        self.replicas.clear();
+        self.controller.lose_disk();
+    }
+
+    /// Whether the broker accepts requests. A restarted process does so once it has caught up with the metadata
+    /// (`SocketServer.enableRequestProcessing`). At the start of a run there is no metadata to catch up with.
+    pub(super) fn is_open(&self) -> bool {
+        self.has_caught_up || self.lives == 0
+    }
+}

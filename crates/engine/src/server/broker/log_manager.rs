@@ -1,0 +1,164 @@
+//! The broker's work on its logs in the background: retention and compaction (`LogManager`, `LogCleaner`). Each replica
+//! does this by itself, so replicas can have different segments.
+
+use super::Broker;
+use crate::base::{ErrorCode, Offset, PartitionId, TopicId};
+use crate::log::{Breach, CleanupPolicy, LogConfig};
+use crate::node::{Alarm, Ctx, Timer};
+use crate::server::coordinator::{CoordinatorEvent, is_internal_topic};
+use crate::trace::Fact;
+use std::sync::Arc;
+
+/// The schedule of the background tasks.
+#[derive(Debug, Clone, Default)]
+pub(super) struct LogTasks {
+    retention: Alarm,
+    cleaner: Alarm,
+    offsets_retention: Alarm,
+}
+
+impl Broker {
+    pub(super) fn start_log_tasks(&mut self, ctx: &mut Ctx) {
+        let (config, tasks, now) = (&self.config, &mut self.log_tasks, ctx.now());
+        tasks
+            .retention
+            .arm(now + config.log_initial_task_delay_us, Timer::LogRetention, ctx);
+        tasks
+            .cleaner
+            .arm(now + config.log_cleaner_backoff_us, Timer::LogCleaner, ctx);
+        let at = now + config.groups.offsets_retention_check_interval_us;
+        tasks.offsets_retention.arm(at, Timer::OffsetsRetention, ctx);
+    }
+
+    /// The time of the next check of retention, and that of the cleaner's next round.
+    pub fn next_log_tasks(&self) -> [Option<crate::base::Micros>; 2] {
+        [self.log_tasks.retention.due(), self.log_tasks.cleaner.due()]
+    }
+
+    /// The settings of a topic's logs. Kafka's own topics are compacted.
+    pub(super) fn log_config(&self, topic: TopicId) -> Arc<LogConfig> {
+        match self.image.topics.get(&topic) {
+            Some(state) if is_internal_topic(&state.name) => Arc::new(LogConfig {
+                cleanup: CleanupPolicy::COMPACT,
+                internal_segment_bytes: self.config.groups.offsets_topic_segment_bytes,
+                ..LogConfig::default()
+            }),
+            state => state.and_then(|state| state.log.clone()).unwrap_or_default(),
+        }
+    }
+
+    pub(super) fn on_retention_timer(&mut self, ctx: &mut Ctx) {
+        if !self.log_tasks.retention.rang(ctx.now()) {
+            return;
+        }
+        let at = ctx.now() + self.config.log_retention_check_interval_us;
+        self.log_tasks.retention.arm(at, Timer::LogRetention, ctx);
+        let partitions: Vec<PartitionId> = self.replicas().map(|(partition, _)| partition).collect();
+        for partition in partitions
+            .into_iter()
+            .filter(|_| self.has_caught_up)
+            .collect::<Vec<_>>()
+        {
+            for breach in Breach::ALL {
+                self.delete_old_segments(partition, breach, ctx);
+            }
+        }
+        self.drain_held(ctx);
+    }
+
+    fn delete_old_segments(&mut self, partition: PartitionId, breach: Breach, ctx: &mut Ctx) {
+        let Some(replica) = self.replicas.get_mut(partition) else {
+            return;
+        };
+        let Some(deletion) = replica
+            .log
+            .delete_old_segments(breach, replica.high_watermark, ctx.now())
+        else {
+            return;
+        };
+        for batch in deletion.entries.iter().map(|entry| &entry.batch) {
+            ctx.expired(partition, batch, 0..batch.offsets());
+        }
+        ctx.record(Fact::SegmentsDeleted {
+            partition,
+            segments: deletion.segments,
+            records: deletion.entries.iter().map(|entry| entry.batch.len()).sum(),
+            start: replica.log.start(),
+            breach,
+            as_leader: replica.is_leader(),
+        });
+        self.complete_fetches(partition, ctx);
+    }
+
+    /// Cleans every log that is due. A pass takes no time here, so their order does not matter.
+    pub(super) fn on_cleaner_timer(&mut self, ctx: &mut Ctx) {
+        if !self.log_tasks.cleaner.rang(ctx.now()) {
+            return;
+        }
+        let now = ctx.now();
+        let at = now + self.config.log_cleaner_backoff_us;
+        self.log_tasks.cleaner.arm(at, Timer::LogCleaner, ctx);
+        let has_closed_segments = |(partition, replica): (_, &super::Replica)| {
+            (self.has_caught_up && replica.log.segments().len() > 1).then_some(partition)
+        };
+        for partition in self.replicas().filter_map(has_closed_segments).collect::<Vec<_>>() {
+            let replica = self.replicas.or_default(partition);
+            replica
+                .log
+                .producers_mut()
+                .expire(now, self.config.producer_id_expiration_us);
+            let cleanable = replica.log.cleanable(replica.high_watermark, now.cast_signed());
+            if !cleanable.is_due {
+                continue;
+            }
+            let (mut records, dictionary) = (0, ctx.dictionary());
+            replica.log.clean(&cleanable, now, dictionary, &mut |(batch, place)| {
+                records += 1;
+                ctx.expired(
+                    partition,
+                    batch,
+                    batch.offset_delta(place)..batch.offset_delta(place) + 1,
+                );
+            });
+            ctx.record(Fact::LogCleaned {
+                partition,
+                records,
+                to: cleanable.first_uncleanable,
+                as_leader: replica.is_leader(),
+            });
+        }
+    }
+
+    pub(super) fn on_offsets_retention_timer(&mut self, ctx: &mut Ctx) {
+        if self.log_tasks.offsets_retention.rang(ctx.now()) {
+            let at = ctx.now() + self.config.groups.offsets_retention_check_interval_us;
+            self.log_tasks.offsets_retention.arm(at, Timer::OffsetsRetention, ctx);
+            self.coordinate(CoordinatorEvent::Timer(Timer::OffsetsRetention), ctx);
+            self.drain_held(ctx);
+        }
+    }
+
+    /// DeleteRecords: moves the log start offset, at most to the high watermark (KIP-107,
+    /// `Partition.deleteRecordsOnLeader`). The segments go at the next check of retention.
+    pub(super) fn delete_records(&mut self, partition: PartitionId, before: Offset, ctx: &mut Ctx) {
+        let moved = self.leader_of(partition).and_then(|replica| {
+            if before > replica.high_watermark {
+                return Err(ErrorCode::OffsetOutOfRange);
+            } else if !replica.log.config().cleanup.delete && replica.log.config().cleanup.compact {
+                return Err(ErrorCode::PolicyViolation);
+            }
+            for entry in replica.log.entries_between(replica.log.start(), before) {
+                let offsets = entry.end_offset().min(before) - entry.base_offset;
+                ctx.expired(partition, &entry.batch, 0..offsets as u32);
+            }
+            replica.log.delete_records_before(before);
+            Ok(replica.log.start())
+        });
+        match moved {
+            Ok(to) => ctx.record_as_cause(Fact::LogStartMoved { partition, to }),
+            Err(error) => ctx.record(Fact::AdminRefused { error }),
+        };
+        self.complete_fetches(partition, ctx);
+        self.drain_held(ctx);
+    }
+}

@@ -1,0 +1,180 @@
+//! Markers: the coordinator's broker sends them (`TransactionMarkerChannelManager`), and leaders write them
+//! (`KafkaApis.handleWriteTxnMarkersRequest`).
+
+use super::Broker;
+use super::purgatory::Completion;
+use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, ShortMap};
+use crate::log::{Batch, Marker};
+use crate::node::{Bug, Ctx, ReplyTo};
+use crate::server::coordinator::CoordinatorEvent;
+use crate::trace::Fact;
+use crate::wire::{Acks, Channel, ProducedPartition, RequestBody, ResponseBody, TransactionalId, WriteMarkersRequest};
+
+/// The pause before a marker is sent again. Kafka makes none, which would fill the trace.
+const RETRY_US: Micros = 100_000;
+
+/// The markers of one transaction for one leader.
+#[derive(Debug, Clone)]
+pub(super) struct SentMarkers {
+    /// `None` during the pause after a failure.
+    pub(super) correlation: Option<u32>,
+    pub(super) retry_at_us: Micros,
+    id: TransactionalId,
+    decision: EventId,
+    partitions: Vec<PartitionId>,
+}
+
+impl Broker {
+    /// Sends the markers that are due. The coordinator tries until every partition has its marker or is deleted.
+    pub(super) fn send_markers(&mut self, ctx: &mut Ctx) {
+        let (cause, now, peers) = (ctx.cause(), ctx.now(), &mut self.peers);
+        let mut deleted = Vec::new();
+        for decided in self.coordinator.transactions.decided() {
+            let is_sent = |partition: &PartitionId| {
+                let mut own = peers.markers.iter().filter(|sent| sent.decision == decided.event);
+                own.any(|sent| sent.partitions.contains(partition))
+            };
+            let (mut by_leader, mut waits) = (ShortMap::<BrokerId, Vec<PartitionId>>::new(), false);
+            for partition in decided
+                .metadata
+                .partitions
+                .iter()
+                .filter(|partition| !is_sent(partition))
+            {
+                match self.image.leader(*partition) {
+                    Some(leader) if peers.client.can_send(leader, Channel::Markers, now) => {
+                        by_leader.or_default(leader).push(*partition);
+                    }
+                    None if self.image.is_deleted(partition.topic) => {
+                        deleted.push((decided.id.clone(), decided.event, *partition));
+                    }
+                    _ => waits = true,
+                }
+            }
+            if waits {
+                peers.wake_at(now + RETRY_US, ctx);
+            }
+            let marker = Marker {
+                producer_id: decided.metadata.producer_id,
+                epoch: decided.metadata.epoch,
+                commit: decided.metadata.decision() == Some(true),
+                coordinator_epoch: self
+                    .replicas
+                    .get(decided.partition)
+                    .map_or(0, |replica| replica.leader_epoch),
+            };
+            ctx.set_cause(decided.event);
+            for (leader, partitions) in by_leader {
+                let request = WriteMarkersRequest {
+                    marker,
+                    bumps_epoch: decided.metadata.bumps_epoch,
+                    partitions: partitions.clone(),
+                };
+                peers.markers.push(SentMarkers {
+                    correlation: Some(peers.client.send(leader, 0, RequestBody::WriteTxnMarkers(request), ctx)),
+                    retry_at_us: 0,
+                    id: decided.id.clone(),
+                    decision: decided.event,
+                    partitions,
+                });
+            }
+        }
+        ctx.set_cause(cause);
+        if let Some((id, decision, partition)) = deleted.pop() {
+            self.coordinate(CoordinatorEvent::Marked(id, decision, vec![partition]), ctx);
+        }
+    }
+
+    /// Handles a leader's results; none if the request was lost. A marker with an old epoch is done, too: a later one has
+    /// ended its transaction.
+    pub(super) fn on_markers_written(&mut self, mut sent: SentMarkers, results: &[ProducedPartition], ctx: &mut Ctx) {
+        let is_done = |result: &&ProducedPartition| {
+            matches!(result.error, ErrorCode::None | ErrorCode::InvalidProducerEpoch)
+                || ctx.has_bug(Bug::MarkerNotRetried)
+        };
+        let done: Vec<PartitionId> = results.iter().filter(is_done).map(|result| result.partition).collect();
+        sent.partitions.retain(|partition| !done.contains(partition));
+        let marked = CoordinatorEvent::Marked(sent.id.clone(), sent.decision, done);
+        if !sent.partitions.is_empty() {
+            (sent.correlation, sent.retry_at_us) = (None, ctx.now() + RETRY_US);
+            self.peers.wake_at(sent.retry_at_us, ctx);
+            self.peers.markers.push(sent);
+        }
+        self.coordinate(marked, ctx);
+    }
+
+    /// Appends markers like a write with acks=all. So a partition below its minimum refuses its marker.
+    pub(super) fn write_markers(&mut self, to: ReplyTo, request: &WriteMarkersRequest, ctx: &mut Ctx) {
+        let (mut results, mut waits) = (Vec::new(), Vec::new());
+        for &partition in &request.partitions {
+            let appended = self.append_marker(partition, request.marker, request.bumps_epoch, ctx);
+            waits.extend(appended.map(|offset| (partition, offset + 1)));
+            results.push(ProducedPartition {
+                partition,
+                error: appended.err().unwrap_or(ErrorCode::None),
+                base_offset: appended.unwrap_or(0),
+            });
+        }
+        let completion = Completion::Markers(to, request.marker, results);
+        self.park_produce(waits, self.config.replica_socket_timeout_us, completion, ctx);
+        self.complete_delayed(ctx);
+    }
+
+    /// Returns the marker's offset.
+    pub(super) fn append_marker(
+        &mut self,
+        partition: PartitionId,
+        marker: Marker,
+        bumps_epoch: bool,
+        ctx: &mut Ctx,
+    ) -> Result<u64, ErrorCode> {
+        self.leader_of(partition)?
+            .log
+            .producers()
+            .check_marker(marker, bumps_epoch)?;
+        let offset = self.append(partition, Batch::of_marker(marker, ctx.me(), ctx.now()), Acks::All, ctx)?;
+        self.coordinator.groups.on_marker_appended(partition, marker);
+        Ok(offset)
+    }
+
+    /// Answers the coordinator once the markers are committed, or have failed.
+    pub(super) fn answer_markers(
+        &mut self,
+        to: ReplyTo,
+        marker: Marker,
+        results: Vec<ProducedPartition>,
+        ctx: &mut Ctx,
+    ) {
+        for result in results.iter().filter(|result| result.error == ErrorCode::None) {
+            self.coordinate(
+                CoordinatorEvent::MarkerCommitted(result.partition, marker.producer_id),
+                ctx,
+            );
+        }
+        self.answer(to, ResponseBody::WriteTxnMarkers(results), ctx);
+    }
+
+    /// `kafka-transactions abort`: ends the transaction that begins at an offset, in this partition only. The coordinator
+    /// does not learn of it (KIP-664).
+    pub(super) fn abort_transaction(&mut self, partition: PartitionId, from: u64, ctx: &mut Ctx) {
+        let marker = self.leader_of(partition).and_then(|replica| {
+            let found = replica
+                .log
+                .producers()
+                .iter()
+                .find(|(_, state)| state.open_from == Some(from));
+            let (producer_id, state) = found.ok_or(ErrorCode::InvalidTxnState)?;
+            Ok(Marker {
+                producer_id,
+                epoch: state.epoch,
+                commit: false,
+                coordinator_epoch: state.coordinator_epoch.unwrap_or(0),
+            })
+        });
+        if let Err(error) = marker.and_then(|marker| self.append_marker(partition, marker, false, ctx)) {
+            ctx.record(Fact::AdminRefused { error });
+        }
+        self.complete_delayed(ctx);
+        self.drain_held(ctx);
+    }
+}

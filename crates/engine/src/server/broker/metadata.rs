@@ -1,0 +1,168 @@
+//! Applies metadata changes to a broker's replicas.
+
+use super::Broker;
+use super::replica::{Change, Replica};
+use crate::base::{BrokerSet, EventId, PartitionId, ShortMap};
+use crate::node::Ctx;
+use crate::server::coordinator::CoordinatorEvent;
+use crate::trace::Fact;
+use crate::wire::{MetadataEntry, MetadataRecord, PartitionState};
+
+impl Broker {
+    /// Makes replicas leaders and followers according to new records (`ReplicaManager.applyDelta`). Only the last state
+    /// of each partition counts, because Kafka's brokers get the difference between two images.
+    ///
+    /// A restarted process waits until it has applied its own registration, since older records may be out of date
+    /// (`BrokerServer.startup`).
+    pub(super) fn apply_metadata(&mut self, entries: &[MetadataEntry], ctx: &mut Ctx) {
+        let mut changed: ShortMap<PartitionId, EventId> = ShortMap::new();
+        for entry in entries {
+            match &entry.record {
+                MetadataRecord::Partition { partition, because, .. } => {
+                    changed.insert(*partition, *because);
+                }
+                MetadataRecord::RemoveTopic(topic) => {
+                    for (partition, _) in self.replicas.iter().filter(|(partition, _)| partition.topic == *topic) {
+                        changed.insert(partition, ctx.cause());
+                    }
+                }
+                MetadataRecord::LogConfig { topic, config } => {
+                    let replicas = self.replicas.iter().map(|(partition, _)| partition);
+                    for partition in replicas
+                        .filter(|partition| partition.topic == *topic)
+                        .collect::<Vec<_>>()
+                    {
+                        self.replicas.or_default(partition).log.configure(config);
+                    }
+                }
+                MetadataRecord::ShareGroupConfig { group, config } => self.configure_share_group(group, config),
+                _ => {}
+            }
+        }
+        if !self.has_caught_up {
+            if !self.is_own_registration_applied() {
+                return;
+            }
+            self.has_caught_up = true;
+            for partition in self.image.partitions.keys() {
+                changed.or_insert_with(*partition, || ctx.cause());
+            }
+            self.configure_logs(); // Logs are opened with the current settings.
+        }
+        self.apply_partitions(&changed, ctx);
+        self.configure_logs();
+    }
+
+    /// Updates the topic settings of the logs, after the replicas (`BrokerMetadataPublisher.onMetadataUpdate`). So a
+    /// lower `min.insync.replicas` takes effect on the high watermark only at the next append or fetch.
+    fn configure_logs(&mut self) {
+        let of_cluster = self.image.configs.min_insync_replicas();
+        self.topic_minimums.clear();
+        for (topic, state) in self.image.topics.iter() {
+            if let Some(minimum) = state.min_insync_replicas.or(of_cluster) {
+                self.topic_minimums.insert(*topic, minimum);
+            }
+        }
+    }
+
+    /// Applies the metadata if the broker had already fetched its own registration record before the controller
+    /// answered.
+    pub(super) fn apply_after_registration(&mut self, ctx: &mut Ctx) {
+        if !self.has_caught_up {
+            self.apply_metadata(&[], ctx);
+        }
+    }
+
+    fn is_own_registration_applied(&self) -> bool {
+        self.controller
+            .broker_epoch()
+            .is_some_and(|epoch| self.image.offset > epoch)
+    }
+
+    fn apply_partitions(&mut self, changed: &ShortMap<PartitionId, EventId>, ctx: &mut Ctx) {
+        let cause = ctx.cause();
+        let image = self.image.clone();
+        let mut led = Vec::new();
+        for (partition, because) in changed.iter() {
+            ctx.set_cause(*because);
+            match image.partitions.get(partition) {
+                Some(state) if state.replicas.contains(&self.id) => {
+                    self.apply_partition(*partition, state, ctx);
+                    led.push((*partition, ctx.cause()));
+                }
+                _ => self.drop_replica(*partition, ctx),
+            }
+        }
+        ctx.set_cause(cause);
+        self.ask_all(ctx);
+        for (partition, because) in led {
+            // The ISR may have shrunk, which can move a leader's high watermark.
+            ctx.set_cause(because);
+            self.advance_high_watermark(partition, ctx);
+        }
+        ctx.set_cause(cause);
+    }
+
+    /// Applies one partition state. The change remains the cause of later events.
+    fn apply_partition(&mut self, partition: PartitionId, state: &PartitionState, ctx: &mut Ctx) {
+        let config = self.log_config(partition.topic);
+        let around = surroundings!(self, partition, ctx);
+        let replica = self.replicas.or_default(partition);
+        replica.log.configure(&config);
+        let was_leader = replica.is_leader();
+        let isr_before: BrokerSet = replica.isr().into_iter().flatten().copied().collect();
+        let epoch = state.leader_epoch;
+        match replica.apply(state, &around) {
+            Change::None => return,
+            Change::BecameLeader => {
+                ctx.record_as_cause(Fact::BecameLeader { partition, epoch });
+                self.unfollow(partition);
+                if !was_leader {
+                    self.load_coordinator(partition, ctx);
+                }
+            }
+            Change::BecameFollower => {
+                ctx.record_as_cause(match state.leader {
+                    Some(leader) => Fact::BecameFollower {
+                        partition,
+                        leader,
+                        epoch,
+                    },
+                    None => Fact::BecameLeaderless { partition, epoch },
+                });
+                self.unfollow(partition);
+                self.start_following(partition, ctx);
+            }
+            Change::Updated => {
+                let isr: BrokerSet = state.isr.iter().copied().collect();
+                if isr != isr_before {
+                    ctx.record_as_cause(Fact::IsrUpdated { partition, isr });
+                }
+            }
+            Change::SameLeader => {}
+        }
+        // A broker that shuts down stops fetching partitions where it is not in the ISR.
+        if self.controller.is_shutting_down() && (state.leader.is_none() || !state.isr.contains(&self.id)) {
+            self.unfollow(partition);
+        }
+        let leads = self.replicas.get(partition).is_some_and(Replica::is_leader);
+        self.release_waiting(partition, was_leader && !leads, ctx);
+    }
+
+    /// Completes parked requests that can no longer succeed here, because the leader or the epoch has changed.
+    fn release_waiting(&mut self, partition: PartitionId, lost_leadership: bool, ctx: &mut Ctx) {
+        if lost_leadership {
+            self.complete_produces(partition, ctx);
+            self.coordinate(CoordinatorEvent::Resigned(partition), ctx);
+        }
+        self.complete_fetches(partition, ctx);
+    }
+
+    /// Deletes a replica that was reassigned to another broker (`ReplicaManager.stopPartitions`).
+    fn drop_replica(&mut self, partition: PartitionId, ctx: &mut Ctx) {
+        if let Some(replica) = self.replicas.remove(partition) {
+            self.unfollow(partition);
+            self.release_waiting(partition, replica.is_leader(), ctx);
+        }
+    }
+}

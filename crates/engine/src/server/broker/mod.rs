@@ -1,0 +1,474 @@
+//! A broker: replicas, requests of clients and followers, fetchers, the link to the controllers, and the group
+//! coordinator.
+//!
+//! **Invariant:** a broker never reads another broker's log. It replicates only by Fetch.
+
+/// Builds the [`Surroundings`] of a partition's replica. A macro, because it must borrow single fields while `replicas`
+/// is changed.
+macro_rules! surroundings {
+    ($broker:ident, $partition:expr, $ctx:ident) => {
+        $crate::server::broker::Surroundings {
+            me: $broker.id,
+            now: $ctx.now(),
+            lag_time_max_us: $broker.config.replica_lag_time_max_us,
+            min_insync_replicas: $broker.min_insync_replicas($partition),
+            brokers: &$broker.image.brokers,
+            bug: $ctx.bug,
+        }
+    };
+}
+
+mod alter_partition;
+mod config;
+mod connections;
+mod controller_link;
+mod coordinator;
+mod disk;
+mod fall_behind;
+mod fetch;
+mod fetcher;
+mod high_watermark;
+mod isr;
+mod lifecycle;
+mod log_manager;
+mod markers;
+mod metadata;
+mod peers;
+mod produce;
+mod producer_ids;
+mod purgatory;
+mod quota;
+mod replica;
+mod security;
+mod share;
+#[cfg(test)]
+mod tests;
+mod throttle;
+mod verification;
+
+pub use config::BrokerConfig;
+pub(crate) use config::broker_settings;
+pub use disk::Capacity;
+pub use isr::{Altered, IsrProposal};
+pub use replica::{Change, Readable, Replica, Surroundings, Truncation};
+
+use crate::base::{
+    BrokerEpoch, BrokerId, ErrorCode, EventId, Micros, NodeId, PartitionId, PartitionMap, ShortMap, TopicId,
+};
+use crate::node::{Alarm, Ctx, Input, NodeCommand, ReplyTo, Timer};
+use crate::server::coordinator::{Coordinator, CoordinatorEvent};
+use crate::wire::{Channel, Credentials, Message, MetadataImage, Request, RequestBody, Response, ResponseBody};
+use alter_partition::Proposals;
+use connections::Connections;
+use controller_link::ControllerLink;
+use disk::{Disk, Work};
+use fetcher::Fetcher;
+use producer_ids::ProducerIds;
+use purgatory::Purgatory;
+use quota::Quotas;
+use std::sync::Arc;
+
+/// A broker.
+#[derive(Debug, Clone)]
+pub struct Broker {
+    id: BrokerId,
+    config: Arc<BrokerConfig>,
+    image: Arc<MetadataImage>,
+    replicas: PartitionMap<Replica>,
+    connections: Connections,
+    purgatory: Purgatory,
+    fetchers: ShortMap<BrokerId, Fetcher>,
+    controller: ControllerLink,
+    coordinator: Coordinator,
+    sharing: share::Sharing,
+    proposals: Proposals,
+    producer_ids: ProducerIds,
+    disk: Disk,
+    quotas: Quotas,
+    /// `min.insync.replicas` of topics that override it, as the logs know it (see `metadata.rs`).
+    topic_minimums: ShortMap<TopicId, u8>,
+    throttle: throttle::Throttle,
+    throttle_alarm: Alarm,
+    isr_check: Alarm,
+    checkpoint: Alarm,
+    log_tasks: log_manager::LogTasks,
+    peers: peers::Peers,
+    /// Whether this process has applied its own registration and acts on metadata.
+    has_caught_up: bool,
+    /// Number of earlier processes.
+    lives: u32,
+    /// Whether the last process exited cleanly.
+    stopped_in_order: bool,
+    /// Appends of the current request whose waiting requests are not completed yet.
+    appended: Vec<Appended>,
+}
+
+/// An append as leader. The requests that wait for it are completed later.
+#[derive(Debug, Clone, Copy)]
+struct Appended {
+    partition: PartitionId,
+    /// The event of the append, or of the high watermark's move.
+    cause: EventId,
+    /// Whether the high watermark moved with it.
+    is_committed: bool,
+}
+
+impl Broker {
+    /// A broker that has not started.
+    pub fn new(id: BrokerId, rack: Option<Arc<str>>, controllers: Arc<[NodeId]>, config: Arc<BrokerConfig>) -> Self {
+        Self {
+            id,
+            image: Arc::default(),
+            replicas: PartitionMap::default(),
+            connections: Connections::default(),
+            purgatory: Purgatory::default(),
+            fetchers: ShortMap::new(),
+            controller: ControllerLink::new(controllers, rack),
+            coordinator: Coordinator::new(config.groups.clone(), config.sharing.clone()),
+            sharing: share::Sharing::default(),
+            proposals: Proposals::default(),
+            producer_ids: ProducerIds::default(),
+            disk: Disk::new(&config),
+            quotas: Quotas::default(),
+            topic_minimums: ShortMap::new(),
+            throttle: throttle::Throttle::default(),
+            throttle_alarm: Alarm::default(),
+            isr_check: Alarm::default(),
+            checkpoint: Alarm::default(),
+            log_tasks: log_manager::LogTasks::default(),
+            peers: peers::Peers::new(&config),
+            has_caught_up: false,
+            lives: 0,
+            stopped_in_order: false,
+            appended: Vec::new(),
+            config,
+        }
+    }
+
+    /// Sets the `node.id` by which dynamic configs name the broker.
+    #[must_use]
+    pub fn with_node_id(mut self, node_id: u32) -> Self {
+        self.throttle.node_id = node_id;
+        self
+    }
+
+    /// Handles one input.
+    pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
+        match input {
+            Input::Start if self.disk.is_full() => self.fail_log_dir(ctx),
+            Input::Start => {
+                self.load_producers(ctx);
+                self.start(ctx);
+                self.start_tasks(ctx);
+            }
+            Input::Message {
+                from,
+                message: Message::Request(request),
+            } => self.on_request(from, request, ctx),
+            Input::Message {
+                from,
+                message: Message::Response(response),
+            } => self.on_response(from, response, ctx),
+            Input::Message {
+                from,
+                message: Message::Disconnect(channel),
+            } => self.on_disconnect(from, channel, ctx),
+            Input::Timer(Timer::ParkedProduce) => self.on_produce_timeout(ctx),
+            Input::Timer(Timer::ParkedFetch) => self.on_fetch_timeout(ctx),
+            Input::Timer(Timer::Fetcher(leader)) => self.on_fetcher_timer(BrokerId(leader), ctx),
+            Input::Timer(Timer::BrokerHeartbeat) => self.on_heartbeat_timer(ctx),
+            Input::Timer(Timer::ControllerLink) => self.on_controller_link_timer(ctx),
+            Input::Timer(Timer::FetcherTimeout(leader)) => self.on_fetcher_timeout(BrokerId(leader), ctx),
+            Input::Timer(Timer::IsrCheck) => self.on_isr_check(ctx),
+            Input::Timer(Timer::AlterPartition) => self.on_proposals_timer(ctx),
+            Input::Timer(Timer::Disk) => self.on_disk_timer(ctx),
+            Input::Timer(Timer::Throttle) => self.on_throttle_timer(ctx),
+            Input::Timer(Timer::HighWatermarkCheckpoint) => self.on_checkpoint_timer(ctx),
+            Input::Timer(timer @ (Timer::Peers | Timer::RequestTimeout | Timer::Reconnect)) => {
+                self.on_peer_timer(timer, ctx);
+            }
+            Input::Timer(Timer::LogRetention) => self.on_retention_timer(ctx),
+            Input::Timer(Timer::LogCleaner) => self.on_cleaner_timer(ctx),
+            Input::Timer(Timer::OffsetsRetention) => self.on_offsets_retention_timer(ctx),
+            Input::Timer(Timer::ParkedShareFetch) => self.on_share_fetch_timeout(ctx),
+            Input::Timer(Timer::ShareLocks) => self.on_share_locks(ctx),
+            Input::Timer(timer @ Timer::ShareSession) => self.coordinate(CoordinatorEvent::Timer(timer), ctx),
+            Input::Timer(timer) => {
+                self.coordinate(CoordinatorEvent::Timer(timer), ctx);
+                self.drain_held(ctx);
+            }
+            Input::Message {
+                message: Message::Work(_),
+                ..
+            } => {}
+            Input::Command(NodeCommand::SetDisk(bytes_per_s)) => self.set_disk(bytes_per_s, ctx),
+            Input::Command(NodeCommand::DeleteRecords(partition, before)) => {
+                self.delete_records(partition, before, ctx);
+            }
+            Input::Command(NodeCommand::AbortTransaction(partition, from)) => {
+                self.abort_transaction(partition, from, ctx);
+            }
+            Input::Command(NodeCommand::FallBehind(partition, follower)) => self.fall_behind(partition, follower, ctx),
+            Input::Command(NodeCommand::ShutDown) => self.shut_down(ctx),
+            Input::Command(_) | Input::Handover(_) => {}
+        }
+    }
+
+    /// Handles a request and, as long as each is answered at once, those held behind it.
+    fn on_request(&mut self, from: NodeId, request: Request, ctx: &mut Ctx) {
+        if !self.is_open() {
+            self.connections.close(from, request.channel);
+            ctx.disconnect(from, request.channel);
+            return;
+        }
+        if let Some(request) = self.connections.receive(from, request, ctx) {
+            self.handle(from, request, ctx);
+            self.drain_held(ctx);
+        }
+    }
+
+    /// Handles held requests whose connection is free again. A loop instead of a recursion, so that a long queue cannot
+    /// overflow the stack.
+    fn drain_held(&mut self, ctx: &mut Ctx) {
+        while let Some((from, held)) = self.connections.next_released() {
+            ctx.set_cause(held.cause);
+            self.handle(from, held.request, ctx);
+        }
+    }
+
+    fn handle(&mut self, from: NodeId, request: Request, ctx: &mut Ctx) {
+        let Request {
+            correlation,
+            channel,
+            credentials,
+            body,
+        } = request;
+        let to = self.connections.reply_to(from, channel, correlation);
+        if credentials != Credentials::Valid && self.config.is_secured && self.refuses(to, credentials, &body, ctx) {
+            return;
+        }
+        match body {
+            RequestBody::Produce(produce) if produce.transaction.is_none() => {
+                self.write(Work::Produce(to, produce, Vec::new()), ctx);
+            }
+            RequestBody::Produce(_) | RequestBody::TxnOffsetCommit(_) => self.verify(to, body, ctx),
+            RequestBody::WriteTxnMarkers(request) => self.write_markers(to, &request, ctx),
+            RequestBody::FindTransactionCoordinator(id) => self.find_transaction_coordinator(to, &id, ctx),
+            RequestBody::InitTransactions(_)
+            | RequestBody::AddPartitionsToTxn(_)
+            | RequestBody::AddOffsetsToTxn(_)
+            | RequestBody::EndTxn(_) => {
+                self.reserve_producer_id(ctx);
+                self.coordinate(CoordinatorEvent::Request(to, body), ctx);
+            }
+            RequestBody::Fetch(fetch) => self.fetch(to, fetch, ctx),
+            RequestBody::ListOffsets(list) => self.list_offsets(to, &list, ctx),
+            RequestBody::Metadata => {
+                let image = self.image.clone();
+                self.answer(to, ResponseBody::Metadata(image), ctx);
+            }
+            RequestBody::FindCoordinator(group) => self.find_coordinator(to, &group, ctx),
+            RequestBody::JoinGroup(_)
+            | RequestBody::SyncGroup(_)
+            | RequestBody::Heartbeat(_)
+            | RequestBody::LeaveGroup(_)
+            | RequestBody::OffsetCommit(_)
+            | RequestBody::OffsetFetch(_)
+            | RequestBody::ConsumerGroupHeartbeat(_)
+            | RequestBody::ShareGroupHeartbeat(_)
+            | RequestBody::OffsetDelete(_)
+            | RequestBody::DeleteGroups(_) => self.coordinate(CoordinatorEvent::Request(to, body), ctx),
+            // Requests for controllers.
+            RequestBody::CreateTopics { .. }
+            | RequestBody::BrokerRegistration(_)
+            | RequestBody::BrokerHeartbeat(_)
+            | RequestBody::FetchMetadataLog(_)
+            | RequestBody::AlterPartition(_)
+            | RequestBody::AllocateProducerIds(_)
+            | RequestBody::Vote(_)
+            | RequestBody::SaslAuthenticate
+            | RequestBody::BeginQuorumEpoch(_)
+            | RequestBody::EndQuorumEpoch(_) => {}
+            RequestBody::InitProducerId => self.init_producer_id(to, ctx),
+            RequestBody::ShareFetch(fetch) => self.share_fetch(to, fetch, ctx),
+        }
+    }
+
+    /// Sends a response and unmutes its connection.
+    fn answer(&mut self, to: ReplyTo, body: ResponseBody, ctx: &mut Ctx) {
+        if self.connections.release(to) {
+            ctx.respond(to, body);
+        }
+    }
+
+    fn on_response(&mut self, from: NodeId, response: Response, ctx: &mut Ctx) {
+        let correlation = response.correlation;
+        let body = match from {
+            NodeId::Controller(_) => self.awaited_from_controller(from, response, ctx),
+            _ => Some(response.body),
+        };
+        match body {
+            Some(ResponseBody::Fetch(fetched)) => self.on_fetched(from, correlation, fetched, ctx),
+            Some(ResponseBody::BrokerRegistration(r)) => {
+                self.on_registered(r, ctx);
+                self.apply_after_registration(ctx);
+            }
+            Some(ResponseBody::BrokerHeartbeat(r)) => self.on_heartbeat(r, ctx),
+            Some(ResponseBody::FetchMetadataLog(r)) => self.on_metadata_log(from, &r, ctx),
+            Some(ResponseBody::AddPartitionsToTxn(_) | ResponseBody::WriteTxnMarkers(_)) => {
+                self.on_peer_response(correlation, body, ctx);
+            }
+            Some(ResponseBody::CreateTopics(_)) => self.controller.is_creating_topic = false,
+            Some(ResponseBody::AlterPartition(r)) => self.on_alter_partition(&r, ctx),
+            Some(ResponseBody::AllocateProducerIds(r)) => self.on_producer_ids(&r, ctx),
+            _ => {}
+        }
+        self.drain_held(ctx);
+    }
+
+    /// Handles a closed connection: a client's or follower's requests are dropped, and requests of this broker to a
+    /// leader or controller are sent again.
+    fn on_disconnect(&mut self, from: NodeId, channel: Channel, ctx: &mut Ctx) {
+        self.connections.close(from, channel);
+        match from {
+            NodeId::Broker(leader) if channel == Channel::Data => self.on_leader_lost(BrokerId(leader), ctx),
+            NodeId::Broker(peer) => self.on_peer_disconnect(BrokerId(peer), channel, ctx),
+            NodeId::Controller(_) => self.on_controller_disconnect(from, ctx),
+            NodeId::ShareConsumer(_) => self.on_share_disconnect(from, channel, ctx),
+            _ => {}
+        }
+    }
+
+    /// The `node.id`.
+    pub fn id(&self) -> BrokerId {
+        self.id
+    }
+
+    /// The broker's replica of a partition.
+    pub fn replica(&self, partition: PartitionId) -> Option<&Replica> {
+        self.replicas.get(partition)
+    }
+
+    /// A replica to corrupt, for tests of the invariants.
+    #[doc(hidden)]
+    pub fn doctor_replica(&mut self, partition: PartitionId) -> &mut Replica {
+        self.replicas.or_default(partition)
+    }
+
+    /// A throttled client whose connection is not muted, and the end of its throttle time. For the invariants.
+    pub fn throttled_but_read(&self, now: Micros) -> Option<(NodeId, Micros)> {
+        self.connections.throttled_but_read(now)
+    }
+
+    /// Assigns these partitions to every member of every group, for tests of the invariants.
+    #[doc(hidden)]
+    pub fn doctor_assignments(&mut self, partitions: &[PartitionId]) {
+        self.coordinator.groups.doctor_assignments(partitions);
+    }
+
+    /// Sets a group's committed offset, for tests of the invariants. Returns whether the group is here.
+    #[doc(hidden)]
+    pub fn doctor_offset(
+        &mut self,
+        group: &crate::base::GroupId,
+        partition: PartitionId,
+        offset: crate::base::Offset,
+    ) -> bool {
+        self.coordinator.groups.doctor_offset(group, partition, offset)
+    }
+
+    /// Unmutes throttled connections, for tests of the invariants.
+    #[doc(hidden)]
+    pub fn doctor_throttled(&mut self) {
+        self.connections.doctor_throttled();
+    }
+
+    /// Whether an ISR proposal for the partition is unanswered.
+    pub fn has_proposed(&self, partition: PartitionId) -> bool {
+        self.proposals.has(partition)
+    }
+
+    /// The broker epoch, once the broker is registered.
+    pub fn registered_epoch(&self) -> Option<BrokerEpoch> {
+        self.controller.broker_epoch()
+    }
+
+    /// All replicas, in ascending order.
+    pub fn replicas(&self) -> impl Iterator<Item = (PartitionId, &Replica)> {
+        self.replicas.iter()
+    }
+
+    /// The size of all its logs.
+    pub fn stored_bytes(&self) -> u64 {
+        self.replicas().map(|(_, replica)| replica.log.bytes()).sum()
+    }
+
+    /// The current write capacity.
+    pub fn capacity(&self) -> Capacity {
+        self.disk.capacity()
+    }
+
+    /// How long a write that arrives now would wait, in microseconds.
+    pub fn queue_us(&self, now: Micros) -> Micros {
+        self.disk.queue_us(now)
+    }
+
+    /// Whether a controlled shutdown is in progress. The broker still serves requests.
+    pub fn is_shutting_down(&self) -> bool {
+        self.controller.is_shutting_down()
+    }
+
+    /// The metadata that the broker has applied.
+    pub fn image(&self) -> &MetadataImage {
+        &self.image
+    }
+
+    /// The broker's coordinator.
+    pub fn coordinator(&self) -> &Coordinator {
+        &self.coordinator
+    }
+
+    /// Number of parked produce requests and of parked fetches.
+    pub fn parked(&self) -> (usize, usize) {
+        self.purgatory.len()
+    }
+
+    /// Number of requests held behind another one of their connection.
+    pub fn held(&self) -> usize {
+        self.connections.held()
+    }
+
+    /// Times of the last heartbeats, newest first.
+    pub fn heartbeats_us(&self) -> impl Iterator<Item = Micros> {
+        self.controller.heartbeats_us()
+    }
+
+    /// Whether the broker coordinates the group.
+    pub fn coordinates(&self, group: &str) -> bool {
+        self.coordinator_for(group) == Ok(self.id)
+    }
+
+    /// The replica if it leads, or the error for the client.
+    fn leader_of(&mut self, partition: PartitionId) -> Result<&mut Replica, ErrorCode> {
+        if self.replicas.get(partition).is_none() {
+            return Err(self.not_here(partition));
+        }
+        let replica = self.replicas.get_mut(partition).filter(|replica| replica.is_leader());
+        replica.ok_or(ErrorCode::NotLeaderOrFollower)
+    }
+
+    /// The error for a partition without a replica here (`ReplicaManager.getPartitionOrError`).
+    fn not_here(&self, partition: PartitionId) -> ErrorCode {
+        if self.image.partitions.contains_key(&partition) {
+            ErrorCode::NotLeaderOrFollower
+        } else {
+            ErrorCode::UnknownTopicOrPartition
+        }
+    }
+
+    /// `min.insync.replicas` of the partition's topic.
+    fn min_insync_replicas(&self, partition: PartitionId) -> u8 {
+        let own = self.topic_minimums.get(&partition.topic).copied();
+        own.unwrap_or(self.config.min_insync_replicas)
+    }
+}

@@ -1,0 +1,106 @@
+//! A broker's requests to other brokers about transactions. It sends them to itself over the network, too.
+
+use super::markers::SentMarkers;
+use super::verification::Verifying;
+use super::{Broker, BrokerConfig};
+use crate::base::{BrokerId, ErrorCode, Micros};
+use crate::client::common::{Backoff, ClientConfig, ClientKind, InFlight, NetworkClient};
+use crate::node::{Alarm, Ctx, Timer};
+use crate::wire::{Channel, ResponseBody};
+
+/// The open requests, and those that wait for another try.
+#[derive(Debug, Clone)]
+pub(super) struct Peers {
+    pub(super) client: NetworkClient,
+    pub(super) verifying: Vec<Verifying>,
+    pub(super) markers: Vec<SentMarkers>,
+    pub(super) last_guard: u64,
+    alarm: Alarm,
+}
+
+impl Peers {
+    pub(super) fn new(config: &BrokerConfig) -> Self {
+        let kind = ClientKind::Consumer;
+        let client = ClientConfig {
+            kind,
+            credentials: crate::wire::Credentials::Valid,
+            max_in_flight: usize::MAX,
+            // Stands for the broker's `request.timeout.ms`, which has the same default.
+            request_timeout_us: config.replica_socket_timeout_us,
+            retry: Backoff::new(kind, 50_000, 50_000),
+            reconnect: Backoff::new(kind, 50_000, 50_000),
+        };
+        Self {
+            client: NetworkClient::new(client),
+            verifying: Vec::new(),
+            markers: Vec::new(),
+            last_guard: 0,
+            alarm: Alarm::default(),
+        }
+    }
+
+    pub(super) fn wake_at(&mut self, at: Micros, ctx: &mut Ctx) {
+        self.alarm.arm(at, Timer::Peers, ctx);
+    }
+}
+
+impl Broker {
+    /// Handles the end of a request; without a body, the request was lost.
+    pub(super) fn on_peer_response(&mut self, correlation: u32, body: Option<ResponseBody>, ctx: &mut Ctx) {
+        let peers = &mut self.peers;
+        peers.client.take(correlation);
+        let correlation = Some(correlation);
+        if let Some(place) = peers.verifying.iter().position(|open| open.correlation == correlation) {
+            let verifying = peers.verifying.remove(place);
+            self.on_verified(
+                verifying,
+                body.map_or(ErrorCode::NetworkException, |body| body.error()),
+                ctx,
+            );
+        } else if let Some(place) = peers.markers.iter().position(|open| open.correlation == correlation) {
+            let sent = peers.markers.remove(place);
+            match body {
+                Some(ResponseBody::WriteTxnMarkers(results)) => self.on_markers_written(sent, &results, ctx),
+                _ => self.on_markers_written(sent, &[], ctx),
+            }
+        }
+    }
+
+    pub(super) fn on_peer_disconnect(&mut self, peer: BrokerId, channel: Channel, ctx: &mut Ctx) {
+        let lost = self.peers.client.disconnected(peer, channel, ctx);
+        self.on_requests_lost(&lost.unwrap_or_default(), ctx);
+    }
+
+    pub(super) fn on_peer_timer(&mut self, timer: Timer, ctx: &mut Ctx) {
+        let (peers, now) = (&mut self.peers, ctx.now());
+        let mut lost = Vec::new();
+        match timer {
+            Timer::RequestTimeout => lost = peers.client.close_overdue(ctx),
+            Timer::Reconnect => _ = peers.client.on_reconnect_timer(ctx),
+            _ if peers.alarm.rang(now) => {
+                peers
+                    .markers
+                    .retain(|sent| sent.correlation.is_some() || sent.retry_at_us > now);
+                let is_due = |open: &mut Verifying| open.correlation.is_none() && open.retry_at_us <= now;
+                let due: Vec<Verifying> = peers.verifying.extract_if(.., is_due).collect();
+                let markers = peers.markers.iter().map(|sent| sent.retry_at_us);
+                let later = markers.chain(peers.verifying.iter().map(|open| open.retry_at_us));
+                if let Some(next) = later.filter(|at| *at > now).min() {
+                    peers.wake_at(next, ctx);
+                }
+                due.into_iter()
+                    .for_each(|verifying| self.ask_transaction_coordinator(verifying, ctx));
+                self.send_markers(ctx);
+            }
+            _ => {}
+        }
+        self.on_requests_lost(&lost, ctx);
+    }
+
+    fn on_requests_lost(&mut self, lost: &[InFlight], ctx: &mut Ctx) {
+        for request in lost {
+            self.on_peer_response(request.correlation, None, ctx);
+        }
+        self.drain_held(ctx);
+    }
+}

@@ -1,0 +1,283 @@
+//! Produce: appends batches, and answers when `acks` is satisfied.
+
+use super::purgatory::{Completion, ParkedProduce};
+use super::verification::Guards;
+use super::{Appended, Broker, Replica};
+use crate::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
+use crate::log::Batch;
+use crate::node::{Bug, Ctx, ReplyTo};
+use crate::server::coordinator::CoordinatorEvent;
+use crate::trace::Fact;
+use crate::wire::{Acks, ProduceRequest, ProduceResponse, ProducedPartition};
+use std::rc::Rc;
+
+impl Broker {
+    /// `ReplicaManager.appendRecords`, after the disk has taken the data.
+    pub(super) fn append_produced(&mut self, to: ReplyTo, request: ProduceRequest, guards: &Guards, ctx: &mut Ctx) {
+        let bytes = request.wire_bytes();
+        let mut partitions = Vec::with_capacity(request.batches.len());
+        let (mut waits, mut record_errors) = (Vec::with_capacity(request.batches.len()), Vec::new());
+        for (place, (partition, batch)) in request.batches.into_iter().enumerate() {
+            let records = u64::from(batch.len());
+            let verified = match (guards.get(place), batch.sequence) {
+                (Some(guard), Some(sequence)) if !ctx.has_bug(Bug::ProducerNotFenced) => {
+                    self.check_verified(partition, sequence, *guard)
+                }
+                _ => Ok(()),
+            };
+            let admitted = verified.and_then(|()| self.admit(partition, &batch, &mut record_errors, ctx.now()));
+            let (error, base_offset) = match admitted.and_then(|batch| self.append(partition, batch, request.acks, ctx))
+            {
+                Ok(base_offset) => (ErrorCode::None, base_offset),
+                Err(error) => {
+                    ctx.record(Fact::AppendRefused { partition, error });
+                    (error, 0)
+                }
+            };
+            if error == ErrorCode::None {
+                waits.push((partition, base_offset + records));
+            }
+            partitions.push(ProducedPartition {
+                partition,
+                error,
+                base_offset,
+            });
+        }
+        let response = ProduceResponse {
+            partitions,
+            record_errors,
+            throttle_ms: 0,
+        };
+        match request.acks {
+            // acks=0 has no response. After an error the broker closes the connection instead
+            // (`KafkaApis.sendResponseCallback`).
+            Acks::None if response.partitions.iter().any(|p| p.error != ErrorCode::None) => {
+                self.connections.close(to.node, to.channel);
+                ctx.disconnect(to.node, to.channel);
+            }
+            Acks::None => self.release_unanswered(to, bytes, ctx),
+            Acks::Leader => self.answer_produce(to, response, bytes, ctx),
+            Acks::All => {
+                let completion = Completion::Produce(to, response, bytes);
+                self.park_produce(waits, request.timeout_us, completion, ctx);
+            }
+        }
+        self.complete_delayed(ctx);
+    }
+
+    /// Checks a producer's batch against the settings of its topic, and returns it as it will be stored.
+    fn admit(
+        &mut self,
+        partition: PartitionId,
+        batch: &Rc<Batch>,
+        record_errors: &mut Vec<(PartitionId, u32)>,
+        now: Micros,
+    ) -> Result<Rc<Batch>, ErrorCode> {
+        let max_bytes = self.config.message_max_bytes;
+        let config = self.leader_of(partition)?.log.config();
+        config.admit(batch.clone(), max_bytes, now).inspect_err(|error| {
+            if matches!(error, ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp) {
+                let refused = (0..batch.len()).filter(|place| config.refuses(batch, *place as usize, now).is_some());
+                record_errors.extend(refused.map(|place| (partition, place)));
+            }
+        })
+    }
+
+    /// Completes requests that waited for this request's appends. Runs after all appends are done, so that a follower's
+    /// fetch gets every partition at once (`ReplicaManager.addCompletePurgatoryAction`, `ActionQueue`).
+    pub(super) fn complete_delayed(&mut self, ctx: &mut Ctx) {
+        let cause = ctx.cause();
+        let mut appended = std::mem::take(&mut self.appended);
+        for append in appended.drain(..) {
+            ctx.set_cause(append.cause);
+            if append.is_committed {
+                self.complete_produces(append.partition, ctx);
+            }
+            self.complete_fetches(append.partition, ctx);
+        }
+        if self.appended.is_empty() {
+            self.appended = appended; // keeps its capacity
+        }
+        ctx.set_cause(cause);
+    }
+
+    /// Appends a batch as leader, and moves the high watermark if no follower holds it back. Returns the offset of the
+    /// first record (`Partition.appendRecordsToLeader`). The caller then calls
+    /// [`complete_delayed`](Self::complete_delayed).
+    pub(super) fn append(
+        &mut self,
+        partition: PartitionId,
+        batch: Rc<Batch>,
+        acks: Acks,
+        ctx: &mut Ctx,
+    ) -> Result<Offset, ErrorCode> {
+        let min_insync = self.min_insync_replicas(partition);
+        let expiration_us = self.config.producer_id_expiration_us;
+        let replica = self.leader_of(partition)?;
+        let in_sync = replica.isr().map_or(0, <[_]>::len);
+        if acks == Acks::All && in_sync < replica.effective_min_isr(min_insync) {
+            return Err(ErrorCode::NotEnoughReplicas);
+        }
+        if let Some(base_offset) = replica.find_duplicate(partition, &batch, expiration_us, ctx)? {
+            return Ok(base_offset);
+        }
+        let (records, segments) = (batch.offsets(), replica.log.segments().len());
+        let marker = batch.marker();
+        let base_offset = replica.append(batch);
+        if replica.log.segments().len() > segments {
+            ctx.record(Fact::SegmentRolled { partition, base_offset });
+        }
+        let cause = ctx.cause();
+        ctx.record_as_cause(match marker {
+            Some(marker) => Fact::MarkerWritten {
+                partition,
+                offset: base_offset,
+                producer_id: marker.producer_id,
+                commit: marker.commit,
+            },
+            None => Fact::Appended {
+                partition,
+                base_offset,
+                records,
+                as_leader: true,
+            },
+        });
+        let is_committed = self.move_high_watermark(partition, ctx).is_some();
+        self.appended.push(Appended {
+            partition,
+            cause: ctx.cause(),
+            is_committed,
+        });
+        ctx.set_cause(cause);
+        Ok(base_offset)
+    }
+
+    /// Completes the produce when the high watermark has passed all of `waits`, possibly at once.
+    pub(super) fn park_produce(
+        &mut self,
+        waits: Vec<(PartitionId, Offset)>,
+        timeout_us: u64,
+        completion: Completion,
+        ctx: &mut Ctx,
+    ) {
+        let mut parked = ParkedProduce {
+            waits,
+            deadline_us: ctx.now() + timeout_us,
+            completion,
+            error: ErrorCode::None,
+            cause: ctx.cause(),
+        };
+        if ctx.has_bug(Bug::AcksAllByLeaderAlone) {
+            parked.waits.clear();
+        }
+        parked.settle(|partition, until| self.is_replicated(partition, until));
+        match parked.waits.first() {
+            None => self.complete(parked, ctx),
+            Some((partition, until)) => {
+                ctx.record(Fact::ProduceParked {
+                    partition: *partition,
+                    until: *until,
+                });
+                self.purgatory.park_produce(parked, ctx);
+            }
+        }
+    }
+
+    /// The result for one partition of an acks=all produce; `None` while it waits. An error if the broker no longer
+    /// leads, because only the new leader knows the outcome (`DelayedProduce.tryComplete`).
+    fn is_replicated(&self, partition: PartitionId, until: Offset) -> Option<ErrorCode> {
+        let Some(replica) = self.replicas.get(partition) else {
+            return Some(ErrorCode::NotLeaderOrFollower);
+        };
+        replica.is_replicated(until, self.min_insync_replicas(partition))
+    }
+
+    /// Completes parked produce requests after the high watermark has moved or the leadership has changed
+    /// (`DelayedProduce.tryComplete`).
+    pub(super) fn complete_produces(&mut self, partition: PartitionId, ctx: &mut Ctx) {
+        loop {
+            let (replica, min_insync) = (self.replicas.get(partition), self.min_insync_replicas(partition));
+            let settled = |until| {
+                replica.map_or(Some(ErrorCode::NotLeaderOrFollower), |replica| {
+                    replica.is_replicated(until, min_insync)
+                })
+            };
+            let Some(parked) = self.purgatory.settled_produce(partition, settled) else {
+                return;
+            };
+            self.complete(parked, ctx);
+        }
+    }
+
+    /// Answers produce requests that were parked too long. Their records stay in the log and may still be committed.
+    pub(super) fn on_produce_timeout(&mut self, ctx: &mut Ctx) {
+        for mut parked in self.purgatory.expired_produces(ctx) {
+            ctx.set_cause(parked.cause);
+            parked.settle(|_, _| Some(ErrorCode::RequestTimedOut));
+            self.complete(parked, ctx);
+        }
+        self.drain_held(ctx);
+    }
+
+    fn complete(&mut self, parked: ParkedProduce, ctx: &mut Ctx) {
+        match parked.completion {
+            Completion::Produce(to, response, bytes) => self.answer_produce(to, response, bytes, ctx),
+            Completion::Markers(to, marker, results) => self.answer_markers(to, marker, results, ctx),
+            Completion::Stored(token) => {
+                let result = match parked.error {
+                    ErrorCode::None => Ok(()),
+                    error => Err(error),
+                };
+                self.coordinate(CoordinatorEvent::Stored(token, result), ctx);
+            }
+        }
+    }
+}
+
+impl Replica {
+    /// Returns the offset of an earlier copy of the batch. The producer gets the same answer as for a new append
+    /// (`UnifiedLog.analyzeAndValidateProducerState`).
+    ///
+    /// Kafka removes expired producers every ten minutes; here they are removed when one of them writes.
+    pub(super) fn find_duplicate(
+        &mut self,
+        partition: PartitionId,
+        batch: &Batch,
+        expiration_us: Micros,
+        ctx: &mut Ctx,
+    ) -> Result<Option<Offset>, ErrorCode> {
+        // Markers and a coordinator's records have no sequence numbers.
+        let is_unchecked = matches!(batch.producer, NodeId::Broker(_))
+            || ctx.has_bug(Bug::NoSequenceCheck)
+            || (ctx.has_bug(Bug::ProducerNotFenced)
+                && batch.transaction().is_some_and(|id| {
+                    self.log
+                        .producers()
+                        .get(id)
+                        .is_some_and(|known| Some(known.epoch) > batch.sequence.map(|own| own.epoch))
+                }));
+        let Some(sequence) = batch.sequence.filter(|_| !is_unchecked) else {
+            return Ok(None);
+        };
+        if self
+            .log
+            .producers()
+            .is_expired(sequence.producer_id, ctx.now(), expiration_us)
+        {
+            self.log.producers_mut().expire(ctx.now(), expiration_us);
+        }
+        let duplicate = self
+            .log
+            .producers()
+            .check(sequence, batch.len(), batch.transaction().is_some())?;
+        let Some(kept) = duplicate.filter(|_| !ctx.has_bug(Bug::DuplicatesAppended)) else {
+            return Ok(None);
+        };
+        ctx.record(Fact::DuplicateDropped {
+            partition,
+            base_offset: kept.base_offset,
+            records: batch.len(),
+        });
+        Ok(Some(kept.base_offset))
+    }
+}

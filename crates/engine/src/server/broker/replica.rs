@@ -1,0 +1,359 @@
+//! A replica: a log, and the broker's role for it.
+//!
+//! The rules are free of messages and stand in the neighbouring files: `leadership`, `isr`, `high_watermark` and
+//! `read`.
+
+use super::isr::{Follower, Leading};
+use crate::base::{BrokerId, BrokerSet, ErrorCode, LeaderEpoch, Micros, Offset, ShortMap};
+use crate::log::{Batch, EpochEnd, Log, LogEntry};
+use crate::node::Bug;
+use crate::wire::{BrokerState, FetchPartition, IsolationLevel, PartitionState};
+use std::rc::Rc;
+
+/// One broker's copy of a partition (`Partition`).
+#[derive(Debug, Clone, Default)]
+pub struct Replica {
+    /// The records.
+    pub log: Log,
+    /// The offset below which this replica knows the records to be committed.
+    pub high_watermark: Offset,
+    /// The latest leader epoch that this replica knows.
+    pub leader_epoch: LeaderEpoch,
+    pub(super) partition_epoch: u32,
+    pub(super) role: Role,
+    pub(super) truncation: Option<Truncation>,
+    /// The high watermark on disk.
+    checkpoint: Offset,
+}
+
+/// The broker's role for a partition.
+#[derive(Debug, Clone, Default)]
+pub(super) enum Role {
+    /// None yet: the replica is new or was found on disk, and waits for metadata.
+    #[default]
+    Waiting,
+    /// Takes writes and answers fetches.
+    Leader(Leading),
+    /// Fetches from the leader.
+    Follower {
+        /// `None` while the partition has no leader.
+        leader: Option<BrokerId>,
+    },
+}
+
+/// The last truncation of a replica.
+#[derive(Debug, Clone)]
+pub struct Truncation {
+    /// Time of the truncation.
+    pub at_us: Micros,
+    /// End of the log afterwards.
+    pub to: Offset,
+    /// Number of records removed.
+    pub records: u64,
+    /// The first removed batches: at least eight records, or all.
+    pub first: Vec<LogEntry>,
+}
+
+/// What a replica's rules need to know beside its own state.
+#[derive(Debug, Clone, Copy)]
+pub struct Surroundings<'a> {
+    /// The replica's broker.
+    pub me: BrokerId,
+    /// The current time.
+    pub now: Micros,
+    /// `replica.lag.time.max.ms`.
+    pub lag_time_max_us: Micros,
+    /// `min.insync.replicas`: the topic's own, or the cluster's.
+    pub min_insync_replicas: u8,
+    /// The registered brokers, as this broker knows them.
+    pub brokers: &'a ShortMap<BrokerId, BrokerState>,
+    /// The built-in mistake, if any.
+    pub bug: Option<Bug>,
+}
+
+impl Replica {
+    /// The replica after a restart: its log, and the high watermark of the last checkpoint (`LogManager.loadLog`,
+    /// `LogLoader`).
+    pub(super) fn restarted(&self) -> Self {
+        Self {
+            high_watermark: self.checkpoint.clamp(self.log.start(), self.log.end()),
+            log: self.log.clone(),
+            truncation: self.truncation.clone(),
+            checkpoint: self.checkpoint,
+            ..Self::default()
+        }
+    }
+
+    /// Writes the high watermark to disk (`ReplicaManager.checkpointHighWatermarks`).
+    pub(super) fn checkpoint(&mut self) {
+        self.checkpoint = self.high_watermark;
+    }
+
+    /// Appends as leader. Returns the offset of the first record.
+    pub fn append(&mut self, batch: Rc<Batch>) -> Offset {
+        self.log.append(batch, self.leader_epoch)
+    }
+
+    /// Appends fetched batches, and returns the number of their offsets.
+    pub fn append_as_follower(&mut self, entries: Vec<LogEntry>) -> u32 {
+        self.log.append_as_follower(entries)
+    }
+
+    /// The end of what a consumer may read.
+    #[inline]
+    pub fn readable_end(&self, isolation: IsolationLevel) -> Offset {
+        match isolation {
+            IsolationLevel::ReadUncommitted => self.high_watermark,
+            IsolationLevel::ReadCommitted => self.log.last_stable(self.high_watermark),
+        }
+    }
+
+    /// What is stored.
+    #[must_use]
+    pub fn log(&self) -> &Log {
+        &self.log
+    }
+
+    /// The offset up to which the partition is committed, as far as this replica knows.
+    pub fn high_watermark(&self) -> Offset {
+        self.high_watermark
+    }
+
+    /// The latest known leader epoch.
+    pub fn leader_epoch(&self) -> LeaderEpoch {
+        self.leader_epoch
+    }
+
+    /// The latest known partition epoch.
+    pub fn partition_epoch(&self) -> u32 {
+        self.partition_epoch
+    }
+
+    /// Whether the replica leads, as far as it knows.
+    pub fn is_leader(&self) -> bool {
+        self.leading().is_some()
+    }
+
+    /// The leader that this replica follows.
+    pub fn leader(&self) -> Option<BrokerId> {
+        match self.role {
+            Role::Follower { leader } => leader,
+            Role::Leader(_) | Role::Waiting => None,
+        }
+    }
+
+    /// The committed ISR in Kafka's order, if the replica leads.
+    pub fn isr(&self) -> Option<&[BrokerId]> {
+        self.leading().map(Leading::isr)
+    }
+
+    /// The ISR and the replica about to join it, if this replica leads: those that count for the high watermark
+    /// (`PartitionState.maximalIsr`, KIP-497).
+    pub fn maximal_isr(&self) -> Option<BrokerSet> {
+        self.leading().map(Leading::maximal_isr)
+    }
+
+    /// Replicas of withdrawn ISR proposals. The controller may still count them.
+    pub fn taken_back(&self) -> BrokerSet {
+        self.leading().map(Leading::taken_back).unwrap_or_default()
+    }
+
+    /// The last truncation.
+    pub fn truncation(&self) -> Option<&Truncation> {
+        self.truncation.as_ref()
+    }
+
+    pub(super) fn leading(&self) -> Option<&Leading> {
+        match &self.role {
+            Role::Leader(leading) => Some(leading),
+            Role::Follower { .. } | Role::Waiting => None,
+        }
+    }
+}
+
+impl Surroundings<'_> {
+    pub(super) fn has_bug(&self, bug: Bug) -> bool {
+        self.bug == Some(bug)
+    }
+}
+
+/// Effect of a new partition state on a replica.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Change {
+    /// None: the state is older than the known one.
+    None,
+    /// The replica leads in a new epoch.
+    BecameLeader,
+    /// The replica follows in a new epoch, or there is no leader.
+    BecameFollower,
+    /// The replica still leads, with another ISR or other followers.
+    Updated,
+    /// The replica still follows the same leader.
+    SameLeader,
+}
+
+impl Replica {
+    /// Applies a new partition state. A larger leader epoch changes the leadership; a larger partition epoch alone
+    /// changes only the ISR (`Partition.makeLeader`, `Partition.makeFollower`).
+    pub fn apply(&mut self, state: &PartitionState, around: &Surroundings) -> Change {
+        let is_known = !matches!(self.role, Role::Waiting);
+        if is_known && state.partition_epoch < self.partition_epoch {
+            return Change::None;
+        }
+        let is_new_epoch = !is_known || state.leader_epoch > self.leader_epoch;
+        // The answer to a proposal may have brought this state before the metadata.
+        let is_news = is_new_epoch || state.partition_epoch > self.partition_epoch;
+        self.partition_epoch = state.partition_epoch;
+        self.leader_epoch = state.leader_epoch;
+        if state.leader == Some(around.me) {
+            self.lead(state, is_new_epoch, is_news, around)
+        } else {
+            self.role = Role::Follower { leader: state.leader };
+            if is_new_epoch {
+                Change::BecameFollower
+            } else {
+                Change::SameLeader
+            }
+        }
+    }
+
+    /// Becomes leader, or updates the ISR. A new leader keeps its log and its high watermark, starts its epoch at the
+    /// log's end, and does not know the followers' progress.
+    fn lead(&mut self, state: &PartitionState, is_new_epoch: bool, is_news: bool, around: &Surroundings) -> Change {
+        let (was_leader, mut leading) = match std::mem::take(&mut self.role) {
+            Role::Leader(leading) => (true, leading),
+            Role::Follower { .. } | Role::Waiting => (false, Leading::new(state.isr.clone(), self.log.end())),
+        };
+        if is_news {
+            leading.commit(state.isr.clone());
+        } else {
+            leading.commit_again(state.isr.clone());
+        }
+        let others = state.replicas.iter().filter(|broker| **broker != around.me);
+        let known = |broker: &BrokerId| {
+            let follower = leading.followers.iter().find(|f| f.broker == *broker);
+            follower.copied().unwrap_or_else(|| Follower::new(*broker))
+        };
+        leading.followers = others.map(known).collect();
+        if is_new_epoch {
+            let epoch_start = self.log.end();
+            self.log.assign_epoch(state.leader_epoch);
+            for follower in &mut leading.followers {
+                let in_sync = state.isr.contains(&follower.broker);
+                follower.reset(around.now, epoch_start, was_leader, in_sync);
+            }
+            leading.epoch_start = epoch_start;
+        }
+        self.role = Role::Leader(leading);
+        self.log.producers_mut().on_high_watermark(self.high_watermark);
+        if is_new_epoch || !was_leader {
+            Change::BecameLeader
+        } else {
+            Change::Updated
+        }
+    }
+}
+
+/// The part of a log that a fetch may read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Readable {
+    /// Everything below this offset.
+    UpTo(Offset),
+    /// Nothing, because the reader's log diverges. This is the last epoch end that both logs can share.
+    Diverging(EpochEnd),
+}
+
+impl Replica {
+    /// The part that a fetch may read: committed records for consumers, the whole log for followers
+    /// (`Partition.fetchRecords`, `Partition.readRecords`). `bug` is the built-in mistake.
+    ///
+    /// # Errors
+    /// `FENCED_LEADER_EPOCH`, `UNKNOWN_LEADER_EPOCH` (KIP-320), `NOT_LEADER_OR_FOLLOWER`, `OFFSET_OUT_OF_RANGE`.
+    #[inline(always)]
+    pub fn readable(
+        &self,
+        wanted: &FetchPartition,
+        follower: Option<BrokerId>,
+        bug: Option<Bug>,
+    ) -> Result<Readable, ErrorCode> {
+        if bug != Some(Bug::NoFetchFencing) {
+            if wanted.current_leader_epoch < self.leader_epoch {
+                return Err(ErrorCode::FencedLeaderEpoch);
+            }
+            if wanted.current_leader_epoch > self.leader_epoch {
+                return Err(ErrorCode::UnknownLeaderEpoch);
+            }
+        }
+        let leading = self.leading().ok_or(ErrorCode::NotLeaderOrFollower)?;
+        if let Some(broker) = follower
+            && !leading.followers.iter().any(|known| known.broker == broker)
+        {
+            // A reassignment adds this follower, but its metadata has not arrived yet
+            // (`Partition.followerReplicaOrThrow`).
+            return Err(ErrorCode::UnknownLeaderEpoch);
+        }
+        if let Some(diverging) = self.divergence(wanted)? {
+            return Ok(Readable::Diverging(diverging));
+        }
+        if wanted.fetch_offset < self.log.start() || wanted.fetch_offset > self.log.end() {
+            return Err(ErrorCode::OffsetOutOfRange);
+        }
+        let sees_all = follower.is_some() || bug == Some(Bug::ReadsBeyondHighWatermark);
+        Ok(Readable::UpTo(if sees_all {
+            self.log.end()
+        } else {
+            self.high_watermark
+        }))
+    }
+
+    /// Whether the high watermark may be reported as the latest offset. A new leader's may be behind that of the
+    /// previous leader until it reaches the start of the epoch (KIP-207, `Partition.fetchOffsetForTimestamp`).
+    pub(super) fn knows_latest_offset(&self) -> bool {
+        self.leading()
+            .is_some_and(|leading| self.high_watermark >= leading.epoch_start)
+    }
+
+    /// Where this log ends the reader's last epoch, if that is before the reader's fetch offset (KIP-595).
+    fn divergence(&self, wanted: &FetchPartition) -> Result<Option<EpochEnd>, ErrorCode> {
+        let Some(epoch) = wanted.last_fetched_epoch else {
+            return Ok(None);
+        };
+        let found = self.log.end_offset_for(epoch).ok_or(ErrorCode::OffsetOutOfRange)?;
+        if wanted.fetch_offset < self.log.start() {
+            return Err(ErrorCode::OffsetOutOfRange);
+        }
+        let diverges = found.epoch < epoch || found.end_offset < wanted.fetch_offset;
+        Ok(diverges.then_some(found))
+    }
+}
+
+impl Replica {
+    /// Where to truncate this log, given the last epoch end that the leader may share with it (KIP-101, KIP-279,
+    /// `AbstractFetcherThread.getOffsetTruncationState`).
+    ///
+    /// If this log does not know that epoch, it is cut to the end of its next smaller epoch, and the following fetch
+    /// may diverge again.
+    pub fn truncation_offset(&self, leader: EpochEnd) -> Offset {
+        let end = self.log.end();
+        match self.log.end_offset_for(leader.epoch) {
+            Some(mine) if mine.epoch != leader.epoch => mine.end_offset.min(end),
+            Some(mine) => mine.end_offset.min(leader.end_offset).min(end),
+            None => leader.end_offset.min(end),
+        }
+    }
+
+    /// Removes everything from `offset` on and limits the high watermark to the new end (`UnifiedLog.truncateTo`).
+    /// Returns the number of removed records, or `None` if there was nothing to cut.
+    pub fn truncate_to(&mut self, offset: Offset, now: Micros) -> Option<u64> {
+        let removed = self.log.truncate_to(offset);
+        self.high_watermark = self.high_watermark.min(self.log.end());
+        let removed = removed?;
+        self.truncation = Some(Truncation {
+            at_us: now,
+            to: self.log.end(),
+            records: removed.records,
+            first: removed.first,
+        });
+        Some(removed.records)
+    }
+}

@@ -1,0 +1,72 @@
+//! Share groups at the broker: the state of the partitions it leads.
+
+mod fetch;
+
+use crate::base::{ErrorCode, EventId, GroupId, Micros, PartitionId, ShortMap};
+use crate::node::{Alarm, ReplyTo};
+use crate::server::share::SharePartition;
+use crate::wire::{ShareConfig, ShareFetchRequest};
+
+/// The broker's share-group state. The persistent part is in `ShareStates`.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Sharing {
+    /// The state of led partitions, by group (`SharePartitionManager.partitionCache`).
+    partitions: ShortMap<(PartitionId, GroupId), SharePartition>,
+    /// Fetches that wait for records to acquire (`DelayedShareFetch`). At most one per connection.
+    parked: Vec<ParkedShareFetch>,
+    parked_alarm: Alarm,
+    lock_alarm: Alarm,
+}
+
+#[derive(Debug, Clone)]
+struct ParkedShareFetch {
+    to: ReplyTo,
+    request: ShareFetchRequest,
+    /// The results of the acknowledgements that came with the fetch.
+    acknowledged: Vec<(PartitionId, ErrorCode)>,
+    deadline_us: Micros,
+    cause: EventId,
+}
+
+impl Sharing {
+    /// Whether no share group reads here.
+    pub(super) fn is_idle(&self) -> bool {
+        self.partitions.is_empty() && self.parked.is_empty()
+    }
+}
+
+impl super::Broker {
+    /// The settings of a share group: its own, or the broker's defaults.
+    fn share_config(&self, group: &GroupId) -> &ShareConfig {
+        let own = self.image.share_groups.get(group);
+        own.map_or(&self.config.sharing, |own| own)
+    }
+
+    /// Applies changed settings of a share group to its next locks.
+    pub(super) fn configure_share_group(&mut self, group: &GroupId, config: &ShareConfig) {
+        for ((_, known), shared) in self.sharing.partitions.iter_mut() {
+            if known == group {
+                shared.configure(config.clone());
+            }
+        }
+    }
+
+    pub(crate) fn delete_share_group(&mut self, group: &str) {
+        self.coordinator.share_groups.delete(group);
+    }
+
+    /// Drops a group's cached state of one partition, or of all. The next request reads it again from `ShareStates`.
+    pub(crate) fn forget_share_partitions(&mut self, group: &str, partition: Option<PartitionId>) {
+        let is_meant = |id: &PartitionId| partition.is_none_or(|partition| partition == *id);
+        self.sharing
+            .partitions
+            .retain(|(id, known), _| **known != *group || !is_meant(id));
+    }
+
+    /// A share group's state of a partition, if it is cached here.
+    pub fn share_partition(&self, group: &str, partition: PartitionId) -> Option<&SharePartition> {
+        let mut all = self.sharing.partitions.iter();
+        all.find(|((id, name), _)| *id == partition && **name == *group)
+            .map(|(_, shared)| shared)
+    }
+}

@@ -1,0 +1,441 @@
+//! ShareFetch and ShareAcknowledge (`SharePartitionManager`, `DelayedShareFetch`).
+
+use super::ParkedShareFetch;
+use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId};
+use crate::log::Record;
+use crate::node::{Bug, Ctx, ReplyTo, Timer};
+use crate::server::broker::Broker;
+use crate::server::share::{AcquireLimits, DeadLetter, GivenUp, SharePartition, Transition};
+use crate::trace::{Fact, ShareFact, ShareStep};
+use crate::wire::{
+    AcknowledgementBatch, AcquiredRecords, Channel, IsolationLevel, ResponseBody, ShareFetchRequest,
+    ShareFetchResponse, ShareMember, SharePartitionRequest, SharePartitionResponse,
+};
+
+impl Broker {
+    /// Applies the request's acknowledgements, then acquires records for the member, or parks the fetch until there are
+    /// some.
+    pub(in crate::server::broker) fn share_fetch(
+        &mut self,
+        to: ReplyTo,
+        mut request: ShareFetchRequest,
+        ctx: &mut Ctx,
+    ) {
+        let acknowledged = self.hear_acknowledgements(&mut request, ctx);
+        if request.is_final {
+            self.release_member(request.member, ctx);
+        }
+        let found = self.acquire(&request, ctx);
+        let wants = request.partitions.iter().any(|partition| partition.fetch);
+        if !found.is_empty() || request.max_wait_us == 0 || !wants {
+            return self.answer_share_fetch(to, found, acknowledged, ctx);
+        }
+        let deadline_us = ctx.now() + request.max_wait_us;
+        let cause = ctx.cause();
+        self.sharing.parked_alarm.arm(deadline_us, Timer::ParkedShareFetch, ctx);
+        self.sharing.parked.push(ParkedShareFetch {
+            to,
+            request,
+            acknowledged,
+            deadline_us,
+            cause,
+        });
+    }
+
+    fn answer_share_fetch(
+        &mut self,
+        to: ReplyTo,
+        mut partitions: Vec<SharePartitionResponse>,
+        acknowledged: Vec<(PartitionId, ErrorCode)>,
+        ctx: &mut Ctx,
+    ) {
+        for (partition, error) in acknowledged {
+            match partitions.iter_mut().find(|found| found.partition == partition) {
+                Some(found) => found.acknowledge_error = error,
+                None => partitions.push(SharePartitionResponse {
+                    acknowledge_error: error,
+                    ..nothing(partition, ErrorCode::None)
+                }),
+            }
+        }
+        self.answer(to, ResponseBody::ShareFetch(ShareFetchResponse { partitions }), ctx);
+    }
+
+    /// Applies the acknowledgements, each partition's as a whole or not at all. Released records may complete other
+    /// members' fetches.
+    fn hear_acknowledgements(
+        &mut self,
+        request: &mut ShareFetchRequest,
+        ctx: &mut Ctx,
+    ) -> Vec<(PartitionId, ErrorCode)> {
+        let mut heard = Vec::new();
+        for SharePartitionRequest {
+            partition,
+            acknowledgements,
+            ..
+        } in &mut request.partitions
+        {
+            let batches = std::mem::take(acknowledgements);
+            if !batches.is_empty() {
+                let result = self.acknowledge(&request.group, request.member, *partition, &batches, ctx);
+                heard.push((*partition, result.err().unwrap_or(ErrorCode::None)));
+            }
+        }
+        for (partition, _) in &heard {
+            self.complete_share_fetches(*partition, ctx);
+        }
+        heard
+    }
+
+    fn acknowledge(
+        &mut self,
+        group: &GroupId,
+        member: ShareMember,
+        partition: PartitionId,
+        batches: &[AcknowledgementBatch],
+        ctx: &mut Ctx,
+    ) -> Result<(), ErrorCode> {
+        let now = ctx.now();
+        let result = self.shared(group, partition, ctx);
+        let result = result.and_then(|shared| shared.acknowledge(member, batches, now));
+        match result.and_then(|transitions| self.write_shared(group, partition, ctx).map(|()| transitions)) {
+            Ok(transitions) => {
+                note(partition, &transitions, ctx);
+                self.send_dead_letters(group, partition, &transitions, ctx);
+                Ok(())
+            }
+            Err(error) => {
+                let refused = batches.iter().map(|batch| Transition {
+                    step: ShareStep::AcknowledgeRefused,
+                    first: batch.first,
+                    records: u32::try_from(batch.last.saturating_sub(batch.first) + 1).unwrap_or(u32::MAX),
+                    delivery_count: 0,
+                    member,
+                });
+                note(partition, &refused.collect::<Vec<_>>(), ctx);
+                Err(error)
+            }
+        }
+    }
+
+    /// Persists a partition's share state. If another leader has fenced this one, the cached state is dropped with its
+    /// unwritten changes (`SharePartition.rollbackOrProcessStateUpdates`,
+    /// `SharePartitionManager.fencedSharePartitionHandler`).
+    fn write_shared(&mut self, group: &GroupId, partition: PartitionId, ctx: &mut Ctx) -> Result<(), ErrorCode> {
+        let key = (partition, group.clone());
+        let shared = self.sharing.partitions.get(&key);
+        if shared.is_some_and(|shared| ctx.share_states().write(partition, group, shared)) {
+            return Ok(());
+        }
+        self.sharing.partitions.remove(&key);
+        Err(ErrorCode::NotLeaderOrFollower)
+    }
+
+    /// The group's state of a partition: cached, read from `ShareStates`, or new if the group has never read the
+    /// partition.
+    fn shared(
+        &mut self,
+        group: &GroupId,
+        partition: PartitionId,
+        ctx: &mut Ctx,
+    ) -> Result<&mut SharePartition, ErrorCode> {
+        let replica = self.replicas.get(partition).ok_or_else(|| self.not_here(partition))?;
+        if !replica.is_leader() {
+            return Err(ErrorCode::NotLeaderOrFollower);
+        }
+        let (epoch, key) = (replica.leader_epoch, (partition, group.clone()));
+        // State cached in an earlier leader epoch may be out of date.
+        if self
+            .sharing
+            .partitions
+            .get(&key)
+            .is_some_and(|shared| shared.leader_epoch() != epoch)
+        {
+            self.sharing.partitions.remove(&key);
+        }
+        let own = self.image.share_groups.get(group);
+        let config = own.map_or(&self.config.sharing, |own| own);
+        if !self.sharing.partitions.contains_key(&key) {
+            let written = ctx.share_states().read(partition, group, epoch);
+            let written = written.map_err(|_| ErrorCode::NotLeaderOrFollower)?;
+            let fresh = match (written, config.auto_offset_reset) {
+                (Some(written), _) => SharePartition::restored(config.clone(), epoch, written),
+                (None, spec) => {
+                    let start = replica.list_offset(spec, IsolationLevel::ReadUncommitted, ctx.now())?;
+                    SharePartition::new(config.clone(), epoch, start.min(replica.high_watermark))
+                }
+            };
+            ctx.share_states().write(partition, group, &fresh);
+            self.sharing.partitions.insert(key.clone(), fresh);
+        }
+        let found = self.sharing.partitions.get_mut(&key);
+        found.ok_or(ErrorCode::UnknownTopicOrPartition)
+    }
+
+    /// Acquires records for the member. Returns only partitions with records or errors.
+    fn acquire(&mut self, request: &ShareFetchRequest, ctx: &mut Ctx) -> Vec<SharePartitionResponse> {
+        let mut found: Vec<SharePartitionResponse> = Vec::new();
+        let (mut left_bytes, mut left_records) = (request.max_bytes, request.max_records);
+        for wanted in request.partitions.iter().filter(|wanted| wanted.fetch) {
+            if left_records == 0 {
+                break;
+            }
+            let limits = (left_bytes, left_records, found.is_empty());
+            match self.acquire_from(request, wanted.partition, limits, ctx) {
+                Ok(None) => {}
+                Ok(Some(part)) => {
+                    let bytes: u32 = part.entries.iter().map(|entry| entry.batch.size_bytes()).sum();
+                    left_bytes = left_bytes.saturating_sub(bytes);
+                    left_records = left_records.saturating_sub(count(&part.acquired));
+                    found.push(part);
+                }
+                Err(error) => found.push(nothing(wanted.partition, error)),
+            }
+        }
+        found
+    }
+
+    fn acquire_from(
+        &mut self,
+        request: &ShareFetchRequest,
+        partition: PartitionId,
+        (max_bytes, max_records, at_least_one): (u32, u32, bool),
+        ctx: &mut Ctx,
+    ) -> Result<Option<SharePartitionResponse>, ErrorCode> {
+        let (group, member) = (&request.group, request.member);
+        let shared = self.shared(group, partition, ctx)?;
+        if ctx.has_bug(Bug::LockIgnored) {
+            shared.expire_locks(Micros::MAX);
+        }
+        if !shared.can_acquire() {
+            return Ok(None);
+        }
+        let start = self.replicas.get(partition).map_or(0, |replica| replica.log.start());
+        let shared = self.shared(group, partition, ctx)?;
+        shared.archive_missing(0..start);
+        let from = shared.next_fetch_offset();
+        let replica = self.replicas.get(partition).ok_or_else(|| self.not_here(partition))?;
+        let (from, up_to) = (from.max(start), replica.high_watermark);
+        if from >= up_to {
+            return Ok(None);
+        }
+        let mut entries = replica.log.read(from, up_to, max_bytes, at_least_one);
+        let limits = AcquireLimits {
+            up_to,
+            max_records,
+            mode: request.acquire_mode,
+        };
+        let acquired = self
+            .shared(group, partition, ctx)?
+            .acquire(member, &entries, limits, ctx.now());
+        let Some(last) = acquired.last().map(|range| range.last) else {
+            return Ok(None);
+        };
+        entries.retain(|entry| entry.base_offset <= last);
+        for range in &acquired {
+            let transition = Transition {
+                step: ShareStep::Acquired,
+                first: range.first,
+                records: u32::try_from(range.last - range.first + 1).unwrap_or(u32::MAX),
+                delivery_count: range.delivery_count,
+                member,
+            };
+            note(partition, &[transition], ctx);
+        }
+        let until = ctx.now() + self.share_config(group).record_lock_duration_us;
+        self.sharing.lock_alarm.arm(until, Timer::ShareLocks, ctx);
+        Ok(Some(SharePartitionResponse {
+            entries,
+            acquired,
+            ..nothing(partition, ErrorCode::None)
+        }))
+    }
+
+    /// Tries parked fetches again, because the partition has new records, released ones, or another leader.
+    pub(in crate::server::broker) fn complete_share_fetches(&mut self, partition: PartitionId, ctx: &mut Ctx) {
+        let mut place = 0;
+        while let Some(parked) = self.sharing.parked.get(place) {
+            let wants = |wanted: &SharePartitionRequest| wanted.fetch && wanted.partition == partition;
+            let request = parked.request.clone();
+            let found = if request.partitions.iter().any(wants) {
+                self.acquire(&request, ctx)
+            } else {
+                Vec::new()
+            };
+            if found.is_empty() {
+                place += 1;
+            } else {
+                let parked = self.sharing.parked.remove(place);
+                self.answer_share_fetch(parked.to, found, parked.acknowledged, ctx);
+            }
+        }
+    }
+
+    pub(in crate::server::broker) fn on_share_fetch_timeout(&mut self, ctx: &mut Ctx) {
+        let sharing = &mut self.sharing;
+        let deadline = |parked: &ParkedShareFetch| parked.deadline_us;
+        let due = sharing
+            .parked_alarm
+            .take_due(&mut sharing.parked, deadline, Timer::ParkedShareFetch, ctx);
+        for parked in due {
+            ctx.set_cause(parked.cause);
+            self.answer_share_fetch(parked.to, Vec::new(), parked.acknowledged, ctx);
+        }
+        self.drain_held(ctx);
+    }
+
+    /// Releases expired locks.
+    pub(in crate::server::broker) fn on_share_locks(&mut self, ctx: &mut Ctx) {
+        let now = ctx.now();
+        if !self.sharing.lock_alarm.rang(now) {
+            return;
+        }
+        self.give_back(|shared| shared.expire_locks(now), true, ctx);
+        let next = self
+            .sharing
+            .partitions
+            .values()
+            .filter_map(SharePartition::next_expiry)
+            .min();
+        if let Some(next) = next {
+            self.sharing.lock_alarm.arm(next, Timer::ShareLocks, ctx);
+        }
+        self.drain_held(ctx);
+    }
+
+    /// Ends the share session of a member whose fetch connection is closed.
+    pub(in crate::server::broker) fn on_share_disconnect(&mut self, from: NodeId, channel: Channel, ctx: &mut Ctx) {
+        let NodeId::ShareConsumer(_) = from else { return };
+        if channel != Channel::Data {
+            return;
+        }
+        self.sharing.parked.retain(|parked| parked.to.node != from);
+        let records = self.sharing.partitions.values().flat_map(SharePartition::records);
+        let mut members: Vec<ShareMember> = records
+            .map(|(_, record)| record.member)
+            .filter(|member| member.node == from)
+            .collect();
+        members.dedup();
+        for member in members {
+            self.release_member(member, ctx);
+        }
+    }
+
+    fn release_member(&mut self, member: ShareMember, ctx: &mut Ctx) {
+        self.give_back(|shared| shared.release_member(member), false, ctx);
+    }
+
+    /// Applies `how` to all partitions and completes fetches that wait for the released records. If the state cannot be
+    /// written it is dropped, unless `counts_unwritten` is set (`SharePartition.releaseAcquisitionLockOnTimeout`).
+    fn give_back(
+        &mut self,
+        how: impl Fn(&mut SharePartition) -> Vec<Transition>,
+        counts_unwritten: bool,
+        ctx: &mut Ctx,
+    ) {
+        let mut changed = Vec::new();
+        self.sharing.partitions.retain(|(partition, group), shared| {
+            let transitions = how(shared);
+            if transitions.is_empty() {
+                return true;
+            }
+            let counts = ctx.share_states().write(*partition, group, shared) || counts_unwritten;
+            if counts {
+                note(*partition, &transitions, ctx);
+                changed.push((*partition, group.clone(), transitions));
+            }
+            counts
+        });
+        for (partition, group, transitions) in changed {
+            self.send_dead_letters(&group, partition, &transitions, ctx);
+            self.complete_share_fetches(partition, ctx);
+        }
+    }
+}
+
+fn nothing(partition: PartitionId, error: ErrorCode) -> SharePartitionResponse {
+    SharePartitionResponse {
+        partition,
+        error,
+        acknowledge_error: ErrorCode::None,
+        entries: Vec::new(),
+        acquired: Vec::new(),
+    }
+}
+
+fn count(acquired: &[AcquiredRecords]) -> u32 {
+    let records: u64 = acquired.iter().map(|range| range.last - range.first + 1).sum();
+    u32::try_from(records).unwrap_or(u32::MAX)
+}
+
+pub(super) fn note(partition: PartitionId, transitions: &[Transition], ctx: &mut Ctx) {
+    for transition in transitions {
+        ctx.record(Fact::Share(ShareFact {
+            step: transition.step,
+            member: transition.member.node,
+            partition,
+            first: transition.first,
+            records: transition.records,
+            delivery_count: transition.delivery_count,
+        }));
+    }
+}
+
+impl Broker {
+    /// Writes one letter per record given up, if the group has a dead-letter topic. A failed write loses the letter;
+    /// the record is given up anyway.
+    pub(super) fn send_dead_letters(
+        &self,
+        group: &GroupId,
+        partition: PartitionId,
+        transitions: &[Transition],
+        ctx: &mut Ctx,
+    ) {
+        let config = self.share_config(group);
+        if config.dead_letter_topic.is_empty() {
+            return;
+        }
+        for transition in transitions {
+            let why = match transition.step {
+                ShareStep::Rejected => GivenUp::Rejected,
+                ShareStep::Archived => GivenUp::TooManyDeliveries,
+                _ => continue,
+            };
+            for offset in transition.first..transition.first + u64::from(transition.records) {
+                let Some(record) = self.record_at(partition, offset) else {
+                    continue;
+                };
+                let letter = DeadLetter {
+                    at_us: ctx.now(),
+                    partition,
+                    offset,
+                    group: group.clone(),
+                    delivery_count: transition.delivery_count,
+                    why,
+                    key: None,
+                    value: None,
+                };
+                let is_written = ctx.share_states().letters.write(config, letter, &record);
+                let step = if is_written {
+                    ShareStep::DeadLettered
+                } else {
+                    ShareStep::DeadLetterLost
+                };
+                let told = Transition {
+                    step,
+                    first: offset,
+                    records: 1,
+                    ..*transition
+                };
+                note(partition, &[told], ctx);
+            }
+        }
+    }
+
+    fn record_at(&self, partition: PartitionId, offset: Offset) -> Option<Record> {
+        let log = &self.replicas.get(partition)?.log;
+        let entry = log.read(offset, Offset::MAX, 1, true).into_iter().next()?;
+        let place = usize::try_from(offset.checked_sub(entry.base_offset)?).ok()?;
+        entry.batch.records().get(place).copied()
+    }
+}

@@ -1,0 +1,163 @@
+//! Before the first write of a transaction to a partition, the leader asks the coordinator (KIP-890,
+//! `AddPartitionsToTxnManager`). Otherwise a late write could open a transaction that no coordinator would ever end.
+
+use super::Broker;
+use super::disk::Work;
+use crate::base::{ErrorCode, EventId, Micros, PartitionId};
+use crate::log::BatchSequence;
+use crate::node::{Ctx, ReplyTo};
+use crate::server::coordinator::{CoordinatorEvent, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, partition_of};
+use crate::wire::{AddPartitionsRequest, Channel, RequestBody, ResponseBody, Transactional};
+
+/// `add.partitions.to.txn.retry.backoff.ms`.
+const RETRY_US: Micros = 20_000;
+/// `add.partitions.to.txn.retry.backoff.max.ms`. After this time the client has to try again.
+const RETRIES_FOR_US: Micros = 100_000;
+
+/// For each partition of a write: the guard of its verification, if it needed one, or the reason to refuse it.
+pub(super) type Guards = Vec<Result<Option<u64>, ErrorCode>>;
+
+/// A Produce or TxnOffsetCommit that waits for the coordinator. Its connection is muted, so there is one per connection.
+#[derive(Debug, Clone)]
+pub(super) struct Verifying {
+    to: ReplyTo,
+    body: RequestBody,
+    producer: Transactional,
+    writes: Vec<(PartitionId, BatchSequence)>,
+    guards: Guards,
+    /// The request to the coordinator; `None` during the backoff.
+    pub(super) correlation: Option<u32>,
+    pub(super) retry_at_us: Micros,
+    since_us: Micros,
+    cause: EventId,
+}
+
+impl Broker {
+    /// Handles a transactional write.
+    pub(super) fn verify(&mut self, to: ReplyTo, body: RequestBody, ctx: &mut Ctx) {
+        let (producer, writes) = match &body {
+            RequestBody::Produce(request) if let Some(producer) = &request.transaction => {
+                let sequence = |own: Option<BatchSequence>| own.unwrap_or(producer.without_sequence());
+                let writes = request
+                    .batches
+                    .iter()
+                    .map(|(partition, batch)| (*partition, sequence(batch.sequence)));
+                ((**producer).clone(), writes.collect())
+            }
+            RequestBody::TxnOffsetCommit(request) => {
+                let Some(partition) = partition_of(&request.commit.group, OFFSETS_TOPIC, &self.image) else {
+                    return self.answer(to, ResponseBody::TxnOffsetCommit(ErrorCode::NotCoordinator), ctx);
+                };
+                (
+                    request.producer.clone(),
+                    vec![(partition, request.producer.without_sequence())],
+                )
+            }
+            _ => return,
+        };
+        let writes: Vec<(PartitionId, BatchSequence)> = writes;
+        let mut guards = Guards::new();
+        for (partition, sequence) in &writes {
+            self.peers.last_guard += 1;
+            let fresh = self.peers.last_guard;
+            let producers = self.leader_of(*partition).map(|replica| replica.log.producers_mut());
+            guards.push(producers.and_then(|known| known.start_verification(*sequence, producer.bumps_epoch, fresh)));
+        }
+        let verifying = Verifying {
+            to,
+            body,
+            producer,
+            writes,
+            guards,
+            correlation: None,
+            retry_at_us: 0,
+            since_us: ctx.now(),
+            cause: ctx.cause(),
+        };
+        self.ask_transaction_coordinator(verifying, ctx);
+    }
+
+    pub(super) fn ask_transaction_coordinator(&mut self, mut verifying: Verifying, ctx: &mut Ctx) {
+        let guarded = verifying
+            .writes
+            .iter()
+            .zip(&verifying.guards)
+            .filter(|(_, guard)| matches!(guard, Ok(Some(_))));
+        let partitions: Vec<PartitionId> = guarded.map(|((partition, _), _)| *partition).collect();
+        if partitions.is_empty() {
+            return self.write_verified(verifying, ctx);
+        }
+        let partition = partition_of(&verifying.producer.id, TRANSACTIONS_TOPIC, &self.image);
+        let coordinator = partition.and_then(|partition| self.image.leader(partition));
+        let client = &mut self.peers.client;
+        let Some(coordinator) = coordinator.filter(|broker| client.can_send(*broker, Channel::Coordinator, ctx.now()))
+        else {
+            return self.on_verified(verifying, ErrorCode::CoordinatorNotAvailable, ctx);
+        };
+        let request = AddPartitionsRequest {
+            producer: verifying.producer.clone(),
+            partitions,
+            verify_only: !verifying.producer.bumps_epoch,
+        };
+        ctx.set_cause(verifying.cause);
+        verifying.correlation = Some(client.send(coordinator, 0, RequestBody::AddPartitionsToTxn(request), ctx));
+        self.peers.verifying.push(verifying);
+    }
+
+    /// Handles the coordinator's answer. The client gets only errors that it knows for its own request
+    /// (`ReplicaManager.handleProduceAppend`).
+    pub(super) fn on_verified(&mut self, mut verifying: Verifying, error: ErrorCode, ctx: &mut Ctx) {
+        let bumps_epoch = verifying.producer.bumps_epoch;
+        let error = match error {
+            ErrorCode::ConcurrentTransactions if bumps_epoch && ctx.now() < verifying.since_us + RETRIES_FOR_US => {
+                (verifying.correlation, verifying.retry_at_us) = (None, ctx.now() + RETRY_US);
+                self.peers.wake_at(verifying.retry_at_us, ctx);
+                return self.peers.verifying.push(verifying);
+            }
+            ErrorCode::ConcurrentTransactions if bumps_epoch => error,
+            ErrorCode::ProducerFenced => ErrorCode::InvalidProducerEpoch,
+            error if error.is_retriable() => ErrorCode::NotEnoughReplicas,
+            error => error,
+        };
+        for guard in verifying.guards.iter_mut().filter(|_| error != ErrorCode::None) {
+            if matches!(guard, Ok(Some(_))) {
+                *guard = Err(error);
+            }
+        }
+        self.write_verified(verifying, ctx);
+    }
+
+    fn write_verified(&mut self, verifying: Verifying, ctx: &mut Ctx) {
+        let Verifying {
+            to,
+            body,
+            writes,
+            guards,
+            ..
+        } = verifying;
+        if let RequestBody::Produce(request) = body {
+            return self.write(Work::Produce(to, request, guards), ctx);
+        }
+        let (partition, sequence) = writes[0];
+        let error = match self.check_verified(partition, sequence, guards[0]) {
+            Ok(()) => return self.coordinate(CoordinatorEvent::Request(to, body), ctx),
+            Err(ErrorCode::NotLeaderOrFollower | ErrorCode::UnknownTopicOrPartition) => ErrorCode::NotCoordinator,
+            Err(ErrorCode::NotEnoughReplicas) => ErrorCode::CoordinatorNotAvailable,
+            Err(error) => error,
+        };
+        self.answer(to, ResponseBody::TxnOffsetCommit(error), ctx);
+    }
+
+    /// Checks a write again just before its append, because a marker may have come meanwhile.
+    pub(super) fn check_verified(
+        &mut self,
+        partition: PartitionId,
+        sequence: BatchSequence,
+        guard: Result<Option<u64>, ErrorCode>,
+    ) -> Result<(), ErrorCode> {
+        self.leader_of(partition)?
+            .log
+            .producers()
+            .check_verified(sequence, guard?)
+    }
+}

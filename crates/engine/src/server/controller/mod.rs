@@ -1,0 +1,242 @@
+//! The controllers: they hold the metadata log, register brokers, and decide about partitions.
+//!
+//! Controllers are voters of a [`crate::server::quorum`]. Its leader is the active controller, the only one that answers
+//! brokers and writes. The others apply committed records and are ready to take over.
+
+mod active;
+mod admin;
+mod alter_partition;
+mod brokers;
+mod config;
+mod configs;
+pub mod java_random;
+mod metadata_log;
+pub mod partition_change;
+mod partitions;
+mod sessions;
+pub mod striped_replica_placer;
+#[cfg(test)]
+mod tests;
+mod topics;
+
+pub use active::PRODUCER_ID_BLOCK;
+pub use config::ControllerConfig;
+pub(crate) use config::controller_settings;
+
+use crate::base::{NodeId, Offset, QuorumEpoch, Random};
+use crate::node::{Ctx, Input, NewTopic, NodeCommand, ReplyTo, Timer};
+use crate::server::quorum::{Quorum, QuorumConfig};
+use crate::wire::{Message, MetadataEntry, MetadataImage, QuorumRole, Request, RequestBody, ResponseBody};
+use active::Duties;
+use java_random::JavaRandom;
+use metadata_log::{Held, not_controller};
+use std::sync::Arc;
+
+/// A controller of a KRaft cluster (`QuorumController`).
+#[derive(Debug, Clone)]
+pub struct Controller {
+    quorum: Quorum,
+    /// The quorum epoch in which this controller is active.
+    active: Option<QuorumEpoch>,
+    /// All committed records applied; for the active controller, all written ones.
+    image: MetadataImage,
+    /// Responses that wait for a commit, in the order of their offsets.
+    held: Vec<Held>,
+    placement: JavaRandom,
+    /// Topics to create once enough brokers are unfenced. Every controller has the list; the active one creates them.
+    wanted: Vec<NewTopic>,
+    duties: Duties,
+    number: u8,
+    config: Arc<ControllerConfig>,
+}
+
+impl Controller {
+    /// Controller `number` of `voters` in an empty cluster. It has its own generator for replica
+    /// placement, as in Kafka.
+    pub fn new(number: u8, voters: u8, config: Arc<ControllerConfig>, random: &mut Random) -> Self {
+        let quorum_config = QuorumConfig {
+            election_timeout_us: config.election_timeout_us,
+            fetch_timeout_us: config.fetch_timeout_us,
+            election_backoff_max_us: config.election_backoff_max_us,
+            request_timeout_us: config.request_timeout_us,
+        };
+        Self {
+            quorum: Quorum::new(number, voters, quorum_config),
+            active: None,
+            image: MetadataImage::default(),
+            held: Vec::new(),
+            placement: JavaRandom::new(random.bits().cast_signed()),
+            wanted: Vec::new(),
+            duties: Duties::default(),
+            number,
+            config,
+        }
+    }
+
+    /// Handles one input.
+    pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
+        match input {
+            Input::Start => self.quorum.start(ctx),
+            Input::Message { from, message } => self.on_message(from, message, ctx),
+            Input::Timer(timer @ (Timer::Quorum | Timer::ParkedMetadataFetch)) => self.quorum.on_timer(timer, ctx),
+            Input::Timer(timer) if self.is_active() => self.on_active_timer(timer, ctx),
+            Input::Command(command) => self.on_command(command, ctx),
+            Input::Timer(_) | Input::Handover(_) => {}
+        }
+        self.quorum.poll(ctx);
+        self.follow_quorum(ctx);
+        self.quorum.settle(ctx);
+        if self.quorum.may_stop(ctx.now()) {
+            ctx.exit();
+        }
+    }
+
+    fn on_message(&mut self, from: NodeId, message: Message, ctx: &mut Ctx) {
+        match message {
+            Message::Request(request) => self.on_request(from, request, ctx),
+            Message::Response(response) => self.quorum.on_response(from, response, ctx),
+            Message::Disconnect(_) => {
+                self.held.retain(|held| !held.is_for(from));
+                self.quorum.on_disconnect(from, ctx);
+            }
+            Message::Work(_) => {}
+        }
+    }
+
+    fn on_active_timer(&mut self, timer: Timer, ctx: &mut Ctx) {
+        match timer {
+            Timer::BrokerSession => self.on_broker_session(ctx),
+            Timer::LeaderRebalance => self.on_leader_rebalance(ctx),
+            Timer::UncleanElection => self.on_unclean_election(ctx),
+            Timer::AdminRetry => self.on_administrator(ctx),
+            _ => {}
+        }
+    }
+
+    fn on_command(&mut self, command: NodeCommand, ctx: &mut Ctx) {
+        match command {
+            NodeCommand::Admin(request) if self.is_active() => self.admin(&request, ctx),
+            NodeCommand::CreateTopic(topic) => {
+                self.wanted.push(topic);
+                if self.is_active() {
+                    self.create_wanted(ctx);
+                }
+            }
+            NodeCommand::ShutDown => self.quorum.shut_down(ctx),
+            _ => {}
+        }
+    }
+
+    fn on_request(&mut self, from: NodeId, request: Request, ctx: &mut Ctx) {
+        let to = ReplyTo {
+            node: from,
+            channel: request.channel,
+            connection: 0,
+            correlation: request.correlation,
+        };
+        match &request.body {
+            RequestBody::Vote(_)
+            | RequestBody::BeginQuorumEpoch(_)
+            | RequestBody::EndQuorumEpoch(_)
+            | RequestBody::FetchMetadataLog(_) => self.quorum.on_request(to, &request.body, ctx),
+            body if !self.is_active() => {
+                if let Some(refusal) = not_controller(body.api()) {
+                    ctx.respond(to, refusal);
+                }
+            }
+            _ => self.on_active_request(to, request.body, ctx),
+        }
+    }
+
+    fn on_active_request(&mut self, to: ReplyTo, body: RequestBody, ctx: &mut Ctx) {
+        match body {
+            RequestBody::BrokerRegistration(request) => self.register(to, request, ctx),
+            RequestBody::BrokerHeartbeat(request) => self.heartbeat(to, request, ctx),
+            RequestBody::AlterPartition(request) => self.alter_partition(to, &request, ctx),
+            RequestBody::AllocateProducerIds(request) => self.allocate_producer_ids(to, request, ctx),
+            RequestBody::CreateTopics {
+                name,
+                partitions,
+                replication_factor,
+                min_insync_replicas,
+            } => {
+                let topic = NewTopic {
+                    name,
+                    partitions,
+                    replication_factor,
+                    min_insync_replicas,
+                    ..NewTopic::default()
+                };
+                let error = self.create_topic(&topic, ctx);
+                self.answer_when_committed(to, ResponseBody::CreateTopics(error), ctx);
+            }
+            _ => {}
+        }
+    }
+
+    /// Resets the controller to what is on disk, after its process was killed or has exited. The topics to create stay,
+    /// because the administrator still wants them. The next input is [`Input::Start`].
+    pub fn killed(&mut self) {
+        self.quorum.killed();
+        self.active = None;
+        self.image = MetadataImage::default();
+        self.held.clear();
+        self.duties = Duties::default();
+    }
+
+    /// Changes the log, for tests of the invariants.
+    #[doc(hidden)]
+    pub fn doctor_log(&mut self) {
+        self.quorum.doctor_log();
+    }
+
+    /// Keeps a deleted topic from being created again.
+    pub fn forget_wanted(&mut self, name: &str) {
+        self.wanted.retain(|topic| *topic.name != *name);
+    }
+
+    /// The other voters, if this one leads: number, end of the log, and time of the last fetch in µs.
+    pub fn followers(&self) -> Vec<(u8, Option<Offset>, u64)> {
+        self.quorum.followers()
+    }
+
+    /// The number, from 1.
+    pub fn number(&self) -> u8 {
+        self.number
+    }
+
+    /// The cluster metadata: committed, or for the active controller, written.
+    pub fn image(&self) -> &MetadataImage {
+        &self.image
+    }
+
+    /// The role in the quorum.
+    pub fn role(&self) -> QuorumRole {
+        self.quorum.role()
+    }
+
+    /// The quorum epoch.
+    pub fn epoch(&self) -> QuorumEpoch {
+        self.quorum.epoch()
+    }
+
+    /// Whether this is the active controller, as far as it knows. One that is cut off learns later that it is not.
+    pub fn is_active(&self) -> bool {
+        self.active.is_some()
+    }
+
+    /// End of the metadata log.
+    pub fn log_end(&self) -> Offset {
+        self.quorum.log_end()
+    }
+
+    /// End of the committed part of the metadata log, as far as this controller knows.
+    pub fn high_watermark(&self) -> Offset {
+        self.quorum.high_watermark()
+    }
+
+    /// The controller's copy of the metadata log.
+    pub fn metadata_log(&self) -> &[MetadataEntry] {
+        self.quorum.entries()
+    }
+}

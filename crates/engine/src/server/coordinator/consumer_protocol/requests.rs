@@ -1,0 +1,123 @@
+//! Requests to consumer groups. A response is sent only when the state that it reports is in the log.
+
+use super::group::{ConsumerGroup, Topics};
+use super::records::Changes;
+use crate::base::ErrorCode;
+use crate::log::{ConsumerGroupRecord, CoordinatorRecord};
+use crate::node::ReplyTo;
+use crate::server::coordinator::group::Group;
+use crate::server::coordinator::records::{Stored, length};
+use crate::server::coordinator::responses::{heartbeat_error, join_error};
+use crate::server::coordinator::runtime::Turn;
+use crate::wire::{ConsumerGroupHeartbeatRequest, JoinGroupRequest, ResponseBody};
+
+impl Group {
+    /// Handles a ConsumerGroupHeartbeat. An empty classic group becomes a consumer group; one with members does not (as
+    /// with `group.consumer.migration.policy=disabled`).
+    pub(in crate::server::coordinator) fn consumer_heartbeat(
+        &mut self,
+        reply_to: ReplyTo,
+        request: &ConsumerGroupHeartbeatRequest,
+        topics: &Topics,
+        turn: &mut Turn,
+    ) {
+        if self.consumer_protocol.is_none() && !(self.members.is_empty() && self.pending.is_empty()) {
+            return turn.reply(reply_to, heartbeat_error(ErrorCode::GroupIdNotFound));
+        }
+        let is_new = self.consumer_protocol.is_none();
+        let id = &self.id;
+        let group = self
+            .consumer_protocol
+            .get_or_insert_with(|| Box::new(ConsumerGroup::new(id.clone())));
+        group.learn(topics);
+        let before = group.clone();
+        let mut changes = Changes::default();
+        let number = self.number;
+        let response = group.heartbeat(reply_to.node, number, request, &mut changes, turn);
+        match response.map(ResponseBody::ConsumerGroupHeartbeat) {
+            Ok(body) if changes.records.is_empty() => self.reply_when_committed(reply_to, body, turn),
+            Ok(body) => self.store_changes(changes, before, Some((reply_to, body)), turn),
+            Err(error) => {
+                if is_new {
+                    self.consumer_protocol = None;
+                }
+                turn.reply(reply_to, heartbeat_error(error));
+            }
+        }
+    }
+
+    /// Handles a JoinGroup. An empty consumer group becomes a classic one (`maybeDeleteEmptyConsumerGroup`); one with
+    /// members does not.
+    pub(in crate::server::coordinator) fn join_classic(
+        &mut self,
+        reply_to: ReplyTo,
+        request: JoinGroupRequest,
+        turn: &mut Turn,
+    ) {
+        if self.consumer_protocol.as_ref().is_some_and(|group| !group.is_empty()) {
+            let error = ErrorCode::InconsistentGroupProtocol;
+            return turn.reply(reply_to, join_error(error, request.member));
+        }
+        self.consumer_protocol = None;
+        self.join(reply_to, request, turn);
+    }
+
+    pub(in crate::server::coordinator) fn consumer_session_alarm(&mut self, member: u32, turn: &mut Turn) {
+        let number = self.number;
+        self.expire(turn, |group, changes, turn| {
+            group.session_alarm(number, member, changes, turn)
+        });
+    }
+
+    pub(in crate::server::coordinator) fn revocation_alarm(&mut self, member: u32, turn: &mut Turn) {
+        let number = self.number;
+        self.expire(turn, |group, changes, turn| {
+            group.revocation_alarm(number, member, changes, turn)
+        });
+    }
+
+    fn expire(&mut self, turn: &mut Turn, look: impl FnOnce(&mut ConsumerGroup, &mut Changes, &mut Turn) -> bool) {
+        let Some(group) = &mut self.consumer_protocol else {
+            return;
+        };
+        let before = group.clone();
+        let mut changes = Changes::default();
+        if look(group, &mut changes, turn) {
+            self.store_changes(changes, before, None, turn);
+        }
+    }
+
+    /// Undoes changes that could not be written, unless another change has followed.
+    pub(in crate::server::coordinator) fn undo(&mut self, before: &ConsumerGroup, revision: u64, turn: &mut Turn) {
+        if let Some(group) = self.consumer_protocol.as_deref_mut()
+            && group.revision == revision
+        {
+            *group = before.clone();
+            group.start(self.number, turn);
+        }
+    }
+
+    fn store_changes(
+        &mut self,
+        changes: Changes,
+        before: Box<ConsumerGroup>,
+        response: Option<(ReplyTo, ResponseBody)>,
+        turn: &mut Turn,
+    ) {
+        let Some(group) = &mut self.consumer_protocol else {
+            return;
+        };
+        group.revision += 1;
+        let revision = group.revision;
+        let then = Stored::Consumer { before, revision };
+        let key_bytes = length(&self.id);
+        let record = |(record, bytes): (ConsumerGroupRecord, u32)| {
+            let group = self.id.clone();
+            (
+                CoordinatorRecord::Consumer { group, record },
+                bytes.saturating_add(key_bytes),
+            )
+        };
+        self.store(changes.records.into_iter().map(record).collect(), then, response, turn);
+    }
+}

@@ -1,0 +1,112 @@
+//! The target assignment (`TargetAssignmentBuilder`, `GroupMetadataManager.maybeUpdateTargetAssignment`).
+
+use super::group::ConsumerGroup;
+use super::records::Changes;
+use crate::assignor::{MemberSubscription, range, server_uniform};
+use crate::base::{MemberId, PartitionId, ServerAssignor, TopicId};
+use crate::server::coordinator::runtime::Turn;
+use crate::trace::Fact;
+
+impl ConsumerGroup {
+    /// Computes the target for the current epoch. If the last one is younger than
+    /// `group.consumer.assignment.interval.ms`, a later heartbeat computes it, so that further members can join first.
+    pub(super) fn update_target(&mut self, changes: &mut Changes, turn: &mut Turn) {
+        let now = turn.ctx.now();
+        let interval_us = turn.config.consumer_assignment_interval_us;
+        let is_too_soon = self.assigned_at_us.is_some_and(|at| now < at + interval_us);
+        if self.epoch <= self.assignment_epoch || is_too_soon {
+            return;
+        }
+        let described = self.described();
+        let specs: Vec<MemberSpec> = self
+            .members
+            .values()
+            .map(|member| MemberSpec {
+                id: &member.id,
+                instance_id: member.instance_id.as_deref(),
+                topics: &member.subscription,
+                previous: &member.target,
+            })
+            .collect();
+        let targets = assign(self.assignor(turn.config.consumer_assignor), &specs, &described);
+        for (member, target) in self.members.values_mut().zip(targets) {
+            if *member.target != *target {
+                member.target = target.into();
+                changes.target(member);
+            }
+        }
+        self.assignment_epoch = self.epoch;
+        self.assigned_at_us = Some(now);
+        changes.target_epoch(self);
+        turn.ctx.record_as_cause(Fact::TargetAssignmentComputed {
+            group: turn.ctx.dictionary().find_key(&self.id),
+            epoch: self.epoch(),
+            members: u32::try_from(self.members.len()).unwrap_or(u32::MAX),
+            partitions: described.iter().map(|(_, partitions)| u32::from(*partitions)).sum(),
+        });
+    }
+
+    /// The assignor that most members ask for, or the broker's default (`computePreferredServerAssignor`).
+    fn assignor(&self, default: ServerAssignor) -> ServerAssignor {
+        let votes = |assignor| {
+            self.members
+                .values()
+                .filter(|member| member.assignor == Some(assignor))
+                .count()
+        };
+        match (votes(ServerAssignor::Uniform), votes(ServerAssignor::Range)) {
+            (0, 0) => default,
+            (uniform, range) if range > uniform => ServerAssignor::Range,
+            _ => ServerAssignor::Uniform,
+        }
+    }
+}
+
+/// A member's input to the assignor.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct MemberSpec<'a> {
+    pub(super) id: &'a MemberId,
+    pub(super) instance_id: Option<&'a str>,
+    pub(super) topics: &'a [TopicId],
+    /// The member's previous target.
+    pub(super) previous: &'a [PartitionId],
+}
+
+/// Computes the target of each member, ascending. `topics` lists the subscribed topics with their partition counts.
+pub(super) fn assign(
+    assignor: ServerAssignor,
+    members: &[MemberSpec],
+    topics: &[(TopicId, u16)],
+) -> Vec<Vec<PartitionId>> {
+    let counted = |partition: &PartitionId| (partition.topic, u32::from(partition.index));
+    let topics: Vec<(TopicId, u32)> = topics
+        .iter()
+        .map(|(topic, count)| (*topic, u32::from(*count)))
+        .collect();
+    let owned: Vec<Vec<(TopicId, u32)>> = members
+        .iter()
+        .map(|member| member.previous.iter().map(counted).collect())
+        .collect();
+    let members: Vec<MemberSubscription<TopicId>> = members
+        .iter()
+        .zip(&owned)
+        .map(|(member, owned)| MemberSubscription {
+            member_id: member.id,
+            instance_id: member.instance_id,
+            topics: member.topics,
+            owned,
+            generation: None,
+        })
+        .collect();
+    let shares = match assignor {
+        ServerAssignor::Uniform => server_uniform::assign(&topics, &members),
+        ServerAssignor::Range => range::assign(&topics, &members),
+    };
+    let partition = |(topic, index): (TopicId, u32)| topic.partition_at(u16::try_from(index).unwrap_or(u16::MAX));
+    let ascending = |share: Vec<(TopicId, u32)>| {
+        let mut share: Vec<PartitionId> = share.into_iter().map(partition).collect();
+        share.sort_unstable();
+        share
+    };
+    shares.into_iter().map(ascending).collect()
+}

@@ -1,0 +1,283 @@
+//! Classic groups, consumer groups and their offsets (`GroupCoordinatorShard`).
+
+use super::consumer_protocol::Topics;
+use super::group::Group;
+use super::load::replay;
+use super::records::{Stored, tombstone_bytes};
+use super::responses::{error_response, join_error, offsets_answer};
+use super::runtime::{OFFSETS_TOPIC, Shard, Turn, Write};
+use crate::base::{ErrorCode, GroupId, Offset, PartitionId};
+use crate::log::{CoordinatorRecord, LogEntry, Marker};
+use crate::node::{ReplyTo, Timer};
+use crate::trace::{Fact, GroupStateName};
+use crate::wire::{JOIN_EPOCH, MetadataImage, RequestBody, ResponseBody};
+
+/// The most groups. A join to a further one fails with `COORDINATOR_NOT_AVAILABLE`. Kafka has no limit.
+const MAX_GROUPS: usize = 1_000;
+
+/// The groups of a coordinator.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct GroupShard {
+    pub(super) all: Vec<Group>,
+    /// Counts groups. Numbers are not reused, so timers of a dropped group are recognized.
+    last_group: u32,
+    /// Partition counts, as the broker knows them.
+    topics: Topics,
+    /// Commits that timed out. They are in the log, so they count once they are committed, however late. Bounded: a
+    /// group has one offset for each partition here.
+    late: Vec<Write>,
+}
+
+impl Shard for GroupShard {
+    fn topic(&self) -> &'static str {
+        OFFSETS_TOPIC
+    }
+
+    fn key<'r>(&self, body: &'r RequestBody) -> Option<&'r str> {
+        group_of(body).map(|(id, _)| &**id)
+    }
+
+    fn refusal(&self, body: &RequestBody, error: ErrorCode) -> ResponseBody {
+        match body {
+            RequestBody::JoinGroup(request) => join_error(error, request.member.clone()),
+            _ => error_response(body.api(), error),
+        }
+    }
+
+    fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn) {
+        let Some((id, creates)) = group_of(&body) else { return };
+        let place = self.all.iter().position(|group| group.id == *id);
+        let may_create = creates && self.all.len() < MAX_GROUPS;
+        let Some(place) = place.or_else(|| may_create.then(|| self.create(id, partition))) else {
+            let error = match body {
+                _ if creates => ErrorCode::CoordinatorNotAvailable,
+                RequestBody::OffsetFetch(_) => ErrorCode::None,
+                RequestBody::OffsetCommit(_) | RequestBody::TxnOffsetCommit(_) => ErrorCode::IllegalGeneration,
+                RequestBody::ConsumerGroupHeartbeat(_)
+                | RequestBody::DeleteGroups(_)
+                | RequestBody::OffsetDelete(_) => ErrorCode::GroupIdNotFound,
+                _ => ErrorCode::UnknownMemberId,
+            };
+            return turn.reply(reply_to, self.refusal(&body, error));
+        };
+        let group = &mut self.all[place];
+        match body {
+            RequestBody::JoinGroup(request) => group.join_classic(reply_to, *request, turn),
+            RequestBody::SyncGroup(request) => group.sync(reply_to, request, turn),
+            RequestBody::Heartbeat(request) => group.heartbeat(reply_to, &request, turn),
+            RequestBody::LeaveGroup(request) => group.leave(reply_to, &request, turn),
+            RequestBody::OffsetCommit(request) => group.commit(reply_to, request, turn),
+            RequestBody::TxnOffsetCommit(request) => group.commit_in_transaction(reply_to, *request, turn),
+            RequestBody::OffsetFetch(_) => group.fetch_offsets(reply_to, turn),
+            RequestBody::OffsetDelete(request) => group.delete_offsets(reply_to, &request.1, turn),
+            RequestBody::DeleteGroups(_) => self.delete(place, reply_to, turn),
+            RequestBody::ConsumerGroupHeartbeat(request) => {
+                self.learn_topics(turn.image);
+                self.all[place].consumer_heartbeat(reply_to, &request, &self.topics, turn);
+            }
+            _ => {}
+        }
+    }
+
+    fn on_timer(&mut self, timer: Timer, turn: &mut Turn) {
+        let group = match timer {
+            Timer::JoinPhase { group, .. } | Timer::SyncPhase { group, .. } => group,
+            Timer::Session { group, .. } | Timer::Revocation { group, .. } => {
+                self.learn_topics(turn.image);
+                group
+            }
+            Timer::OffsetsRetention => return self.all.iter_mut().for_each(|group| group.expire_offsets(turn)),
+            _ => return,
+        };
+        match (timer, numbered(&mut self.all, group)) {
+            (Timer::JoinPhase { round, .. }, Some(group)) => group.join_phase_over(round, turn),
+            (Timer::SyncPhase { generation, .. }, Some(group)) => group.sync_phase_over(generation, turn),
+            (Timer::Session { member, .. }, Some(group)) => group.session_alarm(member, turn),
+            (Timer::Revocation { member, .. }, Some(group)) => group.revocation_alarm(member, turn),
+            _ => {}
+        }
+    }
+
+    fn load(&mut self, partition: PartitionId, log: &[&LogEntry], turn: &mut Turn) {
+        let found = replay(log);
+        // Most of the fifty partitions have no group.
+        if found.is_empty() {
+            return;
+        }
+        let groups = u32::try_from(found.len()).unwrap_or(u32::MAX);
+        let cause = turn.ctx.cause();
+        turn.ctx.record_as_cause(Fact::CoordinatorLoaded { partition, groups });
+        for (id, found) in found {
+            let place = self.create(id, partition);
+            self.all[place].restore(found, turn);
+        }
+        turn.ctx.set_cause(cause);
+    }
+
+    /// `GroupMetadataManager.onUnloaded`.
+    fn unload(&mut self, partition: PartitionId, turn: &mut Turn) {
+        let late = self.late.extract_if(.., |write| write.partition == partition).count();
+        let is_own = |write: &Write| !matches!(write.then, Stored::Transaction { .. });
+        let has_writes = late > 0 || turn.writes(partition).any(is_own);
+        if has_writes || self.all.iter().any(|group| group.partition == partition) {
+            turn.ctx.record(Fact::CoordinatorUnloaded { partition });
+        }
+        turn.fail_writes(partition);
+        for group in self.all.extract_if(.., |group| group.partition == partition) {
+            group.dissolve(turn);
+        }
+    }
+
+    fn stored(&mut self, write: &mut Write, result: Result<(), ErrorCode>, turn: &mut Turn) {
+        let is_committed =
+            |late: &mut Write| result.is_ok() && late.partition == write.partition && late.end <= write.end;
+        for late in self.late.extract_if(.., is_committed) {
+            if let Some(group) = numbered(&mut self.all, late.writer) {
+                group.offsets_stored(offsets_of(&late), turn);
+            }
+        }
+        // A failed append returns to the last written state. A timeout does not, because the records are in the log.
+        let is_undone = result.is_err_and(|error| error != ErrorCode::RequestTimedOut);
+        match (&write.then, numbered(&mut self.all, write.writer)) {
+            (
+                Stored::Metadata {
+                    generation,
+                    assignments,
+                },
+                Some(group),
+            ) => group.assignment_stored(*generation, assignments, result, turn),
+            (Stored::Replacement { reply_to, former }, Some(group)) => {
+                group.replacement_stored(*reply_to, former.clone(), result, turn);
+            }
+            (Stored::Offsets(offsets), Some(group)) if result.is_ok() => group.offsets_stored(offsets, turn),
+            (Stored::Offsets(_), Some(_)) if !is_undone => self.keep_late(write),
+            (Stored::Consumer { before, revision }, Some(group)) if is_undone => group.undo(before, *revision, turn),
+            // Only an append that is refused at once fails like this, so these are the last ones.
+            (Stored::PendingOffsets(count), Some(group)) if is_undone && write.end == 0 => {
+                group
+                    .pending_offsets
+                    .truncate(group.pending_offsets.len().saturating_sub(*count));
+            }
+            (Stored::Deletion(group), _) if is_undone => self.restore_deleted(group, turn),
+            (Stored::Read, group) => {
+                if let Some((_, body @ ResponseBody::OffsetFetch(_))) = &mut write.response {
+                    *body = offsets_answer(group.as_deref());
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+impl GroupShard {
+    /// Notes a marker in a partition that this broker leads.
+    pub(crate) fn on_marker_appended(&mut self, partition: PartitionId, marker: Marker) {
+        let groups = self.all.iter_mut().filter(|group| group.partition == partition);
+        groups.for_each(|group| group.on_marker_appended(marker));
+    }
+
+    /// Adds an empty group, and returns its index.
+    fn create(&mut self, id: &GroupId, partition: PartitionId) -> usize {
+        self.last_group = self.last_group.wrapping_add(1);
+        self.all.push(Group::new(id.clone(), self.last_group, partition));
+        self.all.len() - 1
+    }
+
+    /// Updates the partition counts that consumer groups use (`GroupCoordinatorService.onNewMetadataImage`).
+    fn learn_topics(&mut self, image: &MetadataImage) {
+        let topics: Vec<_> = image.topics.iter().map(|(id, topic)| (*id, topic.partitions)).collect();
+        if *self.topics != *topics {
+            self.topics = topics.into();
+            for group in self.all.iter_mut().filter_map(|group| group.consumer_protocol.as_mut()) {
+                group.learn(&self.topics);
+            }
+        }
+    }
+
+    /// Keeps a commit that has timed out. It replaces the group's earlier late offsets of the same partitions.
+    fn keep_late(&mut self, write: &Write) {
+        self.late.retain_mut(|earlier| match &mut earlier.then {
+            Stored::Offsets(offsets) if earlier.writer == write.writer => {
+                offsets.retain(|(partition, _)| offsets_of(write).iter().all(|(newer, _)| newer != partition));
+                !offsets.is_empty()
+            }
+            _ => true,
+        });
+        self.late.push(write.clone());
+    }
+
+    /// Deletes an empty group by writing tombstones for its offsets and itself (`GroupCoordinatorShard.deleteGroups`).
+    /// The group is gone as soon as they are appended; a later join creates a new group with the same id.
+    fn delete(&mut self, place: usize, reply_to: ReplyTo, turn: &mut Turn) {
+        if self.all[place].state() != GroupStateName::Empty {
+            return turn.reply(reply_to, ResponseBody::DeleteGroups(ErrorCode::NonEmptyGroup));
+        }
+        let mut group = self.all.remove(place);
+        let writes = self.late.iter().chain(turn.writes(group.partition));
+        let pending = writes.filter(|write| write.writer == group.number).flat_map(offsets_of);
+        let pending = pending.filter(|(partition, _)| group.committed(*partition).is_none());
+        let (id, bytes) = (|| group.id.clone(), tombstone_bytes(&group.id));
+        let mut records = Vec::new();
+        for (partition, _) in group.offsets().chain(pending.copied()) {
+            records.push((CoordinatorRecord::OffsetTombstone { group: id(), partition }, bytes));
+        }
+        records.push((CoordinatorRecord::GroupTombstone { group: id() }, bytes));
+        let response = Some((reply_to, ResponseBody::DeleteGroups(ErrorCode::None)));
+        group.store(records, Stored::Deletion(Box::new(group.clone())), response, turn);
+        group.transition(GroupStateName::Dead, turn);
+    }
+
+    /// Restores a group whose tombstones could not be written, unless a new group has its id.
+    fn restore_deleted(&mut self, group: &Group, turn: &mut Turn) {
+        if self.all.iter().all(|other| other.id != group.id) {
+            let mut group = group.clone();
+            group.transition(GroupStateName::Empty, turn);
+            self.all.push(group);
+        }
+    }
+
+    /// Assigns these partitions to every member of every classic group, for tests of the invariants.
+    pub(crate) fn doctor_assignments(&mut self, partitions: &[PartitionId]) {
+        for member in self.all.iter_mut().flat_map(|group| &mut group.members) {
+            member.assignment = partitions.into();
+        }
+    }
+
+    /// Sets a committed offset, for tests of the invariants. Returns whether the group exists.
+    pub(crate) fn doctor_offset(&mut self, id: &GroupId, partition: PartitionId, offset: Offset) -> bool {
+        let group = self.all.iter_mut().find(|group| group.id() == id);
+        group.is_some_and(|group| {
+            group.offsets.insert(partition, offset);
+            true
+        })
+    }
+}
+
+/// The group of a request, and whether the request may create it. Only a join without a member id, or a commit from
+/// outside any group, may do so: a request with a member id refers to a group that no longer exists.
+fn group_of(body: &RequestBody) -> Option<(&GroupId, bool)> {
+    Some(match body {
+        RequestBody::JoinGroup(request) => (&request.group, request.member.is_empty()),
+        RequestBody::OffsetCommit(request) => (&request.group, request.generation.is_none()),
+        RequestBody::TxnOffsetCommit(request) => (&request.commit.group, request.commit.generation.is_none()),
+        RequestBody::SyncGroup(request) => (&request.group, false),
+        RequestBody::OffsetDelete(request) => (&request.0, false),
+        RequestBody::Heartbeat(request) => (&request.group, false),
+        RequestBody::LeaveGroup(request) => (&request.group, false),
+        RequestBody::OffsetFetch(group) | RequestBody::DeleteGroups(group) => (group, false),
+        RequestBody::ConsumerGroupHeartbeat(request) => (&request.group, request.member_epoch == JOIN_EPOCH),
+        _ => return None,
+    })
+}
+
+/// The group with that number; `None` if it was dropped.
+fn numbered(groups: &mut [Group], number: u32) -> Option<&mut Group> {
+    groups.iter_mut().find(|group| group.number == number)
+}
+
+fn offsets_of(write: &Write) -> &[(PartitionId, Offset)] {
+    match &write.then {
+        Stored::Offsets(offsets) => offsets,
+        _ => &[],
+    }
+}

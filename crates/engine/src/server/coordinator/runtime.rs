@@ -1,0 +1,320 @@
+//! The part that all coordinators have in common (`CoordinatorRuntime`): it finds the shard for a request, loads and
+//! unloads partitions, and holds a response back until its records are committed.
+
+use super::group_shard::GroupShard;
+use super::partition_for::partition_for;
+use super::records::Stored;
+use super::responses::{as_group_error, error_response};
+use super::share_shard::ShareShard;
+use super::transactions::TransactionShard;
+use super::{Group, GroupCoordinatorConfig};
+use crate::base::{ErrorCode, EventId, Offset, PartitionId, ProducerId, ShortMap};
+use crate::log::{Batch, LogEntry, TransactionMetadata};
+use crate::node::{Ctx, ReplyTo, Timer};
+use crate::server::share::ShareGroup;
+use crate::wire::{MetadataImage, RequestBody, ResponseBody, ShareConfig, TransactionalId};
+use std::rc::Rc;
+
+/// The topic whose leaders coordinate the groups.
+pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
+/// The topic whose leaders coordinate the transactions.
+pub const TRANSACTIONS_TOPIC: &str = "__transaction_state";
+
+/// Whether a topic is one of Kafka's own.
+pub fn is_internal_topic(name: &str) -> bool {
+    name == OFFSETS_TOPIC || name == TRANSACTIONS_TOPIC
+}
+
+/// One kind of state that moves with the leaders of an internal topic (`CoordinatorShard`). Kafka has a shard for each
+/// partition. Here one shard holds the state of all partitions that the broker leads.
+pub(super) trait Shard {
+    /// The name of the internal topic.
+    fn topic(&self) -> &'static str;
+    /// The id that selects the partition, if the request is for this shard.
+    fn key<'r>(&self, body: &'r RequestBody) -> Option<&'r str>;
+    /// An error response to a request of this shard.
+    fn refusal(&self, body: &RequestBody, error: ErrorCode) -> ResponseBody;
+    /// Handles a request for a loaded partition.
+    fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn);
+    /// Handles a timer, or ignores it if it belongs to another shard.
+    fn on_timer(&mut self, timer: Timer, turn: &mut Turn);
+    /// Restores the state of a partition from its records.
+    fn load(&mut self, _partition: PartitionId, _log: &[&LogEntry], _turn: &mut Turn) {}
+    /// Drops the state of a partition. A shard that writes must call [`Turn::fail_writes`].
+    fn unload(&mut self, partition: PartitionId, turn: &mut Turn);
+    /// Handles the result of a write to the shard's topic, before the response is sent.
+    fn stored(&mut self, _write: &mut Write, _result: Result<(), ErrorCode>, _turn: &mut Turn) {}
+}
+
+/// An input of the coordinator (`CoordinatorEvent`).
+pub enum CoordinatorEvent<'a, 'log> {
+    /// A request for one of the shards.
+    Request(ReplyTo, RequestBody),
+    /// A timer that a shard has set.
+    Timer(Timer),
+    /// The broker now leads a partition. Loading takes no time here, so clients never get
+    /// `COORDINATOR_LOAD_IN_PROGRESS`.
+    Elected {
+        /// Ignored if no shard uses its topic.
+        partition: PartitionId,
+        /// All records, committed or not (`CoordinatorLoaderImpl.doLoad` reads to the log end).
+        log: &'a mut dyn Iterator<Item = &'log LogEntry>,
+        /// The log end, if that is above the high watermark. Responses wait until it is committed.
+        uncommitted_end: Option<Offset>,
+    },
+    /// The broker no longer leads a partition.
+    Resigned(PartitionId),
+    /// The effect with this token is committed, has failed or has timed out.
+    Stored(u64, Result<(), ErrorCode>),
+    /// These partitions have the marker of a transaction. The event is that of its decision.
+    Marked(TransactionalId, EventId, Vec<PartitionId>),
+    /// A producer's marker is committed in a partition that this broker leads.
+    MarkerCommitted(PartitionId, ProducerId),
+}
+
+/// A request to the coordinator's broker. If it has a token, the broker answers with [`CoordinatorEvent::Stored`].
+#[derive(Debug, Clone)]
+pub enum Effect {
+    /// Send a response.
+    Reply(ReplyTo, ResponseBody),
+    /// Append the batch with acks=all, and call [`Coordinator::appended`] with the token.
+    Store(u64, PartitionId, Rc<Batch>),
+    /// Wait until the high watermark reaches the offset.
+    Await(u64, PartitionId, Offset),
+}
+
+/// The coordinator of one broker.
+#[derive(Debug, Clone)]
+pub struct Coordinator {
+    config: GroupCoordinatorConfig,
+    loaded: Vec<PartitionId>,
+    writes: Writes,
+    pub(crate) groups: GroupShard,
+    pub(crate) share_groups: ShareShard,
+    pub(crate) transactions: TransactionShard,
+}
+
+impl Coordinator {
+    /// A coordinator without partitions. `sharing` applies to share groups without settings of their own.
+    pub fn new(config: GroupCoordinatorConfig, sharing: ShareConfig) -> Self {
+        Self {
+            transactions: TransactionShard::new(config.transactions.clone()),
+            config,
+            loaded: Vec::new(),
+            writes: Writes::default(),
+            groups: GroupShard::default(),
+            share_groups: ShareShard::new(sharing),
+        }
+    }
+
+    /// Handles one input. `image` is the broker's metadata.
+    ///
+    /// # Panics
+    /// On a request that no shard handles.
+    pub fn on(&mut self, event: CoordinatorEvent, image: &MetadataImage, ctx: &mut Ctx) -> Vec<Effect> {
+        let shards: [&mut dyn Shard; _] = [&mut self.groups, &mut self.share_groups, &mut self.transactions];
+        let mut shards = shards.into_iter();
+        let uses = |shard: &dyn Shard, partition: PartitionId| {
+            let topic = image.topics.get(&partition.topic);
+            topic.is_some_and(|topic| *topic.name == *shard.topic())
+        };
+        let mut turn = Turn {
+            config: &self.config,
+            image,
+            ctx,
+            writes: &mut self.writes,
+            effects: Vec::new(),
+        };
+        match event {
+            CoordinatorEvent::Request(reply_to, body) => {
+                let Some((key, shard)) = shards.find_map(|shard| Some((shard.key(&body)?, shard))) else {
+                    panic!("invariant a-shard-for-each-request is broken by {}", body.api().name());
+                };
+                match partition_of(key, shard.topic(), image).filter(|partition| self.loaded.contains(partition)) {
+                    Some(partition) => shard.on_request(partition, reply_to, body, &mut turn),
+                    None => turn.reply(reply_to, shard.refusal(&body, ErrorCode::NotCoordinator)),
+                }
+            }
+            CoordinatorEvent::Marked(id, decision, partitions) => {
+                drop(shards);
+                self.transactions.marked(&id, decision, &partitions, &mut turn);
+            }
+            CoordinatorEvent::MarkerCommitted(partition, producer_id) => {
+                drop(shards);
+                let groups = self.groups.all.iter_mut().filter(|group| group.partition == partition);
+                groups.for_each(|group| group.on_marker_committed(producer_id, &mut turn));
+            }
+            CoordinatorEvent::Timer(timer) => shards.for_each(|shard| shard.on_timer(timer, &mut turn)),
+            CoordinatorEvent::Elected {
+                partition,
+                log,
+                uncommitted_end,
+            } => {
+                let mut shards = shards.filter(|shard| uses(*shard, partition)).peekable();
+                // The same leader in a new epoch does not load again (`CoordinatorRuntime.scheduleLoadOperation`).
+                if shards.peek().is_some() && !self.loaded.contains(&partition) {
+                    self.loaded.push(partition);
+                    if let Some(end) = uncommitted_end {
+                        turn.writes.unsettled.insert(partition, end);
+                    }
+                    let log: Vec<&LogEntry> = log.collect();
+                    shards.for_each(|shard| shard.load(partition, &log, &mut turn));
+                }
+            }
+            CoordinatorEvent::Resigned(partition) => {
+                self.loaded.retain(|loaded| *loaded != partition);
+                turn.writes.unsettled.remove(&partition);
+                shards.for_each(|shard| shard.unload(partition, &mut turn));
+            }
+            CoordinatorEvent::Stored(token, mut result) => {
+                // Only the high watermark counts here (`CoordinatorRuntime.HighWatermarkListener`).
+                if result == Err(ErrorCode::NotEnoughReplicasAfterAppend) {
+                    result = Ok(());
+                }
+                if let Some(mut write) = turn.writes.finish(token, result) {
+                    let partition = write.partition;
+                    for shard in shards.filter(|shard| uses(*shard, partition)) {
+                        shard.stored(&mut write, result, &mut turn);
+                    }
+                    turn.effects.extend(write.reply(result));
+                }
+            }
+        }
+        turn.effects
+    }
+
+    /// Reports that the batch of an [`Effect::Store`] is in the log and ends at `end`.
+    pub fn appended(&mut self, token: u64, end: Offset) {
+        if let Some(write) = self.writes.waiting.get_mut(&token) {
+            write.end = end;
+        }
+    }
+
+    /// All classic groups and consumer groups, in order of creation.
+    pub fn groups(&self) -> impl Iterator<Item = &Group> {
+        self.groups.all.iter()
+    }
+
+    /// The classic group or consumer group with that `group.id`.
+    pub fn group(&self, name: &str) -> Option<&Group> {
+        self.groups().find(|group| **group.id() == *name)
+    }
+
+    /// The transactional ids, with their committed states.
+    pub fn transactions(&self) -> impl Iterator<Item = (&TransactionalId, &TransactionMetadata)> {
+        self.transactions.all()
+    }
+
+    /// All share groups, in order of creation.
+    pub fn share_groups(&self) -> impl Iterator<Item = &ShareGroup> {
+        self.share_groups.all()
+    }
+
+    /// The share group with that `group.id`.
+    pub fn share_group(&self, name: &str) -> Option<&ShareGroup> {
+        self.share_groups.all().find(|group| **group.id() == *name)
+    }
+}
+
+/// The partition of an internal topic for an id, if the topic exists. Its leader is the id's coordinator.
+pub fn partition_of(key: &str, topic: &str, image: &MetadataImage) -> Option<PartitionId> {
+    let (topic, state) = image.topic(topic)?;
+    Some(topic.partition_at(partition_for(key, state.partitions.into()).try_into().ok()?))
+}
+
+/// An uncommitted batch, or a read that waits for one (`CoordinatorWriteEvent`).
+#[derive(Debug, Clone)]
+pub(super) struct Write {
+    pub(super) partition: PartitionId,
+    /// Committed when the high watermark reaches this offset.
+    pub(super) end: Offset,
+    /// The response after a commit. A failure replaces it with an error.
+    pub(super) response: Option<(ReplyTo, ResponseBody)>,
+    /// The number of the writer within its shard, such as a group.
+    pub(super) writer: u32,
+    pub(super) then: Stored,
+}
+
+impl Write {
+    fn reply(self, result: Result<(), ErrorCode>) -> Option<Effect> {
+        let (to, mut body) = self.response?;
+        if let Err(error) = result {
+            body = error_response(body.api(), as_group_error(error));
+        }
+        Some(Effect::Reply(to, body))
+    }
+}
+
+/// The open writes, by token. Bounded: each connection has one request at a time, and each rebalance one record.
+#[derive(Debug, Clone, Default)]
+struct Writes {
+    last: u64,
+    waiting: ShortMap<u64, Write>,
+    /// End of the log that may be uncommitted although no request waits for it. Set by loading, and by writes that
+    /// timed out: their events stay in Kafka's `DeferredEventQueue`.
+    unsettled: ShortMap<PartitionId, Offset>,
+}
+
+impl Writes {
+    fn finish(&mut self, token: u64, result: Result<(), ErrorCode>) -> Option<Write> {
+        let write = self.waiting.remove(&token)?;
+        let is_last = self.unsettled.get(&write.partition).is_none_or(|end| *end <= write.end);
+        if is_last && result.is_ok() {
+            self.unsettled.remove(&write.partition);
+        } else if is_last && result == Err(ErrorCode::RequestTimedOut) {
+            self.unsettled.insert(write.partition, write.end);
+        }
+        Some(write)
+    }
+}
+
+/// Everything a shard needs while it handles one input.
+pub(super) struct Turn<'a, 'w> {
+    pub(super) config: &'a GroupCoordinatorConfig,
+    pub(super) image: &'a MetadataImage,
+    pub(super) ctx: &'a mut Ctx<'w>,
+    writes: &'a mut Writes,
+    effects: Vec<Effect>,
+}
+
+impl Turn<'_, '_> {
+    pub(super) fn reply(&mut self, to: ReplyTo, body: ResponseBody) {
+        self.effects.push(Effect::Reply(to, body));
+    }
+
+    /// Starts a write. Without a batch it only waits for earlier writes, because its response may depend on them
+    /// (`CoordinatorContext.waitForPendingWrites`).
+    pub(super) fn write(&mut self, mut write: Write, batch: Option<Rc<Batch>>) {
+        let (token, partition) = (self.writes.last + 1, write.partition);
+        if let Some(batch) = batch {
+            self.effects.push(Effect::Store(token, partition, batch));
+        } else {
+            let batches = self
+                .writes(partition)
+                .filter(|write| !matches!(write.then, Stored::Read));
+            let unsettled = self.writes.unsettled.get(&partition).copied();
+            let Some(end) = batches.map(|write| write.end).max().max(unsettled) else {
+                return self.effects.extend(write.reply(Ok(())));
+            };
+            write.end = end;
+            self.effects.push(Effect::Await(token, partition, end));
+        }
+        self.writes.last = token;
+        self.writes.waiting.insert(token, write);
+    }
+
+    /// The open writes to a partition, the oldest first.
+    pub(super) fn writes(&self, partition: PartitionId) -> impl Iterator<Item = &Write> {
+        self.writes
+            .waiting
+            .values()
+            .filter(move |write| write.partition == partition)
+    }
+
+    /// Answers the open writes to a partition with `NOT_COORDINATOR` (`CoordinatorContext.unload`).
+    pub(super) fn fail_writes(&mut self, partition: PartitionId) {
+        for (_, write) in self.writes.waiting.extract_if(|_, write| write.partition == partition) {
+            self.effects.extend(write.reply(Err(ErrorCode::NotCoordinator)));
+        }
+    }
+}

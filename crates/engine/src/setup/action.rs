@@ -1,0 +1,290 @@
+//! Actions as text: `crash:b3`, `cut:b1,b2:b3,p`, `rate:500`. Scenario files, links and the command line share this
+//! reader and writer. The table of commands has the patterns ([`ActionForm`]); this module reads and writes the values
+//! in them.
+//!
+//! Links write a record sent by hand in another form, because key and text must be kept apart there.
+
+use super::decimal::{self, shorten};
+use super::nodes::{parse_node, parse_node_set, too_high};
+use super::setting::Setting;
+use super::{meaning, nearest};
+use crate::apps::application::CallName;
+use crate::base::{BrokerId, NodeId, NodeSet, System};
+use crate::trace::{ActionForm, Argument, Command, Parts, Region};
+
+/// Reads an action. [`check_command`](super::check_command) and [`check_nodes`](super::check_nodes) check whether its
+/// numbers are in range and its nodes exist.
+///
+/// # Errors
+///
+/// Returns a message with the mistake and, if there is one, the most likely correction.
+pub fn parse_action(text: &str) -> Result<Command, String> {
+    // A trailing line end distinguishes one key with a comma from two keys.
+    let text = text.trim_start().trim_end_matches(' ');
+    let (name, rest) = text.split_once(':').unwrap_or((text, ""));
+    if let Some((of, action)) = name.split_once('/') {
+        if action.contains('/') {
+            return Err("an action has at most one name in front, as in payments/rate:500".to_owned());
+        }
+        return Ok(parse_action(&text[of.len() + 1..])?.given_to(of));
+    }
+    let forms: Vec<&ActionForm> = ActionForm::named(name).collect();
+    if let Some(example) = forms.first().map(|form| form.example) {
+        let read = forms.iter().find_map(|form| Some((form.read)(&parts(form, rest)?)));
+        let read = match read.unwrap_or_else(|| Err(misfit(&forms, rest))) {
+            Ok(Command::SlowDisk {
+                bytes_per_s: Some(0), ..
+            }) if name == "slow-disk" => Err("a disk that takes nothing is full, which is full-disk".to_owned()),
+            read => read,
+        };
+        return read.map_err(|message| format!("{message}: write it as {example}"));
+    }
+    match Setting::find(name) {
+        Some(_) if !text.contains(':') => Err("an action is name:value, such as rate:500".to_owned()),
+        Some(setting) => setting.command(rest),
+        None => Err(format!("no such action{}", meaning(meant(name)))),
+    }
+}
+
+/// Splits the text after the action's name into values. Returns `None` if the text does not fit the pattern.
+fn parts<'a>(form: &ActionForm, rest: &'a str) -> Option<Parts<'a>> {
+    let places: Vec<&str> = form.pattern.split(':').skip(1).collect();
+    let texts: Vec<&str> = match places[..] {
+        [] if rest.is_empty() => Vec::new(),
+        [] => return None,
+        [_] => vec![rest.trim()],
+        // The value of a record is the rest of the text, with its colons and spaces. It may be empty.
+        [_, "{value}"] => rest
+            .split_once(':')
+            .map_or(vec![rest, ""], |(first, value)| vec![first, value]),
+        [_, _, "{value}"] => rest.splitn(3, ':').collect(),
+        _ => rest.split(':').map(str::trim).collect(),
+    };
+    let mut values = Vec::new();
+    for (place, text) in places.iter().zip(&texts) {
+        match place.split(['{', '}']).nth(1) {
+            Some(name) => values.push((name, *text)),
+            None if place == text => {}
+            None => return None,
+        }
+    }
+    let action = form.name();
+    (places.len() == texts.len()).then_some(Parts { action, values })
+}
+
+/// Message for a text that fits none of the forms of its action.
+#[cold]
+fn misfit(forms: &[&ActionForm], rest: &str) -> String {
+    let name = forms[0].name();
+    let words: Vec<&str> = forms
+        .iter()
+        .filter_map(|form| Some(form.pattern.split_once(':')?.1))
+        .collect();
+    if words.is_empty() {
+        let verb = name.split('-').next().unwrap_or_default();
+        return format!("{name} {verb}s all, and not {}", shorten(rest));
+    }
+    if !words.iter().any(|word| word.contains('{')) {
+        return format!("{name} takes {}, not {}", words.join(" or "), shown(rest));
+    }
+    let places = || words.iter().map(|word| word.split(':').count());
+    let (least, most) = (places().min().unwrap_or(1), places().max().unwrap_or(1));
+    // If the forms differ in length, the values that all of them begin with are not counted.
+    let first = if least == most { 0 } else { least - 1 };
+    let (places, found) = (most - first, rest.split(':').count().saturating_sub(first).max(1));
+    format!("it takes {places} values with colons between, not {found}")
+}
+
+/// Name of the action that a misspelled text most likely stands for.
+pub fn meant(text: &str) -> Option<&'static str> {
+    let name = text.trim().split(':').next()?.rsplit('/').next()?;
+    let live = Setting::all().filter(|setting| setting.is_live());
+    let forms = ActionForm::all().map(ActionForm::name);
+    nearest(name, forms.chain(live.map(|setting| setting.name)).chain(["send"]))
+}
+
+/// Writes an action, so that [`parse_action`] reads it again. Returns `None` for a record sent by hand, unless its
+/// partition is given and no colon is ambiguous.
+#[must_use]
+pub fn write_action(command: &Command) -> Option<String> {
+    match command {
+        Command::For { name, command } => Some(format!("{name}/{}", write_action(command)?)),
+        Command::Send { key, value, .. } if key.as_ref().unwrap_or(value).contains(':') => None,
+        _ => command.written().or_else(|| {
+            let (setting, value) = Setting::of_command(command)?;
+            Some(format!("{}:{value}", setting.name))
+        }),
+    }
+}
+
+fn shown(text: &str) -> String {
+    if text.is_empty() {
+        "nothing".to_owned()
+    } else {
+        format!("\"{}\"", shorten(text))
+    }
+}
+
+/// Reads a number: a consumer such as `c1`, milliseconds, or a plain number.
+fn read_number(text: &str, name: &str, action: &str) -> Result<u64, String> {
+    let text = text.trim();
+    if name == "consumer" {
+        return match parse_node(text) {
+            Some(NodeId::Consumer(number)) => Ok(number.into()),
+            _ => Err(format!("{} is no consumer", shown(text))),
+        };
+    }
+    if name == "producer" {
+        return match parse_node(text) {
+            Some(NodeId::Producer(number)) => Ok(number.into()),
+            _ => Err(format!("{} is no producer", shown(text))),
+        };
+    }
+    if name.ends_with("_us") {
+        return decimal::parse(text, 3);
+    }
+    let is_plain = text.bytes().all(|b| b.is_ascii_digit());
+    let number = text.parse().ok().filter(|_| is_plain);
+    number.ok_or_else(|| no_number(text, action))
+}
+
+fn no_number(text: &str, action: &str) -> String {
+    format!(
+        "{action} takes a whole number that is not too large, not {}",
+        shown(text)
+    )
+}
+
+macro_rules! numbers {
+    ($($type:ty)*) => {$(
+        impl Argument for $type {
+            fn read(text: &str, name: &str, action: &str) -> Result<Self, String> {
+                let number = read_number(text, name, action)?;
+                number.try_into().map_err(|_| no_number(text, action))
+            }
+
+            fn write(&self, name: &str) -> String {
+                decimal::format((*self).into(), if name.ends_with("_us") { 3 } else { 0 })
+            }
+
+            fn amount(&self) -> Option<u64> {
+                Some((*self).into())
+            }
+        }
+    )*};
+}
+
+numbers! { u8 u16 u64 }
+
+impl Argument for String {
+    fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {
+        Ok(text.to_owned())
+    }
+
+    fn write(&self, _: &str) -> String {
+        self.clone()
+    }
+}
+
+impl Argument for CallName {
+    fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {
+        let found = Self::ALL.into_iter().find(|call| call.name() == text);
+        found.ok_or_else(|| format!("{} is none of poll, begin, send, send-offsets and commit", shown(text)))
+    }
+
+    fn write(&self, _: &str) -> String {
+        self.name().to_owned()
+    }
+}
+
+impl Argument for Region {
+    fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {
+        let found = Self::ALL.into_iter().find(|region| region.name() == text);
+        found.ok_or_else(|| format!("{} is neither east nor west", shown(text)))
+    }
+
+    fn write(&self, _: &str) -> String {
+        self.name().to_owned()
+    }
+}
+
+/// A process, such as `b3` or `c1`.
+impl Argument for NodeId {
+    fn read(text: &str, _: &str, action: &str) -> Result<Self, String> {
+        let is_disk = action == "lose-disk";
+        match parse_node(text) {
+            Some(NodeId::Worker(_)) if !matches!(action, "crash" | "start") => {
+                Err(format!("{} is a worker: it can be crashed and started", shown(text)))
+            }
+            Some(NodeId::System(System::Pulsar)) if action != "crash" => {
+                Err("pulsar can only be crashed: another broker takes over by itself".to_owned())
+            }
+            Some(node @ (NodeId::Broker(_) | NodeId::Controller(_) | NodeId::Worker(_))) => Ok(node),
+            Some(node @ (NodeId::Consumer(_) | NodeId::ShareConsumer(_) | NodeId::System(_))) if !is_disk => Ok(node),
+            _ if is_disk => Err(format!("{} is no broker or controller", shown(text))),
+            _ => Err(format!("{} is no broker, controller or consumer", shown(text))),
+        }
+    }
+
+    fn write(&self, _: &str) -> String {
+        self.to_string()
+    }
+
+    fn missing(&self, have: &dyn Fn(NodeId) -> u8) -> Option<NodeId> {
+        (!(1..=have(*self)).contains(&self.number())).then_some(*self)
+    }
+}
+
+impl Argument for BrokerId {
+    fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {
+        match parse_node(text) {
+            Some(NodeId::Broker(n)) => Ok(BrokerId(n)),
+            _ => Err(format!("{} is no broker", shown(text))),
+        }
+    }
+
+    fn write(&self, _: &str) -> String {
+        self.to_string()
+    }
+
+    fn missing(&self, have: &dyn Fn(NodeId) -> u8) -> Option<NodeId> {
+        NodeId::from(*self).missing(have)
+    }
+}
+
+impl Argument for NodeSet {
+    fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {
+        parse_node_set(text)
+    }
+
+    fn write(&self, _: &str) -> String {
+        self.to_string()
+    }
+
+    fn missing(&self, have: &dyn Fn(NodeId) -> u8) -> Option<NodeId> {
+        too_high(*self, have)
+    }
+}
+
+/// A list of brokers: `2,3,1`.
+impl Argument for Vec<BrokerId> {
+    fn read(text: &str, name: &str, action: &str) -> Result<Self, String> {
+        let numbers = text.split(',').map(|n| {
+            let n = n.trim();
+            u8::read(n.strip_prefix('b').unwrap_or(n), name, action).map(BrokerId)
+        });
+        numbers.collect()
+    }
+
+    fn write(&self, _: &str) -> String {
+        let numbers: Vec<String> = self.iter().map(|BrokerId(n)| n.to_string()).collect();
+        numbers.join(",")
+    }
+
+    fn missing(&self, have: &dyn Fn(NodeId) -> u8) -> Option<NodeId> {
+        self.iter().find_map(|broker| broker.missing(have))
+    }
+}
+
+#[cfg(test)]
+mod tests;

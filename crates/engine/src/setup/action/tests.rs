@@ -1,0 +1,236 @@
+//! Tests that every action is read as it is written, and that invalid ones are reported.
+
+use super::*;
+use crate::base::{BrokerIds, Dictionary};
+use crate::setup::{Setup, check_command, check_nodes};
+use crate::trace::{CommandTexts, Fact, Names, Trace};
+
+/// Actions that the examples of the reference lack, so that the tests cover each text of a command.
+const MORE: [&str; 48] = [
+    "send-to:0:no key",
+    "send-to:63:key:text: with colons",
+    "crash:ctrl2",
+    "crash:c1",
+    "start:c12",
+    "slow-disk:b1:off",
+    "slow-disk:b1:5000",
+    "cut:b3:all",
+    "cut-one-way:all:ctrl",
+    "impair:b:b:0.5:0",
+    "elect:unclean",
+    "add-partitions:1",
+    "redrive:1:17",
+    "group:billing:1",
+    "slow:c1:20.5",
+    "slow:c1:off",
+    "seek:c1:latest",
+    "seek:c1:1:17",
+    "reset-offsets:billing:latest",
+    "reset-offsets:billing:1:17",
+    "reset-offsets:billing:time:5000",
+    "rate:500",
+    "keys:hot:60",
+    "own.keys:a,b",
+    "own.weights:1,2",
+    "key:none",
+    "key:subject",
+    "key:salt:8",
+    "key:salt:8:a",
+    "key:compound:region:6",
+    "send.limit:",
+    "send.limit:a:5",
+    "consumers:4",
+    "consumers:1",
+    "unclean.leader.election.enable:true",
+    "unclean.leader.election.enable:false",
+    "eligible.leader.replicas.version:1",
+    "eligible.leader.replicas.version:0",
+    "min.insync.replicas:1",
+    "producer_byte_rate:5000",
+    "consumer_byte_rate:0",
+    "poison:none",
+    "poison:key:a",
+    "failure.percent:30",
+    "downstream:up",
+    "downstream:down",
+    "heal",
+    "hold-script",
+];
+
+fn commands() -> impl Iterator<Item = (&'static str, Command)> {
+    let examples = ActionForm::all().map(|form| form.example);
+    examples.chain(MORE).map(|text| (text, parse_action(text).unwrap()))
+}
+
+#[test]
+fn every_form_is_read_as_it_is_written() {
+    for (text, command) in commands() {
+        assert_eq!(write_action(&command).unwrap(), text);
+        assert_eq!(check_command(&command), Ok(()), "{text}");
+    }
+    for form in ActionForm::all() {
+        assert!(form.example.starts_with(form.name()) && !form.about.ends_with('.'));
+    }
+}
+
+#[test]
+fn texts_only_use_values_of_their_command() {
+    let (dictionary, topics) = (&Dictionary::default(), &[]);
+    let names = Names {
+        dictionary,
+        topics,
+        brokers: BrokerIds::PLAIN,
+    };
+    for (text, command) in commands() {
+        let which: [fn(&CommandTexts) -> &'static str; 3] =
+            [|texts| texts.trace, |texts| texts.page, |texts| texts.mark];
+        for which in which {
+            let said = command.fact().text(which, &names);
+            assert!(!said.is_empty() && !said.contains('?'), "{text}: {said}");
+        }
+    }
+}
+
+/// Links replay runs of earlier versions and compare their digests, so the digest of a command must not change.
+#[test]
+fn commands_keep_their_digest() {
+    let digest_of = |is_wanted: &dyn Fn(&Command) -> bool| {
+        let mut trace = Trace::new(1);
+        for (_, command) in commands().filter(|(_, command)| is_wanted(command)) {
+            trace.record(0, NodeId::User, 0, Fact::Commanded(command.fact()));
+        }
+        format!("{:016x}", trace.digest())
+    };
+    let came_later = |command: &Command| {
+        matches!(
+            command,
+            Command::DeleteRecords { .. } | Command::Transaction { .. } | Command::CrashAfter { .. }
+        )
+    };
+    let is_for_systems = |command: &Command| {
+        matches!(
+            command,
+            Command::ServiceRate(_)
+                | Command::Deploy(_)
+                | Command::CrashBetween
+                | Command::Region { .. }
+                | Command::Failover(_)
+                | Command::Roll { .. }
+                | Command::Migration(_)
+        )
+    };
+    let is_for_console = |command: &Command| matches!(command, Command::Admin { .. } | Command::FallBehind { .. });
+    assert_eq!(
+        digest_of(&|command| !came_later(command) && !is_for_systems(command) && !is_for_console(command)),
+        "ae1efeb6245df007"
+    );
+    assert_eq!(digest_of(&is_for_systems), "e2ee54d0adf5bfc3");
+    assert_eq!(digest_of(&is_for_console), "c8340bd7e1a5d26d");
+    assert_eq!(digest_of(&came_later), "0c088569d2e209c2");
+}
+
+#[test]
+fn invalid_actions_are_reported() {
+    let cases = [
+        ("crush:b3", "no such action; did you mean crash?"),
+        ("", "no such action"),
+        ("rate", "an action is name:value, such as rate:500"),
+        ("brokers:5", "brokers cannot be changed during a run"),
+        (
+            "crash",
+            "nothing is no broker, controller or consumer: write it as crash:b3",
+        ),
+        (
+            "crash:p1",
+            "\"p1\" is no broker, controller or consumer: write it as crash:b3",
+        ),
+        (
+            "lose-disk:c1",
+            "\"c1\" is no broker or controller: write it as lose-disk:b3",
+        ),
+        (
+            "stop:b3:now",
+            "\"b3:now\" is no broker, controller or consumer: write it as stop:b3",
+        ),
+        (
+            "slow-disk:b3",
+            "it takes 2 values with colons between, not 1: write it as slow-disk:b3:5000",
+        ),
+        (
+            "slow-disk:ctrl1:5",
+            "\"ctrl1\" is no broker: write it as slow-disk:b3:5000",
+        ),
+        (
+            "slow-disk:b3:-5",
+            "slow-disk takes a whole number that is not too large, not \"-5\": write it as slow-disk:b3:5000",
+        ),
+        (
+            "cut:b3:everyone",
+            "\"everyone\" is no node: write b3, p1, c2 or ctrl1, or b, p, c, ctrl or all for all of them: write it as \
+             cut:b1,b2:b3,p",
+        ),
+        (
+            "impair:b1:b2:x:5",
+            "\"x\" is not a number: write it as impair:b1:b2:50:20",
+        ),
+        ("heal:b3", "heal heals all, and not b3: write it as heal"),
+        (
+            "elect:b3",
+            "elect takes preferred or unclean, not \"b3\": write it as elect:preferred",
+        ),
+        (
+            "send-to:three:k:v",
+            "send-to takes a whole number that is not too large, not \"three\": write it as send-to:3:key:value",
+        ),
+        (
+            "reassign:0:1,,2",
+            "reassign takes a whole number that is not too large, not nothing: write it as reassign:0:2,3,1",
+        ),
+    ];
+    for (text, message) in cases {
+        assert_eq!(parse_action(text).unwrap_err(), message, "{text}");
+    }
+}
+
+#[test]
+fn numbers_out_of_range_are_reported() {
+    let wrong = |text: &str| check_command(&parse_action(text).unwrap()).unwrap_err().message;
+    assert_eq!(wrong("crash:b13"), "b13 is none of b1 to b12");
+    assert_eq!(wrong("stop:ctrl6"), "ctrl6 is none of ctrl1 to ctrl5");
+    assert!(parse_action("cut:b1:p25").unwrap_err().contains("is no node"));
+    assert!(parse_action("slow-disk:b1:0").unwrap_err().contains("full-disk"));
+    assert_eq!(wrong("impair:b:p:10001:0"), "impair must add 0 to 10 000 ms, not 10001");
+    assert_eq!(
+        wrong("impair:b:p:0:1001"),
+        "impair must lose 0 to 1 000 of 1 000 messages, not 1001"
+    );
+    assert_eq!(wrong("add-partitions:129"), "add-partitions must be 1 to 128, not 129");
+    assert_eq!(
+        wrong("reassign:128:1"),
+        "reassign must name a partition of 0 to 127, not 128"
+    );
+    assert_eq!(
+        wrong("send-to:128:k:v"),
+        "send-to must name a partition of 0 to 127, not 128"
+    );
+    assert_eq!(wrong("reassign:0:1,2,1"), "reassign names a broker twice");
+    assert_eq!(wrong("reassign:0:0"), "b0 is none of b1 to b12");
+    assert!(parse_action("min.insync.replicas:13").unwrap_err().contains("1 to 12"));
+}
+
+#[test]
+fn missing_nodes_are_reported() {
+    let setup = Setup::new(1, "topic");
+    let wrong = |text: &str| check_nodes(&parse_action(text).unwrap(), &setup).unwrap_err().message;
+    assert_eq!(wrong("crash:b4"), "crash:b4: there is no b4, only b1 to b3");
+    assert_eq!(wrong("pause:ctrl2"), "pause:ctrl2: there is no ctrl2, only ctrl1");
+    assert_eq!(wrong("cut:b1:b2,p3"), "cut:b1:b2,p3: there is no p3, only p1 to p2");
+    assert_eq!(
+        wrong("slow-disk:b9:off"),
+        "slow-disk:b9:off: there is no b9, only b1 to b3"
+    );
+    assert_eq!(wrong("reassign:0:1,4"), "reassign:0:1,4: there is no b4, only b1 to b3");
+    for fine in ["cut:b:all", "cut:c9:ctrl", "impair:b1,b2:p:1:1", "heal", "rate:5"] {
+        assert_eq!(check_nodes(&parse_action(fine).unwrap(), &setup), Ok(()), "{fine}");
+    }
+}

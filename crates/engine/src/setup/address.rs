@@ -1,0 +1,64 @@
+//! Which topic or group a command or a setting is for. A name in front says it: `payments/acks`. Without a name it is
+//! the first of the list, so that a run with one topic and one group needs no names.
+
+use super::Setup;
+use crate::base::{Micros, Scope};
+use crate::trace::Command;
+
+impl Setup {
+    /// The index of the topic or group that has this name in front. `None` if there is none of that name.
+    #[must_use]
+    pub fn addressee(&self, scope: Scope, name: Option<&str>) -> Option<usize> {
+        name.map_or(Some(0), |name| {
+            self.names(scope).iter().position(|known| *known == name)
+        })
+    }
+
+    /// The name that has to stand in front to reach the topic or group with that index.
+    #[must_use]
+    pub fn address(&self, scope: Scope, index: usize) -> Option<&str> {
+        (index > 0).then(|| self.names(scope)[index])
+    }
+
+    /// The name of the topic or group that is meant where no name stands in front.
+    #[must_use]
+    pub fn default_name(&self, scope: Scope) -> &str {
+        self.names(scope)[0]
+    }
+
+    /// The command for the topic or the group with that index.
+    #[must_use]
+    pub fn addressed(&self, command: Command, index: usize) -> Command {
+        match self.address(command.fact().scope(), index) {
+            Some(name) => command.given_to(name),
+            None => command,
+        }
+    }
+
+    /// The commands of the script that have no name in front or that of a topic, as far as they reach this topic.
+    pub fn commands_for(&self, topic: usize) -> impl Iterator<Item = (Micros, &Command)> {
+        self.commands.iter().filter_map(move |(at, command)| {
+            let (name, command) = command.split();
+            (self.addressee(Scope::Topic, name) == Some(topic)).then_some((*at, command))
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_leads_back_to_its_topic() {
+        let mut setup = Setup::new(1, "orders");
+        setup.topics.add("payments");
+        for topic in 0..2 {
+            let command = setup.addressed(Command::Rate(topic as u32), topic);
+            assert_eq!(setup.addressee(Scope::Topic, command.split().0), Some(topic));
+            setup.commands.push((5, command));
+        }
+        assert_eq!(setup.addressee(Scope::Topic, Some("orders")), Some(0));
+        assert_eq!(setup.addressee(Scope::Topic, Some("refunds")), None);
+        assert!(setup.commands_for(1).eq([(5, &Command::Rate(1))]));
+    }
+}

@@ -1,0 +1,138 @@
+//! A consumer group of the setup, with its application.
+
+use super::{List, Setup};
+use crate::apps::application::DownstreamConfig;
+use crate::base::{Micros, config};
+use crate::client::consumer::{ConsumerConfig, Role};
+
+config! {
+    /// A consumer group, with the application that its consumers run.
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    pub struct GroupSetup as group_settings {
+        /// Number of consumers. With more consumers than partitions, some have no work.
+        #[setting(
+            750, "consumers", Consumers, number(0, Limits::MAX_CONSUMERS as u64),
+            live(n => Command::Consumers(n)), inherited(false)
+        )]
+        pub consumers: u8 = 3,
+        /// The consumers' settings.
+        pub consumer: ConsumerConfig = ConsumerConfig::default(),
+        /// When the group's consumers start.
+        #[setting(490, "start.consumers.ms", Consumers, millis(0, HOUR_MS))]
+        pub consumers_start_us: Micros = 0,
+        /// The service that the consumers' applications call, and their sink.
+        pub downstream: DownstreamConfig = DownstreamConfig::default(),
+        /// Whether a step after the consumers puts records back in order. It holds a record until all earlier ones
+        /// about the same subject are there. That needs memory, and takes as long as the slowest partition.
+        #[setting(580, "order.repair", Consumers, Choice(&["off", "on"]), inherited(false))]
+        pub order_repair: bool = false,
+        /// With order.repair: how long it waits for a missing record. Otherwise a lost one would hold up all later ones
+        /// forever. It does not wait for records that could not be sent.
+        #[setting(590, "order.timeout.ms", Consumers, millis(1, HOUR_MS))]
+        pub order_timeout_us: Micros = 30_000_000,
+        /// Names of the settings that it does not inherit, because they were set for this group. Ascending.
+        pub overrides: Vec<&'static str> = Vec::new(),
+    }
+}
+
+impl GroupSetup {
+    /// `group.id`.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        &self.consumer.group
+    }
+
+    /// The parts of the application that have a topic and a group of their own: retries and dead letters.
+    pub fn side_roles(&self) -> Vec<Role> {
+        let application = &self.consumer.application;
+        let mut roles: Vec<Role> = (1..=application.tiers()).map(Role::Retry).collect();
+        if application.has_dead_letters() {
+            roles.push(Role::DeadLetter);
+        }
+        roles
+    }
+
+    /// Returns whether the name is that of the group, or of a group that reads its retries or dead letters.
+    pub(crate) fn is_called(&self, name: &str) -> bool {
+        self.name() == name || self.side_roles().into_iter().any(|role| self.name_for(role) == name)
+    }
+
+    /// Number of consumers with that role at the start.
+    pub fn consumers_for(&self, role: Role) -> u8 {
+        match role {
+            Role::Main => self.consumers,
+            Role::Retry(_) => self.consumer.application.retry_consumers,
+            Role::DeadLetter => 1,
+        }
+    }
+
+    /// The `group.id` of the consumers with that role: `billing`, `billing-retry-1`, `billing-dlq`.
+    #[must_use]
+    pub fn name_for(&self, role: Role) -> String {
+        with_suffix(self.name(), role)
+    }
+}
+
+impl List<GroupSetup> {
+    /// Adds a group with the settings that all groups share. It reads the first topic.
+    pub fn add(&mut self, name: &str, consumers: u8) -> &mut GroupSetup {
+        let mut group = self.defaults.clone();
+        (group.consumer.group, group.consumers) = (name.into(), consumers);
+        self.push_mut(group)
+    }
+}
+
+impl Setup {
+    /// Adds a group without consumers that reads one topic.
+    pub(crate) fn add_group_on(&mut self, name: &str, topic: usize) {
+        self.groups.add(name, 0).consumer.topics = vec![self.topics[topic].name.as_str().into()];
+        self.share_client_settings_with(self.groups.len() - 1);
+    }
+
+    /// The topics that no group reads, each with a name for one. A run gives them a group without consumers, so that a
+    /// person can start some.
+    pub(crate) fn missing_groups(&self) -> Vec<(usize, String)> {
+        let unread = (0..self.topics.len()).filter(|topic| self.groups_of(*topic).next().is_none());
+        unread
+            .map(|topic| (topic, self.spare_group_name(&self.topics[topic].name)))
+            .collect()
+    }
+
+    /// Returns whether a group of any kind has that name. All kinds share one namespace (KIP-932).
+    #[must_use]
+    pub fn has_group_called(&self, name: &str) -> bool {
+        self.groups.iter().any(|group| group.is_called(name))
+            || self.share_groups().any(|(_, group)| group.name == name)
+    }
+
+    /// A name for a group that reads a topic, which no group has yet: `payments-readers`.
+    #[must_use]
+    pub fn spare_group_name(&self, topic: &str) -> String {
+        let (mut name, mut number) = (format!("{topic}-readers"), 1);
+        while self.has_group_called(&name) {
+            number += 1;
+            name = format!("{topic}-readers-{number}");
+        }
+        name
+    }
+
+    /// The topic that a group's consumers with that role read: `orders`, `orders-retry-1`, `orders-dlq`. Groups must not
+    /// read each other's failed records, so later groups on a topic add their name: `orders-billing-dlq`.
+    #[must_use]
+    pub fn topic_for(&self, group: usize, role: Role) -> String {
+        let topic = self.topics_of(group)[0];
+        let name = &self.topics[topic].name;
+        if role == Role::Main || self.groups_of(topic).next() == Some(group) {
+            return with_suffix(name, role);
+        }
+        with_suffix(&format!("{name}-{}", self.groups[group].name()), role)
+    }
+}
+
+fn with_suffix(name: &str, role: Role) -> String {
+    match role {
+        Role::Main => name.to_owned(),
+        Role::Retry(tier) => format!("{name}-retry-{tier}"),
+        Role::DeadLetter => format!("{name}-dlq"),
+    }
+}

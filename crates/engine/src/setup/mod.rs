@@ -1,0 +1,235 @@
+//! The setup of a run, and its text form: settings, actions, and their validation. The same setup gives the same
+//! trace. Files, links, the page and the command line share one catalogue of [`Setting`]s.
+//!
+//! **Invariant:** no text can make the engine panic. A setup that [`validate`] accepts can be played.
+
+mod action;
+mod address;
+mod broker_names;
+pub mod decimal;
+mod group;
+mod list;
+mod network;
+mod nodes;
+mod setting;
+mod suggest;
+mod topic;
+mod validate;
+
+pub use crate::base::{Limits, Scope};
+pub use crate::trace::ActionForm;
+pub use action::{meant, parse_action, write_action};
+pub use broker_names::{parse_action_for, write_action_for};
+pub use group::GroupSetup;
+pub(crate) use group::group_settings;
+pub use list::List;
+pub(crate) use network::link_settings;
+pub use network::{LinkConfig, NetworkConfig};
+pub use setting::{
+    Area, Form, Kind, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, ScopedSetting, Setting, apply_all, check_key,
+};
+pub use suggest::{did_you_mean, meaning, nearest};
+pub use topic::TopicSetup;
+pub(crate) use topic::topic_settings;
+pub use validate::{
+    MAX_SENT_BYTES, SetupProblem, all_groups, check_command, check_group, check_nodes, find_named, groups_made, notes,
+    problems, validate,
+};
+
+use crate::apps::systems::SystemsConfig;
+use crate::apps::work_queue::WorkQueueConfig;
+use crate::base::{BrokerIds, Micros, config};
+use crate::client::share_consumer::ShareConsumerConfig;
+use crate::node::Bug;
+use crate::server::broker::BrokerConfig;
+use crate::server::controller::ControllerConfig;
+use crate::server::share::ShareGroupSetup;
+use crate::trace::Command;
+use std::ops::Range;
+
+config! {
+    /// The setup of a run: everything but the actions of the person who watches.
+    #[derive(Debug, Clone, PartialEq, Eq)]
+    pub struct Setup as setup_settings {
+        /// Seeds all randomness of the run.
+        pub seed: u64 = 0,
+        /// Number of brokers. More brokers share the load and survive more failures, but each is another machine to pay
+        /// for.
+        #[setting(
+            10, "brokers", Cluster, number(1, Limits::MAX_BROKERS as u64),
+            then(|setup| setup.deal_racks(setup.rack_count()))
+        )]
+        pub brokers: u8 = 3,
+        /// The node.id of each broker, ascending, as in your own cluster. If the list is too short, the next
+        /// numbers follow. Without a list, the ids are 1, 2, 3 and so on.
+        #[setting(15, "broker.ids", Cluster, form::<BrokerIds>())]
+        pub broker_ids: BrokerIds = BrokerIds::default(),
+        /// Number of controllers (controller.quorum.voters). More than half of them must work: of 3 one may fail, of 5
+        /// two. Of 2 none may fail, so 2 are worse than 1.
+        #[setting(220, "controllers", Cluster, number(1, Limits::MAX_CONTROLLERS as u64))]
+        pub controllers: u8 = 1,
+        /// Whether a controller shares a process with the broker of its number. That saves machines, but a crash takes
+        /// both.
+        #[setting(
+            230, "process.roles", Cluster, Choice(&["broker,controller", "controller"]),
+            via(|setup| u64::from(!setup.combined), |setup, n| setup.combined = n == 0)
+        )]
+        pub combined: bool = false,
+        /// The controllers' settings.
+        pub controller: ControllerConfig = ControllerConfig::default(),
+        /// A built-in mistake, for tests of the invariants.
+        pub bug: Option<Bug> = None,
+        /// Number of racks that the brokers are spread over; 0 for none. Copies of a partition go to different racks,
+        /// so a lost rack does not take them all.
+        #[setting(
+            20, "racks", Cluster, number(0, Limits::MAX_BROKERS as u64),
+            via(Setup::rack_count, Setup::deal_racks)
+        )]
+        pub racks: Vec<String> = Vec::new(),
+        /// More topics, by name. Each has producers of its own, and starts with the settings that all topics share.
+        // The field has all topics, and at least one.
+        #[setting(35, "more.topics", Topic, form::<MoreTopics>())]
+        pub topics: List<TopicSetup> = List::default(),
+        /// More groups: name, consumers and, if it differs, milliseconds of work on each record. Each group reads all
+        /// records for itself, and costs the brokers the same fetches again.
+        // The field has all groups, and at least one.
+        #[setting(1010, "more.groups", Group, form::<Vec<MoreGroup>>(), then(Setup::share_client_settings))]
+        pub groups: List<GroupSetup> = List::default(),
+        /// Share consumers with settings of their own, by their number.
+        pub own_share_consumers: Vec<(u8, ShareConsumerConfig)> = Vec::new(),
+        /// The plain work queue beside a topic.
+        pub work_queue: WorkQueueConfig = WorkQueueConfig::default(),
+        /// The systems around Kafka.
+        pub systems: SystemsConfig = SystemsConfig::default(),
+        /// The brokers' settings.
+        pub broker: BrokerConfig = BrokerConfig::default(),
+        /// Latencies and bandwidth.
+        pub network: NetworkConfig = NetworkConfig::default(),
+        /// The scenario's actions, with their times.
+        pub commands: Vec<(Micros, Command)> = Vec::new(),
+        /// Bounds of the run's growth.
+        pub limits: Limits = Limits::default(),
+    }
+}
+
+impl Setup {
+    /// Three brokers, one topic of four partitions with three replicas, two producers, three consumers, Kafka's
+    /// defaults, and nothing to send.
+    #[must_use]
+    pub fn new(seed: u64, topic: &str) -> Self {
+        let mut setup = Self {
+            seed,
+            ..Self::default()
+        };
+        setup.topics.clear();
+        setup.topics.add(topic);
+        setup
+    }
+
+    /// The index of the topic with that name.
+    #[must_use]
+    pub fn find_topic(&self, name: &str) -> Option<usize> {
+        self.topics.iter().position(|topic| topic.name == name)
+    }
+
+    /// The index of the group with that name.
+    #[must_use]
+    pub fn find_group(&self, name: &str) -> Option<usize> {
+        self.groups.iter().position(|group| group.name() == name)
+    }
+
+    /// The names of all topics, or of all groups. The run as a whole has one empty name.
+    #[must_use]
+    pub fn names(&self, scope: Scope) -> Vec<&str> {
+        match scope {
+            Scope::Run => vec![""],
+            Scope::Topic => self.topics.iter().map(|topic| topic.name.as_str()).collect(),
+            Scope::Group => self.groups.iter().map(GroupSetup::name).collect(),
+        }
+    }
+
+    /// The indexes of the topics that a group reads, in the order of `group.topics`. Never empty.
+    #[must_use]
+    pub fn topics_of(&self, group: usize) -> Vec<usize> {
+        let named = self.groups[group].consumer.topics.iter();
+        let mut topics: Vec<usize> = named.filter_map(|name| self.find_topic(name)).collect();
+        if topics.is_empty() {
+            topics.push(0);
+        }
+        topics
+    }
+
+    /// The indexes of the groups that read a topic, ascending.
+    pub fn groups_of(&self, topic: usize) -> impl Iterator<Item = usize> {
+        (0..self.groups.len()).filter(move |group| self.topics_of(*group).contains(&topic))
+    }
+
+    /// The numbers of a topic's producers. Producers are numbered from 1, topic after topic.
+    #[must_use]
+    pub fn producers_of(&self, topic: usize) -> Range<u8> {
+        let before = self.topics[..topic].iter().map(|topic| topic.producers);
+        let first = before.fold(1, u8::saturating_add);
+        first..first.saturating_add(self.topics[topic].producers)
+    }
+
+    /// Number of producers of all topics.
+    #[must_use]
+    pub fn producer_count(&self) -> u8 {
+        self.producers_of(self.topics.len() - 1).end - 1
+    }
+
+    /// The share groups, each with the index of its topic. Share consumers are numbered in this order, from 1.
+    pub fn share_groups(&self) -> impl Iterator<Item = (usize, &ShareGroupSetup)> {
+        let topics = self.topics.iter().enumerate();
+        topics.flat_map(|(index, topic)| topic.share_groups.iter().map(move |group| (index, group)))
+    }
+
+    /// Number of consumers of all share groups.
+    #[must_use]
+    pub fn share_consumer_count(&self) -> u8 {
+        self.share_groups()
+            .map(|(_, group)| group.consumers)
+            .fold(0, u8::saturating_add)
+    }
+
+    /// The index of the topic whose records the work queue gets.
+    #[must_use]
+    pub fn topic_of_work_queue(&self) -> usize {
+        self.find_topic(&self.work_queue.topic).unwrap_or(0)
+    }
+
+    /// Gives each group the timeouts and backoffs of the producers of its first topic. Both kinds of client have these
+    /// settings under the same names (`CommonClientConfigs`).
+    pub fn share_client_settings(&mut self) {
+        (0..self.groups.len()).for_each(|group| self.share_client_settings_with(group));
+    }
+
+    fn share_client_settings_with(&mut self, group: usize) {
+        let producer = &self.topics[self.topics_of(group)[0]].producer;
+        let consumer = &mut self.groups[group].consumer;
+        consumer.request_timeout_us = producer.request_timeout_us;
+        consumer.retry_backoff_us = producer.retry_backoff_us;
+        consumer.retry_backoff_max_us = producer.retry_backoff_max_us;
+        consumer.reconnect_backoff_us = producer.reconnect_backoff_us;
+        consumer.reconnect_backoff_max_us = producer.reconnect_backoff_max_us;
+        consumer.metadata_max_age_us = producer.metadata_max_age_us;
+    }
+
+    /// Number of racks that have brokers.
+    pub(crate) fn rack_count(&self) -> u64 {
+        let mut names: Vec<&String> = self.racks.iter().collect();
+        names.sort();
+        names.dedup();
+        names.len() as u64
+    }
+
+    /// Deals the brokers to that many racks in turn.
+    pub(crate) fn deal_racks(&mut self, racks: u64) {
+        let name = |broker: u8| char::from(b'a' + broker % racks as u8).to_string();
+        self.racks = if racks == 0 {
+            Vec::new()
+        } else {
+            (0..self.brokers).map(name).collect()
+        };
+    }
+}

@@ -1,0 +1,109 @@
+//! The catalogue of settings: all fields that [`config`](crate::base::config) declares as settings.
+
+use super::Setting;
+use super::forms::{OPTIONAL_NAME, form};
+use super::kind::Kind::{Choice, Distribution, Keys, Millis, Name, Switch};
+use super::kind::{Area, millis, number};
+use super::lists::{MoreGroup, MoreTopics};
+use crate::apps::application::{Poison, RetryDelays, application_settings, downstream_settings, stream_settings};
+use crate::apps::systems::{other_brokers_settings, regions_settings, systems_settings};
+use crate::apps::work_queue::{WorkQueueConfig, work_queue_settings};
+use crate::apps::workload::{KeyRule, SendLimit, rate_settings, workload_settings};
+use crate::assignor::Strategy;
+use crate::base::limits_settings;
+use crate::base::{Assignment, BrokerIds};
+use crate::client::consumer::consumer_settings;
+use crate::client::producer::partitioner_class::PartitionerClass;
+use crate::client::producer::producer_settings;
+use crate::log::{CleanupPolicy, MaxBytes, MaxMillis, Ratio, log_settings};
+use crate::server::broker::broker_settings;
+use crate::server::controller::controller_settings;
+use crate::server::coordinator::{coordinator_settings, transaction_settings};
+use crate::server::share::ShareGroupSetup;
+use crate::setup::{Limits, LinkConfig, Scope, Setup, group_settings, link_settings, setup_settings, topic_settings};
+use crate::trace::Command;
+use crate::wire::{OffsetSpec, QuotaType, share_settings};
+use std::sync::{Arc, OnceLock};
+
+const HOUR_MS: u64 = 3_600_000;
+/// A hundred years.
+const YEARS_MS: u64 = 100 * 365 * 24 * HOUR_MS;
+const INT: u64 = i32::MAX as u64;
+
+/// Accesses a field in a part of the setup. `$index` selects the topic or the group.
+macro_rules! field {
+    ($setup:ident $entry:ident $index:ident [$scope:ident $(($list:ident))? $($part:ident)*] $field:ident) => {
+        $setup$(.$list.$entry($index))?$(.$part)*.$field
+    };
+    ([$scope:ident $($path:tt)*]) => { Scope::$scope };
+}
+
+/// Converts one line of [`config`](crate::base::config) to a setting, or to nothing if the field is not a setting.
+macro_rules! setting {
+    ($part:tt $field:ident [$($about:literal)+]) => { &[] };
+    (
+        $part:tt $field:ident [$($about:literal)+] $place:literal, $name:literal, $area:ident, $kind:expr
+        $(, live($value:ident => $($command:tt)+))?
+        $(, then($then:expr))?
+        $(, via($read:expr, $write:expr))?
+        $(, inherited($inherited:literal))?
+        $(, per_topic($own:ident))?
+    ) => {
+        &[Setting::new(
+            ($place, $name, Area::$area, $kind, concat!($($about),+)),
+            field!($part),
+            |setup, _index| &field!(setup entry _index $part $field),
+            |setup, _index| &mut field!(setup entry_mut _index $part $field),
+        )
+        $(.live(
+            |command| match command {
+                $($command)+ => Some($value),
+                _ => None,
+            },
+            |setup, _index| {
+                let $value = Clone::clone(&field!(setup entry _index $part $field));
+                $($command)+
+            },
+        ))?
+        $(.then($then))?
+        $(.via($read, $write))?
+        $(.inherited($inherited))?
+        $(.per_topic(|setup, topic| &setup.topics.entry(topic).$own, |setup, topic| &mut setup.topics.entry_mut(topic).$own))?]
+    };
+}
+
+/// The settings of each struct, with their scope and the path to that struct in the setup.
+static PARTS: &[&[&[Setting]]] = &[
+    setup_settings!([Run]),
+    topic_settings!([Topic(topics)]),
+    group_settings!([Group(groups)]),
+    limits_settings!([Run limits]),
+    link_settings!([Run network broker]),
+    broker_settings!([Run broker]),
+    coordinator_settings!([Run broker groups]),
+    transaction_settings!([Run broker groups transactions]),
+    share_settings!([Run broker sharing]),
+    controller_settings!([Run controller]),
+    log_settings!([Topic(topics) log]),
+    producer_settings!([Topic(topics) producer]),
+    consumer_settings!([Group(groups) consumer]),
+    application_settings!([Group(groups) consumer application]),
+    downstream_settings!([Group(groups) downstream]),
+    workload_settings!([Topic(topics) workload]),
+    rate_settings!([Topic(topics) workload rate]),
+    work_queue_settings!([Run work_queue]),
+    stream_settings!([Group(groups) consumer application stream]),
+    systems_settings!([Run systems]),
+    regions_settings!([Run systems regions]),
+    other_brokers_settings!([Run systems others]),
+];
+
+/// All settings, sorted by `place`.
+pub(super) fn all() -> &'static [&'static Setting] {
+    static ALL: OnceLock<Vec<&Setting>> = OnceLock::new();
+    ALL.get_or_init(|| {
+        let mut all: Vec<&Setting> = PARTS.iter().copied().flatten().copied().flatten().collect();
+        all.sort_by_key(|setting| setting.place);
+        all
+    })
+}

@@ -1,0 +1,326 @@
+//! Kinds of setting values, and their text form.
+
+use super::forms::{Written, canonical};
+use crate::apps::application::{CommitStrategy, FailurePolicy, Guarantee, MigrationStep, Operation, Restore};
+use crate::apps::systems::{MirrorDirection, RestartOrder, ServiceWrites, SqsQueue, Subscription};
+use crate::apps::workload::{Dealing, KeyDistribution, SourceKind};
+use crate::base::{Micros, ServerAssignor};
+use crate::client::consumer::Protocol;
+use crate::log::{Codec, Content};
+use crate::server::share::AcknowledgementMode;
+use crate::setup::decimal;
+use crate::wire::{Acks, AcquireMode, Compatibility, Credentials, IsolationLevel, OffsetSpec, Schema};
+use std::sync::Arc;
+
+/// The part of the system that a setting affects. The page groups settings by it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Area {
+    /// Brokers and controllers.
+    Cluster,
+    /// The topic.
+    Topic,
+    /// Segments, retention and compaction.
+    Log,
+    /// The records that are sent.
+    Workload,
+    /// The producers.
+    Producers,
+    /// The consumers.
+    Consumers,
+    /// The group and its coordinator.
+    Group,
+    /// Transactions, and applications that write results.
+    Transactions,
+    /// Applications with a state.
+    Streams,
+    /// The systems around Kafka, and how it is run.
+    Systems,
+    /// The models of other message brokers.
+    OtherBrokers,
+    /// The network links.
+    Network,
+    /// The run itself.
+    Run,
+}
+
+/// The kind of a setting's values.
+#[derive(Debug, Clone, Copy)]
+pub enum Kind {
+    /// A whole number.
+    Number {
+        /// Minimum.
+        min: u64,
+        /// Maximum.
+        max: u64,
+    },
+    /// Milliseconds, written with up to three decimals.
+    Millis {
+        /// Minimum, in microseconds.
+        min_us: Micros,
+        /// Maximum, in microseconds.
+        max_us: Micros,
+    },
+    /// `true` or `false`.
+    Switch,
+    /// One of these words.
+    Choice(&'static [&'static str]),
+    /// Distribution of keys: `uniform`, `zipf:1` or `hot:60`.
+    Distribution,
+    /// A text with its own form.
+    Form(Form),
+    /// A list of keys, separated by line ends or commas.
+    Keys,
+    /// A valid name of a topic or a group.
+    Name,
+}
+
+/// A form of text, such as `salt:8` or `workers:3`.
+#[derive(Debug, Clone, Copy)]
+pub struct Form {
+    /// Description of the allowed values, worded to follow *must be*.
+    pub(super) allowed: &'static str,
+    /// Reads a text and returns its canonical form. The error message continues a sentence that begins with the
+    /// setting's name.
+    pub(super) canonical: fn(&str) -> Result<String, String>,
+}
+
+pub(super) const fn number(min: u64, max: u64) -> Kind {
+    Kind::Number { min, max }
+}
+
+pub(super) const fn millis(min: u64, max: u64) -> Kind {
+    Kind::Millis {
+        min_us: min * 1000,
+        max_us: max * 1000,
+    }
+}
+
+/// A value that is valid for its kind.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum Value {
+    /// A number, microseconds, a switch (0 or 1), or the index of a choice.
+    Number(u64),
+    /// A text in its canonical form.
+    Text(String),
+}
+
+impl Kind {
+    /// Describes the allowed values, worded to follow *must be*.
+    #[must_use]
+    pub fn allowed(&self) -> String {
+        match self {
+            Kind::Number { min, max } => format!("{} to {}", decimal::grouped(*min), decimal::grouped(*max)),
+            Kind::Millis { min_us, max_us } => format!("{} to {} ms", grouped_millis(*min_us), grouped_millis(*max_us)),
+            Kind::Switch => "true or false".to_owned(),
+            Kind::Choice(words) => match words {
+                [head @ .., last] if !head.is_empty() => format!("{} or {last}", head.join(", ")),
+                _ => words.concat(),
+            },
+            Kind::Distribution => KeyDistribution::ALLOWED.to_owned(),
+            Kind::Form(form) => form.allowed.to_owned(),
+            Kind::Keys => Vec::<String>::ALLOWED.to_owned(),
+            Kind::Name => "1 to 249 letters, digits, dots, underscores or hyphens".to_owned(),
+        }
+    }
+
+    /// Reads a value. The error message continues a sentence that begins with the setting's name.
+    pub(super) fn parse(&self, text: &str) -> Result<Value, String> {
+        let canonical: fn(&str) -> Result<String, String> = match self {
+            Kind::Distribution => canonical::<KeyDistribution>,
+            Kind::Form(form) => form.canonical,
+            Kind::Keys => canonical::<Vec<String>>,
+            _ => {
+                let text = text.trim();
+                return self.parse_one(text).ok_or_else(|| wrong(&self.allowed(), text));
+            }
+        };
+        canonical(text).map(Value::Text)
+    }
+
+    fn parse_one(&self, text: &str) -> Option<Value> {
+        let (number, min, max) = match *self {
+            Kind::Number { min, max } => (decimal::parse(text, 0).ok()?, min, max),
+            Kind::Millis { min_us, max_us } => (decimal::parse(text, 3).ok()?, min_us, max_us),
+            Kind::Switch => (place(&["false", "true"], text)?, 0, 1),
+            Kind::Choice(words) => (place(words, text)?, 0, u64::MAX),
+            _ => return is_legal_name(text).then(|| Value::Text(text.to_owned())),
+        };
+        (min..=max).contains(&number).then_some(Value::Number(number))
+    }
+
+    /// Writes a value, so that [`Kind::parse`] reads it again.
+    pub(super) fn write(&self, value: Value) -> String {
+        match (self, value) {
+            (_, Value::Text(text)) => text,
+            (Kind::Millis { .. }, Value::Number(us)) => decimal::format(us, 3),
+            (Kind::Switch, Value::Number(n)) => (n != 0).to_string(),
+            (Kind::Choice(words), Value::Number(n)) => words.get(n as usize).copied().unwrap_or_default().to_owned(),
+            (_, Value::Number(n)) => n.to_string(),
+        }
+    }
+}
+
+fn place(words: &[&str], text: &str) -> Option<u64> {
+    words.iter().position(|word| *word == text).map(|place| place as u64)
+}
+
+/// Returns the message for an invalid text.
+pub(super) fn wrong(allowed: &str, text: &str) -> String {
+    let shown = if text.is_empty() {
+        "empty".to_owned()
+    } else {
+        decimal::shorten(text)
+    };
+    format!("must be {allowed}, not {shown}")
+}
+
+/// Writes milliseconds. Only whole numbers can be long enough to need spaces.
+fn grouped_millis(us: Micros) -> String {
+    if us.is_multiple_of(1000) {
+        decimal::grouped(us / 1000)
+    } else {
+        decimal::format(us, 3)
+    }
+}
+
+/// Kafka's rule for topic names (`Topic.validate`), which is used for group names, too.
+pub(crate) fn is_legal_name(text: &str) -> bool {
+    is_group_name(text) && text != "." && text != ".."
+}
+
+/// Returns whether the text is a valid group name.
+pub(crate) fn is_group_name(name: &str) -> bool {
+    let is_legal = |b: u8| b.is_ascii_alphanumeric() || b"._-".contains(&b);
+    (1..=249).contains(&name.len()) && name.bytes().all(is_legal)
+}
+
+/// A field of the setup that can be a setting.
+pub(super) trait Field {
+    /// Returns the field's value.
+    fn get(&self) -> Value;
+    /// Sets the field. The value must be valid for the setting's kind.
+    fn set(&mut self, value: &Value);
+}
+
+/// Implements [`Field`] for numbers. The casts lose nothing, because the range of each kind fits its type; a test sets
+/// both ends of every setting.
+macro_rules! numbers {
+    ($($type:ty: $number:ident => $from:expr),+) => {$(
+        impl Field for $type {
+            fn get(&self) -> Value {
+                Value::Number(u64::from(*self))
+            }
+
+            fn set(&mut self, value: &Value) {
+                if let Value::Number($number) = *value {
+                    *self = $from;
+                }
+            }
+        }
+    )+};
+}
+numbers!(u8: n => n as u8, u16: n => n as u16, u32: n => n as u32, u64: n => n, bool: n => n != 0);
+
+/// Implements [`Field`] for texts. The kind has already checked them.
+macro_rules! texts {
+    ($($type:ty),+) => {$(
+        impl Field for $type {
+            fn get(&self) -> Value {
+                Value::Text(String::from(&**self))
+            }
+
+            fn set(&mut self, value: &Value) {
+                if let Value::Text(text) = value {
+                    *self = text.as_str().into();
+                }
+            }
+        }
+    )+};
+}
+texts!(String, Arc<str>);
+
+/// Implements [`Field`] for choices, in the order of the setting's words.
+macro_rules! choices {
+    ($($type:ty: $($value:expr),+;)+) => {$(
+        impl Field for $type {
+            fn get(&self) -> Value {
+                let place = [$($value),+].iter().position(|value| value == self);
+                Value::Number(place.unwrap_or(0) as u64)
+            }
+
+            fn set(&mut self, value: &Value) {
+                if let Value::Number(place) = *value
+                    && let Some(value) = [$($value),+].get(place as usize)
+                {
+                    *self = *value;
+                }
+            }
+        }
+    )+};
+}
+choices! {
+    Acks: Acks::None, Acks::Leader, Acks::All;
+    Protocol: Protocol::Classic, Protocol::Consumer;
+    // The broker's default assignor is uniform already, so no value is needed for it.
+    Option<ServerAssignor>: None, Some(ServerAssignor::Range);
+    OffsetSpec: OffsetSpec::Earliest, OffsetSpec::Latest;
+    IsolationLevel: IsolationLevel::ReadUncommitted, IsolationLevel::ReadCommitted;
+    Guarantee: Guarantee::AtLeastOnce, Guarantee::ExactlyOnce, Guarantee::Outbox;
+    Codec: Codec::None, Codec::Gzip, Codec::Snappy, Codec::Lz4, Codec::Zstd;
+    Option<Codec>: None, Some(Codec::None), Some(Codec::Gzip), Some(Codec::Snappy), Some(Codec::Lz4), Some(Codec::Zstd);
+    Content: Content::Event, Content::Order, Content::Log, Content::Random, Content::Repeated;
+    CommitStrategy: CommitStrategy::EachPoll, CommitStrategy::EachRecord, CommitStrategy::BeforeProcessing;
+    FailurePolicy: FailurePolicy::Stop, FailurePolicy::Skip, FailurePolicy::InPlace, FailurePolicy::RetryTopics;
+    Dealing: Dealing::Dealt, Dealing::All;
+    SourceKind: SourceKind::Waits, SourceKind::Queues;
+    AcknowledgementMode: AcknowledgementMode::Implicit, AcknowledgementMode::Explicit;
+    AcquireMode: AcquireMode::BatchOptimized, AcquireMode::RecordLimit;
+    Option<SqsQueue>: None, Some(SqsQueue::Standard), Some(SqsQueue::Fifo);
+    Option<Subscription>: None, Some(Subscription::Exclusive), Some(Subscription::Failover), Some(Subscription::Shared),
+        Some(Subscription::KeyShared);
+}
+
+/// Implements [`Field`] for choices whose words are the names of all variants, in their order.
+macro_rules! variants {
+    ($($type:ty),+) => {$(
+        impl Field for $type {
+            fn get(&self) -> Value {
+                Value::Number(*self as u64)
+            }
+
+            fn set(&mut self, value: &Value) {
+                if let Value::Number(place) = *value {
+                    *self = Self::ALL.get(place as usize).copied().unwrap_or(*self);
+                }
+            }
+        }
+    )+};
+}
+variants!(
+    Compatibility,
+    Credentials,
+    MigrationStep,
+    MirrorDirection,
+    Operation,
+    RestartOrder,
+    Restore,
+    Schema,
+    ServiceWrites
+);
+
+/// Implements [`Field`] for a topic's own value of a default of the cluster. Without one, it is an empty text.
+macro_rules! optional {
+    ($($type:ty),+) => {$(
+        impl Field for Option<$type> {
+            fn get(&self) -> Value {
+                self.map_or(Value::Text(String::new()), |own| own.get())
+            }
+
+            fn set(&mut self, value: &Value) {
+                self.get_or_insert_default().set(value);
+            }
+        }
+    )+};
+}
+
+optional!(u8, bool);

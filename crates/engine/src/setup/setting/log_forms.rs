@@ -1,0 +1,141 @@
+//! The written forms of a log's settings, and of `auto.offset.reset`.
+
+use super::forms::Written;
+use super::kind::wrong;
+use crate::base::Micros;
+use crate::log::{CleanupPolicy, MaxBytes, MaxMillis, Ratio};
+use crate::setup::decimal;
+use crate::wire::OffsetSpec;
+
+impl Written for CleanupPolicy {
+    const ALLOWED: &'static str = "delete, compact, both as compact,delete, or empty for neither";
+
+    fn read(text: &str) -> Result<Self, String> {
+        let words = || text.split(',').map(str::trim).filter(|word| !word.is_empty());
+        if words().any(|word| word != "compact" && word != "delete") {
+            return Err(wrong(Self::ALLOWED, text));
+        }
+        Ok(Self {
+            compact: words().any(|word| word == "compact"),
+            delete: words().any(|word| word == "delete"),
+        })
+    }
+
+    fn write(&self) -> String {
+        self.as_str().to_owned()
+    }
+}
+
+impl Written for MaxMillis {
+    const ALLOWED: &'static str = "a number of milliseconds, or -1 for no limit";
+
+    fn read(text: &str) -> Result<Self, String> {
+        // Kafka's own way to say "never" is the largest number.
+        if ["-1", "9223372036854775807"].contains(&text.trim()) {
+            return Ok(Self(None));
+        }
+        let us = decimal::parse(text.trim(), 3)
+            .ok()
+            .filter(|us| *us <= i64::MAX.cast_unsigned() / 2);
+        us.map(|us| Self(Some(us))).ok_or_else(|| wrong(Self::ALLOWED, text))
+    }
+
+    fn write(&self) -> String {
+        self.0.map_or_else(|| "-1".to_owned(), |us| decimal::format(us, 3))
+    }
+}
+
+impl Written for MaxBytes {
+    const ALLOWED: &'static str = "a number of bytes, or -1 for no limit";
+
+    fn read(text: &str) -> Result<Self, String> {
+        // Kafka takes any negative number.
+        let negative = text.trim().strip_prefix('-');
+        let bytes = decimal::parse(negative.unwrap_or(text.trim()), 0).map_err(|_| wrong(Self::ALLOWED, text))?;
+        Ok(Self(negative.is_none().then_some(bytes)))
+    }
+
+    fn write(&self) -> String {
+        self.0.map_or_else(|| "-1".to_owned(), |bytes| bytes.to_string())
+    }
+}
+
+impl Written for Ratio {
+    const ALLOWED: &'static str = "a number from 0 to 1 with at most three decimals, as 0.5";
+
+    fn read(text: &str) -> Result<Self, String> {
+        let permille = decimal::parse(text.trim(), 3)
+            .ok()
+            .filter(|permille| *permille <= 1_000);
+        permille
+            .map(|permille| Self(permille as u16))
+            .ok_or_else(|| wrong(Self::ALLOWED, text))
+    }
+
+    fn write(&self) -> String {
+        decimal::format(self.0.into(), 3)
+    }
+}
+
+/// `auto.offset.reset`.
+impl Written for Option<OffsetSpec> {
+    const ALLOWED: &'static str = "earliest, latest, none, or a duration, as by_duration:PT5M for five minutes";
+
+    fn read(text: &str) -> Result<Self, String> {
+        Ok(match text.trim().to_ascii_lowercase().as_str() {
+            "earliest" => Some(OffsetSpec::Earliest),
+            "latest" => Some(OffsetSpec::Latest),
+            "none" => None,
+            other => {
+                let duration = other.strip_prefix("by_duration:").and_then(iso_duration);
+                Some(OffsetSpec::ByDuration(
+                    duration.ok_or_else(|| wrong(Self::ALLOWED, text))?,
+                ))
+            }
+        })
+    }
+
+    fn write(&self) -> String {
+        match self {
+            None => "none".to_owned(),
+            Some(OffsetSpec::Latest) => "latest".to_owned(),
+            Some(OffsetSpec::ByDuration(us)) => format!("by_duration:PT{}S", decimal::format(*us, 6)),
+            Some(_) => "earliest".to_owned(),
+        }
+    }
+}
+
+/// Reads `PnDTnHnMn.nS` (`java.time.Duration.parse`).
+fn iso_duration(text: &str) -> Option<Micros> {
+    let text = text.to_ascii_uppercase();
+    let rest = text
+        .strip_prefix('P')
+        .filter(|rest| rest.ends_with(['D', 'H', 'M', 'S']))?;
+    let (days, mut time) = rest.split_once('T').unwrap_or((rest, ""));
+    let micros = |number: &str, seconds: u64| decimal::parse(number, 6).ok()?.checked_mul(seconds);
+    let mut sum = if days.is_empty() {
+        0
+    } else {
+        micros(days.strip_suffix('D')?, 86_400)?
+    };
+    for (unit, seconds) in [('H', 3_600), ('M', 60), ('S', 1)] {
+        if let Some((number, later)) = time.split_once(unit) {
+            (sum, time) = (sum.checked_add(micros(number, seconds)?)?, later);
+        }
+    }
+    (time.is_empty() && sum <= i64::MAX.cast_unsigned()).then_some(sum)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn durations_are_read_as_in_java() {
+        assert_eq!(iso_duration("PT5M"), Some(300_000_000));
+        assert_eq!(iso_duration("p1dt1h0.5s"), Some(90_000_500_000));
+        for wrong in ["", "P", "PT", "5M", "P5M", "PT1S1M", "PT-1S", "P99999999999999D"] {
+            assert_eq!(iso_duration(wrong), None, "{wrong}");
+        }
+    }
+}

@@ -1,0 +1,354 @@
+//! Settings for the scenario file, the link, the page's panels and the command line.
+//!
+//! A setting has Kafka's name if Kafka has one, and a descriptive name otherwise. Its value is a text in files and
+//! links, and a field in the [`Setup`]. [`config`](crate::base::config) declares the setting together with the field.
+
+mod catalogue;
+mod forms;
+mod kind;
+mod lists;
+mod log_forms;
+mod scoped;
+mod spelling;
+
+pub use forms::check_key;
+pub use forms::{MAX_KEY_BYTES, MAX_KEYS};
+pub(super) use kind::is_group_name;
+pub use kind::{Area, Form, Kind};
+pub use scoped::{ScopedSetting, apply_all};
+
+use super::{meaning, nearest};
+use crate::client::consumer::Protocol;
+use crate::setup::{Scope, Setup};
+use crate::trace::Command;
+use kind::{Field, Value};
+use std::fmt;
+
+/// A configurable value of a run.
+pub struct Setting {
+    /// Kafka's name if there is one, otherwise a descriptive name.
+    pub name: &'static str,
+    /// The part of the system that the setting affects.
+    pub area: Area,
+    /// The allowed values.
+    pub kind: Kind,
+    /// Description, with the cost of changing the setting.
+    pub about: &'static str,
+    /// Position in lists.
+    place: u16,
+    /// Whether the field is one of the run, of each topic, or of each group.
+    home: Scope,
+    /// Whether a value without a name in front is for all topics or groups, and not only for the first.
+    is_inherited: bool,
+    field: FieldOf,
+    field_mut: FieldOfMut,
+    /// The field in which a topic overrides a default of the cluster.
+    per_topic: Option<(FieldOf, FieldOfMut)>,
+    /// Accessors for a value that is not stored in the field itself.
+    via: Option<Via>,
+    /// Updates other fields that depend on this one.
+    then: Option<fn(&mut Setup)>,
+    live: Option<Live>,
+}
+
+/// Finds a field, given the index of its topic or group, or `None` for their defaults.
+type FieldOf = fn(&Setup, Option<usize>) -> &dyn Field;
+type FieldOfMut = fn(&mut Setup, Option<usize>) -> &mut dyn Field;
+
+/// Accessors for a number that is derived from one or more fields.
+#[derive(Clone, Copy)]
+struct Via {
+    read: fn(&Setup) -> u64,
+    write: fn(&mut Setup, u64),
+}
+
+/// The command that changes a setting during a run.
+struct Live {
+    /// Returns the value that a command sets, or `None` for other commands.
+    value: fn(&Command) -> Option<&dyn Field>,
+    /// Creates the command that sets the value of this setup.
+    command: fn(&Setup, Option<usize>) -> Command,
+}
+
+impl Setting {
+    const fn new(
+        (place, name, area, kind, about): (u16, &'static str, Area, Kind, &'static str),
+        home: Scope,
+        field: FieldOf,
+        field_mut: FieldOfMut,
+    ) -> Self {
+        Self {
+            name,
+            area,
+            kind,
+            // A doc comment begins with a space, which is removed.
+            about: about.split_at(1).1,
+            place,
+            field,
+            field_mut,
+            home,
+            is_inherited: true,
+            per_topic: None,
+            via: None,
+            then: None,
+            live: None,
+        }
+    }
+
+    const fn live(
+        self,
+        value: fn(&Command) -> Option<&dyn Field>,
+        command: fn(&Setup, Option<usize>) -> Command,
+    ) -> Self {
+        Self {
+            live: Some(Live { value, command }),
+            ..self
+        }
+    }
+
+    const fn then(self, then: fn(&mut Setup)) -> Self {
+        Self {
+            then: Some(then),
+            ..self
+        }
+    }
+
+    const fn via(self, read: fn(&Setup) -> u64, write: fn(&mut Setup, u64)) -> Self {
+        Self {
+            via: Some(Via { read, write }),
+            ..self
+        }
+    }
+
+    const fn inherited(self, is_inherited: bool) -> Self {
+        Self { is_inherited, ..self }
+    }
+
+    const fn per_topic(self, field: FieldOf, field_mut: FieldOfMut) -> Self {
+        Self {
+            per_topic: Some((field, field_mut)),
+            ..self
+        }
+    }
+
+    /// Whether each topic or each group can have a value of its own.
+    #[must_use]
+    pub fn scope(&self) -> Scope {
+        if self.per_topic.is_some() {
+            Scope::Topic
+        } else {
+            self.home
+        }
+    }
+
+    /// Whether a value without a name in front is for all topics or groups that have none of their own.
+    #[must_use]
+    pub fn is_inherited(&self) -> bool {
+        self.is_inherited
+    }
+
+    /// All settings, in the order in which they must be applied: each comes after those that it depends on.
+    pub fn all() -> impl Iterator<Item = &'static Setting> {
+        catalogue::all().iter().copied()
+    }
+
+    /// Returns the setting with that name.
+    #[must_use]
+    pub fn find(name: &str) -> Option<&'static Setting> {
+        Self::all().find(|setting| setting.name == name)
+    }
+
+    /// Returns the setting with that name, like [`Setting::find`].
+    ///
+    /// # Errors
+    ///
+    /// Returns a message with the most similar name if there is no such setting.
+    pub fn named(name: &str) -> Result<&'static Setting, String> {
+        let meant = || meaning(Self::meant(name).map(|setting| setting.name));
+        Self::find(name).ok_or_else(|| format!("no such setting{}", meant()))
+    }
+
+    /// The setting that a misspelled name most likely stands for.
+    pub fn meant(name: &str) -> Option<&'static Setting> {
+        nearest(name, Self::all().map(|setting| setting.name)).and_then(Self::find)
+    }
+
+    /// Sets the value for all topics or groups that inherit it, or for the first if it is not inherited.
+    /// [`validate`](super::validate) checks whether the settings are consistent.
+    ///
+    /// # Errors
+    ///
+    /// Returns a message with the allowed values if `value` is not one of them.
+    pub fn apply(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
+        self.apply_to(None, value, setup)
+    }
+
+    /// Sets the value for the topic or group with that index, or else as [`Setting::apply`] does.
+    fn apply_to(&self, only: Option<usize>, value: &str, setup: &mut Setup) -> Result<(), String> {
+        match (self.via, self.parse(value)?, only.zip(self.per_topic)) {
+            (Some(via), Value::Number(n), _) => (via.write)(setup, n),
+            (_, value, Some((topic, (_, own)))) => own(setup, Some(topic)).set(&value),
+            (_, value, None) => {
+                for index in self.reached(only, setup) {
+                    (self.field_mut)(setup, Some(index)).set(&value);
+                }
+                if only.is_none() && self.is_inherited && self.scope() != Scope::Run {
+                    (self.field_mut)(setup, None).set(&value);
+                }
+            }
+        }
+        if let Some(index) = only.filter(|_| self.is_inherited) {
+            let overrides = match self.scope() {
+                Scope::Group => &mut setup.groups[index].overrides,
+                _ => &mut setup.topics[index].overrides,
+            };
+            lists::set_override(overrides, self.name, true);
+        }
+        if let Some(then) = self.then {
+            then(setup);
+        }
+        Ok(())
+    }
+
+    /// The indexes of the topics or groups that take a value. `only` is the one that is named in front of it.
+    fn reached(&self, only: Option<usize>, setup: &Setup) -> Vec<usize> {
+        if only.is_some() || !self.is_inherited {
+            return vec![only.unwrap_or(0)];
+        }
+        (0..setup.names(self.scope()).len())
+            .filter(|index| !self.is_overridden(setup, *index))
+            .collect()
+    }
+
+    /// Returns the value in `setup`, in a form that [`Setting::apply`] reads again.
+    #[must_use]
+    pub fn read(&self, setup: &Setup) -> String {
+        self.read_of(None, setup)
+    }
+
+    /// Returns the value of the topic or group with that index, or else the value without a name in front.
+    pub fn read_of(&self, index: Option<usize>, setup: &Setup) -> String {
+        let own = index
+            .zip(self.per_topic)
+            .map(|(topic, (own, _))| own(setup, Some(topic)).get());
+        self.kind.write(match (self.via, own) {
+            (Some(via), _) => Value::Number((via.read)(setup)),
+            (_, Some(own @ Value::Number(_))) => own,
+            _ => (self.field)(setup, self.reached(index, setup).first().copied()).get(),
+        })
+    }
+
+    /// Returns whether it was set by name for the topic or group with that index.
+    #[must_use]
+    pub fn is_overridden(&self, setup: &Setup, index: usize) -> bool {
+        match self.scope() {
+            Scope::Run => false,
+            Scope::Topic => setup.topics[index].overrides.contains(&self.name),
+            Scope::Group => setup.groups[index].overrides.contains(&self.name),
+        }
+    }
+
+    /// Returns whether a topic or group has a value that it would not get from a setting without a name.
+    pub fn is_own(&self, setup: &Setup, index: usize) -> bool {
+        let usual = if self.is_inherited || index == 0 {
+            self.read(setup)
+        } else {
+            self.default()
+        };
+        !self.is_name() && (self.is_overridden(setup, index) || self.read_of(Some(index), setup) != usual)
+    }
+
+    /// Returns whether the setting is the name of the first topic or group.
+    #[must_use]
+    pub fn is_name(&self) -> bool {
+        matches!(self.name, "topic" | "group.id")
+    }
+
+    /// The value in a new [`Setup`]: Kafka's default, if Kafka has the setting.
+    #[must_use]
+    pub fn default(&self) -> String {
+        self.read(&Setup::new(0, "topic"))
+    }
+
+    /// Converts `value` to the form that [`Setting::read`] returns: `5.0` becomes `5`.
+    ///
+    /// # Errors
+    ///
+    /// The same as for [`Setting::apply`].
+    pub fn canonical(&self, value: &str) -> Result<String, String> {
+        self.parse(value).map(|value| self.kind.write(value))
+    }
+
+    /// Returns whether the setting can be changed during a run, through [`Setting::command`].
+    #[must_use]
+    pub fn is_live(&self) -> bool {
+        self.live.is_some()
+    }
+
+    /// Returns the command that changes the setting during a run.
+    ///
+    /// # Errors
+    ///
+    /// Returns a message if the setting cannot be changed during a run, or if the value is invalid.
+    pub fn command(&self, value: &str) -> Result<Command, String> {
+        let mut setup = Setup::new(0, "topic");
+        self.apply(value, &mut setup)?;
+        match &self.live {
+            Some(live) => Ok((live.command)(&setup, Some(0))),
+            None => Err(format!("{} cannot be changed during a run", self.name)),
+        }
+    }
+
+    /// The setting that a command changes, with its new value. `None` if the command changes no setting.
+    #[must_use]
+    pub fn of_command(command: &Command) -> Option<(&'static Setting, String)> {
+        Self::all().find_map(|setting| Some((setting, setting.value_of(command)?)))
+    }
+
+    /// The value that a command gives to this setting. `None` if the command does not change it.
+    #[must_use]
+    pub fn value_of(&self, command: &Command) -> Option<String> {
+        let value = (self.live.as_ref()?.value)(command)?;
+        Some(self.kind.write(value.get()))
+    }
+
+    /// Returns whether a consumer with that `group.protocol` refuses to start if the setting is set.
+    #[must_use]
+    pub fn is_refused_with(&self, protocol: Protocol) -> bool {
+        match protocol {
+            Protocol::Classic => self.name == "group.remote.assignor",
+            Protocol::Consumer => OF_CLASSIC_GROUPS.iter().any(|(name, _)| *name == self.name),
+        }
+    }
+
+    fn parse(&self, value: &str) -> Result<Value, String> {
+        self.kind
+            .parse(&spelling::usual(self, value))
+            .map_err(|message| format!("{} {message}", self.name))
+    }
+}
+
+impl fmt::Debug for Setting {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Setting({})", self.name)
+    }
+}
+
+impl PartialEq for Setting {
+    fn eq(&self, other: &Self) -> bool {
+        self.name == other.name
+    }
+}
+
+impl Eq for Setting {}
+
+/// Settings of classic groups that a consumer with `group.protocol=consumer` refuses, and the settings that replace them
+/// (`ConsumerConfig.CONSUMER_PROTOCOL_UNSUPPORTED_CONFIGS`).
+pub const OF_CLASSIC_GROUPS: [(&str, &str); 3] = [
+    ("session.timeout.ms", "group.consumer.session.timeout.ms"),
+    ("heartbeat.interval.ms", "group.consumer.heartbeat.interval.ms"),
+    ("partition.assignment.strategy", "group.remote.assignor"),
+];
+
+#[cfg(test)]
+mod tests;

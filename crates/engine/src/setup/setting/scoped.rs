@@ -1,0 +1,248 @@
+//! A setting of one topic or one group: `payments/acks`, `billing/max.poll.records`.
+
+use super::{Setting, is_group_name};
+use crate::client::producer::ProducerConfig;
+use crate::setup::decimal::shorten;
+use crate::setup::validate::find_in;
+use crate::setup::{Scope, Setup};
+use crate::trace::Command;
+use crate::wire::Acks;
+use std::fmt;
+
+/// A setting, and the topic or group that it is set for.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ScopedSetting {
+    /// The setting.
+    pub setting: &'static Setting,
+    /// The name of the topic or group. `None` is for all that inherit the setting, or for the first if it is
+    /// not inherited.
+    pub of: Option<String>,
+}
+
+impl From<&'static Setting> for ScopedSetting {
+    fn from(setting: &'static Setting) -> Self {
+        Self { setting, of: None }
+    }
+}
+
+impl fmt::Display for ScopedSetting {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(of) = &self.of {
+            write!(f, "{of}/")?;
+        }
+        f.write_str(self.setting.name)
+    }
+}
+
+impl ScopedSetting {
+    /// Reads `acks` or `payments/acks`.
+    ///
+    /// # Errors
+    ///
+    /// Returns a message if there is no such setting, or if no topic or group can have it for itself.
+    pub fn named(text: &str) -> Result<Self, String> {
+        let Some((of, name)) = text.split_once('/') else {
+            return Setting::named(text).map(Self::from);
+        };
+        let setting = Setting::named(name)?;
+        if setting.scope() == Scope::Run || setting.is_name() {
+            return Err(format!("{name} cannot be set for one topic or group"));
+        }
+        if !is_group_name(of) {
+            return Err(format!(
+                "\"{}\" is no name of a {}",
+                shorten(of),
+                setting.scope().name()
+            ));
+        }
+        Ok(Self {
+            setting,
+            of: Some(of.to_owned()),
+        })
+    }
+
+    /// Sorts settings in the order in which they are applied: those without a name first, because they create the
+    /// topics and groups.
+    #[must_use]
+    pub fn order(&self) -> (Option<String>, u16) {
+        (self.of.clone(), self.setting.place)
+    }
+
+    /// The index of its topic or group; `None` without a name.
+    ///
+    /// # Errors
+    ///
+    /// Returns a message if the setup has none of that name.
+    pub fn index(&self, setup: &Setup) -> Result<Option<usize>, String> {
+        let scope = self.setting.scope();
+        let found = self.of.as_ref().map(|name| find_in(setup, scope, name));
+        found.transpose().map_err(|message| format!("{self}: {message}"))
+    }
+
+    /// Sets the value in `setup`.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`Setting::apply`] and of [`ScopedSetting::index`].
+    pub fn apply(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
+        self.setting.apply_to(self.index(setup)?, value, setup)
+    }
+
+    /// The value in `setup`. For a topic or group that is not there, the value that a new one would have.
+    #[must_use]
+    pub fn read(&self, setup: &Setup) -> String {
+        match self.index(setup) {
+            Ok(index) => self.setting.read_of(index, setup),
+            Err(_) if self.setting.is_inherited => self.setting.read(setup),
+            Err(_) => self.setting.default(),
+        }
+    }
+
+    /// The command that changes it during a run.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`Setting::command`].
+    pub fn command(&self, value: &str) -> Result<Command, String> {
+        let command = self.setting.command(value)?;
+        Ok(match &self.of {
+            Some(name) => command.given_to(name),
+            None => command,
+        })
+    }
+
+    /// The value that a command gives it. `None` if the command changes something else, or another topic or group.
+    #[must_use]
+    pub fn value_of(&self, command: &Command, setup: &Setup) -> Option<String> {
+        let (name, value) = match command.split() {
+            (_, Command::Group { group, consumers }) if self.of.is_some() => {
+                (Some(&**group), self.setting.value_of(&Command::Consumers(*consumers))?)
+            }
+            (name, command) => (name, self.setting.value_of(command)?),
+        };
+        let first = setup.default_name(self.setting.scope());
+        (name.unwrap_or(first) == self.of.as_deref().unwrap_or(first)).then_some(value)
+    }
+
+    /// Returns whether the scenario's script changes it during the run.
+    #[must_use]
+    pub fn is_scripted(&self, setup: &Setup) -> bool {
+        setup
+            .commands
+            .iter()
+            .any(|(_, command)| self.is_changed_by(command, setup))
+    }
+
+    /// The indexes of the topics or groups that take its value.
+    fn reached(&self, setup: &Setup) -> Vec<usize> {
+        self.index(setup)
+            .map_or(Vec::new(), |index| self.setting.reached(index, setup))
+    }
+
+    /// Returns whether a command changes it, for any of the topics or groups that take its value.
+    fn is_changed_by(&self, command: &Command, setup: &Setup) -> bool {
+        if self.of.is_some() {
+            return self.value_of(command, setup).is_some();
+        }
+        let (name, action) = command.split();
+        let addressee = setup.addressee(self.setting.scope(), name);
+        self.setting.value_of(action).is_some() && addressee.is_some_and(|index| self.reached(setup).contains(&index))
+    }
+
+    /// Sets the value for the whole run. The script loses its changes of this setting, and its commands for topics and
+    /// groups that are gone afterwards.
+    fn choose(&self, value: &str, setup: &mut Setup) -> Result<(), String> {
+        let scope = self.setting.scope();
+        if self.of.is_none() && self.reached(setup).is_empty() {
+            let (kind, example) = (scope.name(), setup.default_name(scope));
+            return Err(format!(
+                "each {kind} has its own {self}: write the {kind} in front, as {example}/{self}"
+            ));
+        }
+        let has_address = |command: &Command, setup: &Setup| {
+            let (name, action) = command.split();
+            name.is_some_and(|name| setup.names(action.fact().scope()).contains(&name))
+        };
+        let had_address: Vec<bool> = setup
+            .commands
+            .iter()
+            .map(|(_, command)| has_address(command, setup))
+            .collect();
+        self.apply(value, setup)?;
+        for ((at, command), had_address) in std::mem::take(&mut setup.commands).into_iter().zip(had_address) {
+            let is_gone = had_address && !self.setting.is_name() && !has_address(&command, setup);
+            if !is_gone && !self.is_changed_by(&command, setup) {
+                setup.commands.push((at, command));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Applies settings in [their order](ScopedSetting::order). Removes commands of the script that would change them
+/// later, because a value that the user chooses applies to the whole run.
+///
+/// # Errors
+///
+/// Returns the index in `settings` of the first one that cannot be set, and the reason.
+pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), (usize, String)> {
+    let mut places: Vec<usize> = (0..settings.len()).collect();
+    places.sort_by_key(|place| settings[*place].0.order());
+    for &place in &places {
+        let (setting, value) = &settings[place];
+        setting.choose(value, setup).map_err(|message| (place, message))?;
+    }
+    for place in places {
+        let chosen = &settings[place].0;
+        for index in chosen.reached(setup) {
+            let done = match chosen.setting.name {
+                "group.protocol" => leave_other_protocol(chosen, index, settings, setup),
+                "enable.idempotence" => keeps_idempotence(&setup.topics[index].producer),
+                _ => Ok(()),
+            };
+            done.map_err(|message| (place, message))?;
+        }
+    }
+    Ok(())
+}
+
+/// Resets the settings that a group's new protocol does not support, unless they are chosen at the same time.
+fn leave_other_protocol(
+    chosen: &ScopedSetting,
+    group: usize,
+    settings: &[(ScopedSetting, String)],
+    setup: &mut Setup,
+) -> Result<(), String> {
+    let protocol = setup.groups[group].consumer.protocol;
+    for setting in Setting::all().filter(|setting| setting.is_refused_with(protocol)) {
+        let own = setting
+            .is_overridden(setup, group)
+            .then(|| setup.groups[group].name().to_owned());
+        let refused = ScopedSetting {
+            setting,
+            of: own.or(chosen.of.clone()),
+        };
+        if settings.iter().all(|(other, _)| *other != refused) {
+            refused.apply(&setting.default(), setup)?;
+        }
+    }
+    Ok(())
+}
+
+/// Checks the settings that an explicit `enable.idempotence` requires. By default Kafka turns idempotence off if they
+/// are missing; if it is set explicitly, the producer does not start
+/// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
+fn keeps_idempotence(producer: &ProducerConfig) -> Result<(), String> {
+    let (wrong, cure) = if !producer.enable_idempotence {
+        return Ok(());
+    } else if producer.acks != Acks::All {
+        (format!("acks={}", producer.acks.as_str()), "set acks to all")
+    } else if producer.retries == 0 {
+        ("retries=0".to_owned(), "allow retries")
+    } else {
+        return Ok(());
+    };
+    Err(format!(
+        "Kafka refuses enable.idempotence=true together with {wrong}: {cure}, or enable.idempotence to false"
+    ))
+}

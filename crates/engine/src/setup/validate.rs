@@ -1,0 +1,366 @@
+//! Checks whether the settings of a setup are consistent. The range of each setting is checked separately.
+
+mod command;
+mod keying;
+mod lists;
+mod notes;
+mod systems;
+mod transactions;
+
+pub use command::{MAX_SENT_BYTES, check_command, check_nodes};
+pub(super) use lists::find_in;
+pub use lists::{all_groups, check_group, find_named, groups_made};
+pub use notes::notes;
+
+use super::decimal;
+use super::setting::{Kind, OF_CLASSIC_GROUPS, Setting};
+use crate::apps::workload::KeySampler;
+use crate::base::Micros;
+use crate::client::consumer::Protocol;
+use crate::client::producer::ProducerConfig;
+use crate::setup::{Limits, LinkConfig, Scope, Setup};
+use std::fmt;
+
+/// A reason why a setup cannot be played.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SetupProblem {
+    /// The settings that contradict each other. The one that is most likely wrong comes first.
+    pub settings: Vec<&'static str>,
+    /// Description of the problem, with the names of the settings.
+    pub message: String,
+    /// The topic or group that has the problem, if the run has several.
+    pub of: Option<String>,
+}
+
+impl fmt::Display for SetupProblem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message)
+    }
+}
+
+impl std::error::Error for SetupProblem {}
+
+fn problem<const N: usize>(settings: [&'static str; N], message: String) -> Result<(), SetupProblem> {
+    Err(SetupProblem {
+        settings: settings.to_vec(),
+        message,
+        of: None,
+    })
+}
+
+/// Checks whether a setup can be played.
+///
+/// # Errors
+///
+/// Returns the first problem.
+pub fn validate(setup: &Setup) -> Result<(), SetupProblem> {
+    let first = problems(setup).into_iter().next();
+    first.map_or(Ok(()), Err)?;
+    groups_made(setup)?;
+    setup.commands.iter().try_for_each(|(_, command)| {
+        check_command(command)?;
+        check_nodes(command, setup)?;
+        check_group(command, setup)
+    })
+}
+
+/// A check for one kind of contradiction between settings. It gets the index of a topic or group.
+type Check = fn(&Setup, usize) -> Result<(), SetupProblem>;
+
+/// All problems of a setup, except those of its commands.
+#[must_use]
+pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
+    const CHECKS: &[(Scope, Check)] = &[
+        (Scope::Topic, copies),
+        (Scope::Run, |setup, _| racks(setup)),
+        (Scope::Run, |setup, _| controllers(setup)),
+        (Scope::Topic, compaction_lags),
+        (Scope::Topic, delivery),
+        (Scope::Topic, idempotence),
+        (Scope::Topic, transactions::producers),
+        (Scope::Group, transactions::output),
+        (Scope::Group, systems::stream),
+        (Scope::Run, |setup, _| systems::service(setup)),
+        (Scope::Run, |setup, _| systems::regions(setup)),
+        (Scope::Run, |setup, _| systems::migration(setup)),
+        (Scope::Group, group_protocol),
+        (Scope::Run, |setup, _| replica_lag(setup)),
+        (Scope::Group, sessions),
+        (Scope::Group, heartbeats),
+        (Scope::Run, |setup, _| lists::names(setup)),
+        (Scope::Run, |setup, _| lists::totals(setup)),
+        (Scope::Group, lists::subscription),
+        (Scope::Topic, workload),
+        (Scope::Topic, keying::keying),
+        (Scope::Run, |setup, _| links(setup)),
+    ];
+    let mut problems = out_of_range(setup);
+    for (scope, check) in CHECKS {
+        let names = setup.names(*scope);
+        for (index, name) in names.iter().enumerate() {
+            let Err(mut problem) = check(setup, index) else {
+                continue;
+            };
+            // A problem of inherited settings is told once.
+            if problems.iter().any(|told| told.message.ends_with(&problem.message)) {
+                continue;
+            }
+            if names.len() > 1 {
+                problem.message = format!("{} {name}: {}", scope.name(), problem.message);
+                problem.of = Some((*name).to_owned());
+            }
+            problems.push(problem);
+        }
+    }
+    problems
+}
+
+/// Checks all ranges, because a setup may have been created without the catalogue.
+fn out_of_range(setup: &Setup) -> Vec<SetupProblem> {
+    let settings = Setting::all().filter(|setting| !matches!(setting.kind, Kind::Keys));
+    let wrong = settings.filter_map(|setting| {
+        let mut each = 0..setup.names(setting.scope()).len();
+        let message = each.find_map(|index| setting.canonical(&setting.read_of(Some(index), setup)).err())?;
+        problem([setting.name], message).err()
+    });
+    wrong.collect()
+}
+
+fn copies(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let (copies, brokers) = (setup.topics[topic].replication_factor, setup.brokers);
+    if copies > brokers {
+        let message = format!(
+            "replication.factor is {copies}, but there {}: each copy needs its own",
+            if brokers == 1 {
+                "is only 1 broker".to_owned()
+            } else {
+                format!("are only {brokers} brokers")
+            }
+        );
+        return problem(["replication.factor", "brokers"], message);
+    }
+    Ok(())
+}
+
+fn compaction_lags(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    if !setup.topics[topic].log.has_conflicting_lags() {
+        return Ok(());
+    }
+    problem(
+        ["min.compaction.lag.ms", "max.compaction.lag.ms"],
+        "min.compaction.lag.ms must not be above max.compaction.lag.ms".to_owned(),
+    )
+}
+
+fn racks(setup: &Setup) -> Result<(), SetupProblem> {
+    let (racks, brokers) = (setup.racks.len(), setup.brokers);
+    if racks != 0 && racks != usize::from(brokers) {
+        let message = format!("{racks} brokers have a rack, but there are {brokers}: all or none must have one");
+        return problem(["racks", "brokers"], message);
+    }
+    Ok(())
+}
+
+fn controllers(setup: &Setup) -> Result<(), SetupProblem> {
+    let (controllers, brokers) = (setup.controllers, setup.brokers);
+    if setup.combined && controllers > brokers {
+        let message = format!(
+            "process.roles is broker,controller, but there are {controllers} controllers and {}: each needs a broker to \
+             live with",
+            if brokers == 1 {
+                "only 1 broker".to_owned()
+            } else {
+                format!("only {brokers} brokers")
+            }
+        );
+        return problem(["process.roles", "controllers", "brokers"], message);
+    }
+    Ok(())
+}
+
+fn delivery(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let producer = &setup.topics[topic].producer;
+    let least = producer.least_delivery_timeout();
+    if producer.delivery_timeout() < least {
+        let message = format!(
+            "delivery.timeout.ms is {}, but must be at least linger.ms + request.timeout.ms = {}",
+            millis(producer.delivery_timeout_us),
+            millis(least)
+        );
+        return problem(["delivery.timeout.ms", "request.timeout.ms", "linger.ms"], message);
+    }
+    Ok(())
+}
+
+/// The producer does not start with these settings (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
+/// [`super::setting::apply_all`] checks the conditions that only apply to an explicit `enable.idempotence`.
+fn idempotence(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let producer = &setup.topics[topic].producer;
+    let most = ProducerConfig::MOST_IN_FLIGHT;
+    if producer.enable_idempotence && producer.max_in_flight > most {
+        let message = format!(
+            "max.in.flight.requests.per.connection is {}, and Kafka refuses more than {most} while enable.idempotence is true, \
+             which it is by default: take {most} or fewer, or set enable.idempotence to false",
+            producer.max_in_flight
+        );
+        return problem(["max.in.flight.requests.per.connection", "enable.idempotence"], message);
+    }
+    Ok(())
+}
+
+/// The consumer does not start if a setting of the other group protocol is set
+/// (`ConsumerConfig.CLASSIC_PROTOCOL_UNSUPPORTED_CONFIGS`, `CONSUMER_PROTOCOL_UNSUPPORTED_CONFIGS`). A setting with its
+/// default value counts as not set.
+fn group_protocol(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+    let is_set = |name: &str| {
+        Setting::find(name).is_some_and(|setting| setting.read_of(Some(group), setup) != setting.default())
+    };
+    let (wrong, protocol, instead) = match setup.groups[group].consumer.protocol {
+        Protocol::Classic if is_set("group.remote.assignor") => {
+            ("group.remote.assignor", "classic", "partition.assignment.strategy")
+        }
+        Protocol::Classic => return Ok(()),
+        Protocol::Consumer => match OF_CLASSIC_GROUPS.into_iter().find(|(name, _)| is_set(name)) {
+            Some((name, of_broker)) => (name, "consumer", of_broker),
+            None => return Ok(()),
+        },
+    };
+    let default = Setting::find(wrong).map_or_else(String::new, Setting::default);
+    let message = format!(
+        "{wrong} cannot be set with group.protocol={protocol}, so Kafka's consumer does not start: put it back to {default}, and \
+         use {instead}"
+    );
+    problem([wrong, "group.protocol"], message)
+}
+
+/// The brokers do not start with these settings (`KafkaConfig.validateValues`).
+fn replica_lag(setup: &Setup) -> Result<(), SetupProblem> {
+    let broker = &setup.broker;
+    let wait_us = broker.replica_fetch_wait_max_us;
+    let too_short = |name: &'static str, us: Micros| {
+        let message = format!(
+            "{name} is {}, below replica.fetch.wait.max.ms, which is {}: Kafka's brokers do not start. A follower that waits for \
+             new records must not seem to lag",
+            millis(us),
+            millis(wait_us)
+        );
+        problem([name, "replica.fetch.wait.max.ms"], message)
+    };
+    if broker.replica_lag_time_max_us < wait_us {
+        too_short("replica.lag.time.max.ms", broker.replica_lag_time_max_us)
+    } else if broker.replica_socket_timeout_us < wait_us {
+        too_short("replica.socket.timeout.ms", broker.replica_socket_timeout_us)
+    } else {
+        Ok(())
+    }
+}
+
+fn sessions(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+    let groups = &setup.broker.groups;
+    let (min, max) = (groups.min_session_timeout_us, groups.max_session_timeout_us);
+    if min > max {
+        let message = format!(
+            "group.min.session.timeout.ms is {}, above group.max.session.timeout.ms, which is {}",
+            millis(min),
+            millis(max)
+        );
+        return problem(
+            ["group.min.session.timeout.ms", "group.max.session.timeout.ms"],
+            message,
+        );
+    }
+    let session = setup.groups[group].consumer.session_timeout_us;
+    if !(min..=max).contains(&session) {
+        let message = format!(
+            "session.timeout.ms is {}, but the brokers allow {} to {} (group.min.session.timeout.ms, \
+             group.max.session.timeout.ms)",
+            millis(session),
+            millis(min),
+            millis(max)
+        );
+        return problem(
+            [
+                "session.timeout.ms",
+                "group.min.session.timeout.ms",
+                "group.max.session.timeout.ms",
+            ],
+            message,
+        );
+    }
+    Ok(())
+}
+
+fn heartbeats(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+    let (session, heartbeat) = (
+        setup.groups[group].consumer.session_timeout_us,
+        setup.groups[group].consumer.heartbeat_interval_us,
+    );
+    if heartbeat >= session {
+        let message = format!(
+            "heartbeat.interval.ms is {}, but must be below session.timeout.ms, which is {}",
+            millis(heartbeat),
+            millis(session)
+        );
+        return problem(["heartbeat.interval.ms", "session.timeout.ms"], message);
+    }
+    Ok(())
+}
+
+fn workload(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let workload = &setup.topics[topic].workload;
+    let most = decimal::grouped(KeySampler::MAX_KEYS as u64);
+    if workload.keys.len() > KeySampler::MAX_KEYS {
+        return problem(["own.keys"], format!("own.keys must be at most {most} keys"));
+    }
+    let rates = workload.rate.bursts.iter().map(|burst| burst.per_second);
+    let highest = rates.chain([workload.rate.per_second]).max().unwrap_or(0);
+    if highest > 0 && workload.keys.is_empty() {
+        let message = format!("rate is {highest}, but own.keys is empty: there is nothing to send records about");
+        return problem(["own.keys", "rate"], message);
+    }
+    if highest > Limits::MAX_RATE {
+        return problem(
+            ["rate"],
+            format!(
+                "a burst's rate must be at most {}",
+                decimal::grouped(Limits::MAX_RATE.into())
+            ),
+        );
+    }
+    if workload.rate.bursts.iter().any(|burst| burst.from_us >= burst.until_us) {
+        return problem(["rate"], "a burst must end after it has begun".to_owned());
+    }
+    let too_large = |event: &&crate::apps::workload::ListedEvent| event.value.len() > Limits::MAX_VALUE_BYTES as usize;
+    if let Some(event) = workload.listed.iter().find(too_large) {
+        let most = decimal::grouped(Limits::MAX_VALUE_BYTES.into());
+        let message = format!(
+            "an event about {} is longer than {most} bytes",
+            decimal::shorten(&event.key)
+        );
+        return problem(["value.bytes"], message);
+    }
+    Ok(())
+}
+
+fn links(setup: &Setup) -> Result<(), SetupProblem> {
+    let network = &setup.network;
+    let too_fast = |link: &LinkConfig| link.latency_us < LinkConfig::LEAST_LATENCY_US || link.bytes_per_s == 0;
+    if [network.client, network.broker, network.controller]
+        .iter()
+        .any(too_fast)
+    {
+        let message = format!(
+            "network.latency.ms must be at least {}, on every link",
+            millis(LinkConfig::LEAST_LATENCY_US)
+        );
+        return problem(["network.latency.ms"], message);
+    }
+    Ok(())
+}
+
+fn millis(us: Micros) -> String {
+    decimal::format(us, 3)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,210 @@
+//! Checks the limits of commands, and the existence of their nodes.
+
+use super::{SetupProblem, find_in, problem};
+use crate::apps::work_queue::WorkQueueConfig;
+use crate::base::{BrokerIds, NodeId, NodeSet, System};
+use crate::setup::decimal::{self, grouped};
+use crate::setup::setting::{self, Setting};
+use crate::setup::{Limits, Scope, Setup, write_action_for};
+use crate::trace::{Command, ProcessFault};
+
+/// Maximum size of the value of a record that is sent by hand, in bytes.
+pub const MAX_SENT_BYTES: usize = 1_000;
+
+/// Checks whether the values of a command are within their limits.
+///
+/// # Errors
+///
+/// Returns the limit that the command exceeds.
+pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
+    let wrong = |message| problem([], message);
+    let (name, command) = command.split();
+    if let Some(name) = name {
+        let shown = decimal::shorten(name);
+        if !setting::is_group_name(name) {
+            return wrong(format!("\"{shown}\" is no name of a topic or a group"));
+        }
+        if command.fact().scope() == Scope::Run {
+            return wrong(format!("this action is not for one topic or group: leave out {shown}/"));
+        }
+    }
+    no_higher_than(command, "is none of", BrokerIds::PLAIN, |node| match node {
+        NodeId::User | NodeId::Queue => 0,
+        NodeId::System(_) => u8::MAX,
+        NodeId::Worker(_) => WorkQueueConfig::MAX_WORKERS,
+        NodeId::ShareConsumer(_) => Limits::MAX_SHARE_CONSUMERS,
+        NodeId::Controller(_) => Limits::MAX_CONTROLLERS,
+        NodeId::Broker(_) => Limits::MAX_BROKERS,
+        NodeId::Producer(_) => Limits::MAX_ALL_PRODUCERS,
+        NodeId::Consumer(_) | NodeId::Relay(_) => u8::MAX,
+    })?;
+    if let Some((setting, value)) = Setting::of_command(command) {
+        return match setting.canonical(&value) {
+            Ok(_) => Ok(()),
+            Err(message) => problem([setting.name], message),
+        };
+    }
+    match command {
+        Command::Send { key, value, .. } => {
+            if let Some(Err(message)) = key.as_deref().map(setting::check_key) {
+                return problem(["own.keys"], format!("send {message}"));
+            }
+            if value.len() > MAX_SENT_BYTES {
+                let bytes = value.len();
+                let message = format!("a record sent by hand must be at most {MAX_SENT_BYTES} bytes, not {bytes}");
+                return problem(["value.bytes"], message);
+            }
+        }
+        Command::Process {
+            node: node @ NodeId::Producer(_),
+            ..
+        }
+        | Command::Process {
+            node: node @ NodeId::Consumer(_),
+            fault: ProcessFault::LoseDisk,
+        } => return wrong(format!("that does not happen to {node}")),
+        Command::Group { group, .. } | Command::ResetOffsets { group, .. } | Command::DeleteGroup { group }
+            if !setting::is_group_name(group) =>
+        {
+            return wrong(format!(
+                "a group's name is 1 to 249 letters, digits, dots, underscores or hyphens, not \"{}\"",
+                decimal::shorten(group)
+            ));
+        }
+        Command::Cut { from, to, .. } | Command::Impair { from, to, .. }
+            if *from == NodeSet::default() || *to == NodeSet::default() =>
+        {
+            return wrong("cut and impair need at least one node on each side".to_owned());
+        }
+        Command::Cut { from, to, .. } | Command::Impair { from, to, .. }
+            if [from, to]
+                .iter()
+                .any(|set| set.parts().contains(&NodeSet::LATE_CONSUMERS)) =>
+        {
+            return wrong("cut and impair can name the consumers c1 to c64, or c for all of them".to_owned());
+        }
+        Command::Reassign { replicas, .. } => {
+            if (1..replicas.len()).any(|place| replicas[..place].contains(&replicas[place])) {
+                return wrong("reassign names a broker twice".to_owned());
+            }
+            if replicas.is_empty() {
+                return wrong("reassign names no broker".to_owned());
+            }
+        }
+        _ => {}
+    }
+    beyond_limit(command).map_or(Ok(()), wrong)
+}
+
+/// Returns the message for the first value that exceeds its limit.
+fn beyond_limit(command: &Command) -> Option<String> {
+    let (form, arguments) = command.form()?;
+    form.limits.iter().find_map(|limit| {
+        let (name, value) = arguments.iter().find(|(name, _)| *name == limit.value)?;
+        value.amount().filter(|number| !limit.range.contains(number))?;
+        let unit = if name.ends_with("_us") { 1_000 } else { 1 };
+        let (least, most) = (grouped(limit.range.start() / unit), grouped(limit.range.end() / unit));
+        let message = limit.message.replacen("{}", &format!("{least} to {most}"), 1);
+        Some(message.replacen("{}", &value.write(name), 1))
+    })
+}
+
+/// Checks whether its topic and its nodes exist, and whether there is room for the keys that it creates. Any consumer
+/// number up to the maximum is valid, because consumers can be added and removed.
+///
+/// # Errors
+///
+/// Returns the missing node, or the number of keys if there are too many.
+pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
+    let (name, command) = command.split();
+    let topic = name.filter(|_| command.fact().scope() == Scope::Topic);
+    match topic.map_or(Ok(0), |name| find_in(setup, Scope::Topic, name)) {
+        Ok(topic)
+            if matches!(command, Command::AddPartitions(_))
+                && setup.systems.regions.concerns(&setup.topics[topic].name) =>
+        {
+            return problem(
+                ["mirror.topic"],
+                "partitions cannot be added to a mirrored topic here".to_owned(),
+            );
+        }
+        Ok(topic) => super::keying::live(command, setup, topic)?,
+        Err(_) if setup.commands.iter().any(|(_, other)| other.created_topic() == topic) => {}
+        Err(message) => return problem(["more.topics", "topic"], message),
+    }
+    if let Command::Process {
+        node: NodeId::System(system),
+        ..
+    } = command
+        && !setup.systems.has(*system)
+    {
+        let message = format!(
+            "{}: {} does not have {}",
+            write_action_for(command, &setup.broker_ids).unwrap_or_default(),
+            if setup.systems.has(System::Link) {
+                "the region east"
+            } else {
+                "the run"
+            },
+            system.title()
+        );
+        return problem(["service.topic"], message);
+    }
+    let have = |node: NodeId| match node {
+        NodeId::System(_) => u8::MAX,
+        NodeId::User | NodeId::Queue => 0,
+        NodeId::Worker(_) => setup.work_queue.workers,
+        NodeId::ShareConsumer(_) => setup.share_consumer_count(),
+        NodeId::Controller(_) => setup.controllers,
+        NodeId::Broker(_) => setup.brokers,
+        NodeId::Producer(_) => setup.producer_count(),
+        NodeId::Consumer(_) | NodeId::Relay(_) => u8::MAX,
+    };
+    no_higher_than(command, "", &setup.broker_ids, have)
+}
+
+/// Checks whether all nodes of the command have a number from 1 to `have`. If `is_none_of` is empty, the message names
+/// the command.
+fn no_higher_than(
+    command: &Command,
+    is_none_of: &str,
+    ids: &BrokerIds,
+    have: impl Fn(NodeId) -> u8,
+) -> Result<(), SetupProblem> {
+    let arguments = command.form().map_or(Vec::new(), |(_, arguments)| arguments);
+    let Some(node) = arguments.iter().find_map(|(_, value)| value.missing(&have)) else {
+        return Ok(());
+    };
+    let (first, last) = (ids.node(numbered(node, 1)), ids.node(numbered(node, have(node))));
+    let range = if first == last {
+        first
+    } else {
+        format!("{first} to {last}")
+    };
+    let message = if is_none_of.is_empty() {
+        let action = write_action_for(command, ids).unwrap_or_default();
+        format!("{action}: there is no {}, only {range}", ids.node(node))
+    } else {
+        format!("{node} {is_none_of} {range}")
+    };
+    match node {
+        NodeId::Broker(_) => problem(["brokers"], message),
+        NodeId::Controller(_) => problem(["controllers"], message),
+        NodeId::Worker(_) => problem(["queue.workers"], message),
+        NodeId::ShareConsumer(_) => problem(["share.groups"], message),
+        _ => problem(["producers"], message),
+    }
+}
+
+fn numbered(node: NodeId, n: u8) -> NodeId {
+    match node {
+        NodeId::User | NodeId::Queue | NodeId::System(_) => node,
+        NodeId::Worker(_) => NodeId::Worker(n),
+        NodeId::ShareConsumer(_) => NodeId::ShareConsumer(n),
+        NodeId::Controller(_) => NodeId::Controller(n),
+        NodeId::Broker(_) => NodeId::Broker(n),
+        NodeId::Producer(_) => NodeId::Producer(n),
+        NodeId::Consumer(_) => NodeId::Consumer(n),
+        NodeId::Relay(_) => NodeId::Relay(n),
+    }
+}

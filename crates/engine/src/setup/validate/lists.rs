@@ -1,0 +1,170 @@
+//! Checks the lists of topics and groups: their names, and what they have together.
+
+use super::{SetupProblem, problem};
+use crate::client::consumer::Role;
+use crate::server::coordinator::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
+use crate::setup::decimal::shorten;
+use crate::setup::{Limits, Scope, Setup, did_you_mean};
+use crate::trace::Command;
+
+/// The most consumers of retry topics and dead-letter topics. Consumers have numbers up to 255, and some must be left
+/// for those that start later.
+const MAX_SIDE_CONSUMERS: usize = 64;
+
+/// Finds a topic or a group among `names`. The error names the most similar one.
+pub fn find_named(scope: Scope, name: &str, names: &[&str]) -> Result<usize, String> {
+    names.iter().position(|known| *known == name).ok_or_else(|| {
+        let hint = did_you_mean(name, names.iter().copied());
+        format!("there is no {} {}{hint}", scope.name(), shorten(name))
+    })
+}
+
+/// The same among the topics or groups of a setup. The error also says if the name stands for something else.
+pub(crate) fn find_in(setup: &Setup, scope: Scope, name: &str) -> Result<usize, String> {
+    find_named(scope, name, &setup.names(scope)).map_err(|message| match scope {
+        Scope::Topic if setup.find_group(name).is_some() => format!("{name} is a group, but this needs a topic"),
+        Scope::Group if setup.find_topic(name).is_some() => format!("{name} is a topic, but this needs a group"),
+        Scope::Group if is_missing_group(setup, name) => format!("add {name} to more.groups to give it settings"),
+        _ => message,
+    })
+}
+
+fn is_missing_group(setup: &Setup, name: &str) -> bool {
+    setup.missing_groups().iter().any(|(_, missing)| missing == name)
+}
+
+/// Checks that no two topics and no two groups have one name. Those for retries and dead letters count, too.
+pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
+    let mut topics: Vec<String> = setup.topics.iter().map(|topic| topic.name.clone()).collect();
+    let mut groups: Vec<String> = setup.share_groups().map(|(_, group)| group.name.clone()).collect();
+    topics.extend([OFFSETS_TOPIC, TRANSACTIONS_TOPIC].map(str::to_owned));
+    for (index, group) in setup.groups.iter().enumerate() {
+        groups.push(group.name_for(Role::Main));
+        for role in group.side_roles() {
+            topics.push(setup.topic_for(index, role));
+            groups.push(group.name_for(role));
+        }
+    }
+    let twice = |names: &[String]| (1..names.len()).find(|place| names[..*place].contains(&names[*place]));
+    if let Some(place) = twice(&topics) {
+        return problem(
+            ["more.topics", "topic"],
+            format!("two topics are called {}: each needs its own name", topics[place]),
+        );
+    }
+    // Both would have the same name in metrics (`Topic.hasCollision`).
+    let unified: Vec<String> = topics.iter().map(|name| name.replace('.', "_")).collect();
+    if let Some(place) = twice(&unified) {
+        return problem(
+            ["more.topics", "topic"],
+            format!(
+                "Kafka refuses {}: it differs from another topic only in . and _",
+                topics[place]
+            ),
+        );
+    }
+    if let Some(place) = twice(&groups) {
+        return problem(
+            ["more.groups", "share.groups", "group.id"],
+            format!("two groups are called {}: each needs its own name", groups[place]),
+        );
+    }
+    match setup.work_queue.topic.as_str() {
+        "" => Ok(()),
+        topic => is_topic(setup, "queue.topic", topic),
+    }
+}
+
+fn is_topic(setup: &Setup, setting: &'static str, name: &str) -> Result<(), SetupProblem> {
+    match find_in(setup, Scope::Topic, name) {
+        Ok(_) => Ok(()),
+        Err(message) => problem([setting, "more.topics", "topic"], format!("{setting}: {message}")),
+    }
+}
+
+/// Checks the limits that hold for all topics or groups together.
+pub(super) fn totals(setup: &Setup) -> Result<(), SetupProblem> {
+    let (mut partitions, mut consumers, mut side) = (0, 0, 0);
+    for topic in &setup.topics {
+        partitions += usize::from(topic.partitions);
+    }
+    for group in &setup.groups {
+        consumers += usize::from(group.consumers);
+        for role in group.side_roles() {
+            side += usize::from(group.consumers_for(role));
+        }
+    }
+    #[rustfmt::skip]
+    let totals = [
+        ("partitions", "partitions", partitions, Limits::MAX_PARTITIONS.into()),
+        ("producers", "producers", setup.producer_count().into(), Limits::MAX_ALL_PRODUCERS.into()),
+        ("consumers", "consumers", consumers, Limits::MAX_CONSUMERS.into()),
+        ("retry.consumers", "consumers of retries and dead letters", side, MAX_SIDE_CONSUMERS),
+        ("share.groups", "share consumers", setup.share_consumer_count().into(), Limits::MAX_SHARE_CONSUMERS.into()),
+    ];
+    match totals.into_iter().find(|(_, _, total, most)| total > most) {
+        Some((setting, what, total, most)) => {
+            problem([setting], format!("a run can have {most} {what} in all, not {total}"))
+        }
+        None => Ok(()),
+    }
+}
+
+/// Checks the topics that a group reads.
+pub(super) fn subscription(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+    let consumer = &setup.groups[group].consumer;
+    consumer
+        .topics
+        .iter()
+        .try_for_each(|name| is_topic(setup, "group.topics", name))?;
+    if consumer.topics.len() > 1 && consumer.application.sends_on() {
+        let message = "retry topics and dead letters are simulated only for a group that reads one topic";
+        return problem(["failure.policy", "group.topics"], message.to_owned());
+    }
+    Ok(())
+}
+
+/// The names of all groups, with those that the script creates.
+pub fn all_groups(setup: &Setup) -> Vec<&str> {
+    let mut names = setup.names(Scope::Group);
+    for (_, command) in &setup.commands {
+        if let (_, Command::Group { group, .. }) = command.split()
+            && !names.contains(&group.as_str())
+        {
+            names.push(group);
+        }
+    }
+    names
+}
+
+/// Checks that the maximum number of groups also allows those that commands create.
+pub fn groups_made(setup: &Setup) -> Result<(), SetupProblem> {
+    let (groups, most) = (all_groups(setup).len(), Limits::MAX_GROUPS);
+    if groups > most {
+        return problem(["more.groups"], format!("a run can have {most} groups, not {groups}"));
+    }
+    Ok(())
+}
+
+/// A new topic comes with a group, and a console consumer can have a new one.
+fn may_create_group(command: &Command, name: &str) -> bool {
+    matches!(command, Command::Admin { call: crate::trace::AdminCall::OpenConsumer, resource, .. } if resource.0 == name)
+        || command
+            .created_topic()
+            .is_some_and(|topic| name.strip_suffix("-readers") == Some(topic))
+}
+
+/// Checks that a command of a script is for a group that the setup or the script has. This is not a part of
+/// [`check_nodes`](super::check_nodes), because a person can create more groups during a run.
+pub fn check_group(command: &Command, setup: &Setup) -> Result<(), SetupProblem> {
+    if let (Some(name), action) = command.split()
+        && action.fact().scope() == Scope::Group
+        && !all_groups(setup).contains(&name)
+        && !is_missing_group(setup, name)
+        && !setup.commands.iter().any(|(_, other)| may_create_group(other, name))
+        && let Err(message) = find_in(setup, Scope::Group, name)
+    {
+        return problem(["more.groups", "group.id"], message);
+    }
+    Ok(())
+}

@@ -1,0 +1,227 @@
+//! Notes about settings that Kafka accepts but applies in another way, or accepts only together with another setting.
+
+use crate::apps::application::Guarantee;
+use crate::setup::setting::Setting;
+use crate::setup::{Setup, TopicSetup};
+use crate::trace::Command;
+
+/// Returns notes about settings with an unexpected effect, one sentence each. The setup can be played nevertheless.
+#[must_use]
+pub fn notes(setup: &Setup) -> Vec<String> {
+    let mut notes = Vec::new();
+    notes.extend(
+        setup
+            .topics
+            .iter()
+            .filter_map(|topic| minimum_above_copies(setup, topic)),
+    );
+    notes.extend(offsets_without_brokers(setup));
+    notes.extend(no_transaction_begins(setup));
+    notes.extend(rare_heartbeats(setup));
+    let (ids, brokers) = (setup.broker_ids.0.len(), setup.brokers);
+    if ids > brokers.into() {
+        notes.push(format!(
+            "broker.ids has {ids} ids, but brokers is {brokers}: the last ids are not used"
+        ));
+    }
+    for topic in setup
+        .topics
+        .iter()
+        .filter(|topic| !topic.assignment.0.is_empty() && topic.placed_replicas(setup).is_none())
+    {
+        notes.push(format!(
+            "replica.assignment does not fit the partitions, copies or brokers of {}: the controller places its replicas",
+            topic.name
+        ));
+    }
+    notes.extend(RANGES.iter().filter_map(|range| range.note(setup)));
+    notes
+}
+
+/// `min.insync.replicas` above the replication factor acts like the replication factor (KIP-966,
+/// `Partition.effectiveMinIsr`).
+fn minimum_above_copies(setup: &Setup, topic: &TopicSetup) -> Option<String> {
+    let copies = topic.replication_factor;
+    let commands = setup.commands_for(setup.find_topic(&topic.name)?);
+    let commanded = commands.filter_map(|(_, command)| match command {
+        Command::MinInsyncReplicas(minimum) => Some(*minimum),
+        _ => None,
+    });
+    let at_first = topic.min_insync_replicas.unwrap_or(setup.broker.min_insync_replicas);
+    let highest = commanded.chain([at_first]).max();
+    let of = if setup.topics.len() > 1 {
+        format!(" of {}", topic.name)
+    } else {
+        String::new()
+    };
+    highest.filter(|minimum| *minimum > copies).map(|minimum| {
+        format!(
+            "min.insync.replicas is {minimum}, but a partition{of} has {copies} {}: it acts as {copies}, here and in Kafka",
+            if copies == 1 { "copy" } else { "copies" }
+        )
+    })
+}
+
+/// A common mistake in a first Kafka cluster: records can be written, but no group can read them.
+fn offsets_without_brokers(setup: &Setup) -> Option<String> {
+    let (copies, brokers) = (setup.broker.groups.offsets_topic_replication_factor, setup.brokers);
+    let has_groups = setup.groups.iter().any(|group| group.consumers > 0) || setup.share_consumer_count() > 0;
+    (has_groups && copies > brokers).then(|| {
+        format!(
+            "No group will read anything: __consumer_offsets needs {copies} brokers, and there {}. Set \
+             offsets.topic.replication.factor to {brokers}",
+            if brokers == 1 {
+                "is 1".to_owned()
+            } else {
+                format!("are {brokers}")
+            }
+        )
+    })
+}
+
+/// The reasons why `initTransactions()` never succeeds, and a guarantee without anything to guarantee.
+fn no_transaction_begins(setup: &Setup) -> Option<String> {
+    let mut timeouts = Vec::new();
+    for (index, group) in setup.groups.iter().enumerate() {
+        match (
+            &group.consumer.application.output_topic[..],
+            group.consumer.application.guarantee,
+        ) {
+            (_, Guarantee::AtLeastOnce) => {}
+            ("", _)
+                if setup
+                    .groups
+                    .iter()
+                    .all(|other| other.consumer.application.output_topic.is_empty()) =>
+            {
+                return Some("processing.guarantee has no effect without an output.topic".to_owned());
+            }
+            ("", _) | (_, Guarantee::Outbox) => {}
+            (_, Guarantee::ExactlyOnce) => {
+                timeouts.push(setup.topics[setup.topics_of(index)[0]].producer.transaction_timeout_us);
+            }
+        }
+    }
+    let producers = setup.topics.iter().map(|topic| &topic.producer);
+    timeouts.extend(
+        producers
+            .filter(|one| !one.transactional_id.is_empty())
+            .map(|one| one.transaction_timeout_us),
+    );
+    let (longest, config, brokers) = (
+        timeouts.into_iter().max()?,
+        &setup.broker.groups.transactions,
+        setup.brokers,
+    );
+    if config.replication_factor > brokers {
+        return Some(format!(
+            "No transaction will begin: __transaction_state needs {} brokers. Set transaction.state.log.replication.factor \
+             to {brokers}",
+            config.replication_factor
+        ));
+    }
+    (longest > config.max_timeout_us)
+        .then(|| "No transaction will begin: transaction.timeout.ms is above transaction.max.timeout.ms".to_owned())
+}
+
+/// Kafka only logs an error for this and starts (`KafkaConfig`).
+fn rare_heartbeats(setup: &Setup) -> Option<String> {
+    let broker = &setup.broker;
+    (broker.heartbeat_interval_us > broker.session_timeout_us / 2).then(|| {
+        "broker.heartbeat.interval.ms is more than half of broker.session.timeout.ms: one lost heartbeat, and a healthy broker \
+         counts as dead"
+            .to_owned()
+    })
+}
+
+/// The range that brokers allow by default (`GroupCoordinatorConfig`, `ShareGroupConfig`).
+struct Range {
+    setting: &'static str,
+    least: (u64, &'static str),
+    most: (u64, &'static str),
+}
+
+const RANGES: [Range; 4] = [
+    Range {
+        setting: "group.consumer.session.timeout.ms",
+        least: (45_000, "group.consumer.min.session.timeout.ms"),
+        most: (60_000, "group.consumer.max.session.timeout.ms"),
+    },
+    Range {
+        setting: "group.consumer.heartbeat.interval.ms",
+        least: (5_000, "group.consumer.min.heartbeat.interval.ms"),
+        most: (15_000, "group.consumer.max.heartbeat.interval.ms"),
+    },
+    Range {
+        setting: "group.share.record.lock.duration.ms",
+        least: (15_000, "group.share.min.record.lock.duration.ms"),
+        most: (60_000, "group.share.max.record.lock.duration.ms"),
+    },
+    Range {
+        setting: "group.share.delivery.count.limit",
+        least: (2, "group.share.min.delivery.count.limit"),
+        most: (10, "group.share.max.delivery.count.limit"),
+    },
+];
+
+impl Range {
+    fn note(&self, setup: &Setup) -> Option<String> {
+        let value = Setting::find(self.setting)?.read(setup);
+        // A parser for floats would add 12 KB to the download.
+        let (whole, fraction) = value.split_once('.').unwrap_or((&value, ""));
+        let down: u64 = whole.parse().ok()?;
+        let up = down + u64::from(fraction.bytes().any(|digit| digit != b'0'));
+        let bound = if down < self.least.0 {
+            self.least.1
+        } else if up > self.most.0 {
+            self.most.1
+        } else {
+            return None;
+        };
+        let setting = self.setting;
+        Some(format!(
+            "{setting} is {value}: a broker starts with that only if {bound} is {value}, too"
+        ))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_minimum_above_the_replication_factor_is_noted() {
+        let mut setup = Setup::new(1, "topic");
+        assert_eq!(notes(&setup), [""; 0]);
+        setup.broker.min_insync_replicas = 4;
+        assert!(notes(&setup)[0].starts_with("min.insync.replicas is 4, but a partition has 3 copies: it acts as 3"));
+        setup.broker.min_insync_replicas = 1;
+        setup.commands = vec![(5, Command::MinInsyncReplicas(5))];
+        assert!(notes(&setup)[0].contains("is 5"));
+    }
+
+    #[test]
+    fn a_cluster_in_which_no_group_can_read_is_noted_with_a_solution() {
+        let mut setup = Setup::new(1, "topic");
+        (setup.brokers, setup.topics[0].replication_factor) = (1, 1);
+        assert_eq!(
+            notes(&setup),
+            [
+                "No group will read anything: __consumer_offsets needs 3 brokers, and there is 1. Set \
+                 offsets.topic.replication.factor to 1"
+            ]
+        );
+        setup.groups[0].consumers = 0;
+        assert_eq!(notes(&setup), [""; 0]);
+    }
+
+    #[test]
+    fn values_that_need_another_broker_setting_are_noted() {
+        let mut setup = Setup::new(1, "topic");
+        setup.broker.groups.consumer_session_timeout_us = 10_000_000;
+        assert!(notes(&setup)[0].ends_with("only if group.consumer.min.session.timeout.ms is 10000, too"));
+        setup.broker.groups.consumer_session_timeout_us = 45_000_000;
+        setup.broker.heartbeat_interval_us = 5_000_000;
+        assert!(notes(&setup)[0].contains("one lost heartbeat"));
+    }
+}

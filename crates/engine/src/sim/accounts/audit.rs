@@ -1,0 +1,163 @@
+//! The audit: which records are in the leaders' logs, and which are there twice. Reads each log once, and then only new
+//! records.
+
+use crate::base::{BrokerId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId};
+use crate::log::Log;
+use crate::server::broker::Replica;
+use crate::sim::{Focus, World};
+use crate::wire::PartitionState;
+
+/// Records found in the logs, by partition of the topic.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Audit {
+    partitions: Vec<Shelf>,
+}
+
+/// Records found in the log of one partition.
+#[derive(Debug, Clone, Default)]
+struct Shelf {
+    speaker: Option<Speaker>,
+    read_to: Offset,
+    /// [`Log::rewrites`] at that time.
+    rewrites: u32,
+    /// By producer.
+    lanes: Vec<Found>,
+}
+
+/// The records of one producer, by ordinal.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Found {
+    pub(crate) stored: Intervals,
+    pub(crate) twice: Intervals,
+}
+
+/// The replica whose log is authoritative.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Speaker {
+    pub(crate) broker: BrokerId,
+    /// The epoch in which the replica leads, or else the epoch of its last record. Within an epoch, a log only grows.
+    epoch: LeaderEpoch,
+    leads: bool,
+}
+
+impl Audit {
+    /// Reads the records that were appended since the last call.
+    pub(crate) fn refresh(&mut self, world: Focus) {
+        for (id, state) in world.topic_partitions() {
+            let index = usize::from(id.index);
+            if index >= self.partitions.len() {
+                self.partitions.resize_with(index + 1, Shelf::default);
+            }
+            if let Some((speaker, log)) = world.speaker(id, state) {
+                self.partitions[index].read(speaker, log);
+            }
+        }
+    }
+
+    /// Returns whether all logs are read to their ends.
+    pub(crate) fn is_fresh(&self, world: Focus) -> bool {
+        world.topic_partitions().all(|(id, state)| {
+            let shelf = self.partitions.get(usize::from(id.index));
+            match (shelf, world.speaker(id, state)) {
+                (_, None) => true,
+                (None, Some(_)) => false,
+                (Some(shelf), Some((speaker, log))) => shelf.has_read(speaker, log),
+            }
+        })
+    }
+
+    /// The records of a producer found in a partition.
+    pub(crate) fn found(&self, producer: NodeId, partition: u16) -> Option<&Found> {
+        let NodeId::Producer(number) = producer else {
+            return None;
+        };
+        let shelf = self.partitions.get(usize::from(partition))?;
+        shelf.lanes.get(usize::from(number).checked_sub(1)?)
+    }
+}
+
+impl Shelf {
+    fn has_read(&self, speaker: Speaker, log: &Log) -> bool {
+        (self.speaker, self.read_to, self.rewrites) == (Some(speaker), log.end(), log.rewrites())
+    }
+
+    fn read(&mut self, speaker: Speaker, log: &Log) {
+        if self.has_read(speaker, log) {
+            return;
+        }
+        // A leader only appends. A different log, or one that may have been truncated, is read again from its start.
+        if self.speaker != Some(speaker)
+            || !speaker.leads
+            || log.end() < self.read_to
+            || self.rewrites != log.rewrites()
+        {
+            self.lanes.clear();
+            (self.read_to, self.rewrites) = (0, log.rewrites());
+            self.speaker = Some(speaker);
+        }
+        for entry in log.entries_from(self.read_to) {
+            let NodeId::Producer(number) = entry.batch.producer else {
+                continue;
+            };
+            let lane = usize::from(number.saturating_sub(1));
+            if lane >= self.lanes.len() {
+                self.lanes.resize_with(lane + 1, Found::default);
+            }
+            let (found, first) = (&mut self.lanes[lane], entry.batch.ordinal);
+            let ordinal = |offset: Offset| first.saturating_add((offset - entry.base_offset) as u32);
+            for offsets in entry.stretches() {
+                let ordinals = ordinal(offsets.start)..ordinal(offsets.end);
+                for again in found.stored.common(&ordinals) {
+                    found.twice.add(again);
+                }
+                found.stored.add(ordinals);
+            }
+        }
+        self.read_to = log.end();
+    }
+}
+
+impl Focus<'_> {
+    /// The topic's partitions in the authoritative metadata image.
+    pub(crate) fn topic_partitions(&self) -> impl Iterator<Item = (PartitionId, &PartitionState)> {
+        let image = self.image();
+        self.topic_id()
+            .into_iter()
+            .flat_map(move |topic| image.partitions_of(topic))
+    }
+}
+
+impl World {
+    /// The replica whose log is authoritative: the leader's, once the leader has applied its own election. Before that,
+    /// and while there is no leader, the most advanced replica's.
+    pub(crate) fn speaker(&self, id: PartitionId, state: &PartitionState) -> Option<(Speaker, &Log)> {
+        let leads = |replica: &&Replica| replica.is_leader() && replica.leader_epoch == state.leader_epoch;
+        if let Some(broker) = state.leader
+            && let Some(replica) = self.replica(broker, id).filter(leads)
+        {
+            let epoch = state.leader_epoch;
+            let speaker = Speaker {
+                broker,
+                epoch,
+                leads: true,
+            };
+            return Some((speaker, &replica.log));
+        }
+        let logs = state
+            .replicas
+            .iter()
+            .filter_map(|broker| Some((*broker, &self.replica(*broker, id)?.log)));
+        let epoch_of = |log: &Log| log.entries_backwards().next().map_or(0, |entry| entry.leader_epoch);
+        let (broker, log) = logs.max_by_key(|(broker, log)| (epoch_of(log), log.end(), std::cmp::Reverse(*broker)))?;
+        let speaker = Speaker {
+            broker,
+            epoch: epoch_of(log),
+            leads: false,
+        };
+        Some((speaker, log))
+    }
+
+    fn replica(&self, broker: BrokerId, partition: PartitionId) -> Option<&Replica> {
+        self.broker(broker)?.replica(partition)
+    }
+}

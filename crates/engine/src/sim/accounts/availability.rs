@@ -1,0 +1,216 @@
+//! Times in which partitions could not be written to. Read-only accounting.
+
+use crate::base::{BrokerId, Micros, NodeId, Offset, PartitionId, PartitionMap, TopicId};
+use crate::sim::{Focus, World};
+use crate::wire::{Acks, PartitionState};
+
+/// A time in which no write to a partition could succeed, whether or not a producer tried.
+///
+/// The partition had no leader that runs, has applied its election, and is reachable by a producer; or, with
+/// `acks=all`, it had fewer running in-sync replicas than `min.insync.replicas`. A dead leader counts as dead even
+/// before it is fenced.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Outage {
+    /// Duration, up to now if the outage has not ended.
+    pub lasted_us: Micros,
+    /// When the outage began.
+    pub from_us: Micros,
+    /// When the outage ended; `None` while it lasts.
+    pub until_us: Option<Micros>,
+}
+
+/// For each partition: the current outage and the longest one.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Availability {
+    rows: PartitionMap<Row>,
+    /// The active controller and the metadata offset at the last update.
+    seen: Option<(Option<u8>, Offset)>,
+    /// [`Counters::leader_changes`](crate::trace::Counters::leader_changes) at the last update.
+    heard: u64,
+}
+
+#[derive(Debug, Clone, Copy, Default)]
+struct Row {
+    since: Option<Micros>,
+    longest: Option<Outage>,
+    /// Whether the first leader has taken over. Before that, the partition is being created, which is no outage.
+    is_made: bool,
+}
+
+/// Whether a partition accepts writes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Writable {
+    /// The partition has a reachable leader, and enough replicas in sync.
+    is_possible: bool,
+    /// The leader has applied its own election.
+    is_taken_over: bool,
+}
+
+impl Row {
+    fn note(&mut self, now: Micros, writable: Writable) {
+        self.is_made |= writable.is_taken_over;
+        if writable.is_possible && (writable.is_taken_over || !self.is_made) {
+            self.longest = self.longest(now).map(|longest| Outage {
+                until_us: longest.until_us.or(Some(now)),
+                ..longest
+            });
+            self.since = None;
+        } else {
+            self.since.get_or_insert(now);
+        }
+    }
+
+    /// The longest outage so far. Of two equally long ones, the first.
+    fn longest(&self, now: Micros) -> Option<Outage> {
+        let lasts = self.since.map(|from_us| Outage {
+            lasted_us: now.saturating_sub(from_us),
+            from_us,
+            until_us: None,
+        });
+        let is_longer = |lasts: &Outage| self.longest.is_none_or(|longest| lasts.lasted_us > longest.lasted_us);
+        lasts.filter(is_longer).or(self.longest)
+    }
+}
+
+impl Focus<'_> {
+    /// The longest outage of the partition so far; `None` if it was always writable.
+    #[must_use]
+    pub fn longest_outage(&self, partition: u16) -> Option<Outage> {
+        let row = self.availability.rows.get(self.topic_id()?.partition_at(partition))?;
+        row.longest(self.now).filter(|outage| outage.lasted_us > 0)
+    }
+
+    /// Duration of the longest outage of the partition so far, in microseconds.
+    #[must_use]
+    pub fn longest_unavailable_us(&self, partition: u16) -> Micros {
+        self.longest_outage(partition).map_or(0, |outage| outage.lasted_us)
+    }
+
+    pub(crate) fn unavailable_since(&self, partition: u16) -> Option<Micros> {
+        self.availability
+            .rows
+            .get(self.topic_id()?.partition_at(partition))?
+            .since
+    }
+
+    fn writable(&self, id: PartitionId, state: &PartitionState) -> Writable {
+        let Some(leader) = state.leader else {
+            return Writable {
+                is_possible: false,
+                is_taken_over: false,
+            };
+        };
+        let replica = self.broker(leader).and_then(|broker| broker.replica(id));
+        let isr = replica.and_then(|replica| replica.isr());
+        let node = NodeId::from(leader);
+        // The leader accepts a record if enough replicas are in sync. A follower that is down or cut off copies
+        // nothing.
+        let copies = |broker: &&BrokerId| {
+            let follower = NodeId::from(**broker);
+            let is_cut = self.network.is_cut(node, follower) || self.network.is_cut(follower, node);
+            **broker == leader || (self.processes.is_running(follower) && !is_cut)
+        };
+        let enough = self.topic().producer.acks != Acks::All || {
+            let in_sync = isr.unwrap_or(&*state.isr).iter().filter(copies).count();
+            in_sync >= self.effective_min_isr(id.topic, state)
+        };
+        Writable {
+            is_possible: enough && self.processes.is_running(node) && self.is_reached_by_a_producer(node),
+            is_taken_over: isr.is_some(),
+        }
+    }
+
+    fn is_reached_by_a_producer(&self, leader: NodeId) -> bool {
+        let reaches = |producer| !self.network.is_cut(producer, leader) && !self.network.is_cut(leader, producer);
+        self.topic().producers == 0 || self.setup.producers_of(self.topic).map(NodeId::Producer).any(reaches)
+    }
+
+    /// The effective `min.insync.replicas` of the topic: at most the number of replicas (KIP-966,
+    /// `Partition.effectiveMinIsr`).
+    pub(crate) fn effective_min_isr(&self, topic: TopicId, state: &PartitionState) -> usize {
+        let own = self.image().topics.get(&topic);
+        let wanted = own.and_then(|topic| topic.min_insync_replicas);
+        usize::from(wanted.unwrap_or(self.setup.broker.min_insync_replicas)).min(state.replicas.len())
+    }
+}
+
+impl World {
+    /// Updates the outages after a controller's input, if the metadata changed.
+    pub(crate) fn account_for_metadata(&mut self) {
+        let seen = Some((self.active_controller(), self.image().offset));
+        if seen != self.availability.seen {
+            self.availability.seen = seen;
+            self.account_for_availability();
+        }
+    }
+
+    /// Updates the outages after a broker's input, if a broker learned of another leader or ISR.
+    #[inline]
+    pub(crate) fn account_for_leaders(&mut self) {
+        let heard = self.trace.counters().leader_changes;
+        if heard != self.availability.heard {
+            self.availability.heard = heard;
+            self.account_for_availability();
+        }
+    }
+
+    /// Updates the outages of all partitions.
+    #[cold]
+    pub(crate) fn account_for_availability(&mut self) {
+        let mut rows = std::mem::take(&mut self.availability.rows);
+        for topic in self.topics() {
+            for (id, state) in topic.topic_partitions() {
+                rows.or_default(id).note(self.now, topic.writable(id, state));
+            }
+        }
+        self.availability.rows = rows;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn writable(is_possible: bool, is_taken_over: bool) -> Writable {
+        Writable {
+            is_possible,
+            is_taken_over,
+        }
+    }
+
+    #[test]
+    fn the_longest_outage_is_remembered_with_its_times() {
+        let mut row = Row::default();
+        for (now, is_available) in [
+            (10, true),
+            (20, false),
+            (25, false),
+            (50, true),
+            (60, false),
+            (61, true),
+        ] {
+            row.note(now, writable(is_available, true));
+        }
+        let longest = Outage {
+            lasted_us: 30,
+            from_us: 20,
+            until_us: Some(50),
+        };
+        assert_eq!((row.since, row.longest(70)), (None, Some(longest)));
+        row.note(70, writable(false, false));
+        assert_eq!(row.longest(100), Some(longest), "as long is no longer");
+        let lasts = row.longest(101).map(|outage| (outage.from_us, outage.until_us));
+        assert_eq!(lasts, Some((70, None)));
+    }
+
+    #[test]
+    fn a_partition_is_unavailable_until_a_new_leader_takes_over_but_not_while_it_is_created() {
+        let mut row = Row::default();
+        row.note(10, writable(true, false));
+        row.note(12, writable(true, true));
+        assert_eq!(row.longest(20), None);
+        row.note(20, writable(true, false));
+        row.note(23, writable(true, true));
+        assert_eq!(row.longest(30).map(|outage| outage.lasted_us), Some(3));
+    }
+}

@@ -1,0 +1,159 @@
+//! The parts of the world that consumer applications need: retry topics, the consumers that read them, relays, and
+//! faults of the downstream service.
+
+use crate::apps::application::{CommitStrategy, Guarantee, Poison, PoisonWhat};
+use crate::base::{EventId, KeyId, NodeId, Offset, Random};
+use crate::client::consumer::{ConsumerConfig, Role};
+use crate::client::producer::{Producer, ProducerConfig};
+use crate::log::LogConfig;
+use crate::node::{NewTopic, NodeCommand};
+use crate::setup::{Setup, TopicSetup};
+use crate::sim::World;
+use crate::sim::start::bootstrap;
+use crate::wire::{Acks, Credentials, OffsetSpec};
+use std::sync::Arc;
+
+impl World {
+    /// Requests that create the topics as soon as all brokers are up. Retry topics and dead-letter topics come last, and
+    /// have the settings of the topic that their records come from.
+    pub(crate) fn topics_wanted(&self) -> Vec<NewTopic> {
+        let setup = &self.setup;
+        let new = |name: &str, like: &TopicSetup| NewTopic {
+            name: name.into(),
+            partitions: like.partitions,
+            replicas: like
+                .placed_replicas(setup)
+                .filter(|_| name == like.name)
+                .unwrap_or_default(),
+            replication_factor: like.replication_factor,
+            min_insync_replicas: like.min_insync_replicas,
+            unclean: like.unclean_leader_election,
+            // A retry topic must keep every record until it is read.
+            log: if name == like.name {
+                like.log.clone()
+            } else {
+                LogConfig {
+                    max_message_bytes: like.log.max_message_bytes,
+                    ..LogConfig::default()
+                }
+            },
+            when_brokers: setup.brokers,
+        };
+        let mut wanted: Vec<NewTopic> = setup.topics.iter().map(|topic| new(&topic.name, topic)).collect();
+        for (group, own) in setup.groups.iter().enumerate() {
+            for role in own.side_roles() {
+                wanted.push(new(
+                    &setup.topic_for(group, role),
+                    &setup.topics[setup.topics_of(group)[0]],
+                ));
+            }
+        }
+        wanted.extend(self.topics_of_systems());
+        wanted
+    }
+
+    /// The producer in a consumer's process, if its application sends records to other topics. It uses acks=all and no
+    /// linger: the application calls `flush()` after `send()`.
+    pub(crate) fn relay_of(&self, number: u8) -> Option<(Producer, Random)> {
+        let group = self.application_of(NodeId::Relay(number))?;
+        let config = &self.setup.groups[group].consumer;
+        let output = &config.application.output_topic;
+        if !config.application.sends_on() && output.is_empty() {
+            return None;
+        }
+        let mut producer = self.setup.topics[self.setup.topics_of(group)[0]].producer.clone();
+        producer.topic = self.setup.topic_for(group, Role::Main).into();
+        (producer.acks, producer.credentials) = (Acks::All, Credentials::Valid);
+        producer.transactional_id = "".into();
+        if output.is_empty() {
+            producer.linger_us = 0;
+        } else if config.application.guarantee == Guarantee::ExactlyOnce {
+            // A process that has ended is replaced at once, so the time of that tells the starts apart.
+            let start = if config.application.has_new_id_at_restart {
+                format!("-{}", self.now / 1000)
+            } else {
+                String::new()
+            };
+            producer.transactional_id = format!("{}-c{number}{start}", config.group).into();
+            (producer.enable_idempotence, producer.retries) = (true, producer.retries.max(1));
+            producer.max_in_flight = producer.max_in_flight.min(ProducerConfig::MOST_IN_FLIGHT);
+        }
+        let mut relay = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
+        let topic = |role| self.setup.topic_for(group, role).into();
+        let tiers = (1..=config.application.tiers()).map(|tier| topic(Role::Retry(tier)));
+        relay.make_relay(
+            if output.is_empty() {
+                tiers.collect()
+            } else {
+                vec![output.as_str().into()]
+            },
+            Some(topic(Role::DeadLetter)).filter(|_| config.application.has_dead_letters()),
+        );
+        let random = Random::named(self.setup.seed, &NodeId::Relay(number).to_string());
+        Some((relay, random))
+    }
+
+    /// Replaces the relay of a consumer that died. The new relay has no state, and is a different producer to the
+    /// brokers.
+    pub(crate) fn forget_relay(&mut self, number: u8) {
+        let place = usize::from(number).saturating_sub(1);
+        let next = self.relay_of(number);
+        if let (Some(Some((relay, _))), Some((next, _))) = (self.nodes.relays.get_mut(place), next) {
+            *relay = next;
+        }
+    }
+
+    /// Replaces the set of records that cannot be processed.
+    pub(crate) fn set_poison(&mut self, group: usize, poison: &[Poison]) {
+        if poison.is_empty() && self.downstreams[group].is_calm() {
+            return;
+        }
+        let dictionary = Arc::make_mut(&mut self.dictionary);
+        let mut subjects: Vec<(KeyId, bool)> = Vec::new();
+        let mut places: Vec<(u16, Offset, bool)> = Vec::new();
+        for rule in poison {
+            match &rule.what {
+                PoisonWhat::Key(key) => subjects.extend(dictionary.key(key).map(|subject| (subject, rule.crash))),
+                PoisonWhat::Offset { partition, offset } => places.push((*partition, *offset, rule.crash)),
+            }
+        }
+        self.downstreams[group].set_poison(subjects, places);
+    }
+
+    /// Tells the consumers of a group that hold dead letters to send them back to the topic.
+    pub(crate) fn redrive(&mut self, group: usize, only: Option<(u16, Offset)>, cause: EventId) {
+        for number in 1..=self.nodes.consumers.len() {
+            if let Ok(number) = u8::try_from(number)
+                && self.application_of(NodeId::Consumer(number)) == Some(group)
+            {
+                self.order(NodeId::Consumer(number), NodeCommand::Redrive(only), cause);
+            }
+        }
+    }
+}
+
+/// The configuration of a consumer with that role.
+pub(crate) fn consumer_config(setup: &Setup, group: usize, role: Role) -> ConsumerConfig {
+    let mut config = setup.groups[group].consumer.clone();
+    let topics = setup.topics_of(group).into_iter();
+    (config.role, config.has_registry) = (role, setup.systems.has_registry);
+    config.topics = topics.map(|topic| setup.topics[topic].name.as_str().into()).collect();
+    config.original_topic = setup.topic_for(group, Role::Main).into();
+    if !config.application.output_topic.is_empty() {
+        // Its results must be stored before any of its offsets.
+        (config.application.commit, config.application.auto_commit) = (CommitStrategy::EachPoll, false);
+    }
+    if role != Role::Main {
+        config.topics = vec![setup.topic_for(group, role).into()];
+        config.group = setup.groups[group].name_for(role).into();
+        // Records that arrive before the group's first commit must not be skipped.
+        config.auto_offset_reset = Some(OffsetSpec::Earliest);
+        let application = &mut config.application;
+        // A consumer that waits until a record is due must not commit past that record.
+        if application.commit == CommitStrategy::BeforeProcessing {
+            application.commit = CommitStrategy::EachPoll;
+        }
+        application.auto_commit &= role != Role::DeadLetter;
+    }
+    config
+}

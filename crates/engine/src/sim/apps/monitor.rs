@@ -1,0 +1,134 @@
+//! The monitoring: it reads Kafka's metrics every second, and fires an alert for each that is out of bounds.
+
+use crate::base::{BrokerId, EventId, Micros, NodeId, System, named};
+use crate::sim::queue::Due;
+use crate::sim::{Focus, World};
+use crate::trace::Fact;
+
+const SCRAPE_INTERVAL_US: Micros = 1_000_000;
+/// The use of a disk at which its alert fires.
+const DISK_PERCENT: u64 = 80;
+
+named! {
+    /// A metric with an alert, by its name in Kafka.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+    pub enum Metric {
+        /// Partitions with a replica that is not in sync.
+        UnderReplicated = "UnderReplicatedPartitions",
+        /// Partitions with exactly `min.insync.replicas` in sync (KIP-427).
+        AtMinIsr = "AtMinIsrPartitionCount",
+        /// Partitions with fewer. They refuse `acks=all`.
+        UnderMinIsr = "UnderMinIsrPartitionCount",
+        /// Partitions without a leader.
+        Offline = "OfflinePartitionsCount",
+        /// The largest lag of a group in one partition.
+        Lag = "records-lag-max",
+        /// The percentage of the fullest disk that is used: the sum of `kafka.log:name=Size`.
+        Disk = "Log.Size",
+    }
+}
+
+/// An alert that fires.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Alert {
+    /// Its metric.
+    pub metric: Metric,
+    /// The value at the last scrape.
+    pub value: u64,
+    /// When it fired.
+    pub since_us: Micros,
+    /// The event of that. Its causes lead to what has happened.
+    pub event: EventId,
+}
+
+impl World {
+    /// The alerts that fire, the oldest first.
+    #[must_use]
+    pub fn alerts(&self) -> &[Alert] {
+        &self.alerts
+    }
+
+    /// The present value of a metric, over all topics of the setup.
+    #[must_use]
+    pub fn metric(&self, metric: Metric) -> u64 {
+        match metric {
+            Metric::Lag => {
+                let groups = self.topics().flat_map(|topic| topic.view().groups);
+                groups
+                    .flat_map(|group| group.partitions)
+                    .map(|partition| partition.lag)
+                    .max()
+                    .unwrap_or(0)
+            }
+            Metric::Disk => (1..=self.setup.brokers)
+                .filter_map(|n| self.disk_percent(BrokerId(n)))
+                .max()
+                .unwrap_or(0),
+            _ => self.topics().map(|topic| topic.partitions_with(metric)).sum(),
+        }
+    }
+
+    /// How much of a broker's disk is used; `None` without `disk.bytes`.
+    #[must_use]
+    pub fn disk_percent(&self, broker: BrokerId) -> Option<u64> {
+        let (broker, _) = self.nodes.brokers.get(usize::from(broker.0).checked_sub(1)?)?;
+        let percent = (broker.stored_bytes() * 100).checked_div(self.setup.broker.disk_bytes)?;
+        Some(percent.min(100))
+    }
+
+    pub(crate) fn scrape(&mut self) {
+        self.queue
+            .push(self.now + SCRAPE_INTERVAL_US, Due::Round(System::Monitor));
+        let (node, causes) = (NodeId::System(System::Monitor), self.trace.counters().causes);
+        for metric in Metric::ALL {
+            let (limit, cause) = match metric {
+                Metric::Offline => (1, causes.leader_lost),
+                Metric::Lag => (self.setup.systems.alert_lag, causes.slowdown),
+                Metric::Disk => (DISK_PERCENT, causes.rate),
+                _ => (1, causes.isr_changed),
+            };
+            let (value, name) = (self.metric(metric), metric.name());
+            match self.alerts.iter().position(|alert| alert.metric == metric) {
+                Some(place) if value >= limit => self.alerts[place].value = value,
+                Some(place) => {
+                    let fired = self.alerts.remove(place).event;
+                    self.trace.record(self.now, node, fired, Fact::AlertResolved { name });
+                }
+                None if value >= limit => {
+                    let event = self
+                        .trace
+                        .record(self.now, node, cause, Fact::AlertFired { name, value });
+                    let since_us = self.now;
+                    self.alerts.push(Alert {
+                        metric,
+                        value,
+                        since_us,
+                        event,
+                    });
+                }
+                None => {}
+            }
+        }
+    }
+}
+
+impl Focus<'_> {
+    /// Leaders report the first three metrics, so a partition without a leader counts only as offline.
+    fn partitions_with(self, metric: Metric) -> u64 {
+        let (image, default) = (self.authoritative_image(), self.setup.controller.min_insync_replicas);
+        let own = self
+            .topic_id()
+            .and_then(|id| image.topics.get(&id)?.min_insync_replicas);
+        let counted = self.topic_partitions().filter(|(_, state)| {
+            let (in_sync, least) = (state.isr.len(), state.replicas.len().min(own.unwrap_or(default).into()));
+            match metric {
+                Metric::Offline => state.leader.is_none(),
+                _ if state.leader.is_none() => false,
+                Metric::UnderReplicated => in_sync + state.adding.len() < state.replicas.len(),
+                Metric::AtMinIsr => in_sync == least,
+                _ => in_sync < least,
+            }
+        });
+        counted.count() as u64
+    }
+}

@@ -1,0 +1,122 @@
+//! The operator: a program that restarts the brokers one after the other, as Strimzi's `KafkaRoller` or a script does.
+
+use crate::apps::systems::RestartOrder;
+use crate::base::{BrokerId, EventId, Micros, NodeId, System};
+use crate::sim::queue::Due;
+use crate::sim::{Command, World};
+use crate::trace::{Fact, ProcessFault};
+
+/// How often it looks at the cluster.
+const ROUND_US: Micros = 250_000;
+const OPERATOR: NodeId = NodeId::System(System::Operator);
+
+/// How far a broker is in a rolling restart.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Rolled {
+    /// Its turn has not come.
+    Waiting,
+    /// It has got SIGTERM.
+    Stopping,
+    /// It starts again at this time.
+    Down(Micros),
+    /// Its new process has started.
+    Started,
+}
+
+/// The last rolling restart.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Rolling {
+    /// Whether the brokers start with a new version.
+    pub is_upgrade: bool,
+    /// By broker.
+    pub brokers: Vec<Rolled>,
+    /// Whether all brokers run again and are in sync. An upgrade has then raised `metadata.version`.
+    pub is_done: bool,
+    /// The event of its last step.
+    cause: EventId,
+}
+
+impl World {
+    /// The rolling restart that is under way, or the last one.
+    #[must_use]
+    pub fn rolling(&self) -> Option<&Rolling> {
+        self.rolling.as_deref()
+    }
+
+    pub(crate) fn begin_rolling(&mut self, is_upgrade: bool, command: &Command, cause: EventId) {
+        if self.rolling().is_some_and(|rolling| !rolling.is_done) {
+            return self.had_no_effect(command, "the last rolling restart has not ended");
+        }
+        let brokers = vec![Rolled::Waiting; self.setup.brokers.into()];
+        self.rolling = Some(Box::new(Rolling {
+            is_upgrade,
+            brokers,
+            is_done: false,
+            cause,
+        }));
+        self.roll();
+    }
+
+    /// Takes the steps that are due.
+    pub(crate) fn roll(&mut self) {
+        let Some(mut rolling) = self.rolling.take() else { return };
+        let (order, down_us) = (self.setup.systems.restart_order, self.setup.systems.restart_down_us);
+        let is_in_sync = self.is_all_in_sync();
+        let is_settled = |brokers: &[Rolled]| {
+            brokers
+                .iter()
+                .all(|state| matches!(state, Rolled::Waiting | Rolled::Started))
+        };
+        let mut may_stop = is_settled(&rolling.brokers) && (is_in_sync || order == RestartOrder::NoWait);
+        rolling.is_done = is_in_sync && rolling.brokers.iter().all(|state| *state == Rolled::Started);
+        for (broker, state) in (1..).map(BrokerId).zip(&mut rolling.brokers) {
+            let is_up = self.is_there(broker.into());
+            let (next, fault) = match *state {
+                Rolled::Waiting if std::mem::take(&mut may_stop) || order == RestartOrder::AllAtOnce => {
+                    (Rolled::Stopping, ProcessFault::Stop)
+                }
+                Rolled::Stopping if self.processes.of(broker.into()).is_some_and(|process| !process.is_up()) => {
+                    *state = Rolled::Down(self.now + down_us);
+                    continue;
+                }
+                // It was killed and started by another hand, and has forgotten the signal.
+                Rolled::Stopping
+                    if is_up && self.process_of(broker.into()) == Some(crate::sim::ProcessState::Running) =>
+                {
+                    (Rolled::Stopping, ProcessFault::Stop)
+                }
+                Rolled::Down(until) if until <= self.now => (Rolled::Started, ProcessFault::Start),
+                _ => continue,
+            };
+            let fact = Fact::BrokerRolled {
+                broker,
+                is_start: fault == ProcessFault::Start,
+                is_upgrade: rolling.is_upgrade,
+            };
+            *state = next;
+            let cause = self.trace.record(self.now, OPERATOR, rolling.cause, fact);
+            self.fault(broker.into(), fault, cause);
+        }
+        if rolling.is_done {
+            let fact = Fact::RollingEnded {
+                is_upgrade: rolling.is_upgrade,
+            };
+            self.trace.record(self.now, OPERATOR, rolling.cause, fact);
+        } else {
+            self.queue.push(self.now + ROUND_US, Due::Round(System::Operator));
+        }
+        self.rolling = Some(rolling);
+    }
+
+    /// Whether the controller knows the present process of each broker, and no partition is under-replicated.
+    fn is_all_in_sync(&self) -> bool {
+        let image = self.authoritative_image();
+        let is_active = |(broker, _): &(crate::server::broker::Broker, _)| {
+            let state = image.brokers.get(&broker.id()).filter(|state| state.is_active());
+            self.is_running(broker.id().into())
+                && state.is_some_and(|state| broker.registered_epoch() == Some(state.epoch))
+        };
+        let mut partitions = image.partitions.values();
+        self.nodes.brokers.iter().all(is_active) && partitions.all(|state| state.isr.len() >= state.replicas.len())
+    }
+}

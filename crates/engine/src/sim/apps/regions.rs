@@ -1,0 +1,237 @@
+//! The second region. It is a world of its own, with its own brokers, controllers and groups. Both worlds share only
+//! the time, and the link that MirrorMaker fetches over.
+
+use crate::apps::workload::Rate;
+use crate::base::{BrokerId, EventId, Micros, NodeId, Offset, System};
+use crate::log::LogEntry;
+use crate::server::broker::Replica;
+use crate::setup::Setup;
+use crate::sim::network::link::Parcel;
+use crate::sim::queue::Due;
+use crate::sim::{Command, Focus, World};
+use crate::trace::{Fact, ProcessFault, Region};
+use crate::wire::Message;
+
+/// How often west catches up with east. No message over the link is faster, so none arrives in the past.
+const ROUND_US: Micros = 10_000;
+/// The events that west keeps. The page shows only those of its MirrorMaker, in the trace of east.
+const WEST_EVENTS: usize = 4_096;
+
+/// A message on the link, with the time of its arrival and its broker.
+pub(crate) type Crossing = (Micros, BrokerId, Message);
+
+/// What became of the records that one region's producers have written.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Mirrored {
+    /// Offsets that were used in the region's topic.
+    pub written: u64,
+    /// Its records that are not in the other region.
+    pub not_copied: u64,
+    /// Those that the group has processed in both regions.
+    pub processed_twice: u64,
+}
+
+impl World {
+    pub(crate) fn start_west(&mut self) {
+        if let Some(mirrored) = self.mirrored().filter(|_| !self.setup.systems.regions.is_west) {
+            let setup = west_of(&self.setup, mirrored.topic, mirrored.group);
+            self.west = Some(Box::new(World::with_dictionary(&setup, (*self.dictionary).clone())));
+            self.queue.push(0, Due::Round(System::Link));
+        }
+    }
+
+    /// The world of a region; `None` for west in a run with one region.
+    #[must_use]
+    pub fn region(&self, region: Region) -> Option<&World> {
+        match region {
+            Region::East => Some(self),
+            Region::West => self.west.as_deref(),
+        }
+    }
+
+    /// The topic that MirrorMaker copies, with the group whose offsets it translates.
+    #[must_use]
+    pub fn mirrored(&self) -> Option<Focus<'_>> {
+        Some(self.on_topic(self.setup.find_topic(&self.setup.systems.regions.topic)?))
+    }
+
+    /// The copy of the other region's topic, with the same group.
+    #[must_use]
+    pub fn mirror_copy(&self) -> Option<Focus<'_>> {
+        let topic = self.setup.find_topic(&self.setup.systems.regions.copy())?;
+        Some(self.on(topic, self.mirrored()?.group))
+    }
+
+    /// Lets west catch up, and exchanges the messages on the link.
+    pub(crate) fn meet_west(&mut self) {
+        let Some(mut west) = self.west.take() else { return };
+        // The records of east name their keys by the ids of this dictionary.
+        if west.dictionary.key_count() <= self.dictionary.key_count() {
+            west.dictionary = self.dictionary.clone();
+        }
+        west.arrive_from(self);
+        let seen = west.trace.count();
+        west.run_until(self.now);
+        self.arrive_from(&mut west);
+        for event in west.trace.since(seen) {
+            if let Fact::Mirrored { .. } | Fact::OffsetsTranslated { .. } = event.fact {
+                self.trace.record(self.now, event.node, 0, event.fact);
+            }
+        }
+        self.west = Some(west);
+        self.queue.push(self.now + ROUND_US, Due::Round(System::Link));
+    }
+
+    /// Puts the messages of a system on the link.
+    #[inline(never)]
+    pub(crate) fn send_remotely(&mut self) {
+        let at = self.now + self.setup.systems.regions.latency_us;
+        let sent = self.outbox.remote.drain(..);
+        self.crossing
+            .extend(sent.map(|(broker, message)| (at, broker, message)));
+    }
+
+    fn arrive_from(&mut self, other: &mut World) {
+        for (at, broker, message) in other.crossing.drain(..) {
+            let to = NodeId::System(if let Message::Request(_) = message {
+                System::Link
+            } else {
+                System::Mirror
+            });
+            let parcel = Parcel {
+                from: broker.into(),
+                to,
+                message,
+                cause: 0,
+                sent: self.now,
+                life: self.processes.life(to),
+            };
+            self.queue.push(at.max(self.now), Due::Message(parcel));
+        }
+    }
+
+    /// Executes `region` and `failover`.
+    pub(crate) fn order_regions(&mut self, command: &Command, cause: EventId) {
+        let Some(mut west) = self.west.take() else {
+            return self.had_no_effect(command, "there is only one region: set mirror.topic");
+        };
+        west.run_until(self.now);
+        // The clients keep their rate, also while their region is down.
+        let rate_in = |world: &World| world.mirrored().map_or(0, Focus::rate);
+        let rate = Some(rate_in(self).max(rate_in(&west)))
+            .filter(|rate| *rate > 0)
+            .unwrap_or(self.interrupted_rate);
+        let consumers = self.mirrored().map_or(0, |east| east.group().consumers);
+        self.interrupted_rate = if matches!(command, Command::Region { .. }) {
+            rate
+        } else {
+            0
+        };
+        for (own, world, cause) in [(Region::East, &mut *self, cause), (Region::West, &mut *west, 0)] {
+            match *command {
+                Command::Region { region, is_up } if region == own => world.switch_region(is_up, cause),
+                Command::Failover(region) if region == own => world.serve(rate, consumers, command, cause),
+                Command::Failover(_) => world.serve(0, 0, command, cause),
+                _ => {}
+            }
+        }
+        self.west = Some(west);
+    }
+
+    /// Kills all processes of the region, or starts its cluster again. Clients come back only with a failover.
+    fn switch_region(&mut self, is_up: bool, cause: EventId) {
+        let mut nodes: Vec<NodeId> = (1..=self.setup.controllers).map(NodeId::Controller).collect();
+        nodes.extend((1..=self.setup.brokers).map(NodeId::Broker));
+        nodes.extend(self.mirror().map(|_| NodeId::System(System::Mirror)));
+        if !is_up {
+            nodes.extend(self.members.iter().flatten().copied().map(NodeId::Consumer));
+            (0..self.sources.len()).for_each(|topic| self.set_rate(topic, 0, cause));
+        }
+        let fault = if is_up {
+            ProcessFault::Start
+        } else {
+            ProcessFault::Crash
+        };
+        nodes.into_iter().for_each(|node| self.fault(node, fault, cause));
+    }
+
+    /// Sets the rate of the mirrored topic, and the number of running consumers of its group.
+    fn serve(&mut self, rate: u32, consumers: u8, command: &Command, cause: EventId) {
+        let Some(Focus { topic, group, .. }) = self.mirrored() else {
+            return;
+        };
+        self.set_rate(topic, rate, cause);
+        self.resize(group, consumers, command, cause);
+        for consumer in self.members[group].clone() {
+            self.fault(NodeId::Consumer(consumer), ProcessFault::Start, cause);
+        }
+    }
+
+    /// What became of the records of one region. `None` in a run with one region.
+    #[must_use]
+    pub fn mirrored_from(&self, region: Region) -> Option<Mirrored> {
+        let (source, target) = (self.region(region)?.mirrored()?, self.region(region.other())?);
+        let copied = |index| target.mirror().map_or(0, |mirror| mirror.copied_to(index));
+        let written = source.longest_logs().map(|replica| replica.log().end()).sum();
+        let sinks = [source.applied(), target.mirror_copy()?.applied()];
+        let twice = sinks[0].zip(sinks[1]).map_or(0, |(here, there)| here.common(there));
+        Some(Mirrored {
+            written,
+            not_copied: (0..)
+                .zip(source.longest_logs())
+                .map(|(index, replica)| records_from(replica, copied(index)))
+                .sum(),
+            processed_twice: twice,
+        })
+    }
+
+    /// The records in one region's topic that the group has processed in neither region. It reads the whole topic.
+    #[must_use]
+    pub fn unprocessed_from(&self, region: Region) -> Option<u64> {
+        let source = self.region(region)?.mirrored()?;
+        let sinks = [source.applied(), self.region(region.other())?.mirror_copy()?.applied()];
+        let entries = source.longest_logs().flat_map(|replica| replica.log().entries_from(0));
+        let records = entries.flat_map(LogEntry::records);
+        let is_new = |subject, sequence| !sinks.iter().flatten().any(|sink| sink.has(subject, sequence));
+        Some(
+            records
+                .filter(|(_, record)| is_new(record.subject, record.sequence))
+                .count() as u64,
+        )
+    }
+}
+
+/// The records from an offset on. Markers do not count, because MirrorMaker does not copy them.
+fn records_from(replica: &Replica, offset: Offset) -> u64 {
+    let records = replica.log().entries_from(offset).flat_map(LogEntry::records);
+    records.filter(|(at, _)| *at >= offset).count() as u64
+}
+
+/// The setup of west: the same cluster, topics and groups. Only the mirrored topic has traffic.
+fn west_of(east: &Setup, topic: usize, group: usize) -> Setup {
+    let mut west = east.clone();
+    let mut regions = east.systems.regions.clone();
+    let copy_in_east = regions.copy();
+    regions.is_west = true;
+    for own in west.topics.iter_mut() {
+        (own.workload.rate, own.workload.listed, own.share_groups) = Default::default();
+        if own.name == copy_in_east {
+            own.name = regions.copy();
+        }
+    }
+    for own in west.groups.iter_mut() {
+        own.consumers = 0;
+        for name in own.consumer.topics.iter_mut().filter(|name| ***name == *copy_in_east) {
+            *name = regions.copy().into();
+        }
+    }
+    west.topics[topic].workload.rate = Rate {
+        per_second: regions.west_rate,
+        ..Rate::default()
+    };
+    west.groups[group].consumers = regions.west_consumers;
+    (west.seed, west.limits.trace_events) = (!east.seed, WEST_EVENTS);
+    (west.commands, west.work_queue, west.systems) = Default::default();
+    (west.systems.regions, west.systems.offset_flush_interval_us) = (regions, east.systems.offset_flush_interval_us);
+    west
+}

@@ -1,0 +1,297 @@
+//! The source of a topic's records: its rate, subjects and keys, and the commands that change them.
+
+use crate::apps::workload::{Burst, KeyDistribution, KeyRule, KeySampler, Keying, SendLimit};
+use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId};
+use crate::client::producer::ListedRecord;
+use crate::node::{NodeCommand, Subjects};
+use crate::setup::{Limits, Scope, TopicSetup};
+use crate::sim::queue::Due;
+use crate::sim::{Focus, World};
+use crate::trace::{CommandFact, Fact};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The current state of a topic's workload.
+#[derive(Debug, Clone)]
+pub(crate) struct Source {
+    pub(crate) subjects: Subjects,
+    /// Rate outside of bursts.
+    per_second: u32,
+    /// Bursts of the workload. A command that sets the rate ends them.
+    bursts: Vec<Burst>,
+    /// The last rate sent to the producers; `None` before they start.
+    told: Option<u32>,
+    keys: Vec<KeyId>,
+    /// All keys since the start, in the order of their first use.
+    known: Vec<KeyId>,
+    pub(crate) distribution: KeyDistribution,
+    pub(crate) weights: Vec<u32>,
+    /// How records get their keys.
+    keying: Keying,
+    /// One sampler for each producer.
+    samplers: Vec<Option<Arc<KeySampler>>>,
+}
+
+impl Source {
+    pub(crate) fn new(topic: &TopicSetup, dictionary: &mut Dictionary) -> Self {
+        let workload = &topic.workload;
+        let keys: Vec<KeyId> = workload.keys.iter().filter_map(|key| dictionary.key(key)).collect();
+        let mut source = Self {
+            subjects: Subjects::default(),
+            per_second: workload.rate.per_second,
+            bursts: workload.rate.bursts.clone(),
+            told: None,
+            known: keys.clone(),
+            keys,
+            distribution: workload.distribution,
+            weights: workload.weights.clone(),
+            keying: Keying::default(),
+            samplers: Vec::new(),
+        };
+        source.sample(topic);
+        source
+    }
+
+    fn sample(&mut self, topic: &TopicSetup) {
+        let (dealing, producers) = (topic.workload.subjects, topic.producers);
+        let split = KeySampler::split(&self.keys, self.distribution, &self.weights, dealing, producers);
+        self.samplers = split.into_iter().map(|sampler| sampler.map(Arc::new)).collect();
+    }
+
+    /// The rate at a moment: that of the running burst that began last, or else the rate outside of bursts.
+    fn rate_at(&self, now: Micros) -> u32 {
+        let running = self
+            .bursts
+            .iter()
+            .filter(|burst| (burst.from_us..burst.until_us).contains(&now));
+        running
+            .max_by_key(|burst| burst.from_us)
+            .map_or(self.per_second, |burst| burst.per_second)
+    }
+}
+
+/// Adds the keys that are not in the list yet.
+fn add_new(list: &mut Vec<KeyId>, keys: &[KeyId]) {
+    let mut seen = BTreeSet::new();
+    seen.extend(list.iter().copied());
+    list.extend(keys.iter().filter(|key| seen.insert(**key)));
+}
+
+impl<'w> Focus<'w> {
+    /// The subjects of the rate's records, ordered by rank.
+    #[must_use]
+    pub fn keys(self) -> &'w [KeyId] {
+        &self.world().sources[self.topic].keys
+    }
+
+    /// All keys since the start: those of the setup, then those that commands added, in the order of their first use. A
+    /// key never changes its place.
+    #[must_use]
+    pub fn known_keys(self) -> &'w [KeyId] {
+        &self.world().sources[self.topic].known
+    }
+
+    /// The current rule for the keys of records.
+    #[must_use]
+    pub fn key_rule(self) -> &'w KeyRule {
+        self.world().sources[self.topic].keying.rule()
+    }
+
+    /// The current target rate of the topic's producers together, in records per second.
+    #[must_use]
+    pub fn rate(self) -> u32 {
+        self.sources[self.topic].rate_at(self.now)
+    }
+}
+
+impl World {
+    /// Gives a topic's producers their listed records, their keys and their limits.
+    pub(crate) fn configure_producers(&mut self, topic: usize) {
+        let setup = self.setup.clone();
+        let TopicSetup {
+            workload,
+            producers,
+            producers_start_us,
+            ..
+        } = &setup.topics[topic];
+        let mut dealt = vec![Vec::new(); usize::from(*producers).max(1)];
+        let dictionary = Arc::make_mut(&mut self.dictionary);
+        for event in workload.listed.iter().filter(|event| event.at_us >= self.now) {
+            if let (Some(subject), Some(value)) = (dictionary.key(&event.key), dictionary.value(&event.value)) {
+                let at = event.at_us.max(*producers_start_us);
+                dealt[KeySampler::producer_of(subject, *producers)].push((at, ListedRecord { subject, value }));
+            }
+        }
+        self.make_keys(topic, &workload.key);
+        let limits = self.resolve_limits(&workload.limits);
+        for (number, mut listed) in setup.producers_of(topic).zip(dealt) {
+            let (producer, _) = &mut self.nodes.producers[usize::from(number) - 1];
+            listed.sort_by_key(|(at, _)| *at);
+            producer.set_listed(listed);
+            producer.configure(self.sources[topic].keying.clone(), workload.value_bytes);
+            producer.set_source_kind(workload.source, &limits);
+        }
+    }
+
+    /// Schedules the start of a topic's producers, and its bursts.
+    pub(crate) fn start_producers(&mut self, topic: usize, cause: EventId) {
+        let at = self.setup.topics[topic].producers_start_us.max(self.now);
+        for node in self.setup.producers_of(topic).map(NodeId::Producer) {
+            self.queue.push(at, Due::Start { node, cause });
+        }
+        self.queue.push(at, Due::Rate(topic));
+        for burst in &self.sources[topic].bursts {
+            self.queue.push(burst.from_us.max(self.now), Due::Rate(topic));
+            self.queue.push(burst.until_us.max(self.now), Due::Rate(topic));
+        }
+    }
+
+    /// Leaves out the rest of the scenario's script. A running burst still ends at its time.
+    pub(crate) fn hold_script(&mut self) {
+        self.is_script_held = true;
+        for source in &mut self.sources {
+            source.bursts.retain(|burst| burst.from_us <= self.now);
+        }
+    }
+
+    pub(crate) fn set_rate(&mut self, topic: usize, per_second: u32, cause: EventId) {
+        self.sources[topic].per_second = per_second.min(Limits::MAX_RATE);
+        self.sources[topic].bursts.clear();
+        self.tell_rate(topic, cause);
+    }
+
+    pub(crate) fn resample(&mut self, topic: usize, cause: EventId) {
+        self.sources[topic].sample(&self.setup.topics[topic]);
+        self.tell_rate(topic, cause);
+    }
+
+    /// Sends the current rate to the producers if it has changed: when they start, and when a burst begins or ends.
+    pub(crate) fn follow_rate(&mut self, topic: usize) {
+        let per_second = self.sources[topic].rate_at(self.now);
+        if self.sources[topic].told != Some(per_second) && self.now >= self.setup.topics[topic].producers_start_us {
+            let name = self.on_topic(topic).address(Scope::Topic).map(str::to_owned);
+            let named = name.map_or(0, |name| self.note_address(&name));
+            let cause = self.note(CommandFact::Rate(per_second), named);
+            self.tell_rate(topic, cause);
+        }
+    }
+
+    /// Sends each producer its keys and its rate. Does nothing before the producers start.
+    fn tell_rate(&mut self, topic: usize, cause: EventId) {
+        if self.now < self.setup.topics[topic].producers_start_us {
+            return;
+        }
+        let per_second = self.sources[topic].rate_at(self.now);
+        self.sources[topic].told = Some(per_second);
+        for (number, sampler) in self.setup.producers_of(topic).zip(self.sources[topic].samplers.clone()) {
+            let source = sampler.and_then(|sampler| Some((sampler.clone(), sampler.interval(per_second)?)));
+            self.order(NodeId::Producer(number), NodeCommand::SetSource(source), cause);
+        }
+    }
+
+    fn tell_producers(&mut self, topic: usize, command: &NodeCommand, cause: EventId) {
+        for number in self.setup.producers_of(topic) {
+            self.order(NodeId::Producer(number), command.clone(), cause);
+        }
+    }
+
+    /// Sets the rule for keys. Refuses a rule that needs too many keys, and records that in the trace.
+    pub(crate) fn set_key_rule(&mut self, topic: usize, rule: &KeyRule, cause: EventId) {
+        if self.make_keys(topic, rule) {
+            let keying = self.sources[topic].keying.clone();
+            self.tell_producers(topic, &NodeCommand::SetKeying(keying), cause);
+        }
+    }
+
+    /// Sets the subjects of the rate's records.
+    pub(crate) fn set_keys(&mut self, topic: usize, keys: &[String], cause: EventId) {
+        self.sources[topic].keys = keys.iter().filter_map(|key| self.key(key)).collect();
+        let source = &mut self.sources[topic];
+        add_new(&mut source.known, &source.keys);
+        let rule = source.keying.rule().clone();
+        if rule.keys_of_each() > 0 {
+            self.set_key_rule(topic, &rule, cause);
+        }
+        self.resample(topic, cause);
+    }
+
+    /// Creates the keys of a rule, for the subjects of the rate and of the listed records. Returns whether there was room.
+    fn make_keys(&mut self, topic: usize, rule: &KeyRule) -> bool {
+        let dictionary = Arc::make_mut(&mut self.dictionary);
+        let mut subjects = Vec::new();
+        if rule.keys_of_each() > 0 {
+            let listed = self.setup.topics[topic].workload.listed.iter();
+            let listed: Vec<KeyId> = listed.filter_map(|event| dictionary.key(&event.key)).collect();
+            subjects.clone_from(&self.sources[topic].keys);
+            add_new(&mut subjects, &listed);
+        }
+        match Keying::new(rule, &subjects, dictionary) {
+            Ok(keying) => {
+                self.sources[topic].keying = keying;
+                self.count_partials(topic);
+                true
+            }
+            Err(keys) => {
+                let refused = Fact::KeyRuleRefused { keys };
+                self.trace.record(self.now, NodeId::User, 0, refused);
+                false
+            }
+        }
+    }
+
+    /// Makes the groups of a topic count by key, if its rule spreads a subject over several keys.
+    pub(crate) fn count_partials(&mut self, topic: usize) {
+        if self.sources[topic].keying.rule().spreads() {
+            self.trace.accounts.count_partials(topic);
+        }
+    }
+
+    /// Sets the send limits of the applications.
+    pub(crate) fn set_send_limits(&mut self, topic: usize, limits: &[SendLimit], cause: EventId) {
+        let limits = self.resolve_limits(limits);
+        self.tell_producers(topic, &NodeCommand::SetLimits(limits), cause);
+    }
+
+    /// Replaces the subjects of limits by their ids. Adds unknown subjects to the dictionary.
+    fn resolve_limits(&mut self, limits: &[SendLimit]) -> Arc<[(KeyId, u32)]> {
+        let resolve = |limit: &SendLimit| Some((self.key(&limit.subject)?, limit.per_second));
+        limits.iter().take(SendLimit::MOST).filter_map(resolve).collect()
+    }
+
+    /// The sequence number of a record that the console sends about a subject.
+    pub(crate) fn next_sequence(&mut self, topic: &str, subject: KeyId, is_key: bool) -> u32 {
+        let Some(topic) = self.setup.find_topic(topic) else {
+            return 1;
+        };
+        let source = &mut self.sources[topic];
+        add_new(&mut source.known, is_key.then_some(subject).as_slice());
+        let last = source.subjects.last(subject);
+        *last += 1;
+        *last
+    }
+
+    pub(crate) fn send_by_hand(
+        &mut self,
+        topic: usize,
+        key: Option<&str>,
+        value: &str,
+        partition: Option<u16>,
+        cause: EventId,
+    ) {
+        let Some(subject) = self.key(key.unwrap_or("(no key)")) else {
+            return;
+        };
+        let (key, value) = (key.map(|_| subject), Arc::make_mut(&mut self.dictionary).value(value));
+        add_new(&mut self.sources[topic].known, key.as_slice());
+        let place = KeySampler::producer_of(subject, self.setup.topics[topic].producers);
+        if let Some(producer) = self.setup.producers_of(topic).nth(place) {
+            let send = NodeCommand::Send {
+                key,
+                subject,
+                value,
+                partition,
+            };
+            self.order(NodeId::Producer(producer), send, cause);
+        }
+    }
+}

@@ -1,0 +1,277 @@
+//! The systems around Kafka in the world: their nodes, their topics, and the commands for them.
+
+use crate::apps::application::{Migration, MigrationStep, Side};
+use crate::apps::systems::{
+    CONNECT_OFFSETS_TOPIC, Client, Connect, Database, Mirror, OtherBroker, Registry, SCHEMAS_TOPIC, Service, SystemNode,
+};
+use crate::base::{EventId, KeyId, NodeId, Random, System};
+use crate::client::producer::ProducerConfig;
+use crate::log::{CleanupPolicy, LogConfig};
+use crate::node::{ConsumerFault, NewTopic, NodeCommand};
+use crate::sim::queue::Due;
+use crate::sim::start::bootstrap;
+use crate::sim::{Command, Focus, ProcessState, World};
+use crate::trace::ProcessFault;
+use crate::wire::{Acks, Schema, SeekTo};
+use std::sync::Arc;
+
+/// Generates the method that returns one of the systems, if the run has it.
+macro_rules! accessors {
+    ($($(#[$doc:meta])* $name:ident: $kind:ident;)*) => {$(
+        $(#[$doc])*
+        #[must_use]
+        pub fn $name(&self) -> Option<&$kind> {
+            match self.system(System::$kind)? {
+                SystemNode::$kind(node) => Some(node),
+                _ => None,
+            }
+        }
+    )*};
+}
+
+impl World {
+    /// Creates and starts the systems of the setup.
+    pub(crate) fn start_systems(&mut self) {
+        let setup = self.setup.clone();
+        for system in System::ALL.into_iter().filter(|system| setup.systems.has(*system)) {
+            let (id, node) = (NodeId::System(system), self.new_system(system));
+            self.nodes
+                .systems
+                .push((system, node, Random::named(setup.seed, system.name())));
+            let topic = setup
+                .find_topic(&setup.systems.service_topic)
+                .filter(|_| system == System::Service);
+            let at = topic.map_or(0, |topic| setup.topics[topic].producers_start_us);
+            self.queue.push(at, Due::Start { node: id, cause: 0 });
+        }
+        let (others, group) = (&setup.systems.others, self.beside_other_brokers().group);
+        let migration = Migration::new(others.migration, others.switches_by_send_time);
+        self.downstreams[group].migration = (others.migration != MigrationStep::Off).then(|| Box::new(migration));
+        if setup.systems.has_alerts {
+            self.queue.push(0, Due::Round(System::Monitor));
+        }
+        self.start_west();
+        self.direct_producers(0);
+    }
+
+    fn new_system(&mut self, system: System) -> SystemNode {
+        let setup = self.setup.clone();
+        let config = &setup.systems;
+        let topic = setup.find_topic(&config.service_topic).unwrap_or(0);
+        let own = &setup.topics[topic];
+        // Only the service has the settings of its topic's producers.
+        let client = |topic: &str, like: &ProducerConfig| Client {
+            config: Arc::new(ProducerConfig {
+                topic: topic.into(),
+                acks: Acks::All,
+                transactional_id: "".into(),
+                ..like.clone()
+            }),
+            bootstrap: bootstrap(&setup),
+        };
+        // Connect's workers retry without an end, and keep the order with one request at a time
+        // (`Worker.baseProducerConfigs`).
+        let patient = ProducerConfig {
+            enable_idempotence: false,
+            max_in_flight: 1,
+            delivery_timeout_us: i32::MAX as u64 * 1_000,
+            max_block_us: i32::MAX as u64 * 1_000,
+            ..ProducerConfig::default()
+        };
+        match system {
+            System::Service => {
+                let ids = (1..=Schema::ALL.len() as u8).filter(|_| config.has_registry);
+                let values = ids.filter_map(|id| Arc::make_mut(&mut self.dictionary).value(&Schema::value_with(id)));
+                let values = values.collect();
+                let records = (self.on_topic(topic).keys().to_vec(), own.workload.value_bytes);
+                SystemNode::Service(Box::new(Service::new(
+                    client(&own.name, &own.producer),
+                    config,
+                    records,
+                    values,
+                )))
+            }
+            System::Connect if let Some(name) = self.key("outbox-connector") => {
+                let connect = Connect::new(client(&own.name, &patient), name, config.offset_flush_interval_us);
+                SystemNode::Connect(Box::new(connect))
+            }
+            System::Registry => {
+                let keys: Vec<KeyId> = Schema::ALL
+                    .iter()
+                    .filter_map(|schema| self.key(schema.name()))
+                    .collect();
+                let client = client(SCHEMAS_TOPIC, &ProducerConfig::default());
+                SystemNode::Registry(Box::new(Registry::new(client, config.compatibility, keys)))
+            }
+            System::Mirror => {
+                let group = self.mirrored().map_or("", |focus| focus.group().name()).into();
+                SystemNode::Mirror(Box::new(Mirror::new(
+                    client(&config.regions.copy(), &patient),
+                    config,
+                    group,
+                )))
+            }
+            System::Database => SystemNode::Database(Database::default()),
+            System::RabbitMq | System::Sqs | System::Pulsar => {
+                let processing_us = self.beside_other_brokers().group().consumer.processing_us;
+                SystemNode::OtherBroker(Box::new(OtherBroker::new(system, &config.others, processing_us)))
+            }
+            _ => SystemNode::Link,
+        }
+    }
+
+    /// The compacted topics that Connect and the registry create for themselves.
+    pub(crate) fn topics_of_systems(&self) -> impl Iterator<Item = NewTopic> {
+        let topics = [
+            (System::Connect, CONNECT_OFFSETS_TOPIC),
+            (System::Registry, SCHEMAS_TOPIC),
+        ];
+        let wanted = topics.into_iter().filter(|(system, _)| self.setup.systems.has(*system));
+        wanted.map(|(_, name)| NewTopic {
+            name: name.into(),
+            partitions: 1,
+            replicas: Vec::new(),
+            replication_factor: self.setup.brokers.min(3),
+            min_insync_replicas: None,
+            unclean: None,
+            log: LogConfig {
+                cleanup: CleanupPolicy::COMPACT,
+                ..LogConfig::default()
+            },
+            when_brokers: self.setup.brokers,
+        })
+    }
+
+    pub(crate) fn system(&self, system: System) -> Option<&SystemNode> {
+        self.nodes
+            .systems
+            .iter()
+            .find(|(id, ..)| *id == system)
+            .map(|(_, node, _)| node)
+    }
+
+    accessors! {
+        /// The service, with `service.topic`.
+        service: Service;
+        /// The service's database.
+        database: Database;
+        /// The worker of Kafka Connect, with `service.writes=outbox`.
+        connect: Connect;
+        /// The schema registry.
+        registry: Registry;
+        /// The MirrorMaker that copies into this region.
+        mirror: Mirror;
+    }
+
+    /// The model of another message broker.
+    #[must_use]
+    pub fn other_broker(&self, product: System) -> Option<&OtherBroker> {
+        match self.system(product)? {
+            SystemNode::OtherBroker(node) => Some(node),
+            _ => None,
+        }
+    }
+
+    /// The topic whose records the other brokers get, with the group whose faults their consumers share.
+    #[must_use]
+    pub fn beside_other_brokers(&self) -> Focus<'_> {
+        self.on_topic(self.setup.topic_of_work_queue())
+    }
+
+    /// The state of a node's process; `None` for a node without one.
+    #[must_use]
+    pub fn process_of(&self, node: NodeId) -> Option<ProcessState> {
+        self.processes.of(node).map(|process| process.state)
+    }
+
+    /// Executes a command for the service.
+    pub(crate) fn order_service(&mut self, command: &Command, cause: EventId) {
+        let node = NodeId::System(System::Service);
+        if *command == Command::CrashBetween && !(self.database().is_some() && self.is_there(node)) {
+            return self.had_no_effect(command, "no service with a database runs");
+        }
+        let Some((_, SystemNode::Service(service), _)) = self.nodes.systems.first_mut() else {
+            return self.had_no_effect(command, "there is no service: set service.topic");
+        };
+        match *command {
+            Command::ServiceRate(per_second) => service.set_rate(per_second),
+            Command::Deploy(schema) => service.deploy(schema),
+            _ => return self.order(node, NodeCommand::CrashBetween, cause),
+        }
+        self.order(node, NodeCommand::Wake, cause);
+    }
+
+    /// Does to the consumers of the other brokers what happens to a consumer of the group beside them.
+    pub(crate) fn share_fault(&mut self, consumer: u8, fault: ConsumerFault, cause: EventId) {
+        if self.nodes.systems.is_empty() {
+            return;
+        }
+        let members = &self.members[self.beside_other_brokers().group];
+        let Some(place) = members.iter().position(|member| *member == consumer) else {
+            return;
+        };
+        for product in System::OTHER_BROKERS {
+            self.order(NodeId::System(product), NodeCommand::Alike(place as u8, fault), cause);
+        }
+    }
+
+    /// Passes a command for a consumer on to the other brokers. Starts and ends of processes are passed where they
+    /// happen.
+    pub(crate) fn share_command(&mut self, command: &Command, cause: EventId) {
+        let (consumer, fault) = match *command {
+            Command::Slow {
+                consumer,
+                processing_us,
+            } => (consumer, ConsumerFault::Slow(processing_us)),
+            Command::Seek {
+                consumer,
+                to: SeekTo::Earliest,
+            } => (consumer, ConsumerFault::Rewind),
+            Command::Process {
+                node: NodeId::Consumer(consumer),
+                fault: ProcessFault::Crash | ProcessFault::Stop,
+            } => (consumer, ConsumerFault::Crash),
+            _ => return,
+        };
+        self.share_fault(consumer, fault, cause);
+    }
+
+    /// Takes the next step of the move from RabbitMQ to Kafka.
+    pub(crate) fn migrate(&mut self, step: MigrationStep, command: &Command, cause: EventId) {
+        let group = self.beside_other_brokers().group;
+        match &mut self.downstreams[group].migration {
+            Some(migration) if step != MigrationStep::Off => migration.take(step, self.now),
+            _ => {
+                return self.had_no_effect(
+                    command,
+                    "a migration needs migration.step=queue from the start, and cannot end",
+                );
+            }
+        }
+        self.direct_producers(cause);
+    }
+
+    /// Tells the producers beside the other brokers where they write to.
+    fn direct_producers(&mut self, cause: EventId) {
+        let Focus { topic, group, .. } = self.beside_other_brokers();
+        let step = self.downstreams[group]
+            .migration
+            .as_ref()
+            .map(|migration| migration.step());
+        let is_written = |product: &System| {
+            let is_left = *product == System::RabbitMq && step.is_some_and(|step| !step.writes_to(Side::Queue));
+            self.setup.systems.has(*product) && !is_left
+        };
+        let mut others: Vec<NodeId> = System::OTHER_BROKERS
+            .into_iter()
+            .filter(is_written)
+            .map(NodeId::System)
+            .collect();
+        others.extend((self.setup.work_queue.workers > 0).then_some(NodeId::Queue));
+        let skips_kafka = step.is_some_and(|step| !step.writes_to(Side::Kafka));
+        for number in self.setup.producers_of(topic) {
+            let command = NodeCommand::SetDestinations(others.as_slice().into(), skips_kafka);
+            self.order(NodeId::Producer(number), command, cause);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! Which controller's metadata is authoritative.
+
+use super::World;
+use crate::base::{NodeId, Offset, QuorumEpoch};
+use crate::server::controller::Controller;
+use crate::wire::MetadataImage;
+use std::sync::Arc;
+
+/// The epoch of a controller, and the high watermark of its metadata log.
+fn standing(controller: &Controller) -> (QuorumEpoch, Offset) {
+    (controller.epoch(), controller.high_watermark())
+}
+
+/// The metadata image that a controller has applied, and the epoch of its last record. Of two logs, the one with the
+/// later last epoch is newer; with equal epochs, the longer one (Raft's rule for a vote).
+fn applied(controller: &Controller) -> (QuorumEpoch, &MetadataImage) {
+    let image = controller.image();
+    let last = usize::try_from(image.offset)
+        .ok()
+        .and_then(|offset| offset.checked_sub(1));
+    let last = last.and_then(|last| controller.metadata_log().get(last));
+    (last.map_or(0, |entry| entry.epoch), image)
+}
+
+impl World {
+    /// The running controller that leads the quorum, if there is one. If two controllers claim to lead, the one with
+    /// the higher epoch.
+    #[must_use]
+    pub fn active_controller(&self) -> Option<u8> {
+        let running = self.controllers().filter(|controller| {
+            controller.is_active() && self.processes.is_running(NodeId::Controller(controller.number()))
+        });
+        running
+            .max_by_key(|controller| controller.epoch())
+            .map(Controller::number)
+    }
+
+    /// The authoritative controller: the active one, or else the one with the most committed metadata.
+    pub(super) fn authority(&self) -> &Controller {
+        let active = self.active_controller();
+        let chosen = self.controllers().max_by_key(|controller| {
+            let number = controller.number();
+            let first_of_equals = u8::MAX - number;
+            // A candidate is in a later epoch, but has no newer metadata.
+            let (epoch, knows) = standing(controller);
+            (
+                active == Some(number),
+                self.processes.is_there(NodeId::Controller(number)),
+                knows,
+                epoch,
+                first_of_equals,
+            )
+        });
+        chosen.unwrap_or(&self.nodes.controllers[0].0)
+    }
+
+    /// The metadata image of the authoritative controller, or the image of a later leader that has died or was paused.
+    /// The second case occurs when the only active controller is cut off, while another one was elected and died.
+    pub(crate) fn image(&self) -> &MetadataImage {
+        self.latest().1
+    }
+
+    /// The authoritative image, and the epoch of its last record.
+    fn latest(&self) -> (QuorumEpoch, &MetadataImage) {
+        let authority = self.authority();
+        let known = applied(authority);
+        let leads = authority.is_active() && self.processes.is_running(NodeId::Controller(authority.number()));
+        let leads_in = leads.then(|| authority.epoch());
+        match &self.last_image {
+            Some((epoch, last))
+                if leads_in.is_none_or(|leads_in| leads_in < *epoch)
+                    && (*epoch, last.offset) > (known.0, known.1.offset) =>
+            {
+                (*epoch, last)
+            }
+            _ => known,
+        }
+    }
+
+    /// Saves the metadata image of a controller that is about to die or to be paused. An image from a later epoch wins,
+    /// even if an earlier leader has written a longer log: the extra records were never committed.
+    pub(super) fn remember_image(&mut self, number: u8) {
+        let dying = self.controllers().find(|controller| controller.number() == number);
+        let (epoch, image) = match dying.filter(|controller| controller.is_active()) {
+            Some(active) => applied(active),
+            None => self.latest(),
+        };
+        let is_newer =
+            |(known_in, last): &(QuorumEpoch, Arc<MetadataImage>)| (*known_in, last.offset) < (epoch, image.offset);
+        if self.last_image.as_ref().is_none_or(is_newer) {
+            self.last_image = Some((epoch, Arc::new(image.clone())));
+        }
+    }
+
+    /// The controllers, ascending.
+    pub fn controllers(&self) -> impl Iterator<Item = &Controller> {
+        self.nodes.controllers.iter().map(|(controller, _)| controller)
+    }
+}

@@ -1,0 +1,119 @@
+//! Requests of an administrator. Those about groups go through the [client](crate::client::admin). The others reach the active
+//! controller at once, and are repeated while there is none.
+
+use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId};
+use crate::client::admin::{API_TIMEOUT_US, Call, RETRY_BACKOFF_US, Work};
+use crate::node::NodeCommand;
+use crate::sim::queue::Due;
+use crate::sim::{Command, Node, World};
+use crate::trace::Fact;
+use crate::wire::AdminRequest;
+
+/// A request for the controller.
+#[derive(Debug, Clone)]
+pub(crate) struct ControllerCall {
+    request: AdminRequest,
+    /// The command that led to the request.
+    command: Command,
+    cause: EventId,
+    until_us: Micros,
+}
+
+impl World {
+    /// Makes a call about a group.
+    pub(crate) fn ask_coordinator(&mut self, group: &str, work: Work, command: &Command, cause: EventId) {
+        let call = Call {
+            group: group.into(),
+            work,
+            command: command.clone(),
+            cause,
+        };
+        self.visit(NodeId::User, cause, |node, ctx| {
+            if let Node::Admin(admin) = node {
+                admin.call(call, ctx);
+            }
+        });
+    }
+
+    #[cold]
+    pub(crate) fn collect_refusals(&mut self) {
+        for (command, error) in std::mem::take(&mut self.nodes.admin.0.refused) {
+            self.refused(&command, error);
+        }
+    }
+
+    /// Sends a request to the active controller on behalf of `command`; `cause` is the event of the command.
+    pub(crate) fn ask_controller(&mut self, request: AdminRequest, command: &Command, cause: EventId) {
+        self.administer(ControllerCall {
+            request,
+            command: command.clone(),
+            cause,
+            until_us: self.now + API_TIMEOUT_US,
+        });
+    }
+
+    /// Gives an administrator's request to a running node, which answers immediately.
+    pub(crate) fn ask_at_once(&mut self, node: NodeId, request: NodeCommand, cause: EventId) -> Result<(), ErrorCode> {
+        let before = self.trace.count();
+        self.order(node, request, cause);
+        let refusal = self.trace.since(before).find_map(|event| match event.fact {
+            Fact::AdminRefused { error } => Some(error),
+            _ => None,
+        });
+        refusal.map_or(Ok(()), Err)
+    }
+
+    /// Asks the leader of a partition to move its log start offset. `cause` is the event of the command, or 0.
+    ///
+    /// # Errors
+    /// `LEADER_NOT_AVAILABLE`, `OFFSET_OUT_OF_RANGE` above the high watermark, and `POLICY_VIOLATION` for a topic that is
+    /// only compacted.
+    pub fn delete_records(&mut self, partition: PartitionId, before: Offset, cause: EventId) -> Result<(), ErrorCode> {
+        let leader = self.running_leader(partition)?;
+        self.ask_at_once(leader, NodeCommand::DeleteRecords(partition, before), cause)
+    }
+
+    /// Lets a follower stop copying a partition. `None` is a partition whose topic does not exist.
+    pub(crate) fn fall_behind(
+        &mut self,
+        partition: Option<PartitionId>,
+        follower: crate::base::BrokerId,
+        cause: EventId,
+    ) -> Result<(), ErrorCode> {
+        let known = partition.and_then(|id| Some((id, self.image().partitions.get(&id)?)));
+        let (partition, state) = known.ok_or(ErrorCode::UnknownTopicOrPartition)?;
+        let (leader, node) = (self.running_leader(partition)?, NodeId::from(follower));
+        if leader == node || !state.replicas.contains(&follower) || !self.is_running(node) {
+            return Err(ErrorCode::InvalidReplicaAssignment);
+        }
+        for node in [node, leader] {
+            self.order(node, NodeCommand::FallBehind(partition, follower), cause);
+        }
+        Ok(())
+    }
+
+    pub(crate) fn running_leader(&self, partition: PartitionId) -> Result<NodeId, ErrorCode> {
+        let leader = self.image().leader(partition).map(NodeId::from);
+        leader
+            .filter(|leader| self.is_running(*leader))
+            .ok_or(ErrorCode::LeaderNotAvailable)
+    }
+
+    /// Sends the request to the active controller, or schedules a retry if there is none.
+    pub(crate) fn administer(&mut self, call: ControllerCall) {
+        if let Some(controller) = self.active_controller() {
+            let request = NodeCommand::Admin(call.request.clone());
+            match self.ask_at_once(NodeId::Controller(controller), request, call.cause) {
+                Ok(()) => self.accepted(&call.request, &call.command, call.cause),
+                Err(error) => self.refused(&call.command, error),
+            }
+        } else if self.now < call.until_us {
+            self.queue.push(self.now + RETRY_BACKOFF_US, Due::Admin(Box::new(call)));
+        } else {
+            let error = ErrorCode::RequestTimedOut;
+            self.trace
+                .record(self.now, NodeId::User, call.cause, Fact::AdminRefused { error });
+            self.refused(&call.command, error);
+        }
+    }
+}

@@ -1,0 +1,197 @@
+//! Carries out the calls of Kafka's tools. The `console` crate has the tools themselves.
+
+use crate::base::{BrokerId, ErrorCode, EventId, NodeId, Offset, PartitionId};
+use crate::client::admin::Work;
+use crate::node::NodeCommand;
+use crate::sim::queue::Due;
+use crate::sim::{Command, World};
+use crate::trace::{AdminCall, Fields};
+use crate::wire::{AdminRequest, ConfigEntry, QuotaType};
+
+impl World {
+    /// Carries out a call. `command` is the whole action, and `cause` its event.
+    pub(crate) fn admin_call(
+        &mut self,
+        call: AdminCall,
+        name: &str,
+        fields: &Fields,
+        command: &Command,
+        cause: EventId,
+    ) {
+        let request = match call {
+            AdminCall::CreateTopic => self.new_topic(name, fields).map(Some),
+            AdminCall::DeleteTopic => Ok(Some(AdminRequest::DeleteTopic(name.into()))),
+            AdminCall::CreatePartitions => self.more_partitions(name, fields).map(Some),
+            AdminCall::ElectLeaders => self.partitions_in(fields).map(|listed| {
+                let partitions = listed.into_iter().map(|(partition, _)| partition).collect();
+                let unclean = name == "unclean";
+                Some(AdminRequest::ElectSomeLeaders { partitions, unclean })
+            }),
+            AdminCall::MovePartition => self.move_partition(name, fields).map(Some),
+            AdminCall::AlterConfigs => Ok(Some(AdminRequest::AlterDynamicConfigs(entries(name, fields)))),
+            AdminCall::FindCoordinator | AdminCall::CommitOffsets | AdminCall::DeleteOffsets => {
+                self.partitions_in(fields).map(|offsets| {
+                    let work = match call {
+                        AdminCall::FindCoordinator => Work::Find,
+                        AdminCall::DeleteOffsets => Work::DeleteOffsets(offsets.iter().map(|(id, _)| *id).collect()),
+                        _ => Work::Commit(offsets.iter().map(|(id, at)| (*id, at.unwrap_or(0))).collect()),
+                    };
+                    self.key(name);
+                    self.ask_coordinator(name, work, command, cause);
+                    None
+                })
+            }
+            AdminCall::AlterShareOffsets => self
+                .partitions_in(fields)
+                .and_then(|offsets| self.alter_share_offsets(name, &offsets))
+                .map(|()| None),
+            AdminCall::AbortTransaction => self.partition_named(name).and_then(|partition| {
+                let from = fields.number("start.offset").ok_or(ErrorCode::InvalidRequest)?;
+                let leader = self.running_leader(partition)?;
+                self.ask_at_once(leader, NodeCommand::AbortTransaction(partition, from), cause)?;
+                Ok(None)
+            }),
+            AdminCall::FenceProducer => self.fence_producer(name, cause).map(|()| None),
+            AdminCall::OpenProducer => self.open_console_producer(name, fields, cause).map(|()| None),
+            AdminCall::Produce => self.produce_lines(name, fields, cause).map(|()| None),
+            AdminCall::CloseProducer => self.close_console_producer().map(|()| None),
+            AdminCall::OpenConsumer => self.open_console_consumer(name, fields, cause).map(|()| None),
+        };
+        match request {
+            Ok(Some(request)) => self.ask_controller(request, command, cause),
+            Ok(None) => {}
+            Err(error) => self.refused(command, error),
+        }
+    }
+
+    /// Follows up on a request that the controller has accepted.
+    pub(crate) fn accepted(&mut self, request: &AdminRequest, command: &Command, cause: EventId) {
+        match (request, command) {
+            (AdminRequest::CreateTopic(topic), Command::Admin { value, .. }) => {
+                self.adopt_topic(topic, cause);
+                let mut configs = value.clone();
+                configs
+                    .0
+                    .retain(|(name, _)| !super::created_topics::LAYOUT.contains(&name.as_str()));
+                if !configs.0.is_empty() {
+                    let resource = format!("topics/{}", topic.name);
+                    self.ask_controller(
+                        AdminRequest::AlterDynamicConfigs(entries(&resource, &configs)),
+                        command,
+                        cause,
+                    );
+                }
+            }
+            (AdminRequest::DeleteTopic(name), _) => self.retire_topic(name, cause),
+            (AdminRequest::AlterDynamicConfigs(entries), _) => {
+                for entry in entries {
+                    if let Some(request) = self.effect_of(entry) {
+                        self.ask_controller(request, command, cause);
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// The request that makes the simulation follow a config of a share group or a default quota.
+    fn effect_of(&mut self, entry: &ConfigEntry) -> Option<AdminRequest> {
+        let value = entry.value.as_deref();
+        match entry.resource.split_once('/')? {
+            ("topics", topic) if *entry.name == *"errors.deadletterqueue.group.enable" => {
+                self.share_states.letters.permit(topic, value == Some("true"));
+                None
+            }
+            ("groups", group) => {
+                let mut config = self.setup.broker.sharing.clone();
+                let own = self.image().configs.of(&entry.resource);
+                let valid = own.filter(|(name, value)| {
+                    crate::server::share::settings::check_of_group(name, value, |_| None).is_ok()
+                });
+                valid.for_each(|(name, value)| _ = config.set(name, value));
+                let (group, config) = (group.into(), config.into());
+                Some(AdminRequest::ShareGroupConfig { group, config })
+            }
+            ("clients", "") => Some(AdminRequest::AlterClientQuotas {
+                quota: QuotaType::ALL.into_iter().find(|quota| *quota.name() == *entry.name)?,
+                bytes_per_s: value
+                    .and_then(|value| value.split('.').next()?.parse().ok())
+                    .unwrap_or(0),
+            }),
+            _ => None,
+        }
+    }
+
+    /// Whether a call of an administrator has no result yet.
+    #[must_use]
+    pub fn is_admin_busy(&self) -> bool {
+        self.nodes.admin.0.is_busy() || self.queue.any(|due| matches!(due, Due::Admin(_)))
+    }
+
+    fn move_partition(&self, name: &str, fields: &Fields) -> Result<AdminRequest, ErrorCode> {
+        let partition = self.partition_named(name)?;
+        let Some(replicas) = self.assignment(fields)?.pop() else {
+            return Ok(AdminRequest::CancelReassignment(partition));
+        };
+        Ok(AdminRequest::Reassign {
+            topic: name.rsplit_once('-').unwrap_or_default().0.into(),
+            partition: partition.index,
+            replicas,
+        })
+    }
+
+    /// The field `replicas`, such as `1.2.3/2.3.1`: the brokers of each partition, by their ids.
+    pub(crate) fn assignment(&self, fields: &Fields) -> Result<Vec<Vec<BrokerId>>, ErrorCode> {
+        let broker = |id: &str| {
+            let found = id
+                .parse()
+                .ok()
+                .map(|id| self.setup.broker_ids.find(id, self.setup.brokers));
+            found.and_then(Result::ok).ok_or(ErrorCode::InvalidReplicaAssignment)
+        };
+        let lists = fields.get("replicas").unwrap_or_default().split_terminator('/');
+        lists.map(|list| list.split('.').map(broker).collect()).collect()
+    }
+
+    /// The partition with a name such as `orders-0`.
+    fn partition_named(&self, name: &str) -> Result<PartitionId, ErrorCode> {
+        let found = name.rsplit_once('-').and_then(|(topic, index)| {
+            let (topic, state) = self.image().topic(topic)?;
+            Some(topic.partition_at(index.parse().ok().filter(|index| *index < state.partitions)?))
+        });
+        found.ok_or(ErrorCode::UnknownTopicOrPartition)
+    }
+
+    /// Fields such as `orders-0=17,orders-1`.
+    fn partitions_in(&self, fields: &Fields) -> Result<Vec<(PartitionId, Option<Offset>)>, ErrorCode> {
+        let offset = |text: &str| text.parse::<i64>().ok().and_then(|offset| offset.try_into().ok());
+        let mut partitions = Vec::new();
+        for (name, value) in fields.iter() {
+            let at = value.map(|text| offset(text).ok_or(ErrorCode::InvalidRequest));
+            partitions.push((self.partition_named(name)?, at.transpose()?));
+        }
+        Ok(partitions)
+    }
+
+    /// The active controller, which answers DescribeQuorum.
+    #[must_use]
+    pub fn quorum_leader(&self) -> Option<&crate::server::controller::Controller> {
+        let active = self.active_controller()?;
+        self.controllers().find(|controller| controller.number() == active)
+    }
+
+    /// A broker whose process runs.
+    #[must_use]
+    pub fn running_broker(&self, id: BrokerId) -> Option<&crate::server::broker::Broker> {
+        self.broker(id).filter(|_| self.is_running(NodeId::from(id)))
+    }
+}
+
+fn entries(resource: &str, fields: &Fields) -> Vec<ConfigEntry> {
+    let entry = |(name, value): (&str, Option<&str>)| ConfigEntry {
+        resource: resource.into(),
+        name: name.into(),
+        value: value.map(Into::into),
+    };
+    fields.iter().map(entry).collect()
+}

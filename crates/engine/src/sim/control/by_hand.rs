@@ -1,0 +1,99 @@
+//! Manual control of clients and topics, for programs that replay what was done to a real cluster.
+
+use crate::apps::application::Handover;
+use crate::base::{ErrorCode, NodeId, Offset, PartitionId, Random};
+use crate::client::consumer::{Consumer, ConsumerConfig};
+use crate::client::producer::{Producer, ProducerConfig};
+use crate::node::{ConsumerCall, Input, NodeCommand};
+use crate::server::broker::Replica;
+use crate::sim::start::bootstrap;
+use crate::sim::{Node, World};
+use crate::wire::{AdminRequest, MetadataImage};
+use std::sync::Arc;
+
+impl World {
+    /// Starts a process with a consumer and a producer that do nothing until they are called. The producer can write to
+    /// `topics`, as [`Destination::Output`](crate::apps::application::Destination::Output) of their place; its own topic must
+    /// exist. Returns the consumer's number, or `None` if there is no room.
+    pub fn open_client(
+        &mut self,
+        consumer: ConsumerConfig,
+        producer: ProducerConfig,
+        topics: Vec<Arc<str>>,
+    ) -> Option<u8> {
+        let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
+        let key = self.key(&consumer.group)?;
+        self.trace.groups.add_consumer(key);
+        self.trace.accounts.add_consumer(0);
+        let (node, relay) = (NodeId::Consumer(number), NodeId::Relay(number));
+        let random = |node: NodeId| Random::named(self.setup.seed, &node.to_string());
+        let mut producer = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
+        producer.make_relay(topics, None);
+        let consumer = Consumer::new(number, Arc::new(consumer), bootstrap(&self.setup)).by_hand();
+        self.nodes.consumers.push((consumer, random(node)));
+        self.nodes.relays.push(Some((producer, random(relay))));
+        self.processes.add_consumer(vec![node, relay]);
+        self.tell(node, Input::Start, 0);
+        self.tell(relay, Input::Start, 0);
+        Some(number)
+    }
+
+    /// Calls the consumer of a client.
+    pub fn call_consumer(&mut self, client: u8, call: ConsumerCall) {
+        self.order(NodeId::Consumer(client), NodeCommand::Call(call), 0);
+    }
+
+    /// Calls the producer of a client, with [`Handover::Send`] or [`Handover::Call`].
+    pub fn call_producer(&mut self, client: u8, call: Handover) {
+        self.tell(NodeId::Relay(client), Input::Handover(call), 0);
+    }
+
+    /// The consumer of a client, which also has [the results](Consumer::results) of its producer.
+    pub fn client(&mut self, client: u8) -> Option<&mut Consumer> {
+        match self.nodes.get(NodeId::Consumer(client))? {
+            (Node::Consumer(consumer), _) => Some(consumer),
+            _ => None,
+        }
+    }
+
+    /// The texts of keys and values, to add those of records that are sent by hand.
+    pub fn dictionary_mut(&mut self) -> &mut crate::base::Dictionary {
+        Arc::make_mut(&mut self.dictionary)
+    }
+
+    /// Sends an administrator's request to the active controller.
+    ///
+    /// # Errors
+    /// The controller's, or `REQUEST_TIMED_OUT` if none is active.
+    pub fn ask_active_controller(&mut self, request: AdminRequest) -> Result<(), ErrorCode> {
+        let controller = self.active_controller().ok_or(ErrorCode::RequestTimedOut)?;
+        self.ask_at_once(NodeId::Controller(controller), NodeCommand::Admin(request), 0)
+    }
+
+    /// `kafka-transactions abort`: aborts the transaction that begins at an offset, in one partition.
+    ///
+    /// # Errors
+    /// `LEADER_NOT_AVAILABLE`, or `INVALID_TXN_STATE` if no open transaction begins there.
+    pub fn abort_transaction(&mut self, partition: PartitionId, from: Offset) -> Result<(), ErrorCode> {
+        let leader = self.running_leader(partition)?;
+        self.ask_at_once(leader, NodeCommand::AbortTransaction(partition, from), 0)
+    }
+
+    /// The cluster's metadata, as the active controller has it.
+    #[must_use]
+    pub fn metadata(&self) -> &MetadataImage {
+        self.image()
+    }
+
+    /// A broker's replica of a partition.
+    #[must_use]
+    pub fn replica_at(&self, broker: crate::base::BrokerId, partition: PartitionId) -> Option<&Replica> {
+        self.broker(broker)?.replica(partition)
+    }
+
+    /// A group's committed offset, as its coordinator has it. `None` if the group does not exist.
+    #[must_use]
+    pub fn committed_offset(&self, group: &str, partition: PartitionId) -> Option<Option<Offset>> {
+        self.group_named(group).map(|(_, group)| group.committed(partition))
+    }
+}

@@ -1,0 +1,296 @@
+//! Executes commands, as an administrator at a terminal would.
+
+use crate::apps::application::ProducerCall;
+use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId};
+use crate::client::admin::Work;
+use crate::client::consumer::Role;
+use crate::node::NodeCommand;
+use crate::setup::{Limits, Scope};
+use crate::sim::network::Impairment;
+use crate::sim::{Command, World};
+use crate::trace::{CommandFact, Fact};
+use crate::wire::{AdminRequest, LogChange};
+use std::sync::Arc;
+
+impl World {
+    /// Returns whether the producers have stopped because the run reached its record limit.
+    #[must_use]
+    pub fn is_record_limit_reached(&self) -> bool {
+        self.is_stopped
+    }
+
+    /// Executes a command, and records it in the trace.
+    pub(crate) fn execute(&mut self, command: &Command) {
+        let (name, action) = command.split();
+        let scope = action.fact().scope();
+        let named = name.map_or(0, |name| self.note_address(name));
+        let Some(index) = self.setup.addressee(scope, name) else {
+            return self.had_no_effect(command, "there is no such topic or group");
+        };
+        let (topic, group) = if scope == Scope::Group { (0, index) } else { (index, 0) };
+        let fact = self.fact_of(action);
+        let cause = self.note(fact, named);
+        self.share_command(action, cause);
+        let topic_name = self.setup.topics[topic].name.as_str().into();
+        let request = match action {
+            Command::For { .. } => return self.had_no_effect(command, "an action has at most one name in front"),
+            Command::Rate(per_second) => return self.set_rate(topic, *per_second, cause),
+            Command::Distribution(distribution) => {
+                self.sources[topic].distribution = *distribution;
+                return self.resample(topic, cause);
+            }
+            Command::Weights(weights) => {
+                self.sources[topic].weights.clone_from(weights);
+                return self.resample(topic, cause);
+            }
+            Command::Keys(keys) => return self.set_keys(topic, keys, cause),
+            Command::Key(rule) => return self.set_key_rule(topic, rule, cause),
+            Command::SendLimits(limits) => return self.set_send_limits(topic, limits, cause),
+            Command::Consumers(count) => return self.resize(group, *count, command, cause),
+            Command::Group { group, consumers } => {
+                return match self.find_or_create_group(group, topic) {
+                    Ok(group) => self.resize(group, *consumers, command, cause),
+                    Err(why) => self.had_no_effect(command, why),
+                };
+            }
+            Command::ResetOffsets { group, to } => {
+                let topics = match (name, self.setup.find_group(group)) {
+                    (None, Some(group)) => self.setup.topics_of(group),
+                    _ => vec![topic],
+                };
+                let names = topics
+                    .iter()
+                    .map(|topic| self.setup.topics[*topic].name.as_str().into());
+                return self.ask_coordinator(group, Work::Reset(names.collect(), *to), command, cause);
+            }
+            Command::DeleteGroup { group } if self.is_share_group(group) => {
+                return self
+                    .delete_share_group(group)
+                    .unwrap_or_else(|error| self.refused(command, error));
+            }
+            Command::DeleteGroup { group } => return self.ask_coordinator(group, Work::Delete, command, cause),
+            Command::Admin { call, resource, value } => {
+                return self.admin_call(*call, &resource.0, value, command, cause);
+            }
+            Command::Stall { consumer, stalled } => {
+                return self.order_consumer(*consumer, NodeCommand::Stall(*stalled), command, cause);
+            }
+            Command::CrashAfter { consumer, call } => {
+                if self
+                    .consumer(*consumer)
+                    .is_some_and(|own| !own.config().application.calls().contains(call))
+                {
+                    return self.had_no_effect(command, "its application never makes that call");
+                }
+                return self.order_consumer(*consumer, NodeCommand::CrashAfter(*call), command, cause);
+            }
+            Command::Transaction { producer, end } => {
+                let found = self.nodes.producers.get(usize::from(*producer).wrapping_sub(1));
+                if found.is_none_or(|(producer, _)| producer.transaction().is_none()) {
+                    return self.had_no_effect(command, "the producer has no transactional.id");
+                }
+                let call = match end {
+                    None => ProducerCall::Begin,
+                    Some(true) => ProducerCall::Commit,
+                    Some(false) => ProducerCall::Abort,
+                };
+                return self.order(NodeId::Producer(*producer), NodeCommand::Transaction(call), cause);
+            }
+            Command::Slow {
+                consumer,
+                processing_us,
+            } => return self.order_consumer(*consumer, NodeCommand::Slow(*processing_us), command, cause),
+            Command::Seek { consumer, to } => {
+                // A consumer of retries reads a topic that has no name in the setup.
+                let has_choice = self
+                    .consumer(*consumer)
+                    .is_some_and(|consumer| consumer.role() == Role::Main);
+                let topic = name.filter(|_| has_choice).and(self.trace.accounts.id(topic));
+                return self.order_consumer(*consumer, NodeCommand::Seek(*to, topic), command, cause);
+            }
+            Command::Send { key, value, partition } => {
+                return self.send_by_hand(topic, key.as_deref(), value, *partition, cause);
+            }
+            Command::Process { node, fault } => {
+                return match self.why_not(*node, *fault) {
+                    Some(why) => self.had_no_effect(command, why),
+                    None => self.fault(*node, *fault, cause),
+                };
+            }
+            Command::SlowDisk { broker, bytes_per_s } => return self.set_disk(*broker, *bytes_per_s, cause),
+            Command::Cut { from, to, both_ways } => {
+                self.cut(*from, *to);
+                if *both_ways {
+                    self.cut(*to, *from);
+                }
+                return;
+            }
+            Command::Impair {
+                from,
+                to,
+                delay_us,
+                loss_permille,
+            } => {
+                return self.impair(Impairment {
+                    from: *from,
+                    to: *to,
+                    delay_us: *delay_us,
+                    loss_permille: *loss_permille,
+                });
+            }
+            Command::ServiceRate(_) | Command::Deploy(_) | Command::CrashBetween => {
+                return self.order_service(action, cause);
+            }
+            Command::Region { .. } | Command::Failover(_) => return self.order_regions(action, cause),
+            Command::Roll { is_upgrade } => return self.begin_rolling(*is_upgrade, command, cause),
+            Command::Migration(step) => return self.migrate(*step, command, cause),
+            Command::Heal => return self.heal(),
+            Command::HoldScript => return self.hold_script(),
+            Command::Poison(rules) => return self.set_poison(group, rules),
+            Command::FailurePercent(percent) => return self.downstreams[group].set_failure_percent(*percent),
+            Command::Downstream { down } => return self.downstreams[group].set_down(*down),
+            Command::Redrive(only) => return self.redrive(group, *only, cause),
+            Command::FallBehind { partition, broker } => {
+                let id = self.trace.accounts.id(topic).map(|id| id.partition_at(*partition));
+                if let Err(error) = self.fall_behind(id, *broker, cause) {
+                    self.refused(command, error);
+                }
+                return;
+            }
+            Command::DeleteRecords { partition, offset } => {
+                let id = self.trace.accounts.id(topic).map(|id| id.partition_at(*partition));
+                if let Err(error) = id
+                    .ok_or(ErrorCode::UnknownTopicOrPartition)
+                    .and_then(|id| self.delete_records(id, *offset, cause))
+                {
+                    self.refused(command, error);
+                }
+                return;
+            }
+            // The remaining commands are requests to the active controller.
+            Command::ElectLeaders { unclean } => AdminRequest::ElectLeaders {
+                topic: topic_name,
+                unclean: *unclean,
+            },
+            Command::AddPartitions(count) if !self.has_room_for(topic, *count) => {
+                return self.had_no_effect(command, "all topics together can have 128 partitions");
+            }
+            Command::AddPartitions(count) => AdminRequest::CreatePartitions {
+                topic: topic_name,
+                count: *count,
+                replicas: Vec::new(),
+            },
+            Command::Reassign { partition, replicas } => AdminRequest::Reassign {
+                topic: topic_name,
+                partition: *partition,
+                replicas: replicas.clone(),
+            },
+            Command::Unregister(broker) => AdminRequest::UnregisterBroker(*broker),
+            Command::EligibleLeaderReplicas(on) => AdminRequest::EligibleLeaderReplicas(*on),
+            Command::Unclean(on) => AdminRequest::AlterConfigs {
+                topic: topic_name,
+                unclean: Some(*on),
+                min_insync_replicas: None,
+            },
+            Command::MinInsyncReplicas(n) => AdminRequest::AlterConfigs {
+                topic: topic_name,
+                unclean: None,
+                min_insync_replicas: Some(*n),
+            },
+            Command::Retention(time) => AdminRequest::AlterLogConfig {
+                topic: topic_name,
+                change: LogChange::Retention(*time),
+            },
+            Command::CleanupPolicy(policy) => AdminRequest::AlterLogConfig {
+                topic: topic_name,
+                change: LogChange::Cleanup(*policy),
+            },
+            Command::ClientQuota(quota, bytes_per_s) => AdminRequest::AlterClientQuotas {
+                quota: *quota,
+                bytes_per_s: *bytes_per_s,
+            },
+        };
+        self.ask_controller(request, command, cause);
+    }
+
+    /// Sends a command to a consumer's application.
+    fn order_consumer(&mut self, consumer: u8, order: NodeCommand, command: &Command, cause: EventId) {
+        let node = NodeId::Consumer(consumer);
+        if self.consumer(consumer).is_none() || !self.is_there(node) {
+            return self.had_no_effect(command, "no such consumer runs");
+        }
+        self.order(node, order, cause);
+    }
+
+    /// Limits a broker's disk. The limit stays when the broker restarts.
+    fn set_disk(&mut self, broker: BrokerId, bytes_per_s: Option<u64>, cause: EventId) {
+        let place = usize::from(broker.0).checked_sub(1);
+        if let Some(disk) = place.and_then(|place| self.disks.get_mut(place)) {
+            *disk = bytes_per_s;
+            self.order(broker.into(), NodeCommand::SetDisk(bytes_per_s), cause);
+        }
+    }
+
+    /// The limit of a broker's disk in bytes per second, if there is one.
+    pub(crate) fn disk_of(&self, broker: BrokerId) -> Option<u64> {
+        let place = usize::from(broker.0).checked_sub(1)?;
+        self.disks.get(place).copied().flatten()
+    }
+
+    /// When the authoritative controller last received a heartbeat or a registration of the broker.
+    pub(crate) fn heard_us(&self, broker: BrokerId) -> Option<Micros> {
+        let row = usize::from(self.authority().number()).checked_sub(1)?;
+        let place = usize::from(broker.0).checked_sub(1)?;
+        *self.heard.get(row)?.get(place)?
+    }
+
+    /// Records that a controller received a heartbeat or a registration.
+    pub(crate) fn note_heard(&mut self, controller: u8, from: NodeId) {
+        let NodeId::Broker(broker) = from else { return };
+        let place = |n: u8| usize::from(n).checked_sub(1);
+        let row = place(controller).and_then(|row| self.heard.get_mut(row));
+        if let Some(heard) = row.and_then(|row| row.get_mut(place(broker)?)) {
+            *heard = Some(self.now);
+        }
+    }
+
+    pub(crate) fn note(&mut self, command: CommandFact, cause: EventId) -> EventId {
+        self.trace
+            .record(self.now, NodeId::User, cause, Fact::Commanded(command))
+    }
+
+    /// Records which topic or group the next command is for.
+    pub(crate) fn note_address(&mut self, name: &str) -> EventId {
+        let name = self.key(name);
+        self.note(CommandFact::For { name, command: () }, 0)
+    }
+
+    /// The id of a text in the dictionary. Adds the text if it is new.
+    pub(crate) fn key(&mut self, text: &str) -> Option<KeyId> {
+        Arc::make_mut(&mut self.dictionary).key(text)
+    }
+
+    /// The command as the trace keeps it, with the ids of its key or group.
+    fn fact_of(&mut self, command: &Command) -> CommandFact {
+        let mut fact = command.fact();
+        match (command, &mut fact) {
+            (Command::Group { group, consumers }, _) if self.setup.find_group(group) == Some(0) => {
+                return CommandFact::Consumers(*consumers);
+            }
+            (Command::Group { group: text, .. }, CommandFact::Group { group: id, .. })
+            | (Command::ResetOffsets { group: text, .. }, CommandFact::ResetOffsets { group: id, .. })
+            | (Command::DeleteGroup { group: text }, CommandFact::DeleteGroup { group: id })
+            | (Command::Send { key: Some(text), .. }, CommandFact::Send { key: id, .. }) => *id = self.key(text),
+            (Command::Admin { resource, .. }, CommandFact::Admin { resource: id, .. }) => *id = self.key(&resource.0),
+            _ => {}
+        }
+        fact
+    }
+
+    /// Returns whether the run stays within its limit if a topic has that many partitions.
+    pub(crate) fn has_room_for(&self, topic: usize, partitions: u16) -> bool {
+        let others = self.topics().filter(|other| other.topic != topic);
+        let others: u16 = others.map(|other| other.partition_count()).sum();
+        others.saturating_add(partitions) <= Limits::MAX_PARTITIONS
+    }
+}

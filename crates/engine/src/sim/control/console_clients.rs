@@ -1,0 +1,250 @@
+//! The processes of `kafka-console-producer` and `kafka-console-consumer`.
+
+use crate::apps::systems::{Client, ConsoleProducer, SystemNode};
+use crate::assignor::Strategy;
+use crate::base::{ErrorCode, EventId, NodeId, Random, System, ValueId};
+use crate::client::consumer::{Consumer, ConsumerConfig, Printing, Protocol};
+use crate::client::producer::ProducerConfig;
+use crate::log::{Codec, Record};
+use crate::node::Ctx;
+use crate::setup::Limits;
+use crate::sim::queue::Due;
+use crate::sim::start::bootstrap;
+use crate::sim::{Node, World};
+use crate::trace::Fields;
+use crate::wire::{Acks, IsolationLevel, OffsetSpec, SeekTo};
+use std::sync::Arc;
+
+const CONSOLE: NodeId = NodeId::System(System::Console);
+/// A day. Longer timeouts are cut, so that sums of times cannot overflow.
+const LONGEST_MS: u64 = 86_400_000;
+
+fn set_time(fields: &Fields, name: &str, time_us: &mut u64, least_ms: u64) {
+    if let Some(ms) = fields.number(name) {
+        *time_us = ms.clamp(least_ms, LONGEST_MS) * 1_000;
+    }
+}
+
+fn set_count(fields: &Fields, name: &str, count: &mut u32, least: u64) {
+    if let Some(number) = fields.number(name) {
+        *count = number.clamp(least, i32::MAX as u64) as u32;
+    }
+}
+
+impl World {
+    /// The console producer, while it is open.
+    #[must_use]
+    pub fn console_producer(&self) -> Option<&ConsoleProducer> {
+        match self.system(System::Console)? {
+            SystemNode::Console(node) => Some(node),
+            _ => None,
+        }
+    }
+
+    /// Number of consumers that were ever started. The last one has this number.
+    #[must_use]
+    pub fn consumer_count(&self) -> usize {
+        self.nodes.consumers.len()
+    }
+
+    /// Starts a producer with the tool's defaults (`ConsoleProducer.ConsoleProducerOptions`) and these properties.
+    pub(crate) fn open_console_producer(
+        &mut self,
+        topic: &str,
+        fields: &Fields,
+        cause: EventId,
+    ) -> Result<(), ErrorCode> {
+        let mut config = ProducerConfig::new(topic);
+        (config.linger_us, config.request_timeout_us, config.retries) = (1_000_000, 1_500_000, 3);
+        config.acks = match fields.get("acks") {
+            Some("0") => Acks::None,
+            Some("1") => Acks::Leader,
+            _ => Acks::All,
+        };
+        let is_chosen = |codec: &Codec| fields.get("compression.type") == Some(codec.name());
+        config.compression = Codec::ALL.into_iter().find(is_chosen).unwrap_or_default();
+        config.enable_idempotence = fields.get("enable.idempotence") != Some("false");
+        set_time(fields, "linger.ms", &mut config.linger_us, 0);
+        set_time(fields, "request.timeout.ms", &mut config.request_timeout_us, 1);
+        set_time(fields, "delivery.timeout.ms", &mut config.delivery_timeout_us, 1);
+        set_time(fields, "retry.backoff.ms", &mut config.retry_backoff_us, 1);
+        set_time(fields, "max.block.ms", &mut config.max_block_us, 0);
+        set_count(fields, "retries", &mut config.retries, 0);
+        set_count(fields, "batch.size", &mut config.batch_size, 0);
+        set_count(fields, "max.request.size", &mut config.max_request_size, 1);
+        self.start_console(config, cause);
+        Ok(())
+    }
+
+    /// `Admin.fenceProducers`: ends the open transaction of that id, and raises its epoch.
+    pub(crate) fn fence_producer(&mut self, id: &str, cause: EventId) -> Result<(), ErrorCode> {
+        let mut config = ProducerConfig::new(&self.setup.topics[0].name);
+        (config.transactional_id, config.transaction_timeout_us) = (id.into(), 30_000_000);
+        self.start_console(config, cause);
+        self.visit_console(cause, &mut ConsoleProducer::fence);
+        Ok(())
+    }
+
+    fn start_console(&mut self, config: ProducerConfig, cause: EventId) {
+        let client = Client {
+            config: Arc::new(config),
+            bootstrap: bootstrap(&self.setup),
+        };
+        _ = self.close_console_producer();
+        let random = Random::named(self.setup.seed, &format!("console {cause}"));
+        let node = SystemNode::Console(Box::new(ConsoleProducer::new(&client)));
+        self.nodes.systems.push((System::Console, node, random));
+        self.tell(CONSOLE, crate::node::Input::Start, cause);
+    }
+
+    pub(crate) fn close_console_producer(&mut self) -> Result<(), ErrorCode> {
+        let was_open = self.console_producer().is_some();
+        self.nodes.systems.retain(|(system, ..)| *system != System::Console);
+        // They would reach the next producer.
+        self.queue.retain(|due| match due {
+            Due::Message(parcel) => parcel.to != CONSOLE,
+            Due::Timer { node: to, .. } | Due::Handover { to, .. } => *to != CONSOLE,
+            _ => true,
+        });
+        was_open.then_some(()).ok_or(ErrorCode::InvalidRequest)
+    }
+
+    fn visit_console(&mut self, cause: EventId, act: &mut dyn FnMut(&mut ConsoleProducer, &mut Ctx)) {
+        self.visit(CONSOLE, cause, |node, ctx| {
+            if let Node::System(SystemNode::Console(console)) = node {
+                act(console, ctx);
+            }
+        });
+    }
+
+    /// Sends records, with the field `next` between them. The field `flush` alone ends the wait for `linger.ms`.
+    pub(crate) fn produce_lines(&mut self, topic: &str, fields: &Fields, cause: EventId) -> Result<(), ErrorCode> {
+        if fields.iter().eq([("flush", None)]) {
+            self.visit_console(cause, &mut ConsoleProducer::flush);
+            return Ok(());
+        }
+        let mut records = fields.0.split(|(name, _)| name == "next");
+        records.try_for_each(|record| self.produce_line(topic, &Fields(record.to_vec()), cause))
+    }
+
+    /// Without the field `value` the record is a tombstone.
+    fn produce_line(&mut self, topic: &str, fields: &Fields, cause: EventId) -> Result<(), ErrorCode> {
+        if self.console_producer().is_none_or(|open| open.topic() != topic) {
+            self.open_console_producer(topic, &Fields::default(), cause)?;
+        }
+        let (key, value, headers) = (fields.get("key"), fields.get("value"), fields.get("headers"));
+        let subject = self.key(key.unwrap_or("(no key)")).ok_or(ErrorCode::PolicyViolation)?;
+        let dictionary = Arc::make_mut(&mut self.dictionary);
+        let text = value.map_or(Some(ValueId::NULL), |value| {
+            dictionary.value_with_headers(value, headers)
+        });
+        let record = Record {
+            key: key.map(|_| subject),
+            subject,
+            sequence: self.next_sequence(topic, subject, key.is_some()),
+            value: text,
+            value_bytes: (value.map_or(0, str::len) + headers.map_or(0, str::len)) as u32,
+            timestamp_delta_us: 0,
+        };
+        let partition = fields.number("partition").map(|index| index as u16);
+        self.visit_console(cause, &mut |console, ctx| console.send(record, partition, ctx));
+        Ok(())
+    }
+
+    /// Starts a consumer that prints what it reads. It gets the next number.
+    pub(crate) fn open_console_consumer(
+        &mut self,
+        group: &str,
+        fields: &Fields,
+        cause: EventId,
+    ) -> Result<(), ErrorCode> {
+        let number = u8::try_from(self.consumer_count() + 1).map_err(|_| ErrorCode::PolicyViolation)?;
+        let mut config = consumer_config(group, fields);
+        let first = config.topics.first().and_then(|name| self.image().topic(name));
+        let (first, _) = first.ok_or(ErrorCode::UnknownTopicOrPartition)?;
+        let assigned = fields.number("partition").map(|index| {
+            let partition = index.min(u16::MAX.into()) as u16;
+            let to = match (fields.number("offset"), fields.get("offset")) {
+                (Some(offset), _) => SeekTo::Offset { partition, offset },
+                (None, Some("earliest")) => SeekTo::Earliest,
+                _ => SeekTo::Latest,
+            };
+            (first.partition_at(partition), to)
+        });
+        let shown = assigned.is_none().then(|| self.group_to_show(&config)).flatten();
+        config.printing = Some(Printing {
+            most: fields.number("max.messages").unwrap_or(u64::MAX),
+            assigned,
+            is_counted: shown.is_some(),
+        });
+        let key = self.key(group).ok_or(ErrorCode::PolicyViolation)?;
+        self.trace.groups.add_consumer(key);
+        self.trace.accounts.add_consumer(shown.unwrap_or(Limits::MAX_GROUPS));
+        let node = NodeId::Consumer(number);
+        let consumer = Consumer::new(number, Arc::new(config), bootstrap(&self.setup));
+        self.nodes
+            .consumers
+            .push((consumer, Random::named(self.setup.seed, &node.to_string())));
+        self.nodes.relays.push(None);
+        self.processes.add_consumer(vec![node]);
+        // It is no member that its group should have, so the picture forgets it when it has ended.
+        self.retired.push(number);
+        self.queue.push(self.now, Due::Start { node, cause });
+        Ok(())
+    }
+
+    /// The group of the setup that a console consumer works for. A new one is created, but some room is kept.
+    fn group_to_show(&mut self, config: &ConsumerConfig) -> Option<usize> {
+        let topics: Option<Vec<usize>> = config.topics.iter().map(|name| self.setup.find_topic(name)).collect();
+        match (self.setup.find_group(&config.group), &topics?[..]) {
+            (Some(group), topics) => (self.setup.topics_of(group) == topics).then_some(group),
+            (None, [topic]) if self.setup.groups.len() < Limits::MAX_GROUPS * 2 / 3 => {
+                self.find_or_create_group(&config.group, *topic).ok()
+            }
+            _ => None,
+        }
+    }
+}
+
+fn consumer_config(group: &str, fields: &Fields) -> ConsumerConfig {
+    let topics = fields
+        .iter()
+        .filter_map(|(name, value)| value.filter(|_| name == "topic"));
+    let mut config = ConsumerConfig {
+        group: group.into(),
+        client_id: fields.get("client.id").unwrap_or("console-consumer").into(),
+        instance_id: fields.get("group.instance.id").unwrap_or_default().into(),
+        topics: topics.map(Into::into).collect(),
+        auto_offset_reset: match fields.get("auto.offset.reset") {
+            Some("earliest") => Some(OffsetSpec::Earliest),
+            Some("none") => None,
+            _ => Some(OffsetSpec::Latest),
+        },
+        ..ConsumerConfig::default()
+    };
+    if fields.get("group.protocol") == Some("consumer") {
+        config.protocol = Protocol::Consumer;
+    }
+    if fields.get("isolation.level") == Some("read_committed") {
+        config.isolation = IsolationLevel::ReadCommitted;
+    }
+    let is_chosen = |strategy: &Strategy| fields.get("partition.assignment.strategy") == Some(strategy.name());
+    if let Some(strategy) = Strategy::ALL.into_iter().find(is_chosen) {
+        config.strategies = vec![strategy];
+    }
+    // It never calls `commitSync()`.
+    config.application.auto_commit = fields.get("enable.auto.commit") != Some("false");
+    set_time(
+        fields,
+        "auto.commit.interval.ms",
+        &mut config.application.auto_commit_interval_us,
+        1,
+    );
+    set_time(fields, "session.timeout.ms", &mut config.session_timeout_us, 1);
+    set_time(fields, "heartbeat.interval.ms", &mut config.heartbeat_interval_us, 1);
+    set_time(fields, "fetch.max.wait.ms", &mut config.fetch_max_wait_us, 1);
+    set_count(fields, "fetch.min.bytes", &mut config.fetch_min_bytes, 1);
+    set_count(fields, "max.poll.records", &mut config.max_poll_records, 1);
+    config.application.commits_position = false;
+    config
+}

@@ -1,0 +1,133 @@
+//! Topics that are created or deleted during a run. A new topic joins the setup while there is room, so that the page
+//! can show it.
+
+use crate::apps::workload::Workload;
+use crate::base::{ErrorCode, EventId, NodeId};
+use crate::node::NodeCommand;
+use crate::server::coordinator::is_internal_topic;
+use crate::setup::{Limits, Setup};
+use crate::sim::World;
+use crate::sim::accounts::audit::Audit;
+use crate::sim::apps::source::Source;
+use crate::sim::start::producers_of;
+use crate::trace::Fields;
+use crate::wire::{AdminRequest, NewTopic, check_topic_name};
+use std::sync::Arc;
+
+/// The fields of `create-topic` that are no configs.
+pub(crate) const LAYOUT: [&str; 3] = ["partitions", "replication.factor", "replicas"];
+
+impl Setup {
+    /// Adds a topic with one producer that sends nothing yet. Returns its index; `None` if it exists or has no room.
+    fn add_silent_topic(&mut self, name: &str, partitions: u16) -> Option<usize> {
+        let all: u16 = self.topics.iter().map(|topic| topic.partitions).sum();
+        let has_room = self.topics.len() < Limits::MAX_TOPICS
+            && self.groups.len() < Limits::MAX_GROUPS
+            && self.producer_count() < Limits::MAX_ALL_PRODUCERS
+            && all + partitions <= Limits::MAX_PARTITIONS;
+        if !has_room || is_internal_topic(name) || self.find_topic(name).is_some() {
+            return None;
+        }
+        let workload = Workload {
+            keys: self.topics[0].workload.keys.iter().take(12).cloned().collect(),
+            ..Workload::default()
+        };
+        let topic = self.topics.add(name);
+        (topic.partitions, topic.producers, topic.producers_start_us) = (partitions, 1, 0);
+        (topic.workload, topic.log, topic.producer) = (workload, Default::default(), Default::default());
+        topic.workload.rate = Default::default();
+        topic.share_groups.clear();
+        let index = self.topics.len() - 1;
+        self.add_group_on(&self.spare_group_name(name), index);
+        Some(index)
+    }
+}
+
+impl World {
+    pub(crate) fn new_topic(&self, name: &str, fields: &Fields) -> Result<AdminRequest, ErrorCode> {
+        check_topic_name(name).map_err(|_| ErrorCode::InvalidRequest)?;
+        let (replicas, defaults) = (self.assignment(fields)?, &self.setup.broker);
+        let partitions = match replicas.len() {
+            0 => fields.number("partitions").unwrap_or(defaults.num_partitions.into()),
+            listed => listed as u64,
+        };
+        let copies = replicas.first().map(|first| first.len() as u64);
+        let copies = copies.or(fields.number("replication.factor"));
+        Ok(AdminRequest::CreateTopic(Box::new(NewTopic {
+            name: name.into(),
+            partitions: self.with_room(0, partitions)?,
+            replication_factor: copies.map_or(defaults.default_replication_factor, |copies| copies.min(255) as u8),
+            replicas,
+            ..NewTopic::default()
+        })))
+    }
+
+    pub(crate) fn more_partitions(&self, name: &str, fields: &Fields) -> Result<AdminRequest, ErrorCode> {
+        let before = self.image().topic(name).map_or(0, |(_, state)| state.partitions);
+        let count = self.with_room(before, fields.number("partitions").unwrap_or(0))?;
+        let is_drawn = self.setup.find_topic(name);
+        if is_drawn.is_some_and(|topic| !self.has_room_for(topic, count)) || self.setup.systems.regions.concerns(name) {
+            return Err(ErrorCode::PolicyViolation);
+        }
+        Ok(AdminRequest::CreatePartitions {
+            topic: name.into(),
+            count,
+            replicas: self.assignment(fields)?,
+        })
+    }
+
+    /// The number of partitions, if the cluster has room for them in place of `before`.
+    fn with_room(&self, before: u16, partitions: u64) -> Result<u16, ErrorCode> {
+        let others = (self.image().partitions.len() - usize::from(before)) as u64;
+        let has_room = partitions <= Limits::MAX_PARTITIONS.into() && others + partitions <= Limits::MAX_ALL_PARTITIONS;
+        has_room.then_some(partitions as u16).ok_or(ErrorCode::PolicyViolation)
+    }
+
+    /// Gives a new topic its sums and its producers. One that had the same name before starts again from nothing.
+    pub(crate) fn adopt_topic(&mut self, new: &NewTopic, cause: EventId) {
+        let Some(id) = self.image().topic(&new.name).map(|(id, _)| id) else {
+            return;
+        };
+        let known = self.setup.find_topic(&new.name);
+        let setup = Arc::make_mut(&mut self.setup);
+        let Some(topic) = known.or_else(|| setup.add_silent_topic(&new.name, new.partitions)) else {
+            return;
+        };
+        let own = &mut setup.topics[topic];
+        (own.partitions, own.replication_factor) = (new.partitions, new.replication_factor);
+        let (setup, producers) = (self.setup.clone(), producers_of(&self.setup, topic));
+        let source = Source::new(&setup.topics[topic], Arc::make_mut(&mut self.dictionary));
+        if known.is_some() {
+            (self.sources[topic], self.audits[topic]) = (source, Audit::default());
+            self.trace.accounts.restart_topic(topic);
+            for (number, producer) in setup.producers_of(topic).zip(producers) {
+                let old = &mut self.nodes.producers[usize::from(number) - 1].0;
+                *old = producer.0.after(old);
+            }
+        } else {
+            self.sources.push(source);
+            self.audits.push(Audit::default());
+            self.nodes.producers.extend(producers);
+            self.trace.accounts.add_topic(1);
+            self.open_group();
+            self.start_group(setup.groups.len() - 1);
+        }
+        self.trace.accounts.set_id(topic, id);
+        self.configure_producers(topic);
+        self.start_producers(topic, cause);
+    }
+
+    /// Stops the producers of a deleted topic. Kafka's would create it again with `auto.create.topics.enable`.
+    pub(crate) fn retire_topic(&mut self, name: &Arc<str>, cause: EventId) {
+        for (controller, _) in &mut self.nodes.controllers {
+            controller.forget_wanted(name);
+        }
+        for number in self
+            .setup
+            .find_topic(name)
+            .map_or(0..0, |topic| self.setup.producers_of(topic))
+        {
+            self.order(NodeId::Producer(number), NodeCommand::Stop, cause);
+        }
+    }
+}

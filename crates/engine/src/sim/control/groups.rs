@@ -1,0 +1,169 @@
+//! The consumer groups, and their sizes.
+//!
+//! **Invariant:** every group's name is in the dictionary before the group has a consumer, because its coordinator
+//! writes it.
+
+use crate::apps::application::Downstream;
+use crate::base::{EventId, KeyId, NodeId, Random};
+use crate::client::consumer::{Consumer, Role};
+use crate::server::broker::Broker;
+use crate::server::coordinator::Group;
+use crate::setup::Limits;
+use crate::sim::apps::applications::consumer_config;
+use crate::sim::queue::Due;
+use crate::sim::start::bootstrap;
+use crate::sim::{Command, World};
+use crate::trace::ProcessFault;
+use std::sync::Arc;
+
+impl World {
+    /// Prepares the sums and the downstream service of the next group of the setup.
+    pub(crate) fn open_group(&mut self) {
+        let (setup, group) = (self.setup.clone(), self.members.len());
+        let own = &setup.groups[group];
+        self.members.push(Vec::new());
+        self.downstreams.push(Downstream::new(&own.downstream));
+        self.set_poison(group, &own.downstream.poison);
+        for topic in setup.topics_of(group) {
+            self.trace
+                .accounts
+                .subscribe(topic, group, own.order_repair.then_some(own.order_timeout_us));
+            self.count_partials(topic);
+        }
+    }
+
+    /// Starts the consumers of a group, then those of its retry topics and of its dead-letter topic.
+    pub(crate) fn start_group(&mut self, group: usize) {
+        let setup = self.setup.clone();
+        let own = &setup.groups[group];
+        if let Some(key) = self.key(own.name()) {
+            self.trace.groups.add_group(key);
+        }
+        for role in [Role::Main].into_iter().chain(own.side_roles()) {
+            for _ in 0..own.consumers_for(role) {
+                self.add_consumer(group, role, 0);
+            }
+        }
+    }
+
+    /// The index of a group. A new group reads `topic`.
+    pub(crate) fn find_or_create_group(&mut self, name: &str, topic: usize) -> Result<usize, &'static str> {
+        if let Some(group) = self.setup.find_group(name) {
+            return Ok(group);
+        }
+        let group = self.setup.groups.len();
+        if group >= Limits::MAX_GROUPS {
+            return Err("the run has as many groups as it can have");
+        }
+        if self.setup.has_group_called(name) {
+            return Err("that is a share group, or it reads retries or dead letters");
+        }
+        Arc::make_mut(&mut self.setup).add_group_on(name, topic);
+        self.open_group();
+        self.start_group(group);
+        Ok(group)
+    }
+
+    /// Starts the next consumer, and its relay if its application sends records to other topics. Returns `None` if the
+    /// numbers are used up.
+    fn add_consumer(&mut self, group: usize, role: Role, cause: EventId) -> Option<()> {
+        let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
+        let config = consumer_config(&self.setup, group, role);
+        let key = self.key(&config.group)?;
+        self.trace.groups.add_consumer(key);
+        self.trace.accounts.add_consumer(group);
+        if role == Role::Main {
+            self.members[group].push(number);
+        }
+        let node = NodeId::Consumer(number);
+        let random = Random::named(self.setup.seed, &node.to_string());
+        let consumer = Consumer::new(number, Arc::new(config), bootstrap(&self.setup));
+        self.nodes.consumers.push((consumer, random));
+        let relay = self.relay_of(number);
+        let mut residents = vec![node];
+        residents.extend(relay.as_ref().map(|_| NodeId::Relay(number)));
+        self.nodes.relays.push(relay);
+        let at = self.setup.groups[group].consumers_start_us.max(self.now);
+        for &node in &residents {
+            self.queue.push(at, Due::Start { node, cause });
+        }
+        self.processes.add_consumer(residents);
+        Some(())
+    }
+
+    /// Starts consumers, or closes the last ones. A consumer that starts after another has closed gets a new number, as
+    /// a new process would. Numbers end at 255; after that, no more consumers start. A consumer that has crashed or was
+    /// stopped still counts, because it may be restarted.
+    pub(crate) fn resize(&mut self, group: usize, count: u8, command: &Command, cause: EventId) {
+        let count = usize::from(count);
+        let others = self.wanted_consumers() - self.members[group].len();
+        if count > self.members[group].len() && others + count > Limits::MAX_CONSUMERS.into() {
+            return self.had_no_effect(command, "all groups together can have 64 consumers");
+        }
+        while self.members[group].len() > count
+            && let Some(&number) = self.members[group].last()
+        {
+            self.share_fault(number, crate::node::ConsumerFault::Crash, cause);
+            self.members[group].pop();
+            self.retired.push(number);
+            self.fault(NodeId::Consumer(number), ProcessFault::Stop, cause);
+        }
+        while self.members[group].len() < count && self.add_consumer(group, Role::Main, cause).is_some() {}
+    }
+
+    /// Number of consumers that should run, in all groups together. Those of retries and dead letters do not count.
+    #[must_use]
+    pub fn wanted_consumers(&self) -> usize {
+        self.members.iter().map(Vec::len).sum()
+    }
+
+    /// Adds a restarted consumer back to its group, if it was closed because the group was made smaller.
+    pub(crate) fn back_in_group(&mut self, node: NodeId) {
+        let number = node.number();
+        let retired = self.retired.iter().position(|retired| *retired == number);
+        let (NodeId::Consumer(_), Some(place)) = (node, retired) else {
+            return;
+        };
+        self.retired.remove(place);
+        let Some(group) = self.application_of(node) else { return };
+        let members = &mut self.members[group];
+        if let Err(place) = members.binary_search(&number) {
+            members.insert(place, number);
+        }
+    }
+
+    /// Returns whether the consumer should run.
+    pub(crate) fn is_wanted(&self, consumer: u8) -> bool {
+        !self.retired.contains(&consumer)
+    }
+
+    /// The consumer with that number, from 1.
+    #[must_use]
+    pub fn consumer(&self, number: u8) -> Option<&Consumer> {
+        let place = usize::from(number).checked_sub(1)?;
+        self.nodes.consumers.get(place).map(|(consumer, _)| consumer)
+    }
+
+    /// The consumers of a group with their numbers, running or not.
+    pub fn consumers_of<'a>(&'a self, group: &'a str) -> impl Iterator<Item = (u8, &'a Consumer)> {
+        let numbered = self.nodes.consumers.iter().zip(1..=u8::MAX);
+        let all = numbered.map(|((consumer, _), number)| (number, consumer));
+        all.filter(move |(_, consumer)| *consumer.config().group == *group)
+    }
+
+    /// The dictionary id of a group's name.
+    #[must_use]
+    pub fn group_key(&self, name: &str) -> Option<KeyId> {
+        self.dictionary.find_key(name)
+    }
+
+    /// The group's state at its coordinator.
+    pub fn group_named(&self, name: &str) -> Option<(&Broker, &Group)> {
+        let brokers = self.nodes.brokers.iter().map(|(broker, _)| broker);
+        let mut brokers = brokers.filter(|broker| self.is_there(broker.id().into()));
+        brokers.find_map(|broker| {
+            let coordinates = broker.coordinates(name);
+            Some((broker, broker.coordinator().group(name)?)).filter(|_| coordinates)
+        })
+    }
+}

@@ -1,0 +1,11 @@
+//! Control of a run from outside: commands, the calls of Kafka's tools, and clients that are driven call by call.
+
+pub(super) mod admin;
+pub(super) mod admin_calls;
+pub(super) mod by_hand;
+pub(super) mod commands;
+pub(super) mod console_clients;
+pub(super) mod created_topics;
+pub(super) mod groups;
+pub(super) mod not_done;
+pub(super) mod share_by_hand;

@@ -1,0 +1,138 @@
+//! Commands without a result: refused requests of administrators, and actions that had no effect.
+
+use crate::base::{ErrorCode, Micros, NodeId};
+use crate::sim::{Command, ProcessState, World};
+use crate::trace::ProcessFault;
+
+/// A command that was refused or had no effect.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NotDone {
+    /// Time of the refusal, or of the action without effect.
+    pub at_us: Micros,
+    /// The command.
+    pub command: Command,
+    /// Kafka's error; `None` for an action that had no effect.
+    pub error: Option<ErrorCode>,
+    /// The reason, in a few words.
+    pub why: &'static str,
+}
+
+/// The first entries, and the total counts.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct NotDoneSoFar {
+    first: Vec<NotDone>,
+    last: Option<NotDone>,
+    refused: u64,
+    without_effect: u64,
+}
+
+impl World {
+    /// Highest number of entries that are kept. Later ones are only counted.
+    pub const MOST_NOT_DONE: usize = 1_000;
+
+    /// The first [`World::MOST_NOT_DONE`] commands that were refused or had no effect, in order of time.
+    #[must_use]
+    pub fn not_done(&self) -> &[NotDone] {
+        &self.not_done.first
+    }
+
+    /// The last of them.
+    #[must_use]
+    pub fn last_not_done(&self) -> Option<&NotDone> {
+        self.not_done.last.as_ref()
+    }
+
+    /// Number of refused requests of administrators.
+    #[must_use]
+    pub fn refused_requests(&self) -> u64 {
+        self.not_done.refused
+    }
+
+    /// Number of actions that had no effect.
+    #[must_use]
+    pub fn actions_without_effect(&self) -> u64 {
+        self.not_done.without_effect
+    }
+
+    /// Records that a request of an administrator was refused.
+    pub(crate) fn refused(&mut self, command: &Command, error: ErrorCode) {
+        self.not_done.refused += 1;
+        self.note_not_done(command, Some(error), why_refused(command, error));
+    }
+
+    /// Records that an action had no effect.
+    pub(crate) fn had_no_effect(&mut self, command: &Command, why: &'static str) {
+        self.not_done.without_effect += 1;
+        self.note_not_done(command, None, why);
+    }
+
+    fn note_not_done(&mut self, command: &Command, error: Option<ErrorCode>, why: &'static str) {
+        let entry = self.not_done.last.insert(NotDone {
+            at_us: self.now,
+            command: command.clone(),
+            error,
+            why,
+        });
+        if self.not_done.first.len() < Self::MOST_NOT_DONE {
+            self.not_done.first.push(entry.clone());
+        }
+    }
+
+    /// Why a fault cannot be applied to a node's process now; `None` if it can.
+    pub(crate) fn why_not(&self, node: NodeId, fault: ProcessFault) -> Option<&'static str> {
+        if let NodeId::Worker(_) | NodeId::System(crate::base::System::Pulsar) = node {
+            return None;
+        }
+        let Some(process) = self.processes.of(node) else {
+            return Some("there is no such process");
+        };
+        let (is_up, is_paused) = (process.is_up(), process.state == ProcessState::Paused);
+        match fault {
+            ProcessFault::Start if is_up => Some("it runs already"),
+            ProcessFault::Resume if !is_paused => Some("it is not paused"),
+            ProcessFault::LoseDisk if process.state == ProcessState::DiskLost => Some("its disk is lost already"),
+            ProcessFault::Crash | ProcessFault::Stop | ProcessFault::Pause if !is_up => Some("it does not run"),
+            ProcessFault::Pause if is_paused => Some("it is paused already"),
+            ProcessFault::Stop if process.state == ProcessState::ShuttingDown => Some("it is about to stop already"),
+            _ => None,
+        }
+    }
+}
+
+/// Explains the error of a request.
+fn why_refused(command: &Command, error: ErrorCode) -> &'static str {
+    use ErrorCode as E;
+    match (error, command.split().1) {
+        (E::RequestTimedOut, Command::ResetOffsets { .. } | Command::DeleteGroup { .. }) => {
+            "the coordinator or a leader did not answer for 60 s"
+        }
+        (E::RequestTimedOut, _) => "there was no active controller for 60 s",
+        (E::ElectionNotNeeded, Command::ElectLeaders { unclean: true }) => "every partition has a leader",
+        (E::ElectionNotNeeded, _) => "every partition is led by its preferred leader",
+        (E::PreferredLeaderNotAvailable, _) => "no preferred leader is alive and in sync",
+        (E::EligibleLeadersNotAvailable, _) => "no replica of a partition without a leader is alive",
+        (E::InvalidPartitions, _) => "the topic has as many partitions already: they can only become more",
+        (E::InvalidReplicationFactor, _) => "there are fewer brokers than copies",
+        (E::InvalidReplicaAssignment, Command::FallBehind { .. }) => {
+            "that broker is no running follower of the partition"
+        }
+        (E::InvalidReplicaAssignment, _) => "a broker in the list is not registered, or stands there twice",
+        (E::PolicyViolation, Command::Admin { .. }) => {
+            "the topics in the picture can have 128 partitions, a cluster 600, and a run 255 consumers"
+        }
+        (E::TopicAlreadyExists, _) => "the topic exists already",
+        (E::UnknownTopicOrPartition, Command::Admin { .. }) => "there is no such topic or partition",
+        (E::UnknownTopicOrPartition, Command::Reassign { .. } | Command::FallBehind { .. }) => {
+            "there is no such partition"
+        }
+        (E::UnknownTopicOrPartition, _) => "the topic does not exist yet",
+        (E::LeaderNotAvailable, _) => "a partition has no leader",
+        (E::GroupIdNotFound, _) => "there is no such group",
+        (E::NonEmptyGroup, _) => "the group has members",
+        // A coordinator's errors for a commit from outside of a group that has members.
+        (E::UnknownMemberId | E::IllegalGeneration | E::StaleMemberEpoch | E::RebalanceInProgress, _) => {
+            "the group has members: stop them first"
+        }
+        _ => "Kafka does not take it",
+    }
+}

@@ -1,0 +1,204 @@
+//! Manual control of share groups: applications that are driven call by call, the settings of a group, and the
+//! operations of `kafka-share-groups.sh`.
+
+use crate::base::{BrokerId, ErrorCode, GroupId, NodeId, Offset, PartitionId};
+use crate::client::share_consumer::Hand;
+use crate::node::NodeCommand;
+use crate::server::share::{DeadLetter, ShareCall, ShareOffsets};
+use crate::sim::World;
+use crate::wire::{AdminRequest, ShareConfig};
+use std::sync::Arc;
+
+/// A share group, as its coordinator has it.
+#[derive(Debug, Clone)]
+pub struct ShareGroupDescription {
+    /// The coordinator.
+    pub coordinator: BrokerId,
+    /// The group's epoch.
+    pub epoch: i32,
+    /// The epoch of the last assignment.
+    pub assignment_epoch: i32,
+    /// The members, each with its partitions.
+    pub members: Vec<(NodeId, Vec<u16>)>,
+}
+
+impl World {
+    /// Calls a method of a share consumer whose application [is driven from
+    /// outside](crate::client::share_consumer::ShareConsumerConfig::is_led).
+    pub fn lead_share_consumer(&mut self, consumer: u8, call: ShareCall) {
+        self.order(NodeId::ShareConsumer(consumer), NodeCommand::Lead(call), 0);
+    }
+
+    /// The results that a driven application has received.
+    pub fn share_hand(&mut self, consumer: u8) -> Option<&mut Hand> {
+        let place = usize::from(consumer).checked_sub(1)?;
+        self.nodes.share_consumers.get_mut(place)?.0.hand_mut()
+    }
+
+    /// The settings of a share group: its own, or else those of the brokers.
+    #[must_use]
+    pub fn share_group_config(&self, group: &str) -> ShareConfig {
+        let own = self.image().share_groups.get(group);
+        own.map_or_else(|| self.setup.broker.sharing.clone(), |own| (**own).clone())
+    }
+
+    /// Sets the settings of a share group.
+    ///
+    /// # Errors
+    /// `REQUEST_TIMED_OUT` when no controller is active.
+    pub fn configure_share_group(&mut self, group: &str, config: ShareConfig) -> Result<(), ErrorCode> {
+        let controller = self.active_controller().ok_or(ErrorCode::RequestTimedOut)?;
+        let request = AdminRequest::ShareGroupConfig {
+            group: group.into(),
+            config: Arc::new(config),
+        };
+        self.order(NodeId::Controller(controller), NodeCommand::Admin(request), 0);
+        Ok(())
+    }
+
+    /// Creates a dead-letter topic. `permits` is its `errors.deadletterqueue.group.enable`.
+    pub fn create_dead_letter_topic(&mut self, name: &str, permits: bool) {
+        self.share_states.letters.create(name, permits);
+    }
+
+    /// The records of a dead-letter topic.
+    #[must_use]
+    pub fn dead_letters(&self, topic: &str) -> &[DeadLetter] {
+        self.share_states.letters.letters(topic)
+    }
+
+    /// The partitions in which a share group has state, with its offsets. `None` for a partition in which it has not
+    /// finished or released any record yet.
+    #[must_use]
+    pub fn share_offsets(&self, group: &str) -> Vec<(u16, Option<ShareOffsets>)> {
+        let id: GroupId = group.into();
+        let described = self.share_states.partitions_of(group).map(|partition| {
+            let end = self.high_watermark(partition);
+            (partition.index, self.share_states.describe(partition, &id, end))
+        });
+        described.collect()
+    }
+
+    fn high_watermark(&self, partition: PartitionId) -> Offset {
+        let leader = self.image().leader(partition);
+        let replica = leader.and_then(|leader| self.broker(leader)?.replica(partition));
+        replica.map_or(0, |replica| replica.high_watermark)
+    }
+
+    /// DescribeShareGroups; `None` if the group does not exist.
+    #[must_use]
+    pub fn describe_share_group(&self, group: &str) -> Option<ShareGroupDescription> {
+        let mut brokers = self.nodes.brokers.iter().map(|(broker, _)| broker);
+        let coordinator = brokers.find(|broker| self.is_there(broker.id().into()) && broker.coordinates(group))?;
+        let known = coordinator.coordinator().share_group(group)?;
+        let partitions = |assigned: &[PartitionId]| assigned.iter().map(|id| id.index).collect();
+        let members = known.members().iter();
+        Some(ShareGroupDescription {
+            coordinator: coordinator.id(),
+            epoch: known.epoch(),
+            assignment_epoch: known.assignment_epoch(),
+            members: members
+                .map(|member| (member.member.node, partitions(&member.assignment)))
+                .collect(),
+        })
+    }
+
+    /// Returns the id of a group that exists and has no members. Only such a group can be changed.
+    fn empty_share_group(&self, group: &str) -> Result<GroupId, ErrorCode> {
+        match self.describe_share_group(group) {
+            Some(found) if !found.members.is_empty() => Err(ErrorCode::NonEmptyGroup),
+            _ if self.is_share_group(group) => Ok(group.into()),
+            _ => Err(ErrorCode::GroupIdNotFound),
+        }
+    }
+
+    /// Whether a share group has this name. A new coordinator knows an empty one only by its state.
+    #[must_use]
+    pub fn is_share_group(&self, group: &str) -> bool {
+        self.describe_share_group(group).is_some() || self.share_states.groups().any(|known| **known == *group)
+    }
+
+    /// The stored state of all share groups.
+    #[must_use]
+    pub fn share_states(&self) -> &crate::server::share::ShareStates {
+        &self.share_states
+    }
+
+    /// Sets start offsets, and deletes the state of partitions without one. That creates a group that does not exist.
+    pub(crate) fn alter_share_offsets(
+        &mut self,
+        group: &str,
+        offsets: &[(PartitionId, Option<Offset>)],
+    ) -> Result<(), ErrorCode> {
+        if self.empty_share_group(group) == Err(ErrorCode::NonEmptyGroup) {
+            return Err(ErrorCode::NonEmptyGroup);
+        }
+        let id: GroupId = group.into();
+        if !self.share_states.created.contains(&id) {
+            self.share_states.created.push(id.clone());
+        }
+        for &(partition, offset) in offsets {
+            match offset {
+                Some(offset) => self.share_states.reset(partition, &id, offset),
+                None => self.share_states.delete(partition, &id),
+            }
+            self.forget_accounts(group, Some(partition));
+        }
+        Ok(())
+    }
+
+    /// AlterShareGroupOffsets: sets the start offset of a group in a partition.
+    ///
+    /// # Errors
+    /// `GROUP_ID_NOT_FOUND`, or `NON_EMPTY_GROUP` while it has members.
+    pub fn reset_share_offsets(&mut self, group: &str, partition: u16, to: Offset) -> Result<(), ErrorCode> {
+        let id = self.empty_share_group(group)?;
+        let listed = self.setup.share_groups().find(|(_, listed)| listed.name == group);
+        let topic = self
+            .trace
+            .accounts
+            .id(listed.map_or(0, |(topic, _)| topic))
+            .ok_or(ErrorCode::UnknownTopicOrPartition)?;
+        let partition = PartitionId {
+            topic,
+            index: partition,
+        };
+        self.share_states.reset(partition, &id, to);
+        self.forget_accounts(group, Some(partition));
+        Ok(())
+    }
+
+    /// DeleteShareGroupOffsets: deletes a group's offsets, so that it starts over in all partitions.
+    ///
+    /// # Errors
+    /// As [`World::reset_share_offsets`].
+    pub fn delete_share_offsets(&mut self, group: &str) -> Result<(), ErrorCode> {
+        let id = self.empty_share_group(group)?;
+        let known: Vec<PartitionId> = self.share_states.partitions_of(group).collect();
+        for partition in known {
+            self.share_states.delete(partition, &id);
+        }
+        self.forget_accounts(group, None);
+        Ok(())
+    }
+
+    /// DeleteGroups.
+    ///
+    /// # Errors
+    /// As [`World::reset_share_offsets`].
+    pub fn delete_share_group(&mut self, group: &str) -> Result<(), ErrorCode> {
+        self.delete_share_offsets(group)?;
+        self.share_states.created.retain(|created| **created != *group);
+        for (broker, _) in &mut self.nodes.brokers {
+            broker.delete_share_group(group);
+        }
+        Ok(())
+    }
+
+    /// Makes the leaders read the group's state again, for one partition or for all.
+    fn forget_accounts(&mut self, group: &str, partition: Option<PartitionId>) {
+        for (broker, _) in &mut self.nodes.brokers {
+            broker.forget_share_partitions(group, partition);
+        }
+    }
+}

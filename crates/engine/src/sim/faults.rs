@@ -1,0 +1,382 @@
+//! Process faults: crash, stop, pause and restart, and the closed connections that the peers notice.
+//!
+//! A restarted consumer is a new process with the same number, the same group and the same `group.instance.id`; its
+//! memory is empty. Only its random stream continues, so that a restart does not repeat earlier draws.
+
+use super::network::link::Parcel;
+use super::network::{Impairment, Network};
+use super::processes::{Process, Reach, Resident, Waiting};
+use super::queue::Due;
+use super::start::bootstrap;
+use super::{CutView, Node, ProcessState, World, post};
+use crate::base::{BrokerId, EventId, NodeId, NodeSet, System};
+use crate::client::consumer::Consumer;
+use crate::node::{Input, NodeCommand};
+use crate::trace::{Fact, ProcessFault};
+use crate::wire::{Channel, Message, RequestBody};
+use std::collections::VecDeque;
+
+impl World {
+    /// Applies a fault to the process of `node`. Ignores faults that make no sense, such as starting a running process.
+    pub(super) fn fault(&mut self, node: NodeId, fault: ProcessFault, cause: EventId) {
+        if let NodeId::Worker(_) | NodeId::System(System::Pulsar) = node {
+            return self.fault_worker(node, fault, cause);
+        }
+        let Some(process) = self.processes.of(node) else { return };
+        let (state, is_up) = (process.state, process.is_up());
+        let residents = process.residents.iter().map(|resident| resident.node);
+        self.touched = self.touched.union(residents.collect());
+        self.processes.disturb();
+        match fault {
+            ProcessFault::Crash if is_up => self.kill(node, ProcessState::Crashed, cause),
+            ProcessFault::LoseDisk if state != ProcessState::DiskLost => self.lose_disk(node, cause),
+            ProcessFault::Stop if state == ProcessState::Paused => {
+                self.change(node, |process| process.stop_waits = Some(cause));
+            }
+            ProcessFault::Stop if state == ProcessState::Running => self.stop(node, cause),
+            ProcessFault::Pause if is_up && state != ProcessState::Paused => self.pause(node, cause),
+            ProcessFault::Resume if state == ProcessState::Paused => self.resume(node, cause),
+            ProcessFault::Start if !is_up => self.start_again(node, cause),
+            _ => {}
+        }
+        self.account_for_availability();
+    }
+
+    fn change(&mut self, node: NodeId, change: impl FnOnce(&mut Process)) {
+        if let Some(process) = self.processes.of_mut(node) {
+            change(process);
+        }
+    }
+
+    fn enter(&mut self, node: NodeId, state: ProcessState) {
+        let now = self.now;
+        self.change(node, |process| process.enter(state, now));
+    }
+
+    /// The running nodes in the process of `node`, the broker first.
+    fn residents(&self, node: NodeId) -> Vec<NodeId> {
+        let process = self.processes.of(node);
+        let residents = process.into_iter().flat_map(|process| &process.residents);
+        residents
+            .filter(|resident| resident.is_there())
+            .map(|resident| resident.node)
+            .collect()
+    }
+
+    /// `kill -9`: messages that were already sent still arrive, and the operating system closes the sockets.
+    fn kill(&mut self, node: NodeId, state: ProcessState, cause: EventId) {
+        let residents = self.residents(node);
+        self.enter(node, state);
+        self.change(node, |process| {
+            process.waiting.clear();
+            process.stop_waits = None;
+        });
+        for resident in &residents {
+            let died = self.trace.record(self.now, *resident, cause, Fact::ProcessCrashed);
+            self.mark_dead(*resident, died);
+        }
+        for resident in residents {
+            self.close_sockets(resident);
+            self.tell_killed(resident, false);
+        }
+    }
+
+    /// Deletes the broker's log directories. A controller's metadata log is on another disk (`metadata.log.dir`).
+    fn lose_disk(&mut self, node: NodeId, cause: EventId) {
+        let broker = self.processes.of(node).and_then(|process| {
+            let mut nodes = process.residents.iter().map(|resident| resident.node);
+            nodes.find_map(broker_of)
+        });
+        if self.processes.of(node).is_some_and(Process::is_up) {
+            self.kill(node, ProcessState::Crashed, cause);
+        }
+        let Some(id) = broker else { return };
+        self.enter(node, ProcessState::DiskLost);
+        let cause = self.processes.resident(id.into()).map_or(cause, |resident| {
+            let died_of_it = resident.died > cause;
+            if died_of_it { resident.died } else { cause }
+        });
+        self.trace.record(self.now, id.into(), cause, Fact::DiskLost);
+        if let Some((Node::Broker(broker), _)) = self.nodes.get(id.into()) {
+            broker.lose_disk();
+        }
+    }
+
+    /// SIGTERM: stops the broker first, then the controller of the same process (`KafkaRaftServer.shutdown`). A
+    /// consumer's application calls `close()`.
+    fn stop(&mut self, node: NodeId, cause: EventId) {
+        self.enter(node, ProcessState::ShuttingDown);
+        if let Some(first) = self.residents(node).first() {
+            let command = match first {
+                NodeId::Consumer(_) | NodeId::ShareConsumer(_) => NodeCommand::Close,
+                _ => NodeCommand::ShutDown,
+            };
+            self.order(*first, command, cause);
+        }
+    }
+
+    /// Handles the exit of a node: closes its sockets, then stops the next node of its process, or ends the process.
+    pub(super) fn exited(&mut self, node: NodeId, cause: EventId) {
+        self.processes.disturb();
+        if !self.processes.resident(node).is_some_and(Resident::is_there) {
+            return;
+        }
+        let stopped = self.trace.record(self.now, node, cause, Fact::ProcessStopped);
+        self.mark_dead(node, stopped);
+        self.close_sockets(node);
+        self.tell_killed(node, true);
+        if self.residents(node).is_empty() {
+            self.enter(node, ProcessState::Stopped);
+        } else {
+            self.stop(node, stopped);
+        }
+        self.account_for_availability();
+    }
+
+    /// SIGSTOP, or a long garbage collection: the peers get no notice.
+    fn pause(&mut self, node: NodeId, cause: EventId) {
+        // The controller may resume later, and still consider itself active.
+        for resident in self.residents(node) {
+            if let NodeId::Controller(number) = resident {
+                self.remember_image(number);
+            }
+        }
+        self.change(node, |process| process.before_pause = process.state);
+        self.enter(node, ProcessState::Paused);
+        for resident in self.residents(node) {
+            self.trace.record(self.now, resident, cause, Fact::ProcessPaused);
+        }
+    }
+
+    /// SIGCONT: the process handles the inputs that arrived during the pause, in their order.
+    fn resume(&mut self, node: NodeId, cause: EventId) {
+        let Some(process) = self.processes.of_mut(node) else {
+            return;
+        };
+        let state = process.before_pause;
+        let (waiting, stop_waits): (VecDeque<Waiting>, _) =
+            (std::mem::take(&mut process.waiting), process.stop_waits.take());
+        self.enter(node, state);
+        for resident in self.residents(node) {
+            self.trace.record(self.now, resident, cause, Fact::ProcessResumed);
+        }
+        // A resumed process reads its sockets before it checks timeouts, so a response that has arrived is not late
+        // (`NetworkClient.poll`: completed receives come before timed-out requests).
+        let (messages, others): (VecDeque<Waiting>, VecDeque<Waiting>) = waiting
+            .into_iter()
+            .partition(|waiting| matches!(waiting.input, Input::Message { .. }));
+        for Waiting {
+            node,
+            life,
+            input,
+            cause,
+        } in messages.into_iter().chain(others)
+        {
+            if self.processes.reach(node, life, false) == Reach::Handled {
+                self.hand_over(node, input, cause);
+            }
+        }
+        // The process may have ended meanwhile, if it was already shutting down.
+        let runs = self
+            .processes
+            .of(node)
+            .is_some_and(|process| process.state == ProcessState::Running);
+        if let Some(cause) = stop_waits.filter(|_| runs) {
+            self.stop(node, cause);
+        }
+    }
+
+    /// Restarts a process, with a new life for each of its nodes. The controller starts first, as in
+    /// `KafkaRaftServer.startup`.
+    fn start_again(&mut self, node: NodeId, cause: EventId) {
+        self.enter(node, ProcessState::Running);
+        self.back_in_group(node);
+        let Some(process) = self.processes.of_mut(node) else {
+            return;
+        };
+        for resident in &mut process.residents {
+            resident.life += 1;
+        }
+        let residents: Vec<NodeId> = process.residents.iter().rev().map(|resident| resident.node).collect();
+        for node in residents {
+            // The disk may have changed while the broker was down.
+            if let NodeId::Broker(n) = node {
+                let bytes_per_s = self.disk_of(BrokerId(n));
+                if let Some((Node::Broker(broker), _)) = self.nodes.get(node) {
+                    broker.find_disk(bytes_per_s);
+                }
+            }
+            self.hand_over(node, Input::Start, cause);
+            if matches!(node, NodeId::Controller(_)) {
+                for topic in self.topics_wanted() {
+                    if !self.topic_names.contains(&topic.name) {
+                        self.order(node, NodeCommand::CreateTopic(topic), cause);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Ends the current life of a node.
+    fn mark_dead(&mut self, node: NodeId, died: EventId) {
+        if let Some(resident) = self.processes.resident_mut(node) {
+            resident.life += 1;
+            resident.died = died;
+        }
+    }
+
+    fn tell_killed(&mut self, node: NodeId, clean: bool) {
+        if let NodeId::Controller(number) = node {
+            self.remember_image(number);
+        }
+        if let NodeId::Relay(number) = node {
+            return self.forget_relay(number);
+        }
+        let bootstrap = bootstrap(&self.setup);
+        match self.nodes.get(node) {
+            Some((Node::Broker(broker), _)) => broker.killed(clean),
+            Some((Node::Controller(controller), _)) => controller.killed(),
+            Some((Node::Consumer(consumer), _)) => {
+                *consumer = Consumer::new(node.number(), consumer.config().clone(), bootstrap).with_output_of(consumer);
+            }
+            Some((Node::System(system), _)) => system.killed(),
+            Some((Node::ShareConsumer(consumer), _)) => *consumer = consumer.restarted(node.number(), bootstrap),
+            _ => {}
+        }
+    }
+
+    /// Closes all connections of a dead node. Each peer gets a disconnect, after the messages that were sent before.
+    fn close_sockets(&mut self, node: NodeId) {
+        let died = self.processes.resident(node).map_or(0, |resident| resident.died);
+        for (peer, channel) in self.network.close(node) {
+            self.close_connection(node, peer, channel, died);
+        }
+    }
+
+    fn close_connection(&mut self, from: NodeId, to: NodeId, channel: Channel, cause: EventId) {
+        let message = Message::Disconnect(channel);
+        let bytes = message.wire_bytes();
+        let parcel = Parcel {
+            from,
+            to,
+            message,
+            cause,
+            sent: self.now,
+            life: self.processes.life(to),
+        };
+        post(&mut self.network, &mut self.queue, parcel, bytes, Network::hold);
+    }
+
+    /// Handles a message that has arrived.
+    pub(super) fn arrive(&mut self, parcel: Parcel) {
+        let Parcel {
+            from,
+            to,
+            message,
+            cause,
+            life,
+            ..
+        } = parcel;
+        // A disconnect follows the requests of its connection, so it reaches the same life of the receiver.
+        let connects = matches!(message, Message::Request(_) | Message::Disconnect(_));
+        match (self.processes.reach(to, life, connects), message) {
+            (Reach::Handled, message) => self.hand_over(to, Input::Message { from, message }, cause),
+            (Reach::Waits, message) => self.wait(to, Input::Message { from, message }, cause),
+            (Reach::Void | Reach::Refused(_), Message::Disconnect(channel)) => {
+                self.network.never_heard(from, to, channel);
+            }
+            (Reach::Refused(died), Message::Request(request)) => {
+                if self.network.refuse(from, to, request.channel) {
+                    self.close_connection(to, from, request.channel, died);
+                }
+            }
+            (Reach::Void | Reach::Refused(_), _) => {}
+        }
+    }
+
+    /// Sends a command to a node. Dropped if the node is not running.
+    pub(super) fn order(&mut self, node: NodeId, command: NodeCommand, cause: EventId) {
+        let input = Input::Command(command);
+        match self.processes.reach(node, self.processes.life(node), false) {
+            Reach::Handled => self.tell(node, input, cause),
+            Reach::Waits => self.wait(node, input, cause),
+            Reach::Void | Reach::Refused(_) => {}
+        }
+    }
+
+    /// Keeps an input until the paused process resumes.
+    pub(super) fn wait(&mut self, node: NodeId, input: Input, cause: EventId) {
+        let life = self.processes.life(node);
+        self.change(node, |process| {
+            process.waiting.push_back(Waiting {
+                node,
+                life,
+                input,
+                cause,
+            });
+        });
+    }
+
+    /// Hands an input to a node, and first updates the world's records of connections and heartbeats.
+    pub(super) fn hand_over(&mut self, to: NodeId, input: Input, cause: EventId) {
+        if let Input::Message { from, message } = &input {
+            match (message, to) {
+                (Message::Disconnect(channel), _) => self.network.heard(*from, to, *channel),
+                (Message::Request(request), NodeId::Controller(controller)) => {
+                    let is_sign_of_life = matches!(
+                        request.body,
+                        RequestBody::BrokerHeartbeat(_) | RequestBody::BrokerRegistration(_)
+                    );
+                    if is_sign_of_life {
+                        self.note_heard(controller, *from);
+                    }
+                }
+                _ => {}
+            }
+        }
+        self.tell(to, input, cause);
+    }
+
+    /// Cuts the network. Messages that are already in flight across the cut are held, too.
+    pub(super) fn cut(&mut self, from: NodeSet, to: NodeSet) {
+        let (whole_from, whole_to) = (self.processes.whole(from), self.processes.whole(to));
+        self.network.cut(CutView { from, to }, whole_from, whole_to);
+        let network = &self.network;
+        let caught = self
+            .queue
+            .take_out(|due| matches!(due, Due::Message(parcel) if network.is_cut(parcel.from, parcel.to)));
+        for due in caught {
+            if let Due::Message(parcel) = due {
+                self.network.hold(parcel);
+            }
+        }
+        self.account_for_availability();
+    }
+
+    /// Adds delay and loss to the links between two sets of nodes.
+    pub(super) fn impair(&mut self, impairment: Impairment) {
+        self.network.impair(Impairment {
+            from: self.processes.whole(impairment.from),
+            to: self.processes.whole(impairment.to),
+            ..impairment
+        });
+    }
+
+    /// Ends all network faults. Messages that were held arrive.
+    pub(super) fn heal(&mut self) {
+        for (at, parcel) in self.network.heal(self.now) {
+            self.queue.push(at, Due::Message(parcel));
+        }
+        self.account_for_availability();
+    }
+}
+
+fn broker_of(node: NodeId) -> Option<BrokerId> {
+    match node {
+        NodeId::Broker(n) => Some(BrokerId(n)),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests;

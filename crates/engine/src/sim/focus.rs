@@ -1,0 +1,277 @@
+//! A run, seen from one topic and one group that reads it. Views and figures are those of a focus.
+
+use super::World;
+use crate::base::{NodeId, PartitionId, System, TopicId};
+use crate::client::consumer::Role;
+use crate::client::producer::partitioner_class::PartitionerClass;
+use crate::setup::{GroupSetup, Scope, Setup, TopicSetup};
+use crate::trace::{CommandFact, Event, Fact, GroupHistory, Reads, Writes};
+use std::ops::Deref;
+
+/// A topic and a group, by their names. Without a topic, it is the first one that the group reads. Without a group, it
+/// is the first one that reads the topic.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Selection {
+    /// The topic's name.
+    pub topic: Option<String>,
+    /// `group.id`. That of a retry topic stands for the group that it works for.
+    pub group: Option<String>,
+}
+
+impl Selection {
+    /// The index of the topic, and that of the group if the topic has one. Unknown names count as not given, and so
+    /// does a group that does not read the topic.
+    #[must_use]
+    pub fn find(&self, setup: &Setup) -> (usize, Option<usize>) {
+        let group = self
+            .group
+            .as_ref()
+            .and_then(|name| setup.groups.iter().position(|group| group.is_called(name)));
+        let topic = self.topic.as_ref().and_then(|name| setup.find_topic(name));
+        let topic = topic.or(group.map(|group| setup.topics_of(group)[0])).unwrap_or(0);
+        let group = group.filter(|group| setup.topics_of(*group).contains(&topic));
+        (topic, group.or_else(|| setup.groups_of(topic).next()))
+    }
+}
+
+/// A world, one of its topics, and one group that reads that topic.
+#[derive(Debug, Clone, Copy)]
+pub struct Focus<'w> {
+    world: &'w World,
+    /// The topic's index in the setup.
+    pub topic: usize,
+    /// The group's index in the setup.
+    pub group: usize,
+}
+
+impl World {
+    /// The focus on the first topic and its first group.
+    #[must_use]
+    pub fn first(&self) -> Focus<'_> {
+        self.on_topic(0)
+    }
+
+    /// The focus on a topic and a group.
+    #[must_use]
+    pub fn focus(&self, selection: &Selection) -> Focus<'_> {
+        let (topic, group) = selection.find(&self.setup);
+        self.on(topic, group.unwrap_or(0))
+    }
+
+    /// A focus on each topic, with its first group.
+    pub fn topics(&self) -> impl Iterator<Item = Focus<'_>> {
+        (0..self.setup.topics.len()).map(|topic| self.on_topic(topic))
+    }
+
+    /// Every topic of a running world has a group, if only one without consumers.
+    pub fn on_topic(&self, topic: usize) -> Focus<'_> {
+        let reads = |group: &usize| self.trace.accounts.reads(topic, *group).is_some();
+        self.on(topic, (0..self.setup.groups.len()).find(reads).unwrap_or(0))
+    }
+
+    /// The focus on the topic and the group with these indices in the setup.
+    pub fn on(&self, topic: usize, group: usize) -> Focus<'_> {
+        Focus {
+            world: self,
+            topic,
+            group,
+        }
+    }
+
+    /// The topic that a producer writes to, or that a share consumer or a worker reads.
+    pub fn topic_of(&self, node: NodeId) -> Option<usize> {
+        match node {
+            NodeId::ShareConsumer(number) => {
+                let groups = self.setup.share_groups();
+                let mut members = groups.flat_map(|(topic, group)| std::iter::repeat_n(topic, group.consumers.into()));
+                members.nth(usize::from(number).checked_sub(1)?)
+            }
+            NodeId::Queue | NodeId::Worker(_) | NodeId::System(System::RabbitMq | System::Sqs | System::Pulsar) => {
+                Some(self.setup.topic_of_work_queue())
+            }
+            _ => self.trace.accounts.topic_of(node),
+        }
+    }
+
+    /// The group whose application a node runs. Share consumers and workers run that of their topic's first group, so
+    /// that the three can be compared.
+    #[inline]
+    pub fn application_of(&self, node: NodeId) -> Option<usize> {
+        match node {
+            NodeId::ShareConsumer(_) | NodeId::Worker(_) | NodeId::System(_) => {
+                Some(self.on_topic(self.topic_of(node)?).group)
+            }
+            _ => self.trace.accounts.group_of(node),
+        }
+    }
+}
+
+impl Deref for Focus<'_> {
+    type Target = World;
+
+    fn deref(&self) -> &World {
+        self.world
+    }
+}
+
+impl<'w> Focus<'w> {
+    /// The world as a whole.
+    #[must_use]
+    pub fn world(self) -> &'w World {
+        self.world
+    }
+
+    /// The settings of the topic and its producers at the start.
+    #[must_use]
+    pub fn topic(self) -> &'w TopicSetup {
+        &self.world.setup.topics[self.topic]
+    }
+
+    /// The settings of the group and its application at the start.
+    #[must_use]
+    pub fn group(self) -> &'w GroupSetup {
+        &self.world.setup.groups[self.group]
+    }
+
+    /// The name of the topic that the group's consumers with that role read.
+    #[must_use]
+    pub fn topic_for(self, role: Role) -> String {
+        match role {
+            Role::Main => self.topic().name.clone(),
+            _ => self.setup.topic_for(self.group, role),
+        }
+    }
+
+    /// The id of the topic, once it exists.
+    #[must_use]
+    pub fn topic_id(self) -> Option<TopicId> {
+        self.trace.accounts.id(self.topic)
+    }
+
+    /// Sums over the records that were written to the topic.
+    #[must_use]
+    pub fn writes(self) -> &'w Writes {
+        self.world.trace.accounts.writes(self.topic)
+    }
+
+    /// Sums over the records that the group has read from the topic.
+    #[must_use]
+    pub fn reads(self) -> &'w Reads {
+        let reads = self.world.trace.accounts.reads(self.topic, self.group);
+        reads.expect("invariant the-group-of-a-focus-reads-its-topic")
+    }
+
+    /// The history of the group.
+    #[must_use]
+    pub fn history(self) -> Option<&'w GroupHistory> {
+        self.world.trace.groups().of(self.group_key(self.group().name())?)
+    }
+
+    /// A focus on each group of the topic.
+    pub fn groups(self) -> impl Iterator<Item = Self> {
+        self.world
+            .setup
+            .groups_of(self.topic)
+            .map(move |group| Self { group, ..self })
+    }
+
+    /// The partitioner of one of the topic's producers.
+    #[must_use]
+    pub fn partitioner_of(self, producer: u8) -> PartitionerClass {
+        let before = self.setup.producers_of(self.topic).start - 1;
+        self.topic().producer.partitioner_of(producer.saturating_sub(before))
+    }
+
+    /// The name that a command or a setting needs in front to reach this topic or this group. `None` for the first.
+    #[must_use]
+    pub fn address(self, scope: Scope) -> Option<&'w str> {
+        self.world.setup.address(scope, self.index(scope))
+    }
+
+    fn index(self, scope: Scope) -> usize {
+        match scope {
+            Scope::Run => 0,
+            Scope::Topic => self.topic,
+            Scope::Group => self.group,
+        }
+    }
+
+    /// Returns whether a node is a part of the cluster, or a client of the topic.
+    #[must_use]
+    pub fn shows(self, node: NodeId) -> bool {
+        match self.trace.accounts.group_of(node) {
+            Some(group) => self.trace.accounts.reads(self.topic, group).is_some(),
+            // A console consumer can work for no group of the setup.
+            None if matches!(node, NodeId::Consumer(_)) => false,
+            None => self.topic_of(node).is_none_or(|topic| topic == self.topic),
+        }
+    }
+
+    /// Returns whether a node belongs to an application that writes its results to the topic.
+    fn gets_results_of(self, node: NodeId) -> bool {
+        let group = self.trace.accounts.group_of(node);
+        group.is_some_and(|group| self.setup.groups[group].consumer.application.output_topic == self.topic().name)
+    }
+
+    /// Returns whether a partition belongs to another topic of the setup.
+    pub(crate) fn is_foreign(self, partition: PartitionId) -> bool {
+        self.trace
+            .accounts
+            .topic_with(partition.topic)
+            .is_some_and(|topic| topic != self.topic)
+    }
+
+    /// Returns whether an event concerns the topic, one of its clients or groups, or the cluster as a whole.
+    #[must_use]
+    pub fn concerns(self, event: &Event) -> bool {
+        if self.setup.topics.len() == 1 {
+            return true;
+        }
+        let is_shown = |name: &str| self.group_names().iter().any(|shown| shown == name);
+        match event.fact {
+            Fact::Commanded(CommandFact::For { .. }) => false,
+            Fact::Commanded(command) => {
+                let name = match self.trace.get(event.cause).map(|cause| cause.fact) {
+                    Some(Fact::Commanded(CommandFact::For { name, .. })) => {
+                        name.map(|name| &**self.dictionary.key_text(name))
+                    }
+                    _ => None,
+                };
+                match command.scope() {
+                    Scope::Run => true,
+                    Scope::Topic => self.setup.addressee(Scope::Topic, name) == Some(self.topic),
+                    Scope::Group => is_shown(name.unwrap_or(self.setup.default_name(Scope::Group))),
+                }
+            }
+            Fact::GroupState { group: Some(group), .. }
+            | Fact::GroupEpochBumped { group: Some(group), .. }
+            | Fact::GroupProtocolChosen { group: Some(group), .. }
+            | Fact::TargetAssignmentComputed { group: Some(group), .. }
+            | Fact::OffsetsReset { group, .. } => is_shown(self.dictionary.key_text(group)),
+            Fact::TopicCreated { topic, .. }
+            | Fact::TopicConfigured { topic }
+            | Fact::PartitionsAdded { topic, .. } => !self.is_foreign(topic.partition_at(0)),
+            Fact::Sent(sent) => self.shows(event.node) && self.shows(sent.to),
+            fact => {
+                (self.shows(event.node) || self.gets_results_of(event.node))
+                    && !fact.partition().is_some_and(|partition| self.is_foreign(partition))
+                    && (!fact.is_milestone() || fact.client().is_none_or(|client| self.shows(client)))
+            }
+        }
+    }
+
+    /// Returns whether an event belongs to the group's work on the topic, including its retry topics.
+    #[must_use]
+    pub fn is_of_group(self, event: &Event) -> bool {
+        self.trace.accounts.group_of(event.node) == Some(self.group) && self.concerns(event)
+    }
+
+    /// The names of the topic's groups, then those of the groups that read their retry topics and dead-letter topics.
+    pub(crate) fn group_names(self) -> Vec<String> {
+        let mut names: Vec<String> = self.groups().map(|focus| focus.group().name_for(Role::Main)).collect();
+        for group in self.groups().map(Self::group) {
+            names.extend(group.side_roles().into_iter().map(|role| group.name_for(role)));
+        }
+        names
+    }
+}

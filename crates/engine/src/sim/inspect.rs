@@ -1,0 +1,63 @@
+//! Read-only access to the inside of nodes, for the invariants of the `check` crate.
+
+use super::World;
+use crate::base::{BrokerId, GroupId, NodeId, NodeSet, Offset, TopicId};
+use crate::server::broker::Broker;
+use crate::wire::MetadataImage;
+
+impl World {
+    /// The nodes that the last step changed.
+    #[must_use]
+    pub fn touched(&self) -> NodeSet {
+        self.touched
+    }
+
+    /// Returns whether the node's process is running.
+    #[must_use]
+    pub fn is_running(&self, node: NodeId) -> bool {
+        self.processes.is_running(node)
+    }
+
+    /// Returns whether a topic is one of the setup, and neither a retry topic nor one of Kafka's own.
+    pub fn is_listed(&self, topic: TopicId) -> bool {
+        self.trace.accounts.topic_with(topic).is_some()
+    }
+
+    /// The brokers, ascending.
+    pub fn brokers(&self) -> impl Iterator<Item = &Broker> {
+        self.nodes.brokers.iter().map(|(broker, _)| broker)
+    }
+
+    /// A broker by its id.
+    #[must_use]
+    pub fn broker_of(&self, id: BrokerId) -> Option<&Broker> {
+        self.broker(id)
+    }
+
+    /// The authoritative metadata image.
+    #[must_use]
+    pub fn authoritative_image(&self) -> &MetadataImage {
+        self.image()
+    }
+
+    /// The group of a consumer.
+    pub fn group_of(&self, node: NodeId) -> Option<&GroupId> {
+        let NodeId::Consumer(number) = node else { return None };
+        self.consumer(number).map(|consumer| &consumer.config().group)
+    }
+
+    /// Returns whether a consumer's group reads the topic.
+    pub fn subscribes(&self, node: NodeId, topic: TopicId) -> bool {
+        let NodeId::Consumer(number) = node else { return false };
+        let image = self.image();
+        let name = image.topics.get(&topic).map(|state| &state.name);
+        self.consumer(number)
+            .is_some_and(|consumer| name.is_some_and(|name| consumer.config().topics.contains(name)))
+    }
+
+    /// The version of the authoritative image: its controller and its offset.
+    #[must_use]
+    pub fn image_version(&self) -> (u8, Offset) {
+        (self.authority().number(), self.image().offset)
+    }
+}

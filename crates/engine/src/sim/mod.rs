@@ -1,0 +1,523 @@
+//! The world: virtual time, the event queue, the network, and the loop that hands inputs to nodes.
+//!
+//! **Invariant:** only `observe` depends on the world; a node sees only a [`Ctx`](crate::node::Ctx).
+
+pub(crate) mod accounts;
+mod apps;
+mod authority;
+mod control;
+mod doctor;
+mod faults;
+mod focus;
+mod inspect;
+mod keyframe;
+mod network;
+pub(crate) mod processes;
+pub(crate) mod queue;
+mod start;
+
+pub use accounts::availability::Outage;
+pub use apps::monitor::{Alert, Metric};
+pub use apps::operator::{Rolled, Rolling};
+pub use apps::regions::Mirrored;
+pub use apps::work_queue::{QueueView, QueuedView, WorkerView};
+pub use control::not_done::NotDone;
+pub use control::share_by_hand::ShareGroupDescription;
+pub use focus::{Focus, Selection};
+pub use network::CutView;
+pub use processes::ProcessState;
+
+pub use crate::trace::Command;
+
+use crate::apps::application::Downstream;
+use crate::apps::systems::SystemNode;
+use crate::apps::work_queue::{WorkQueue, Worker};
+use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, Random, System, TopicId, grown};
+use crate::client::admin::AdminClient;
+use crate::client::consumer::Consumer;
+use crate::client::producer::Producer;
+use crate::client::share_consumer::ShareConsumer;
+use crate::node::{ConsumerFault, Ctx, Input, NodeCommand, Outbox, Timer};
+use crate::server::broker::Broker;
+use crate::server::controller::Controller;
+use crate::server::share::ShareStates;
+use crate::setup::Setup;
+use crate::trace::{Fact, Names, ProcessFault, Trace};
+use crate::wire::MetadataImage;
+use accounts::audit::Audit;
+use accounts::availability::Availability;
+use apps::regions::Crossing;
+use apps::source::Source;
+use apps::work_queue::WorkNodes;
+use control::not_done::NotDoneSoFar;
+use network::link::Parcel;
+use network::{Network, Way};
+use processes::{Processes, Reach};
+use queue::{Due, Queue};
+use std::sync::Arc;
+
+/// A run: all nodes, the messages between them, and the trace.
+///
+/// A clone shares batches and full log chunks with the original, and then runs independently.
+#[derive(Debug, Clone)]
+pub struct World {
+    pub(crate) setup: Arc<Setup>,
+    pub(crate) now: Micros,
+    pub(crate) queue: Queue,
+    pub(crate) network: Network,
+    pub(crate) processes: Processes,
+    pub(crate) nodes: Nodes,
+    pub(crate) dictionary: Arc<Dictionary>,
+    /// By topic.
+    pub(crate) sources: Vec<Source>,
+    pub(crate) share_states: ShareStates,
+    /// By group.
+    pub(crate) downstreams: Vec<Downstream>,
+    not_done: NotDoneSoFar,
+    outbox: Outbox,
+    pub(crate) trace: Trace,
+    /// The names of all topics that exist, by id.
+    topic_names: Vec<Arc<str>>,
+    /// By group: the numbers of the consumers that should run.
+    pub(crate) members: Vec<Vec<u8>>,
+    /// Consumers that were closed because their group was made smaller.
+    retired: Vec<u8>,
+    /// Whether the scenario's remaining actions are left out.
+    is_script_held: bool,
+    /// Whether the producers have stopped at the record limit.
+    is_stopped: bool,
+    /// By topic.
+    pub(crate) audits: Vec<Audit>,
+    touched: NodeSet,
+    availability: Availability,
+    /// Metadata image of a controller that has died or was paused.
+    last_image: Option<(QuorumEpoch, Arc<MetadataImage>)>,
+    /// Disk throughput limit of each broker, in bytes per second; `None` for no limit.
+    disks: Vec<Option<u64>>,
+    /// Time of the last heartbeat or registration, by controller and then by broker.
+    heard: Vec<Vec<Option<Micros>>>,
+    /// The second region, with `mirror.topic`.
+    west: Option<Box<World>>,
+    /// Messages that have left for the other region since its last round.
+    crossing: Vec<Crossing>,
+    alerts: Vec<Alert>,
+    rolling: Option<Box<Rolling>>,
+    /// The rate of the mirrored topic before its region went down. A failover continues with it.
+    interrupted_rate: u32,
+}
+
+/// The nodes, each with its random stream.
+#[derive(Debug, Clone)]
+pub(crate) struct Nodes {
+    admin: (AdminClient, Random),
+    controllers: Vec<(Controller, Random)>,
+    pub(crate) brokers: Vec<(Broker, Random)>,
+    pub(crate) producers: Vec<(Producer, Random)>,
+    /// Every consumer that ever started. A closed consumer keeps its number.
+    pub(crate) consumers: Vec<(Consumer, Random)>,
+    /// By consumer: the producer in its process, if its application sends records to retry topics.
+    pub(crate) relays: Vec<Option<(Producer, Random)>>,
+    /// The members of share groups.
+    pub(crate) share_consumers: Vec<(ShareConsumer, Random)>,
+    /// Nodes of the work queue, with `queue.workers`.
+    work: Option<Box<WorkNodes>>,
+    /// The systems around Kafka, in the order of their kinds.
+    systems: Vec<(System, SystemNode, Random)>,
+}
+
+impl World {
+    /// The current virtual time.
+    #[must_use]
+    pub fn now(&self) -> Micros {
+        self.now
+    }
+
+    /// The setup that the run started from, with the topics and groups that were created since.
+    #[must_use]
+    pub fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
+    /// The trace of the run: its events and the sums over them.
+    #[must_use]
+    pub fn trace(&self) -> &Trace {
+        &self.trace
+    }
+
+    /// The texts of keys and values.
+    #[must_use]
+    pub fn dictionary(&self) -> &Dictionary {
+        &self.dictionary
+    }
+
+    /// The names of keys and topics, needed to print the trace.
+    #[must_use]
+    pub fn names(&self) -> Names<'_> {
+        Names {
+            dictionary: &self.dictionary,
+            topics: &self.topic_names,
+            brokers: &self.setup.broker_ids,
+        }
+    }
+
+    /// The time of the next event; `None` if the queue is empty.
+    #[must_use]
+    pub fn next_event_at(&self) -> Option<Micros> {
+        self.queue.next_at()
+    }
+
+    /// Number of queued messages and timers.
+    #[must_use]
+    pub fn pending(&self) -> usize {
+        self.queue.len()
+    }
+
+    /// Handles the next event, and advances the time to it. Returns `false` if there is none.
+    pub fn step(&mut self) -> bool {
+        self.send_records(Micros::MAX, 1) == 1 || self.handle_due()
+    }
+
+    /// Handles the next event that is not an arrival. Returns `false` if there is none.
+    fn handle_due(&mut self) -> bool {
+        let Some((at, due)) = self.queue.pop() else {
+            return false;
+        };
+        debug_assert!(
+            at >= self.now,
+            "invariant time-goes-forward is broken, seed {}",
+            self.setup.seed
+        );
+        self.now = at;
+        self.touched = NodeSet::default();
+        match due {
+            Due::Message(parcel) => self.arrive(parcel),
+            Due::Timer {
+                node,
+                timer,
+                cause,
+                life,
+            } => match self.processes.reach(node, life, false) {
+                Reach::Handled => self.tell(node, Input::Timer(timer), cause),
+                Reach::Waits => self.wait(node, Input::Timer(timer), cause),
+                Reach::Void | Reach::Refused(_) => {}
+            },
+            Due::Handover {
+                to,
+                handover,
+                cause,
+                life,
+            } => match self.processes.reach(to, life, false) {
+                Reach::Handled => self.tell(to, Input::Handover(*handover), cause),
+                Reach::Waits => self.wait(to, Input::Handover(*handover), cause),
+                Reach::Void | Reach::Refused(_) => {}
+            },
+            // A process killed or stopped before its start time never starts.
+            Due::Start { node, cause } => match self.processes.reach(node, 0, false) {
+                Reach::Handled => self.tell(node, Input::Start, cause),
+                Reach::Waits => self.wait(node, Input::Start, cause),
+                Reach::Void | Reach::Refused(_) => {}
+            },
+            Due::Command(_) if self.is_script_held => {}
+            Due::Command(command) => self.execute(&command),
+            Due::Rate(topic) => self.follow_rate(topic),
+            Due::Round(System::Monitor) => self.scrape(),
+            Due::Round(System::Operator) => self.roll(),
+            Due::Round(_) => self.meet_west(),
+            Due::Admin(call) => self.administer(*call),
+        }
+        true
+    }
+
+    /// Sends at most `most` records of the producers' applications, until another event is due or `moment` has passed.
+    /// Returns their number. This is the hot path. A producer has only one life.
+    #[inline(never)]
+    fn send_records(&mut self, moment: Micros, most: u32) -> u32 {
+        let mut sent = 0;
+        while sent < most
+            && let Some(arrival) = self.queue.pop_arrival(moment)
+        {
+            sent += 1;
+            self.now = arrival.place.at();
+            self.touched = NodeSet::default();
+            let mut next = None;
+            self.visit(NodeId::Producer(arrival.producer), arrival.cause, |node, ctx| {
+                if let Node::Producer(producer) = node {
+                    next = producer.send_next(arrival.schedule, ctx);
+                }
+            });
+            if let Some((at, schedule)) = next {
+                self.queue.push_arrival(at, arrival.producer, schedule, arrival.cause);
+            }
+        }
+        sent
+    }
+
+    /// Handles all events up to and including `moment`, and advances the time to it.
+    pub fn run_until(&mut self, moment: Micros) {
+        while !self.run_some(moment, u32::MAX) {}
+    }
+
+    /// Handles at most `inputs` events, none after `moment`, and returns whether `moment` is reached. For callers that
+    /// share a thread with the user interface and must return soon.
+    pub fn run_some(&mut self, moment: Micros, mut inputs: u32) -> bool {
+        while inputs > 0 {
+            if self.queue.next_at().is_none_or(|at| at > moment) {
+                self.now = self.now.max(moment);
+                self.audit();
+                return true;
+            }
+            let sent = self.send_records(moment, inputs);
+            if sent == 0 {
+                self.handle_due();
+            }
+            inputs -= sent.max(1);
+        }
+        self.audit();
+        false
+    }
+
+    /// Executes a command now.
+    pub fn command(&mut self, command: &Command) {
+        self.touched = NodeSet::default();
+        self.execute(command);
+    }
+
+    /// Schedules a command at `at`, or now if `at` has passed.
+    pub fn schedule(&mut self, at: Micros, command: Command) {
+        self.queue.push(at.max(self.now), Due::Command(Box::new(command)));
+    }
+
+    /// Hands an input to a node, and carries out the effects that the node requests.
+    fn tell(&mut self, to: NodeId, input: Input, cause: EventId) {
+        if let (NodeId::Consumer(consumer), Input::Start) = (to, &input) {
+            self.share_fault(consumer, ConsumerFault::Start, cause);
+        }
+        self.visit(to, cause, |node, ctx| match node {
+            Node::Admin(node) => node.on(input, ctx),
+            Node::Controller(node) => node.on(input, ctx),
+            Node::Broker(node) => node.on(input, ctx),
+            Node::Producer(node) => node.on(input, ctx),
+            Node::Consumer(node) => node.on(input, ctx),
+            Node::ShareConsumer(node) => node.on(input, ctx),
+            Node::Queue(node) => node.on(input, ctx),
+            Node::Worker(node) => node.on(input, ctx),
+            Node::System(node) => node.on(input, ctx),
+        });
+    }
+
+    /// Runs `act` on a node, and carries out the effects that the node requests.
+    #[inline(always)]
+    fn visit(&mut self, id: NodeId, cause: EventId, act: impl FnOnce(Node, &mut Ctx)) {
+        self.touched.add(id);
+        let (topic, group) = (self.trace.accounts.topic_of(id), self.application_of(id));
+        let Some((node, random)) = self.nodes.get(id) else {
+            return;
+        };
+        let mut ctx = Ctx {
+            now: self.now,
+            me: id,
+            cause,
+            random,
+            outbox: &mut self.outbox,
+            trace: &mut self.trace,
+            dictionary: &self.dictionary,
+            subjects: &mut self.sources[topic.unwrap_or(0)].subjects,
+            downstream: &mut self.downstreams[group.unwrap_or(0)],
+            share_states: &mut self.share_states,
+            record_limit: self.setup.limits.records,
+            bug: self.setup.bug,
+        };
+        act(node, &mut ctx);
+        let cause = ctx.cause;
+        self.carry_out(id);
+        if self.outbox.crashed || self.outbox.exited {
+            self.end(id, cause);
+        }
+    }
+
+    /// Ends the process of a node that has crashed or exited.
+    #[cold]
+    fn end(&mut self, node: NodeId, cause: EventId) {
+        if std::mem::take(&mut self.outbox.crashed) {
+            self.fault(node, ProcessFault::Crash, cause);
+        }
+        if std::mem::take(&mut self.outbox.exited) {
+            self.exited(node, cause);
+        }
+    }
+
+    #[inline(always)]
+    fn carry_out(&mut self, from: NodeId) {
+        // Most inputs are records that only join a batch.
+        if !self.outbox.messages.is_empty() {
+            self.post_messages(from);
+        }
+        if !self.outbox.handovers.is_empty() {
+            self.hand_over_all();
+        }
+        if !self.outbox.timers.is_empty() {
+            self.set_timers(from);
+        }
+        match from {
+            NodeId::Producer(_) => self.enforce_record_limit(),
+            NodeId::Broker(_) => self.account_for_leaders(),
+            NodeId::Controller(_) => {
+                self.learn_topics();
+                self.account_for_metadata();
+            }
+            NodeId::User => self.collect_refusals(),
+            NodeId::System(_) => self.send_remotely(),
+            _ => {}
+        }
+    }
+
+    #[inline(never)]
+    fn set_timers(&mut self, from: NodeId) {
+        let life = self.processes.life(from);
+        for (at, timer, cause) in &self.outbox.timers {
+            let (at, timer, cause) = (*at, *timer, *cause);
+            if let (NodeId::Producer(producer), Timer::Arrival(schedule)) = (from, timer) {
+                self.queue.push_arrival(at, producer, schedule, cause);
+                continue;
+            }
+            let due = Due::Timer {
+                node: from,
+                timer,
+                cause,
+                life,
+            };
+            self.queue.push(at, due);
+        }
+        self.outbox.timers.clear();
+    }
+
+    #[inline(never)]
+    fn post_messages(&mut self, from: NodeId) {
+        for (to, message, bytes, cause) in self.outbox.messages.drain(..) {
+            let parcel = Parcel {
+                from,
+                to,
+                message,
+                cause,
+                sent: self.now,
+                life: self.processes.life(to),
+            };
+            post(
+                &mut self.network,
+                &mut self.queue,
+                parcel,
+                bytes,
+                Network::hold_or_give_up,
+            );
+        }
+    }
+
+    #[inline(never)]
+    fn hand_over_all(&mut self) {
+        for (to, handover, cause) in self.outbox.handovers.drain(..) {
+            let life = self.processes.life(to);
+            let handover = Box::new(handover);
+            self.queue.push(
+                self.now,
+                Due::Handover {
+                    to,
+                    handover,
+                    cause,
+                    life,
+                },
+            );
+        }
+    }
+
+    /// Stops the producers at the record limit. Messages and timers in the queue are still handled.
+    fn enforce_record_limit(&mut self) {
+        if self.trace.counters().sent >= self.setup.limits.records && !self.is_stopped {
+            self.stop_producers();
+        }
+    }
+
+    #[cold]
+    fn stop_producers(&mut self) {
+        let records = self.trace.counters().sent;
+        self.is_stopped = true;
+        let cause = self
+            .trace
+            .record(self.now, NodeId::User, 0, Fact::RecordLimitReached { records });
+        for number in 1..=self.setup.producer_count() {
+            self.tell(NodeId::Producer(number), Input::Command(NodeCommand::Stop), cause);
+        }
+    }
+
+    /// A new active controller may give an id to another topic, if the first one was never committed.
+    fn learn_topics(&mut self) {
+        let known = self.image().topics.iter();
+        let new = known.filter(|(id, state)| self.topic_names.get(usize::from(id.0)) != Some(&state.name));
+        let new: Vec<(TopicId, Arc<str>)> = new.map(|(id, state)| (*id, state.name.clone())).collect();
+        for (id, name) in new {
+            if let Some(topic) = self.setup.find_topic(&name) {
+                self.trace.accounts.set_id(topic, id);
+            }
+            *grown(&mut self.topic_names, id.0.into()) = name;
+        }
+    }
+}
+
+/// Queues a message for delivery, or holds it if its link is cut.
+#[inline]
+fn post(network: &mut Network, queue: &mut Queue, parcel: Parcel, bytes: u32, hold: fn(&mut Network, Parcel)) {
+    match network.send(parcel.sent, parcel.from, parcel.to, bytes, &parcel.message) {
+        Way::Arrives(at) => queue.push(at, Due::Message(parcel)),
+        Way::Cut => hold(network, parcel),
+        Way::Nowhere => {}
+    }
+}
+
+enum Node<'a> {
+    Admin(&'a mut AdminClient),
+    Controller(&'a mut Controller),
+    Broker(&'a mut Broker),
+    Producer(&'a mut Producer),
+    Consumer(&'a mut Consumer),
+    ShareConsumer(&'a mut ShareConsumer),
+    Queue(&'a mut WorkQueue),
+    Worker(&'a mut Worker),
+    System(&'a mut SystemNode),
+}
+
+impl Nodes {
+    #[inline(always)]
+    fn get(&mut self, id: NodeId) -> Option<(Node<'_>, &mut Random)> {
+        fn nth<T>(nodes: &mut [(T, Random)], number: u8) -> Option<(&mut T, &mut Random)> {
+            nodes
+                .get_mut(usize::from(number).checked_sub(1)?)
+                .map(|(node, random)| (node, random))
+        }
+        match id {
+            NodeId::User => Some((Node::Admin(&mut self.admin.0), &mut self.admin.1)),
+            NodeId::Controller(n) => {
+                nth(&mut self.controllers, n).map(|(node, random)| (Node::Controller(node), random))
+            }
+            NodeId::Broker(n) => nth(&mut self.brokers, n).map(|(node, random)| (Node::Broker(node), random)),
+            NodeId::Producer(n) => nth(&mut self.producers, n).map(|(node, random)| (Node::Producer(node), random)),
+            NodeId::Consumer(n) => nth(&mut self.consumers, n).map(|(node, random)| (Node::Consumer(node), random)),
+            NodeId::Relay(n) => {
+                let relay = self.relays.get_mut(usize::from(n).checked_sub(1)?)?.as_mut()?;
+                Some((Node::Producer(&mut relay.0), &mut relay.1))
+            }
+            NodeId::ShareConsumer(n) => {
+                nth(&mut self.share_consumers, n).map(|(node, random)| (Node::ShareConsumer(node), random))
+            }
+            NodeId::System(system) => {
+                let (_, node, random) = self.systems.iter_mut().find(|(id, ..)| *id == system)?;
+                Some((Node::System(node), random))
+            }
+            NodeId::Queue => {
+                let (node, random) = &mut self.work.as_mut()?.queue;
+                Some((Node::Queue(node), random))
+            }
+            NodeId::Worker(n) => {
+                nth(&mut self.work.as_mut()?.workers, n).map(|(node, random)| (Node::Worker(node), random))
+            }
+        }
+    }
+}

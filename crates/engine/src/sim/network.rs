@@ -1,0 +1,203 @@
+//! The network: routes messages over links, and tracks open connections.
+
+mod faults;
+pub(crate) mod link;
+#[cfg(test)]
+mod tests;
+
+use crate::base::{Micros, NodeId, Random, ShortMap};
+use crate::setup::{LinkConfig, NetworkConfig, Setup};
+use crate::wire::{Channel, Message};
+pub use faults::CutView;
+use faults::Faults;
+pub(super) use faults::Impairment;
+use link::{Channels, Direction, Link, Parcel};
+
+/// The links between nodes. Each direction of each pair is its own link, with its own random stream.
+#[derive(Debug, Clone)]
+pub(crate) struct Network {
+    maker: Maker,
+    /// Boxed, so that a search reads little memory.
+    links: ShortMap<Direction, Box<Link>>,
+}
+
+/// The parameters of new links.
+#[derive(Debug, Clone)]
+struct Maker {
+    config: NetworkConfig,
+    seed: u64,
+    /// Number of controllers that share a process with the broker of the same number.
+    combined: u8,
+    faults: Faults,
+}
+
+/// The fate of a message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Way {
+    /// The message arrives at this time.
+    Arrives(Micros),
+    /// The link is cut: it must be [held](Network::hold).
+    Cut,
+    /// The message is dropped: the other side has closed the connection.
+    Nowhere,
+}
+
+/// The link between two nodes of one process.
+const WITHIN_A_PROCESS: LinkConfig = LinkConfig {
+    latency_us: 10,
+    jitter_us: 0,
+    bytes_per_s: u64::MAX,
+};
+
+impl Network {
+    pub(super) fn new(setup: &Setup) -> Self {
+        Self {
+            maker: Maker {
+                config: setup.network.clone(),
+                seed: setup.seed,
+                combined: if setup.combined { setup.controllers } else { 0 },
+                faults: Faults::default(),
+            },
+            links: ShortMap::new(),
+        }
+    }
+
+    /// Sends a message, and tracks open connections: a request opens one, and a disconnect closes it.
+    pub(super) fn send(&mut self, now: Micros, from: NodeId, to: NodeId, bytes: u32, message: &Message) -> Way {
+        if let Message::Disconnect(channel) = message {
+            self.link(to, from).closed(*channel);
+        }
+        let link = self.link(from, to);
+        match message {
+            Message::Request(request) => {
+                if link.stale.contains(request.channel) {
+                    return Way::Nowhere;
+                }
+                link.open.add(request.channel);
+            }
+            Message::Response(response) => {
+                if link.is_closed(response.channel) {
+                    return Way::Nowhere;
+                }
+            }
+            Message::Disconnect(channel) => {
+                link.open.remove(*channel);
+                link.stale.remove(*channel);
+            }
+            Message::Work(_) => {}
+        }
+        if link.is_cut() {
+            Way::Cut
+        } else {
+            Way::Arrives(link.arrival(now, bytes))
+        }
+    }
+
+    /// Holds a message that was sent into a cut, or was already in flight there.
+    pub(super) fn hold(&mut self, parcel: Parcel) {
+        self.link(parcel.from, parcel.to).trouble().hold(parcel);
+    }
+
+    /// Holds a message that a live node sends into a cut. A disconnect on a connection that the other side has never
+    /// seen is dropped instead. (If a process dies, [`Network::hold`] is used, because its peers' connections close as
+    /// well.)
+    #[cold]
+    pub(super) fn hold_or_give_up(&mut self, parcel: Parcel) {
+        let (from, to) = (parcel.from, parcel.to);
+        if let Message::Disconnect(channel) = parcel.message
+            && !self.link(from, to).trouble().give_up(channel)
+        {
+            self.link(to, from).know_closed(channel);
+        } else {
+            self.hold(parcel);
+        }
+    }
+
+    /// Closes all connections of a node. Returns the peers that get a disconnect, and the channels. Messages that the
+    /// peers send before the disconnect arrives are dropped.
+    pub(super) fn close(&mut self, node: NodeId) -> Vec<(NodeId, Channel)> {
+        let mut told = Vec::new();
+        for (Direction { from, to, .. }, link) in self.links.iter_mut() {
+            if *from == node {
+                told.extend(link.open.iter().map(|channel| (*to, channel)));
+                link.forget_all();
+            } else if *to == node {
+                told.extend(link.open.iter().map(|channel| (*from, channel)));
+                link.stale.add_all(link.open);
+                link.open = Channels::default();
+                if let Some(trouble) = &mut link.trouble {
+                    trouble.drop_held();
+                }
+            }
+        }
+        told.sort_unstable();
+        told.dedup();
+        told
+    }
+
+    /// Refuses a request to a node that is not running. Returns whether the sender needs a disconnect: only the first
+    /// refused request of a connection does.
+    pub(super) fn refuse(&mut self, from: NodeId, to: NodeId, channel: Channel) -> bool {
+        let link = self.link(from, to);
+        let is_open = link.open.contains(channel);
+        if is_open {
+            link.open.remove(channel);
+            link.stale.add(channel);
+        }
+        is_open
+    }
+
+    /// Records that a disconnect reached a node that is no longer running.
+    pub(super) fn never_heard(&mut self, from: NodeId, to: NodeId, channel: Channel) {
+        self.link(to, from).know_closed(channel);
+    }
+
+    /// Records that a node has received a disconnect.
+    pub(super) fn heard(&mut self, from: NodeId, to: NodeId, channel: Channel) {
+        let back = self.link(to, from);
+        back.know_closed(channel);
+        back.stale.remove(channel);
+        if let Some(trouble) = &mut back.trouble {
+            trouble.drop_responses(channel);
+        }
+    }
+
+    fn link(&mut self, from: NodeId, to: NodeId) -> &mut Link {
+        let maker = &self.maker;
+        self.links
+            .or_insert_with(Direction::new(from, to), || Box::new(maker.link(from, to)))
+    }
+}
+
+impl Maker {
+    #[cold]
+    fn link(&self, from: NodeId, to: NodeId) -> Link {
+        let random = Random::named(self.seed, &format!("link {from} {to}"));
+        if self.is_within(from, to) {
+            return Link::new(WITHIN_A_PROCESS, random);
+        }
+        let mut link = Link::new(self.config.between(from, to), random);
+        self.faults.befall(from, to, &mut link);
+        link
+    }
+
+    /// Returns whether both nodes run in one process.
+    fn is_within(&self, from: NodeId, to: NodeId) -> bool {
+        match (from, to) {
+            (NodeId::Broker(b), NodeId::Controller(c)) | (NodeId::Controller(c), NodeId::Broker(b)) => {
+                b == c && c <= self.combined
+            }
+            _ => false,
+        }
+    }
+}
+
+impl NetworkConfig {
+    fn between(&self, from: NodeId, to: NodeId) -> LinkConfig {
+        match (from, to) {
+            (NodeId::Controller(_), _) | (_, NodeId::Controller(_)) => self.controller,
+            (NodeId::Broker(_), NodeId::Broker(_)) => self.broker,
+            _ => self.client,
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! Cuts and impairments: which links they affect, and how they end.
+
+use super::Network;
+use crate::base::{Micros, NodeId, NodeSet};
+use crate::sim::network::link::{Direction, Link, Parcel};
+
+/// A one-way cut of the network: messages from `from` to `to` do not arrive.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct CutView {
+    /// The senders.
+    pub from: NodeSet,
+    /// The receivers.
+    pub to: NodeSet,
+}
+
+/// The current faults of the network. They also affect links that are created later.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Faults {
+    cuts: Vec<Cut>,
+    impairments: Vec<Impairment>,
+}
+
+/// A one-way cut.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Cut {
+    /// The nodes as the command named them.
+    shown: CutView,
+    /// All nodes on the same machines as the named ones.
+    from: NodeSet,
+    to: NodeSet,
+}
+
+/// Extra delay and loss on the links between two sets of nodes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::sim) struct Impairment {
+    pub(in crate::sim) from: NodeSet,
+    pub(in crate::sim) to: NodeSet,
+    /// Extra delay, one way.
+    pub(in crate::sim) delay_us: Micros,
+    /// Messages out of 1000 whose first transmission is lost.
+    pub(in crate::sim) loss_permille: u16,
+}
+
+/// Returns whether a link is between the two sets. `all` on one side means all nodes outside of the other side.
+fn befalls((from, to): (NodeSet, NodeSet), sender: NodeId, receiver: NodeId) -> bool {
+    let among_themselves = (to == NodeSet::ALL && from.contains(receiver) && from != NodeSet::ALL)
+        || (from == NodeSet::ALL && to.contains(sender) && to != NodeSet::ALL);
+    from.contains(sender) && to.contains(receiver) && !among_themselves
+}
+
+impl Cut {
+    fn befalls(&self, sender: NodeId, receiver: NodeId) -> bool {
+        befalls((self.from, self.to), sender, receiver)
+    }
+}
+
+impl Impairment {
+    fn befalls(&self, sender: NodeId, receiver: NodeId) -> bool {
+        befalls((self.from, self.to), sender, receiver) || befalls((self.from, self.to), receiver, sender)
+    }
+
+    fn befall(&self, link: &mut Link) {
+        let trouble = link.trouble();
+        trouble.delay_us = self.delay_us;
+        trouble.loss_permille = self.loss_permille;
+    }
+}
+
+impl Faults {
+    pub(super) fn befall(&self, from: NodeId, to: NodeId, link: &mut Link) {
+        if self.cuts.iter().any(|cut| cut.befalls(from, to)) {
+            link.trouble().is_cut = true;
+        }
+        for impairment in self
+            .impairments
+            .iter()
+            .filter(|impairment| impairment.befalls(from, to))
+        {
+            impairment.befall(link);
+        }
+    }
+}
+
+impl Network {
+    /// Cuts the links from one set of nodes to another. `shown` has the nodes that the command named, `from` and `to`
+    /// all nodes on the same machines. The caller must [hold](Network::hold) messages that are already in flight.
+    pub(in crate::sim) fn cut(&mut self, shown: CutView, from: NodeSet, to: NodeSet) {
+        let cut = Cut { shown, from, to };
+        let maker = &mut self.maker;
+        if !maker.faults.cuts.contains(&cut) {
+            maker.faults.cuts.push(cut);
+        }
+        for (Direction { from, to, .. }, link) in self.links.iter_mut() {
+            if cut.befalls(*from, *to) && !maker.is_within(*from, *to) {
+                link.trouble().is_cut = true;
+            }
+        }
+    }
+
+    /// Adds delay and loss to the links between two sets of nodes, both ways. The latest impairment of a link applies.
+    pub(in crate::sim) fn impair(&mut self, impairment: Impairment) {
+        let maker = &mut self.maker;
+        let same = |other: &Impairment| (other.from, other.to) == (impairment.from, impairment.to);
+        maker.faults.impairments.retain(|other| !same(other));
+        maker.faults.impairments.push(impairment);
+        for (Direction { from, to, .. }, link) in self.links.iter_mut() {
+            if impairment.befalls(*from, *to) && !maker.is_within(*from, *to) {
+                impairment.befall(link);
+            }
+        }
+    }
+
+    /// Ends all cuts and impairments. Returns the held messages with their new arrival times, link by link in order.
+    pub(in crate::sim) fn heal(&mut self, now: Micros) -> Vec<(Micros, Parcel)> {
+        self.maker.faults = Faults::default();
+        let links = self.links.iter_mut().filter(|(_, link)| link.trouble.is_some());
+        links.flat_map(|(_, link)| link.heal(now)).collect()
+    }
+
+    /// Returns whether the direction between two nodes is cut.
+    pub(in crate::sim) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+        let maker = &self.maker;
+        maker.faults.cuts.iter().any(|cut| cut.befalls(from, to)) && !maker.is_within(from, to)
+    }
+
+    /// The cuts, as the commands named them.
+    pub(crate) fn cuts(&self) -> impl Iterator<Item = CutView> {
+        self.maker.faults.cuts.iter().map(|cut| cut.shown)
+    }
+}

@@ -1,0 +1,243 @@
+//! One direction between two nodes: message delay, open connections, and messages held by a cut.
+
+use crate::base::{EventId, Micros, NodeId, Random};
+use crate::setup::LinkConfig;
+use crate::sim::processes::Life;
+use crate::wire::{Channel, Message};
+use std::cmp::Ordering;
+use std::collections::VecDeque;
+
+/// Initial retransmission timeout of TCP, which doubles with each further loss (RFC 6298; Linux starts at 200 ms within
+/// a data centre).
+const RETRANSMISSION_US: Micros = 200_000;
+/// Highest number of losses of one message.
+const MOST_LOSSES: u32 = 5;
+
+/// One direction between two nodes, with its own random stream. Messages stay in order, as with TCP.
+#[derive(Debug, Clone)]
+pub(crate) struct Link {
+    config: LinkConfig,
+    random: Random,
+    last_arrival: Micros,
+    /// When the sender has transmitted all earlier messages.
+    free_at: Micros,
+    /// Connections that the sender has opened, and that neither side has closed.
+    pub(crate) open: Channels,
+    /// Connections that the other side has closed, but the sender still considers open.
+    pub(crate) stale: Channels,
+    /// By channel: number of connections that the other side has closed, before the sender has noticed. Responses to
+    /// them are dropped.
+    closed: [u16; 4],
+    /// Current faults of the link; `None` for a healthy link.
+    pub(crate) trouble: Option<Box<Trouble>>,
+}
+
+/// The faults of a link.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Trouble {
+    /// No message gets through.
+    pub(crate) is_cut: bool,
+    /// Delay added to each message.
+    pub(crate) delay_us: Micros,
+    /// Messages lost, out of 1000.
+    pub(crate) loss_permille: u16,
+    /// Messages sent into the cut, in order. Bounded: a sender gives up after its timeout, and then removes the
+    /// requests of a connection that the other side has never seen.
+    held: VecDeque<Parcel>,
+}
+
+/// A message in flight.
+#[derive(Debug, Clone)]
+pub(crate) struct Parcel {
+    pub(crate) from: NodeId,
+    pub(crate) to: NodeId,
+    pub(crate) message: Message,
+    pub(crate) cause: EventId,
+    pub(crate) sent: Micros,
+    /// The receiver's life at the time of sending.
+    pub(crate) life: Life,
+}
+
+/// Sender and receiver. Compared by one number, because the network looks up a link for each message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Direction {
+    place: u32,
+    pub(crate) from: NodeId,
+    pub(crate) to: NodeId,
+}
+
+impl Ord for Direction {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.place.cmp(&other.place)
+    }
+}
+
+impl PartialOrd for Direction {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl Direction {
+    pub(crate) fn new(from: NodeId, to: NodeId) -> Self {
+        let place = u32::from(from.place()) << 16 | u32::from(to.place());
+        Self { place, from, to }
+    }
+}
+
+/// A set of connections from one node to another.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) struct Channels(u8);
+
+impl Channels {
+    const ALL: [Channel; 4] = [Channel::Data, Channel::Coordinator, Channel::Markers, Channel::Reader];
+
+    fn bit(channel: Channel) -> u8 {
+        1 << channel as u8
+    }
+
+    pub(crate) fn contains(self, channel: Channel) -> bool {
+        self.0 & Self::bit(channel) != 0
+    }
+
+    pub(crate) fn add(&mut self, channel: Channel) {
+        self.0 |= Self::bit(channel);
+    }
+
+    pub(crate) fn add_all(&mut self, others: Self) {
+        self.0 |= others.0;
+    }
+
+    pub(crate) fn remove(&mut self, channel: Channel) {
+        self.0 &= !Self::bit(channel);
+    }
+
+    pub(crate) fn iter(self) -> impl Iterator<Item = Channel> {
+        Self::ALL.into_iter().filter(move |channel| self.contains(*channel))
+    }
+}
+
+impl Link {
+    pub(crate) fn new(config: LinkConfig, random: Random) -> Self {
+        Self {
+            config,
+            random,
+            last_arrival: 0,
+            free_at: 0,
+            open: Channels::default(),
+            stale: Channels::default(),
+            closed: [0; 4],
+            trouble: None,
+        }
+    }
+
+    /// Computes the arrival time of a message that leaves now: after earlier messages on this link, plus transmission
+    /// time by size, latency, jitter, and the delay of faults.
+    pub(crate) fn arrival(&mut self, now: Micros, bytes: u32) -> Micros {
+        let config = &self.config;
+        let on_the_line = u64::from(bytes) * 1_000_000 / config.bytes_per_s.max(1);
+        self.free_at = self.free_at.max(now) + on_the_line;
+        let jitter = self.random.below_u64(config.jitter_us + 1);
+        let mut arrival = self.free_at + config.latency_us + jitter;
+        if let Some(trouble) = &self.trouble {
+            arrival += trouble.detour(&mut self.random);
+        }
+        self.last_arrival = arrival.max(self.last_arrival);
+        self.last_arrival
+    }
+
+    /// Records that the other side closed a connection: the sender's responses on it are dropped.
+    pub(crate) fn closed(&mut self, channel: Channel) {
+        let closed = &mut self.closed[channel as usize];
+        *closed = closed.saturating_add(1);
+    }
+
+    /// Records that the sender has noticed a closed connection, or never will.
+    pub(crate) fn know_closed(&mut self, channel: Channel) {
+        let closed = &mut self.closed[channel as usize];
+        *closed = closed.saturating_sub(1);
+    }
+
+    /// Clears the state of a dead sender: its next life knows none of the connections.
+    pub(crate) fn forget_all(&mut self) {
+        self.open = Channels::default();
+        self.stale = Channels::default();
+        self.closed = [0; 4];
+    }
+
+    /// Returns whether the other side has closed the connection on which the sender responds.
+    pub(crate) fn is_closed(&self, channel: Channel) -> bool {
+        self.closed[channel as usize] > 0
+    }
+
+    pub(crate) fn is_cut(&self) -> bool {
+        self.trouble.as_ref().is_some_and(|trouble| trouble.is_cut)
+    }
+
+    pub(crate) fn trouble(&mut self) -> &mut Trouble {
+        self.trouble.get_or_insert_default()
+    }
+
+    /// Ends the faults. Returns the held messages in order, with their arrival times: TCP retransmits some time after
+    /// the link works again.
+    pub(crate) fn heal(&mut self, now: Micros) -> Vec<(Micros, Parcel)> {
+        let held = self.trouble.take().map_or_else(VecDeque::new, |trouble| trouble.held);
+        if !held.is_empty() {
+            self.free_at = self.free_at.max(now) + self.random.below_u64(RETRANSMISSION_US + 1);
+        }
+        let arrive = held.into_iter().map(|parcel| {
+            let bytes = parcel.message.wire_bytes();
+            (self.arrival(now, bytes), parcel)
+        });
+        arrive.collect()
+    }
+}
+
+impl Trouble {
+    /// Extra delay of a message because of these faults.
+    fn detour(&self, random: &mut Random) -> Micros {
+        let mut detour = self.delay_us;
+        if self.loss_permille > 0 {
+            let losses = (0..MOST_LOSSES).take_while(|_| random.below(1_000) < u32::from(self.loss_permille));
+            detour += losses.map(|loss| RETRANSMISSION_US << loss).sum::<Micros>();
+        }
+        detour
+    }
+
+    /// Holds a message until the cut is healed.
+    pub(crate) fn hold(&mut self, parcel: Parcel) {
+        self.held.push_back(parcel);
+    }
+
+    /// Closes a connection on the sender's side. If the sender opened it during the cut, the other side has never seen
+    /// it: then removes its requests and returns `false`, because there is nothing to close.
+    pub(crate) fn give_up(&mut self, channel: Channel) -> bool {
+        let closes = |parcel: &Parcel| matches!(parcel.message, Message::Disconnect(closed) if closed == channel);
+        let Some(earlier) = self.held.iter().rposition(closes) else {
+            return true;
+        };
+        let mut place = 0;
+        self.held.retain(|parcel| {
+            place += 1;
+            let asks = matches!(&parcel.message, Message::Request(request) if request.channel == channel);
+            place <= earlier + 1 || !asks
+        });
+        false
+    }
+
+    /// Drops held responses on a connection that the client has closed.
+    pub(crate) fn drop_responses(&mut self, channel: Channel) {
+        self.held
+            .retain(|parcel| !matches!(&parcel.message, Message::Response(response) if response.channel == channel));
+    }
+
+    /// Drops all held messages, because the receiver is dead.
+    pub(crate) fn drop_held(&mut self) {
+        self.held.clear();
+    }
+
+    #[cfg(test)]
+    pub(crate) fn held(&self) -> usize {
+        self.held.len()
+    }
+}

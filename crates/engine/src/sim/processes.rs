@@ -1,0 +1,364 @@
+//! The processes of brokers, controllers and consumers: their states, and the lives of the nodes in them.
+//!
+//! **Invariant:** this module only tracks which nodes are running; `faults` carries out the consequences.
+
+use crate::base::{BrokerId, EventId, Micros, NodeId, NodeSet, System};
+use crate::node::Input;
+use crate::setup::Setup;
+use std::collections::VecDeque;
+
+/// State of a process.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum ProcessState {
+    /// Running.
+    #[default]
+    Running,
+    /// Running, in a controlled shutdown.
+    ShuttingDown,
+    /// Ended by a clean shutdown.
+    Stopped,
+    /// Killed.
+    Crashed,
+    /// Killed, and its log directories are lost.
+    DiskLost,
+    /// Suspended (SIGSTOP).
+    Paused,
+}
+
+/// Counts the starts and deaths of a node: even while it runs, odd while it is dead. Inputs for an earlier life are
+/// void. A producer has only one life.
+pub(super) type Life = u32;
+
+/// All processes that can have faults, in this order: the brokers, the controllers with their own process, the systems, the share
+/// consumers, and all consumers that ever started.
+#[derive(Debug, Clone)]
+pub(crate) struct Processes {
+    all: Vec<Process>,
+    brokers: u8,
+    controllers: u8,
+    consumers: u8,
+    /// The systems with a process. Their processes come after those of the controllers.
+    systems: Vec<System>,
+    /// Number of share consumers. Their processes come before those of the consumers.
+    share_consumers: u8,
+    /// Whether controller *n* shares a process with broker *n*.
+    combined: bool,
+    /// Whether no process has had a fault yet, so that checks can be skipped.
+    calm: bool,
+}
+
+/// A process, and the nodes in it.
+#[derive(Debug, Clone)]
+pub(crate) struct Process {
+    pub(crate) state: ProcessState,
+    pub(crate) since_us: Micros,
+    /// The state before the process was paused.
+    pub(super) before_pause: ProcessState,
+    /// The event that stops the process when it resumes.
+    pub(super) stop_waits: Option<EventId>,
+    /// The nodes in the process, the broker first.
+    pub(super) residents: Vec<Resident>,
+    /// Inputs that arrived during a pause. Bounded by the requests that peers have in flight: after a timeout, they
+    /// close the connection.
+    pub(super) waiting: VecDeque<Waiting>,
+}
+
+/// A node in its process.
+#[derive(Debug, Clone)]
+pub(super) struct Resident {
+    pub(super) node: NodeId,
+    pub(super) life: Life,
+    /// The event that ended its last life.
+    pub(super) died: EventId,
+}
+
+/// An input that a paused process handles when it resumes.
+#[derive(Debug, Clone)]
+pub(super) struct Waiting {
+    pub(super) node: NodeId,
+    pub(super) life: Life,
+    pub(super) input: Input,
+    pub(super) cause: EventId,
+}
+
+/// The fate of an input.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reach {
+    /// The node handles it now.
+    Handled,
+    /// The input waits until the process resumes.
+    Waits,
+    /// The input is dropped, because it was for an earlier life.
+    Void,
+    /// The connection is refused, because the node died at this event.
+    Refused(EventId),
+}
+
+impl Resident {
+    pub(super) fn is_there(&self) -> bool {
+        self.life.is_multiple_of(2)
+    }
+}
+
+impl Process {
+    fn new(residents: Vec<NodeId>) -> Self {
+        let resident = |node| Resident { node, life: 0, died: 0 };
+        Self {
+            state: ProcessState::Running,
+            since_us: 0,
+            before_pause: ProcessState::Running,
+            stop_waits: None,
+            residents: residents.into_iter().map(resident).collect(),
+            waiting: VecDeque::new(),
+        }
+    }
+
+    pub(super) fn enter(&mut self, state: ProcessState, now: Micros) {
+        self.state = state;
+        self.since_us = now;
+    }
+
+    /// Returns whether the process exists, running or paused.
+    pub(super) fn is_up(&self) -> bool {
+        matches!(
+            self.state,
+            ProcessState::Running | ProcessState::ShuttingDown | ProcessState::Paused
+        )
+    }
+}
+
+impl Processes {
+    pub(super) fn new(setup: &Setup) -> Self {
+        let with_broker = |n| setup.combined && n <= setup.controllers;
+        let brokers = (1..=setup.brokers).map(|n| {
+            let mate = with_broker(n).then_some(NodeId::Controller(n));
+            [NodeId::Broker(n)].into_iter().chain(mate).collect()
+        });
+        let own = if setup.combined { 0 } else { setup.controllers };
+        let controllers = (1..=own).map(|n| vec![NodeId::Controller(n)]);
+        let sharing = setup.share_consumer_count();
+        let sharers = (1..=sharing).map(|n| vec![NodeId::ShareConsumer(n)]);
+        let mut systems = System::ALL.to_vec();
+        systems.retain(|system| system.is_process() && setup.systems.has(*system));
+        let around = systems.iter().map(|system| vec![NodeId::System(*system)]);
+        Self {
+            all: brokers
+                .chain(controllers)
+                .chain(around)
+                .chain(sharers)
+                .map(Process::new)
+                .collect(),
+            systems,
+            share_consumers: sharing,
+            brokers: setup.brokers,
+            controllers: setup.controllers,
+            consumers: 0,
+            combined: setup.combined,
+            calm: true,
+        }
+    }
+
+    /// Adds the process of the next consumer. `residents` are its nodes, the consumer first.
+    pub(super) fn add_consumer(&mut self, residents: Vec<NodeId>) {
+        self.consumers = self.consumers.saturating_add(1);
+        self.all.push(Process::new(residents));
+    }
+
+    /// Must be called before the first change of a process.
+    pub(super) fn disturb(&mut self) {
+        self.calm = false;
+    }
+
+    /// The index of a node's process, and the node's index in it. `None` for producers, and for nodes that do not
+    /// exist.
+    fn place(&self, node: NodeId) -> Option<(usize, usize)> {
+        let index = |n: u8, most: u8| (1..=most).contains(&n).then(|| usize::from(n) - 1);
+        let clients = || self.all.len() - usize::from(self.consumers);
+        match node {
+            NodeId::Broker(n) => Some((index(n, self.brokers)?, 0)),
+            NodeId::Controller(n) if self.combined => Some((index(n, self.controllers)?, 1)),
+            NodeId::Controller(n) => Some((index(n, self.controllers)? + usize::from(self.brokers), 0)),
+            NodeId::ShareConsumer(n) => {
+                let first = clients() - usize::from(self.share_consumers);
+                Some((index(n, self.share_consumers)? + first, 0))
+            }
+            NodeId::System(system) => {
+                let first = clients() - usize::from(self.share_consumers) - self.systems.len();
+                Some((self.systems.iter().position(|known| *known == system)? + first, 0))
+            }
+            NodeId::Consumer(n) => Some((index(n, self.consumers)? + clients(), 0)),
+            NodeId::Relay(n) => Some((index(n, self.consumers)? + clients(), 1)),
+            _ => None,
+        }
+    }
+
+    /// The process of a node, if it can have faults.
+    pub(crate) fn of(&self, node: NodeId) -> Option<&Process> {
+        self.place(node).map(|(process, _)| &self.all[process])
+    }
+
+    /// The same as [`Processes::of`], mutable.
+    pub(super) fn of_mut(&mut self, node: NodeId) -> Option<&mut Process> {
+        self.place(node).map(|(process, _)| &mut self.all[process])
+    }
+
+    pub(super) fn resident(&self, node: NodeId) -> Option<&Resident> {
+        self.place(node)
+            .and_then(|(process, place)| self.all[process].residents.get(place))
+    }
+
+    pub(super) fn resident_mut(&mut self, node: NodeId) -> Option<&mut Resident> {
+        let (process, place) = self.place(node)?;
+        self.all[process].residents.get_mut(place)
+    }
+
+    /// The current life of a node.
+    pub(super) fn life(&self, node: NodeId) -> Life {
+        if self.calm {
+            return 0;
+        }
+        self.resident(node).map_or(0, |resident| resident.life)
+    }
+
+    /// The fate of an input that was sent or scheduled in `life` of the node and is due now. If the input `connects`
+    /// and was sent while the node was dead, it reaches the node's next life, or is refused if that has not begun. It
+    /// never reaches a later life, because a death closes all connections.
+    pub(super) fn reach(&self, node: NodeId, life: Life, connects: bool) -> Reach {
+        if self.calm {
+            return Reach::Handled;
+        }
+        let Some((process, place)) = self.place(node) else {
+            return Reach::Handled;
+        };
+        let process = &self.all[process];
+        let Some(resident) = process.residents.get(place) else {
+            return Reach::Void;
+        };
+        let is_next_life = connects && !life.is_multiple_of(2) && resident.life == life + 1;
+        match (resident.is_there(), resident.life == life || is_next_life) {
+            (true, true) if process.state == ProcessState::Paused => Reach::Waits,
+            (true, true) => Reach::Handled,
+            (false, true) if connects => Reach::Refused(resident.died),
+            _ => Reach::Void,
+        }
+    }
+
+    /// Returns whether a node handles inputs now.
+    pub(super) fn is_running(&self, node: NodeId) -> bool {
+        let Some((process, place)) = self.place(node).filter(|_| !self.calm) else {
+            return true;
+        };
+        let process = &self.all[process];
+        let is_there = process.residents.get(place).is_some_and(Resident::is_there);
+        is_there && process.state != ProcessState::Paused
+    }
+
+    /// Returns whether a node's process is running or paused.
+    pub(crate) fn is_there(&self, node: NodeId) -> bool {
+        self.calm || self.resident(node).is_none_or(Resident::is_there)
+    }
+
+    /// Adds to a set all nodes that share a process with one of its nodes: a cut affects the whole machine.
+    pub(super) fn whole(&self, set: NodeSet) -> NodeSet {
+        let in_it = self
+            .all
+            .iter()
+            .filter(|process| process.residents.iter().any(|resident| set.contains(resident.node)));
+        let nodes = in_it.flat_map(|process| process.residents.iter().map(|resident| resident.node));
+        set.union(nodes.collect())
+    }
+
+    /// The number of the controller that shares a broker's process.
+    pub(crate) fn controller_of(&self, broker: BrokerId) -> Option<u8> {
+        (self.combined && broker.0 <= self.controllers).then_some(broker.0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const B1: NodeId = NodeId::Broker(1);
+    const C1: NodeId = NodeId::Controller(1);
+
+    fn processes(controllers: u8, combined: bool) -> Processes {
+        Processes::new(&Setup {
+            controllers,
+            combined,
+            ..Setup::new(1, "topic")
+        })
+    }
+
+    #[test]
+    fn a_controller_has_its_own_process_or_shares_that_of_the_broker_with_its_number() {
+        let apart = processes(3, false);
+        assert_eq!(
+            (apart.all.len(), apart.place(B1), apart.place(C1)),
+            (6, Some((0, 0)), Some((3, 0)))
+        );
+        let together = processes(1, true);
+        assert_eq!((together.all.len(), together.place(C1)), (3, Some((0, 1))));
+        assert_eq!(together.place(NodeId::Broker(2)), Some((1, 0)));
+        assert_eq!([1, 2].map(|n| together.controller_of(BrokerId(n))), [Some(1), None]);
+        assert_eq!(together.whole(NodeSet::only(B1)), [B1, C1].into_iter().collect());
+        assert_eq!(apart.whole(NodeSet::only(B1)), NodeSet::only(B1));
+    }
+
+    #[test]
+    fn a_consumer_has_a_process_once_it_starts() {
+        let mut processes = processes(3, true);
+        let c = NodeId::Consumer;
+        processes.add_consumer(vec![c(1)]);
+        processes.add_consumer(vec![c(2)]);
+        assert_eq!(
+            [c(1), c(2), c(3)].map(|c| processes.place(c)),
+            [Some((3, 0)), Some((4, 0)), None]
+        );
+        assert_eq!(processes.whole(NodeSet::only(c(2))), NodeSet::only(c(2)));
+    }
+
+    #[test]
+    fn nodes_outside_of_the_setup_have_no_process() {
+        let processes = processes(1, false);
+        for node in [
+            NodeId::Broker(9),
+            NodeId::Controller(2),
+            NodeId::Broker(0),
+            NodeId::Consumer(1),
+            NodeId::User,
+        ] {
+            assert!(processes.of(node).is_none() && processes.resident(node).is_none());
+        }
+    }
+
+    #[test]
+    fn inputs_for_an_earlier_life_are_void() {
+        let mut processes = processes(1, false);
+        processes.disturb();
+        let live = |processes: &mut Processes, life| processes.resident_mut(B1).unwrap().life = life;
+        assert_eq!(processes.reach(B1, 0, true), Reach::Handled);
+        live(&mut processes, 1);
+        processes.resident_mut(B1).unwrap().died = 7;
+        assert_eq!(
+            processes.reach(B1, 0, true),
+            Reach::Void,
+            "its sender is told by the closing"
+        );
+        assert_eq!(processes.reach(B1, 1, true), Reach::Refused(7));
+        assert_eq!(processes.reach(B1, 1, false), Reach::Void);
+        live(&mut processes, 2);
+        assert_eq!(processes.reach(B1, 0, true), Reach::Void);
+        assert_eq!(processes.reach(B1, 1, true), Reach::Handled, "it came up in time");
+        assert_eq!(processes.reach(B1, 1, false), Reach::Void, "an answer to who is gone");
+        live(&mut processes, 4);
+        assert_eq!(
+            processes.reach(B1, 1, true),
+            Reach::Void,
+            "the connection was closed when the second life ended"
+        );
+        live(&mut processes, 2);
+        processes.of_mut(B1).unwrap().state = ProcessState::Paused;
+        assert_eq!(processes.reach(B1, 2, false), Reach::Waits);
+        assert_eq!(processes.reach(NodeId::Producer(1), 0, true), Reach::Handled);
+    }
+}

@@ -1,0 +1,293 @@
+//! The event queue, ordered by time and then by sequence.
+
+use super::Command;
+use super::control::admin::ControllerCall;
+use super::network::link::Parcel;
+use super::processes::Life;
+use crate::apps::application::Handover;
+use crate::base::{EventId, Micros, NodeId};
+use crate::node::Timer;
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
+
+/// An event in the queue.
+#[derive(Debug, Clone)]
+pub(crate) enum Due {
+    /// A message arrives.
+    Message(Parcel),
+    /// A timer expires.
+    Timer {
+        node: NodeId,
+        timer: Timer,
+        cause: EventId,
+        /// The life in which the node set the timer.
+        life: Life,
+    },
+    /// A node passes data to another node of the same process.
+    Handover {
+        to: NodeId,
+        handover: Box<Handover>,
+        cause: EventId,
+        /// The life of the receiver. The sender has the same life span, because it shares the process.
+        life: Life,
+    },
+    /// A node starts.
+    Start { node: NodeId, cause: EventId },
+    /// A command of the scenario, or of a replayed run.
+    Command(Box<Command>),
+    /// The producers start, or a burst of the workload begins or ends.
+    Rate(usize),
+    /// An administrator retries a request for which there was no active controller.
+    Admin(Box<ControllerCall>),
+    /// The monitoring, the operator or the link to the other region takes its next round.
+    Round(crate::base::System),
+}
+
+/// The timer for the next record of a producer's application ([`Timer::Arrival`]).
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Arrival {
+    pub(super) place: Place,
+    pub(super) producer: u8,
+    pub(super) schedule: u32,
+    pub(super) cause: EventId,
+}
+
+/// The event queue. Events with the same time keep the order in which they were added. The heap moves only small keys;
+/// the events stay in their slots.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Queue {
+    /// Sorted, the next arrival last: one for each producer, and a few outdated ones. Most events are arrivals, and a
+    /// short list is faster for them than the heap.
+    arrivals: Vec<Arrival>,
+    heap: BinaryHeap<Reverse<Place>>,
+    slots: Vec<Option<Due>>,
+    free: Vec<u32>,
+    sequence: u64,
+}
+
+/// A position in the queue: time, sequence and slot in one number, which doubles the speed of comparisons in the heap.
+/// 64 bits for the time, 40 for the sequence (10^12 events), and 24 for the slot (16 million events in the queue at
+/// once).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Place(u128);
+
+impl Place {
+    const SEQUENCE_BITS: u32 = 40;
+    const SLOT_BITS: u32 = 24;
+
+    fn new(at: Micros, sequence: u64, slot: u32) -> Self {
+        assert!(
+            sequence >> Self::SEQUENCE_BITS == 0 && slot >> Self::SLOT_BITS == 0,
+            "invariant queue-has-room is broken: input {sequence} in slot {slot}"
+        );
+        let below = sequence << Self::SLOT_BITS | u64::from(slot);
+        Self(u128::from(at) << 64 | u128::from(below))
+    }
+
+    pub(super) fn at(self) -> Micros {
+        (self.0 >> 64) as Micros
+    }
+
+    fn slot(self) -> usize {
+        (self.0 & ((1 << Self::SLOT_BITS) - 1)) as usize
+    }
+}
+
+impl Queue {
+    pub(super) fn push(&mut self, at: Micros, due: Due) {
+        let slot = match self.free.pop() {
+            Some(slot) => {
+                self.slots[slot as usize] = Some(due);
+                slot
+            }
+            None => {
+                self.slots.push(Some(due));
+                u32::try_from(self.slots.len() - 1).expect("the queue has fewer than four thousand million entries")
+            }
+        };
+        self.sequence += 1;
+        self.heap.push(Reverse(Place::new(at, self.sequence, slot)));
+    }
+
+    pub(super) fn any(&self, is_it: fn(&Due) -> bool) -> bool {
+        self.slots.iter().flatten().any(is_it)
+    }
+
+    /// Removes the events that are not to be kept.
+    pub(super) fn retain(&mut self, keep: fn(&Due) -> bool) {
+        for Reverse(place) in std::mem::take(&mut self.heap) {
+            match self.slots[place.slot()].take_if(|due| !keep(due)) {
+                Some(_) => self.free.push(place.slot() as u32),
+                None => self.heap.push(Reverse(place)),
+            }
+        }
+    }
+
+    #[inline(always)]
+    pub(super) fn push_arrival(&mut self, at: Micros, producer: u8, schedule: u32, cause: EventId) {
+        self.sequence += 1;
+        let arrival = Arrival {
+            place: Place::new(at, self.sequence, 0),
+            producer,
+            schedule,
+            cause,
+        };
+        let mut free = self.arrivals.len();
+        self.arrivals.push(arrival);
+        let arrivals = &mut self.arrivals[..=free];
+        // The new arrival has the highest sequence, so the time alone decides.
+        while free > 0 && arrivals[free - 1].place.at() <= at {
+            arrivals[free] = arrivals[free - 1];
+            free -= 1;
+        }
+        arrivals[free] = arrival;
+    }
+
+    /// Removes and returns the next arrival, if it is due by `moment` and no other event comes before it.
+    #[inline]
+    pub(super) fn pop_arrival(&mut self, moment: Micros) -> Option<Arrival> {
+        let next = self.arrivals.last()?.place;
+        let is_first = self.heap.peek().is_none_or(|Reverse(place)| next < *place);
+        if is_first && next.at() <= moment {
+            self.arrivals.pop()
+        } else {
+            None
+        }
+    }
+
+    #[inline]
+    pub(super) fn next_at(&self) -> Option<Micros> {
+        let arrival = self.arrivals.last().map(|arrival| arrival.place.at());
+        let other = self.heap.peek().map(|Reverse(place)| place.at());
+        arrival.into_iter().chain(other).min()
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.arrivals.len() + self.heap.len()
+    }
+
+    /// Removes and returns the next event that is not an arrival.
+    pub(super) fn pop(&mut self) -> Option<(Micros, Due)> {
+        let Reverse(place) = self.heap.pop()?;
+        Some((place.at(), self.empty(place)))
+    }
+
+    /// Removes the `wanted` events, and returns them in queue order. Scans the whole queue, so only for rare
+    /// operations.
+    pub(super) fn take_out(&mut self, wanted: impl Fn(&Due) -> bool) -> Vec<Due> {
+        let slots = &self.slots;
+        let mut taken = BinaryHeap::new();
+        self.heap.retain(|entry| {
+            let is_wanted = slots[entry.0.slot()].as_ref().is_some_and(&wanted);
+            if is_wanted {
+                taken.push(*entry);
+            }
+            !is_wanted
+        });
+        let mut out = Vec::with_capacity(taken.len());
+        while let Some(Reverse(place)) = taken.pop() {
+            out.push(self.empty(place));
+        }
+        out
+    }
+
+    /// All events except arrivals, with their times, in no particular order.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (Micros, &Due)> {
+        self.heap
+            .iter()
+            .filter_map(|Reverse(place)| Some((place.at(), self.slots[place.slot()].as_ref()?)))
+    }
+
+    fn empty(&mut self, place: Place) -> Due {
+        self.free.push(place.slot() as u32);
+        self.slots[place.slot()]
+            .take()
+            .expect("invariant queued-slot-is-filled is broken")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn arrivals_and_other_events_come_in_order() {
+        let mut queue = Queue::default();
+        let other = || Due::Start {
+            node: NodeId::User,
+            cause: 0,
+        };
+        queue.push_arrival(5, 1, 0, 0);
+        queue.push(5, other());
+        queue.push_arrival(5, 2, 0, 0);
+        queue.push_arrival(3, 3, 0, 0);
+        queue.push(2, other());
+        queue.push_arrival(9, 4, 0, 0);
+        assert_eq!(queue.len(), 6);
+        let order = std::iter::from_fn(|| {
+            let at = queue.next_at()?;
+            let next = queue
+                .pop_arrival(at)
+                .map(|arrival| (arrival.place.at(), arrival.producer));
+            Some((at, next.or_else(|| queue.pop().map(|(at, _)| (at, 0)))?))
+        });
+        let order: Vec<_> = order.collect();
+        assert_eq!(
+            order,
+            [(2, 0), (3, 3), (5, 1), (5, 0), (5, 2), (9, 4)].map(|next| (next.0, next))
+        );
+    }
+
+    #[test]
+    fn events_at_the_same_time_keep_their_order() {
+        let mut queue = Queue::default();
+        for (at, node) in [(5, 1), (3, 2), (5, 3), (3, 4)] {
+            queue.push(
+                at,
+                Due::Start {
+                    node: NodeId::Broker(node),
+                    cause: 0,
+                },
+            );
+        }
+        let mut order = Vec::new();
+        while let Some((at, Due::Start { node, .. })) = queue.pop() {
+            order.push((at, node.to_string()));
+            if order.len() == 1 {
+                queue.push(
+                    3,
+                    Due::Start {
+                        node: NodeId::Broker(5),
+                        cause: 0,
+                    },
+                );
+            }
+        }
+        let expected = [(3, "b2"), (3, "b4"), (3, "b5"), (5, "b1"), (5, "b3")];
+        assert_eq!(order, expected.map(|(at, node)| (at, node.to_owned())));
+    }
+
+    #[test]
+    fn taken_events_keep_their_order_and_the_rest_stays() {
+        let mut queue = Queue::default();
+        let start = |n| Due::Start {
+            node: NodeId::Broker(n),
+            cause: 0,
+        };
+        for (at, n) in [(5, 1), (3, 2), (5, 3), (3, 4), (1, 5)] {
+            queue.push(at, start(n));
+        }
+        let number = |due: &Due| match due {
+            Due::Start {
+                node: NodeId::Broker(n),
+                ..
+            } => *n,
+            _ => 0,
+        };
+        let taken: Vec<u8> = queue.take_out(|due| number(due) != 4).iter().map(number).collect();
+        assert_eq!(taken, [5, 2, 1, 3]);
+        queue.push(2, start(6));
+        let left: Vec<(Micros, u8)> = std::iter::from_fn(|| queue.pop().map(|(at, due)| (at, number(&due)))).collect();
+        assert_eq!(left, [(2, 6), (3, 4)]);
+    }
+}

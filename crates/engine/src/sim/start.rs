@@ -1,0 +1,247 @@
+//! Creates a world from its setup.
+
+use super::accounts::audit::Audit;
+use super::accounts::availability::Availability;
+use super::apps::source::Source;
+use super::apps::work_queue::WorkNodes;
+use super::control::not_done::NotDoneSoFar;
+use super::network::Network;
+use super::processes::Processes;
+use super::queue::{Due, Queue};
+use super::{Nodes, World};
+use crate::base::{BrokerId, Dictionary, NodeId, NodeSet, Random};
+use crate::client::admin::AdminClient;
+use crate::client::consumer::{ConsumerConfig, Role};
+use crate::client::producer::Producer;
+use crate::client::share_consumer::{ShareConsumer, ShareConsumerConfig};
+use crate::node::{Input, NodeCommand, Outbox};
+use crate::server::broker::Broker;
+use crate::server::controller::Controller;
+use crate::server::share::ShareStates;
+use crate::setup::{Limits, Setup};
+use crate::trace::Trace;
+use std::sync::Arc;
+
+impl World {
+    /// A world at time 0, before the first event.
+    ///
+    /// # Panics
+    /// If a value of the setup is out of bounds. `scenario::validate` reports such values earlier, with an explanation.
+    #[must_use]
+    pub fn new(setup: &Setup) -> Self {
+        Self::with_dictionary(setup, Dictionary::default())
+    }
+
+    /// A world whose keys have the ids that they have in another one.
+    pub(super) fn with_dictionary(setup: &Setup, mut dictionary: Dictionary) -> Self {
+        assert_bounds(setup);
+        let setup = &with_a_group_for_each_topic(setup);
+        // A key's place in the dictionary decides which producer sends it, so links depend on this order.
+        for role in [Role::Main].into_iter().chain(setup.groups[0].side_roles()) {
+            dictionary.key(&setup.groups[0].name_for(role));
+        }
+        let sources = setup.topics.iter().map(|topic| Source::new(topic, &mut dictionary));
+        let mut world = Self {
+            now: 0,
+            queue: Queue::default(),
+            network: Network::new(setup),
+            processes: Processes::new(setup),
+            nodes: nodes(setup),
+            sources: sources.collect(),
+            share_states: share_states(setup),
+            downstreams: Vec::new(),
+            not_done: NotDoneSoFar::default(),
+            outbox: Outbox::default(),
+            trace: Trace::new(setup.limits.trace_events),
+            topic_names: Vec::new(),
+            members: Vec::new(),
+            retired: Vec::new(),
+            is_script_held: false,
+            is_stopped: false,
+            audits: vec![Audit::default(); setup.topics.len()],
+            touched: NodeSet::default(),
+            availability: Availability::default(),
+            last_image: None,
+            disks: vec![None; setup.brokers.into()],
+            heard: vec![vec![None; setup.brokers.into()]; setup.controllers.into()],
+            west: None,
+            crossing: Vec::new(),
+            alerts: Vec::new(),
+            rolling: None,
+            interrupted_rate: 0,
+            dictionary: Arc::new(dictionary),
+            setup: Arc::new(setup.clone()),
+        };
+        for topic in &setup.topics {
+            world.trace.accounts.add_topic(topic.producers);
+        }
+        setup.groups.iter().for_each(|_| world.open_group());
+        (0..setup.topics.len()).for_each(|topic| world.configure_producers(topic));
+        world.start_nodes();
+        world
+    }
+
+    fn start_nodes(&mut self) {
+        let setup = self.setup.clone();
+        let topics = self.topics_wanted();
+        for controller in 1..=setup.controllers {
+            let node = NodeId::Controller(controller);
+            for topic in &topics {
+                self.tell(node, Input::Command(NodeCommand::CreateTopic(topic.clone())), 0);
+            }
+            self.queue.push(0, Due::Start { node, cause: 0 });
+        }
+        for broker in 1..=setup.brokers {
+            self.queue.push(
+                0,
+                Due::Start {
+                    node: NodeId::Broker(broker),
+                    cause: 0,
+                },
+            );
+        }
+        (0..setup.topics.len()).for_each(|topic| self.start_producers(topic, 0));
+        (0..setup.groups.len()).for_each(|group| self.start_group(group));
+        let share_consumers = (1..=setup.share_consumer_count()).map(NodeId::ShareConsumer);
+        for node in share_consumers.chain((1..=setup.work_queue.workers).map(NodeId::Worker)) {
+            let at = setup.groups[self.application_of(node).unwrap_or(0)].consumers_start_us;
+            self.queue.push(at, Due::Start { node, cause: 0 });
+        }
+        self.start_systems();
+        for (at, command) in &setup.commands {
+            self.schedule(*at, command.clone());
+        }
+    }
+}
+
+pub(super) fn bootstrap(setup: &Setup) -> Arc<[BrokerId]> {
+    (1..=setup.brokers).map(BrokerId).collect()
+}
+
+fn nodes(setup: &Setup) -> Nodes {
+    let stream = |node: NodeId| Random::named(setup.seed, &node.to_string());
+    let controller_config = Arc::new(setup.controller.clone());
+    let controllers = (1..=setup.controllers).map(|number| {
+        let mut stream = stream(NodeId::Controller(number));
+        let controller = Controller::new(number, setup.controllers, controller_config.clone(), &mut stream);
+        (controller, stream)
+    });
+    let voters: Arc<[NodeId]> = (1..=setup.controllers).map(NodeId::Controller).collect();
+    let config = Arc::new(setup.broker.clone());
+    let brokers = (1..=setup.brokers).map(|number| {
+        let rack = setup
+            .racks
+            .get(usize::from(number) - 1)
+            .map(|rack| rack.as_str().into());
+        let broker = Broker::new(BrokerId(number), rack, voters.clone(), config.clone())
+            .with_node_id(setup.broker_ids.of(BrokerId(number)));
+        (broker, stream(NodeId::Broker(number)))
+    });
+    let producers = (0..setup.topics.len())
+        .flat_map(|topic| producers_of(setup, topic))
+        .collect();
+    Nodes {
+        admin: (AdminClient::new(bootstrap(setup)), stream(NodeId::User)),
+        controllers: controllers.collect(),
+        brokers: brokers.collect(),
+        producers,
+        consumers: Vec::new(),
+        relays: Vec::new(),
+        share_consumers: share_consumers(setup),
+        work: WorkNodes::of(setup),
+        systems: Vec::new(),
+    }
+}
+
+/// The producers of a topic, each with its random stream.
+pub(super) fn producers_of(setup: &Setup, index: usize) -> Vec<(Producer, Random)> {
+    let (topic, mut producers) = (&setup.topics[index], Vec::new());
+    for (number, place) in setup.producers_of(index).zip(1..) {
+        let own = topic.own_producers.iter().find(|(of, _)| *of == place);
+        let mut config = own.map_or(&topic.producer, |(_, config)| config).clone();
+        config.topic = topic.name.as_str().into();
+        config.partitioners = vec![config.partitioner_of(place)];
+        if !config.transactional_id.is_empty() {
+            config.transactional_id = format!("{}-{number}", config.transactional_id).into();
+        }
+        let producer = Producer::new(number, Arc::new(config), bootstrap(setup));
+        producers.push((
+            producer,
+            Random::named(setup.seed, &NodeId::Producer(number).to_string()),
+        ));
+    }
+    producers
+}
+
+/// Creates the group's dead-letter topic, which permits share groups.
+fn share_states(setup: &Setup) -> ShareStates {
+    let mut states = ShareStates::default();
+    let topic = &setup.broker.sharing.dead_letter_topic;
+    if !topic.is_empty() {
+        states.letters.create(topic, true);
+    }
+    states
+}
+
+fn with_a_group_for_each_topic(given: &Setup) -> Setup {
+    let mut setup = given.clone();
+    for (topic, name) in given.missing_groups() {
+        setup.add_group_on(&name, topic);
+    }
+    setup
+}
+
+fn assert_bounds(setup: &Setup) {
+    let check = |holds: bool, setting: &str| assert!(holds, "invariant setup-is-valid: {setting}");
+    check((1..=Limits::MAX_BROKERS).contains(&setup.brokers), "brokers");
+    check(
+        (1..=Limits::MAX_CONTROLLERS).contains(&setup.controllers),
+        "controllers",
+    );
+    check(!setup.combined || setup.controllers <= setup.brokers, "process.roles");
+    check(setup.producer_count() <= Limits::MAX_ALL_PRODUCERS, "producers");
+    for topic in &setup.topics {
+        check((1..=Limits::MAX_PARTITIONS).contains(&topic.partitions), "partitions");
+        check(
+            (1..=setup.brokers).contains(&topic.replication_factor),
+            "replication.factor",
+        );
+    }
+    for group in &setup.groups {
+        check(group.consumers <= Limits::MAX_CONSUMERS, "consumers");
+    }
+}
+
+/// The consumers of all share groups, group after group.
+fn share_consumers(setup: &Setup) -> Vec<(ShareConsumer, Random)> {
+    let mut consumers = Vec::new();
+    for (topic, group) in setup.share_groups() {
+        let of_topic = &setup.topics[topic];
+        let number = of_topic
+            .share_groups
+            .iter()
+            .take_while(|other| other.name != group.name)
+            .count();
+        let application = &setup.groups[setup.groups_of(topic).next().unwrap_or(0)];
+        let config = ShareConsumerConfig {
+            consumer: ConsumerConfig {
+                group: group.name.as_str().into(),
+                ..application.consumer.clone()
+            },
+            acknowledgement_mode: of_topic.acknowledgement_mode,
+            acquire_mode: of_topic.acquire_mode,
+            is_led: false,
+            group_number: number as u8,
+        };
+        for _ in 0..group.consumers {
+            let number = u8::try_from(consumers.len() + 1).unwrap_or(u8::MAX);
+            let node = NodeId::ShareConsumer(number);
+            let random = Random::named(setup.seed, &node.to_string());
+            let own = setup.own_share_consumers.iter().find(|(of, _)| *of == number);
+            let mut config = own.map_or(&config, |(_, own)| own).clone();
+            config.consumer.topics = vec![of_topic.name.as_str().into()];
+            consumers.push((ShareConsumer::new(number, Arc::new(config), bootstrap(setup)), random));
+        }
+    }
+    consumers
+}

@@ -1,0 +1,291 @@
+//! A question that a step asks before its clip is played. The run decides which answer is right.
+
+use crate::checkpoint::Checkpoint;
+use crate::file::error::Place;
+use crate::file::faults::{Faults, Told};
+use crate::file::reader::Table;
+use crate::glossary::Glossary;
+use crate::target::Known;
+use crate::text::Text;
+use partitura_engine::setup::decimal::grouped;
+use partitura_engine::sim::World;
+
+/// A question with its possible answers.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Ask {
+    /// The question.
+    pub question: Text,
+    /// A hint with the knowledge that the answer needs.
+    pub hint: Option<Text>,
+    /// The possible answers.
+    pub answers: Answers,
+    /// Position of the question in the file.
+    pub place: Place,
+}
+
+/// The two kinds of answers.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Answers {
+    /// One of several choices.
+    Choices(Vec<Choice>),
+    /// A number to enter.
+    Number(Number),
+}
+
+/// One choice of a question.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Choice {
+    /// Text of the choice.
+    pub answer: Text,
+    /// Conditions that must all hold at the end of the clip for the choice to be right.
+    pub when: Vec<Checkpoint>,
+    /// Explanation why the choice is right or wrong.
+    pub why: Text,
+}
+
+/// A question whose answer is a number.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Number {
+    /// The measure whose value at the end of the clip is the right answer.
+    pub observe: Checkpoint,
+    /// Unit of the number, such as `records`.
+    pub unit: String,
+    /// Largest difference from the right number that is still accepted.
+    pub within: u64,
+    /// Explanation of the number.
+    pub why: Text,
+}
+
+/// The right answer according to the run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Solution {
+    /// Index of the right choice, from 0.
+    Choice(usize),
+    /// The right number.
+    Number(u64),
+    /// No choice is right, because the user has changed the run.
+    Nothing,
+}
+
+const FIELDS: [&str; 7] = ["question", "hint", "choices", "number", "unit", "within", "why"];
+const MOST_CHOICES: usize = 5;
+
+impl Ask {
+    /// Reads `[step.ask]` of the step with that number, from 1.
+    pub(crate) fn read(
+        table: &mut Table,
+        step: usize,
+        known: &Known,
+        glossary: &Glossary,
+        faults: &mut Faults,
+    ) -> Result<Self, Told> {
+        table.only(&FIELDS, faults);
+        let question = table.need("question", faults);
+        let question = question.and_then(|question| glossary.paragraph(&question, faults));
+        let hint = table.get("hint").map(|hint| glossary.paragraph(&hint, faults));
+        let answers = match (table.get("choices"), table.get("number")) {
+            (Some(choices), None) => {
+                let tables = faults.take(choices.tables("a choice"))?;
+                if !(2..=MOST_CHOICES).contains(&tables.len()) {
+                    let message = format!("a question has 2 to {MOST_CHOICES} choices, not {}", tables.len());
+                    return Err(faults.add(choices.error(message)));
+                }
+                let choices = faults.each(tables, |mut table, faults| {
+                    Choice::read(&mut table, step, known, glossary, faults)
+                });
+                choices.map(Answers::Choices)
+            }
+            (None, Some(number)) => {
+                let mut measured = faults.take(number.table("what is counted"))?;
+                let observe = Checkpoint::read_measure(&mut measured, step + 1, known, faults);
+                let observe = observe.and_then(|observe| own(observe, step, faults));
+                let unit = table.read("unit", faults, |unit| unit.line().map(str::to_owned));
+                let within = table.read_if_there("within", faults, |within| within.integer(0..=u64::MAX));
+                let why = table.need("why", faults);
+                let why = why.and_then(|why| glossary.paragraph(&why, faults));
+                Ok(Answers::Number(Number {
+                    observe: observe?,
+                    unit: unit?,
+                    within: within?.unwrap_or(0),
+                    why: why?,
+                }))
+            }
+            _ => {
+                let message = "a question has either choices or a number";
+                Err(faults.add(table.place().error(message.to_owned())))
+            }
+        };
+        Ok(Self {
+            question: question?,
+            hint: hint.transpose()?,
+            answers: answers?,
+            place: table.place(),
+        })
+    }
+
+    /// Current values of all measures that the answers depend on. The values at the start of the clip are the base for
+    /// `since`.
+    #[must_use]
+    pub fn counts(&self, world: &World) -> Vec<u64> {
+        match &self.answers {
+            Answers::Choices(choices) => {
+                let checkpoints = choices.iter().flat_map(|choice| &choice.when);
+                checkpoints.map(|checkpoint| checkpoint.observe(world)).collect()
+            }
+            Answers::Number(number) => vec![number.observe.observe(world)],
+        }
+    }
+
+    /// The right answer at the end of the clip. `before` has the [`counts`](Self::counts) at the start of the clip.
+    #[must_use]
+    pub fn solution(&self, before: &[u64], world: &World) -> Solution {
+        self.solutions(before, world)
+            .first()
+            .copied()
+            .unwrap_or(Solution::Nothing)
+    }
+
+    /// All right answers. A valid question has exactly one.
+    pub(crate) fn solutions(&self, before: &[u64], world: &World) -> Vec<Solution> {
+        let mut values = self.counts(world).into_iter().zip(before);
+        let mut next = |checkpoint: &Checkpoint| {
+            let (now, before) = values.next().unwrap_or((0, &0));
+            if checkpoint.since.is_some() {
+                now.saturating_sub(*before)
+            } else {
+                now
+            }
+        };
+        match &self.answers {
+            Answers::Choices(choices) => {
+                let holds = choices.iter().map(|choice| {
+                    let all: Vec<bool> = choice.when.iter().map(|c| c.holds(next(c))).collect();
+                    all.iter().all(|holds| *holds)
+                });
+                let holds: Vec<bool> = holds.collect();
+                let right = holds.iter().enumerate().filter(|(_, holds)| **holds);
+                right.map(|(index, _)| Solution::Choice(index)).collect()
+            }
+            Answers::Number(number) => vec![Solution::Number(next(&number.observe))],
+        }
+    }
+}
+
+impl Number {
+    /// A number as an answer: `1 050 records`.
+    #[must_use]
+    pub fn with_unit(&self, n: u64) -> String {
+        let mut text = grouped(n);
+        text.push(' ');
+        text.push_str(&self.unit);
+        text
+    }
+}
+
+impl Choice {
+    fn read(
+        table: &mut Table,
+        step: usize,
+        known: &Known,
+        glossary: &Glossary,
+        faults: &mut Faults,
+    ) -> Result<Self, Told> {
+        table.only(&["answer", "when", "why"], faults);
+        let answer = table.need("answer", faults);
+        let answer = answer.and_then(|answer| glossary.paragraph(&answer, faults));
+        let why = table.need("why", faults);
+        let why = why.and_then(|why| glossary.paragraph(&why, faults));
+        let when = table.need("when", faults).and_then(|value| {
+            let tables = faults.take(value.tables("a checkpoint"))?;
+            if tables.is_empty() {
+                return Err(faults.add(value.error("when must say what makes this answer right".to_owned())));
+            }
+            faults.each(tables, |mut table, faults| {
+                let checkpoint = Checkpoint::read(&mut table, step + 1, known, faults)?;
+                own(checkpoint, step, faults)
+            })
+        });
+        Ok(Self {
+            answer: answer?,
+            when: when?,
+            why: why?,
+        })
+    }
+}
+
+/// Checks that a checkpoint counts from its own step: the page only knows the values at the start of that step's clip.
+pub(crate) fn own(checkpoint: Checkpoint, step: usize, faults: &mut Faults) -> Result<Checkpoint, Told> {
+    match checkpoint.since {
+        Some(since) if since != step => {
+            let message = format!("a question counts from its own step: since = {step}");
+            Err(faults.add(checkpoint.place.error(message)))
+        }
+        _ => Ok(checkpoint),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Scenario;
+
+    fn file(ask: &str) -> String {
+        format!(
+            "format = 1\nid = \"x\"\ntitle = \"X\"\nsummary = \"X.\"\nuntil = 10\n[settings]\nrate = 100\nown.keys = [\"a\"]\n\
+             [[step]]\nat = 5\ntitle = \"X\"\ntext = \"X.\"\nspeed = \"1×\"\nrun = 2\n[step.ask]\n{ask}"
+        )
+    }
+
+    #[test]
+    fn the_run_decides_which_choice_is_right() {
+        let ask = "question = \"Will more be sent?\"\nchoices = [\n\
+            { answer = \"No\", why = \"It goes on.\", when = [{ observe = \"sent\", since = 1, equals = 0 }] },\n\
+            { answer = \"Yes\", why = \"It goes on.\", when = [{ observe = \"sent\", since = 1, at_least = 100 }] }]";
+        let scenario = Scenario::parse(&file(ask)).unwrap();
+        scenario.verify().unwrap();
+        let ask = scenario.steps[0].ask.as_ref().unwrap();
+        let mut world = World::new(&scenario.setup);
+        world.run_until(5_000_000);
+        let before = ask.counts(&world);
+        assert_eq!(
+            ask.solution(&before, &world),
+            Solution::Choice(0),
+            "nothing has been played yet"
+        );
+        world.run_until(7_000_000);
+        assert_eq!(ask.solution(&before, &world), Solution::Choice(1));
+    }
+
+    #[test]
+    fn the_right_number_comes_from_the_run() {
+        let ask = "question = \"How many brokers?\"\nnumber = { observe = \"live_brokers\" }\nunit = \"brokers\"\nwhy = \"X.\"";
+        let scenario = Scenario::parse(&file(ask)).unwrap();
+        let ask = scenario.steps[0].ask.as_ref().unwrap();
+        let mut world = World::new(&scenario.setup);
+        world.run_until(7_000_000);
+        assert_eq!(ask.solution(&ask.counts(&world), &world), Solution::Number(3));
+    }
+
+    #[test]
+    fn questions_with_two_right_choices_or_none_are_reported() {
+        let choice = |bounds: &str| {
+            format!("{{ answer = \"A\", why = \"B.\", when = [{{ observe = \"live_brokers\", {bounds} }}] }}")
+        };
+        let ask = |one: &str, other: &str| format!("question = \"?\"\nchoices = [{}, {}]", choice(one), choice(other));
+        let failure = |one, other| {
+            let scenario = Scenario::parse(&file(&ask(one, other))).unwrap();
+            scenario.verify().unwrap_err()[0].to_string()
+        };
+        assert!(failure("at_least = 1", "at_least = 2").contains("2 of its choices are right"));
+        assert!(failure("at_least = 9", "at_least = 8").contains("none of its choices is right"));
+    }
+
+    #[test]
+    fn invalid_questions_are_reported() {
+        let wrong = |ask: &str| Scenario::parse(&file(ask)).unwrap_err().to_string();
+        assert!(wrong("question = \"?\"").contains("either choices or a number"));
+        assert!(wrong("question = \"?\"\nchoices = []").contains("2 to 5 choices, not 0"));
+        let number = "question = \"?\"\nwhy = \"X.\"\nunit = \"x\"\nnumber = { observe = \"sent\", equals = 3 }";
+        assert!(wrong(number).contains("has no field \"equals\""), "{}", wrong(number));
+    }
+}

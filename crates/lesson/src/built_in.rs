@@ -1,0 +1,99 @@
+//! The scenarios that come with Partitura, as `scenarios/index.toml` lists them.
+//!
+//! Native builds contain the files. In a browser only the index is compiled in, and the page loads each file when
+//! a user opens the scenario ([`Scenario::take_in`]).
+
+use crate::{Answers, Scenario, Text};
+use std::sync::OnceLock;
+
+// `BUILT_IN`, `QUESTIONS`, `SUBJECTS`, `EMPTY` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
+include!(concat!(env!("OUT_DIR"), "/index.rs"));
+
+/// Scenarios that were already parsed. Parsing is slow compared with everything else that a page does with a file, and
+/// pages need the same scenario many times.
+static READ: [OnceLock<Scenario>; BUILT_IN.len()] = [const { OnceLock::new() }; BUILT_IN.len()];
+
+fn place_of(id: &str) -> Option<usize> {
+    BUILT_IN.iter().position(|(known, _)| *known == id)
+}
+
+/// The question of a built-in scenario, or its title if it has no question.
+#[must_use]
+pub fn question_of(id: &str) -> Option<&'static str> {
+    place_of(id).map(|place| QUESTIONS[place])
+}
+
+impl Scenario {
+    /// The built-in scenario with that id. In a browser, only available after [`Scenario::take_in`] has received its
+    /// file.
+    ///
+    /// # Panics
+    /// Never, unless its file was broken when this was compiled; a test reads all of them.
+    #[must_use]
+    pub fn built_in(id: &str) -> Option<Self> {
+        let place = place_of(id)?;
+        let file = BUILT_IN[place].1;
+        if file.is_empty() {
+            return READ[place].get().cloned();
+        }
+        let read = READ[place].get_or_init(|| {
+            let read = Self::parse(file);
+            read.unwrap_or_else(|error| panic!("invariant scenario-is-valid: {id}.toml:{error}"))
+        });
+        Some(read.clone())
+    }
+
+    /// Receives the file of a built-in scenario, so that [`Scenario::built_in`] can return it. Returns whether the file
+    /// is valid and has that id, because a server may send something else.
+    #[must_use]
+    pub fn take_in(id: &str, file: &str) -> bool {
+        let read = Self::parse(file).ok().filter(|scenario| scenario.id == id);
+        match (place_of(id), read) {
+            (Some(place), Some(scenario)) => {
+                READ[place].get_or_init(|| scenario);
+                true
+            }
+            _ => false,
+        }
+    }
+
+    /// Time to read the steps, watch the clips and answer the questions, in whole minutes.
+    #[must_use]
+    pub fn minutes(&self) -> u64 {
+        /// Reading time per word: 200 words a minute, with pauses to think.
+        const WORD_MS: u64 = 350;
+        const QUESTION_MS: u64 = 15_000;
+        let words = |texts: &[Text]| -> u64 {
+            let words = texts.iter().map(|text| text.to_string().split_whitespace().count());
+            words.sum::<usize>() as u64
+        };
+        let steps = self.steps.iter().map(|step| {
+            let asked = step.ask.as_ref().map_or(0, |ask| {
+                let choices = match &ask.answers {
+                    Answers::Choices(choices) => choices.iter().map(|choice| choice.answer.clone()).collect(),
+                    Answers::Number(_) => Vec::new(),
+                };
+                QUESTION_MS + (words(std::slice::from_ref(&ask.question)) + words(&choices)) * WORD_MS
+            });
+            let said = step.say.as_ref().map_or(0, |say| words(std::slice::from_ref(say)));
+            let watched = step.viewing_us(&(step.at_us..step.until_us())) / 1000;
+            asked + watched + (words(&step.paragraphs) + said) * WORD_MS
+        });
+        let whole: u64 = steps.sum::<u64>() + words(&self.remember) * WORD_MS;
+        whole.div_ceil(60_000)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_file_with_the_same_id_is_accepted() {
+        let file = BUILT_IN[0].1;
+        assert!(Scenario::take_in("world-cup", file));
+        assert!(!Scenario::take_in("broker-dies", file));
+        assert!(!Scenario::take_in("one-of-my-own", file));
+        assert!(!Scenario::take_in("world-cup", "<!doctype html>"));
+    }
+}

@@ -1,0 +1,178 @@
+//! Conditions that a run must meet when it arrives at a step.
+
+use crate::file::error::Place;
+use crate::file::faults::{Faults, Told};
+use crate::file::reader::Table;
+use crate::target::Known;
+use partitura_engine::observe::{Measure, Of, Readings, Unit};
+use partitura_engine::sim::{Selection, World};
+use std::fmt;
+
+/// A condition on the run at one moment. Scenario files contain them, and a test checks them.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Checkpoint {
+    /// The measure that is compared.
+    pub observe: &'static Measure,
+    /// The topic and the group to measure: those that it names, or else those of its step.
+    pub selection: Selection,
+    /// Partition to measure, if the measure is per partition.
+    pub partition: Option<u16>,
+    /// Key to measure, or whose partition to measure.
+    pub key: Option<String>,
+    /// Number of the step, from 1, from which the value is counted. `None` counts over the whole run.
+    pub since: Option<usize>,
+    /// Minimum value.
+    pub at_least: Option<u64>,
+    /// Maximum value.
+    pub at_most: Option<u64>,
+    /// Position of the checkpoint in the file.
+    pub place: Place,
+}
+
+impl Checkpoint {
+    const BOUNDS: [&str; 3] = ["equals", "at_least", "at_most"];
+    const MEASURE: [&str; 6] = ["observe", "topic", "group", "partition", "key", "since"];
+
+    /// Reads a checkpoint. `step` is the number of its step, from 1.
+    pub(crate) fn read(table: &mut Table, step: usize, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
+        let fields: Vec<&'static str> = Self::MEASURE.into_iter().chain(Self::BOUNDS).collect();
+        table.only(&fields, faults);
+        let measure = Self::read_fields(table, step, known, faults);
+        let place = table.get("observe").map_or_else(|| table.place(), |name| name.place());
+        let (at_least, at_most) = Self::read_bounds(table, place, faults)?;
+        Ok(Self {
+            at_least,
+            at_most,
+            ..measure?
+        })
+    }
+
+    /// Reads the measure of a checkpoint without bounds.
+    pub(crate) fn read_measure(
+        table: &mut Table,
+        step: usize,
+        known: &Known,
+        faults: &mut Faults,
+    ) -> Result<Self, Told> {
+        table.only(&Self::MEASURE, faults);
+        Self::read_fields(table, step, known, faults)
+    }
+
+    pub(crate) fn read_fields(table: &Table, step: usize, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
+        let place = table.get("observe").map_or_else(|| table.place(), |name| name.place());
+        let known = known.within(table, faults);
+        let observe = table.read("observe", faults, |name| {
+            Measure::named(name.text()?).map_err(|message| name.error(message))
+        });
+        let partition = table.read_if_there("partition", faults, |value| {
+            let index = value.integer(0..=known.last_partition().into())? as u16;
+            known.check_partition(index).map_err(|message| value.error(message))?;
+            Ok(index)
+        });
+        let key = table.read_if_there("key", faults, |value| {
+            let key = value.line()?;
+            known.check_key(key).map_err(|message| value.error(message))?;
+            Ok(key.to_owned())
+        });
+        let since = table.read_if_there("since", faults, |value| match step {
+            1 => Err(value.error("the first step has none before it to count from".to_owned())),
+            _ => Ok(value.integer(1..=step as u64 - 1)? as usize),
+        });
+        if let Ok(observe) = observe
+            && !observe.allows(table.get("partition").is_some(), table.get("key").is_some())
+            && !["partition", "key"].iter().any(|name| table.misnamed(name).is_some())
+        {
+            faults.add(place.error(format!("{} is asked {}", observe.name, of_what(observe.of))));
+        }
+        Ok(Self {
+            observe: observe?,
+            selection: known.selection,
+            partition: partition?,
+            key: key?,
+            since: since?,
+            at_least: None,
+            at_most: None,
+            place,
+        })
+    }
+
+    /// Reads the bounds: `equals`, or `at_least`, `at_most` or both.
+    fn read_bounds(table: &Table, place: Place, faults: &mut Faults) -> Result<(Option<u64>, Option<u64>), Told> {
+        let [equals, at_least, at_most] = Self::BOUNDS.map(|name| {
+            if let Some(told) = table.misnamed(name) {
+                return Err(told);
+            }
+            table.read_if_there(name, faults, |value| value.integer(0..=u64::MAX))
+        });
+        let (equals, at_least, at_most) = (equals?, at_least?, at_most?);
+        if equals.is_some() == (at_least.is_some() || at_most.is_some()) {
+            let message = "a checkpoint has either equals, or at_least, at_most or both of these";
+            return Err(faults.add(place.error(message.to_owned())));
+        }
+        if at_least.zip(at_most).is_some_and(|(least, most)| least > most) {
+            let message = "at_least is above at_most: that is never true";
+            return Err(faults.add(place.error(message.to_owned())));
+        }
+        Ok((at_least.or(equals), at_most.or(equals)))
+    }
+
+    /// Current value of the measure, over the whole run.
+    #[must_use]
+    pub fn observe(&self, world: &World) -> u64 {
+        self.observe
+            .read(world.focus(&self.selection), self.partition, self.key.as_deref())
+    }
+
+    /// Returns whether the measure names a broker or a consumer, and there is none now. Its value is 0 then, which can
+    /// also be the id of a broker.
+    #[must_use]
+    pub fn is_vacant(&self, world: &World) -> bool {
+        let mut readings = Readings::of(world.focus(&self.selection));
+        matches!(self.observe.unit, Unit::Broker | Unit::Consumer)
+            && readings
+                .get(self.observe, self.partition, self.key.as_deref())
+                .is_none()
+    }
+
+    /// Returns whether the value is within the bounds.
+    #[must_use]
+    pub fn holds(&self, value: u64) -> bool {
+        self.at_least.is_none_or(|least| value >= least) && self.at_most.is_none_or(|most| value <= most)
+    }
+}
+
+fn of_what(of: Of) -> &'static str {
+    match of {
+        Of::Run => "of the run as a whole: without partition and key",
+        Of::Partition => "of one partition: with partition, or with a key that goes there",
+        Of::Key => "of one key: with key",
+        Of::RunOrPartition => "of the run, of a partition, or of the partition of a key",
+        Of::RunOrKey => "of the run or of a key",
+        Of::Any => "of the run, of a partition or of a key",
+    }
+}
+
+/// Writes, for example, `out_of_order of match-7 since step 2 must be at least 1`.
+impl fmt::Display for Checkpoint {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.observe.name)?;
+        if let Some(partition) = self.partition {
+            write!(f, " of partition {partition}")?;
+        }
+        if let Some(key) = &self.key {
+            write!(f, " of {key}")?;
+        }
+        for name in self.selection.group.iter().chain(&self.selection.topic) {
+            write!(f, " in {name}")?;
+        }
+        if let Some(since) = self.since {
+            write!(f, " since step {since}")?;
+        }
+        match (self.at_least, self.at_most) {
+            (Some(least), Some(most)) if least == most => write!(f, " must be {least}"),
+            (Some(least), Some(most)) => write!(f, " must be {least} to {most}"),
+            (Some(least), None) => write!(f, " must be at least {least}"),
+            (None, most) => write!(f, " must be at most {}", most.unwrap_or(u64::MAX)),
+        }
+    }
+}

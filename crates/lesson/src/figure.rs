@@ -1,0 +1,51 @@
+//! The main number of a step. The page shows it above the picture, where users see it change.
+
+use crate::ask::own;
+use crate::checkpoint::Checkpoint;
+use crate::file::faults::{Faults, Told};
+use crate::file::reader::Table;
+use crate::target::Known;
+use partitura_engine::sim::World;
+
+/// A measure with a name.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Figure {
+    /// Name of the figure, such as `Processed twice`.
+    pub name: String,
+    /// The measure whose value is shown.
+    pub observe: Checkpoint,
+}
+
+/// Maximum length of a name, in characters.
+const LONGEST_NAME: usize = 32;
+
+impl Figure {
+    /// Reads `figure` of the step with that number, from 1.
+    pub(crate) fn read(table: &mut Table, step: usize, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
+        let name = table.read("name", faults, |name| match name.line()? {
+            text if text.chars().count() <= LONGEST_NAME => Ok(text.to_owned()),
+            _ => Err(name.error(format!("the name of a figure has at most {LONGEST_NAME} characters"))),
+        });
+        table.only(
+            &["name", "observe", "topic", "group", "partition", "key", "since"],
+            faults,
+        );
+        let observe = Checkpoint::read_fields(table, step + 1, known, faults);
+        let observe = observe.and_then(|observe| own(observe, step, faults));
+        Ok(Self {
+            name: name?,
+            observe: observe?,
+        })
+    }
+
+    /// Current value. `before` is the [value](Checkpoint::observe) at the start of the clip. Returns `None` without it
+    /// if the figure counts from there.
+    #[must_use]
+    pub fn value(&self, before: Option<u64>, world: &World) -> Option<u64> {
+        let now = self.observe.observe(world);
+        match self.observe.since {
+            Some(_) => before.map(|before| now.saturating_sub(before)),
+            None => Some(now),
+        }
+    }
+}

@@ -1,0 +1,56 @@
+//! Settings whose intended value is unknown because of a mistake in the file. They suppress messages about mistakes
+//! that only follow from another one.
+
+use partitura_engine::setup::meant;
+
+/// The settings that may have been meant to have another value.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Doubts {
+    settings: Vec<&'static str>,
+    all: bool,
+}
+
+impl Doubts {
+    /// Adds a setting whose value could not be read.
+    pub(crate) fn add(&mut self, setting: &'static str) {
+        self.settings.push(setting);
+    }
+
+    /// Adds all settings, because none could be read.
+    pub(crate) fn add_all(&mut self) {
+        self.all = true;
+    }
+
+    /// Adds the settings that an unreadable part of the script may change: it can add keys and partitions.
+    pub(crate) fn add_script(&mut self) {
+        self.settings.extend(["own.keys", "partitions"]);
+    }
+
+    /// Adds the settings that an unreadable action may change.
+    pub(crate) fn add_action(&mut self, action: &str) {
+        if matches!(meant(action), Some("add-partitions" | "own.keys") | None) {
+            self.add_script();
+        }
+    }
+
+    /// Returns whether the setting may have been meant to have another value.
+    pub(crate) fn cover(&self, setting: &str) -> bool {
+        self.all || self.settings.contains(&setting)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_unreadable_action_may_add_partitions_unless_it_resembles_another_action() {
+        let covers = |action: &str| {
+            let mut doubts = Doubts::default();
+            doubts.add_action(action);
+            doubts.cover("partitions")
+        };
+        assert!(covers("add-partition:48") && covers("partitions-added:48") && covers("enlarge"));
+        assert!(!covers("crush:b1"));
+    }
+}

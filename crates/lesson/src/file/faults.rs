@@ -1,0 +1,106 @@
+//! Collects the mistakes in a file. Reading continues after each mistake, so that one run reports all of them.
+
+use super::error::{Reading, ScenarioError, ScenarioErrors};
+
+/// Proof that a mistake was reported. Values that are missing because of it need no report of their own.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Told(());
+
+/// The mistakes found so far.
+#[derive(Debug, Default)]
+pub(crate) struct Faults {
+    found: Vec<ScenarioError>,
+    unread: Option<&'static str>,
+}
+
+impl Faults {
+    /// Maximum number of reported mistakes. A file with more is probably not a scenario.
+    pub(crate) const MOST: usize = 1_000;
+
+    /// Adds a mistake from a [`Reading`].
+    #[expect(clippy::boxed_local, reason = "every mistake comes in a box: results stay small")]
+    pub(crate) fn add(&mut self, error: Box<ScenarioError>) -> Told {
+        if self.is_full() {
+            self.unread = Some("there are more mistakes: the rest of the file was not looked at");
+        } else {
+            self.found.push(*error);
+        }
+        Told(())
+    }
+
+    /// Adds a mistake that prevents the rest of the file from being read, with the reason.
+    pub(crate) fn stop(&mut self, error: Box<ScenarioError>, why: &'static str) -> Told {
+        let told = self.add(error);
+        self.unread = Some(why);
+        told
+    }
+
+    /// Converts a [`Reading`], and adds its mistake if there is one.
+    pub(crate) fn take<T>(&mut self, read: Reading<T>) -> Result<T, Told> {
+        read.map_err(|error| self.add(error))
+    }
+
+    /// Reads every item of a list, also after a mistake.
+    pub(crate) fn each<T, R>(
+        &mut self,
+        items: impl IntoIterator<Item = T>,
+        mut read: impl FnMut(T, &mut Self) -> Result<R, Told>,
+    ) -> Result<Vec<R>, Told> {
+        let (mut all, mut wrong) = (Vec::new(), None);
+        for item in items {
+            match read(item, self) {
+                Ok(read) => all.push(read),
+                Err(told) => wrong = Some(told),
+            }
+            if self.is_full() {
+                break;
+            }
+        }
+        wrong.map_or(Ok(all), Err)
+    }
+
+    /// Returns whether the maximum is reached, so that long lists need not be read to the end.
+    pub(crate) fn is_full(&self) -> bool {
+        self.found.len() >= Self::MOST
+    }
+
+    /// Returns the result, or all mistakes if there are any.
+    pub(crate) fn end<T>(self, read: Result<T, Told>) -> Result<T, ScenarioErrors> {
+        match read {
+            Ok(read) if self.found.is_empty() => Ok(read),
+            _ => Err(ScenarioErrors::new(self.found, self.unread)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Place;
+
+    fn mistake(line: usize) -> Box<ScenarioError> {
+        Place { line, column: 1 }.error(format!("mistake {line}"))
+    }
+
+    #[test]
+    fn mistakes_are_reported_in_the_order_of_the_file() {
+        let mut faults = Faults::default();
+        faults.add(mistake(7));
+        let read = faults.take::<()>(Err(mistake(3)));
+        let errors = faults.end(read).unwrap_err();
+        assert_eq!(errors.to_string(), "3:1: mistake 3\n7:1: mistake 7");
+        assert_eq!(Faults::default().end(Ok(5)), Ok(5));
+    }
+
+    #[test]
+    fn a_file_full_of_mistakes_is_not_read_to_the_end() {
+        let mut faults = Faults::default();
+        for line in 1..=Faults::MOST + 5 {
+            let told = faults.add(mistake(line));
+            assert_eq!(told, Told(()));
+        }
+        let errors = faults.end(Ok(())).unwrap_err();
+        assert_eq!(errors.iter().count(), Faults::MOST);
+        assert!(errors.unread().unwrap().contains("there are more mistakes"));
+    }
+}

@@ -1,0 +1,100 @@
+//! Reads the tables `[[topic]]` and `[[group]]` of a scenario's file.
+
+use super::doubts::Doubts;
+use super::faults::{Faults, Told};
+use super::reader::{Table, Value};
+use partitura_engine::setup::{GroupSetup, Limits, Scope, Setting, Setup, find_named};
+
+/// Adds the topics or groups of the file to `setup`, and returns their settings, as `payments/acks`. `settings` are the
+/// fields of `[settings]`. If they do not name the first topic or group, the first table does.
+pub(crate) fn read<'a>(
+    root: &Table<'a>,
+    scope: Scope,
+    settings: &[Value],
+    setup: &mut Setup,
+    (doubts, faults): (&mut Doubts, &mut Faults),
+) -> Vec<Value<'a>> {
+    let (what, first, list, most) = match scope {
+        Scope::Topic => ("a topic", "topic", "more.topics", Limits::MAX_TOPICS),
+        _ => ("a group", "group.id", "more.groups", Limits::MAX_GROUPS),
+    };
+    let (kind, mut own) = (scope.name(), Vec::new());
+    let (Some(value), Some(first)) = (root.get(kind), Setting::find(first)) else {
+        return own;
+    };
+    let Ok(tables) = value.tables(what) else {
+        faults.add(value.name_error(format!("write each {kind} as a table below a line [[{kind}]]")));
+        doubts.add(list);
+        return own;
+    };
+    let mut is_first = settings.iter().all(|value| value.name() != first.name);
+    let mut seen: Vec<String> = Vec::new();
+    for table in tables.iter().take(Faults::MOST) {
+        let name = table.read("name", faults, |value| {
+            let name = first.canonical(value.line()?).map_err(|message| value.error(message))?;
+            let names = setup.names(scope);
+            if seen.contains(&name) {
+                return Err(value.error(format!("the {kind} {name} has a table already")));
+            }
+            if names.contains(&name.as_str()) {
+                return Ok(name);
+            }
+            match scope {
+                _ if is_first => first.apply(&name, setup).map_err(|message| value.error(message))?,
+                _ if names.len() == most => return Err(value.error(format!("a run can have {most} {kind}s"))),
+                Scope::Topic => _ = setup.topics.add(&name),
+                _ => _ = setup.groups.add(&name, GroupSetup::default().consumers),
+            }
+            Ok(name)
+        });
+        is_first = false;
+        let Ok(name) = name else {
+            doubts.add(list);
+            continue;
+        };
+        for value in table.dotted_fields().into_iter().filter(|value| value.name() != "name") {
+            match Setting::find(value.name()).and_then(|setting| misplaced(setting, scope)) {
+                Some(message) => _ = faults.add(value.name_error(message)),
+                None => own.push(value.of(&name)),
+            }
+        }
+        seen.push(name);
+    }
+    own
+}
+
+/// Says where a setting belongs, if not in a table of that kind.
+fn misplaced(setting: &Setting, table: Scope) -> Option<String> {
+    let cure = match setting.scope() {
+        Scope::Topic if setting.is_name() && table == Scope::Group => "write group.topics",
+        _ if setting.is_name() => "a table has its name in \"name\"",
+        scope if scope == table => return None,
+        Scope::Run => "write it below [settings]",
+        Scope::Topic => "write it below [[topic]] or [settings]",
+        Scope::Group => "write it below [[group]] or [settings]",
+    };
+    Some(format!(
+        "{} is no setting of one {}: {cure}",
+        setting.name,
+        table.name()
+    ))
+}
+
+/// Reads the field `topic` or `group` of a table, which must be one of `names`.
+pub(crate) fn read_name(
+    table: &Table,
+    scope: Scope,
+    names: &[&str],
+    doubts: &Doubts,
+    faults: &mut Faults,
+) -> Result<Option<String>, Told> {
+    let is_in_doubt = ["topic", "more.topics", "group.id", "more.groups"]
+        .iter()
+        .any(|setting| doubts.cover(setting));
+    table.read_if_there(scope.name(), faults, |value| {
+        match find_named(scope, value.line()?, names) {
+            Err(message) if !is_in_doubt => Err(value.error(message)),
+            _ => value.line().map(str::to_owned),
+        }
+    })
+}

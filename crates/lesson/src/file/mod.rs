@@ -1,0 +1,12 @@
+//! Reads and writes the file of a scenario.
+
+pub(crate) mod doubts;
+pub(crate) mod error;
+pub(crate) mod faults;
+pub(crate) mod lists;
+pub(crate) mod parse;
+pub(crate) mod reader;
+pub(crate) mod script;
+pub(crate) mod settings;
+pub(crate) mod step;
+mod write;

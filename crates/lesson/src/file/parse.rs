@@ -1,0 +1,178 @@
+//! Converts a scenario's file to a [`Scenario`].
+
+use super::doubts::Doubts;
+use super::error::{Reading, ScenarioErrors};
+use super::faults::{Faults, Told};
+use super::reader::{Table, Value, read_file};
+use super::{lists, script, settings, step};
+use crate::glossary::Glossary;
+use crate::target::Known;
+use crate::text::Text;
+use crate::{Scenario, variant};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::{Scope, Setup, SetupProblem, groups_made};
+
+/// The supported version of the file format.
+const FORMAT: u64 = 1;
+/// Top-level fields of the file.
+pub(crate) const FIELDS: [&str; 15] = [
+    "format", "id", "title", "question", "summary", "remember", "seed", "until", "settings", "topic", "group",
+    "script", "step", "variant", "terms",
+];
+/// Fields of `[script]`.
+pub(crate) const SCRIPT: [&str; 3] = ["events", "actions", "bursts"];
+const MAX_STEPS: usize = 100;
+const MAX_VARIANTS: usize = 12;
+
+impl Scenario {
+    /// Reads a scenario's file.
+    ///
+    /// # Errors
+    ///
+    /// Returns all mistakes, each with its line and column, except those that only follow from another mistake.
+    pub fn parse(text: &str) -> Result<Self, ScenarioErrors> {
+        read_file(text, "a scenario", read)
+    }
+}
+
+/// Reads all parts of the file, also after a mistake, so that all mistakes are reported.
+fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
+    if let Some(format) = root.get("format") {
+        check_format(&format, faults)?;
+    }
+    root.only(&FIELDS, faults);
+    let mut doubts = Doubts::default();
+    let all = read_settings(&mut root, &mut doubts, faults).into_iter();
+    let (mut own, mut settings): (Vec<Value>, Vec<Value>) = all.partition(|value| value.name().contains('/'));
+    let mut setup = Setup::new(0, "events");
+    let seed = root.read_if_there("seed", faults, |seed| seed.integer(0..=u64::MAX));
+    setup.seed = seed.ok().flatten().unwrap_or(42);
+    settings::apply(&settings, &mut setup, &mut doubts, faults);
+    for scope in [Scope::Topic, Scope::Group] {
+        own.extend(lists::read(&root, scope, &settings, &mut setup, (&mut doubts, faults)));
+    }
+    setup.share_client_settings();
+    settings::apply(&own, &mut setup, &mut doubts, faults);
+    settings.extend(own);
+    let script = script::open(&root, &mut doubts, faults);
+    if let Some(script) = &script {
+        script::read_bursts(script, &mut setup, &doubts, faults);
+        script::read_events(script, &mut setup, &mut doubts, faults);
+    }
+    let place = |problem: &SetupProblem| settings::place_problem(&root, &settings, problem);
+    settings::tell_problems(&setup, &mut doubts, faults, place);
+    if let Some(script) = &script {
+        setup.commands = script::read_actions(script, &setup, &mut doubts, faults);
+        if let Err(problem) = groups_made(&setup) {
+            faults.add(place(&problem));
+        }
+    }
+
+    let glossary = read_glossary(&root, faults);
+    let until_us = root.read("until", faults, read_until);
+    let context = Context {
+        known: Known::new(&setup, &doubts),
+        glossary: &glossary,
+        // If the end is unknown, no time is reported as too late.
+        until_us: until_us.unwrap_or(Micros::MAX),
+    };
+    let steps = step::read(&root, MAX_STEPS, &context, faults);
+    let variants = variant::read(&root, MAX_VARIANTS, &context, faults);
+    let format = root.need("format", faults);
+    let id = root.read("id", faults, read_id);
+    let title = root.read("title", faults, |title| title.line().map(str::to_owned));
+    let summary = root.need("summary", faults);
+    let summary = summary.and_then(|summary| glossary.paragraph(&summary, faults));
+    let question = root.read_if_there("question", faults, |question| question.line().map(str::to_owned));
+    let remember = read_remember(&root, &glossary, faults);
+    format?;
+    Ok(Scenario {
+        id: id?,
+        title: title?,
+        summary: summary?,
+        question: question?,
+        remember: remember?,
+        until_us: until_us?,
+        steps: steps?,
+        variants: variants?,
+        glossary,
+        setup,
+    })
+}
+
+/// Reads `remember`: exactly three sentences, few enough to learn by heart.
+fn read_remember(root: &Table, glossary: &Glossary, faults: &mut Faults) -> Result<Vec<Text>, Told> {
+    const SENTENCES: usize = 3;
+    let Some(value) = root.get("remember") else {
+        return Ok(Vec::new());
+    };
+    let sentences = faults.take(value.list())?;
+    if sentences.len() != SENTENCES {
+        let message = format!("remember has {SENTENCES} sentences, not {}", sentences.len());
+        return Err(faults.add(value.error(message)));
+    }
+    faults.each(&sentences, |sentence, faults| glossary.paragraph(sentence, faults))
+}
+
+/// Data that is needed to read steps and variants.
+pub(crate) struct Context<'a> {
+    pub(crate) known: Known<'a>,
+    pub(crate) glossary: &'a Glossary,
+    /// End of the run.
+    pub(crate) until_us: Micros,
+}
+
+/// Rejects a file of another format before the rest is read, because its rules may differ.
+fn check_format(format: &Value, faults: &mut Faults) -> Result<(), Told> {
+    match faults.take(format.integer(0..=u64::MAX)) {
+        Ok(FORMAT) | Err(_) => Ok(()),
+        Ok(_) => {
+            let message = format!("this Partitura reads format {FORMAT}; the file may be made for another one");
+            Err(faults.add(format.error(message)))
+        }
+    }
+}
+
+fn read_settings<'a>(root: &mut Table<'a>, doubts: &mut Doubts, faults: &mut Faults) -> Vec<Value<'a>> {
+    let Some(value) = root.get("settings") else {
+        return Vec::new();
+    };
+    let Ok(table) = faults.take(value.table("the settings")) else {
+        doubts.add_all();
+        return Vec::new();
+    };
+    let mut settings = table.dotted_fields();
+    for (name, told) in settings::take_misplaced(&mut settings, faults) {
+        root.is_elsewhere(name, told);
+        if SCRIPT.contains(&name) {
+            doubts.add_script();
+        }
+    }
+    settings
+}
+
+fn read_glossary(root: &Table, faults: &mut Faults) -> Glossary {
+    let own = root.get("terms").map(|terms| faults.take(terms.table("a glossary")));
+    match own {
+        Some(Ok(terms)) => Glossary::built_in().with(&terms, faults),
+        Some(Err(_)) | None => Glossary::built_in(),
+    }
+}
+
+fn read_until(until: &Value) -> Reading<Micros> {
+    match until.seconds()? {
+        0 => Err(until.error("until must be more than 0 seconds".to_owned())),
+        until_us => Ok(until_us),
+    }
+}
+
+fn read_id(value: &Value) -> Reading<String> {
+    let id = value.line()?;
+    let legal = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
+    if id.len() > 40 || !id.bytes().all(legal) {
+        return Err(
+            value.error("id must be at most 40 small letters, digits and hyphens: it becomes part of links".to_owned())
+        );
+    }
+    Ok(id.to_owned())
+}

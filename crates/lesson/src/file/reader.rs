@@ -1,0 +1,366 @@
+//! A TOML file as a tree of values with their positions, read field by field. Written by hand rather than derived, so
+//! that every message can name the field, its position and the allowed values, and so that no float is ever created.
+
+use super::error::{Place, Reading, ScenarioError, ScenarioErrors, error_at};
+use super::faults::{Faults, Told};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::{decimal, meaning, nearest};
+use std::ops::{Range, RangeInclusive};
+use toml::de::{DeTable, DeValue};
+
+/// Maximum size of a file, in bytes.
+pub(crate) const MAX_FILE_BYTES: usize = 4 << 20;
+
+/// A table of the file.
+#[derive(Debug, Clone)]
+pub(crate) struct Table<'a> {
+    source: &'a str,
+    span: Range<usize>,
+    /// Description for messages, such as `a step`.
+    what: &'static str,
+    fields: &'a DeTable<'a>,
+    /// Missing fields that the file has in another place or under another name, which was already reported.
+    misnamed: Vec<(&'static str, Told)>,
+}
+
+/// A value of the file.
+#[derive(Debug, Clone)]
+pub(crate) struct Value<'a> {
+    source: &'a str,
+    span: Range<usize>,
+    /// Position of the field's name.
+    name_span: Range<usize>,
+    /// Name of the field, for messages.
+    name: String,
+    value: &'a DeValue<'a>,
+}
+
+/// Parses the file as TOML, and passes its root table to `read`.
+pub(crate) fn read_file<T>(
+    source: &str,
+    what: &'static str,
+    read: impl FnOnce(Table, &mut Faults) -> Result<T, Told>,
+) -> Result<T, ScenarioErrors> {
+    let mut faults = Faults::default();
+    if source.len() > MAX_FILE_BYTES {
+        let most = decimal::grouped(MAX_FILE_BYTES as u64);
+        let told = faults.add(Place { line: 1, column: 1 }.error(format!("the file is larger than {most} bytes")));
+        return faults.end(Err(told));
+    }
+    let (root, errors) = DeTable::parse_recoverable(source);
+    if let Some(told) = tell_syntax(source, &errors, &mut faults) {
+        return faults.end(Err(told));
+    }
+    let root = Table {
+        source,
+        span: 0..0,
+        what,
+        fields: root.get_ref(),
+        misnamed: Vec::new(),
+    };
+    let read = read(root, &mut faults);
+    faults.end(read)
+}
+
+/// Reports syntax errors, but only the first of each line: others in the same line may follow from it.
+fn tell_syntax(source: &str, errors: &[toml::de::Error], faults: &mut Faults) -> Option<Told> {
+    let why = "the rest was not looked at: the file must be TOML first";
+    let mut told = None;
+    let mut lines: Vec<usize> = Vec::new();
+    for error in errors.iter().take(Faults::MOST) {
+        let mistake = error_at(
+            source,
+            &error.span().unwrap_or(0..0),
+            error.message().replace('\n', ", "),
+        );
+        if !lines.contains(&mistake.line) {
+            lines.push(mistake.line);
+            told = Some(faults.stop(mistake, why));
+        }
+    }
+    told
+}
+
+impl<'a> Table<'a> {
+    /// Position of the table in the file.
+    pub(crate) fn place(&self) -> Place {
+        Place::of(self.source, self.span.start)
+    }
+
+    /// Reports all fields with other names than the known ones.
+    pub(crate) fn only(&mut self, known: &[&'static str], faults: &mut Faults) {
+        let unknown = self.in_any_order().filter(|value| !known.contains(&value.name()));
+        let unknown: Vec<Value> = unknown.take(Faults::MOST + 1).collect();
+        for value in unknown {
+            let name = value.name();
+            let meant = nearest(name, known.iter().copied());
+            let told = faults.add(value.name_error(format!(
+                "{} has no field \"{}\"{}",
+                self.what,
+                decimal::shorten(name),
+                meaning(meant)
+            )));
+            self.misnamed.extend(meant.map(|meant| (meant, told)));
+        }
+    }
+
+    /// Notes that a missing field is in another place of the file, which was already reported.
+    pub(crate) fn is_elsewhere(&mut self, name: &'static str, told: Told) {
+        self.misnamed.push((name, told));
+    }
+
+    /// Returns `Some` if a missing field has another name or place in the file, which was already reported.
+    pub(crate) fn misnamed(&self, name: &str) -> Option<Told> {
+        let mut misnamed = self.misnamed.iter();
+        misnamed.find(|(meant, _)| *meant == name).map(|(_, told)| *told)
+    }
+
+    /// Returns an optional field.
+    pub(crate) fn get(&self, name: &str) -> Option<Value<'a>> {
+        self.in_any_order().find(|value| value.name == name)
+    }
+
+    /// Returns a required field, or reports that it is missing.
+    pub(crate) fn need(&self, name: &str, faults: &mut Faults) -> Result<Value<'a>, Told> {
+        let missing = || self.place().error(format!("{} needs \"{name}\"", self.what));
+        match (self.get(name), self.misnamed(name)) {
+            (Some(value), _) => Ok(value),
+            (None, Some(told)) => Err(told),
+            (None, None) => Err(faults.add(missing())),
+        }
+    }
+
+    /// Reads a required field.
+    pub(crate) fn read<T>(
+        &self,
+        name: &str,
+        faults: &mut Faults,
+        read: impl FnOnce(&Value<'a>) -> Reading<T>,
+    ) -> Result<T, Told> {
+        let value = self.need(name, faults)?;
+        faults.take(read(&value))
+    }
+
+    /// Reads an optional field.
+    pub(crate) fn read_if_there<T>(
+        &self,
+        name: &str,
+        faults: &mut Faults,
+        read: impl FnOnce(&Value<'a>) -> Reading<T>,
+    ) -> Result<Option<T>, Told> {
+        match self.get(name) {
+            Some(value) => faults.take(read(&value)).map(Some),
+            None => Ok(None),
+        }
+    }
+
+    fn in_any_order(&self) -> impl Iterator<Item = Value<'a>> {
+        let source = self.source;
+        self.fields.iter().map(move |(key, value)| Value {
+            source,
+            span: value.span(),
+            name_span: key.span(),
+            name: key.get_ref().to_string(),
+            value: value.get_ref(),
+        })
+    }
+
+    /// All fields in the order of the file, so that mistakes are found in that order.
+    pub(crate) fn fields(&self) -> Vec<Value<'a>> {
+        /// Only machines write more fields than this. Those are read in another order.
+        const SORTED: usize = 1_000;
+        let mut fields: Vec<Value> = self.in_any_order().collect();
+        if fields.len() <= SORTED {
+            fields.sort_by_key(|field| field.name_span.start);
+        }
+        fields
+    }
+
+    /// All fields, including those of nested tables under dotted names: `linger.ms = 5` is a table in TOML, but one
+    /// setting in Kafka.
+    pub(crate) fn dotted_fields(&self) -> Vec<Value<'a>> {
+        let mut flat = Vec::new();
+        for mut value in self.fields() {
+            match value.value {
+                DeValue::Table(fields) => {
+                    let inner = Table {
+                        source: self.source,
+                        span: value.span.clone(),
+                        what: self.what,
+                        fields,
+                        misnamed: Vec::new(),
+                    };
+                    for mut deeper in inner.dotted_fields() {
+                        deeper.name = format!("{}.{}", value.name, deeper.name);
+                        deeper.name_span = value.name_span.clone();
+                        flat.push(deeper);
+                    }
+                }
+                _ => {
+                    value.name = value.name.trim().to_owned();
+                    flat.push(value);
+                }
+            }
+        }
+        flat
+    }
+}
+
+impl<'a> Value<'a> {
+    /// Name of the field.
+    pub(crate) fn name(&self) -> &str {
+        &self.name
+    }
+
+    /// The same value, as a setting of one topic or group.
+    pub(crate) fn of(mut self, name: &str) -> Self {
+        self.name = format!("{name}/{}", self.name);
+        self
+    }
+
+    /// Position of the value in the file.
+    pub(crate) fn place(&self) -> Place {
+        Place::of(self.source, self.span.start)
+    }
+
+    /// Creates an error at the value.
+    pub(crate) fn error(&self, message: String) -> Box<ScenarioError> {
+        error_at(self.source, &self.span, message)
+    }
+
+    /// Creates an error at the field's name.
+    pub(crate) fn name_error(&self, message: String) -> Box<ScenarioError> {
+        error_at(self.source, &self.name_span, message)
+    }
+
+    /// Creates an error at a byte of the value's text, if the text can be found in the file.
+    pub(crate) fn error_inside(&self, text: &str, byte: usize, message: String) -> Box<ScenarioError> {
+        let raw = &self.source[self.span.clone()];
+        let at = self.span.start + raw.find(text).map_or(0, |start| start + byte);
+        error_at(self.source, &(at..at), message)
+    }
+
+    #[cold]
+    fn wrong_type(&self, wanted: &str) -> Box<ScenarioError> {
+        let found = match self.value {
+            DeValue::String(_) => "a text",
+            DeValue::Integer(_) | DeValue::Float(_) => "a number",
+            DeValue::Boolean(_) => "true or false",
+            DeValue::Datetime(_) => "a date",
+            DeValue::Array(_) => "a list",
+            DeValue::Table(_) => "a table",
+        };
+        self.error(format!("{} must be {wanted}, not {found}", self.name))
+    }
+
+    /// Returns the value as a text.
+    pub(crate) fn text(&self) -> Reading<&'a str> {
+        match self.value {
+            DeValue::String(text) => Ok(text),
+            _ => Err(self.wrong_type("a text in quotes")),
+        }
+    }
+
+    /// Returns the value as a text of one line that is not empty.
+    pub(crate) fn line(&self) -> Reading<&'a str> {
+        let text = self.text()?.trim();
+        if text.is_empty() {
+            return Err(self.error(format!("{} is empty", self.name)));
+        }
+        if text.contains('\n') {
+            return Err(self.error(format!("{} must be one line", self.name)));
+        }
+        Ok(text)
+    }
+
+    /// Returns a number, a switch or a quoted text as a string.
+    pub(crate) fn scalar(&self) -> Reading<String> {
+        match self.value {
+            DeValue::String(text) => Ok(text.to_string()),
+            DeValue::Integer(n) if n.radix() == 10 => Ok(n.as_str().trim_start_matches('+').to_owned()),
+            DeValue::Integer(n) => u64::from_str_radix(n.as_str(), n.radix())
+                .map(|n| n.to_string())
+                .map_err(|_| self.error(format!("{} is too large", self.name))),
+            DeValue::Float(n) => Ok(n.as_str().trim_start_matches('+').to_owned()),
+            DeValue::Boolean(b) => Ok(b.to_string()),
+            DeValue::Datetime(_) | DeValue::Array(_) | DeValue::Table(_) => {
+                Err(self.wrong_type("a number or a text in quotes"))
+            }
+        }
+    }
+
+    /// Returns the value as a whole number.
+    pub(crate) fn integer(&self, range: RangeInclusive<u64>) -> Reading<u64> {
+        if !matches!(self.value, DeValue::Integer(_)) {
+            return Err(self.wrong_type("a whole number"));
+        }
+        let text = self.scalar()?;
+        text.parse().ok().filter(|n| range.contains(n)).ok_or_else(|| {
+            let (min, max) = (decimal::grouped(*range.start()), decimal::grouped(*range.end()));
+            self.error(format!(
+                "{} must be {min} to {max}, not {}",
+                self.name,
+                decimal::shorten(&text)
+            ))
+        })
+    }
+
+    /// Returns the value as a number of seconds.
+    pub(crate) fn seconds(&self) -> Reading<Micros> {
+        /// Maximum of one day, so that sums of times cannot overflow.
+        const MOST: Micros = 86_400_000_000;
+        if !matches!(self.value, DeValue::Integer(_) | DeValue::Float(_)) {
+            return Err(self.wrong_type("a number of seconds"));
+        }
+        let text = self.scalar()?;
+        match decimal::parse_seconds(&text) {
+            Ok(at) if at <= MOST => Ok(at),
+            Ok(_) => Err(self.error(format!("{} must be at most 86400 seconds, not {text}", self.name))),
+            Err(message) => Err(self.error(format!("{} must be a number of seconds: {message}", self.name))),
+        }
+    }
+
+    /// Returns the value as a list.
+    pub(crate) fn list(&self) -> Reading<Vec<Value<'a>>> {
+        match self.value {
+            DeValue::Array(items) => Ok(items
+                .iter()
+                .map(|item| Value {
+                    source: self.source,
+                    span: item.span(),
+                    name_span: item.span(),
+                    name: self.name.clone(),
+                    value: item.get_ref(),
+                })
+                .collect()),
+            _ => Err(self.wrong_type("a list")),
+        }
+    }
+
+    pub(crate) fn is_list(&self) -> bool {
+        self.value.is_array()
+    }
+
+    pub(crate) fn is_table(&self) -> bool {
+        self.value.is_table()
+    }
+
+    /// Returns the value as a table. `what` describes the table in messages.
+    pub(crate) fn table(&self, what: &'static str) -> Reading<Table<'a>> {
+        match self.value {
+            DeValue::Table(fields) => Ok(Table {
+                source: self.source,
+                span: self.span.clone(),
+                what,
+                fields,
+                misnamed: Vec::new(),
+            }),
+            _ => Err(self.wrong_type("a table")),
+        }
+    }
+
+    /// Returns the value as a list of tables.
+    pub(crate) fn tables(&self, what: &'static str) -> Reading<Vec<Table<'a>>> {
+        self.list()?.iter().map(|value| value.table(what)).collect()
+    }
+}

@@ -1,0 +1,233 @@
+//! Reads the events of a scenario: bursts, listed records and actions.
+
+use super::doubts::Doubts;
+use super::error::Reading;
+use super::faults::{Faults, Told};
+use super::lists::read_name;
+use super::parse::SCRIPT;
+use super::reader::{Table, Value};
+use super::settings::{named, text_of};
+use partitura_engine::apps::workload::{Burst, ListedEvent, Workload};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::{
+    Limits, Scope, Setup, check_command, check_group, check_key, check_nodes, parse_action_for,
+};
+use partitura_engine::sim::Command;
+
+const MAX_EVENTS: usize = 10_000;
+const MAX_ACTIONS: usize = 1_000;
+const MAX_BURSTS: usize = 1_000;
+
+/// Opens `[script]`. If it cannot be read, the scenario's keys and partitions are unknown.
+pub(crate) fn open<'a>(root: &Table<'a>, doubts: &mut Doubts, faults: &mut Faults) -> Option<Table<'a>> {
+    let Ok(mut script) = faults.take(root.get("script")?.table("the script")) else {
+        doubts.add_script();
+        return None;
+    };
+    script.only(&SCRIPT, faults);
+    if SCRIPT.iter().any(|name| script.misnamed(name).is_some()) {
+        doubts.add_script();
+    }
+    Some(script)
+}
+
+/// Returns the tables of a list, which may be absent.
+fn tables<'a>(
+    script: &Table<'a>,
+    name: &str,
+    (what, most): (&'static str, usize),
+    faults: &mut Faults,
+) -> Result<Vec<Table<'a>>, Told> {
+    let Some(value) = script.get(name) else {
+        return Ok(Vec::new());
+    };
+    let tables = faults.take(value.tables(what))?;
+    if tables.len() > most {
+        let message = format!("{name} has {} entries, and at most {most} are allowed", tables.len());
+        return Err(faults.add(value.error(message)));
+    }
+    Ok(tables)
+}
+
+pub(crate) fn read_bursts(script: &Table, setup: &mut Setup, doubts: &Doubts, faults: &mut Faults) {
+    for mut table in tables(script, "bursts", ("a burst", MAX_BURSTS), faults).unwrap_or_default() {
+        table.only(&["from", "until", "rate", "topic"], faults);
+        let Some(workload) = workload_of(&table, setup, doubts, faults) else {
+            continue;
+        };
+        let bursts = &mut workload.rate.bursts;
+        let from_us = table.read("from", faults, Value::seconds);
+        let until_us = table.read("until", faults, Value::seconds);
+        let rate = table.read("rate", faults, |rate| rate.integer(0..=u64::from(Limits::MAX_RATE)));
+        let (Ok(from_us), Ok(until_us), Ok(rate)) = (from_us, until_us, rate) else {
+            continue;
+        };
+        let wrong = if until_us <= from_us {
+            Some(("until", "a burst must end after it has begun"))
+        } else if bursts.last().is_some_and(|last| last.until_us > from_us) {
+            Some(("from", "a burst must begin after the one before it has ended"))
+        } else {
+            None
+        };
+        match wrong.and_then(|(field, message)| Some((table.get(field)?, message))) {
+            Some((field, message)) => {
+                faults.add(field.error(message.to_owned()));
+            }
+            None => bursts.push(Burst {
+                from_us,
+                until_us,
+                per_second: rate as u32,
+            }),
+        }
+    }
+}
+
+pub(crate) fn read_events(script: &Table, setup: &mut Setup, doubts: &mut Doubts, faults: &mut Faults) {
+    let Ok(tables) = tables(script, "events", ("an event", MAX_EVENTS), faults) else {
+        doubts.add_script();
+        return;
+    };
+    for mut table in tables {
+        if faults.is_full() {
+            break;
+        }
+        table.only(&["at", "key", "value", "topic"], faults);
+        let Some(workload) = workload_of(&table, setup, doubts, faults) else {
+            doubts.add_script();
+            continue;
+        };
+        let at_us = table.read("at", faults, Value::seconds);
+        let key = table.read("key", faults, read_key);
+        let text = table.read("value", faults, read_text);
+        match key {
+            // The event is kept despite other mistakes, so that steps can refer to its key.
+            Ok(key) => workload.listed.push(ListedEvent {
+                at_us: at_us.unwrap_or_default(),
+                key,
+                value: text.unwrap_or_default(),
+            }),
+            Err(_) => doubts.add_script(),
+        }
+    }
+    for topic in setup.topics.iter_mut() {
+        topic.workload.listed.sort_by_key(|event| event.at_us);
+    }
+}
+
+/// The workload of the topic that a burst or an event names, or else that of the first topic.
+fn workload_of<'s>(
+    table: &Table,
+    setup: &'s mut Setup,
+    doubts: &Doubts,
+    faults: &mut Faults,
+) -> Option<&'s mut Workload> {
+    let name = read_name(table, Scope::Topic, &setup.names(Scope::Topic), doubts, faults).ok()?;
+    let topic = name.map_or(Some(0), |name| setup.find_topic(&name))?;
+    Some(&mut setup.topics[topic].workload)
+}
+
+fn read_key(key: &Value) -> Reading<String> {
+    let text = key.line()?;
+    check_key(text).map_err(|message| key.error(format!("an event {message}")))?;
+    Ok(text.to_owned())
+}
+
+fn read_text(value: &Value) -> Reading<String> {
+    let text = value.text()?;
+    if text.len() > Limits::MAX_VALUE_BYTES as usize {
+        return Err(value.error(format!("a value must be at most {} bytes", Limits::MAX_VALUE_BYTES)));
+    }
+    Ok(text.to_owned())
+}
+
+pub(crate) fn read_actions(
+    script: &Table,
+    setup: &Setup,
+    doubts: &mut Doubts,
+    faults: &mut Faults,
+) -> Vec<(Micros, Command)> {
+    let (mut commands, mut values) = (Vec::new(), Vec::new());
+    let Ok(tables) = tables(script, "actions", ("an action", MAX_ACTIONS), faults) else {
+        doubts.add_script();
+        return commands;
+    };
+    for mut table in tables {
+        table.only(&["at", "set", "do", "topic", "group"], faults);
+        if let Some(name) = table.get("topic").or(table.get("group")) {
+            let message = "write the name in front of the action, as do = \"payments/rate:50\"";
+            faults.add(name.name_error(message.to_owned()));
+        }
+        // The action is checked even if its time cannot be read.
+        let at_us = table.read("at", faults, Value::seconds).unwrap_or_default();
+        let (action, set) = (table.get("do"), table.get("set"));
+        if action.is_none() && set.is_none() {
+            if table.misnamed("do").or(table.misnamed("set")).is_none() {
+                faults.add(table.place().error("an action needs \"do\" or \"set\"".to_owned()));
+            }
+            doubts.add_script();
+        }
+        for (value, command) in action
+            .map(|action| read_action(action, setup))
+            .into_iter()
+            .chain(read_set(set, doubts, faults))
+        {
+            match faults.take(command) {
+                Ok(command) => {
+                    values.push(value);
+                    commands.push((at_us, command));
+                }
+                Err(_) => doubts.add_action(match value.name() {
+                    "do" => value.text().unwrap_or_default(),
+                    setting => setting,
+                }),
+            }
+        }
+    }
+    // An action may be for a group that another one creates.
+    let mut scripted = setup.clone();
+    scripted.commands.extend(commands.iter().cloned());
+    for ((_, command), value) in commands.iter().zip(&values) {
+        check(command, value, (&scripted, &*doubts), faults);
+    }
+    commands.sort_by_key(|(at, _)| *at);
+    commands
+}
+
+/// An action of the file, and the value that defines it.
+type ReadAction<'a> = (Value<'a>, Reading<Command>);
+
+/// Reads `do = "crash:b3"`.
+fn read_action<'a>(value: Value<'a>, setup: &Setup) -> ReadAction<'a> {
+    let command = value.line().and_then(|text| {
+        parse_action_for(text, &setup.broker_ids, setup.brokers).map_err(|message| value.error(message))
+    });
+    (value, command)
+}
+
+/// Reads `set = { rate = 500 }`.
+fn read_set<'a>(set: Option<Value<'a>>, doubts: &mut Doubts, faults: &mut Faults) -> Vec<ReadAction<'a>> {
+    let Some(set) = set else { return Vec::new() };
+    let Ok(set) = faults.take(set.table("a set of settings")) else {
+        doubts.add_script();
+        return Vec::new();
+    };
+    let read = |value: Value<'a>| {
+        let command = named(&value).and_then(|setting| {
+            let text = text_of(setting.setting, &value)?;
+            setting.command(&text).map_err(|message| value.error(message))
+        });
+        (value, command)
+    };
+    // There are fewer settings than this, so any further entries must be mistakes.
+    set.dotted_fields().into_iter().take(Faults::MOST).map(read).collect()
+}
+
+/// Reports a command that is impossible in that setup.
+fn check(command: &Command, value: &Value, (setup, doubts): (&Setup, &Doubts), faults: &mut Faults) {
+    let checked = check_command(command).and_then(|()| check_nodes(command, setup));
+    if let Err(problem) = checked.and_then(|()| check_group(command, setup))
+        && !problem.settings.iter().any(|name| doubts.cover(name))
+    {
+        faults.add(value.error(problem.message));
+    }
+}

@@ -1,0 +1,145 @@
+//! Reads the settings of a scenario's file, of its variants and of its script.
+
+use super::doubts::Doubts;
+use super::error::{Place, Reading, ScenarioError};
+use super::faults::{Faults, Told};
+use super::parse::{FIELDS, SCRIPT};
+use super::reader::{Table, Value};
+use partitura_engine::setup::decimal::shorten;
+use partitura_engine::setup::{Kind, ScopedSetting, Setting, Setup, SetupProblem, apply_all, check_key, problems};
+
+/// Settings, with their values as text.
+pub(crate) type Settings = Vec<(ScopedSetting, String)>;
+
+/// Applies and returns the settings that can be read. The others are added to `doubts`.
+pub(crate) fn apply(values: &[Value], setup: &mut Setup, doubts: &mut Doubts, faults: &mut Faults) -> Settings {
+    let mut settings = Settings::new();
+    for value in values {
+        if faults.is_full() {
+            break;
+        }
+        let Ok(setting) = faults.take(named(value)) else {
+            // The name is misspelled, so the value of the intended setting is unknown.
+            if let Some(meant) = Setting::meant(bare(value.name())) {
+                doubts.add(meant.name);
+            }
+            continue;
+        };
+        match faults.take(text_of(setting.setting, value)) {
+            Ok(text) => settings.push((setting, text)),
+            Err(_) => doubts.add(setting.setting.name),
+        }
+    }
+    if let Err((place, message)) = apply_all(&settings, setup) {
+        let name = settings[place].0.to_string();
+        let value = values.iter().find(|value| value.name() == name);
+        faults.add(value.map_or_else(Place::default, Value::place).error(message));
+    }
+    settings
+}
+
+/// Finds the setting that a field names.
+pub(crate) fn named(value: &Value) -> Reading<ScopedSetting> {
+    let name = value.name();
+    ScopedSetting::named(name).map_err(|message| value.name_error(format!("{}: {message}", shorten(name))))
+}
+
+/// Removes fields below `[settings]` that belong elsewhere, with one mistake for each place where they belong. In TOML a field
+/// belongs to the table above it, even after an empty line.
+pub(crate) fn take_misplaced(values: &mut Vec<Value>, faults: &mut Faults) -> Vec<(&'static str, Told)> {
+    let mut misplaced: Vec<(&'static str, Told)> = Vec::new();
+    for (home, fields) in [
+        ("below a line [script]", &SCRIPT[..]),
+        ("above the first line in [brackets]", &FIELDS[..]),
+    ] {
+        let mut told = None;
+        values.retain(|value| {
+            let names = fields.iter().copied();
+            let mut misplaced_names = names.filter(|name| *name == value.name() && Setting::find(name).is_none());
+            let Some(name) = misplaced_names.next() else {
+                return true;
+            };
+            let mistake = || value.name_error(format!("{name} is no setting: write it {home}"));
+            let told = *told.get_or_insert_with(|| faults.add(mistake()));
+            misplaced.push((name, told));
+            false
+        });
+    }
+    misplaced
+}
+
+/// Returns a setting's value as text if it is valid. Keys, topics and broker ids may be a list.
+pub(crate) fn text_of(setting: &Setting, value: &Value) -> Reading<String> {
+    let text = if (matches!(setting.kind, Kind::Keys) || setting.name.ends_with(".topics")) && value.is_list() {
+        keys_of(setting, value)?
+    } else if setting.name == "broker.ids" && value.is_list() {
+        value
+            .list()?
+            .iter()
+            .map(Value::scalar)
+            .collect::<Reading<Vec<_>>>()?
+            .join(",")
+    } else {
+        value.scalar()?
+    };
+    match setting.canonical(&text) {
+        Ok(_) => Ok(text),
+        Err(message) => Err(value.error(message)),
+    }
+}
+
+fn keys_of(setting: &Setting, value: &Value) -> Reading<String> {
+    let mut lines = String::new();
+    for item in value.list()? {
+        let key = item.line()?;
+        check_key(key).map_err(|message| item.error(format!("{} {message}", setting.name)))?;
+        lines.push_str(key);
+        lines.push('\n');
+    }
+    Ok(lines)
+}
+
+/// Reports settings that contradict each other, unless one of them is in doubt. The first setting of a problem is most
+/// likely wrong, so it is added to `doubts`. `place` turns a problem into a mistake with a position.
+pub(crate) fn tell_problems(
+    setup: &Setup,
+    doubts: &mut Doubts,
+    faults: &mut Faults,
+    place: impl Fn(&SetupProblem) -> Box<ScenarioError>,
+) {
+    for problem in problems(setup) {
+        if !problem.settings.iter().any(|name| doubts.cover(name)) {
+            faults.add(place(&problem));
+            problem.settings.iter().take(1).for_each(|name| doubts.add(name));
+        }
+    }
+}
+
+/// Puts a problem of the whole setup at the first of its settings that the file contains.
+pub(crate) fn place_problem(root: &Table, values: &[Value], problem: &SetupProblem) -> Box<ScenarioError> {
+    let find = |name: &str| values.iter().find(|value| value.name() == name);
+    let own = |name: &&str| find(&format!("{}/{name}", problem.of.as_ref()?));
+    // A limit for all topics or groups together is told where the last of them adds to it.
+    let any = |name: &&str| {
+        values
+            .iter()
+            .rfind(|value| problem.of.is_none() && bare(value.name()) == *name)
+    };
+    let names = || problem.settings.iter();
+    let found = names()
+        .find_map(own)
+        .or_else(|| names().find_map(|name| any(name).or(find(name))));
+    match found {
+        Some(value) => value.error(problem.message.clone()),
+        None => {
+            let settings = root.get("settings");
+            let place = settings.map_or_else(|| root.place(), |settings| settings.place());
+            place.error(problem.message.clone())
+        }
+    }
+}
+
+/// The name of a setting without that of its topic or group.
+fn bare(name: &str) -> &str {
+    name.rsplit('/').next().unwrap_or(name)
+}

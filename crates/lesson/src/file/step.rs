@@ -1,0 +1,189 @@
+//! Reads the steps of a scenario's file.
+
+use super::error::Reading;
+use super::faults::{Faults, Told};
+use super::parse::Context;
+use super::reader::{Table, Value};
+use crate::ask::Ask;
+use crate::checkpoint::Checkpoint;
+use crate::figure::Figure;
+use crate::shown_event::ShownEvent;
+use crate::target::{Known, Target};
+use crate::{Pointer, Step, clip};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::decimal::format_seconds;
+use std::ops::Range;
+
+const FIELDS: [&str; 15] = [
+    "at",
+    "topic",
+    "group",
+    "ask",
+    "title",
+    "text",
+    "why",
+    "say",
+    "speed",
+    "run",
+    "skip",
+    "shows",
+    "figure",
+    "highlight",
+    "expect",
+];
+/// Maximum length of a label in the picture, in characters.
+const LONGEST_LABEL: usize = 24;
+
+pub(crate) fn read(root: &Table, most: usize, context: &Context, faults: &mut Faults) -> Result<Vec<Step>, Told> {
+    let Some(value) = root.get("step") else {
+        return Ok(Vec::new());
+    };
+    let tables = faults.take(value.tables("a step"))?;
+    if tables.len() > most {
+        let message = format!("there are {} steps, and at most {most} are allowed", tables.len());
+        return Err(faults.add(value.error(message)));
+    }
+    let mut earliest = 0;
+    faults.each(tables.into_iter().zip(1..), |(mut table, number), faults| {
+        let at_us = table.read("at", faults, |at| read_moment(at, number, earliest..=context.until_us));
+        earliest = at_us.unwrap_or(earliest);
+        read_step(&mut table, number, at_us, context, faults)
+    })
+}
+
+fn read_moment(at: &Value, number: usize, allowed: std::ops::RangeInclusive<Micros>) -> Reading<Micros> {
+    let at_us = at.seconds()?;
+    let (now, [earliest, end]) = (
+        format_seconds(at_us),
+        [allowed.start(), allowed.end()].map(|us| format_seconds(*us)),
+    );
+    if at_us < *allowed.start() {
+        let message = format!("step {number} is at {now}, before the step in front of it, at {earliest}");
+        return Err(at.error(message));
+    }
+    if at_us > *allowed.end() {
+        let message = format!("step {number} is at {now}, after the end of the run, at {end}");
+        return Err(at.error(message));
+    }
+    Ok(at_us)
+}
+
+fn read_step(
+    table: &mut Table,
+    number: usize,
+    at_us: Result<Micros, Told>,
+    context: &Context,
+    faults: &mut Faults,
+) -> Result<Step, Told> {
+    table.only(&FIELDS, faults);
+    let known = context.known.within(table, faults).at(at_us.unwrap_or(Micros::MAX));
+    let title = table.read("title", faults, |title| title.line().map(str::to_owned));
+    let text = table.need("text", faults);
+    let paragraphs = text.and_then(|text| context.glossary.paragraphs(&text, faults));
+    let why = table.get("why").map(|why| context.glossary.paragraphs(&why, faults));
+    let say = table.get("say").map(|say| context.glossary.paragraph(&say, faults));
+    let speed = table.read_if_there("speed", faults, |speed| {
+        speed.scalar()?.parse().map_err(|message: String| speed.error(message))
+    });
+    let run_us = table.read_if_there("run", faults, Value::seconds);
+    let clip = at_us.unwrap_or(0)..at_us.unwrap_or(0) + run_us.as_ref().ok().copied().flatten().unwrap_or(0);
+    let skips = table.read_if_there("skip", faults, |skip| clip::read_skips(skip, &clip));
+    // Events in the clip may refer to partitions that are only created during the clip.
+    let during = known.at(clip.end.max(at_us.unwrap_or(Micros::MAX)));
+    let shows = table
+        .get("shows")
+        .map(|value| ShownEvent::read_all(&value, &during, faults));
+    let figure = table.get("figure").map(|value| {
+        let mut figure = faults.take(value.table("a figure"))?;
+        Figure::read(&mut figure, number, &during, faults)
+    });
+    let highlight = read_highlight(table, &during, &clip, faults);
+    let ask = table.get("ask").map(|value| {
+        let mut ask = faults.take(value.table("a question"))?;
+        Ask::read(&mut ask, number, &during, context.glossary, faults)
+    });
+    let checkpoints = read_checkpoints(table, number, &known, faults);
+    Ok(Step {
+        at_us: at_us?,
+        selection: known.selection,
+        ask: ask.transpose()?,
+        title: title?,
+        paragraphs: paragraphs?,
+        why: why.transpose()?.unwrap_or_default(),
+        say: say.transpose()?,
+        speed: speed?,
+        run_us: run_us?,
+        skips: skips?.unwrap_or_default(),
+        shows: shows.transpose()?.unwrap_or_default(),
+        figure: figure.transpose()?,
+        highlight: highlight?,
+        checkpoints: checkpoints?,
+    })
+}
+
+fn read_highlight(
+    table: &Table,
+    known: &Known,
+    clip: &Range<Micros>,
+    faults: &mut Faults,
+) -> Result<Vec<Pointer>, Told> {
+    let Some(value) = table.get("highlight") else {
+        return Ok(Vec::new());
+    };
+    let items = faults.take(value.list())?;
+    faults.each(&items, |item, faults| read_pointer(item, known, clip, faults))
+}
+
+/// Reads `"broker 3"`, or `{ target = "record match-7:1", label = "the goal", from = 8.5, until = 9 }`.
+fn read_pointer(item: &Value, known: &Known, clip: &Range<Micros>, faults: &mut Faults) -> Result<Pointer, Told> {
+    /// Time range of a pointer without `from` and `until`.
+    const ALWAYS: Range<Micros> = 0..Micros::MAX;
+    let read =
+        |item: &Value| -> Reading<Target> { Target::read(item.line()?, known).map_err(|message| item.error(message)) };
+    if !item.is_table() {
+        let target = faults.take(read(item))?;
+        return Ok(Pointer {
+            target,
+            label: None,
+            during: ALWAYS,
+        });
+    }
+    let mut table = faults.take(item.table("something to point at"))?;
+    table.only(&["target", "label", "from", "until"], faults);
+    let target = table.read("target", faults, read);
+    let label = table.read("label", faults, |label| match label.line()? {
+        text if text.chars().count() <= LONGEST_LABEL => Ok(text.to_owned()),
+        _ => Err(label.error(format!("a label has at most {LONGEST_LABEL} characters"))),
+    });
+    let mut moment = |name, otherwise| {
+        let moment = table.read_if_there(name, faults, |moment| match moment.seconds()? {
+            at if clip.contains(&at) => Ok(at),
+            _ => Err(moment.error(format!("{name} must be a moment of the step's clip"))),
+        });
+        moment.map(|moment| moment.unwrap_or(otherwise))
+    };
+    let (from, until) = (moment("from", ALWAYS.start)?, moment("until", ALWAYS.end)?);
+    if from >= until {
+        return Err(faults.add(table.place().error("until must be later than from".to_owned())));
+    }
+    Ok(Pointer {
+        target: target?,
+        label: Some(label?),
+        during: from..until,
+    })
+}
+
+pub(crate) fn read_checkpoints(
+    table: &Table,
+    step: usize,
+    known: &Known,
+    faults: &mut Faults,
+) -> Result<Vec<Checkpoint>, Told> {
+    let Some(value) = table.get("expect") else {
+        return Ok(Vec::new());
+    };
+    let tables = faults.take(value.tables("a checkpoint"))?;
+    faults.each(tables, |mut table, faults| {
+        Checkpoint::read(&mut table, step, known, faults)
+    })
+}

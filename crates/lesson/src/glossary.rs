@@ -1,0 +1,200 @@
+//! The glossary: explanations of technical terms.
+
+use crate::file::error::ScenarioErrors;
+use crate::file::faults::{Faults, Told};
+use crate::file::reader::{Table, Value, read_file};
+use crate::text::{Text, TextError};
+use partitura_engine::setup::{decimal, did_you_mean};
+
+/// Terms in lower case, with their explanations.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Glossary {
+    /// A list, because it is short enough for a linear search.
+    terms: Vec<(String, Text)>,
+}
+
+const BUILT_IN: &str = include_str!("../../../scenarios/glossary.toml");
+const MOMENTS: &str = include_str!("../../../scenarios/glossary-moments.toml");
+
+impl Glossary {
+    /// Maximum length of a term, in bytes.
+    const LONGEST_TERM: usize = 60;
+    /// Maximum number of terms in a file.
+    const MOST_TERMS: usize = 1_000;
+
+    /// The terms that are available to every scenario, from `scenarios/glossary.toml`.
+    ///
+    /// # Panics
+    /// Never, unless that file was broken when this was compiled; a test reads it.
+    #[must_use]
+    pub fn built_in() -> Self {
+        Self::parse(BUILT_IN).unwrap_or_else(|error| panic!("invariant glossary-is-valid: glossary.toml:{error}"))
+    }
+
+    /// Reads a file with lines such as `term = "explanation"`. Explanations may refer to other terms of the file.
+    ///
+    /// # Errors
+    ///
+    /// Returns all mistakes, each with its line and column.
+    pub fn parse(text: &str) -> Result<Self, ScenarioErrors> {
+        read_file(text, "a glossary", |root, faults| {
+            Ok(Self::default().with(&root, faults))
+        })
+    }
+
+    /// The explanation of a term, which is not case-sensitive.
+    #[must_use]
+    pub fn get(&self, term: &str) -> Option<&Text> {
+        self.iter()
+            .find(|(known, _)| known.eq_ignore_ascii_case(term))
+            .map(|(_, text)| text)
+    }
+
+    /// The built-in lesson and its step, counted from 1, that shows a built-in term. From
+    /// `scenarios/glossary-moments.toml`.
+    #[must_use]
+    pub fn moment_of(term: &str) -> Option<(&'static str, usize)> {
+        let mut lines = MOMENTS
+            .lines()
+            .filter_map(|line| line.strip_prefix('"')?.split_once("\" = \""));
+        let (_, moment) = lines.find(|(known, _)| known.eq_ignore_ascii_case(term))?;
+        let (lesson, step) = moment.strip_suffix('"')?.split_once(':')?;
+        Some((lesson, step.parse().ok()?))
+    }
+
+    /// All terms with their explanations, in the order of their files.
+    pub fn iter(&self) -> impl Iterator<Item = (&str, &Text)> {
+        self.terms.iter().map(|(term, text)| (term.as_str(), text))
+    }
+
+    /// Adds the terms of a table. An invalid term is added too, so that its use is not a second mistake.
+    pub(crate) fn with(mut self, table: &Table, faults: &mut Faults) -> Self {
+        let fields = table.fields();
+        if fields.len() > Self::MOST_TERMS {
+            let message = format!("there are more than {} terms", Self::MOST_TERMS);
+            faults.add(table.place().error(message));
+        }
+        // Names are read first, because an explanation may refer to a later term.
+        let mut places = Vec::new();
+        for value in fields.iter().take(Self::MOST_TERMS) {
+            let term = value.name().to_ascii_lowercase();
+            if self.get(&term).is_some() {
+                faults.add(value.name_error(format!("\"{term}\" is explained already")));
+                continue;
+            }
+            if term.is_empty() || term.len() > Self::LONGEST_TERM || term != term.trim() {
+                let message = format!("a term must be 1 to {} bytes, without space around", Self::LONGEST_TERM);
+                faults.add(value.name_error(message));
+            }
+            places.push((self.terms.len(), value));
+            self.terms.push((term, Text::default()));
+        }
+        for (place, value) in places {
+            if let Ok(text) = self.paragraph(value, faults) {
+                self.terms[place].1 = text;
+            }
+        }
+        self
+    }
+
+    /// Reads a value that is one paragraph.
+    pub(crate) fn paragraph(&self, value: &Value, faults: &mut Faults) -> Result<Text, Told> {
+        let source = faults.take(value.text())?.trim();
+        let text = take(Text::parse(source, &|term| self.check(term)), (value, source), faults)?;
+        if text.0.is_empty() {
+            return Err(faults.add(value.error(format!("{} is empty", value.name()))));
+        }
+        Ok(text)
+    }
+
+    /// Reads a value that is one or more paragraphs.
+    pub(crate) fn paragraphs(&self, value: &Value, faults: &mut Faults) -> Result<Vec<Text>, Told> {
+        let source = faults.take(value.text())?;
+        let texts = Text::parse_paragraphs(source, &|term| self.check(term));
+        let texts = take(texts, (value, source), faults)?;
+        if texts.is_empty() {
+            return Err(faults.add(value.error(format!("{} is empty", value.name()))));
+        }
+        Ok(texts)
+    }
+
+    fn check(&self, term: &str) -> Result<(), String> {
+        if self.get(term).is_some() {
+            return Ok(());
+        }
+        let hint = did_you_mean(term, self.iter().map(|(known, _)| known));
+        Err(format!("\"{}\" is explained nowhere{hint}", decimal::shorten(term)))
+    }
+}
+
+/// Returns the text, or reports each of its mistakes with the position in the file.
+fn take<T: Default>(
+    read: Result<T, Vec<TextError>>,
+    (value, source): (&Value, &str),
+    faults: &mut Faults,
+) -> Result<T, Told> {
+    let mut told = Ok(T::default());
+    match read {
+        Ok(read) => return Ok(read),
+        Err(wrong) => {
+            for e in wrong {
+                told = Err(faults.add(value.error_inside(source, e.at, e.message)));
+            }
+        }
+    }
+    told
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_built_in_glossary_explains_its_own_terms() {
+        let glossary = Glossary::built_in();
+        assert!(glossary.iter().count() >= 30);
+        assert_eq!(glossary.get("High Watermark"), glossary.get("high watermark"));
+        assert!(glossary.get("high watermark").is_some());
+        for (term, text) in glossary.iter() {
+            let sentence = text.to_string();
+            assert!(sentence.ends_with('.'), "{term}: {sentence}");
+            assert!(
+                sentence.len() < 320,
+                "{term} is explained at too great length: {}",
+                sentence.len()
+            );
+        }
+    }
+
+    #[test]
+    fn every_term_leads_to_a_step_that_speaks_of_it() {
+        use crate::{Scenario, Span};
+        for (term, _) in Glossary::built_in().iter() {
+            let (lesson, step) = Glossary::moment_of(term).unwrap_or_else(|| panic!("{term} has no moment"));
+            let step = &Scenario::built_in(lesson).unwrap().steps[step - 1];
+            let speaks = |text: &Text| {
+                let is_it =
+                    |span: &Span| matches!(span, Span::Term { term: used, .. } if used.eq_ignore_ascii_case(term));
+                text.0.iter().any(is_it) || text.to_string().to_lowercase().contains(term)
+            };
+            assert!(
+                step.paragraphs.iter().chain(&step.why).chain(&step.say).any(speaks),
+                "{term}: {lesson}"
+            );
+        }
+        assert_eq!(Glossary::moment_of("a word of my own"), None);
+    }
+
+    #[test]
+    fn unknown_terms_are_reported_with_their_position() {
+        let error = Glossary::parse("log = 'A list.'\nleader = '''\nThe\n[lgo] of it.'''").unwrap_err();
+        assert_eq!(
+            error.to_string(),
+            "4:1: \"lgo\" is explained nowhere; did you mean log?"
+        );
+        let twice = Glossary::parse("log = 'A.'\nLog = 'B.'").unwrap_err();
+        assert!(twice.to_string().contains("explained already"), "{twice}");
+        let number = Glossary::parse("log = 5").unwrap_err().to_string();
+        assert!(number.contains("must be a text in quotes, not a number"), "{number}");
+    }
+}

@@ -1,0 +1,37 @@
+//! Lessons as data. A [`Scenario`] has the initial setup of a run, the events in it, and the [`Step`]s that explain it.
+//! All scenarios use one file format, described in `scenarios/README.md`.
+//!
+//! **Invariant:** an invalid file is rejected with all of its mistakes, each with line and column, and no file can
+//! cause a panic.
+
+mod ask;
+mod built_in;
+mod checkpoint;
+mod clip;
+mod figure;
+mod file;
+mod glossary;
+mod scenario;
+mod shown_event;
+mod speed;
+mod step;
+mod target;
+mod text;
+mod variant;
+mod verify;
+
+pub use ask::{Answers, Ask, Choice, Number, Solution};
+pub use built_in::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, SUBJECTS, question_of};
+pub use checkpoint::Checkpoint;
+pub use clip::LEAST_VIEWING_US;
+pub use figure::Figure;
+pub use file::error::{Place, ScenarioError, ScenarioErrors};
+pub use glossary::Glossary;
+pub use scenario::Scenario;
+pub use shown_event::ShownEvent;
+pub use speed::Speed;
+pub use step::{Pointer, Step};
+pub use target::{Row, Target};
+pub use text::{Span, Text};
+pub use variant::Variant;
+pub use verify::{Failure, Report, Wrong};

@@ -1,0 +1,30 @@
+//! The content of a scenario's file.
+
+use crate::{Glossary, Step, Text, Variant};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::Setup;
+
+/// A scenario, as read from its file.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Scenario {
+    /// Identifier in links.
+    pub id: String,
+    /// Title as shown to users.
+    pub title: String,
+    /// Summary of one or two sentences.
+    pub summary: Text,
+    /// The question that the scenario answers.
+    pub question: Option<String>,
+    /// Three sentences to remember, or none.
+    pub remember: Vec<Text>,
+    /// Initial setup of the run.
+    pub setup: Setup,
+    /// Length of the run, unless the user stops it earlier.
+    pub until_us: Micros,
+    /// Steps in order of time.
+    pub steps: Vec<Step>,
+    /// Variants of the run with other settings.
+    pub variants: Vec<Variant>,
+    /// All terms that the texts can use: the general ones and the scenario's own.
+    pub glossary: Glossary,
+}

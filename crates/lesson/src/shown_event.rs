@@ -1,0 +1,165 @@
+//! The event that a step explains. It must be visible in the step's clip.
+
+use crate::file::error::{Place, Reading};
+use crate::file::faults::{Faults, Told};
+use crate::file::reader::Value;
+use crate::target::{Known, Target};
+use partitura_engine::base::NodeId;
+use partitura_engine::setup::{meaning, meant, nearest, parse_action_for};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::{CommandFact, Event, EventKind, Fact};
+use std::fmt;
+
+/// An event that a step shows: `new leader: partition 0`, or an action of the script, `crash:b3`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ShownEvent {
+    what: What,
+    /// Caption above the picture after the event has happened. `None` if the event needs no explanation.
+    pub caption: Option<String>,
+    /// Position of the event in the file.
+    pub place: Place,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum What {
+    /// An action: its text, and its form in the trace.
+    Action(String, CommandFact),
+    /// An event of the protocol, and its subject if one is given.
+    Kind(&'static EventKind, Option<Target>),
+}
+
+impl ShownEvent {
+    /// Maximum length of a caption, in characters: one line on a phone.
+    pub const LONGEST_CAPTION: usize = 60;
+
+    /// Reads the events of a step: a single one, or a list.
+    pub(crate) fn read_all(value: &Value, known: &Known, faults: &mut Faults) -> Result<Vec<Self>, Told> {
+        let items = if value.is_list() {
+            faults.take(value.list())?
+        } else {
+            vec![value.clone()]
+        };
+        faults.each(&items, |item, faults| Self::read(item, known, faults))
+    }
+
+    /// Reads `"crash:b3"`, or `{ event = "crash:b3", caption = "…" }`.
+    fn read(item: &Value, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
+        let what = |event: &Value| -> Reading<What> {
+            What::parse(event.line()?, known).map_err(|message| event.error(message))
+        };
+        if !item.is_table() {
+            return Ok(Self {
+                what: faults.take(what(item))?,
+                caption: None,
+                place: item.place(),
+            });
+        }
+        let mut table = faults.take(item.table("a shown event"))?;
+        table.only(&["event", "caption"], faults);
+        let event = table.read("event", faults, what);
+        let caption = table.read_if_there("caption", faults, |caption| {
+            let text = caption.line()?;
+            match text.chars().count() {
+                0..=Self::LONGEST_CAPTION => Ok(text.to_owned()),
+                long => Err(caption.error(format!(
+                    "a caption has at most {} characters, not {long}",
+                    Self::LONGEST_CAPTION
+                ))),
+            }
+        });
+        Ok(Self {
+            what: event?,
+            caption: caption?,
+            place: item.place(),
+        })
+    }
+
+    /// Returns whether an event of the run is the one that the step shows.
+    #[must_use]
+    pub fn is(&self, event: &Event, world: Focus) -> bool {
+        match &self.what {
+            What::Action(_, action) => matches!(event.fact, Fact::Commanded(done) if done.is_same_action(action)),
+            What::Kind(kind, of) => {
+                event.fact.event_name() == Some(kind.name)
+                    && world.concerns(event)
+                    && is_of_the_topic(&event.fact, world)
+                    && of.as_ref().is_none_or(|of| is_about(event, of, world))
+            }
+        }
+    }
+}
+
+/// Displays the event as in a scenario file.
+impl fmt::Display for ShownEvent {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.what {
+            What::Action(text, _) => f.write_str(text),
+            What::Kind(kind, None) => f.write_str(kind.name),
+            What::Kind(kind, Some(of)) => write!(f, "{}: {of}", kind.name),
+        }
+    }
+}
+
+impl What {
+    fn parse(text: &str, known: &Known) -> Result<Self, String> {
+        let (name, of) = text.split_once(':').unwrap_or((text, ""));
+        let (name, of) = (name.trim(), of.trim());
+        let names = || EventKind::all().iter().map(|kind| kind.name);
+        let Some(kind) = EventKind::all().iter().find(|kind| kind.name == name) else {
+            return match parse_action_for(text, &known.setup().broker_ids, known.setup().brokers) {
+                Ok(command) => Ok(Self::Action(text.to_owned(), command.split().1.fact())),
+                Err(_) if nearest(name, names()).is_some() || meant(name).is_none() => Err(format!(
+                    "nothing that happens is called \"{}\"{}",
+                    partitura_engine::setup::decimal::shorten(name),
+                    meaning(nearest(name, names()))
+                )),
+                Err(message) => Err(message),
+            };
+        };
+        if of.is_empty() {
+            return Ok(Self::Kind(kind, None));
+        }
+        let of = Target::read(of, known)?;
+        match of {
+            Target::Partition(_)
+            | Target::Broker(_)
+            | Target::Producer(_)
+            | Target::Consumer(_)
+            | Target::Key(_)
+            | Target::Part(_)
+            | Target::Record(..) => Ok(Self::Kind(kind, Some(of))),
+            _ => Err(format!(
+                "an event is about a partition, a broker, a producer, a consumer, a key or a record, not about {of}"
+            )),
+        }
+    }
+}
+
+/// Steps never explain events of partitions of `__consumer_offsets`. Events of records count in every topic, because a
+/// record may be in a retry topic.
+fn is_of_the_topic(fact: &Fact, world: Focus) -> bool {
+    let partition = fact.partition();
+    fact.record().is_some() || partition.is_none_or(|partition| Some(partition.topic) == world.topic_id())
+}
+
+fn is_about(event: &Event, of: &Target, world: Focus) -> bool {
+    let fact = &event.fact;
+    let key = |key: &str| world.dictionary().find_key(key);
+    match of {
+        Target::Partition(row) => fact
+            .partition()
+            .is_some_and(|partition| partition.index == row.index(world.partition_count())),
+        Target::Broker(n) => event.node == NodeId::Broker(*n) || fact.broker().is_some_and(|broker| broker.0 == *n),
+        Target::Producer(n) => event.node == NodeId::Producer(*n),
+        Target::Consumer(n) => {
+            let consumer = NodeId::Consumer(*n);
+            event.node == consumer || fact.client() == Some(consumer)
+        }
+        Target::Part(name) => matches!(event.node, NodeId::System(system) if system.name() == name),
+        Target::Key(text) => fact.record().is_some_and(|(subject, _)| Some(subject) == key(text)),
+        Target::Record(text, number) => fact
+            .record()
+            .is_some_and(|(subject, sequence)| sequence == *number && Some(subject) == key(text)),
+        _ => false,
+    }
+}

@@ -1,0 +1,50 @@
+//! The steps of a lesson.
+
+use crate::{Ask, Checkpoint, Figure, ShownEvent, Speed, Target, Text};
+use partitura_engine::base::Micros;
+use partitura_engine::sim::Selection;
+use std::ops::Range;
+
+/// A moment of a scenario, with its explanation.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Step {
+    /// Time in the run at which the step begins.
+    pub at_us: Micros,
+    /// Heading of the step.
+    pub title: String,
+    /// The topic and the group that the step shows.
+    pub selection: Selection,
+    /// Question that is asked before the rest of the step is shown.
+    pub ask: Option<Ask>,
+    /// Explanation, as paragraphs.
+    pub paragraphs: Vec<Text>,
+    /// Further explanation for interested readers.
+    pub why: Vec<Text>,
+    /// Sentence to use in an interview.
+    pub say: Option<Text>,
+    /// Playback speed from this step on; `None` keeps the current speed.
+    pub speed: Option<Speed>,
+    /// Length of the clip that is played before the run pauses; `None` pauses at once.
+    pub run_us: Option<Micros>,
+    /// Parts of the clip that are skipped because nothing happens in them.
+    pub skips: Vec<Range<Micros>>,
+    /// Events that the step explains.
+    pub shows: Vec<ShownEvent>,
+    /// The main number of the step.
+    pub figure: Option<Figure>,
+    /// Parts of the page that are highlighted.
+    pub highlight: Vec<Pointer>,
+    /// Conditions that must hold when the run arrives at the step.
+    pub checkpoints: Vec<Checkpoint>,
+}
+
+/// A highlight on the page, with an optional label.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Pointer {
+    /// The part of the page to highlight.
+    pub target: Target,
+    /// Label beside the target in the picture.
+    pub label: Option<String>,
+    /// Time range in which the label is shown, because it is only true then.
+    pub during: Range<Micros>,
+}

@@ -1,0 +1,217 @@
+//! Plays a scenario and verifies the checkpoints, events and questions of its steps.
+
+use crate::checkpoint::Checkpoint;
+use crate::file::error::Place;
+use crate::{Scenario, Step, Variant};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::decimal::format_seconds;
+use partitura_engine::sim::World;
+use std::fmt;
+use std::ops::Range;
+
+/// Result of a scenario whose checks have all passed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Report {
+    /// Checkpoints of each step, with the observed values.
+    pub steps: Vec<Vec<(Checkpoint, u64)>>,
+    /// Checkpoints of each variant, with the observed values.
+    pub variants: Vec<Vec<(Checkpoint, u64)>>,
+    /// Digest of the trace at the end of the scenario.
+    pub digest: u64,
+    /// Number of events.
+    pub events: u64,
+}
+
+/// A check of the scenario that has failed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Failure {
+    /// Number of the step, from 1; `None` for a variant.
+    pub step: Option<usize>,
+    /// Title of the step or the variant.
+    pub title: String,
+    /// Position of the check in the file.
+    pub place: Place,
+    /// Description of the failure.
+    pub wrong: Wrong,
+}
+
+/// The kinds of failures.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Wrong {
+    /// A checkpoint that does not hold, with the observed value.
+    Checkpoint(Checkpoint, u64),
+    /// An event that is not visible in the step's clip.
+    NotShown {
+        /// Text of the event.
+        event: String,
+        /// Time of its first occurrence from the step on; `None` if it never happens.
+        at_us: Option<Micros>,
+        /// Time range of the clip.
+        clip: Range<Micros>,
+    },
+    /// A question that does not have exactly one right choice, with the number of right ones.
+    RightChoices(usize),
+}
+
+/// Displays as `60:5: step 3 "One key, one partition": out_of_order since step 2 must be 0, but is 4`.
+impl fmt::Display for Failure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let part = self
+            .step
+            .map_or_else(|| "variant".to_owned(), |step| format!("step {step}"));
+        write!(f, "{}: {part} \"{}\": {}", self.place, self.title, self.wrong)
+    }
+}
+
+impl fmt::Display for Wrong {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Checkpoint(checkpoint, seen) => write!(f, "{checkpoint}, but is {seen}"),
+            Self::NotShown { event, at_us, clip } => {
+                let [from, until] = [clip.start, clip.end].map(format_seconds);
+                write!(
+                    f,
+                    "\"{event}\" cannot be seen: the clip is from {from} to {until}, and "
+                )?;
+                match at_us {
+                    Some(at_us) => write!(
+                        f,
+                        "it happens at {}; there must be a second to watch before and after it",
+                        format_seconds(*at_us)
+                    ),
+                    None => f.write_str("it does not happen from then on"),
+                }
+            }
+            Self::RightChoices(0) => f.write_str("none of its choices is right when the clip is over"),
+            Self::RightChoices(n) => write!(f, "{n} of its choices are right when the clip is over"),
+        }
+    }
+}
+
+impl Scenario {
+    /// Plays the scenario to its end with its own seed, and checks each step's checkpoints when the run arrives there.
+    ///
+    /// # Errors
+    ///
+    /// Returns all failures: checkpoints that do not hold, events that are not visible in their clips, and questions
+    /// without exactly one right answer.
+    pub fn verify(&self) -> Result<Report, Vec<Failure>> {
+        let mut world = World::new(&self.setup);
+        // Start values of checkpoints with `since`.
+        let mut before: Vec<(Place, u64)> = Vec::new();
+        let (mut steps, mut failures) = (Vec::new(), Vec::new());
+        for (number, step) in (1..).zip(&self.steps) {
+            world.run_until(step.at_us);
+            let later = self.steps[number - 1..].iter().flat_map(|step| &step.checkpoints);
+            let from_here = later.filter(|checkpoint| checkpoint.since == Some(number));
+            before.extend(from_here.map(|checkpoint| (checkpoint.place, checkpoint.observe(&world))));
+            let seen = values(&step.checkpoints, &world, &before);
+            let wrong = broken(&seen).into_iter().chain(step.watch(&world, self.until_us));
+            failures.extend(wrong.map(|(place, wrong)| Failure {
+                step: Some(number),
+                title: step.title.clone(),
+                place,
+                wrong,
+            }));
+            steps.push(seen);
+        }
+        world.run_until(self.until_us);
+        let variants = self
+            .variants
+            .iter()
+            .map(|variant| variant.play(&mut failures))
+            .collect();
+        if failures.is_empty() {
+            Ok(Report {
+                steps,
+                variants,
+                digest: world.trace().digest(),
+                events: world.trace().count(),
+            })
+        } else {
+            Err(failures)
+        }
+    }
+}
+
+impl Variant {
+    /// Plays the variant up to the time of its checkpoints. Returns them with the observed values, and adds those that
+    /// do not hold to `failures`.
+    fn play(&self, failures: &mut Vec<Failure>) -> Vec<(Checkpoint, u64)> {
+        let mut world = World::new(&self.setup);
+        world.run_until(self.at_us);
+        let seen = values(&self.checkpoints, &world, &[]);
+        failures.extend(broken(&seen).into_iter().map(|(place, wrong)| Failure {
+            step: None,
+            title: self.title.clone(),
+            place,
+            wrong,
+        }));
+        seen
+    }
+}
+
+/// Returns the checkpoints with their current values. `before` has the start values, by position in the file.
+fn values(checkpoints: &[Checkpoint], world: &World, before: &[(Place, u64)]) -> Vec<(Checkpoint, u64)> {
+    let seen = checkpoints.iter().map(|checkpoint| {
+        let start = before.iter().find(|(place, _)| *place == checkpoint.place);
+        let value = checkpoint
+            .observe(world)
+            .saturating_sub(start.map_or(0, |(_, value)| *value));
+        (checkpoint.clone(), value)
+    });
+    seen.collect()
+}
+
+/// Returns the checkpoints that do not hold.
+fn broken(seen: &[(Checkpoint, u64)]) -> Vec<(Place, Wrong)> {
+    let broken = seen.iter().filter(|(checkpoint, value)| !checkpoint.holds(*value));
+    let wrong = broken.map(|(checkpoint, value)| (checkpoint.place, Wrong::Checkpoint(checkpoint.clone(), *value)));
+    wrong.collect()
+}
+
+impl Step {
+    /// Plays the clip in a copy of the world. Checks whether its events are visible and its question has one answer.
+    fn watch(&self, world: &World, end: Micros) -> Vec<(Place, Wrong)> {
+        /// Short enough that the trace still has all events of the slice.
+        const SLICE_US: Micros = 100_000;
+        if self.shows.is_empty() && self.ask.is_none() {
+            return Vec::new();
+        }
+        let (mut world, mut seen) = (world.clone(), world.trace().count());
+        let before = self.ask.as_ref().map(|ask| ask.counts(&world));
+        // For each event, the time of its first occurrence, and whether any occurrence is visible.
+        let mut times: Vec<(Option<Micros>, bool)> = vec![(None, false); self.shows.len()];
+        let mut wrong = Vec::new();
+        let mut play = |world: &mut World, until: Micros, times: &mut Vec<(Option<Micros>, bool)>| {
+            while world.now() < until {
+                world.run_until((world.now() + SLICE_US).min(until));
+                for event in world.trace().since(seen) {
+                    for (shown, (first, is_seen)) in self.shows.iter().zip(times.iter_mut()) {
+                        if !*is_seen && shown.is(event, world.focus(&self.selection)) {
+                            first.get_or_insert(event.at);
+                            *is_seen = self.is_seen(event.at);
+                        }
+                    }
+                }
+                seen = world.trace().count();
+            }
+        };
+        play(&mut world, self.until_us(), &mut times);
+        if let (Some(ask), Some(before)) = (&self.ask, before) {
+            let right = ask.solutions(&before, &world).len();
+            if right != 1 {
+                wrong.push((ask.place, Wrong::RightChoices(right)));
+            }
+        }
+        if times.iter().any(|(first, is_seen)| !is_seen && first.is_none()) {
+            play(&mut world, end, &mut times);
+        }
+        let unseen = self.shows.iter().zip(times).filter(|(_, (_, is_seen))| !is_seen);
+        wrong.extend(unseen.map(|(shown, (at_us, _))| {
+            let (event, clip) = (shown.to_string(), self.at_us..self.until_us());
+            (shown.place, Wrong::NotShown { event, at_us, clip })
+        }));
+        wrong
+    }
+}

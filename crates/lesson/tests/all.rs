@@ -1,0 +1,17 @@
+//! All integration tests of the lessons in one program, so that the linker runs only once.
+//!
+//! `cargo test -p partitura-lesson --test all scenario_files::` runs the tests of one file.
+
+mod broker_ids;
+mod index;
+mod lesson_traces;
+mod logs;
+mod played;
+mod scenario_files;
+mod scenario_mistakes;
+mod scenario_mutations;
+mod scenario_readme;
+mod systems;
+mod topics;
+mod transactions;
+mod twenty_moments;

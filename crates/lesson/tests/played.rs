@@ -1,0 +1,46 @@
+//! Plays a built-in scenario with other settings and actions.
+
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::{ScopedSetting, Setup, parse_action, validate};
+use partitura_engine::sim::{Selection, World};
+use partitura_lesson::Scenario;
+
+pub(crate) struct Played(pub(crate) World);
+
+impl Played {
+    /// The actions replace those of the script. Times are in milliseconds.
+    pub(crate) fn of(id: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Self {
+        let setup = Self::setup(id, settings, actions);
+        validate(&setup).unwrap();
+        Self(World::new(&setup))
+    }
+
+    /// The setup of such a run, which may be invalid.
+    pub(crate) fn setup(id: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
+        let mut setup = Scenario::built_in(id).unwrap().setup;
+        for (name, value) in settings {
+            ScopedSetting::named(name).unwrap().apply(value, &mut setup).unwrap();
+        }
+        setup.commands = actions
+            .iter()
+            .map(|(ms, action)| (ms * 1_000, parse_action(action).unwrap()))
+            .collect();
+        setup
+    }
+
+    pub(crate) fn until(mut self, seconds: u64) -> Self {
+        self.0.run_until(seconds * 1_000_000);
+        self
+    }
+
+    /// A measure of a group, on the topic that it reads.
+    pub(crate) fn read(&self, group: &str, measure: &str) -> u64 {
+        let selection = Selection {
+            topic: None,
+            group: Some(group.to_owned()),
+        };
+        Measure::named(measure)
+            .unwrap()
+            .read(self.0.focus(&selection), None, None)
+    }
+}

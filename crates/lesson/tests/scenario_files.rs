@@ -1,0 +1,129 @@
+//! Scenario files: built-in files keep their promises, and errors are reported with their position.
+
+use partitura_engine::sim::World;
+use partitura_engine::trace::Fact;
+use partitura_lesson::{Answers, Ask, BUILT_IN, EMPTY, Figure, Pointer, Scenario, Target, Text};
+use rayon::prelude::*;
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+
+#[test]
+fn every_file_in_the_folder_is_built_in_and_keeps_its_promises() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios");
+    let names = fs::read_dir(folder)
+        .unwrap()
+        .map(|entry| entry.unwrap().file_name().into_string().unwrap());
+    let mut ids: Vec<String> = names
+        .filter_map(|name| Some(name.strip_suffix(".toml")?.to_owned()))
+        .collect();
+    ids.retain(|id| !id.starts_with("glossary") && id != "index");
+    ids.sort();
+    let mut built_in = BUILT_IN.map(|(id, _)| id.to_owned());
+    built_in.sort();
+    assert_eq!(ids, built_in);
+    let broken = ids.par_iter().map(|id| {
+        let scenario = Scenario::built_in(id).unwrap();
+        assert_eq!(scenario.id, *id, "the file's name is the scenario's id");
+        let failures = scenario.verify().err().unwrap_or_default();
+        let lines = failures.iter().map(|failure| format!("{id}.toml:{failure}"));
+        lines.collect::<Vec<_>>()
+    });
+    let broken: Vec<Vec<String>> = broken.collect();
+    assert!(broken.iter().all(Vec::is_empty), "{}", broken.concat().join("\n"));
+}
+
+/// `verify` has already checked that each event is visible and that each question has exactly one answer.
+#[test]
+fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
+    const MOST_WORDS: usize = 70;
+    let words = |texts: &[Text]| -> usize { texts.iter().map(|t| t.to_string().split_whitespace().count()).sum() };
+    let mut wrong = Vec::new();
+    for (id, _) in BUILT_IN.iter().filter(|(id, _)| *id != EMPTY) {
+        let scenario = Scenario::built_in(id).unwrap();
+        let asks = scenario.steps.iter().any(|step| step.ask.is_some());
+        if scenario.question.is_none() || !asks || scenario.remember.len() != 3 {
+            wrong.push(format!(
+                "{id}: a lesson answers a question, asks one, and ends with three sentences"
+            ));
+        }
+        for step in &scenario.steps {
+            let said = step.say.as_ref().map_or(0, |say| words(std::slice::from_ref(say)));
+            let long = words(&step.paragraphs) + said;
+            if long > MOST_WORDS {
+                wrong.push(format!("{id}, \"{}\": {long} words, at most {MOST_WORDS}", step.title));
+            }
+            if step.shows.is_empty() || step.say.is_none() || step.checkpoints.is_empty() {
+                wrong.push(format!("{id}, \"{}\": shows, say and expect are needed", step.title));
+            }
+            // After a guess, the lesson shows the number that decides the question.
+            let decides = |ask: &Ask, figure: &Figure| match &ask.answers {
+                Answers::Number(number) => number.observe.observe == figure.observe.observe,
+                Answers::Choices(choices) => {
+                    let mut looked_at = choices.iter().flat_map(|choice| &choice.when);
+                    looked_at.any(|looked_at| looked_at.observe == figure.observe.observe)
+                }
+            };
+            if let Some(ask) = &step.ask
+                && !step.figure.as_ref().is_some_and(|figure| decides(ask, figure))
+            {
+                wrong.push(format!(
+                    "{id}, \"{}\": the figure is none that the answers look at",
+                    step.title
+                ));
+            }
+            // A room needs no label, because it has a title of its own.
+            let is_named = |pointer: &Pointer| pointer.label.is_some() || matches!(pointer.target, Target::Room(_));
+            if !step.highlight.iter().any(is_named) {
+                wrong.push(format!("{id}, \"{}\": nothing in the picture has a label", step.title));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// The processing time of each listed record, by its text.
+fn processed_at(scenario: &Scenario) -> BTreeMap<String, u64> {
+    let mut world = World::new(&scenario.setup);
+    let (mut texts, mut processed) = (BTreeMap::new(), BTreeMap::new());
+    let mut seen = 0;
+    while world.now() < scenario.until_us {
+        world.run_until(world.now() + 10_000);
+        for replica in &world.first().view().replicas {
+            for record in &replica.last {
+                if let Some(value) = record.value {
+                    let text = world.dictionary().value_text(value).to_string();
+                    texts.insert((record.subject, record.sequence), text);
+                }
+            }
+        }
+        for event in world.trace().since(seen) {
+            seen = event.id;
+            if let Fact::RecordProcessed { subject, sequence, .. } = event.fact
+                && let Some(text) = texts.get(&(subject, sequence))
+            {
+                processed.insert(text.clone(), event.at);
+            }
+        }
+    }
+    processed
+}
+
+#[test]
+fn without_keys_the_goal_is_read_before_the_kick_off_and_with_keys_order_is_kept() {
+    let scenario = Scenario::built_in("world-cup").unwrap();
+    let processed = processed_at(&scenario);
+    let at = |start: &str| *processed.iter().find(|(text, _)| text.starts_with(start)).unwrap().1;
+    assert!(at("23' GOAL Messi") < at("Kick-off"), "without keys");
+    assert!(at("Kick-off") < scenario.steps[1].at_us, "the second step shows both");
+
+    let keyed = |at_us: u64| at_us >= 2_800_000;
+    let listed = scenario.setup.topics[0]
+        .workload
+        .listed
+        .iter()
+        .filter(|event| keyed(event.at_us));
+    let times: Vec<u64> = listed.map(|event| processed[&event.value]).collect();
+    assert_eq!(times.len(), 21);
+    assert!(times.is_sorted(), "with keys: {times:?}");
+}

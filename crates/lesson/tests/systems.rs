@@ -1,0 +1,160 @@
+//! The systems around Kafka, in cases that their lessons do not play.
+
+use crate::played::Played;
+use partitura_engine::setup::validate;
+use partitura_engine::sim::Command;
+use partitura_engine::trace::{Fact, ProcessFault};
+
+fn figures<const N: usize>(run: &Played, group: &str, measures: [&str; N]) -> [u64; N] {
+    measures.map(|measure| run.read(group, measure))
+}
+
+#[test]
+fn only_an_outbox_agrees_after_each_kill_between_two_writes() {
+    let mut actions = vec![(22_000, "service.rate:0")];
+    for at in [5_500, 10_500, 15_500] {
+        actions.extend([(at, "crash-between"), (at + 2_000, "start:service")]);
+    }
+    actions.sort_unstable();
+    for (writes, missing) in [("database-first", [3, 0]), ("kafka-first", [0, 3]), ("outbox", [0, 0])] {
+        let run = Played::of("dual-write", &[("service.writes", writes)], &actions).until(25);
+        assert_eq!(
+            figures(&run, "shipping", ["only_in_database", "only_in_kafka"]),
+            missing,
+            "{writes}"
+        );
+    }
+}
+
+#[test]
+fn snapshots_rebuild_a_state_in_a_tenth_of_the_time() {
+    let actions = [
+        (50_000, "rate:0"),
+        (70_000, "crash:c1"),
+        (70_000, "crash:c2"),
+        (72_000, "start:c1"),
+        (72_000, "start:c2"),
+    ];
+    let run = Played::of("event-sourcing", &[], &actions).until(90);
+    let [replay, snapshots] = ["replays", "from-snapshot"].map(|group| figures(&run, group, ["restore_ms", "counted"]));
+    assert_eq!(replay[1], snapshots[1]);
+    assert!(
+        snapshots[0] > 0 && snapshots[0] * 10 <= replay[0],
+        "{snapshots:?} against {replay:?}"
+    );
+}
+
+#[test]
+fn a_failover_repeats_fewer_records_the_better_its_offsets_are() {
+    let actions = [(14_300, "region:east:down"), (21_000, "failover:west")];
+    let repeated = |settings: &[(&str, &str)]| {
+        Played::of("region-failover", settings, &actions)
+            .until(35)
+            .read("billing", "processed_in_both")
+    };
+    let none = repeated(&[("sync.group.offsets.enabled", "false")]);
+    let usual = repeated(&[]);
+    let exact = repeated(&[("offset.lag.max", "0"), ("sync.group.offsets.interval.seconds", "1")]);
+    assert!(exact < usual && usual < none, "{exact}, {usual}, {none}");
+}
+
+#[test]
+fn each_alert_leads_to_its_cause() {
+    let actions = [(6_000, "stop:b1"), (15_000, "stop:b2"), (20_000, "crash:b3")];
+    let stop = |broker: u8| Command::Process {
+        node: partitura_engine::base::NodeId::Broker(broker),
+        fault: if broker == 3 {
+            ProcessFault::Crash
+        } else {
+            ProcessFault::Stop
+        },
+    };
+    for (seconds, broker) in [(10, 1), (19, 2)] {
+        let world = Played::of("alerts", &[], &actions).until(seconds).0;
+        let alert = world.alerts().last().unwrap();
+        let event = |id| world.trace().since(id - 1).next().filter(|event| event.id == id);
+        let chain = std::iter::successors(event(alert.event), |last| {
+            event(Some(last.cause).filter(|cause| *cause > 0)?)
+        });
+        let first = chain.last().unwrap();
+        assert_eq!(first.fact, Fact::Commanded(stop(broker).fact()), "{:?}", alert.metric);
+    }
+}
+
+#[test]
+fn a_second_rolling_restart_waits_for_the_first() {
+    let run = Played::of("upgrade", &[], &[(6_000, "upgrade"), (8_000, "rolling-restart")]).until(40);
+    assert!(
+        run.0
+            .rolling()
+            .is_some_and(|rolling| rolling.is_upgrade && rolling.is_done)
+    );
+    assert_eq!(run.read("billing", "lost"), 0);
+}
+
+#[test]
+fn settings_that_do_not_fit_together_are_refused_with_a_reason() {
+    for (lesson, setting, value, reason) in [
+        ("dual-write", "service.topic", "bills", "there is no such topic"),
+        ("dual-write", "rate", "5", "set its rate to 0"),
+        (
+            "stream-restart",
+            "counts-changelog/partitions",
+            "2",
+            "as many partitions as the input",
+        ),
+        ("table-join", "enrich/join.table", "people", "one of them in join.table"),
+        ("region-failover", "west.orders/rate", "5", "only MirrorMaker may write"),
+        ("queue-to-kafka", "rabbitmq.queue", "off", "needs the old queue"),
+    ] {
+        let problem = validate(&Played::setup(lesson, &[(setting, value)], &[])).unwrap_err();
+        assert!(problem.message.contains(reason), "{setting}: {}", problem.message);
+    }
+}
+
+#[test]
+fn a_failover_continues_with_the_present_rate() {
+    let actions = [
+        (5_000, "rate:10"),
+        (10_000, "region:east:down"),
+        (20_000, "failover:west"),
+    ];
+    let run = Played::of("region-failover", &[], &actions).until(30);
+    assert!((70..130).contains(&run.read("billing", "written_in_west")));
+}
+
+#[test]
+fn markers_of_transactions_are_not_missing_in_the_other_region() {
+    let run = Played::of(
+        "region-failover",
+        &[("orders/transactional.id", "shop")],
+        &[(10_000, "rate:0")],
+    )
+    .until(20);
+    assert_eq!(figures(&run, "billing", ["not_mirrored", "processed_nowhere"]), [0, 0]);
+}
+
+#[test]
+fn an_application_ends_when_its_input_gets_more_partitions_than_its_changelog() {
+    let run = Played::of(
+        "stream-restart",
+        &[("metadata.max.age.ms", "1000")],
+        &[(5_000, "add-partitions:3")],
+    )
+    .until(20);
+    assert!(run.0.trace().since(0).any(|event| event.fact == Fact::NotCopartitioned));
+}
+
+#[test]
+fn a_restart_keeps_the_counts_of_many_windows_with_late_records() {
+    let settings = [
+        ("window.size.ms", "200"),
+        ("window.grace.ms", "60000"),
+        ("counts-changelog/cleanup.policy", "delete"),
+        ("counter/late.percent", "50"),
+    ];
+    let actions = [(90_000, "rate:0"), (95_000, "stop:c1"), (96_000, "start:c1")];
+    let run = Played::of("stream-restart", &settings, &actions).until(130);
+    let [counted, miscounted] = figures(&run, "counter", ["counted", "miscounted"]);
+    assert!(counted > 300 && miscounted == 0, "{counted}, {miscounted}");
+}

@@ -1,0 +1,37 @@
+//! Losing records can depend on milliseconds. Some walkthroughs therefore tell how many of 20 crash times lose
+//! records. This test plays all 20.
+
+use partitura_engine::base::Micros;
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::World;
+use partitura_lesson::Scenario;
+
+/// Returns whether acknowledged records are lost if broker 3 is killed at a given time.
+fn loses(scenario: &Scenario, acks: &str, crash_us: Micros) -> bool {
+    let mut setup = scenario.setup.clone();
+    for (name, value) in [("acks", acks), ("network.latency.ms", "20")] {
+        Setting::named(name).unwrap().apply(value, &mut setup).unwrap();
+    }
+    setup.commands[0].0 = crash_us;
+    let mut world = World::new(&setup);
+    world.run_until(23_000_000);
+    assert_eq!(
+        Measure::named("live_brokers").unwrap().read(world.first(), None, None),
+        2
+    );
+    Measure::named("lost").unwrap().read(world.first(), None, None) > 0
+}
+
+#[test]
+fn the_number_of_crash_times_that_lose_records_matches_the_walkthrough() {
+    let scenario = Scenario::built_in("broker-dies").unwrap();
+    let losing = |acks| {
+        let moments = (0..20).map(|moment| 6_000_000 + moment * 37_000);
+        moments.filter(|at| loses(&scenario, acks, *at)).count()
+    };
+    assert_eq!(losing("all"), 0);
+    let text = include_str!("../../../scenarios/broker-dies.toml");
+    let said = format!("took acknowledged records along {} times", losing("1"));
+    assert!(text.contains(&said), "broker-dies.toml does not say: {said}");
+}
