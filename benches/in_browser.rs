@@ -4,7 +4,7 @@
 mod million;
 
 // For the allocator of the page.
-use partitura as _;
+use partitura_run as _;
 
 #[cfg(target_arch = "wasm32")]
 fn main() {

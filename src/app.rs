@@ -23,22 +23,13 @@ mod slides;
 mod trials;
 mod update;
 
-use crate::lens::events_view::{EventRow, Listed};
-use crate::lens::ledger::{self, Kept, LedgerRow, MergedRow, Trial};
-use crate::lens::reading_view::ReadRow;
-use crate::lens::settings::Values;
-use crate::lens::why_view::Asked;
+use crate::browser::announce;
+use crate::components::notices::Problems;
+use crate::components::theme::{SystemWatch, Theme};
 use crate::msg::{Msg, Pane};
-use crate::session::desk::Desk;
-use crate::session::link::Origin;
-use crate::session::room::{Reading, Room, Window};
-use crate::session::{RecordName, Side};
-use crate::stage::Target;
-use crate::timeline;
-use crate::ui::browser::announce;
-use crate::ui::notices::Problems;
-use crate::ui::theme::{SystemWatch, Theme};
-use crate::ui::turns::Due;
+use crate::panel::events::why::Asked;
+use crate::panel::events::{EventRow, Listed};
+use crate::panel::read::ReadRow;
 use address::Opened;
 use beside::Beside;
 use frames::{Frames, Refs};
@@ -48,6 +39,14 @@ use menus::OpenMenu;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::Drain;
 use partitura_engine::trace::LedgerColumn;
+use partitura_run::desk::Desk;
+use partitura_run::link::Origin;
+use partitura_run::turns::Due;
+use partitura_run::view_id::{Reading, Room, Window};
+use partitura_run::{RecordName, Side};
+use partitura_scene::brokers::Target;
+use partitura_scene::panel::result::{self, Kept, LedgerRow, MergedRow, Trial};
+use partitura_scene::panel::settings::Values;
 use shown::OnStage;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -89,7 +88,7 @@ struct App {
     on_stage: OnStage,
     /// The right stage, while two runs are compared.
     beside: Option<Beside>,
-    on_timeline: timeline::Shown,
+    on_timeline: crate::timeline::Shown,
     on_panel: OnPanel,
     on_keys: keys_room::OnKeys,
     /// What the open room shows of each side.
@@ -154,7 +153,7 @@ struct Look {
     /// The record that is followed in the room of the retries.
     record: Option<RecordName>,
     /// The copy whose files the room of the logs shows.
-    opened_log: Option<crate::logs::scene::Opened>,
+    opened_log: Option<partitura_scene::log::scene::Opened>,
 }
 
 /// What the panel shows. Only the open tab is kept up to date.
@@ -168,7 +167,7 @@ struct OnPanel {
     late: u64,
     events: Rc<[EventRow]>,
     asked: Option<Rc<Asked>>,
-    figures: ledger::Figures,
+    figures: result::Figures,
     trials: Rc<[Trial]>,
     records: Rc<[LedgerRow]>,
     merged: Rc<[MergedRow]>,

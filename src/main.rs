@@ -1,11 +1,21 @@
-//! Mounts the app.
+//! The page: what a person sees and touches. The run is in `partitura-run`, and the layout of its pictures in
+//! `partitura-scene`.
 
-#[cfg(target_arch = "wasm32")]
-fn main() {
-    partitura::mount();
-}
+// This is a program, so `pub` means: for the other modules.
+#![allow(unreachable_pub)]
 
-#[cfg(not(target_arch = "wasm32"))]
+mod app;
+mod browser;
+mod compare;
+mod components;
+mod lesson;
+mod msg;
+mod panel;
+mod slides;
+mod start;
+mod timeline;
+mod views;
+
 fn main() {
-    eprintln!("This is the browser app: `cargo xtask serve` builds and serves it.");
+    app::mount();
 }

@@ -1,19 +1,19 @@
 //! What can happen to the page. Rooms and panels send these messages, and `app` handles them.
 
-use crate::lens::events_view::Listed;
-use crate::lens::ledger::Trial;
-use crate::lens::menus::{Does, Sub};
-use crate::session::desk::{Desk, Way};
-use crate::session::intent::Intent;
-use crate::session::link::Origin;
-use crate::session::room::{Reading, Room, Window};
-use crate::session::{RecordName, Side};
-use crate::stage::Target;
-use crate::ui::theme::Theme;
-use crate::ui::turns::Due;
+use crate::components::theme::Theme;
+use crate::panel::events::Listed;
 use partitura_engine::base::{BrokerId, EventId, KeyId, PartitionId};
 use partitura_engine::trace::{Event, LedgerColumn};
 use partitura_keys::KeyEncoding;
+use partitura_run::desk::{Desk, Way};
+use partitura_run::intent::Intent;
+use partitura_run::link::Origin;
+use partitura_run::turns::Due;
+use partitura_run::view_id::{Reading, Room, Window};
+use partitura_run::{RecordName, Side};
+use partitura_scene::brokers::Target;
+use partitura_scene::menu::{Does, Sub};
+use partitura_scene::panel::result::Trial;
 use std::rc::Rc;
 
 pub enum Msg {

@@ -68,7 +68,7 @@ function showPlace() {
   markProgress();
 }
 
-/** What the app has kept in this browser (`src/walk/progress.rs`). */
+/** What the app has kept in this browser (`src/lesson/progress.rs`). */
 function kept(name, storage = "localStorage") {
   try {
     return window[storage].getItem(name) ?? "";

@@ -1,14 +1,14 @@
 //! The address bar: its fragment holds the run.
 
-use crate::session::desk::Desk;
-use crate::session::intent::Intent;
-use crate::session::link::{Link, LinkProblem};
-use crate::session::room::Place;
-use crate::session::{Plan, Session};
-use crate::ui::browser::file_text;
-use crate::ui::notices::Problems;
+use crate::browser::file_text;
+use crate::components::notices::Problems;
 use partitura_engine::sim::Selection;
 use partitura_lesson::{BUILT_IN, Scenario, Speed};
+use partitura_run::desk::Desk;
+use partitura_run::intent::Intent;
+use partitura_run::link::{Link, LinkProblem};
+use partitura_run::view_id::Place;
+use partitura_run::{Plan, Session};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;

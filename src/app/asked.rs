@@ -1,20 +1,21 @@
 //! Questions to the run: why something happened, what became of the records, and what another setting would change.
 
 use super::{App, tab};
-use crate::lens::events_view::Listed;
-use crate::lens::ledger::{self, Kept, Trial};
-use crate::lens::why_view::Asked;
-use crate::session::desk::Desk;
-use crate::session::intent::Intent;
-use crate::session::link::Origin;
-use crate::session::{Session, Side};
-use crate::stage::{FlightHandle, Target};
-use crate::ui::browser::focus;
-use crate::ui::tabs;
-use crate::why::{Link, Why, chain};
+use crate::browser::focus;
+use crate::components::tabs;
+use crate::panel::events::Listed;
+use crate::panel::events::why::Asked;
+use crate::views::brokers::FlightHandle;
 use partitura_engine::base::EventId;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::Event;
+use partitura_run::desk::Desk;
+use partitura_run::intent::Intent;
+use partitura_run::link::Origin;
+use partitura_run::why::{Link, Why, chain};
+use partitura_run::{Session, Side};
+use partitura_scene::brokers::Target;
+use partitura_scene::panel::result::{self, Kept, Trial};
 use std::rc::Rc;
 use yew::Context;
 
@@ -115,17 +116,17 @@ impl App {
     pub(super) fn refresh_ledger(&mut self) {
         let desk = self.desk.borrow();
         let session = self.looked(&desk);
-        self.on_panel.figures = ledger::figures(session.focus());
-        let trials = ledger::trials(
+        self.on_panel.figures = result::figures(session.focus());
+        let trials = result::trials(
             self.kept.as_ref().map_or(session.plan(), |(kept, _)| &kept.plan),
             session,
         );
         if *self.on_panel.trials != *trials {
             self.on_panel.trials = trials.into();
         }
-        self.on_panel.merged = ledger::merged(session, &self.stage_of(self.look.side).palette);
+        self.on_panel.merged = result::merged(session, &self.stage_of(self.look.side).palette);
         self.on_panel.records = match self.look.column {
-            Some(column) => ledger::rows(session, column, &self.stage_of(self.look.side).palette),
+            Some(column) => result::rows(session, column, &self.stage_of(self.look.side).palette),
             None => Rc::new([]),
         };
     }

@@ -3,13 +3,13 @@
 
 use super::{App, Msg, address, files};
 use crate::msg::Own;
-use crate::session::desk::Desk;
-use crate::session::intent::Intent;
-use crate::session::link::{Origin, Task};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{Measure, Of};
 use partitura_engine::sim::World;
 use partitura_lesson::{Scenario, Solution, Speed};
+use partitura_run::desk::Desk;
+use partitura_run::intent::Intent;
+use partitura_run::link::{Origin, Task};
 use std::ops::Deref;
 use toml::de::{DeTable, DeValue};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};

@@ -2,16 +2,16 @@
 
 use super::shown::OnStage;
 use super::{App, Msg, address, is_narrower, tab};
-use crate::compare::differs::{Difference, differences, titles};
-use crate::compare::table::Table;
-use crate::compare::view::TablePart;
-use crate::lens::ledger::Trial;
+use crate::compare::table::TablePart;
+use crate::components::button::{button, choice};
 use crate::msg::Pane;
-use crate::session::desk::Desk;
-use crate::session::intent::Intent;
-use crate::session::room::Room;
-use crate::session::{On, Session, Side, Sides};
-use crate::ui::button::{button, choice};
+use partitura_run::desk::Desk;
+use partitura_run::intent::Intent;
+use partitura_run::view_id::Room;
+use partitura_run::{On, Session, Side, Sides};
+use partitura_scene::compare::differs::{Difference, differences, titles};
+use partitura_scene::compare::table::Table;
+use partitura_scene::panel::result::Trial;
 use std::rc::Rc;
 use yew::{Context, Html, html};
 

@@ -1,17 +1,17 @@
 //! The console on the page. `static/tools/console.js` draws it, and the crate `console` runs its commands.
 
 use super::{App, Msg, address};
-use crate::session::Plan;
-use crate::session::desk::{Answer, Desk};
-use crate::session::intent::Intent;
-use crate::session::room::Place;
-use crate::ui::browser::call_tool;
-use crate::ui::turns::Due;
+use crate::browser::call_tool;
 use gloo::events::EventListener;
 use partitura_console::{Run, Terminal};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, Selection, World};
 use partitura_lesson::Speed;
+use partitura_run::Plan;
+use partitura_run::desk::{Answer, Desk};
+use partitura_run::intent::Intent;
+use partitura_run::turns::Due;
+use partitura_run::view_id::Place;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
 use web_sys::js_sys::Array;

@@ -1,9 +1,9 @@
 //! Scenarios from files: chosen in a dialog, or dropped on the page.
 
-use crate::session::link::Origin;
-use crate::session::{Plan, Session};
-use crate::ui::notices::Problems;
+use crate::components::notices::Problems;
 use partitura_lesson::{ScenarioError, ScenarioErrors};
+use partitura_run::link::Origin;
+use partitura_run::{Plan, Session};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;

@@ -2,16 +2,16 @@
 //!
 //! Yew has no part in a frame. It draws one part of the page at a time, as [`Due`] says.
 
-use crate::format::clock;
-use crate::session::desk::Desk;
-use crate::stage::FlightHandle;
+use crate::browser::now_ms;
 use crate::timeline::move_playhead;
-use crate::ui::browser::now_ms;
-use crate::ui::turns::{Due, FrameTimes, Turns};
+use crate::views::brokers::FlightHandle;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::Flight;
 use partitura_lesson::Speed;
+use partitura_run::desk::Desk;
+use partitura_run::format::clock;
+use partitura_run::turns::{Due, FrameTimes, Turns};
 use std::cell::{Cell, RefCell};
 use std::fmt::Display;
 use std::rc::Rc;

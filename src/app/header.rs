@@ -1,13 +1,13 @@
 //! The top of the page. A lesson shows its question and the way to the lab; the lab adds tabs and the controls of time.
 
 use super::{App, Msg};
+use crate::browser::{announce, under};
+use crate::components::button::button;
+use crate::components::icon::{Icon, sign};
+use crate::components::transport;
 use crate::msg::MenuOf;
-use crate::session::desk::Desk;
-use crate::session::room::Room;
-use crate::ui::browser::{announce, under};
-use crate::ui::button::button;
-use crate::ui::icon::{Icon, sign};
-use crate::ui::transport;
+use partitura_run::desk::Desk;
+use partitura_run::view_id::Room;
 use yew::{Callback, Context, Html, MouseEvent, html};
 
 impl App {

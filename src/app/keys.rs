@@ -1,8 +1,8 @@
 //! Keyboard shortcuts of the page. They do not apply where the focused element uses the key itself.
 
 use crate::msg::Key;
-use crate::session::desk::Way;
 use gloo::events::{EventListener, EventListenerOptions};
+use partitura_run::desk::Way;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

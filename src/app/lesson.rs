@@ -1,17 +1,18 @@
 //! A lesson on the page, and the lab, in which everything can be changed.
 
 use super::{App, Msg, address, practice};
-use crate::lens::menus::Does;
-use crate::session::desk::Desk;
-use crate::session::guess::Given;
-use crate::session::intent::Intent;
-use crate::session::room::Room;
-use crate::ui::browser::media;
-use crate::ui::turns::Due;
-use crate::walk::live::Picture;
-use crate::walk::{live_view, progress, reader};
+use crate::browser::media;
+use crate::lesson::{progress, text};
+use crate::start::live;
 use gloo::timers::callback::Timeout;
 use partitura_lesson::Answers;
+use partitura_run::desk::Desk;
+use partitura_run::guess::Given;
+use partitura_run::intent::Intent;
+use partitura_run::turns::Due;
+use partitura_run::view_id::Room;
+use partitura_scene::lesson::live::Picture;
+use partitura_scene::menu::Does;
 use yew::{Context, Html, create_portal};
 
 impl App {
@@ -87,7 +88,7 @@ impl App {
 
     pub(super) fn text(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
         let link = ctx.link();
-        reader::view(&reader::Props {
+        text::view(&text::Props {
             desk,
             is_file: self.origin.is_some(),
             before_interview: self.look.before_interview,
@@ -168,6 +169,6 @@ impl App {
         let picture = Picture::of(&self.on_stage.view, &self.on_stage.palette);
         let headline = desk.session().account().headline();
         let news = headline.filter(|news| news.at_us > 5_000_000);
-        create_portal(live_view::view(&picture, news, desk.later()), place)
+        create_portal(live::view(&picture, news, desk.later()), place)
     }
 }

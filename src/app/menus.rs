@@ -1,13 +1,12 @@
 //! The menus of things on the stage, and of the lessons.
 
 use super::{App, Msg, address, files, own, shelf};
-use crate::lens::menu_view::MenuPart;
-use crate::lens::menus::{Does, Menu, menu_of, more, walkthroughs};
-use crate::lens::outlets;
+use crate::components::menu::MenuPart;
 use crate::msg::MenuOf;
-use crate::session::intent::Intent;
 use gloo::timers::callback::Timeout;
 use partitura_lesson::BEFORE_AN_INTERVIEW;
+use partitura_run::intent::Intent;
+use partitura_scene::menu::{Does, Menu, menu_of, more, walkthroughs};
 use std::rc::Rc;
 use yew::{Context, Html, html};
 
@@ -39,7 +38,7 @@ impl App {
                     .retain(|entry| !self.slides.on || !needs_panel(&entry.does));
                 Some(menu)
             }
-            MenuOf::Outlets => Some(outlets::menu(self.look.room.is_of_the_run())),
+            MenuOf::Outlets => Some(more::menu(self.look.room.is_of_the_run())),
             MenuOf::More(sub) => more(sub, &self.stage_of(self.look.side).view),
             MenuOf::Walkthroughs => {
                 let id = desk.session().scenario().id.as_str();

@@ -2,15 +2,15 @@
 
 use super::author::Author;
 use super::{App, Msg, address, files, shelf};
-use crate::lens::menus::{Does, Entry, Menu, entry};
+use crate::browser::call_tool;
+use crate::components::button::button;
+use crate::components::icon::Icon;
+use crate::components::notices::Problems;
 use crate::msg::Own;
-use crate::session::desk::Desk;
-use crate::session::link::{Origin, Task};
-use crate::ui::browser::call_tool;
-use crate::ui::button::button;
-use crate::ui::icon::Icon;
-use crate::ui::notices::Problems;
-use crate::ui::turns::Due;
+use partitura_run::desk::Desk;
+use partitura_run::link::{Origin, Task};
+use partitura_run::turns::Due;
+use partitura_scene::menu::{Does, Entry, Menu, entry};
 use std::rc::Rc;
 use web_sys::{Node, Storage};
 use yew::platform::spawn_local;

@@ -1,23 +1,25 @@
 //! Where everything is on the page.
 
 use super::{App, Msg, files, tab};
-use crate::format::moment;
-use crate::lens::about::words;
-use crate::lens::settings_view::SettingsPanel;
-use crate::lens::why_view::WhyPanel;
-use crate::lens::{events_view, ledger_view, reading_view, topics_view};
+use crate::components::button::button;
+use crate::components::icon::{Icon, sign};
+use crate::components::notices::{banner, toast};
+use crate::components::tabs::{self, tabs};
+use crate::components::topics;
+use crate::lesson::caption;
 use crate::msg::MenuOf;
-use crate::session::Side;
-use crate::session::desk::Desk;
-use crate::session::intent::Intent;
-use crate::stage::{Counts, Stage};
+use crate::panel::events::why::WhyPanel;
+use crate::panel::settings::SettingsPanel;
+use crate::panel::{events, read};
 use crate::timeline::Timeline;
-use crate::ui::button::button;
-use crate::ui::icon::{Icon, sign};
-use crate::ui::notices::{banner, toast};
-use crate::ui::tabs::{self, tabs};
-use crate::walk::caption_view;
+use crate::views::brokers::Stage;
 use partitura_engine::base::Micros;
+use partitura_run::Side;
+use partitura_run::desk::Desk;
+use partitura_run::format::moment;
+use partitura_run::intent::Intent;
+use partitura_scene::brokers::Counts;
+use partitura_scene::panel::about::words;
 use std::rc::Rc;
 use yew::{Callback, Context, DragEvent, Event, Html, html};
 
@@ -119,11 +121,11 @@ impl App {
             <>
                 { self.reader(ctx, desk) }
                 <main class="place-stage">
-                    { topics_view::bar(desk.session(), &ctx.link().callback(Msg::Intent)) }
+                    { topics::bar(desk.session(), &ctx.link().callback(Msg::Intent)) }
                     if let Some(beside) = &self.beside {
                         { self.both_stages(ctx, beside) }
                     } else {
-                        { caption_view::view(desk, &ctx.link().callback(Msg::Intent)) }
+                        { caption::view(desk, &ctx.link().callback(Msg::Intent)) }
                         <div class="stage-frame">{ self.scene(ctx, Side::Left) }</div>
                     }
                     { seeking(ctx, desk) }
@@ -187,7 +189,7 @@ impl App {
                     on_intent={link.callback(Msg::Intent)}
                 />
             },
-            tab::PAGE => reading_view::view(&reading_view::Props {
+            tab::PAGE => read::view(&read::Props {
                 rows: shown.rows.clone(),
                 drains: shown.drains.clone(),
                 processed: shown.processed,
@@ -197,7 +199,7 @@ impl App {
                 on_about: link.callback(Msg::ReadAbout),
                 on_where: link.callback(Msg::Where),
             }),
-            tab::LEDGER => ledger_view::view(&ledger_view::Props {
+            tab::LEDGER => crate::panel::result::view(&crate::panel::result::Props {
                 now_us: self.on_timeline.now_us,
                 figures: shown.figures,
                 kept: self.kept.clone(),
@@ -219,7 +221,7 @@ impl App {
                     on_setting={link.callback(Msg::Setting)}
                 />
             },
-            _ => events_view::view(&events_view::Props {
+            _ => events::view(&events::Props {
                 rows: shown.events.clone(),
                 listed: self.look.listed,
                 about: self

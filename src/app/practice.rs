@@ -2,10 +2,10 @@
 
 use super::{App, tab};
 use crate::msg::Pane;
-use crate::session::guess::Given;
-use crate::session::intent::Intent;
-use crate::session::room::Room;
 use gloo::utils::{document, window};
+use partitura_run::guess::Given;
+use partitura_run::intent::Intent;
+use partitura_run::view_id::Room;
 
 /// Whether the address is one of the practice or the cheat sheet. `static/boot.js` has the same rule.
 pub(super) fn is_open() -> bool {

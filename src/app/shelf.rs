@@ -1,6 +1,6 @@
 //! The files that were opened. The browser keeps them, so that they stay in the list of lessons.
 
-use crate::ui::browser::storage;
+use crate::browser::storage;
 
 /// The names of the files, one a line, the newest first.
 const NAMES: &str = "partitura.files";

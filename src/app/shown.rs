@@ -1,26 +1,28 @@
 //! What the page shows of the desk: plain data, made a few times a second, and compared by Yew.
 
-use crate::format::clock;
-use crate::lens::about::concerns;
-use crate::lens::captions::captions;
-use crate::lens::events_view::{EventRow, Listed};
-use crate::lens::reading_view::ReadRow;
-use crate::retries;
-use crate::session::account::reading::Reading;
-use crate::session::desk::{Desk, Way};
-use crate::session::history::Mark;
-use crate::session::{RecordName, Session, Side};
-use crate::stage::aside::{Aside, spoken_of};
-use crate::stage::consumers::show_group;
-use crate::stage::{Captions, Palette, Tagged, Target};
-use crate::timeline::{Shown, layout};
-use crate::walk::points::{Pointed, before_the_answer, pointed};
-use crate::why::{Words, sentence, subject};
+use crate::panel::events::{EventRow, Listed};
+use crate::panel::read::ReadRow;
+use crate::timeline::Shown;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::observe::View;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_lesson::Scenario;
+use partitura_run::account::reading::Reading;
+use partitura_run::desk::{Desk, Way};
+use partitura_run::format::clock;
+use partitura_run::history::Mark;
+use partitura_run::why::{Words, sentence, subject};
+use partitura_run::{RecordName, Session, Side};
+use partitura_scene::brokers::aside::{Aside, spoken_of};
+use partitura_scene::brokers::captions::captions;
+use partitura_scene::brokers::consumers::show_group;
+use partitura_scene::brokers::{Captions, Tagged, Target};
+use partitura_scene::lesson::points::{Pointed, before_the_answer, pointed};
+use partitura_scene::palette::Palette;
+use partitura_scene::panel::about::concerns;
+use partitura_scene::retries;
+use partitura_scene::timeline::layout;
 use std::borrow::Cow;
 use std::rc::Rc;
 use yew::AttrValue;
@@ -148,7 +150,7 @@ pub(super) fn timeline(desk: &Desk, followed: Option<&RecordName>) -> Shown {
 /// In the order of reading.
 pub(super) fn read_rows(session: &Session, palette: &Palette, about: Option<KeyId>) -> Rc<[ReadRow]> {
     let (world, texts) = (session.focus(), session.world().dictionary());
-    let row = |read: &crate::session::account::reading::ReadRecord| {
+    let row = |read: &partitura_run::account::reading::ReadRecord| {
         let record = world.record_at(read.partition, read.offset);
         let value = record
             .and_then(|record| record.value)

@@ -1,19 +1,20 @@
 //! The page as a slide: *Present*, and `?embed`.
 
 use super::{App, Msg};
-use crate::lens::menus::Does;
-use crate::lens::topics_view;
+use crate::browser::{call_tool, storage};
+use crate::components::button::button;
+use crate::components::topics;
 use crate::msg::Key;
-use crate::session::desk::Desk;
-use crate::session::intent::Intent;
-use crate::session::{Session, Side};
-use crate::slide::beat::{Beat, Move};
-use crate::slide::{number, view};
-use crate::stage::aside::Aside;
-use crate::ui::browser::{call_tool, storage};
-use crate::ui::button::button;
-use crate::ui::turns::Due;
-use crate::walk::lessons::next_after;
+use crate::slides::parts;
+use partitura_run::desk::Desk;
+use partitura_run::intent::Intent;
+use partitura_run::turns::Due;
+use partitura_run::{Session, Side};
+use partitura_scene::brokers::aside::Aside;
+use partitura_scene::lesson::order::next_after;
+use partitura_scene::menu::Does;
+use partitura_scene::slides::beat::{Beat, Move};
+use partitura_scene::slides::number;
 use yew::platform::spawn_local;
 use yew::{Context, Html, html};
 
@@ -101,7 +102,7 @@ impl App {
 
     pub(super) fn slide(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
         let on = ctx.link().callback(|msg| msg);
-        let chosen = |session: &Session| view::number(number::chosen(session, self.slides.turns), false, &on);
+        let chosen = |session: &Session| parts::number(number::chosen(session, self.slides.turns), false, &on);
         let mut spoken_of = self.on_stage.spoken_of.iter();
         let lag_matters = self.look.lab || spoken_of.any(|names| names.contains(Aside::Lag.name()));
         let run = |side: Side| {
@@ -110,9 +111,9 @@ impl App {
                 Some(beside) => html! { <><h2>{ beside.titles.or_left(side) }</h2>{ chosen(session) }</> },
                 None => html! {
                     <>
-                        { view::caption(desk) }
+                        { parts::caption(desk) }
                         if let Some(figure) = desk.figure() {
-                            { view::number(figure, true, &on) }
+                            { parts::number(figure, true, &on) }
                         } else if lag_matters {
                             { chosen(session) }
                         }
@@ -121,7 +122,7 @@ impl App {
             };
             Some(html! {
                 <div class="slide-run">
-                    if view::open_question(desk).is_none() { <div class="slide-head">{ head }</div> }
+                    if parts::open_question(desk).is_none() { <div class="slide-head">{ head }</div> }
                     <div class="stage-frame">{ self.scene(ctx, side) }</div>
                 </div>
             })
@@ -136,12 +137,12 @@ impl App {
         html! {
             <main class="slide" data-testid="slide">
                 <h1 class="visually-hidden">{ &desk.session().scenario().title }</h1>
-                { topics_view::bar(desk.session(), &on.reform(Msg::Intent)) }
+                { topics::bar(desk.session(), &on.reform(Msg::Intent)) }
                 <div class="slide-runs">{ for Side::ALL.into_iter().filter_map(run) }</div>
                 if desk.step().is_none() { { self.task_part() } }
-                { view::card(desk, self.slides.beat, &on) }
+                { parts::card(desk, self.slides.beat, &on) }
                 if let Some(later) = desk.later() { <p class="later" role="status">{ later.words() }</p> }
-                { view::foot(desk, way_out, &on) }
+                { parts::foot(desk, way_out, &on) }
             </main>
         }
     }

@@ -1,9 +1,9 @@
 //! What the dialog *Your cluster* can ask of the engine. Errors reach it as exceptions that are plain strings.
 
-use crate::session::key_summary::KeySummary;
-use crate::session::link::Link;
-use crate::session::trial;
 use partitura_lesson::Scenario;
+use partitura_run::key_summary::KeySummary;
+use partitura_run::link::Link;
+use partitura_run::trial;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::js_sys::{Array, Float64Array, Uint32Array};

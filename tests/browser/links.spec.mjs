@@ -1,4 +1,4 @@
-// The engine has the same trace as wasm and natively: `tests/links.rs` plays the same links and expects the same
+// The engine has the same trace as wasm and natively: `crates/run/tests/links.rs` plays the same links and expects the same
 // digests.
 
 import { readFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// Interview practice and the cheat sheet. `tests/practice.rs` checks the run of every question.
+// Interview practice and the cheat sheet. `crates/run/tests/practice.rs` checks the run of every question.
 
 import { readFileSync } from "node:fs";
 import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, id, pass, playUntil, test, visit } from "./support.mjs";

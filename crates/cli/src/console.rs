@@ -2,9 +2,9 @@
 
 use crate::end::Failure;
 use crate::input::{fragment_of, read_link, read_scenario, read_text};
-use partitura::ConsoleRun;
 use partitura_console::{Run as _, Stream, Terminal};
 use partitura_engine::base::Micros;
+use partitura_run::console::ConsoleRun;
 use rustyline::error::ReadlineError;
 use rustyline::history::MemHistory;
 use rustyline::{Config, Context, Editor};

@@ -61,12 +61,12 @@ pub(crate) fn fragment_of(text: &str) -> Option<&str> {
 }
 
 /// Reads a link. A damaged one is refused with all its problems.
-pub(crate) fn read_link(fragment: &str) -> Result<partitura::Link, Failure> {
+pub(crate) fn read_link(fragment: &str) -> Result<partitura_run::link::Link, Failure> {
     if fragment.split_once(';').is_none_or(|(_, parts)| parts.is_empty()) {
         let message = "the link names no run: put it in 'quotes', or the shell ends it at its first ;";
         return Err(Failure::BadInput(message.to_owned()));
     }
-    let (link, problems) = partitura::Link::parse(fragment);
+    let (link, problems) = partitura_run::link::Link::parse(fragment);
     if !problems.is_empty() {
         let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
         return Err(Failure::BadInput(format!("the link is damaged:\n{}", lines.join("\n"))));

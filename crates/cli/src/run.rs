@@ -7,7 +7,6 @@ mod summary;
 mod text;
 
 use crate::end::Failure;
-use partitura::Link;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::{format_seconds, parse_duration};
 use partitura_engine::setup::{
@@ -16,6 +15,7 @@ use partitura_engine::setup::{
 use partitura_engine::sim::Command;
 use partitura_engine::trace::event_json;
 use partitura_lesson::Scenario;
+use partitura_run::link::Link;
 use played::{Playing, Run};
 use std::fs::File;
 use std::io::{self, BufWriter, Write as _};

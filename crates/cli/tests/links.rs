@@ -20,7 +20,7 @@ fn summary(arguments: &[&str]) -> Value {
 /// The browser tests expect the same digests of the page.
 #[test]
 fn a_link_has_the_digest_of_the_page() {
-    let links: Vec<Value> = serde_json::from_str(include_str!("../../../tests/links.json")).unwrap();
+    let links: Vec<Value> = serde_json::from_str(include_str!("../../run/tests/links.json")).unwrap();
     for link in links {
         let address = format!("https://example.org/kafka/{}", link["link"].as_str().unwrap());
         assert_eq!(summary(&[&address])["digest"], link["digest"], "{}", link["about"]);

@@ -1,5 +1,5 @@
 //! A terminal with Kafka's command-line tools, for the simulated cluster. Options, tables, errors and exit status are
-//! those of Kafka 4.4.0; `tests/console` compares them with recordings.
+//! those of Kafka 4.4.0; `crates/console/tests/console` compares them with recordings.
 //!
 //! **Invariant:** a tool only reads the world. Whatever it changes is an action of the [`Run`], so a link has it.
 //!

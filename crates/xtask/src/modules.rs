@@ -159,10 +159,19 @@ mod tests {
         assert_eq!(modules.upward(ENGINE), Vec::<String>::new());
     }
 
-    /// The modules of the app, in the same way. Those up to `session` draw nothing.
+    /// The modules of the app, in the same way.
     const APP: &[&str] = &[
-        "table", "format", "why", "session", "ui", "stage", "timeline", "compare", "lens", "msg", "groups", "retries",
-        "queues", "walk", "logs", "system", "slide", "export", "app",
+        "browser",
+        "components",
+        "compare",
+        "panel",
+        "msg",
+        "views",
+        "timeline",
+        "lesson",
+        "start",
+        "slides",
+        "app",
     ];
 
     #[test]

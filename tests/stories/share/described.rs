@@ -2,10 +2,10 @@
 //!
 //! The simulation has no addresses. A host has the name of its process, and a broker the name of its node.
 
-use partitura::Printed;
 use partitura_engine::base::LeaderEpoch;
 use partitura_engine::server::share::ShareOffsets;
 use partitura_engine::sim::ShareGroupDescription;
+use partitura_scene::groups::described::Printed;
 
 /// The placeholder for a missing value.
 const MISSING: &str = "-";

@@ -1,9 +1,9 @@
 //! Simulates `kafka-share-groups.sh` with the arguments in stories.
 
 use super::described;
-use partitura::Printed;
 use partitura_engine::base::ErrorCode;
 use partitura_engine::sim::World;
+use partitura_scene::groups::described::Printed;
 
 /// The lines that the tool prints.
 ///

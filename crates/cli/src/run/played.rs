@@ -2,10 +2,10 @@
 
 use crate::end::Failure;
 use crate::input::{fragment_of, read_link, read_scenario};
-use partitura::Link;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, World};
 use partitura_lesson::Scenario;
+use partitura_run::link::Link;
 use std::path::Path;
 
 /// A scenario, and what a person did in it.

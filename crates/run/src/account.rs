@@ -1,0 +1,168 @@
+//! What is kept of a run for the timeline, the panel and the rooms.
+
+pub mod milestones;
+pub mod reading;
+pub mod reason;
+mod spells;
+pub mod tally;
+
+use crate::format::counted;
+use crate::headline::Headline;
+use crate::history::{History, Mark};
+use crate::lag::Lag;
+use crate::landmark::{Landmark, Landmarks};
+use crate::why::Words;
+use milestones::{Milestones, mark_of};
+use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, NodeId, ShortMap};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::{Event, Fact, MarkKind};
+use partitura_lesson::ShownEvent;
+use reading::Reading;
+use reason::Reasons;
+use spells::Spells;
+use tally::Tally;
+
+/// Everything in it is bounded.
+#[derive(Debug, Clone, Default)]
+pub struct Account {
+    pub history: History,
+    pub reading: Reading,
+    pub milestones: Milestones,
+    pub retries: Tally,
+    pub reasons: Reasons,
+    pub landmarks: Landmarks,
+    /// The last election of each partition, because the trace forgets old events.
+    elections: ShortMap<u16, Event>,
+    fenced: Vec<BrokerId>,
+    /// Records that were acknowledged and then lost.
+    lost: u64,
+    lag: Lag,
+    spells: Spells,
+    headline: Option<Headline>,
+    absorbed: EventId,
+    /// The group that `reading`, `retries` and `lag` are about.
+    group: GroupId,
+    topic: Option<partitura_engine::base::TopicId>,
+}
+
+impl Account {
+    pub fn lag(&self) -> u64 {
+        self.lag.total()
+    }
+
+    /// The last event worth a line.
+    pub fn headline(&self) -> Option<&Headline> {
+        self.headline.as_ref()
+    }
+
+    /// Processes the events since the last call. `yours` says whether the person caused them, `shown` what the open
+    /// step is about.
+    pub fn absorb(&mut self, world: Focus, yours: bool, shown: &[ShownEvent]) {
+        let topic = world.topic_id();
+        let words = Words {
+            names: world.world().names(),
+            topic,
+        };
+        // A topic that is created during the run is shown from then on, and so is one that is created again.
+        if self.topic.is_some() && topic != self.topic {
+            *self = Self {
+                absorbed: self.absorbed,
+                fenced: std::mem::take(&mut self.fenced),
+                history: self.history.only_marks(),
+                ..Self::default()
+            };
+        }
+        self.topic = topic;
+        // The same holds for a group.
+        if self.group != world.group().consumer.group {
+            self.group = world.group().consumer.group.clone();
+            (self.reading, self.retries) = Default::default();
+            self.lag.forget_commits();
+        }
+        let group = world.group_key(&self.group);
+        let mut may_lose = None;
+        for event in world.trace().since(self.absorbed).filter(|event| world.concerns(event)) {
+            // Other groups process the same records for themselves.
+            if !matches!(event.node, NodeId::Consumer(_)) || world.is_of_group(event) {
+                self.reading.absorb(event);
+                self.retries.absorb(event, topic);
+            }
+            self.milestones.absorb(event, topic);
+            self.reasons.absorb(event, world.trace());
+            if let Some(landmark) = Landmark::of(&event.fact, topic, group) {
+                self.landmarks.note(landmark, event.at);
+            }
+            let headline = Headline::of(event, world, topic, shown);
+            if headline
+                .as_ref()
+                .is_some_and(|new| new.replaces(self.headline.as_ref()))
+            {
+                self.headline = headline;
+            }
+            if let Fact::BatchAcknowledged { records, .. } = event.fact {
+                self.history.acknowledged(event.at, records);
+            }
+            if topic.is_some_and(|topic| self.lag.absorb(event, topic, group)) {
+                self.history.lag(event.at, self.lag.total());
+            }
+            if let Some(mark) = mark_of(event, &words, yours) {
+                self.history.mark(mark);
+            }
+            if let Some((kind, label)) = self.spells.begins(event) {
+                self.mark(event, kind, label);
+            }
+            match event.fact {
+                Fact::LeaderElected { partition, .. } | Fact::LeaderLost { partition, .. }
+                    if Some(partition.topic) == topic =>
+                {
+                    self.elections.insert(partition.index, *event);
+                    may_lose = Some(*event);
+                }
+                // The log of a new leader counts from the moment at which it learns of its election.
+                Fact::BecameLeader { partition, .. } if Some(partition.topic) == topic => may_lose = Some(*event),
+                Fact::Truncated { .. } | Fact::DiskLost => may_lose = Some(*event),
+                Fact::BrokerFenced { broker, .. } if !self.fenced.contains(&broker) => self.fenced.push(broker),
+                Fact::BrokerUnfenced { broker } => self.back(event, broker, words.names.brokers),
+                _ => {}
+            }
+        }
+        if let Some(event) = may_lose {
+            self.count_lost(world, &event);
+        }
+        self.absorbed = world.trace().count();
+    }
+
+    pub fn election(&self, partition: u16) -> Option<&Event> {
+        self.elections.get(&partition)
+    }
+
+    /// Reports the return of a fenced broker. At the start of a run, that is no news.
+    fn back(&mut self, event: &Event, broker: BrokerId, ids: &BrokerIds) {
+        if let Some(place) = self.fenced.iter().position(|fenced| *fenced == broker) {
+            self.fenced.swap_remove(place);
+            self.mark(event, MarkKind::Stable, format!("broker {} is back", ids.of(broker)));
+        }
+    }
+
+    fn count_lost(&mut self, world: Focus, event: &Event) {
+        let lost = world.ledger().lost;
+        if lost > self.lost {
+            self.landmarks.note(Landmark::Loss, event.at);
+            self.mark(
+                event,
+                MarkKind::Trouble,
+                format!("{} lost", counted(lost - self.lost, "record")),
+            );
+        }
+        self.lost = lost;
+    }
+
+    fn mark(&mut self, event: &Event, kind: MarkKind, label: String) {
+        self.history.mark(Mark {
+            at_us: event.at,
+            kind,
+            label,
+            event: Some(*event),
+        });
+    }
+}

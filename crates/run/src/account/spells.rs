@@ -1,0 +1,104 @@
+//! Marks the start of a lasting condition on the timeline, instead of each of its events: throttling by a quota, a
+//! blocked `send()`, or records dropped at the source.
+
+use crate::why::node;
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::trace::{Event, Fact, MarkKind};
+
+/// After this time without an event of the same kind, the next event starts a new condition.
+const QUIET_US: Micros = 5_000_000;
+
+/// The conditions that last at the moment.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Spells {
+    /// The end of each condition, by kind.
+    until: [Option<Micros>; 4],
+    /// Producers with at least one acknowledgement. Before that, `send()` blocks only because there is no metadata yet.
+    known: Vec<NodeId>,
+}
+
+impl Spells {
+    /// Returns the mark of the event if the event starts a condition.
+    pub(crate) fn begins(&mut self, event: &Event) -> Option<(MarkKind, String)> {
+        let (kind, lasts_us, mark) = match event.fact {
+            Fact::BatchAcknowledged { .. } => {
+                if !self.known.contains(&event.node) {
+                    self.known.push(event.node);
+                }
+                return None;
+            }
+            Fact::Throttled { client, throttle_ms } => {
+                let label = format!("quota slows {}", node(client));
+                (0, Micros::from(throttle_ms) * 1_000, (MarkKind::Trouble, label))
+            }
+            Fact::SendBlocked if self.known.contains(&event.node) => (
+                1,
+                0,
+                (MarkKind::Trouble, format!("send() of {} blocks", node(event.node))),
+            ),
+            Fact::SourceDropped { .. } => (2, 0, (MarkKind::Trouble, "records dropped at the source".to_owned())),
+            Fact::SourceQueued { .. } => (3, 0, (MarkKind::Retry, "records wait at the source".to_owned())),
+            _ => return None,
+        };
+        let before = self.until[kind].replace(event.at + lasts_us + QUIET_US);
+        before.is_none_or(|until| event.at > until).then_some(mark)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_engine::base::{PartitionId, TopicId};
+
+    const SECOND: Micros = 1_000_000;
+
+    fn event(at: Micros, node: NodeId, fact: Fact) -> Event {
+        Event {
+            id: at,
+            at,
+            node,
+            cause: 0,
+            fact,
+        }
+    }
+
+    fn throttled(at_s: u64) -> Event {
+        let fact = Fact::Throttled {
+            client: NodeId::Producer(1),
+            throttle_ms: 800,
+        };
+        event(at_s * SECOND, NodeId::Broker(1), fact)
+    }
+
+    #[test]
+    fn throttling_by_a_quota_is_marked_once_at_its_start() {
+        let mut spells = Spells::default();
+        let marked: Vec<u64> = [10, 11, 15, 20, 40]
+            .into_iter()
+            .filter(|at| spells.begins(&throttled(*at)).is_some())
+            .collect();
+        assert_eq!(marked, [10, 40], "what goes on has one mark");
+    }
+
+    #[test]
+    fn a_send_that_waits_for_the_first_metadata_is_not_marked() {
+        let mut spells = Spells::default();
+        let producer = NodeId::Producer(1);
+        assert_eq!(spells.begins(&event(SECOND, producer, Fact::SendBlocked)), None);
+        let partition = PartitionId {
+            topic: TopicId(1),
+            index: 0,
+        };
+        let acknowledged = Fact::BatchAcknowledged {
+            partition,
+            base_offset: 0,
+            records: 1,
+            ordinal: 0,
+        };
+        assert_eq!(spells.begins(&event(2 * SECOND, producer, acknowledged)), None);
+        let blocked = spells.begins(&event(9 * SECOND, producer, Fact::SendBlocked));
+        assert_eq!(blocked.map(|(kind, _)| kind), Some(MarkKind::Trouble));
+        let other = event(9 * SECOND, NodeId::Producer(2), Fact::SendBlocked);
+        assert_eq!(spells.begins(&other), None, "that one has not got anywhere yet");
+    }
+}

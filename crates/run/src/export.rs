@@ -1,0 +1,155 @@
+//! A whole run as a file: its events as JSON Lines, or its figures as CSV.
+//!
+//! The run on the page keeps only its latest events. So an export plays the run again, and gives out the file in pieces.
+
+use crate::{Plan, Session};
+use partitura_engine::base::{EventId, Micros};
+use partitura_engine::observe::{Measure, Of};
+use partitura_engine::sim::{Selection, World};
+use partitura_engine::trace::event_json;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Format {
+    /// One event a line, as `partitura run --trace` writes them.
+    Trace,
+    /// A column for each measure. A line for each second, for the moment on the page, and for the end.
+    Figures,
+}
+
+/// A file in the making.
+pub struct Export {
+    format: Format,
+    plan: Plan,
+    selection: Selection,
+    world: World,
+    /// Number of the plan's actions that are done.
+    done: usize,
+    /// The last event in the file.
+    written: EventId,
+    shown_us: Micros,
+    end_us: Micros,
+    /// The moment of the next line of figures; `None` when the file is complete.
+    line_us: Option<Micros>,
+}
+
+/// This number of inputs never causes more events than the trace keeps.
+const AT_A_TIME: u32 = 100;
+const LINE_EVERY_US: Micros = 1_000_000;
+
+impl Export {
+    /// From the start to the end of the scenario, or further if the person has played or acted beyond that.
+    /// `Err` says why the run cannot be played.
+    pub fn of(session: &Session, furthest_us: Micros, format: Format) -> Result<Self, String> {
+        let plan = session.plan().clone();
+        let acted_us = plan.actions.last().map_or(0, |action| action.at_us);
+        Ok(Self {
+            format,
+            selection: session.selection().clone(),
+            world: World::new(&plan.setup()?),
+            done: 0,
+            written: 0,
+            shown_us: session.now(),
+            end_us: plan.scenario.until_us.max(furthest_us).max(acted_us),
+            line_us: Some(0),
+            plan,
+        })
+    }
+
+    /// How much of the run is written, from 0 to 1.
+    pub fn progress(&self) -> f64 {
+        self.world.now() as f64 / self.end_us.max(1) as f64
+    }
+
+    /// Plays a little further, and returns the new lines, which may be none. `None` when the file is complete.
+    pub fn piece(&mut self) -> Option<String> {
+        let line_us = self.line_us?;
+        let mut text = String::new();
+        let action = self
+            .plan
+            .actions
+            .get(self.done)
+            .filter(|action| action.at_us <= line_us);
+        let is_there = self
+            .world
+            .run_some(action.map_or(line_us, |action| action.at_us), AT_A_TIME);
+        if let Some(action) = action.filter(|_| is_there) {
+            self.world.command(&action.command);
+            self.done += 1;
+        } else if is_there {
+            if self.format == Format::Figures {
+                text = self.figures();
+            }
+            let goal_us = if line_us < self.shown_us {
+                self.shown_us
+            } else {
+                self.end_us
+            };
+            self.line_us = (line_us < goal_us).then(|| (line_us + 1).next_multiple_of(LINE_EVERY_US).min(goal_us));
+        }
+        if self.format == Format::Trace {
+            for event in self.world.trace().since(self.written) {
+                text += &event_json(event, &self.world.names());
+                text.push('\n');
+                self.written = event.id;
+            }
+        }
+        Some(text)
+    }
+
+    /// The line of this moment. The first one has the header before it.
+    fn figures(&self) -> String {
+        let measures: Vec<&Measure> = Measure::all()
+            .filter(|measure| !matches!(measure.of, Of::Partition | Of::Key))
+            .collect();
+        let line = Measure::csv_line(&measures, self.world.focus(&self.selection));
+        match self.world.now() {
+            0 => Measure::csv_head(&measures) + &line,
+            _ => line,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_engine::setup::parse_action;
+    use partitura_lesson::Scenario;
+    use std::rc::Rc;
+
+    /// A run of 40 s with a crash by hand, at that moment.
+    fn changed_run(now_us: Micros) -> Session {
+        let mut session = Session::open(Plan::of(Rc::new(Scenario::built_in("broker-dies").unwrap()))).unwrap();
+        session.run(4_000_000, || true);
+        session.act(parse_action("crash:b2").unwrap()).unwrap();
+        session.run(now_us, || true);
+        session
+    }
+
+    fn file(session: &Session, format: Format) -> String {
+        let mut export = Export::of(session, session.now(), format).unwrap();
+        std::iter::from_fn(|| export.piece()).collect()
+    }
+
+    #[test]
+    fn the_trace_has_all_events_although_the_run_has_forgotten_the_first() {
+        let session = changed_run(60_500_000);
+        let (trace, names) = (session.world().trace(), session.world().names());
+        assert!(trace.get(1).is_none());
+        let file = file(&session, Format::Trace);
+        assert_eq!(file.lines().count() as u64, trace.count());
+        for (line, event) in file.lines().rev().zip(trace.since(0).rev()) {
+            assert_eq!(line, event_json(event, &names));
+        }
+    }
+
+    #[test]
+    fn the_figures_have_each_second_and_the_moment_on_the_page() {
+        let session = changed_run(7_250_000);
+        let file = file(&session, Format::Figures);
+        let mut reader = csv::Reader::from_reader(file.as_bytes());
+        let lines: Vec<Vec<u64>> = reader.deserialize().map(Result::unwrap).collect();
+        assert_eq!((lines.len(), lines[8][0], lines[41][0]), (42, 7_250_000, 40_000_000));
+        let named = reader.headers().unwrap().iter().zip(lines[8].iter().copied());
+        assert_eq!(named.skip(1).collect::<Vec<_>>(), Measure::of_run(session.focus()));
+    }
+}

@@ -1,0 +1,234 @@
+//! What is happening, in one line above the picture: `Broker 3 crashed`.
+
+use crate::account::milestones::command_words_of;
+use crate::format::{capitalised, counted, shortened};
+use crate::why::{Words, node, sentence, subject};
+use partitura_engine::base::{Micros, NodeId, TopicId};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName, Style};
+use partitura_engine::wire::QuorumRole;
+use partitura_lesson::ShownEvent;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Tone {
+    Bad,
+    Good,
+    Plain,
+}
+
+impl Tone {
+    /// Its CSS class.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Bad => "bad",
+            Self::Good => "good",
+            Self::Plain => "plain",
+        }
+    }
+}
+
+/// The last event worth a line.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Headline {
+    pub at_us: Micros,
+    pub tone: Tone,
+    pub text: String,
+    /// Of two events in the same microsecond, the higher rank is shown, and of equal ranks the last one.
+    rank: u8,
+}
+
+/// The rank of what the open step is about.
+const OF_THE_STEP: u8 = 10;
+/// The longest line, in characters.
+const LONGEST: usize = 64;
+
+impl Headline {
+    /// The line of an event, if it is worth one. `shown` is what the open step is about.
+    pub fn of(event: &Event, world: Focus, topic: Option<TopicId>, shown: &[ShownEvent]) -> Option<Self> {
+        let words = Words {
+            names: world.names(),
+            topic,
+        };
+        let told = told(event, &words);
+        let is_shown = shown.iter().find(|shown| shown.is(event, world));
+        let (rank, tone, text) = match (is_shown, told) {
+            (None, told) => told?,
+            (Some(shown), told) => {
+                let tone = told.as_ref().map_or(Tone::Plain, |(_, tone, _)| *tone);
+                let text = shown.caption.clone().or(told.map(|(_, _, text)| text));
+                // The effect of an action is an event of its own, such as the crash of a broker.
+                let is_action = matches!(event.fact, Fact::Commanded(_));
+                let text = text.or_else(|| (!is_action).then(|| in_words(event, &words)))?;
+                (OF_THE_STEP, tone, text)
+            }
+        };
+        Some(Self {
+            at_us: event.at,
+            tone,
+            text,
+            rank,
+        })
+    }
+
+    /// Whether it stays after the start of the next clip: something has broken, or works again.
+    pub fn is_lasting(&self) -> bool {
+        self.rank >= 6
+    }
+
+    pub fn replaces(&self, before: Option<&Self>) -> bool {
+        before.is_none_or(|before| self.at_us > before.at_us || self.rank >= before.rank)
+    }
+}
+
+/// Any event as a sentence: `Consumer 2 processed …`.
+fn in_words(event: &Event, words: &Words) -> String {
+    let text = format!("{} {}", subject(event, false, words), sentence(&event.fact, words));
+    shortened(&capitalised(&text), LONGEST)
+}
+
+/// Rank, tone and line of an event.
+fn told(event: &Event, words: &Words) -> Option<(u8, Tone, String)> {
+    let fact = &event.fact;
+    if fact
+        .partition()
+        .is_some_and(|partition| Some(partition.topic) != words.topic)
+    {
+        return None;
+    }
+    let who = || capitalised(&words.node(event.node));
+    let of = |index: u16| format!("P{index}");
+    // A controller in the process of a broker is down with it.
+    let process = if matches!(event.node, NodeId::Controller(_)) {
+        4
+    } else {
+        6
+    };
+    Some(match *fact {
+        Fact::ProcessCrashed => (process, Tone::Bad, format!("{} crashed", who())),
+        Fact::ProcessStopped => (process, Tone::Plain, format!("{} stopped", who())),
+        Fact::ProcessPaused => (process, Tone::Bad, format!("{} is paused", who())),
+        Fact::ProcessResumed => (process, Tone::Good, format!("{} runs again", who())),
+        Fact::DiskLost => (7, Tone::Bad, format!("{} lost its disk", who())),
+        Fact::LogDirFailed => (7, Tone::Bad, format!("The disk of {} is full", words.node(event.node))),
+        Fact::BrokerStarted | Fact::ConsumerStarted => (process, Tone::Plain, format!("{} starts", who())),
+        Fact::ApplicationStalled => (6, Tone::Bad, format!("{} hangs", who())),
+        Fact::ApplicationCrashed { .. } => (6, Tone::Bad, format!("A record crashed {}", words.node(event.node))),
+        Fact::BrokerFenced { broker, .. } => (
+            7,
+            Tone::Bad,
+            format!("Broker {} is out of service", words.names.brokers.of(broker)),
+        ),
+        Fact::LeaderElected { epoch: 0, .. } => return None,
+        Fact::LeaderElected {
+            partition, leader, how, ..
+        } => {
+            let text = format!(
+                "Broker {} now leads {}",
+                words.names.brokers.of(leader),
+                of(partition.index)
+            );
+            match how {
+                Election::Unclean => (8, Tone::Bad, text + ", without all records"),
+                _ => (8, Tone::Good, text),
+            }
+        }
+        Fact::LeaderLost { partition, .. } => (9, Tone::Bad, format!("{} has no leader", of(partition.index))),
+        Fact::Truncated { partition, records, .. } => {
+            let records = counted(records.into(), "record");
+            (
+                6,
+                Tone::Bad,
+                format!("{} deletes {records} of {}", who(), of(partition.index)),
+            )
+        }
+        Fact::RecordsFailed { records, .. } => {
+            let records = counted(records.into(), "record");
+            (6, Tone::Bad, format!("{records} could not be sent"))
+        }
+        Fact::SegmentsDeleted {
+            partition,
+            records,
+            as_leader: true,
+            ..
+        } => {
+            let records = counted(records.into(), "record");
+            (
+                2,
+                Tone::Plain,
+                format!("Retention deletes {records} of {}", of(partition.index)),
+            )
+        }
+        Fact::LogCleaned {
+            partition,
+            records: records @ 1..,
+            as_leader: true,
+            ..
+        } => {
+            let records = counted(records.into(), "record");
+            (
+                2,
+                Tone::Plain,
+                format!("The cleaner removes {records} of {}", of(partition.index)),
+            )
+        }
+        Fact::ProducerFenced { .. } => (6, Tone::Bad, "The coordinator aborts an open transaction".to_owned()),
+        Fact::CallThrew { call, .. } => (6, Tone::Bad, format!("{call}() throws an exception")),
+        Fact::GroupState {
+            state: GroupStateName::PreparingRebalance,
+            ..
+        }
+        | Fact::GroupEpochBumped { .. } => (3, Tone::Plain, "The group shares out its partitions again".to_owned()),
+        Fact::GroupState {
+            state: GroupStateName::Stable,
+            members,
+            ..
+        } => (
+            3,
+            Tone::Good,
+            format!("The group is ready: {}", counted(members.into(), "consumer")),
+        ),
+        Fact::MemberRemoved { consumer } => {
+            let who = capitalised(&node(consumer));
+            (6, Tone::Bad, format!("{who} is out of the group"))
+        }
+        Fact::QuorumChanged {
+            role: QuorumRole::Leader,
+            epoch,
+        } if epoch > 1 => (5, Tone::Good, format!("{} is active now", who())),
+        Fact::PartitionsAdded { partitions, .. } => {
+            (6, Tone::Plain, format!("The topic has {partitions} partitions now"))
+        }
+        // The change of the process is an event of its own.
+        Fact::Commanded(CommandFact::Process { .. } | CommandFact::HoldScript | CommandFact::For { .. }) => {
+            return None;
+        }
+        Fact::Commanded(command) => (5, Tone::Plain, capitalised(&command_words_of(command, words))),
+        _ => return None,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{Plan, Session};
+    use partitura_lesson::Scenario;
+    use std::rc::Rc;
+
+    fn headline(id: &str, step: usize, at_us: u64) -> String {
+        let mut session = Session::open(Plan::of(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
+        session.open_step(step);
+        assert!(session.run(at_us, || true));
+        session.account().headline().unwrap().text.clone()
+    }
+
+    #[test]
+    fn the_last_important_event_is_the_headline() {
+        assert_eq!(headline("broker-dies", 0, 6_100_000), "Broker 3 crashed");
+        assert_eq!(headline("broker-dies", 1, 14_600_000), "Broker 1 now leads P0");
+    }
+
+    #[test]
+    fn a_step_has_its_own_words_for_its_event() {
+        let own = "Broker 1 has this record already";
+        assert_eq!(headline("broker-dies", 2, 14_800_000), own);
+    }
+}

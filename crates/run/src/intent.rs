@@ -1,0 +1,74 @@
+//! What a person can do with the run on the screen.
+
+use crate::desk::Way;
+use crate::guess::Given;
+use crate::landmark::Landmark;
+use crate::{On, Plan, Side};
+use partitura_engine::base::Micros;
+use partitura_engine::sim::{Command, Selection};
+use partitura_lesson::Speed;
+
+/// An action on the run. Clicks and keys create it, and the desk carries it out or says why not.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Intent {
+    TogglePlay,
+    /// Pauses, and goes on to the next event.
+    StepEvent,
+    /// Pauses, and goes back one event.
+    StepBack,
+    /// Back to the start. The actions of the person are repeated.
+    Restart,
+    Speed(Speed),
+    NextStep,
+    PreviousStep,
+    /// From 0. Plays the clip again if the step is open.
+    GoToStep(usize),
+    Answer(Given),
+    /// Undoes all changes, and continues the lesson at the open step.
+    BackToLesson,
+    /// Lets the scenario continue beside the changes of the person.
+    ReleaseScript,
+    /// Goes to the result of the last change.
+    GoToOutlook,
+    Set(&'static str, String),
+    Act(Command),
+    /// Shows another topic or group.
+    Show(Selection),
+    /// Adds a topic with a group, and shows it.
+    AddTopic,
+    /// Removes the topic that is shown.
+    RemoveTopic,
+    /// Pauses at that moment.
+    GoTo(Micros),
+    /// The same for a mark of the timeline. In a lesson the text follows.
+    GoToMark(Micros),
+    /// Pauses at a place of the timeline, from 0 to 1.
+    Scrub(f64),
+    /// Pauses five seconds later, or earlier.
+    Skip {
+        forward: bool,
+    },
+    Next(Landmark),
+    Previous(Landmark),
+    /// Runs to the first moment at which a condition holds: `lag > 100`.
+    RunUntil(String),
+    /// Goes to the branch with that number, from 0.
+    Return(usize),
+    /// Undoes the last change, or makes it again.
+    Revert(Way),
+    /// Plays another run up to this moment. The text says what is different in it.
+    Play(Box<Plan>, String),
+    /// Puts another run beside this one: of that plan, or the same again.
+    Compare(Option<Box<Plan>>),
+    /// Ends the comparison, and keeps that run.
+    Keep(Side),
+    /// Later settings apply to that run, or to both.
+    On(On),
+    /// Gives the other run the same value of a setting as that side.
+    Alike(&'static str, Side),
+    /// Handles everything that is due in this microsecond, so that a link to this moment finds the same.
+    Settle,
+    /// Undoes all changes and actions.
+    Forget,
+    StopSeeking,
+}

@@ -1,0 +1,105 @@
+//! The keyframes of a run. A jump in time starts at the nearest one, instead of at the start of the run.
+
+use crate::account::Account;
+use partitura_engine::base::Micros;
+use partitura_engine::sim::World;
+
+/// The state of a session after everything that is due at one moment.
+pub(super) struct Keyframe {
+    pub(super) world: World,
+    /// Number of the plan's actions that are done.
+    pub(super) done: usize,
+    pub(super) account: Account,
+    /// The memory that it does not share with the run.
+    pub(super) bytes: usize,
+}
+
+impl Keyframe {
+    pub(super) fn at_us(&self) -> Micros {
+        self.world.now()
+    }
+
+    pub(super) fn events(&self) -> u64 {
+        self.world.trace().count()
+    }
+}
+
+/// Keyframes in the order of time. They are about an equal number of events apart, so each jump is about the same work.
+#[derive(Default)]
+pub(super) struct Keyframes {
+    all: Vec<Keyframe>,
+    /// The memory that they may take. 0 if none are kept.
+    most_bytes: usize,
+    /// The memory has to last up to this moment.
+    until_us: Micros,
+    /// The number of events at which the next one is made.
+    next: u64,
+}
+
+impl Keyframes {
+    /// The least number of events between two keyframes. A browser plays them in about one frame.
+    pub(super) const LEAST_SPACING: u64 = 20_000;
+    /// The most memory of all keyframes of the page. With the events of a scout, that stays below 64 MB.
+    pub(super) const MOST_BYTES: usize = 40_000_000;
+
+    /// Spreads that much memory over the run up to that moment.
+    pub(super) fn allow(&mut self, most_bytes: usize, until_us: Micros) {
+        let has_less = most_bytes < self.most_bytes;
+        (self.most_bytes, self.until_us) = (most_bytes, until_us);
+        if has_less {
+            self.thin_out();
+        }
+    }
+
+    pub(super) fn all(&self) -> &[Keyframe] {
+        &self.all
+    }
+
+    pub(super) fn bytes(&self) -> usize {
+        self.all.iter().map(|keyframe| keyframe.bytes).sum()
+    }
+
+    /// The keyframes up to that moment, and the later ones.
+    pub(super) fn split(&self, at_us: Micros) -> (&[Keyframe], &[Keyframe]) {
+        self.all
+            .split_at(self.all.partition_point(|keyframe| keyframe.at_us() <= at_us))
+    }
+
+    /// Whether that world is far enough beyond the last keyframe for another one.
+    pub(super) fn is_due(&self, world: &World) -> bool {
+        self.most_bytes > 0 && world.trace().count() >= self.next.max(Self::LEAST_SPACING)
+    }
+
+    /// Adds the newest keyframe, and plans the next one as if the run continued at the same pace.
+    pub(super) fn push(&mut self, keyframe: Keyframe) {
+        let pace = self.until_us as f64 / keyframe.at_us().max(1) as f64;
+        // A tenth of the memory is for errors of this estimate.
+        let part = keyframe.bytes as f64 / (self.most_bytes as f64 * 0.9);
+        let spacing = keyframe.events() as f64 * pace.clamp(1.0, 1_000.0) * part;
+        self.next = keyframe.events() + (spacing as u64).max(Self::LEAST_SPACING);
+        self.all.push(keyframe);
+        self.thin_out();
+    }
+
+    /// Drops every other keyframe until they fit.
+    fn thin_out(&mut self) {
+        while self.bytes() > self.most_bytes {
+            let mut stays = true;
+            self.all.retain(|_| {
+                stays = !stays;
+                stays
+            });
+        }
+    }
+
+    /// Drops the keyframes from that moment on, because the run is another one from there.
+    pub(super) fn forget_from(&mut self, at_us: Micros) {
+        if let Some(first) = self.all.iter().position(|keyframe| keyframe.at_us() >= at_us) {
+            self.next = self.all[first].events();
+            self.all.truncate(first);
+        }
+        if self.all.is_empty() {
+            self.next = 0;
+        }
+    }
+}

@@ -1,0 +1,371 @@
+//! One run on the screen: a scenario, a seed, changed settings, the actions of the person, and the resulting world.
+//!
+//! **Invariant:** nothing here depends on pixels or on the wall clock. The same scenario, seed, settings and actions
+//! give the same run.
+
+#[macro_use]
+mod table;
+
+pub mod account;
+pub mod console;
+pub mod desk;
+pub mod export;
+pub mod format;
+pub mod guess;
+pub mod headline;
+mod heap;
+pub mod history;
+pub mod intent;
+pub mod key_summary;
+mod keyframes;
+pub mod lag;
+pub mod landmark;
+pub mod link;
+pub mod outlook;
+pub mod pair;
+pub mod plan;
+pub mod player;
+mod record_name;
+mod scripted;
+mod side;
+mod span;
+pub mod speed;
+mod topics;
+mod travel;
+pub mod trial;
+pub mod turns;
+pub mod view_id;
+pub mod why;
+
+pub use plan::{Action, Plan};
+pub use record_name::RecordName;
+pub use side::{On, Side, Sides};
+
+use crate::why::Words;
+use account::Account;
+use account::milestones::command_words;
+use partitura_engine::base::Micros;
+use partitura_engine::setup::{ScopedSetting, Setting, Setup, check_command, check_nodes};
+use partitura_engine::sim::{Command, Selection, World};
+use partitura_lesson::Scenario;
+use std::rc::Rc;
+use travel::Travel;
+
+/// A run: its plan, and the world that the plan has led to.
+pub struct Session {
+    plan: Plan,
+    setup: Rc<Setup>,
+    world: World,
+    /// Number of the plan's actions that are done.
+    done: usize,
+    /// From 0.
+    step: usize,
+    /// The topic and the group that are shown. The account is kept for them.
+    selection: Selection,
+    account: Account,
+    travel: Travel,
+}
+
+/// Inputs that the world handles between two looks at the wall clock and at new events.
+const SLICE: u32 = 256;
+
+impl Session {
+    /// Starts the run of a plan, or says why that is impossible.
+    pub fn open(plan: Plan) -> Result<Self, String> {
+        let setup = Rc::new(plan.setup()?);
+        let world = World::new(&setup);
+        Ok(Self {
+            plan,
+            setup,
+            world,
+            done: 0,
+            step: 0,
+            selection: Selection::default(),
+            account: Account::default(),
+            travel: Travel::default(),
+        })
+    }
+
+    /// The events of that step get its own captions.
+    pub fn open_step(&mut self, step: usize) {
+        self.step = step;
+    }
+
+    /// The step of the lesson that a moment belongs to, from 0. The open step wins over others of the same moment.
+    fn step_at(&self, at_us: Micros) -> usize {
+        let steps = &self.plan.scenario.steps;
+        let last = steps.iter().rposition(|step| step.at_us <= at_us).unwrap_or(0);
+        let start = |step: usize| steps.get(step).map(|step| step.at_us);
+        if start(last) == start(self.step) {
+            self.step
+        } else {
+            last
+        }
+    }
+
+    /// A command as the timeline names it: `crash broker 3`.
+    pub fn words_for(&self, command: &Command) -> String {
+        let words = Words {
+            names: self.world.names(),
+            topic: self.focus().topic_id(),
+        };
+        command_words(command, &words)
+    }
+
+    fn absorb(&mut self, yours: bool) {
+        let step = self.plan.scenario.steps.get(self.step);
+        let shown = step.map_or(&[][..], |step| &step.shows);
+        self.account.absorb(self.world.focus(&self.selection), yours, shown);
+    }
+
+    /// The scenario, the changes and the actions that the run is made from.
+    pub fn plan(&self) -> &Plan {
+        &self.plan
+    }
+
+    /// The scenario without changes.
+    pub fn scenario(&self) -> &Rc<Scenario> {
+        &self.plan.scenario
+    }
+
+    /// The simulated cluster at this moment.
+    pub fn world(&self) -> &World {
+        &self.world
+    }
+
+    /// What is kept of the events so far.
+    pub fn account(&self) -> &Account {
+        &self.account
+    }
+
+    /// Virtual time since the start of the run.
+    pub fn now(&self) -> Micros {
+        self.world.now()
+    }
+
+    /// Advances the run up to `target`, inclusive, while `may_go_on` allows. Returns whether it got there.
+    pub fn run(&mut self, target: Micros, mut may_go_on: impl FnMut() -> bool) -> bool {
+        loop {
+            let is_there = self.run_slice(target);
+            if self.travel.keyframes.is_due(&self.world) {
+                let keyframe = self.settled_keyframe();
+                self.travel.keyframes.push(keyframe);
+            }
+            if is_there || !may_go_on() {
+                return is_there;
+            }
+        }
+    }
+
+    /// Advances the run by one slice, or up to the next action or keyframe. Returns whether it is at `target`.
+    fn run_slice(&mut self, target: Micros) -> bool {
+        let keyframe = self.travel.keyframes.split(self.now()).1.first();
+        let stop = self.next_action().map_or(target, |at| at.min(target));
+        let stop = keyframe.map_or(stop, |keyframe| keyframe.at_us().min(stop));
+        let is_at_stop = self.world.run_some(stop, SLICE);
+        // An action of that moment has not been done yet, but the keyframe has it.
+        if let Some(same) = keyframe.filter(|same| is_at_stop && (same.at_us(), same.done) == (stop, self.done)) {
+            self.world.share_memory_with(&same.world);
+        }
+        self.absorb(false);
+        is_at_stop && !self.do_next_action(stop) && stop == target
+    }
+
+    /// Advances the run to the next event. Returns `false` at the end of the run.
+    pub fn step(&mut self) -> bool {
+        /// Obsolete timers leave no event; after this many of them, the step ends.
+        const MOST_SILENT: u32 = 10_000;
+        let before = self.world.trace().count();
+        for _ in 0..MOST_SILENT {
+            let next = self.world.next_event_at();
+            let action = self.next_action();
+            if action.is_some_and(|at| next.is_none_or(|next| next > at)) {
+                self.run(action.unwrap_or_default(), || false);
+            } else if !self.world.step() {
+                return false;
+            }
+            if self.world.trace().count() > before {
+                break;
+            }
+        }
+        self.absorb(false);
+        true
+    }
+
+    /// Executes a command now, and adds it to the run. It is for the topic or the group that is shown.
+    /// On an error, nothing has changed.
+    pub fn act(&mut self, command: Command) -> Result<(), String> {
+        self.act_instead(command, 0)
+    }
+
+    /// The same, in place of the later actions up to that moment.
+    fn act_instead(&mut self, command: Command, until_us: Micros) -> Result<(), String> {
+        let command = match self.name_in_front(command.fact().scope()) {
+            Some(name) => command.given_to(name),
+            None => command,
+        };
+        check_command(&command).map_err(|problem| problem.message)?;
+        let known = plan::with_script(&self.setup, &self.plan.actions);
+        check_nodes(&command, &known).map_err(|problem| problem.message)?;
+        // An action comes after everything else in its microsecond, so that a replay finds the same place.
+        self.settle();
+        let now = self.now();
+        self.travel.forget_from(now);
+        self.plan
+            .actions
+            .retain(|action| action.at_us <= now || action.at_us > until_us);
+        self.hold_script()?;
+        self.insert(command)
+    }
+
+    /// After a change, the person wants to see its effects, and not later commands of the scenario.
+    fn hold_script(&mut self) -> Result<(), String> {
+        if self.plan.has_more_script(self.now()) {
+            self.insert(Command::HoldScript)?;
+        }
+        Ok(())
+    }
+
+    fn insert(&mut self, command: Command) -> Result<(), String> {
+        let action = Action {
+            at_us: self.now(),
+            command,
+        };
+        self.plan.insert(self.done, action)?;
+        self.do_next_action(self.now());
+        Ok(())
+    }
+
+    /// Changes a setting: in the running world if that is possible, and else by a restart. On an error, nothing has
+    /// changed.
+    pub fn set(&mut self, setting: &'static Setting, value: &str) -> Result<Change, String> {
+        if setting.is_live() {
+            self.act(setting.command(value)?)?;
+            return Ok(Change::Live);
+        }
+        let mut plan = self.plan.clone();
+        self.set_in(&mut plan, setting, value)?;
+        plan.hold_script(self.done, self.now())?;
+        self.replace(plan)
+    }
+
+    /// Restarts the run with another seed.
+    pub fn set_seed(&mut self, seed: &str) -> Result<Change, String> {
+        let mut plan = self.plan.clone();
+        plan.seed = seed
+            .trim()
+            .parse()
+            .map_err(|_| "seed must be a whole number from 0 to 18446744073709551615".to_owned())?;
+        self.replace(plan)
+    }
+
+    /// Plays another run of the same scenario from its start. On an error, nothing has changed.
+    pub fn play(&mut self, plan: Plan) -> Result<Change, String> {
+        self.replace(plan)
+    }
+
+    /// Undoes all changes and actions, and restarts the run.
+    pub fn forget(&mut self) -> Result<Change, String> {
+        self.replace(Plan::of(self.plan.scenario.clone()))
+    }
+
+    /// Lets the scenario continue beside the changes of the person.
+    pub fn release_script(&mut self) -> Result<Change, String> {
+        let mut plan = self.plan.clone();
+        plan.actions.retain(|action| action.command != Command::HoldScript);
+        self.replace(plan)
+    }
+
+    /// Handles everything that is due in this microsecond, so that a replay can find the moment.
+    pub fn settle(&mut self) {
+        let now = self.now();
+        while !self.run(now, || true) {}
+    }
+
+    /// The value of a setting at this moment, after all commands.
+    pub fn value(&self, setting: &'static Setting) -> String {
+        self.value_of(&self.scoped(setting))
+    }
+
+    /// The same for any topic or group.
+    pub fn value_of(&self, setting: &ScopedSetting) -> String {
+        let yours = self.plan.actions[..self.done]
+            .iter()
+            .map(|action| (action.at_us, &action.command));
+        let mut commands: Vec<(Micros, &Command)> = scripted(&self.setup, self.now()).chain(yours).collect();
+        commands.sort_by_key(|(at, _)| *at);
+        // Only the world has the groups that were created during the run.
+        let setup = if setting.of.is_some() {
+            self.world.setup()
+        } else {
+            &*self.setup
+        };
+        last_value(setting, &commands, setup)
+    }
+
+    /// The value of a setting at this moment without the actions of the person.
+    pub fn original_value(&self, setting: &'static Setting) -> String {
+        let own = &self.plan.scenario.setup;
+        let commands: Vec<(Micros, &Command)> = scripted(own, self.now()).collect();
+        last_value(&self.scoped(setting), &commands, own)
+    }
+
+    /// The time of the next event or action; `None` at the end of the run.
+    pub fn next_at(&self) -> Option<Micros> {
+        let event = self.world.next_event_at();
+        self.next_action()
+            .map_or(event, |action| Some(event.map_or(action, |event| event.min(action))))
+    }
+
+    fn replace(&mut self, plan: Plan) -> Result<Change, String> {
+        let Some(parts_us) = plan.parts_from(&self.plan) else {
+            return Ok(Change::None);
+        };
+        self.setup = Rc::new(plan.setup()?);
+        self.travel.forget_from(parts_us);
+        self.plan = plan;
+        self.restart();
+        Ok(Change::Restarted)
+    }
+
+    fn next_action(&self) -> Option<Micros> {
+        self.plan.actions.get(self.done).map(|action| action.at_us)
+    }
+
+    /// Executes the next action if it is due by `target`. Returns whether there was one.
+    fn do_next_action(&mut self, target: Micros) -> bool {
+        let due = |action: &&Action| action.at_us <= target;
+        let action = self.plan.actions.get(self.done).filter(due);
+        let Some(command) = action.map(|action| action.command.clone()) else {
+            return false;
+        };
+        self.absorb(false);
+        self.world.command(&command);
+        self.absorb(true);
+        self.done += 1;
+        true
+    }
+}
+
+/// The commands of the scenario until then.
+fn scripted(setup: &Setup, now: Micros) -> impl Iterator<Item = (Micros, &Command)> {
+    let done = setup.commands.iter().filter(move |(at, _)| *at <= now);
+    done.map(|(at, command)| (*at, command))
+}
+
+fn last_value(setting: &ScopedSetting, commands: &[(Micros, &Command)], setup: &Setup) -> String {
+    let mut latest_first = commands.iter().rev();
+    let commanded = latest_first.find_map(|(_, command)| setting.value_of(command, setup));
+    commanded.unwrap_or_else(|| setting.read(setup))
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Change {
+    /// The value was the same.
+    None,
+    Live,
+    Restarted,
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,174 @@
+//! The link: a whole run in the fragment of the address. `docs/links.md` describes it for people.
+//!
+//! A run is a scenario, a seed, the settings that differ from the scenario's, and what the person did when. So a link
+//! replays exactly that run, and a link that cannot be read completely still opens what could be read of it.
+//!
+//! **Invariant:** what comes out of [`Link::parse`] can be played.
+
+mod agree;
+mod origin;
+mod packing;
+mod problem;
+mod read;
+mod versus;
+mod write;
+
+pub use origin::{Origin, Task};
+pub use problem::{LinkProblem, LinkTooLong};
+pub use versus::Versus;
+
+use crate::view_id::Room;
+use crate::{Action, Plan};
+use partitura_engine::base::{BrokerIds, Micros};
+use partitura_engine::setup::{ScopedSetting, Setting, Setup};
+use partitura_engine::sim::Selection;
+use partitura_keys::KeyEncoding;
+use partitura_lesson::Scenario;
+use std::rc::Rc;
+
+/// A run, and where one looks at it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Link {
+    /// The id of the scenario. It is a built-in one, unless the origin has a file.
+    pub scenario: String,
+    /// The file or the task that the run starts from.
+    pub origin: Option<Rc<Origin>>,
+    /// All chance comes from it.
+    pub seed: u64,
+    /// Settings with another value than in the scenario, by the catalogue's order.
+    pub settings: Vec<(ScopedSetting, String)>,
+    /// What the person did, by its time.
+    pub actions: Vec<Action>,
+    /// The open step, from 0. In the text it counts from 1.
+    pub step: Option<usize>,
+    /// The moment that is looked at.
+    pub at_us: Option<Micros>,
+    /// What is different in the run to its right, if two are compared.
+    pub versus: Option<Versus>,
+    /// The topic and the group that are shown.
+    pub selection: Selection,
+    /// The room that is looked at.
+    pub room: Room,
+    /// The key that is typed in the room of the keys, empty for the hottest; the record that is followed in that of the
+    /// retries, empty for none.
+    pub room_key: String,
+    /// How the key in the room of the keys is written.
+    pub room_as: KeyEncoding,
+    /// Whether the lesson is one of those before an interview, which lead to each other.
+    pub before_interview: bool,
+}
+
+impl Link {
+    /// A fragment above this many characters is packed.
+    pub const LONG: usize = 1_500;
+    /// The longest fragment, in characters: some browsers cut longer addresses.
+    pub const MOST_CHARS: usize = 30_000;
+
+    /// The scenario's own run.
+    #[must_use]
+    pub fn of_scenario(scenario: &Scenario) -> Self {
+        Self {
+            scenario: scenario.id.clone(),
+            origin: None,
+            seed: scenario.setup.seed,
+            settings: Vec::new(),
+            actions: Vec::new(),
+            step: None,
+            at_us: None,
+            versus: None,
+            selection: Selection::default(),
+            room: Room::Score,
+            room_key: String::new(),
+            room_as: KeyEncoding::Text,
+            before_interview: false,
+        }
+    }
+
+    /// The link to that run.
+    #[must_use]
+    pub fn of_plan(plan: &Plan, step: Option<usize>, at_us: Option<Micros>) -> Self {
+        Self {
+            scenario: plan.scenario.id.clone(),
+            origin: None,
+            seed: plan.seed,
+            settings: plan.settings.clone(),
+            actions: plan.actions.clone(),
+            step,
+            at_us,
+            versus: None,
+            selection: Selection::default(),
+            room: Room::Score,
+            room_key: String::new(),
+            room_as: KeyEncoding::Text,
+            before_interview: false,
+        }
+    }
+
+    /// The run that it leads to. `scenario` is its [`Link::lesson`].
+    #[must_use]
+    pub fn plan(&self, scenario: Rc<Scenario>) -> Plan {
+        Plan {
+            scenario,
+            seed: self.seed,
+            settings: self.settings.clone(),
+            actions: self.actions.clone(),
+        }
+    }
+
+    /// Its text, without the `#`: `v1;scenario=world-cup;seed=42;partitions=8;@12.350=rate:500`.
+    ///
+    /// # Errors
+    ///
+    /// When even the packed text is longer than [`Link::MOST_CHARS`].
+    pub fn to_fragment(&self) -> Result<String, LinkTooLong> {
+        let plain = write::parts(self);
+        if plain.len() > packing::MOST_BYTES {
+            return Err(LinkTooLong { chars: plain.len() });
+        }
+        let mut fragment = format!("v1;{plain}");
+        let must_pack = plain.len() > Self::LONG || self.origin.as_ref().is_some_and(|origin| origin.file.is_some());
+        if must_pack || self.origin.is_some() {
+            // A handout takes the shorter form, for its QR code.
+            let packed = packing::pack(&plain);
+            if must_pack || packed.len() < fragment.len() {
+                fragment = packed;
+            }
+        }
+        if fragment.len() > Self::MOST_CHARS {
+            Err(LinkTooLong { chars: fragment.len() })
+        } else {
+            Ok(fragment)
+        }
+    }
+
+    /// The scenario that a fragment is about. In a browser it must be there before the fragment can be read
+    /// ([`Scenario::take_in`]).
+    #[must_use]
+    pub fn scenario_of(fragment: &str) -> &'static str {
+        read::scenario_of(fragment)
+    }
+
+    /// Reads a fragment, with or without its `#`. What cannot be read is left out, and told.
+    ///
+    /// # Panics
+    /// In a browser, if its [scenario](Link::scenario_of) is not there.
+    #[must_use]
+    pub fn parse(fragment: &str) -> (Self, Vec<LinkProblem>) {
+        read::read(fragment)
+    }
+}
+
+/// The ids by which the actions of a link name brokers: the value of its `broker.ids`, on both sides. Without
+/// one, they are those of its origin.
+fn broker_ids(value: &str, link: &Link) -> BrokerIds {
+    if let Some(origin) = link.origin.as_ref().filter(|_| value.is_empty()) {
+        return origin.scenario.setup.broker_ids.clone();
+    }
+    let mut setup = Setup::default();
+    // A wrong value is reported with the other settings.
+    let _ = Setting::named("broker.ids").and_then(|setting| setting.apply(value, &mut setup));
+    setup.broker_ids
+}
+
+#[cfg(test)]
+mod tests;

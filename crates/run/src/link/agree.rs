@@ -1,0 +1,70 @@
+//! Checks settings that are valid one by one but may not work together, such as three replicas on two brokers.
+
+use super::LinkProblem;
+use super::read::Chosen;
+use crate::plan::unscoped;
+use partitura_engine::setup::{ScopedSetting, apply_all, validate};
+use partitura_lesson::Scenario;
+
+type Settings = Vec<(ScopedSetting, String)>;
+
+/// Returns the settings of `chosen` that can be combined with those of `base`, in catalogue order, and the problems of
+/// the others. Values that equal the ones in `base` or in the scenario are left out. `base` must be valid by itself.
+pub(super) fn agreeing(
+    base: &Settings,
+    chosen: Vec<Chosen>,
+    scenario: &Scenario,
+    seed: u64,
+) -> (Settings, Vec<LinkProblem>) {
+    let is_other = |chosen: &Chosen| {
+        let own = base.iter().find(|(setting, _)| *setting == chosen.setting);
+        own.map_or_else(
+            || {
+                chosen.setting.of.is_some()
+                    || chosen.value != chosen.setting.read(&scenario.setup)
+                    || chosen.setting.is_scripted(&scenario.setup)
+            },
+            |(_, value)| chosen.value != *value,
+        )
+    };
+    let mut chosen: Vec<Chosen> = chosen.into_iter().filter(is_other).collect();
+    chosen.sort_by_key(|chosen| chosen.setting.order());
+    let all: Settings = chosen
+        .iter()
+        .map(|chosen| (chosen.setting.clone(), chosen.value.clone()))
+        .collect();
+    if playable(base, &all, scenario, seed).is_ok() {
+        return (all, Vec::new());
+    }
+    let (mut kept, mut problems) = (Settings::new(), Vec::new());
+    for Chosen {
+        setting,
+        value,
+        number,
+        text,
+    } in chosen
+    {
+        kept.push((setting, value));
+        if let Err(message) = playable(base, &kept, scenario, seed) {
+            kept.pop();
+            problems.push(LinkProblem::of_part(
+                number,
+                &text,
+                format!("{message}; it is left out"),
+            ));
+        }
+    }
+    (kept, problems)
+}
+
+fn playable(base: &Settings, settings: &Settings, scenario: &Scenario, seed: u64) -> Result<(), String> {
+    let mut setup = scenario.setup.clone();
+    setup.seed = seed;
+    let is_kept = |(setting, _): &&(ScopedSetting, String)| settings.iter().all(|(other, _)| other != setting);
+    let mut whole: Settings = base.iter().filter(is_kept).chain(settings).cloned().collect();
+    // `settings` may remove a topic or a group that `base` has settings for.
+    let lists = unscoped(&whole, scenario);
+    whole.retain(|one| settings.contains(one) || one.0.index(&lists).is_ok());
+    apply_all(&whole, &mut setup).map_err(|(_, message)| message)?;
+    validate(&setup).map_err(|problem| problem.message)
+}

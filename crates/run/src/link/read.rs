@@ -1,0 +1,480 @@
+//! Reads a link. Parts that cannot be read are reported and left out.
+
+mod own;
+
+use super::{Link, LinkProblem, Versus, agree, packing, versus};
+use crate::plan::with_script;
+use crate::view_id::Room;
+use crate::{Action, Plan, RecordName};
+use partitura_engine::base::{BrokerIds, Micros};
+use partitura_engine::setup::decimal::parse_seconds;
+use partitura_engine::setup::{
+    Limits, ScopedSetting, Setting, Setup, check_command, check_nodes, did_you_mean, parse_action, parse_action_for,
+};
+use partitura_engine::sim::Command;
+use partitura_keys::KeyEncoding;
+use partitura_lesson::{BUILT_IN, Scenario};
+use percent_encoding::percent_decode_str;
+use std::rc::Rc;
+
+/// Maximum number of problems in the report.
+const MOST_PROBLEMS: usize = 50;
+/// The latest virtual time in a link: one day.
+const LATEST_US: Micros = 86_400_000_000;
+const NAMES: [&str; 13] = [
+    "file",
+    "title",
+    "task",
+    "scenario",
+    "seed",
+    "step",
+    "at",
+    "room",
+    "room.key",
+    "room.as",
+    "room.record",
+    "room.topic",
+    "room.group",
+];
+
+/// A part of the link with its number.
+#[derive(Clone, Copy)]
+struct Part<'a> {
+    number: usize,
+    text: &'a str,
+}
+
+/// A setting with its value and the part of the link that contains it.
+pub(super) struct Chosen {
+    pub(super) setting: ScopedSetting,
+    pub(super) value: String,
+    pub(super) number: usize,
+    pub(super) text: String,
+}
+
+/// An action with the part of the link that contains it.
+struct LinkAction {
+    action: Action,
+    number: usize,
+    text: String,
+}
+
+struct Reader {
+    link: Link,
+    chosen: Vec<Chosen>,
+    wanted: Vec<LinkAction>,
+    seen: Vec<String>,
+    ids: BrokerIds,
+    /// The seed, if the link contains one. Otherwise the scenario's seed applies.
+    seed: Option<u64>,
+    /// The changes of the right run, if the link has a right run.
+    right: Option<Right>,
+    /// The record that the user follows.
+    record: String,
+    /// The number of titles and tasks so far.
+    tasks: usize,
+    problems: Vec<LinkProblem>,
+}
+
+/// The parts of the link about the right run.
+#[derive(Default)]
+struct Right {
+    seed: Option<u64>,
+    chosen: Vec<Chosen>,
+    wanted: Vec<LinkAction>,
+    /// Whether the right run has only its own actions, without those of the left run.
+    is_own: bool,
+}
+
+pub(super) fn read(fragment: &str) -> (Link, Vec<LinkProblem>) {
+    let scenario = Scenario::built_in(scenario_of(fragment));
+    let scenario = scenario.expect("invariant scenario-is-valid: the scenario of a link is there");
+    let mut reader = Reader {
+        link: Link::of_scenario(&scenario),
+        chosen: Vec::new(),
+        wanted: Vec::new(),
+        seen: Vec::new(),
+        ids: BrokerIds::default(),
+        seed: None,
+        right: None,
+        record: String::new(),
+        tasks: 0,
+        problems: Vec::new(),
+    };
+    let fragment = fragment.trim();
+    let fragment = reader.cut(fragment.strip_prefix('#').unwrap_or(fragment));
+    if !fragment.is_empty() {
+        reader.version(fragment);
+    }
+    reader.finish()
+}
+
+/// The id of the scenario in a link: the last known one that the link names, or the first built-in scenario.
+pub(super) fn scenario_of(fragment: &str) -> &'static str {
+    let fragment = fragment.trim();
+    let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
+    let unpacked = match fragment.split_once(';') {
+        Some((version, packed)) if number_of(version).is_some() && version.ends_with('z') => packing::unpack(packed),
+        _ => Ok(fragment.to_owned()),
+    };
+    let unpacked = unpacked.unwrap_or_default();
+    let named = unpacked
+        .split(';')
+        .filter_map(|part| decoded(part.strip_prefix("scenario=")?).ok());
+    let mut known = named.filter_map(|name| BUILT_IN.iter().map(|(id, _)| *id).find(|id| *id == name));
+    known.next_back().unwrap_or(BUILT_IN[0].0)
+}
+
+/// The number of a version such as `v1`, or `v1z` of a packed link.
+fn number_of(version: &str) -> Option<&str> {
+    let number = version.strip_prefix('v')?;
+    let number = number.strip_suffix('z').unwrap_or(number);
+    (!number.is_empty() && number.bytes().all(|b| b.is_ascii_digit())).then_some(number)
+}
+
+impl Reader {
+    fn tell(&mut self, problem: LinkProblem) {
+        // One extra entry tells that there are more problems.
+        if self.problems.len() < MOST_PROBLEMS {
+            self.problems.push(problem);
+        } else if self.problems.len() == MOST_PROBLEMS {
+            self.problems.push(LinkProblem::whole("and more problems"));
+        }
+    }
+
+    /// Cuts a link that is too long after its last complete part.
+    fn cut<'a>(&mut self, fragment: &'a str) -> &'a str {
+        if fragment.len() <= Link::MOST_CHARS {
+            return fragment;
+        }
+        let most = Link::MOST_CHARS;
+        self.tell(LinkProblem::whole(format!(
+            "the link is too long: only {most} characters are read"
+        )));
+        let start = &fragment[..fragment.floor_char_boundary(most)];
+        start.rsplit_once(';').map_or("", |(whole_parts, _)| whole_parts)
+    }
+
+    /// Reads the version, which determines the format of the other parts.
+    fn version(&mut self, fragment: &str) {
+        let (version, rest) = fragment.split_once(';').unwrap_or((fragment, ""));
+        let Some(number) = number_of(version) else {
+            let message = "a link starts with v1; this one is read as v1";
+            self.tell(LinkProblem::of_part(1, version, message));
+            return self.parts(fragment, 1);
+        };
+        if number != "1" {
+            let message = "the link is from another version; only the parts of v1 are read";
+            self.tell(LinkProblem::of_part(1, version, message));
+        }
+        if !version.ends_with('z') {
+            return self.parts(rest, 2);
+        }
+        match packing::unpack(rest) {
+            Ok(plain) => self.parts(&plain, 2),
+            Err(message) => self.tell(LinkProblem::of_part(2, rest, message)),
+        }
+    }
+
+    fn parts(&mut self, parts: &str, first: usize) {
+        let parts = parts.split(';').zip(first..);
+        let parts: Vec<Part> = parts.map(|(text, number)| Part { number, text }).collect();
+        if let Err(problem) = self.file(&parts) {
+            // The other parts mean nothing without it.
+            return self.tell(problem);
+        }
+        for parts in parts.split_inclusive(own::is_task) {
+            // Actions need the ids, and may come first.
+            let ids = parts
+                .iter()
+                .rev()
+                .find_map(|part| decoded(part.text.strip_prefix("broker.ids=")?).ok());
+            self.ids = super::broker_ids(&ids.unwrap_or_default(), &self.link);
+            for part in parts {
+                if let Err(message) = self.part(*part) {
+                    self.tell(LinkProblem::of_part(part.number, part.text, message));
+                }
+            }
+        }
+    }
+
+    fn part(&mut self, part: Part) -> Result<(), String> {
+        if part.text.is_empty() {
+            return Ok(());
+        }
+        let (name, value) = part.text.split_once('=').ok_or("it should be name=value")?;
+        if let Some(name) = name.strip_prefix("vs.") {
+            return self.right_part(name, value, part);
+        }
+        if let Some(at) = name.strip_prefix('@') {
+            return act(&mut self.wanted, at, value, &self.ids, part);
+        }
+        let value = decoded(value)?;
+        match name {
+            "vs" if value == "same" => _ = self.right.get_or_insert_default(),
+            "vs" => return Err("vs can only be same; write a difference as vs.name=value".to_owned()),
+            "file" => {}
+            "title" | "task" => return self.task(name, &value),
+            "scenario" => self.scenario(&value)?,
+            "seed" => self.seed = Some(seed(&value)?),
+            "step" => {
+                let step: usize = value.parse().map_err(|_| "step must be a whole number")?;
+                self.link.step = Some(step.checked_sub(1).ok_or("steps count from 1")?);
+            }
+            "path" if value == "interview" => self.link.before_interview = true,
+            "path" => return Err("path can only be interview".to_owned()),
+            "at" => self.link.at_us = Some(moment(&value)?),
+            "room" => self.link.room = Room::named(&value)?,
+            "room.key" => self.link.room_key = value,
+            "room.as" => {
+                let encoding = KeyEncoding::named(&value);
+                self.link.room_as = encoding.ok_or("room.as must be text, hex, base64, int, long or uuid")?;
+            }
+            "room.record" => {
+                RecordName::parse(&value)?;
+                self.record = value;
+            }
+            "room.topic" => self.link.selection.topic = Some(value),
+            "room.group" => self.link.selection.group = Some(value),
+            _ => return self.setting(name, &value, part),
+        }
+        self.once(name)
+    }
+
+    /// Reports a name that occurs more than once. The last value counts.
+    fn once(&mut self, name: &str) -> Result<(), String> {
+        if self.seen.iter().any(|seen| seen == name) {
+            return Err(format!("{name} is given more than once; this one counts"));
+        }
+        self.seen.push(name.to_owned());
+        Ok(())
+    }
+
+    /// Checks the scenario's id. [`scenario_of`] has chosen the scenario already.
+    fn scenario(&self, id: &str) -> Result<(), String> {
+        let ids = BUILT_IN.iter().map(|(id, _)| *id);
+        if ids.clone().any(|known| known == id) {
+            return Ok(());
+        }
+        let hint = did_you_mean(id, ids);
+        Err(format!(
+            "no such scenario{hint}; {} is shown instead",
+            self.link.scenario
+        ))
+    }
+
+    fn setting(&mut self, name: &str, value: &str, part: Part) -> Result<(), String> {
+        choose(&mut self.chosen, name, value, part)?;
+        self.once(name)
+    }
+
+    /// Reads a part about the right run. `name` is the text after `vs.`.
+    fn right_part(&mut self, name: &str, value: &str, part: Part) -> Result<(), String> {
+        let right = self.right.get_or_insert_default();
+        if let Some(at) = name.strip_prefix('@') {
+            return act(&mut right.wanted, at, value, &self.ids, part);
+        }
+        let value = decoded(value)?;
+        match name {
+            "seed" => right.seed = Some(seed(&value)?),
+            "actions" if value == "own" => right.is_own = true,
+            "actions" => return Err("vs.actions can only be own".to_owned()),
+            _ => choose(&mut right.chosen, name, &value, part)?,
+        }
+        let name = part.text.split('=').next().unwrap_or(name);
+        self.once(name)
+    }
+
+    /// Takes the seed, the settings that agree, and the actions that are possible with them.
+    fn change(&mut self, scenario: Rc<Scenario>) {
+        self.link.seed = self.seed.unwrap_or(scenario.setup.seed);
+        let (settings, problems) =
+            agree::agreeing(&Vec::new(), std::mem::take(&mut self.chosen), &scenario, self.link.seed);
+        self.link.settings = settings;
+        problems.into_iter().for_each(|problem| self.tell(problem));
+        let plan = self.link.plan(scenario);
+        let setup = plan.setup().expect("invariant link-can-be-played: its settings agree");
+        if let Some(topic) = self
+            .link
+            .selection
+            .topic
+            .take_if(|topic| setup.find_topic(topic).is_none())
+        {
+            self.tell(LinkProblem::whole(format!(
+                "there is no topic {topic}; {} is shown",
+                setup.topics[self.link.selection.find(&setup).0].name
+            )));
+        }
+        let wanted = std::mem::take(&mut self.wanted);
+        self.link.actions = self.possible(wanted, &setup);
+        self.link.actions.sort_by_key(|action| action.at_us);
+    }
+
+    /// Returns the actions that are possible in `setup`, and reports the others.
+    fn possible(&mut self, wanted: Vec<LinkAction>, setup: &Setup) -> Vec<Action> {
+        let mut actions = Vec::new();
+        let setup = &with_script(setup, wanted.iter().map(|one| &one.action).chain(&self.link.actions));
+        for LinkAction { action, number, text } in wanted {
+            match check_nodes(&action.command, setup) {
+                Ok(()) => actions.push(action),
+                Err(problem) => self.tell(LinkProblem::of_part(number, &text, problem.message)),
+            }
+        }
+        actions
+    }
+
+    /// Completes the right run after the left one is known.
+    fn finish_right(&mut self, right: Right, scenario: Rc<Scenario>) {
+        let seed = right.seed.unwrap_or(self.link.seed);
+        let (settings, problems) = agree::agreeing(&self.link.settings, right.chosen, &scenario, seed);
+        problems.into_iter().for_each(|problem| self.tell(problem));
+        self.link.versus = Some(Versus {
+            seed,
+            settings,
+            actions: Vec::new(),
+        });
+        let plan = self.link.right_plan(scenario).map(|plan| plan.setup());
+        let Some(Ok(setup)) = plan else { return };
+        let more = self.possible(right.wanted, &setup);
+        let mut common = if right.is_own {
+            Vec::new()
+        } else {
+            self.link.actions.clone()
+        };
+        let setup = with_script(&setup, &common);
+        common.retain(|action| match check_nodes(&action.command, &setup) {
+            Ok(()) => true,
+            Err(problem) => {
+                self.tell(LinkProblem::whole(format!("on the right: {}", problem.message)));
+                false
+            }
+        });
+        let mut actions = versus::together(&common, &more);
+        if actions.len() > Plan::MOST_ACTIONS {
+            let most = Plan::MOST_ACTIONS;
+            self.tell(LinkProblem::whole(format!(
+                "on the right, only the first {most} actions are done"
+            )));
+            actions.truncate(most);
+        }
+        if let Some(versus) = &mut self.link.versus {
+            versus.actions = actions;
+        }
+    }
+
+    /// Completes the link, and leaves out everything that cannot be played.
+    fn finish(mut self) -> (Link, Vec<LinkProblem>) {
+        let scenario = self.link.lesson();
+        match self.link.room {
+            Room::Keys => {}
+            Room::Retries => self.link.room_key = std::mem::take(&mut self.record),
+            Room::Groups | Room::Score | Room::System | Room::Log | Room::Queue => self.link.room_key.clear(),
+        }
+        if self.link.room != Room::Keys {
+            self.link.room_as = KeyEncoding::Text;
+        }
+        if let Some(step) = self.link.step.filter(|step| *step >= scenario.steps.len()) {
+            self.link.step = None;
+            let (wanted, steps) = (step + 1, scenario.steps.len());
+            self.tell(LinkProblem::whole(format!(
+                "there is no step {wanted}: the scenario has {steps}"
+            )));
+        }
+        self.change(scenario.clone());
+        if let Some(right) = self.right.take() {
+            self.finish_right(right, scenario);
+        }
+        (self.link, self.problems)
+    }
+}
+
+/// Adds a setting. The last value counts.
+fn choose(chosen: &mut Vec<Chosen>, name: &str, value: &str, part: Part) -> Result<(), String> {
+    if !name.contains('/') && Setting::find(name).is_none() {
+        let known = Setting::all().map(|setting| setting.name).chain(NAMES);
+        return Err(format!("no such setting{}", did_you_mean(name, known)));
+    }
+    let setting = ScopedSetting::named(name)?;
+    let value = setting.setting.canonical(value)?;
+    chosen.retain(|chosen| chosen.setting != setting);
+    chosen.push(Chosen {
+        setting,
+        value,
+        number: part.number,
+        text: part.text.to_owned(),
+    });
+    Ok(())
+}
+
+/// Adds an action.
+fn act(wanted: &mut Vec<LinkAction>, at: &str, action: &str, ids: &BrokerIds, part: Part) -> Result<(), String> {
+    if wanted.len() == Plan::MOST_ACTIONS {
+        return Err(format!(
+            "a run can hold at most {} actions; this one is left out",
+            Plan::MOST_ACTIONS
+        ));
+    }
+    let at_us = moment(at)?;
+    let command = command(action, ids)?;
+    check_command(&command).map_err(|problem| problem.message)?;
+    wanted.push(LinkAction {
+        action: Action { at_us, command },
+        number: part.number,
+        text: part.text.to_owned(),
+    });
+    Ok(())
+}
+
+fn seed(value: &str) -> Result<u64, String> {
+    let seed = value.parse().map_err(|_| "seed must be a whole number below 2^64");
+    Ok(seed?)
+}
+
+fn decoded(text: &str) -> Result<String, String> {
+    let text = percent_decode_str(text)
+        .decode_utf8()
+        .map_err(|_| "it has a wrong % code")?;
+    Ok(text.into_owned())
+}
+
+fn moment(seconds: &str) -> Result<Micros, String> {
+    let at_us = parse_seconds(seconds).map_err(|message| format!("{message}: times are seconds, such as 12.350"))?;
+    if at_us > LATEST_US {
+        Err("the time is later than a day".to_owned())
+    } else {
+        Ok(at_us)
+    }
+}
+
+/// `rate:500`, `crash:b3`, `send:match-7:Goal`, `send:Goal`, `send-to:3:match-7:Goal`.
+fn command(action: &str, ids: &BrokerIds) -> Result<Command, String> {
+    if let Some((name, rest)) = action.split_once('/')
+        && !name.contains(':')
+        && (rest.starts_with("send:") || rest.starts_with("send-to:"))
+    {
+        return Ok(command(rest, ids)?.given_to(name));
+    }
+    if let Some(sent) = action.strip_prefix("send:") {
+        return record(sent, None);
+    }
+    let Some((partition, sent)) = action.strip_prefix("send-to:").and_then(|rest| rest.split_once(':')) else {
+        return parse_action_for(&decoded(action)?, ids, Limits::MAX_BROKERS);
+    };
+    // Keys and texts may contain colons. The usual parser reads the partition number.
+    match parse_action(&format!("send-to:{partition}:-"))? {
+        Command::Send { partition, .. } => record(sent, partition),
+        other => Ok(other),
+    }
+}
+
+fn record(sent: &str, partition: Option<u16>) -> Result<Command, String> {
+    let (key, text) = match sent.split_once(':') {
+        Some((key, text)) => (Some(decoded(key)?), text),
+        None => (None, sent),
+    };
+    Ok(Command::Send {
+        key,
+        value: decoded(text)?,
+        partition,
+    })
+}

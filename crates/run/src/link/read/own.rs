@@ -1,0 +1,53 @@
+//! Reads the parts that make a lesson one's own: `file`, `title` and `task`.
+
+use super::{Part, Reader, decoded};
+use crate::link::{LinkProblem, Origin, Task};
+use std::rc::Rc;
+
+/// A handout that is changed and handed out again gets one more title. Each one copies the scenario.
+const MOST_TASKS: usize = 40;
+
+pub(super) fn is_task(part: &Part) -> bool {
+    part.text.starts_with("title=") || part.text.starts_with("task=")
+}
+
+impl Reader {
+    /// Takes the last file among the parts as the scenario.
+    pub(super) fn file(&mut self, parts: &[Part]) -> Result<(), LinkProblem> {
+        let Some((part, text)) = parts
+            .iter()
+            .rev()
+            .find_map(|part| Some((part, part.text.strip_prefix("file=")?)))
+        else {
+            return Ok(());
+        };
+        let origin = decoded(text).and_then(|text| Origin::of_file(&text).map_err(|errors| format!("line {errors}")));
+        let origin = origin.map_err(|message| LinkProblem::of_part(part.number, "file=…", message))?;
+        self.link.scenario.clone_from(&origin.scenario.id);
+        self.link.origin = Some(Rc::new(origin));
+        Ok(())
+    }
+
+    /// Reads a title or a task. The changes in front of it belong to the handout, and those behind it to its reader.
+    pub(super) fn task(&mut self, name: &str, value: &str) -> Result<(), String> {
+        self.tasks += 1;
+        if self.tasks > MOST_TASKS {
+            return Err("the link has too many titles and tasks; this one is left out".to_owned());
+        }
+        let task = self.link.origin.as_ref().and_then(|origin| origin.task.clone());
+        let mut task = task.unwrap_or_default();
+        let (field, most) = match name {
+            "title" => (&mut task.title, Task::MOST_TITLE),
+            _ => (&mut task.text, Task::MOST_TEXT),
+        };
+        *field = value.chars().take(most).collect();
+        let is_cut = field.len() < value.len();
+        self.change(self.link.lesson());
+        self.seen.clear();
+        self.link.hand_out(task)?;
+        if is_cut {
+            return Err(format!("a {name} has at most {most} characters; the rest is left out"));
+        }
+        Ok(())
+    }
+}

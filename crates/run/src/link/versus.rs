@@ -1,0 +1,95 @@
+//! The right run of a link, stored as its differences from the left run.
+
+use super::Link;
+use crate::plan::unscoped;
+use crate::{Action, Plan};
+use partitura_engine::setup::ScopedSetting;
+use partitura_lesson::Scenario;
+use std::rc::Rc;
+
+/// The differences of the right run.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Versus {
+    /// The seed of all randomness in the right run.
+    pub seed: u64,
+    /// Settings whose values differ from the left run, in catalogue order.
+    pub settings: Vec<(ScopedSetting, String)>,
+    /// All actions of the right run by time, including those that both runs share.
+    pub actions: Vec<Action>,
+}
+
+impl Link {
+    /// Adds `right` to the link as the run on the right.
+    #[must_use]
+    pub fn beside(self, right: &Plan) -> Self {
+        let chosen = |settings: &[(ScopedSetting, String)], setting: &ScopedSetting| {
+            let own = settings.iter().find(|(changed, _)| changed == setting);
+            own.map(|(_, value)| value.clone())
+        };
+        let (left_lists, right_lists) = (
+            unscoped(&self.settings, &right.scenario),
+            unscoped(&right.settings, &right.scenario),
+        );
+        let mut changed: Vec<&ScopedSetting> = self
+            .settings
+            .iter()
+            .chain(&right.settings)
+            .map(|(setting, _)| setting)
+            .collect();
+        changed.sort_by_key(|setting| setting.order());
+        changed.dedup();
+        let settings = changed.into_iter().filter_map(|setting| {
+            setting.index(&right_lists).ok()?;
+            let (here, there) = (chosen(&self.settings, setting), chosen(&right.settings, setting));
+            // A value chosen for the whole run overrides the script. It therefore differs from the same value in a
+            // script that changes it later, and from the same value that is inherited.
+            let lasts = here.is_none()
+                && there.is_some()
+                && (setting.of.is_some() || setting.is_scripted(&right.scenario.setup));
+            let (here, there) = (
+                here.unwrap_or_else(|| setting.read(&left_lists)),
+                there.unwrap_or_else(|| setting.read(&right_lists)),
+            );
+            (lasts || there != here).then(|| (setting.clone(), there))
+        });
+        let versus = Versus {
+            seed: right.seed,
+            settings: settings.collect(),
+            actions: right.actions.clone(),
+        };
+        Self {
+            versus: Some(versus),
+            ..self
+        }
+    }
+
+    /// The plan of the right run, if the link has one. `scenario` must be the one with the id [`Link::scenario`].
+    #[must_use]
+    pub fn right_plan(&self, scenario: Rc<Scenario>) -> Option<Plan> {
+        let versus = self.versus.as_ref()?;
+        let mut plan = self.plan(scenario);
+        plan.seed = versus.seed;
+        for (setting, value) in &versus.settings {
+            // Cannot fail: links that were read and runs that were played contain only valid values.
+            let _ = plan.set(setting.clone(), value);
+        }
+        plan.actions.clone_from(&versus.actions);
+        Some(plan)
+    }
+}
+
+/// Returns the actions that `right` has in addition to `left`. `None` if `right` lacks an action of
+/// `left` or has another order.
+pub(super) fn added(left: &[Action], right: &[Action]) -> Option<Vec<Action>> {
+    let mut common = left.iter().peekable();
+    let more = right.iter().filter(|action| common.next_if_eq(action).is_none());
+    let more: Vec<Action> = more.cloned().collect();
+    (together(left, &more) == right).then_some(more)
+}
+
+/// Merges the shared actions with those of the right run only, by time. At the same time, shared actions come first.
+pub(super) fn together(common: &[Action], more: &[Action]) -> Vec<Action> {
+    let mut all = [common, more].concat();
+    all.sort_by_key(|action| action.at_us);
+    all
+}

@@ -1,0 +1,403 @@
+//! The run or two runs on the desk, the player, and the position in the lesson. It carries out every [`Intent`].
+
+mod branch;
+mod lesson;
+mod search;
+mod sides;
+mod time;
+mod topics;
+mod undo;
+
+pub use branch::Lane;
+pub use lesson::Later;
+pub use undo::Way;
+
+use crate::guess::Guess;
+use crate::headline::Headline;
+use crate::intent::Intent;
+use crate::link::Link;
+use crate::outlook::Outlook;
+use crate::player::Player;
+use crate::{Change, On, Session, Sides, pair};
+use partitura_engine::base::{Micros, ShortMap};
+use partitura_lesson::{Speed, Step};
+use std::rc::Rc;
+
+const SKIP_US: Micros = 5_000_000;
+
+pub struct Desk {
+    /// With a right one while two runs are compared. Both are always at the same moment.
+    sessions: Sides<Session>,
+    /// The runs that a changed setting applies to.
+    on: On,
+    player: Player,
+    /// From 0.
+    step: usize,
+    /// The moment at which the open step pauses the run.
+    pause_at: Option<Micros>,
+    seek: Option<Seek>,
+    /// Whether each step plays its clip and stops.
+    is_lesson: bool,
+    /// The figure of the step at the start of the clip.
+    counted: Option<u64>,
+    guesses: Vec<Guess>,
+    /// Waiting that was skipped, while it is reported.
+    later: Option<Later>,
+    /// Looks ahead for the result of the last change.
+    outlook: Option<Outlook>,
+    /// That result.
+    ahead: Option<Headline>,
+    /// Why settings could not be changed, by name.
+    problems: ShortMap<&'static str, String>,
+    /// Counts the runs. Nothing that was drawn of one holds for the next.
+    runs: u64,
+    jumps: u64,
+    /// What lies ahead after a jump back.
+    seen: Option<Rc<time::Seen>>,
+    /// The oldest first.
+    branches: Vec<branch::Branch>,
+    /// By [`Way`]: the versions that it leads to, the next one last.
+    versions: [Vec<undo::Version>; 2],
+    /// What `seek` looks for, if it does not know its moment.
+    search: Option<search::Search>,
+    /// Why the last search has found nothing.
+    news: Option<String>,
+    /// Whether the runs are played ahead in spare time.
+    scouts: bool,
+    /// The first frame after the last change, on the wall clock.
+    touched_us: Option<u64>,
+}
+
+/// A fast run to a moment, in slices.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Seek {
+    pub from: Micros,
+    pub to: Micros,
+    /// Whether the run is played afterwards.
+    pub play: bool,
+}
+
+/// The outcome of an [`Intent`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Answer {
+    /// Visible on the page.
+    Done,
+    /// Done, with a message.
+    Said(String),
+    /// Refused, with the reason.
+    Refused(String),
+}
+
+impl Desk {
+    /// At the first step of the lesson, or at the start of the run.
+    pub fn new(session: Session) -> Self {
+        let mut desk = Self::empty(session);
+        desk.go_to_step(0);
+        desk
+    }
+
+    /// At the step and the moment of a link, as far as the link names them.
+    pub fn at(session: Session, step: Option<usize>, at_us: Option<Micros>) -> Self {
+        let mut desk = Self::empty(session);
+        desk.go_to_step(step.unwrap_or(0));
+        if let Some(at_us) = at_us {
+            desk.pass_if_later(at_us);
+            desk.pause_at = None;
+            desk.go_to(at_us, false);
+        }
+        desk
+    }
+
+    fn empty(session: Session) -> Self {
+        Self {
+            sessions: Sides::alone(session),
+            on: On::Both,
+            player: Player::new(Speed::Permille(50)),
+            step: 0,
+            pause_at: None,
+            seek: None,
+            is_lesson: false,
+            counted: None,
+            guesses: Vec::new(),
+            later: None,
+            outlook: None,
+            ahead: None,
+            problems: ShortMap::new(),
+            runs: 0,
+            jumps: 0,
+            seen: None,
+            branches: Vec::new(),
+            versions: Default::default(),
+            search: None,
+            news: None,
+            scouts: true,
+            touched_us: None,
+        }
+    }
+
+    /// Continues to count the runs of the desk that this one replaces.
+    pub fn after(mut self, before: &Self) -> Self {
+        self.runs += before.runs + 1;
+        self
+    }
+
+    /// The left one of two.
+    pub fn session(&self) -> &Session {
+        &self.sessions.left
+    }
+
+    pub fn sessions(&self) -> &Sides<Session> {
+        &self.sessions
+    }
+
+    pub fn is_comparing(&self) -> bool {
+        self.sessions.right.is_some()
+    }
+
+    /// The runs that a changed setting applies to.
+    pub fn on(&self) -> On {
+        if self.is_comparing() { self.on } else { On::Left }
+    }
+
+    pub fn speed(&self) -> Speed {
+        self.player.speed()
+    }
+
+    /// Whether it plays, or will play after running ahead.
+    pub fn is_playing(&self) -> bool {
+        self.seek.map_or(self.player.is_playing(), |seek| seek.play)
+    }
+
+    pub fn seek(&self) -> Option<Seek> {
+        self.seek
+    }
+
+    /// From 0.
+    pub fn step_number(&self) -> usize {
+        self.step
+    }
+
+    pub fn step(&self) -> Option<&Step> {
+        self.session().scenario().steps.get(self.step)
+    }
+
+    pub fn problems(&self) -> &ShortMap<&'static str, String> {
+        &self.problems
+    }
+
+    /// Counts the runs. When it changes, nothing on the screen is continued.
+    pub fn runs(&self) -> u64 {
+        self.runs
+    }
+
+    /// Advances the run for a frame at `wall_us`, as far as `may_go_on` allows. Returns whether it may have moved.
+    pub fn frame(&mut self, wall_us: u64, mut may_go_on: impl FnMut() -> bool) -> bool {
+        let is_telling = self.tells_of_waiting(wall_us);
+        if let Some(seek) = self.seek {
+            if let Some(search) = self.search.take() {
+                self.search_on(search, seek.to, &mut may_go_on);
+            } else if self.run(seek.to, may_go_on) && !is_telling {
+                self.arrive(seek);
+            }
+            return true;
+        }
+        let now = self.now();
+        let Some(target) = self.player.frame(wall_us, now) else {
+            return self.look_ahead(&mut may_go_on) | self.prepare(wall_us, &mut may_go_on);
+        };
+        let target = self.pause_at.map_or(target, |pause| pause.max(now).min(target));
+        let skip = self.next_skip().filter(|skip| skip.start <= target);
+        self.run(skip.as_ref().map_or(target, |skip| skip.start), &mut may_go_on);
+        if let Some(skip) = skip.filter(|skip| self.now() >= skip.start) {
+            self.skip(&skip);
+        } else if self.pause_at.is_some_and(|pause| self.now() >= pause) {
+            self.pause_at = None;
+            self.player.set_playing(false);
+            self.end_clip();
+        } else {
+            self.look_ahead(&mut may_go_on);
+            self.prepare(wall_us, &mut may_go_on);
+        }
+        true
+    }
+
+    /// Carries out an intent, or says why not.
+    pub fn execute(&mut self, intent: Intent) -> Answer {
+        self.touched_us = None;
+        if !matches!(intent, Intent::Speed(_) | Intent::On(_)) && self.search.take().is_some() {
+            self.seek = None;
+        }
+        self.carry_out_and_keep(intent)
+    }
+
+    fn carry_out(&mut self, intent: Intent) -> Answer {
+        match intent {
+            Intent::TogglePlay if self.is_lesson => return self.toggle_clip(),
+            Intent::TogglePlay => {
+                let play = !self.is_playing();
+                self.set_playing(play);
+                if play && self.seek.is_none() {
+                    // Play continues beyond the pause of the step.
+                    self.pause_at = None;
+                }
+            }
+            Intent::StepEvent => {
+                self.set_playing(false);
+                if self.seek.is_none() && !self.step_event() {
+                    return Answer::Said("The run has ended: no events are left.".to_owned());
+                }
+                self.settle();
+            }
+            // On the way to a moment, these would count from the wrong one.
+            Intent::StepBack | Intent::Previous(_) if self.moment() != self.now() => {}
+            Intent::StepBack => return self.step_back(),
+            Intent::Restart => {
+                self.pause_at = None;
+                self.go_to(0, self.is_playing());
+            }
+            Intent::Speed(speed) => self.player.set_speed(speed),
+            Intent::NextStep | Intent::PreviousStep | Intent::GoToStep(_) if self.is_off_the_story() => {
+                return Answer::Said("You changed the run. Press Back to the lesson to continue.".to_owned());
+            }
+            Intent::Answer(given) => self.answer(given),
+            Intent::BackToLesson => return self.back_to_lesson(),
+            Intent::ReleaseScript => {
+                return self.change(On::Both, Session::release_script, "with all events of the lesson");
+            }
+            Intent::GoToOutlook => self.go_to_outlook(),
+            Intent::NextStep => self.turn_to(self.step + 1),
+            Intent::PreviousStep => self.turn_to(self.step.saturating_sub(1)),
+            Intent::GoToStep(step) => self.turn_to(step),
+            Intent::Set(name, value) => return self.set(name, &value, self.on()),
+            Intent::Act(command) => {
+                // Actions that the person has seen belong to the old future. Those that a link has planned stay.
+                let seen_us = self.furthest();
+                let act = |session: &mut Session| session.act_instead(command.clone(), seen_us).map(|()| Change::Live);
+                let answer = self.change(On::Both, act, "");
+                if !matches!(answer, Answer::Refused(_)) {
+                    self.await_result(&command);
+                }
+                return answer;
+            }
+            Intent::Show(selection) => {
+                self.show(&selection);
+                self.arrive_soon();
+            }
+            Intent::AddTopic => return self.add_topic(),
+            Intent::RemoveTopic => return self.remove_topic(),
+            Intent::GoTo(at_us) => self.jump(at_us),
+            Intent::GoToMark(at_us) => self.scrub(at_us),
+            Intent::Scrub(place) => self.scrub(self.moment_at(place)),
+            Intent::Skip { forward: true } => self.scrub(self.moment() + SKIP_US),
+            Intent::Skip { forward: false } => self.scrub(self.moment().saturating_sub(SKIP_US)),
+            Intent::Next(landmark) => self.go_to_next(landmark),
+            Intent::Previous(landmark) => return self.go_to_previous(landmark),
+            Intent::RunUntil(condition) => return self.run_until(&condition),
+            Intent::Return(branch) => return self.return_to(branch),
+            Intent::Revert(way) => return self.revert(way),
+            Intent::Play(plan, what) => {
+                let play = |session: &mut Session| session.play((*plan).clone());
+                return self.change(On::Left, play, &format!("with {what}"));
+            }
+            Intent::Compare(plan) => return self.compare(plan.map(|plan| *plan)),
+            Intent::Keep(side) => self.keep(side),
+            Intent::On(on) => self.on = on,
+            Intent::Alike(name, side) => return self.alike(name, side),
+            Intent::Settle => self.settle(),
+            Intent::Forget => return self.change(self.on(), Session::forget, "without your changes"),
+            Intent::StopSeeking => {
+                self.seek = None;
+                self.player.set_playing(false);
+            }
+        }
+        Answer::Done
+    }
+
+    fn turn_to(&mut self, step: usize) {
+        self.go_to_step(step);
+        self.arrive_soon();
+    }
+
+    /// Opens a step: goes to its moment, and plays its clip. Does nothing beyond the last step.
+    fn go_to_step(&mut self, step: usize) {
+        let Some((at, run)) = self.session().scenario().steps.get(step).map(|s| (s.at_us, s.run_us)) else {
+            return;
+        };
+        // The speed that the person has chosen stays when a clip is played again.
+        let speed = Some(self.speed()).filter(|_| step == self.step && self.now() > at);
+        self.tell_of_waiting(at);
+        self.enter_step(step);
+        speed.into_iter().for_each(|speed| self.player.set_speed(speed));
+        // Nothing is shown before the question is answered.
+        let plays = run.is_some() && !self.is_asking();
+        self.pause_at = run.filter(|_| plays).map(|run| at + run);
+        self.go_to(at, plays);
+    }
+
+    /// Opens a step with its speed, its topic and its group.
+    fn enter_step(&mut self, step: usize) {
+        self.open_step(step);
+        if let Some((speed, selection)) = self.step().map(|step| (step.speed, step.selection.clone())) {
+            speed.into_iter().for_each(|speed| self.player.set_speed(speed));
+            self.show(&selection);
+        }
+    }
+
+    fn restart(&mut self) {
+        self.sessions.iter_mut().for_each(|(_, session)| session.restart());
+        self.runs += 1;
+    }
+
+    /// Both sides are at the same moment.
+    fn now(&self) -> Micros {
+        self.sessions.left.now()
+    }
+
+    fn run(&mut self, target: Micros, may_go_on: impl FnMut() -> bool) -> bool {
+        self.keep_keyframes();
+        let Sides { left, right } = &mut self.sessions;
+        match right {
+            Some(right) => pair::run(left, right, target, may_go_on),
+            None => left.run(target, may_go_on),
+        }
+    }
+
+    fn step_event(&mut self) -> bool {
+        let Sides { left, right } = &mut self.sessions;
+        match right {
+            Some(right) => pair::step(left, right),
+            None => left.step(),
+        }
+    }
+
+    fn settle(&mut self) {
+        self.sessions.iter_mut().for_each(|(_, session)| session.settle());
+    }
+
+    fn set_playing(&mut self, playing: bool) {
+        match &mut self.seek {
+            Some(seek) => seek.play = playing,
+            None => self.player.set_playing(playing),
+        }
+        if !playing && self.seek.is_none() {
+            self.settle();
+        }
+    }
+
+    /// The link to the run, or to both, at this step and moment.
+    pub fn link(&self) -> Link {
+        let mut link = Link::of_plan(
+            self.session().plan(),
+            self.step().map(|_| self.step),
+            Some(self.moment()),
+        );
+        link.selection.clone_from(self.session().selection());
+        match &self.sessions.right {
+            Some(right) => link.beside(right.plan()),
+            None => link,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,86 @@
+//! Branches. A change in the past starts a new future, and the old one stays on the timeline.
+
+use super::time::Seen;
+use super::{Answer, Desk};
+use crate::history::Mark;
+use crate::{Action, Plan, Session, Sides};
+use partitura_engine::base::Micros;
+use partitura_engine::sim::Command;
+use std::rc::Rc;
+
+/// More branches would push the picture aside. Undo still leads to older ones.
+const MOST: usize = 3;
+
+/// A future that the person has left.
+#[derive(Clone)]
+pub(super) struct Branch {
+    pub(super) plans: Sides<Plan>,
+    pub(super) seen: Rc<Seen>,
+}
+
+/// A branch on the timeline.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Lane {
+    /// Where it parts from the run on the screen.
+    pub from_us: Micros,
+    pub until_us: Micros,
+    /// Its first difference: `without "crash broker 3"`.
+    pub words: String,
+    /// What happened in it after it had parted.
+    pub marks: Vec<Mark>,
+}
+
+impl Desk {
+    /// The branches, the oldest first.
+    pub fn lanes(&self) -> Vec<Lane> {
+        let own = self.session().plan();
+        let lane = |branch: &Branch| {
+            let (other, until_us) = (&branch.plans.left, branch.seen.until_us);
+            let from_us = self.parts_from(branch).unwrap_or(0).min(until_us);
+            let only_in = |one: &Plan, other: &Plan| {
+                let is_own =
+                    |action: &&Action| action.command != Command::HoldScript && !other.actions.contains(action);
+                Some(self.session().words_for(&one.actions.iter().find(is_own)?.command))
+            };
+            let words = match (own.starts_like(other), only_in(other, own), only_in(own, other)) {
+                (true, Some(its), _) => format!("with “{its}”"),
+                (true, None, Some(ours)) => format!("without “{ours}”"),
+                (true, None, None) => "before your change".to_owned(),
+                (false, ..) => "with other settings".to_owned(),
+            };
+            let marks = branch.seen.histories.left.marks().iter();
+            Lane {
+                from_us,
+                until_us,
+                words,
+                marks: marks.filter(|mark| mark.at_us >= from_us).cloned().collect(),
+            }
+        };
+        self.branches.iter().map(lane).collect()
+    }
+
+    /// The first moment at which one of the runs differs from its side of the branch.
+    pub(super) fn parts_from(&self, branch: &Branch) -> Option<Micros> {
+        let parts = |(side, session): (_, &Session)| session.plan().parts_from(branch.plans.get(side)?);
+        self.sessions.iter().filter_map(parts).min()
+    }
+
+    /// Goes to the end of a branch.
+    pub(super) fn return_to(&mut self, branch: usize) -> Answer {
+        let Some(Branch { plans, seen }) = self.branches.get(branch).cloned() else {
+            return Answer::Done;
+        };
+        self.play_plans(&plans, seen.until_us)
+    }
+
+    /// Follows a change of the plans. `left` becomes a branch, and a branch with the new plans is no longer one.
+    pub(super) fn branch_off(&mut self, left: Option<Branch>) {
+        let plans = self.plans();
+        let same = self.branches.iter().position(|branch| branch.plans == plans);
+        self.seen = same.map(|same| self.branches.remove(same).seen);
+        self.branches.extend(left);
+        if self.branches.len() > MOST {
+            self.branches.remove(0);
+        }
+    }
+}

@@ -1,0 +1,247 @@
+//! A lesson on the desk: each step asks, plays its clip, and pauses.
+
+use super::{Answer, Desk, Seek};
+use crate::format::in_words;
+use crate::guess::{Given, Guess};
+use crate::headline::Headline;
+use crate::outlook::Outlook;
+use crate::{On, Session};
+use partitura_engine::base::Micros;
+use partitura_engine::sim::Command;
+use partitura_lesson::{Speed, Step};
+use std::ops::Range;
+
+/// Waiting that is skipped: `8 seconds later`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Later {
+    pub us: Micros,
+    /// Since when it is reported, on the wall clock.
+    since_us: Option<u64>,
+}
+
+impl Later {
+    /// How long it is reported, on the wall clock.
+    const TOLD_US: u64 = 1_200_000;
+    /// Less waiting is not reported.
+    const LEAST_US: Micros = 1_000_000;
+
+    fn new(us: Micros) -> Option<Self> {
+        (us >= Self::LEAST_US).then_some(Self { us, since_us: None })
+    }
+
+    /// `8 seconds later`, `2 minutes later`.
+    pub fn words(self) -> String {
+        let seconds = (self.us + 500_000) / 1_000_000;
+        match (seconds, seconds / 60) {
+            (1, _) => "1 second later".to_owned(),
+            (_, 0 | 1) => format!("{seconds} seconds later"),
+            (_, minutes) => format!("{minutes} minutes later"),
+        }
+    }
+}
+
+impl Desk {
+    /// Whether each step plays its clip and stops.
+    pub fn is_lesson(&self) -> bool {
+        self.is_lesson
+    }
+
+    pub fn set_lesson(&mut self, is_lesson: bool) {
+        self.is_lesson = is_lesson;
+    }
+
+    /// Waiting that is skipped now.
+    pub fn later(&self) -> Option<Later> {
+        self.later
+    }
+
+    /// The answer to the question of the open step.
+    pub fn guess(&self) -> Option<&Guess> {
+        self.guesses.iter().find(|guess| guess.step == self.step)
+    }
+
+    /// Whether the open step waits for an answer.
+    pub fn is_asking(&self) -> bool {
+        self.step().is_some_and(|step| step.ask.is_some()) && self.guess().is_none()
+    }
+
+    /// Whether the title of that step gives no answer away.
+    pub fn is_told(&self, step: usize) -> bool {
+        let asks = |step: &Step| step.ask.is_some();
+        let guessed = self.guesses.iter().any(|guess| guess.step == step);
+        guessed || !self.session().scenario().steps.get(step).is_some_and(asks)
+    }
+
+    /// Whether the person has changed the run, so that the text describes another one.
+    pub fn is_off_the_story(&self) -> bool {
+        !self.session().scenario().steps.is_empty() && self.session().plan().changes() > 0
+    }
+
+    /// Whether later events of the lesson are held back because of a change.
+    pub fn is_script_held(&self) -> bool {
+        let mut actions = self.session().plan().actions.iter();
+        actions.any(|action| action.command == Command::HoldScript)
+    }
+
+    /// Name and value of the figure of the open step. It is hidden until the question is answered.
+    pub fn figure(&self) -> Option<(&str, String)> {
+        let is_told = self.is_lesson && !self.is_asking() && !self.is_off_the_story();
+        let figure = self.step().filter(|_| is_told)?.figure.as_ref()?;
+        let value = figure.value(self.counted, self.session().world())?;
+        if figure.observe.is_vacant(self.session().world()) {
+            return Some((&figure.name, "none".to_owned()));
+        }
+        Some((&figure.name, in_words(value, figure.observe.observe.unit)))
+    }
+
+    /// The result of the last change, while it lies ahead.
+    pub fn ahead(&self) -> Option<&Headline> {
+        self.ahead.as_ref().filter(|ahead| ahead.at_us > self.now())
+    }
+
+    pub(super) fn open_step(&mut self, step: usize) {
+        self.step = step;
+        self.counted = None;
+        self.ahead = None;
+        self.outlook = None;
+        self.sessions
+            .iter_mut()
+            .for_each(|(_, session)| session.open_step(step));
+    }
+
+    /// The waiting that the clip skips next.
+    pub(super) fn next_skip(&self) -> Option<Range<Micros>> {
+        self.pause_at?;
+        self.step()?.next_skip(self.now()).cloned()
+    }
+
+    /// Runs ahead over waiting, and reports it.
+    pub(super) fn skip(&mut self, skip: &Range<Micros>) {
+        self.later = Later::new(skip.end - skip.start);
+        self.player.set_playing(false);
+        self.seek = Some(Seek {
+            from: self.now(),
+            to: skip.end,
+            play: true,
+        });
+    }
+
+    /// Reports in a lesson that the next step begins later.
+    pub(super) fn tell_of_waiting(&mut self, to: Micros) {
+        let now = self.now();
+        self.later = Later::new(to.saturating_sub(now)).filter(|_| self.is_lesson && now > 0);
+    }
+
+    /// Whether skipped waiting is still reported.
+    pub(super) fn tells_of_waiting(&mut self, wall_us: u64) -> bool {
+        let Some(later) = &mut self.later else { return false };
+        let since_us = *later.since_us.get_or_insert(wall_us);
+        if wall_us < since_us + Later::TOLD_US {
+            return true;
+        }
+        self.later = None;
+        false
+    }
+
+    /// Begins a clip, or continues it after skipped waiting.
+    pub(super) fn begin_clip(&mut self) {
+        let Some(step) = self.step().filter(|step| step.at_us == self.now()) else {
+            return;
+        };
+        let world = self.sessions.left.world();
+        let counted = step.figure.as_ref().map(|figure| figure.observe.observe(world));
+        let ask = step.ask.clone();
+        self.counted = counted;
+        let Some(ask) = ask else { return };
+        let (step, world) = (self.step, self.sessions.left.world());
+        if let Some(guess) = self.guesses.iter_mut().find(|guess| guess.step == step) {
+            guess.begin(&ask, world);
+        }
+    }
+
+    /// Ends a clip: the run shows the right answer.
+    pub(super) fn end_clip(&mut self) {
+        let step = self.step;
+        let Some(ask) = self.step().and_then(|step| step.ask.clone()) else {
+            return;
+        };
+        let world = self.sessions.left.world();
+        if let Some(guess) = self.guesses.iter_mut().find(|guess| guess.step == step) {
+            guess.solve(&ask, world);
+        }
+    }
+
+    pub(super) fn answer(&mut self, given: Given) {
+        if self.is_asking() {
+            self.guesses.push(Guess::new(self.step, given));
+            self.go_to_step(self.step);
+        }
+    }
+
+    /// A link to a later moment of the clip shows the answer anyway.
+    pub(super) fn pass_if_later(&mut self, at_us: Micros) {
+        if self.is_asking() && self.step().is_some_and(|step| step.at_us != at_us) {
+            self.guesses.push(Guess::new(self.step, Given::Pass));
+        }
+    }
+
+    /// Play and pause in a lesson. Play repeats a clip that is over.
+    pub(super) fn toggle_clip(&mut self) -> Answer {
+        let Some(step) = self.step() else { return Answer::Done };
+        let (until, has_clip) = (step.until_us(), step.run_us.is_some());
+        if self.is_asking() {
+            return Answer::Said("Answer the question first, or press Show me.".to_owned());
+        }
+        if self.is_playing() {
+            self.set_playing(false);
+        } else if has_clip && self.now() >= until {
+            self.go_to_step(self.step);
+        } else {
+            self.pause_at = has_clip.then_some(until);
+            self.set_playing(true);
+        }
+        Answer::Done
+    }
+
+    pub(super) fn back_to_lesson(&mut self) -> Answer {
+        let step = self.step;
+        let answer = self.change(On::Both, Session::forget, "without your changes");
+        self.go_to_step(step);
+        match answer {
+            Answer::Refused(problem) => Answer::Refused(problem),
+            _ => Answer::Done,
+        }
+    }
+
+    /// Looks for the result of a change.
+    pub(super) fn await_result(&mut self, command: &Command) {
+        self.ahead = None;
+        self.outlook = Outlook::new(&mut self.sessions.left, command);
+    }
+
+    /// Plays ahead in spare time. Returns whether there is a result.
+    pub(super) fn look_ahead(&mut self, may_go_on: impl FnMut() -> bool) -> bool {
+        let Some(outlook) = &mut self.outlook else { return false };
+        if outlook.play(may_go_on) {
+            return false;
+        }
+        self.ahead = outlook.found().cloned();
+        self.outlook = None;
+        self.ahead.is_some()
+    }
+
+    /// Goes to just before the result of the last change, and plays through it slowly.
+    pub(super) fn go_to_outlook(&mut self) {
+        /// How much is shown before and after it.
+        const AROUND_US: Micros = 150_000;
+        let Some(at_us) = self.ahead().map(|ahead| ahead.at_us) else {
+            return;
+        };
+        let now = self.now();
+        let from = at_us.saturating_sub(AROUND_US).max(now);
+        self.player.set_speed(Speed::Permille(100));
+        self.later = Later::new(from - now);
+        self.pause_at = Some(at_us + AROUND_US);
+        self.go_to(from, true);
+    }
+}

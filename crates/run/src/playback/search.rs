@@ -1,0 +1,123 @@
+//! Goes to the next or the previous landmark, or to the first moment at which a condition holds.
+
+use super::{Answer, Desk, Seek};
+use crate::Session;
+use crate::format::moment;
+use crate::landmark::Landmark;
+use partitura_engine::base::Micros;
+use partitura_engine::observe::Condition;
+
+/// A search looks at least this far ahead, and at least to the end of the timeline.
+const LEAST_US: Micros = 120_000_000;
+/// A search looks at the run at least this often. A condition that holds for a shorter time can be missed.
+const STRIDE_US: Micros = 20_000;
+
+/// A search that is going on. The run plays ahead at full speed.
+pub(super) struct Search {
+    goal: Goal,
+    /// What is looked for, in words.
+    words: String,
+    from_us: Micros,
+}
+
+enum Goal {
+    Next(Landmark),
+    Holds(Condition),
+}
+
+impl Search {
+    fn is_met(&self, session: &Session) -> bool {
+        match &self.goal {
+            Goal::Next(landmark) => session.account().landmarks.last(*landmark) > Some(self.from_us),
+            Goal::Holds(condition) => condition.holds(session.focus()),
+        }
+    }
+}
+
+impl Desk {
+    pub(super) fn go_to_previous(&mut self, landmark: Landmark) -> Answer {
+        let before = |(_, session): (_, &Session)| session.account().landmarks.before(landmark, session.now());
+        let Some(at_us) = self.sessions.iter().filter_map(before).max() else {
+            return Answer::Said(format!("There is no {} before this moment.", landmark.row()));
+        };
+        self.jump(at_us);
+        Answer::Done
+    }
+
+    pub(super) fn go_to_next(&mut self, landmark: Landmark) {
+        self.start_search(Goal::Next(landmark), format!("the next {}", landmark.row()));
+        let quiet = self.sessions.iter().map(|(_, session)| session.quiet_until(landmark));
+        self.leap(quiet.min().unwrap_or(0));
+    }
+
+    pub(super) fn run_until(&mut self, text: &str) -> Answer {
+        let (world, text) = (self.session().focus(), text.trim());
+        let condition = match Condition::parse(text, world.topic().partitions.max(world.partition_count())) {
+            Ok(condition) => condition,
+            Err(problem) => return Answer::Refused(format!("This condition cannot be read: {problem}.")),
+        };
+        if let Some((_, session)) = self.sessions.iter().find(|(_, run)| condition.holds(run.focus())) {
+            let value = condition.value(session.focus());
+            return Answer::Said(format!("“{text}” is true already. The value is {value}."));
+        }
+        self.start_search(Goal::Holds(condition), text.to_owned());
+        Answer::Done
+    }
+
+    /// What is looked for, while a search is going on.
+    pub fn sought(&self) -> Option<&str> {
+        self.search.as_ref().map(|search| &*search.words)
+    }
+
+    /// How a search has ended without a result. Each message is returned once.
+    pub fn take_news(&mut self) -> Option<String> {
+        self.news.take()
+    }
+
+    fn start_search(&mut self, goal: Goal, words: String) {
+        self.player.set_playing(false);
+        self.settle();
+        let from_us = self.now();
+        (self.seen, self.pause_at, self.later) = (Some(self.seen_so_far()), None, None);
+        self.search = Some(Search { goal, words, from_us });
+        self.seek = Some(Seek {
+            from: from_us,
+            to: self.span().max(from_us + LEAST_US),
+            play: false,
+        });
+    }
+
+    /// Continues the search up to `end`, while `may_go_on` allows.
+    pub(super) fn search_on(&mut self, search: Search, end: Micros, may_go_on: &mut dyn FnMut() -> bool) {
+        let is_met = |desk: &Self| desk.sessions.iter().any(|(_, session)| search.is_met(session));
+        while self.now() < end {
+            let before = self.now();
+            self.run(end.min(before + STRIDE_US), || false);
+            self.settle();
+            if is_met(self) {
+                // The last stretch again, event by event.
+                let latest = self.now();
+                self.leap(before);
+                self.run(before, || true);
+                while !is_met(self) && self.now() < latest {
+                    let next = self.sessions.iter().filter_map(|(_, session)| session.next_at());
+                    self.run(next.fold(latest, Micros::min), || true);
+                }
+                self.seek = None;
+                return;
+            }
+            if !may_go_on() {
+                self.search = Some(search);
+                return;
+            }
+        }
+        let until = moment(end);
+        self.news = Some(match search.goal {
+            Goal::Next(landmark) => format!("There is no {} from here to {until}.", landmark.row()),
+            Goal::Holds(_) => format!("From here to {until}, “{}” is never true.", search.words),
+        });
+        self.leap(search.from_us);
+        self.go_to(search.from_us, false);
+        self.arrive_soon();
+    }
+}

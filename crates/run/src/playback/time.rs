@@ -1,0 +1,227 @@
+//! Moves in time: to a moment, one event back or forward, and the work in spare time that prepares them.
+
+use super::{Answer, Desk, Seek};
+use crate::history::History;
+use crate::{Session, Side, Sides, span};
+use partitura_engine::base::Micros;
+use partitura_engine::sim::Selection;
+use std::rc::Rc;
+
+/// The furthest moment that the person has reached, with the timeline up to there. What only a scout has played is not
+/// shown, because it would give answers away.
+pub(crate) struct Seen {
+    pub until_us: Micros,
+    pub(super) histories: Sides<History>,
+    /// The topic and the group that the histories are about.
+    selection: Selection,
+}
+
+impl Desk {
+    /// Goes to a moment, from the nearest keyframe. Frames play the rest of the way.
+    pub fn go_to(&mut self, to: Micros, play: bool) {
+        if to < self.now() {
+            self.seen = Some(self.seen_so_far());
+        }
+        self.leap(to);
+        self.player.set_playing(false);
+        self.seek = Some(Seek {
+            from: self.now(),
+            to,
+            play,
+        });
+    }
+
+    /// Goes to the nearest keyframe before a moment, without remembering the moment that is left.
+    pub(super) fn leap(&mut self, to: Micros) {
+        self.jumps += 1;
+        self.runs += u64::from(to < self.now());
+        self.sessions.iter_mut().for_each(|(_, session)| session.leap(to));
+        // Two runs have their keyframes at different moments.
+        let both = self.sessions.iter().map(|(_, session)| session.now()).min();
+        for (_, session) in self.sessions.iter_mut() {
+            if let Some(both) = both.filter(|both| *both < session.now()) {
+                session.leap(both);
+                session.run(both, || true);
+            }
+        }
+    }
+
+    /// Counts the jumps. When it changes, what was in flight says nothing about this moment.
+    pub fn jumps(&self) -> u64 {
+        self.jumps
+    }
+
+    /// Plays a short way before it returns. Otherwise the page would show the keyframe for a frame.
+    pub(super) fn arrive_soon(&mut self) {
+        /// About 50,000 inputs, which take a few frames' time. Later frames play the rest.
+        const SLICES: u32 = 200;
+        let mut slices = 0..SLICES;
+        if let Some(seek) = self.seek
+            && self.run(seek.to, || slices.next().is_some())
+            && self.later.is_none()
+        {
+            self.arrive(seek);
+        }
+    }
+
+    pub(super) fn arrive(&mut self, seek: Seek) {
+        self.seek = None;
+        self.player.set_playing(seek.play);
+        self.begin_clip();
+    }
+
+    /// Pauses at a moment that the person has chosen. In a lesson the text follows, and the next open question stops
+    /// the way.
+    pub(super) fn scrub(&mut self, mut to: Micros) {
+        if self.is_lesson && !self.is_off_the_story() {
+            let last = self.session().step_at(to);
+            let step = (self.step.min(last)..last)
+                .find(|step| !self.is_told(*step))
+                .unwrap_or(last);
+            if step != self.step {
+                self.enter_step(step);
+            }
+            match self.step() {
+                Some(step) if self.is_asking() => to = to.min(step.at_us),
+                _ => self.count_clip_until(to),
+            }
+        }
+        self.jump(to);
+    }
+
+    /// Visits the start and the end of the clip on the way to a moment, if its figure or its verdict needs them.
+    fn count_clip_until(&mut self, to: Micros) {
+        let Some(step) = self.step().filter(|step| step.at_us <= to) else {
+            return;
+        };
+        let (at, until) = (step.at_us, step.until_us());
+        let needs_verdict = to >= until && self.guess().is_some_and(|guess| guess.solution.is_none());
+        let visit = |desk: &mut Self, moment| {
+            desk.go_to(moment, false);
+            desk.run(moment, || true);
+        };
+        if needs_verdict || (step.figure.is_some() && self.counted.is_none()) {
+            visit(self, at);
+            self.begin_clip();
+        }
+        if needs_verdict {
+            visit(self, until);
+            self.end_clip();
+        }
+    }
+
+    /// Pauses at a moment.
+    pub(super) fn jump(&mut self, to: Micros) {
+        (self.pause_at, self.later) = (None, None);
+        self.go_to(to, false);
+        self.arrive_soon();
+    }
+
+    /// Goes back to the last moment before the newest events.
+    pub(super) fn step_back(&mut self) -> Answer {
+        let last_before = |limit: Micros| {
+            let of = |session: &Session| {
+                session
+                    .world()
+                    .trace()
+                    .since(0)
+                    .rfind(|event| event.at < limit)
+                    .map(|e| e.at)
+            };
+            self.sessions.iter().filter_map(|(_, session)| of(session)).max()
+        };
+        let Some(newest) = last_before(Micros::MAX).filter(|newest| *newest > 0) else {
+            return Answer::Said("This is the start of the run.".to_owned());
+        };
+        // Just after a jump, the trace may have only the events of one moment.
+        self.scrub(last_before(newest).unwrap_or(newest - 1));
+        Answer::Done
+    }
+
+    /// The moment that the run is at, or is going to.
+    pub fn moment(&self) -> Micros {
+        self.seek
+            .filter(|_| self.search.is_none())
+            .map_or(self.now(), |seek| seek.to)
+    }
+
+    /// The furthest moment that the person has reached.
+    pub fn furthest(&self) -> Micros {
+        self.seen.as_ref().map_or(0, |seen| seen.until_us).max(self.now())
+    }
+
+    /// The data of the timeline up to there. While a question is open, it ends at this moment.
+    pub fn history(&self, side: Side) -> Option<&History> {
+        let is_shown = |seen: &&Rc<Seen>| seen.until_us > self.now() && seen.selection == *self.session().selection();
+        match self
+            .seen
+            .as_ref()
+            .filter(is_shown)
+            .filter(|_| !(self.is_lesson && self.is_asking()))
+        {
+            Some(seen) => seen.histories.get(side),
+            None => Some(&self.sessions.get(side)?.account().history),
+        }
+    }
+
+    pub(super) fn seen_so_far(&self) -> Rc<Seen> {
+        let further = self.seen.clone().filter(|seen| seen.until_us >= self.now());
+        further.unwrap_or_else(|| {
+            Rc::new(Seen {
+                until_us: self.now(),
+                histories: self.sessions.map(|session| session.account().history.clone()),
+                selection: self.session().selection().clone(),
+            })
+        })
+    }
+
+    /// The last moment that the run is known to reach: the end of the scenario, or the last action of the person.
+    fn planned(&self) -> Micros {
+        let actions = self.session().plan().actions.iter().map(|action| action.at_us);
+        actions.fold(self.session().scenario().until_us, Micros::max)
+    }
+
+    /// Length of the timeline.
+    pub fn span(&self) -> Micros {
+        let branches = self.branches.iter().map(|branch| branch.seen.until_us);
+        span::span(branches.fold(self.furthest(), Micros::max), self.planned())
+    }
+
+    /// The moment at a place of the timeline, from 0 to 1. The timeline does not grow by going there.
+    pub(super) fn moment_at(&self, place: f64) -> Micros {
+        span::moment_at(place, self.span(), self.planned())
+    }
+
+    /// Lets nothing be played ahead, for a picture that has no timeline.
+    pub fn without_scouts(mut self) -> Self {
+        self.scouts = false;
+        self
+    }
+
+    pub(super) fn keep_keyframes(&mut self) {
+        let (span, runs) = (self.span(), self.sessions.iter().count());
+        self.sessions
+            .iter_mut()
+            .for_each(|(_, session)| session.keep_keyframes(span, runs));
+    }
+
+    /// Uses the rest of a frame to prepare jumps. Returns whether the run has got its older events back.
+    pub(super) fn prepare(&mut self, wall_us: u64, may_go_on: &mut dyn FnMut() -> bool) -> bool {
+        /// A person who is busy changing the run would throw the work away.
+        const CALM_US: u64 = 500_000;
+        /// The most slices of a frame while the run plays, and while it stands still.
+        const SLICES: [u32; 2] = [2, 128];
+        let is_calm = wall_us >= *self.touched_us.get_or_insert(wall_us) + CALM_US;
+        let (span, mut slices) = (self.span(), 0..SLICES[usize::from(!self.is_playing())]);
+        let mut has_recalled = false;
+        self.keep_keyframes();
+        for (_, session) in self.sessions.iter_mut() {
+            while session.lacks_events() && may_go_on() {
+                session.recall();
+                has_recalled |= !session.lacks_events();
+            }
+            while self.scouts && is_calm && slices.next().is_some() && may_go_on() && session.scout(span) {}
+        }
+        has_recalled
+    }
+}

@@ -1,0 +1,160 @@
+//! Undo and redo. A run follows from its plan, so a version of the desk is little more than its plans and its moment.
+
+use super::branch::Branch;
+use super::{Answer, Desk};
+use crate::guess::Guess;
+use crate::intent::Intent;
+use crate::{Plan, Sides};
+use partitura_engine::base::Micros;
+use partitura_engine::sim::Selection;
+
+/// The most changes that can be undone.
+const MOST: usize = 100;
+
+/// The desk before or after a change.
+pub(super) struct Version {
+    /// The change, in words.
+    change: String,
+    run: Branch,
+    at_us: Micros,
+    selection: Selection,
+    step: usize,
+    counted: Option<u64>,
+    guesses: Vec<Guess>,
+    branches: Vec<Branch>,
+}
+
+/// One of the two lists of versions.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Way {
+    Undo,
+    Redo,
+}
+
+impl Desk {
+    /// The change that would be undone or redone next, in words.
+    pub fn next_change(&self, way: Way) -> Option<&str> {
+        self.versions[way as usize].last().map(|version| &*version.change)
+    }
+
+    /// Makes the changes so far final, because the page has made them, and not the person.
+    pub fn forget_versions(&mut self) {
+        self.versions = Default::default();
+    }
+
+    /// Carries out an intent. If it changes the run or answers a question, it can be undone.
+    pub(super) fn carry_out_and_keep(&mut self, intent: Intent) -> Answer {
+        let Some(change) = self.words_for(&intent) else {
+            return self.carry_out(intent);
+        };
+        let (before, now) = (self.version(change), self.now());
+        let is_return = matches!(intent, Intent::Return(_));
+        let is_reset = matches!(intent, Intent::Forget | Intent::BackToLesson);
+        let answer = self.carry_out(intent);
+        if self.plans() != before.run.plans {
+            let parts_us = self.parts_from(&before.run);
+            let is_in_the_past = parts_us.is_some_and(|at| (now..before.run.seen.until_us).contains(&at));
+            self.branch_off((is_return || is_in_the_past).then(|| before.run.clone()));
+            if is_reset {
+                self.branches.clear();
+            }
+        } else if self.guesses.len() == before.guesses.len() {
+            return answer;
+        }
+        let [undo, redo] = &mut self.versions;
+        if undo.len() == MOST {
+            undo.remove(0);
+        }
+        undo.push(before);
+        redo.clear();
+        answer
+    }
+
+    /// Goes to the version before the last change, or back to the one after it.
+    pub(super) fn revert(&mut self, way: Way) -> Answer {
+        let (verb, done, other) = match way {
+            Way::Undo => ("undo", "Undone", Way::Redo),
+            Way::Redo => ("redo", "Redone", Way::Undo),
+        };
+        let Some(version) = self.versions[way as usize].pop() else {
+            return Answer::Said(format!("There is nothing to {verb}."));
+        };
+        let said = format!("{done}: {}.", version.change);
+        let left = self.version(version.change);
+        self.versions[other as usize].push(left);
+        (self.guesses, self.branches) = (version.guesses, version.branches);
+        self.open_step(version.step);
+        self.counted = version.counted;
+        self.load(&version.run.plans);
+        self.show(&version.selection);
+        self.seen = Some(version.run.seen);
+        self.go_to(version.at_us, false);
+        self.arrive_soon();
+        Answer::Said(said)
+    }
+
+    /// Plays plans that were on the desk before, and pauses at that moment.
+    pub(super) fn play_plans(&mut self, plans: &Sides<Plan>, at_us: Micros) -> Answer {
+        self.load(plans);
+        self.go_to(at_us, false);
+        self.arrive_soon();
+        Answer::Done
+    }
+
+    /// Puts these plans on the desk, at their start.
+    fn load(&mut self, plans: &Sides<Plan>) {
+        const PLAYED: &str = "invariant plan-was-played-before";
+        self.sessions.left.play(plans.left.clone()).expect(PLAYED);
+        let kept = self.sessions.right.take();
+        self.sessions.right = plans.right.clone().map(|plan| match kept {
+            Some(mut right) => {
+                right.play(plan).expect(PLAYED);
+                right
+            }
+            None => self.open_beside(plan).expect(PLAYED),
+        });
+        self.restart();
+        self.problems.clear();
+        (self.pause_at, self.later, self.ahead, self.outlook) = (None, None, None, None);
+    }
+
+    pub(super) fn plans(&self) -> Sides<Plan> {
+        self.sessions.map(|session| session.plan().clone())
+    }
+
+    fn version(&self, change: String) -> Version {
+        Version {
+            change,
+            run: Branch {
+                plans: self.plans(),
+                seen: self.seen_so_far(),
+            },
+            at_us: self.moment(),
+            selection: self.session().selection().clone(),
+            step: self.step,
+            counted: self.counted,
+            guesses: self.guesses.clone(),
+            branches: self.branches.clone(),
+        }
+    }
+
+    /// `None` for an intent that only looks at the run.
+    fn words_for(&self, intent: &Intent) -> Option<String> {
+        let words = match intent {
+            Intent::Act(command) => return Some(self.session().words_for(command)),
+            Intent::Set(name, _) | Intent::Alike(name, _) => return Some(format!("the change of {name}")),
+            Intent::Play(_, what) => return Some(format!("the run with {what}")),
+            Intent::Answer(_) => "your answer",
+            Intent::AddTopic => "the new topic",
+            Intent::RemoveTopic => "the removal of the topic",
+            Intent::BackToLesson => "the return to the lesson",
+            Intent::ReleaseScript => "Play them anyway",
+            Intent::Compare(_) => "the start of the comparison",
+            Intent::Keep(_) => "the end of the comparison",
+            Intent::Forget => "Reset all",
+            Intent::Return(_) => "the change of branch",
+            _ => return None,
+        };
+        Some(words.to_owned())
+    }
+}

@@ -1,0 +1,123 @@
+//! Turns a changed run into a scenario of its own: the settings become its settings, and the actions its script.
+
+use crate::{Action, Plan};
+use partitura_engine::apps::workload::ListedEvent;
+use partitura_engine::base::Micros;
+use partitura_engine::setup::{validate, write_action};
+use partitura_engine::sim::Command;
+use partitura_lesson::Scenario;
+
+/// The run lasts this long after its last action, so that a session timeout can pass.
+const AFTERMATH_US: Micros = 15_000_000;
+
+impl Plan {
+    /// The scenario that plays this run without any change. It has no steps and no variants, because their texts describe
+    /// another run. Fails with a message if the run cannot be played.
+    ///
+    /// A script acts first in its microsecond, and a person last. So the digest can differ from that of the plan.
+    pub fn scripted(&self) -> Result<Scenario, String> {
+        let mut scenario = Scenario::clone(&self.scenario);
+        let mut setup = self.setup()?;
+        if let Some(hold) = self.actions.iter().find(|action| action.command == Command::HoldScript) {
+            setup.commands.retain(|(at, _)| *at <= hold.at_us);
+            for topic in setup.topics.iter_mut() {
+                topic.workload.rate.bursts.retain(|burst| burst.from_us <= hold.at_us);
+            }
+        }
+        for Action { at_us, command } in &self.actions {
+            if *command != Command::HoldScript {
+                setup.commands.push((*at_us, command.clone()));
+                scenario.until_us = scenario.until_us.max(at_us + AFTERMATH_US);
+            }
+        }
+        setup.commands.sort_by_key(|(at, _)| *at);
+        validate(&setup).map_err(|problem| problem.message)?;
+        scenario.setup = setup;
+        scenario.steps.clear();
+        scenario.variants.clear();
+        Ok(scenario)
+    }
+
+    /// The file of [`Plan::scripted`], and the number of records that it lacks. A record that was sent by hand becomes
+    /// an event of the script, and an event needs a key.
+    pub fn to_file(&self) -> Result<(String, usize), String> {
+        let mut scenario = self.scripted()?;
+        let (setup, mut lacking) = (&mut scenario.setup, 0);
+        for (at_us, command) in setup.commands.clone() {
+            match command.split() {
+                _ if write_action(&command).is_some() => {}
+                (
+                    topic,
+                    Command::Send {
+                        key: Some(key),
+                        value,
+                        partition: None,
+                    },
+                ) => {
+                    let topic = topic.and_then(|name| setup.find_topic(name)).unwrap_or(0);
+                    let (key, value) = (key.clone(), value.clone());
+                    setup.topics[topic]
+                        .workload
+                        .listed
+                        .push(ListedEvent { at_us, key, value });
+                }
+                _ => lacking += 1,
+            }
+        }
+        Ok((scenario.to_toml(), lacking))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Session;
+    use crate::link::Link;
+    use partitura_engine::observe::Measure;
+    use partitura_lesson::{BUILT_IN, Span, Text};
+    use std::rc::Rc;
+
+    fn plan(link: &str) -> Plan {
+        let (link, problems) = Link::parse(link);
+        assert_eq!(problems, []);
+        link.plan(link.lesson())
+    }
+
+    fn figures(plan: Plan) -> Vec<(&'static str, u64)> {
+        let mut session = Session::open(plan).unwrap();
+        session.run(30_000_000, || true);
+        let mut figures = Measure::of_run(session.focus());
+        // To hold the script is an event.
+        figures.retain(|(name, _)| *name != "events");
+        figures
+    }
+
+    fn reopened(plan: &Plan) -> Plan {
+        Plan::of(Rc::new(Scenario::parse(&plan.to_file().unwrap().0).unwrap()))
+    }
+
+    #[test]
+    fn the_file_of_a_changed_run_has_its_figures() {
+        let changed =
+            plan("v1;scenario=broker-dies;seed=9;acks=1;@7.123457=hold-script;@7.123457=rate:50;@9.000013=crash:c1");
+        assert_eq!(figures(reopened(&changed)), figures(changed));
+    }
+
+    #[test]
+    fn the_file_of_each_lesson_has_its_setup() {
+        for (id, _) in BUILT_IN {
+            let mut lesson = Scenario::built_in(id).unwrap();
+            // The summary may use terms of the lesson.
+            lesson.summary = Text(vec![Span::Text("A run.".to_owned())]);
+            let plan = Plan::of(Rc::new(lesson));
+            assert!(reopened(&plan).scenario.setup == plan.scenario.setup, "{id}");
+        }
+    }
+
+    #[test]
+    fn a_file_keeps_records_with_a_key_or_a_partition_and_counts_the_others() {
+        let sent = plan("v1;scenario=empty-cluster;@4=send:zoe:Hi;@5=send-to:1:Ho;@6=send:Hu");
+        assert_eq!(sent.to_file().unwrap().1, 1);
+        assert!(figures(reopened(&sent)).contains(&("processed", 2)));
+    }
+}

@@ -1,0 +1,24 @@
+//! Enums that are declared together with their data.
+
+/// Declares an enum with a row of data for each variant. `ALL` lists the variants in order, and `row` returns the data.
+#[macro_export]
+macro_rules! table {
+    ($(#[$meta:meta])* $vis:vis enum $name:ident: $row:ty { $($(#[$doc:meta])* $variant:ident = $data:expr,)* }) => {
+        $(#[$meta])*
+        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+        $vis enum $name {
+            $($(#[$doc])* $variant,)*
+        }
+
+        #[allow(dead_code)] // Not every table is listed.
+        impl $name {
+            pub const ALL: [Self; [$(stringify!($variant)),*].len()] = [$(Self::$variant),*];
+
+            pub fn row(self) -> $row {
+                match self {
+                    $(Self::$variant => $data,)*
+                }
+            }
+        }
+    };
+}

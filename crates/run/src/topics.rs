@@ -1,0 +1,158 @@
+//! The topic and the group that a session shows, and changes to the list of topics.
+
+use crate::{Change, Plan, Session};
+use partitura_engine::setup::{Limits, Scope, ScopedSetting, Setting};
+use partitura_engine::sim::{Focus, Selection};
+
+/// Names for new topics: as many as a run can have.
+const NAMES: [&str; Limits::MAX_TOPICS] = [
+    "payments", "clicks", "refunds", "invoices", "emails", "logins", "reviews", "prices", "alerts", "searches",
+    "returns", "metrics",
+];
+
+impl Session {
+    /// The world, seen from the topic and the group that are shown.
+    pub fn focus(&self) -> Focus<'_> {
+        self.world.focus(&self.selection)
+    }
+
+    /// The topic and the group that were chosen.
+    pub fn selection(&self) -> &Selection {
+        &self.selection
+    }
+
+    /// Shows another topic or group. The run restarts for that, because its account is that of one of each.
+    pub fn select(&mut self, selection: &Selection) -> Change {
+        let setup = self.world.setup();
+        let is_same = selection.find(setup) == self.selection.find(setup);
+        // A group that is created later is not found yet, but later keyframes have it.
+        if !is_same || selection.group != self.selection.group {
+            self.travel.forget_from(0);
+        }
+        self.selection.clone_from(selection);
+        if is_same {
+            return Change::None;
+        }
+        self.restart();
+        Change::Restarted
+    }
+
+    /// The selection of a group of the shown topic.
+    pub fn with_group(&self, name: String) -> Selection {
+        let is_first = self
+            .focus()
+            .groups()
+            .next()
+            .is_some_and(|first| first.group().name() == name);
+        Selection {
+            topic: self.name_in_front(Scope::Topic).map(str::to_owned),
+            group: (!is_first).then_some(name),
+        }
+    }
+
+    /// The name that a change needs, so that it is only for what is shown. Among several topics, the first needs one, too:
+    /// a setting without a name is for all of them.
+    pub fn name_in_front(&self, scope: Scope) -> Option<&str> {
+        let focus = self.focus();
+        match scope {
+            Scope::Topic if self.setup.topics.len() > 1 => Some(&focus.topic().name),
+            Scope::Group if self.setup.topics.len() > 1 => Some(focus.group().name()),
+            _ => focus.address(scope),
+        }
+    }
+
+    /// The setting of the topic or the group that is shown.
+    pub fn scoped(&self, setting: &'static Setting) -> ScopedSetting {
+        let scope = setting.scope();
+        // A value that was set with the name of the first one would win over one without a name.
+        let first = || {
+            setting
+                .is_overridden(&self.setup, 0)
+                .then(|| self.setup.default_name(scope))
+        };
+        let of = self.name_in_front(scope).or_else(first).filter(|_| !setting.is_name());
+        ScopedSetting {
+            setting,
+            of: of.map(str::to_owned),
+        }
+    }
+
+    /// Changes a setting of the shown topic or group in a plan.
+    pub fn set_in(&self, plan: &mut Plan, setting: &'static Setting, value: &str) -> Result<(), String> {
+        let (focus, scoped) = (self.focus(), self.scoped(setting));
+        // A group that was created during the run has to be there from the start to have settings.
+        if setting.scope() == Scope::Group && scoped.index(&plan.configured()?).is_err() {
+            add_group(plan, focus.group().name(), 0, &focus.topic().name)?;
+        }
+        plan.set(scoped, value)
+    }
+
+    /// A name for one more topic. `None` if the run has as many as it can have.
+    pub fn spare_topic(&self) -> Option<&'static str> {
+        let spare = NAMES.into_iter().find(|name| self.setup.find_topic(name).is_none());
+        spare.filter(|_| self.setup.topics.len() < Limits::MAX_TOPICS)
+    }
+
+    /// Adds a topic, with a group that reads it.
+    pub fn add_topic(&mut self, name: &str) -> Result<Change, String> {
+        let mut plan = self.plan.clone();
+        edit_list(&mut plan, "more.topics", &|topics| topics.push(name.to_owned()))?;
+        add_group(&mut plan, &self.setup.spare_group_name(name), 2, name)?;
+        // Some lessons send only listed records, which a new topic does not get.
+        let rate = ScopedSetting::named(&format!("{name}/rate"))?;
+        if rate.read(&plan.configured()?) == "0" {
+            plan.set(rate, "20")?;
+        }
+        self.replace(plan)
+    }
+
+    /// Removes a topic, with the groups that read nothing else.
+    pub fn remove_topic(&mut self, name: &str) -> Result<Change, String> {
+        let mut plan = self.plan.clone();
+        for (index, group) in self.setup.groups.iter().enumerate() {
+            let topics = &group.consumer.topics;
+            let others: Vec<&str> = topics
+                .iter()
+                .map(|topic| &**topic)
+                .filter(|topic| *topic != name)
+                .collect();
+            if others.len() == topics.len() {
+                continue;
+            }
+            if others.is_empty() && index > 0 {
+                let is_other = |entry: &String| entry.split(':').next() != Some(group.name());
+                edit_list(&mut plan, "more.groups", &|groups| groups.retain(is_other))?;
+            } else {
+                subscribe(&mut plan, group.name(), &others.join(","))?;
+            }
+        }
+        edit_list(&mut plan, "more.topics", &|topics| topics.retain(|topic| topic != name))?;
+        self.replace(plan)
+    }
+}
+
+fn add_group(plan: &mut Plan, name: &str, consumers: u8, topic: &str) -> Result<(), String> {
+    edit_list(plan, "more.groups", &|groups| {
+        groups.push(format!("{name}:{consumers}"));
+    })?;
+    subscribe(plan, name, topic)
+}
+
+fn subscribe(plan: &mut Plan, group: &str, topics: &str) -> Result<(), String> {
+    plan.set(ScopedSetting::named(&format!("{group}/group.topics"))?, topics)
+}
+
+/// Changes the entries of a setting that is a list.
+fn edit_list(plan: &mut Plan, name: &str, edit: &dyn Fn(&mut Vec<String>)) -> Result<(), String> {
+    let setting = Setting::named(name)?;
+    let mut entries = setting
+        .read(&plan.configured()?)
+        .split_terminator(',')
+        .map(str::to_owned)
+        .collect();
+    edit(&mut entries);
+    plan.set(setting, &entries.join(","))
+}
+
+#[cfg(test)]
+mod tests;

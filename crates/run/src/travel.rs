@@ -1,0 +1,160 @@
+//! Jumps in time, and the work in spare time that makes them fast.
+//!
+//! A *scout* is a copy of the session that plays ahead out of sight, and leaves keyframes. After a jump, another copy
+//! plays the older events again, because a keyframe does not have them.
+
+use crate::heap::weigh;
+use crate::keyframes::{Keyframe, Keyframes};
+use crate::landmark::Landmark;
+use crate::{Account, Session};
+use partitura_engine::base::Micros;
+use partitura_engine::sim::World;
+
+/// What a session keeps for jumps.
+#[derive(Default)]
+pub(super) struct Travel {
+    pub(super) keyframes: Keyframes,
+    scout: Option<Box<Session>>,
+    /// No keyframe is missing up to this moment.
+    scouted_us: Micros,
+    recall: Option<Box<Session>>,
+}
+
+impl Travel {
+    /// Drops what was played from that moment on, because the run is another one from there.
+    pub(super) fn forget_from(&mut self, at_us: Micros) {
+        self.keyframes.forget_from(at_us);
+        (self.scout, self.recall, self.scouted_us) = (None, None, 0);
+    }
+}
+
+impl Session {
+    /// Keeps keyframes for a timeline of that length. `runs` share the memory.
+    pub(super) fn keep_keyframes(&mut self, span: Micros, runs: usize) {
+        self.travel.keyframes.allow(Keyframes::MOST_BYTES / runs, span);
+    }
+
+    /// The memory that the keyframes take, in bytes.
+    pub fn keyframe_bytes(&self) -> usize {
+        self.travel.keyframes.bytes()
+    }
+
+    /// Back to the start. The actions will be repeated at their times.
+    pub fn restart(&mut self) {
+        self.resume(self.state_at(None));
+    }
+
+    /// Goes to the last keyframe up to that moment, unless the run is nearer to the moment already.
+    pub(super) fn leap(&mut self, to: Micros) {
+        let keyframe = self.travel.keyframes.split(to).0.last();
+        if to < self.now() || keyframe.is_some_and(|keyframe| keyframe.at_us() > self.now()) {
+            self.resume(self.state_at(keyframe));
+        }
+    }
+
+    /// The last moment that is known to come before the next such landmark.
+    pub(super) fn quiet_until(&self, landmark: Landmark) -> Micros {
+        let later = self.travel.keyframes.split(self.now()).1.iter();
+        let quiet = later.take_while(|keyframe| keyframe.account.landmarks.last(landmark) <= Some(self.now()));
+        quiet.last().map_or(self.now(), Keyframe::at_us)
+    }
+
+    /// A copy that continues from this moment.
+    pub(super) fn fork(&mut self) -> Self {
+        let state = self.keyframe();
+        self.copy_with(state)
+    }
+
+    /// Whether keyframes may be missing before that moment.
+    pub fn has_to_scout(&self, until: Micros) -> bool {
+        self.travel.scouted_us.max(self.now()) < until
+    }
+
+    /// Plays one slice ahead, towards that moment. Returns whether there is more to play.
+    pub(super) fn scout(&mut self, until: Micros) -> bool {
+        if !self.has_to_scout(until) {
+            return false;
+        }
+        let last = self.travel.keyframes.all().last();
+        // The run itself leaves keyframes, too, and may have passed the scout.
+        let is_ahead = |scout: &Session| last.is_none_or(|last| last.at_us() <= scout.now());
+        let scout = self.travel.scout.take().filter(|scout| is_ahead(scout));
+        let mut scout = scout.unwrap_or_else(|| Box::new(self.copy_with(self.state_at(last))));
+        scout.step = self.step_at(scout.now());
+        let is_there = scout.run_slice(until);
+        if self.travel.keyframes.is_due(&scout.world) {
+            self.travel.keyframes.push(scout.settled_keyframe());
+        }
+        if is_there {
+            self.travel.scouted_us = until;
+        } else {
+            self.travel.scout = Some(scout);
+        }
+        !is_there
+    }
+
+    /// Whether events are missing that the run would have without a jump.
+    pub(super) fn lacks_events(&self) -> bool {
+        self.world.trace().missing().is_some()
+    }
+
+    /// Plays one slice of the missing events again, and adds all of them after the last slice.
+    pub(super) fn recall(&mut self) {
+        let Some(missing) = self.world.trace().missing() else {
+            return;
+        };
+        let mut earlier = self.travel.recall.take().unwrap_or_else(|| {
+            let mut keyframes = self.travel.keyframes.all().iter();
+            let before = keyframes.rfind(|keyframe| keyframe.events() < missing.start);
+            Box::new(self.copy_with(self.state_at(before)))
+        });
+        if earlier.run_slice(self.now()) || earlier.world.trace().count() >= missing.end {
+            self.world.recall_events(earlier.world);
+        } else {
+            self.travel.recall = Some(earlier);
+        }
+    }
+
+    pub(super) fn settled_keyframe(&mut self) -> Keyframe {
+        while !self.run_slice(self.now()) {}
+        self.keyframe()
+    }
+
+    fn keyframe(&mut self) -> Keyframe {
+        let ((world, account), bytes) = weigh(|| (self.world.keyframe(), self.account.clone()));
+        Keyframe {
+            world,
+            done: self.done,
+            account,
+            bytes,
+        }
+    }
+
+    /// A copy of a keyframe, or else the start of the run.
+    fn state_at(&self, keyframe: Option<&Keyframe>) -> Keyframe {
+        Keyframe {
+            world: keyframe.map_or_else(|| World::new(&self.setup), |keyframe| keyframe.world.clone()),
+            done: keyframe.map_or(0, |keyframe| keyframe.done),
+            account: keyframe.map_or_else(Account::default, |keyframe| keyframe.account.clone()),
+            bytes: 0,
+        }
+    }
+
+    fn resume(&mut self, state: Keyframe) {
+        (self.world, self.done, self.account) = (state.world, state.done, state.account);
+        self.travel.recall = None;
+    }
+
+    fn copy_with(&self, state: Keyframe) -> Self {
+        Self {
+            plan: self.plan.clone(),
+            setup: self.setup.clone(),
+            world: state.world,
+            done: state.done,
+            step: self.step,
+            selection: self.selection.clone(),
+            account: state.account,
+            travel: Travel::default(),
+        }
+    }
+}

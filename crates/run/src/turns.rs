@@ -1,0 +1,142 @@
+//! Decides which part of the page is drawn again in a frame. The parts take turns, so that no frame draws the whole
+//! page.
+
+use crate::Side;
+
+/// A part of the page that Yew draws again.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Due {
+    Stage(Side),
+    /// Header, timeline and panels.
+    Rest,
+    /// The whole page, because the run has paused.
+    All,
+}
+
+/// How often each part is drawn while the run moves.
+const EVERY_MS: f64 = 100.0;
+
+/// When each part was drawn last.
+#[derive(Debug, Default)]
+pub struct Turns {
+    left_ms: f64,
+    right_ms: f64,
+    rest_ms: f64,
+    moving: bool,
+}
+
+impl Turns {
+    /// The part whose turn it is in this frame. It is the one that has waited longest, so that even a slow machine
+    /// shows all parts.
+    pub fn next(&mut self, moving: bool, comparing: bool, wall_ms: f64) -> Option<Due> {
+        let came_to_rest = self.moving && !moving;
+        self.moving = moving;
+        if came_to_rest {
+            (self.left_ms, self.right_ms, self.rest_ms) = (wall_ms, wall_ms, wall_ms);
+            return Some(Due::All);
+        }
+        let mut parts = vec![
+            (&mut self.left_ms, Due::Stage(Side::Left)),
+            (&mut self.rest_ms, Due::Rest),
+        ];
+        if comparing {
+            parts.insert(1, (&mut self.right_ms, Due::Stage(Side::Right)));
+        }
+        let apart_ms = EVERY_MS / (parts.len() + 1) as f64;
+        let is_early = parts.iter().any(|(drawn_ms, _)| wall_ms - **drawn_ms < apart_ms);
+        let (drawn_ms, due) = parts.into_iter().min_by(|(a, _), (b, _)| a.total_cmp(b))?;
+        if !moving || is_early || wall_ms - *drawn_ms < EVERY_MS {
+            return None;
+        }
+        *drawn_ms = wall_ms;
+        Some(due)
+    }
+}
+
+/// The times of the last frames, in milliseconds.
+#[derive(Debug, Clone, Default)]
+pub struct FrameTimes {
+    ring: Vec<f32>,
+    next: usize,
+}
+
+impl FrameTimes {
+    /// Ten seconds.
+    pub const KEPT: usize = 600;
+
+    pub fn add(&mut self, milliseconds: f32) {
+        if self.ring.len() < Self::KEPT {
+            self.ring.push(milliseconds);
+        } else {
+            self.ring[self.next] = milliseconds;
+            self.next = (self.next + 1) % Self::KEPT;
+        }
+    }
+
+    /// The time that 95 of 100 frames stay within.
+    pub fn p95(&self) -> Option<f32> {
+        let mut sorted = self.ring.clone();
+        sorted.sort_by(f32::total_cmp);
+        sorted.get((sorted.len() * 95).div_ceil(100).saturating_sub(1)).copied()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The parts that are drawn in these frames of a moving run.
+    fn drawn(comparing: bool, frames: u32, frame_ms: f64) -> Vec<Due> {
+        let mut turns = Turns::default();
+        let walls = (0..frames).map(|frame| 1_000.0 + f64::from(frame) * frame_ms);
+        walls
+            .filter_map(|wall_ms| turns.next(true, comparing, wall_ms))
+            .collect()
+    }
+
+    fn count(all: &[Due], due: Due) -> usize {
+        all.iter().filter(|one| **one == due).count()
+    }
+
+    #[test]
+    fn each_part_is_drawn_about_ten_times_a_second() {
+        let alone = drawn(false, 60, 16.7);
+        for due in [Due::Stage(Side::Left), Due::Rest] {
+            assert!((8..=10).contains(&count(&alone, due)), "{due:?}: {alone:?}");
+        }
+        let compared = drawn(true, 60, 16.7);
+        for due in [Due::Stage(Side::Left), Due::Stage(Side::Right), Due::Rest] {
+            assert!((8..=10).contains(&count(&compared, due)), "{due:?}: {compared:?}");
+        }
+    }
+
+    #[test]
+    fn a_slow_machine_shows_every_part() {
+        assert_eq!(count(&drawn(false, 30, 150.0), Due::Rest), 15);
+        assert_eq!(count(&drawn(true, 30, 150.0), Due::Rest), 10);
+    }
+
+    #[test]
+    fn everything_is_drawn_once_when_the_run_pauses() {
+        let mut turns = Turns::default();
+        turns.next(true, false, 1_000.0);
+        assert_eq!(turns.next(false, false, 1_001.0), Some(Due::All));
+        assert_eq!(turns.next(false, false, 2_000.0), None);
+    }
+
+    #[test]
+    fn p95_is_the_time_that_95_of_100_frames_stay_within() {
+        let mut times = FrameTimes::default();
+        assert_eq!(times.p95(), None);
+        (1..=100).for_each(|n| times.add(n as f32));
+        assert_eq!(times.p95(), Some(95.0));
+    }
+
+    #[test]
+    fn old_frames_are_forgotten() {
+        let mut times = FrameTimes::default();
+        (0..FrameTimes::KEPT).for_each(|_| times.add(100.0));
+        (0..FrameTimes::KEPT).for_each(|_| times.add(1.0));
+        assert_eq!(times.p95(), Some(1.0));
+    }
+}

@@ -1,0 +1,50 @@
+//! A link opens the same run everywhere. `links.json` has the digests. The browser tests open the same links in the
+//! production build, which compares the engine in wasm with the native one.
+//!
+//! `UPDATE=1 cargo test --test links` rewrites the digests.
+
+use partitura_lesson::{BUILT_IN, Scenario};
+use partitura_run::Session;
+use partitura_run::link::Link;
+use serde_json::Value;
+use std::rc::Rc;
+
+const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/links.json");
+
+/// Plays a link until its moment, and returns the digest.
+fn play(text: &str) -> String {
+    let (link, problems) = Link::parse(text);
+    assert!(problems.is_empty(), "{text}: {problems:?}");
+    let (_, file) = BUILT_IN
+        .into_iter()
+        .find(|(id, _)| *id == link.scenario)
+        .expect("a scenario of that name");
+    let scenario = Rc::new(Scenario::parse(file).expect("a scenario that can be played"));
+    let mut session = Session::open(link.plan(scenario)).expect("a run that can be played");
+    assert!(session.run(link.at_us.expect("a moment"), || true));
+    assert!(
+        session.world().first().reads().processed > 1_000,
+        "{text}: little happens"
+    );
+    format!("{:016x}", session.world().trace().digest())
+}
+
+#[test]
+fn every_link_has_the_digest_on_file() {
+    let text = std::fs::read_to_string(FILE).expect(FILE);
+    let mut links: Vec<Value> = serde_json::from_str(&text).expect(FILE);
+    let mut wrong = Vec::new();
+    for link in &mut links {
+        let digest = play(link["link"].as_str().expect("a link"));
+        if link["digest"] != digest.as_str() {
+            wrong.push(format!("{}: {} is {digest}", link["about"], link["digest"]));
+            link["digest"] = digest.into();
+        }
+    }
+    if std::env::var_os("UPDATE").is_some() {
+        let text = serde_json::to_string_pretty(&links).expect("JSON") + "\n";
+        std::fs::write(FILE, text).expect(FILE);
+    } else {
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
+}

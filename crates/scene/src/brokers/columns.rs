@@ -1,0 +1,383 @@
+//! A broker: its name, its state, its rack, its heartbeat.
+
+use super::aside::Aside;
+use super::geometry::{Point, Rect};
+use super::grid::Grid;
+use super::label::{Badge, Kind, Label, Tone, seconds};
+use super::standing::{Standing, controller_title, offices, place_badges};
+use super::warmth::{HeatBar, load};
+use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::observe::{BrokerView, ControllerView, View};
+use partitura_engine::sim::ProcessState;
+use partitura_run::format::counted;
+
+/// The column of a broker, with its head.
+#[derive(Debug, Clone, PartialEq)]
+pub struct BrokerHead {
+    pub broker: BrokerId,
+    pub rect: Rect,
+    pub standing: Standing,
+    /// Name, state, rack, silence.
+    pub labels: Vec<Label>,
+    /// Controller, coordinator, slow disk.
+    pub badges: Vec<Badge>,
+    /// The last heartbeats on a time axis that ends now.
+    pub beats: Vec<Rect>,
+    /// The time axis.
+    pub beat_line: Option<Rect>,
+    /// Load; `None` without a capacity.
+    pub heat: Option<HeatBar>,
+    pub title: String,
+}
+
+/// Time span of the heartbeat axis.
+const SPAN_US: f64 = 18_000_000.0;
+/// A silence is reported if it is longer than this many usual pauses.
+const PAUSES: u64 = 2;
+/// A shorter heartbeat axis is left out.
+const SHORTEST_LINE: f64 = 12.0;
+/// The shortest queue that is reported.
+const QUEUE_TO_SAY_US: Micros = 50_000;
+/// The usual pause until enough heartbeats are known: `broker.heartbeat.interval.ms`.
+const FIRST_PAUSE_US: Micros = 2_000_000;
+
+impl BrokerHead {
+    pub fn new(broker: &BrokerView, view: &View, grid: &Grid, rect: Rect) -> Self {
+        let standing = Standing::of(broker, view);
+        let silence = silence(broker, view.now_us);
+        let pad = if rect.w >= 108.0 {
+            14.0
+        } else {
+            (rect.w * 0.12).clamp(2.0, 8.0)
+        };
+        let mut head = Self {
+            broker: broker.id,
+            rect,
+            standing,
+            labels: Vec::new(),
+            badges: Vec::new(),
+            beats: Vec::new(),
+            beat_line: None,
+            heat: None,
+            title: title(broker, view, standing, silence),
+        };
+        let room = (rect.x + pad, rect.right() - pad);
+        if grid.roomy {
+            head.three_lines(broker, view, silence, room);
+        } else {
+            head.two_lines(broker, view, silence, room);
+        }
+        if grid.limited {
+            head.asked(broker, grid, room);
+        }
+        head
+    }
+
+    /// The last line: load, and how long new work waits. Only the width decides which words are there, so that nothing
+    /// moves.
+    fn asked(&mut self, broker: &BrokerView, grid: &Grid, (left, right): (f64, f64)) {
+        let bottom = self.rect.y + grid.header;
+        let permille = broker.heat_permille.filter(|_| !self.standing.is_gone());
+        let bar = HeatBar::new(Rect::new(left, bottom - 5.0, right - left, 4.0), permille);
+        let size = if grid.roomy { 10.5 } else { 9.0 };
+        let characters = (right - left) / Label::new(0.0, 0.0, size, Tone::Soft, "0").mono().width();
+        let line = |x: f64, word: &str, figure: String| {
+            let label = Label::new(x, bottom - 10.0, size, bar.warmth.tone(), format!("{word}{figure}")).mono();
+            if bar.warmth.is_hot() { label.strong() } else { label }
+        };
+        let (load_word, queue_word) = match characters {
+            22.0.. => ("load ", "queue "),
+            17.0.. => ("", "queue "),
+            _ => ("", ""),
+        };
+        let asked = line(left, load_word, load(permille)).fit(right - left);
+        let waits = Some(broker.queue_us).filter(|us| *us >= QUEUE_TO_SAY_US);
+        let queue = waits.map(|us| line(right, queue_word, seconds(us)).end());
+        let queue = queue.filter(|queue| asked.bounds().right() + 2.0 <= queue.bounds().x);
+        self.labels.extend(queue.into_iter().chain([asked]));
+        self.heat = Some(bar);
+    }
+
+    fn tone(&self) -> Tone {
+        match self.standing {
+            Standing::Up => Tone::Ink,
+            Standing::ShuttingDown | Standing::CutOff | Standing::Paused => Tone::Warn,
+            _ => Tone::Bad,
+        }
+    }
+
+    /// Line 1: name and heartbeats. Line 2: state, or else the rack. Line 3: offices, or else the silence. Each line
+    /// has a fixed place, so that nothing moves.
+    fn three_lines(&mut self, broker: &BrokerView, view: &View, silence: Option<Micros>, (left, right): (f64, f64)) {
+        let (y, tone) = (self.rect.y, self.tone());
+        let name = Label::new(left, y + 23.0, 14.0, tone, "").strong();
+        let name = named(name, view.broker_ids.of(broker.id), right - left, 0.0);
+        let line = (right - name.bounds().right() - 6.0).min(44.0);
+        self.labels.push(name);
+        if line >= SHORTEST_LINE {
+            self.heartbeat(broker, view.now_us, Rect::new(right - line, y + 11.0, line, 12.0));
+        }
+        self.badges = place_badges(&offices(broker, view), left, right, y + 58.0);
+        let silent = silence.map(|us| (format!("no heartbeat {}", seconds(us)), seconds(us)));
+        let silent_tone = if broker.unfenced { Tone::Warn } else { Tone::Bad };
+        let line = |tone: Tone, text: String| Label::new(left, y + 41.0, 11.0, tone, text);
+        let second = match (self.standing.word(), &broker.rack) {
+            (Some(word), _) => line(tone, self.said(word, broker))
+                .strong()
+                .or(line(tone, word.to_owned()).strong(), right - left),
+            (None, Some(rack)) if rack.starts_with("rack") => line(Tone::Soft, rack.clone()),
+            (None, Some(rack)) => line(Tone::Soft, format!("rack {rack}")),
+            (None, None) => line(Tone::Soft, format!("leads {}", broker.leads)),
+        };
+        let below = |tone: Tone, text: String| Label::new(left, y + 58.0, 11.0, tone, text);
+        match silent {
+            Some((long, short)) if self.badges.is_empty() => {
+                let short = below(silent_tone, format!("silent {short}"));
+                self.labels.push(below(silent_tone, long).or(short, right - left));
+            }
+            Some((_, short)) => {
+                let beside = Label::new(right, y + 41.0, 10.5, silent_tone, short);
+                let beside = beside.mono().end().of(Aside::Heartbeats);
+                if second.width() <= beside.bounds().x - 6.0 - left {
+                    self.labels.push(beside);
+                }
+            }
+            None if self.standing.is_gone() && self.badges.is_empty() => {
+                let known = if broker.unfenced { "not noticed yet" } else { "fenced" };
+                self.labels.push(below(Tone::Soft, known.to_owned()).fit(right - left));
+            }
+            None => {}
+        }
+        self.labels.push(second.fit(right - left));
+    }
+
+    /// The controller fences a dead broker only when it notices.
+    fn said(&self, word: &str, broker: &BrokerView) -> String {
+        if !broker.unfenced && self.standing != Standing::Fenced {
+            format!("{word}, fenced")
+        } else {
+            word.to_owned()
+        }
+    }
+
+    fn two_lines(&mut self, broker: &BrokerView, view: &View, silence: Option<Micros>, (left, right): (f64, f64)) {
+        let (y, tone) = (self.rect.y, self.tone());
+        let offices = offices(broker, view);
+        let name = Label::new(left, y + 18.0, 13.0, tone, "").strong();
+        let badge = if offices.is_empty() { 0.0 } else { 22.0 };
+        let name = named(name, view.broker_ids.of(broker.id), right - left, badge);
+        self.badges = place_badges(&offices, name.bounds().right() + 4.0, right, y + 17.5);
+        self.labels.push(name);
+        let line = Label::new(left, y + 33.0, 10.0, tone, String::new());
+        match (self.standing.word(), silence) {
+            (Some(word), _) => self.labels.push(line.text(word).fit(right - left)),
+            (None, Some(us)) if right - left >= 40.0 => {
+                self.labels.push(line.text(seconds(us)).tone(Tone::Warn).mono());
+            }
+            _ => self.heartbeat(broker, view.now_us, Rect::new(left, y + 26.0, right - left, 8.0)),
+        }
+    }
+
+    /// One bar for each heartbeat. A silent broker leaves the right end empty.
+    fn heartbeat(&mut self, view: &BrokerView, now: Micros, room: Rect) {
+        for beat in &view.heartbeats_us {
+            let age = now.saturating_sub(*beat) as f64 / SPAN_US;
+            if age < 1.0 {
+                let height = room.h * (1.0 - 0.55 * age);
+                let x = room.right() - 2.0 - age * (room.w - 2.0);
+                self.beats.push(Rect::new(x, room.bottom() - height, 2.0, height));
+            }
+        }
+        self.beat_line = Some(Rect::new(room.x, room.bottom() - 0.5, room.w, 1.0));
+    }
+}
+
+/// The longest name that fits: `Broker 101`, `B101` or `101`. The first one leaves room for a badge.
+fn named(label: Label, id: u32, room: f64, badge: f64) -> Label {
+    let long = label.text(format!("Broker {id}"));
+    if long.width() + badge <= room {
+        return long;
+    }
+    let short = long.text(format!("B{id}")).size(12.0);
+    let bare = short.clone().text(id.to_string()).size(9.0);
+    short.or(bare, room)
+}
+
+/// Time since the last heartbeat, if that is longer than usual.
+fn silence(view: &BrokerView, now: Micros) -> Option<Micros> {
+    let latest = *view.heartbeats_us.first()?;
+    let pauses = view
+        .heartbeats_us
+        .windows(2)
+        .map(|beats| beats[0].saturating_sub(beats[1]));
+    let mut pauses: Vec<Micros> = pauses.collect();
+    pauses.sort_unstable();
+    let pause = if pauses.len() < 2 {
+        FIRST_PAUSE_US
+    } else {
+        pauses[pauses.len() / 2]
+    };
+    let silent = now.saturating_sub(latest);
+    let is_long = silent > PAUSES * pause.max(1_000);
+    (is_long || (!view.unfenced && silent > 0)).then_some(silent)
+}
+
+fn title(broker: &BrokerView, view: &View, standing: Standing, silence: Option<Micros>) -> String {
+    let mut text = format!("Broker {}", view.broker_ids.of(broker.id));
+    if let Some(rack) = &broker.rack {
+        text += &format!(" in {}{rack}", if rack.starts_with("rack") { "" } else { "rack " });
+    }
+    text += &format!(": leads {}", counted(u64::from(broker.leads), "partition"));
+    if broker.coordinates {
+        text += ", coordinates the group";
+    }
+    if broker.parked_produces > 0 {
+        text += &format!(", {} produce requests wait for followers", broker.parked_produces);
+    }
+    if let Some(word) = standing.word() {
+        text += &format!(", {word}");
+        if standing.is_gone() || standing == Standing::Paused {
+            text += &format!(
+                " since {}",
+                seconds(view.now_us.saturating_sub(broker.process_since_us))
+            );
+        }
+    }
+    if !broker.unfenced && standing != Standing::Fenced {
+        text += ", fenced";
+    }
+    if let Some(us) = silence {
+        text += &format!(", no heartbeat for {}", seconds(us));
+    }
+    if broker.disk_bytes_per_s.is_some() {
+        text += ", slow disk";
+    }
+    if broker.heat_permille.is_some() {
+        text += &format!(", load {} of what it can write", load(broker.heat_permille));
+    }
+    if broker.queue_us >= QUEUE_TO_SAY_US {
+        text += &format!(", new writes wait {}", seconds(broker.queue_us));
+    }
+    text.push('.');
+    if let Some(number) = broker.controller {
+        text.push(' ');
+        text += &controller_title(view, number);
+    }
+    text
+}
+
+const LOST: &str = "no active controller: no new leaders";
+const LOST_SHORT: &str = "no active controller";
+
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Quorum {
+    pub label: Option<Label>,
+    pub seats: Vec<Seat>,
+    /// The message that there is no active controller.
+    pub lost: Option<Label>,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Seat {
+    pub number: u8,
+    /// The title describes its role in the quorum.
+    pub badge: Badge,
+    /// Its process is down or paused.
+    pub down: bool,
+}
+
+/// Width of a seat, with the gap to the next one.
+const SEAT: f64 = 24.0;
+
+impl Quorum {
+    /// Empty if the view has no controllers.
+    pub fn new(view: &View, grid: &Grid) -> Self {
+        let Some(Point { x, y }) = grid.quorum else {
+            return Self::default();
+        };
+        let isolated = || view.controllers.iter().filter(|c| c.with_broker.is_none());
+        let count = isolated().count() as f64;
+        // With captions, the line ends where the group does, and the message takes the place of the captions.
+        let right = grid.group.right();
+        let left = if grid.captions.is_some() {
+            right - SEAT * count + 4.0
+        } else {
+            x
+        };
+        let seats: Vec<Seat> = isolated()
+            .enumerate()
+            .map(|(place, controller)| seat(view, controller, left + SEAT * place as f64, y))
+            .collect();
+        let word = if count > 1.0 { "controllers" } else { "controller" };
+        let name = Label::new(left - 6.0, y, 11.0, Tone::Faint, word)
+            .end()
+            .of(Aside::Offices);
+        let labelled = grid.captions.is_some() && !seats.is_empty();
+        let free = if labelled { name.bounds().x - 8.0 } else { right };
+        let from = if grid.captions.is_some() {
+            x
+        } else {
+            left + SEAT * count
+        };
+        let lost = (view.active_controller.is_none() && !view.controllers.is_empty()).then(|| {
+            let long = Label::new(from, y, 11.0, Tone::Bad, LOST).strong();
+            let short = long.clone().text(LOST_SHORT);
+            long.or(short, free - from)
+        });
+        let behind = (grid.low && !seats.is_empty() && lost.is_none()).then(|| name.clone().start().at(from, y));
+        Self {
+            label: labelled.then_some(name).or(behind),
+            seats,
+            lost,
+        }
+    }
+}
+
+fn seat(view: &View, controller: &ControllerView, x: f64, y: f64) -> Seat {
+    let number = controller.number;
+    let down = !matches!(controller.process, ProcessState::Running | ProcessState::ShuttingDown);
+    let kind = match (down, view.active_controller == Some(number)) {
+        (true, _) => Kind::Bad,
+        (false, true) => Kind::Active,
+        (false, false) => Kind::Standby,
+    };
+    let mut badge = Badge::new(x, y, kind, &number.to_string(), controller_title(view, number));
+    badge.rect = Rect::new(x, badge.rect.y, SEAT - 4.0, Badge::HEIGHT);
+    badge.label.at.x = badge.rect.centre().x;
+    Seat { number, badge, down }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn broker(beats: &[Micros]) -> BrokerView {
+        BrokerView {
+            unfenced: true,
+            heartbeats_us: beats.to_vec(),
+            ..super::super::sample::view(1, 3, 0, 1).brokers.remove(2)
+        }
+    }
+
+    #[test]
+    fn silence_is_measured_against_the_usual_pause() {
+        let view = broker(&[6_000_000, 4_000_000, 2_000_000]);
+        assert_eq!(silence(&view, 9_900_000), None);
+        assert_eq!(silence(&view, 11_000_000), Some(5_000_000));
+        assert_eq!(
+            title(&view, &View::default(), Standing::Up, silence(&view, 11_000_000)),
+            "Broker 3 in rack c: leads 1 partition, no heartbeat for 5.0\u{a0}s."
+        );
+    }
+
+    #[test]
+    fn a_broker_that_was_never_heard_is_not_silent() {
+        assert_eq!(silence(&broker(&[]), 99_000_000), None);
+    }
+
+    #[test]
+    fn early_heartbeats_do_not_define_the_usual_pause() {
+        assert_eq!(silence(&broker(&[60_000, 20_000]), 3_000_000), None);
+        assert_eq!(silence(&broker(&[60_000, 20_000]), 5_060_000), Some(5_000_000));
+    }
+}

@@ -1,0 +1,323 @@
+//! Turns a view into rectangles, lines and labels. It is pure, so tests can ask for places without a browser.
+
+use super::cells::{Cell, Seen};
+use super::columns::{BrokerHead, Quorum};
+use super::consumer_box::ConsumerBox;
+use super::consumers::{self, GroupHead};
+use super::focus::Target;
+use super::geometry::{Point, Rect};
+use super::grid::{Counts, Detail, Grid};
+use super::label::{Label, Tone};
+use super::rows::{Row, RowHead};
+use super::standing::Standing;
+use super::strip::Strip;
+use crate::palette::Palette;
+use partitura_engine::base::BrokerId;
+use partitura_engine::observe::{Drain, ReplicaView, View};
+
+/// What a [`View`] does not hold: texts, and figures that are computed over time.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Captions {
+    /// Producers and their rate: `4 reporters · 240 records/s`.
+    pub producers: String,
+    /// How the last key found its partition: at most two lines, of which the last one is the result.
+    pub computation: Vec<String>,
+    /// Set in a lesson that does not speak of keys: then no room is kept for the computation.
+    pub no_computation: bool,
+    /// The assignor of the group: `range`.
+    pub assignor: String,
+    pub drains: Vec<Drain>,
+    /// `buffer.memory` of each producer, in bytes.
+    pub buffer_memory: u64,
+}
+
+/// The drawing of one moment.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Layout {
+    pub grid: Grid,
+    /// CSS pixels for each unit of the drawing: 1, or more in a large window.
+    pub scale: f64,
+    /// Captions of the axes, and messages about what is missing.
+    pub notes: Vec<Label>,
+    /// Controllers with a process of their own.
+    pub quorum: Quorum,
+    pub rows: Vec<RowHead>,
+    pub columns: Vec<BrokerHead>,
+    pub cells: Vec<Cell>,
+    /// Centres of places without a replica.
+    pub blanks: Vec<Point>,
+    pub group: GroupHead,
+    pub consumers: Vec<ConsumerBox>,
+    pub strip: Strip,
+    pub lanes: Vec<Lane>,
+}
+
+impl Captions {
+    pub fn drain(&self, partition: u16) -> Option<&Drain> {
+        self.drains.iter().find(|drain| drain.partition == partition)
+    }
+}
+
+impl Layout {
+    #[cfg(test)]
+    pub fn of(view: &View, palette: &Palette, captions: &Captions, room: (f64, f64)) -> Self {
+        Self::beside(view, palette, captions, room, Counts::of(view))
+    }
+
+    /// Draws a view to the same scale as another one, of which `other` has the counts. The drawing may be higher than the
+    /// room, but never wider.
+    pub fn beside(view: &View, palette: &Palette, captions: &Captions, room: (f64, f64), other: Counts) -> Self {
+        let computes = |counts: Counts| Counts {
+            computes: !captions.no_computation && other.computes,
+            ..counts
+        };
+        let counts = computes(Counts::of(view));
+        let (mut grid, scale) = zoomed(counts.most(computes(other)), room);
+        grid.keep(counts);
+        let share = super::rows::share_of(view);
+        let busiest = view.partitions.iter().map(share).max().unwrap_or(0);
+        let rows = view.partitions.iter().enumerate();
+        let rows = rows
+            .map(|(row, partition)| {
+                let seen = Row {
+                    ids: &view.broker_ids,
+                    partition,
+                    drain: captions.drain(partition.index),
+                    share_permille: share(partition),
+                    busiest_permille: busiest,
+                    limited: counts.limited,
+                    now_us: view.now_us,
+                };
+                RowHead::new(&seen, row, &grid, palette)
+            })
+            .collect();
+        let columns = view.brokers.iter().zip(&grid.columns);
+        let columns = columns
+            .map(|(broker, rect)| BrokerHead::new(broker, view, &grid, *rect))
+            .collect();
+        let cell = |replica| cell(view, replica, &grid, palette);
+        let cells: Vec<Cell> = view.replicas.iter().filter_map(cell).collect();
+        let (group, consumers) = consumers::place(view, captions, &grid);
+        Self {
+            notes: notes(view, &grid),
+            quorum: Quorum::new(view, &grid),
+            rows,
+            columns,
+            blanks: blanks(view, &grid),
+            cells,
+            group,
+            consumers,
+            strip: Strip::new(view, captions, &grid),
+            lanes: lanes(&grid),
+            grid,
+            scale,
+        }
+    }
+
+    /// In CSS pixels.
+    pub fn size(&self) -> (f64, f64) {
+        (self.grid.size.0 * self.scale, self.grid.size.1 * self.scale)
+    }
+
+    /// The place and the description of a thing; `None` if it is not there.
+    fn find(&self, target: Target) -> Option<(Rect, &str)> {
+        Some(match target {
+            Target::Partition(p) => {
+                let row = self.rows.get(self.row(p)?)?;
+                (row.band, &row.title)
+            }
+            Target::Broker(id) => {
+                let column = self.columns.get(self.column(id)?)?;
+                (column.rect, &column.title)
+            }
+            Target::Replica(p, id) => (self.cell(p, id)?.rect, &self.cell(p, id)?.title),
+            Target::Leader(p) => (self.leader(p)?.rect, &self.leader(p)?.title),
+            Target::HighWatermark(p) => (
+                high_watermark(self.leader(p)?, self.grid.detail),
+                &self.leader(p)?.title,
+            ),
+            Target::Producers => (self.strip.rect, &self.strip.title),
+            Target::Computation => (self.strip.computation_rect, &self.strip.title),
+            Target::Consumer(n) => {
+                let consumer = self.consumers.iter().find(|consumer| consumer.number == n)?;
+                (consumer.rect, &consumer.title)
+            }
+            Target::Controller(n) => {
+                let seat = self.quorum.seats.iter().find(|seat| seat.number == n)?;
+                (seat.badge.rect, &seat.badge.title)
+            }
+            Target::Group => (self.group.rect.union(&self.grid.group), &self.group.title),
+            Target::Key(_) => return None,
+        })
+    }
+
+    pub fn highlight(&self, target: Target) -> Option<Rect> {
+        match target {
+            Target::Key(key) => self.places_of(key).next(),
+            _ => self.find(target).map(|(place, _)| place),
+        }
+    }
+
+    pub fn title(&self, target: Target) -> Option<&str> {
+        self.find(target).map(|(_, title)| title)
+    }
+
+    pub fn cell(&self, partition: u16, broker: BrokerId) -> Option<&Cell> {
+        self.cells
+            .iter()
+            .find(|cell| cell.partition == partition && cell.broker == broker)
+    }
+
+    /// The cell with the crown.
+    pub fn leader(&self, partition: u16) -> Option<&Cell> {
+        self.cells
+            .iter()
+            .find(|cell| cell.partition == partition && cell.role.has_crown())
+    }
+
+    pub fn column(&self, broker: BrokerId) -> Option<usize> {
+        self.columns.binary_search_by_key(&broker, |column| column.broker).ok()
+    }
+
+    pub fn row(&self, partition: u16) -> Option<usize> {
+        self.rows.binary_search_by_key(&partition, |row| row.partition).ok()
+    }
+}
+
+/// Larger type in a large window, as long as rows show as much as before.
+fn zoomed(counts: Counts, room: (f64, f64)) -> (Grid, f64) {
+    let plain = Grid::new(counts, room);
+    let most = (room.0 / 880.0).min(room.1 / 720.0).clamp(1.0, 2.0);
+    let mut scale = (most * 8.0).floor() / 8.0;
+    while scale > 1.0 {
+        let grid = Grid::new(counts, (room.0 / scale, room.1 / scale));
+        if grid.detail == plain.detail && grid.roomy == plain.roomy && grid.size.1 <= room.1 / scale + 0.5 {
+            return (grid, scale);
+        }
+        scale -= 0.125;
+    }
+    (plain, 1.0)
+}
+
+fn cell(view: &View, replica: &ReplicaView, grid: &Grid, palette: &Palette) -> Option<Cell> {
+    let row = view.partitions.iter().position(|row| row.index == replica.partition)?;
+    let column = view.brokers.iter().position(|broker| broker.id == replica.broker)?;
+    let partition = &view.partitions[row];
+    let leads = |other: &&ReplicaView| other.partition == replica.partition && Some(other.broker) == partition.leader;
+    let seen = Seen {
+        ids: &view.broker_ids,
+        replica,
+        partition,
+        leader_end: view.replicas.iter().find(leads).map(|leader| leader.log_end),
+        standing: Standing::of(&view.brokers[column], view),
+        unfenced: view.brokers[column].unfenced,
+        limited: grid.limited,
+        now_us: view.now_us,
+    };
+    Some(Cell::new(&seen, grid, grid.cell(row, column), palette))
+}
+
+fn high_watermark(cell: &Cell, detail: Detail) -> Rect {
+    let Some(line) = cell.watermark else { return cell.rect };
+    let bottom = if detail == Detail::Full {
+        cell.rect.bottom() - 4.0
+    } else {
+        line.bottom
+    };
+    let (left, right) = ((line.x - 24.0).max(cell.rect.x), (line.x + 24.0).min(cell.rect.right()));
+    Rect::new(left, line.top, right - left, bottom - line.top)
+}
+
+/// A line along which records travel.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Lane {
+    /// Left end.
+    pub from: Point,
+    pub length: f64,
+    /// Whether it carries replication, and not the records of producers and consumers.
+    pub inner: bool,
+    /// Where it turns at its right end, towards the consumer.
+    pub bend: Option<Point>,
+}
+
+/// Centres of places without a replica, where there is room to mark them.
+pub(super) fn blanks(view: &View, grid: &Grid) -> Vec<Point> {
+    if grid.detail < Detail::Medium {
+        return Vec::new();
+    }
+    let mut blanks = Vec::new();
+    for (row, partition) in view.partitions.iter().enumerate() {
+        for (column, broker) in view.brokers.iter().enumerate() {
+            if !partition.replicas.contains(&broker.id) {
+                blanks.push(grid.cell(row, column).centre());
+            }
+        }
+    }
+    blanks
+}
+
+pub(super) fn lanes(grid: &Grid) -> Vec<Lane> {
+    let mut lanes = Vec::with_capacity(2 * grid.rows);
+    let (Some(first), Some(last)) = (grid.columns.first(), grid.columns.last()) else {
+        return lanes;
+    };
+    for row in 0..grid.rows {
+        let (outer, inner) = grid.lanes(row);
+        // The trunk bends into the first lane.
+        let (left, right) = (grid.trunk() + if row == 0 { 8.0 } else { 0.0 }, grid.descent());
+        let middle = grid.row_top(row) + (grid.cell_height() / 2.0).round();
+        let bend = (grid.detail >= Detail::Medium).then_some(Point::new(grid.group.x, middle));
+        lanes.push(Lane {
+            from: Point::new(left, outer),
+            length: right - left,
+            inner: false,
+            bend,
+        });
+        if grid.detail >= Detail::Medium && grid.columns.len() > 1 {
+            let (left, right) = (first.centre().x, last.centre().x);
+            lanes.push(Lane {
+                from: Point::new(left, inner),
+                length: right - left,
+                inner: true,
+                bend: None,
+            });
+        }
+    }
+    lanes
+}
+
+/// Captions of the axes, and a note while brokers or the topic do not exist.
+pub(super) fn notes(view: &View, grid: &Grid) -> Vec<Label> {
+    let mut notes = Vec::new();
+    let left = grid.columns.first().map_or(grid.heads.0, |column| column.x);
+    if let Some((columns, rows)) = grid.captions {
+        // Without an active controller, this place has the message about that.
+        if view.active_controller.is_some() || view.controllers.is_empty() {
+            let text = "brokers hold the copies";
+            notes.push(Label::new(left, columns, 11.0, Tone::Faint, text));
+        }
+        let width = left - grid.heads.0 - 8.0;
+        notes.push(Label::new(grid.heads.0, rows, 11.0, Tone::Faint, "partitions keep").fit(width));
+        notes.push(Label::new(grid.heads.0, rows + 16.0, 11.0, Tone::Faint, "records in order").fit(width));
+    }
+    if grid.columns.is_empty() || view.partitions.is_empty() {
+        let text = if grid.columns.is_empty() {
+            "No broker is running yet."
+        } else {
+            "The topic does not exist."
+        };
+        notes.push(Label::new(
+            left + 8.0,
+            grid.top + grid.pitch / 2.0,
+            13.0,
+            Tone::Soft,
+            text,
+        ));
+    }
+    notes
+}
+
+#[cfg(test)]
+mod heat_tests;
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,194 @@
+//! Finds the settings that differ between two runs, and derives the titles of the runs from them.
+
+use partitura_engine::setup::{ScopedSetting, Setting};
+use partitura_run::format::{counted, shortened};
+use partitura_run::plan::SEED;
+use partitura_run::{Session, Sides};
+
+/// A setting whose values differ between the two runs.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Difference {
+    /// The setting's name.
+    pub name: &'static str,
+    /// The topic or group that it differs for, if that one is not shown.
+    pub elsewhere: Option<String>,
+    /// The current value on the left.
+    pub left: String,
+    /// The current value on the right.
+    pub right: String,
+}
+
+/// Maximum number of differences in a title.
+const NAMED: usize = 2;
+/// Maximum length of a value in a title, in characters.
+const SHOWN: usize = 24;
+
+/// The settings that differ at this moment, in catalogue order. Only settings that the user has changed can differ.
+#[must_use]
+pub fn differences(left: &Session, right: &Session) -> Vec<Difference> {
+    let plans = [left.plan(), right.plan()];
+    let set = plans
+        .iter()
+        .flat_map(|plan| &plan.settings)
+        .map(|(setting, _)| setting.clone());
+    let mut changed: Vec<ScopedSetting> = set.collect();
+    // Equal actions on both sides make no difference.
+    if plans[0].actions != plans[1].actions {
+        let done = plans.iter().flat_map(|plan| &plan.actions);
+        changed.extend(done.filter_map(|action| {
+            let (of, command) = action.command.split();
+            Some(ScopedSetting {
+                setting: Setting::of_command(command)?.0,
+                of: of.map(str::to_owned),
+            })
+        }));
+    }
+    let seeds = (left.plan().seed, right.plan().seed);
+    let seed = (seeds.0 != seeds.1).then(|| Difference {
+        name: SEED,
+        elsewhere: None,
+        left: seeds.0.to_string(),
+        right: seeds.1.to_string(),
+    });
+    for scoped in changed
+        .iter_mut()
+        .filter(|scoped| scoped.of.is_none() && scoped.setting.is_inherited())
+    {
+        *scoped = left.scoped(scoped.setting);
+    }
+    changed.sort_by_key(ScopedSetting::order);
+    changed.dedup();
+    let settings = changed.iter().map(|scoped| Difference {
+        name: scoped.setting.name,
+        elsewhere: scoped.of.clone().filter(|_| *scoped != left.scoped(scoped.setting)),
+        left: left.value_of(scoped),
+        right: right.value_of(scoped),
+    });
+    seed.into_iter()
+        .chain(settings.filter(|difference| difference.left != difference.right))
+        .collect()
+}
+
+/// The settings that the user chose for the whole run, as a title.
+fn chosen(session: &Session) -> String {
+    let settings = &session.plan().settings;
+    let named = settings.iter().take(NAMED);
+    let named: Vec<String> = named
+        .map(|(setting, value)| format!("{setting} = {}, from the start", shortened(value, SHOWN)))
+        .collect();
+    if named.is_empty() {
+        "unchanged".to_owned()
+    } else {
+        named.join(", ")
+    }
+}
+
+/// The titles of the two runs, such as `key = subject` and `key = salt:8`.
+#[must_use]
+pub fn titles(left: &Session, right: &Session, differences: &[Difference]) -> Sides<String> {
+    if differences.is_empty() {
+        let same = left.plan().actions == right.plan().actions;
+        // One run keeps a value from the start, and the script of the other run has reached the same value meanwhile.
+        if left.plan().settings != right.plan().settings {
+            return Sides {
+                left: chosen(left),
+                right: Some(chosen(right)),
+            };
+        }
+        let right = if same { "the same so far" } else { "other actions" };
+        return Sides {
+            left: "unchanged".to_owned(),
+            right: Some(right.to_owned()),
+        };
+    }
+    let title = |value_of: fn(&Difference) -> &str| {
+        let named = differences.iter().take(NAMED).map(|difference| {
+            let value = value_of(difference);
+            let value = if value.is_empty() { "none" } else { value };
+            format!("{} = {}", difference.name, shortened(value, SHOWN))
+        });
+        let more = differences.len().saturating_sub(NAMED);
+        let more = (more > 0).then(|| format!("and {}", counted(more as u64, "other")));
+        named.chain(more).collect::<Vec<_>>().join(", ")
+    };
+    Sides {
+        left: title(|difference| &difference.left),
+        right: Some(title(|difference| &difference.right)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_lesson::Scenario;
+    use partitura_run::Plan;
+    use std::rc::Rc;
+
+    fn session(settings: &[(&str, &str)]) -> Session {
+        let mut plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
+        for (name, value) in settings {
+            plan.set(Setting::named(name).unwrap(), value).unwrap();
+        }
+        Session::open(plan).unwrap()
+    }
+
+    fn called(left: &Session, right: &Session) -> (String, String) {
+        let titles = titles(left, right, &differences(left, right));
+        (titles.left, titles.right.unwrap())
+    }
+
+    #[test]
+    fn a_value_for_the_whole_run_is_named_even_when_the_other_runs_script_reaches_the_same_value() {
+        let own = session(&[]);
+        let rate = Setting::find("rate").unwrap();
+        let (mut left, mut right) = (session(&[]), session(&[("rate", &last_of_script(&own, rate))]));
+        assert!(
+            right.plan().settings.len() == 1,
+            "though a value that the script comes to"
+        );
+        for side in [&mut left, &mut right] {
+            side.run(own.scenario().until_us, || true);
+        }
+        assert_eq!(left.value(rate), right.value(rate));
+        let (left, right) = called(&left, &right);
+        assert_eq!(left, "unchanged");
+        assert!(
+            right.starts_with("rate = ") && right.ends_with(", from the start"),
+            "{right}"
+        );
+    }
+
+    fn last_of_script(session: &Session, setting: &'static Setting) -> String {
+        let script = session.scenario().setup.commands.iter().rev();
+        let mut values = script.filter_map(|(_, command)| Setting::of_command(command));
+        values.find(|(changed, _)| *changed == setting).unwrap().1
+    }
+
+    #[test]
+    fn the_titles_name_only_the_settings_that_differ() {
+        let left = session(&[("partitions", "8"), ("acks", "1")]);
+        let right = session(&[("partitions", "8"), ("acks", "0"), ("brokers", "5")]);
+        assert_eq!(
+            called(&left, &right),
+            ("brokers = 3, acks = 1".to_owned(), "brokers = 5, acks = 0".to_owned())
+        );
+        let more = session(&[("brokers", "5"), ("rate", "7"), ("consumers", "2")]);
+        assert!(
+            called(&session(&[]), &more).1.ends_with(", and 1 other"),
+            "{:?}",
+            called(&session(&[]), &more)
+        );
+    }
+
+    #[test]
+    fn a_live_setting_differs_from_the_moment_it_changes_on_one_side() {
+        let (left, mut right) = (session(&[]), session(&[]));
+        assert_eq!(called(&left, &right).1, "the same so far");
+        let rate = Setting::named("rate").unwrap();
+        right.set(rate, "777").unwrap();
+        assert_eq!(called(&left, &right).1, "rate = 777");
+        let answer = right.set(rate, &left.value(rate));
+        assert!(answer.is_ok() && differences(&left, &right).is_empty());
+        assert_eq!(called(&left, &right).1, "other actions");
+    }
+}

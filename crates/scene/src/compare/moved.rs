@@ -1,0 +1,112 @@
+//! Finds the keys whose partition differs between two runs.
+
+use partitura_engine::base::KeyId;
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::PartitionWrites;
+
+/// Counts of keys and records whose partition differs between two runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Moved {
+    /// Subjects with records in a partition that holds none of their records in the first run.
+    pub keys: u64,
+    /// Subjects with records in both runs.
+    pub of_keys: u64,
+    /// Records of the second run in such partitions.
+    pub records: u64,
+}
+
+/// Compares the partitions of each subject in two runs. Only the first
+/// [`COUNTED_SUBJECTS`](partitura_engine::trace::Writes::COUNTED_SUBJECTS) subjects are counted by partition.
+#[must_use]
+pub fn moved(first: Focus, second: Focus) -> Moved {
+    let before = &first.writes().partitions;
+    let after = second.writes();
+    let has = |partitions: &[PartitionWrites], key| partitions.iter().any(|partition| partition.about(key) > 0);
+    let mut moved = Moved::default();
+    for (index, _) in after.subjects.iter().enumerate().filter(|(_, about)| about.sent > 0) {
+        let Some(key) = second.dictionary().key_at(index) else {
+            continue;
+        };
+        let Some(there) = same_key(first, second, key).filter(|there| has(before, *there)) else {
+            continue;
+        };
+        let elsewhere = |(partition, counters): (usize, &PartitionWrites)| {
+            let was = before.get(partition).is_some_and(|before| before.about(there) > 0);
+            if was { 0 } else { counters.about(key) }
+        };
+        let records: u64 = after.partitions.iter().enumerate().map(elsewhere).sum();
+        moved.of_keys += 1;
+        moved.keys += u64::from(records > 0);
+        moved.records += records;
+    }
+    moved
+}
+
+/// Finds a key of the second world in the first one by its text. Usually both have the same id.
+fn same_key(first: Focus, second: Focus, key: KeyId) -> Option<KeyId> {
+    let text = second.dictionary().key_text(key);
+    let texts = first.dictionary();
+    let same = key.index() < texts.key_count() && texts.key_text(key) == text;
+    if same { Some(key) } else { texts.find_key(text) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_engine::base::murmur2::{murmur2, to_positive};
+    use partitura_engine::setup::Setting;
+    use partitura_engine::sim::World;
+    use partitura_lesson::Scenario;
+    use partitura_run::{Plan, Session};
+    use std::rc::Rc;
+
+    const LITTLE: &str = r#"
+format = 1
+id = "little"
+title = "Little"
+summary = "A little run."
+until = 30
+settings = { rate = 100, key = "subject", "own.keys" = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"] }
+"#;
+
+    fn world(settings: &[(&str, &str)]) -> World {
+        let mut plan = Plan::of(Rc::new(Scenario::parse(LITTLE).unwrap()));
+        for (name, value) in settings {
+            plan.set(Setting::named(name).unwrap(), value).unwrap();
+        }
+        let mut session = Session::open(plan).unwrap();
+        session.run(5_000_000, || true);
+        session.world().clone()
+    }
+
+    #[test]
+    fn no_key_moves_if_the_partition_count_is_the_same() {
+        let moved = moved(
+            world(&[("partitions", "6")]).first(),
+            world(&[("partitions", "6"), ("acks", "1")]).first(),
+        );
+        assert_eq!(
+            moved,
+            Moved {
+                keys: 0,
+                of_keys: 10,
+                records: 0
+            }
+        );
+    }
+
+    #[test]
+    fn with_more_partitions_only_keys_with_another_hash_remainder_move() {
+        let moved = moved(
+            world(&[("partitions", "6")]).first(),
+            world(&[("partitions", "12")]).first(),
+        );
+        let moves = |key: &u8| {
+            let hash = to_positive(murmur2(&[*key]));
+            hash % 6 != hash % 12
+        };
+        let expected = (b'a'..=b'j').filter(moves).count() as u64;
+        assert!(expected > 0 && moved.records > 0);
+        assert_eq!((moved.keys, moved.of_keys), (expected, 10));
+    }
+}

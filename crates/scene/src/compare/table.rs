@@ -1,0 +1,261 @@
+//! The comparison table: one row per measure with both values, and the better side where that is clear.
+
+use super::moved::{Moved, moved};
+use partitura_engine::base::KeyId;
+use partitura_engine::observe::{Better, Measure, Readings, Unit};
+use partitura_run::format::{capitalised, grouped, with_unit};
+use partitura_run::{Session, Side};
+
+use partitura_engine::sim::Focus;
+
+/// The comparison in sections.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Table {
+    /// The sections.
+    pub groups: Vec<Group>,
+}
+
+/// A section of the table.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Group {
+    /// The text of the heading.
+    pub title: &'static str,
+    /// The rows.
+    pub rows: Vec<Row>,
+}
+
+/// One compared measure.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Row {
+    /// The measure's id.
+    pub id: &'static str,
+    /// The label of the row.
+    pub name: &'static str,
+    /// An explanation of the measure and how it is counted.
+    pub about: String,
+    /// The value on the left.
+    pub left: Cell,
+    /// The value on the right.
+    pub right: Cell,
+    /// The side with the better value, if the difference is clear.
+    pub better: Option<Side>,
+}
+
+/// The value of one side.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Cell {
+    /// The number. `None` if the measure has no value in this run.
+    pub value: Option<u64>,
+    /// The formatted number.
+    pub text: String,
+    /// The key that the value belongs to, if the row is about a single key.
+    pub of: Option<String>,
+}
+
+impl Table {
+    /// Compares the current figures of two runs.
+    #[must_use]
+    pub fn of(left: &Session, right: &Session) -> Self {
+        let worlds = [left.focus(), right.focus()];
+        let mut readings = worlds.map(Readings::of);
+        let mut groups: Vec<Group> = Vec::new();
+        for (measure, compared) in Measure::all().filter_map(|measure| Some((measure, measure.compared?))) {
+            let cells = readings
+                .each_mut()
+                .map(|side| cell(side.get(measure, None, None), measure.unit));
+            let about = capitalised(measure.about) + ".";
+            let row = row(measure.name, compared.label, &about, compared.better, cells);
+            match groups.last_mut().filter(|group| group.title == compared.section) {
+                Some(group) => group.rows.push(row),
+                None => groups.push(Group {
+                    title: compared.section,
+                    rows: vec![row],
+                }),
+            }
+        }
+        if let Some(order) = groups.iter_mut().find(|group| group.title == "Order") {
+            order.rows.insert(1, worst(worlds));
+            order.rows.push(reads(worlds));
+            order.rows.extend(moves(moved(worlds[0], worlds[1])));
+        }
+        Self { groups }
+    }
+}
+
+fn row(id: &'static str, name: &'static str, about: &str, better: Better, [left, right]: [Cell; 2]) -> Row {
+    Row {
+        id,
+        name,
+        about: about.to_owned(),
+        better: better_side(better, left.value, right.value),
+        left,
+        right,
+    }
+}
+
+fn cell(value: Option<u64>, unit: Unit) -> Cell {
+    Cell {
+        value,
+        text: value.map_or_else(|| "–".to_owned(), |n| with_unit(n, unit)),
+        of: None,
+    }
+}
+
+/// The key with the most records out of order in each run.
+fn worst(worlds: [Focus; 2]) -> Row {
+    let cells = worlds.map(|world| {
+        let worst = most(world, |world, key| world.reads().about(key).out_of_order);
+        Cell {
+            of: worst.map(|(key, _)| world.dictionary().key_text(key).to_string()),
+            ..cell(Some(worst.map_or(0, |(_, count)| count)), Unit::Count)
+        }
+    });
+    let about = "The key with the most records out of order, and their number.";
+    row("worst", "of the worst key", about, Better::Less, cells)
+}
+
+/// Number of partitions that a total for the left run's busiest key must read.
+fn reads(worlds: [Focus; 2]) -> Row {
+    const ABOUT: &str = "Partitions with records about the busiest key. To add them up, all of these must be read.";
+    let busiest = most(worlds[0], |world, key| world.writes().about(key).sent);
+    let key = busiest.map(|(key, _)| &**worlds[0].dictionary().key_text(key));
+    let measure = Measure::named("partitions_of_key").ok();
+    let cells = worlds.map(|world| {
+        let known = key.filter(|key| world.dictionary().find_key(key).is_some());
+        let partitions = known.and_then(|key| Some(measure?.read(world, None, Some(key))));
+        cell(partitions, Unit::Count)
+    });
+    let about = key.map_or_else(|| ABOUT.to_owned(), |key| format!("{ABOUT} The key is {key}."));
+    row("reads", "reads for a total", &about, Better::Less, cells)
+}
+
+/// The keys and records whose partition differs from the left run.
+fn moves(moved: Moved) -> [Row; 2] {
+    let count = |id, name, about, n| {
+        let cells = [None, Some(n)].map(|n| cell(n, Unit::Count));
+        row(id, name, about, Better::Neither, cells)
+    };
+    let about =
+        "Keys that go to another partition than on the left. Their old records stay behind, so their order ends there.";
+    let mut keys = count("moved-keys", "keys moved", about, moved.keys);
+    keys.right.text += &format!(" of {}", grouped(moved.of_keys));
+    let about = "Records that went to another partition than on the left.";
+    [keys, count("moved-records", "records moved", about, moved.records)]
+}
+
+/// The key with the highest count, and that count. The earlier key wins a tie. `None` if all counts are zero.
+fn most(world: Focus, count: fn(Focus, KeyId) -> u64) -> Option<(KeyId, u64)> {
+    let subjects = (0..world.writes().subjects.len())
+        .rev()
+        .filter_map(|index| world.dictionary().key_at(index));
+    let most = subjects
+        .map(|key| (key, count(world, key)))
+        .max_by_key(|(_, count)| *count);
+    most.filter(|(_, most)| *most > 0)
+}
+
+/// The side with the better value. Differences of less than 2 % count as chance.
+fn better_side(better: Better, left: Option<u64>, right: Option<u64>) -> Option<Side> {
+    let (left, right) = (left?, right?);
+    let is_clear = left.abs_diff(right).saturating_mul(50) >= left.max(right) && left != right;
+    let less = if left < right { Side::Left } else { Side::Right };
+    match better {
+        Better::Less if is_clear => Some(less),
+        Better::More if is_clear => Some(less.other()),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_engine::setup::{Setting, parse_action};
+    use partitura_engine::sim::Command;
+    use partitura_lesson::Scenario;
+    use partitura_run::Plan;
+    use std::rc::Rc;
+
+    fn run(settings: &[(&str, &str)]) -> Session {
+        let mut plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
+        for (name, value) in settings {
+            plan.set(Setting::named(name).unwrap(), value).unwrap();
+        }
+        let mut session = Session::open(plan).unwrap();
+        session.run(6_000_000, || true);
+        session
+    }
+
+    fn find<'a>(table: &'a Table, id: &str) -> &'a Row {
+        let mut rows = table.groups.iter().flat_map(|group| &group.rows);
+        rows.find(|row| row.id == id).unwrap_or_else(|| panic!("no row {id}"))
+    }
+
+    #[test]
+    fn without_keys_the_load_is_even_but_order_is_lost_and_each_total_reads_all_partitions() {
+        let keys = [
+            ("partitions", "4"),
+            ("keys", "hot:60"),
+            ("rate", "400"),
+            ("processing.ms", "1"),
+        ];
+        let table = Table::of(
+            &run(&[&keys[..], &[("key", "subject")]].concat()),
+            &run(&[&keys[..], &[("key", "none"), ("linger.ms", "5")]].concat()),
+        );
+        for (id, better) in [("skew", Some(Side::Right)), ("reads", Some(Side::Left)), ("sent", None)] {
+            assert_eq!(find(&table, id).better, better, "{id}: {:?}", find(&table, id));
+        }
+        assert_eq!(find(&table, "reads").left.value, Some(1));
+        assert_eq!(find(&table, "reads").right.value, Some(4));
+        assert_eq!(find(&table, "out_of_order").left.value, Some(0));
+        assert!(find(&table, "moved-keys").right.value > Some(0));
+        assert_eq!(find(&table, "moved-keys").left.text, "–");
+    }
+
+    #[test]
+    fn a_run_compared_with_itself_has_no_better_side() {
+        let (left, right) = (run(&[]), run(&[]));
+        let table = Table::of(&left, &right);
+        let rows: Vec<_> = table.groups.iter().flat_map(|group| &group.rows).collect();
+        assert_eq!(rows.len(), 32);
+        assert!(rows.iter().all(|row| row.better.is_none()));
+        assert_eq!(find(&table, "sent").left, find(&table, "sent").right);
+        assert_eq!(find(&table, "moved-records").right.value, Some(0));
+    }
+
+    #[test]
+    fn added_partitions_count_towards_the_skew_while_they_are_empty() {
+        let settings = [("partitions", "4"), ("rate", "400")];
+        let (left, mut right) = (run(&settings), run(&settings));
+        right.act(Command::AddPartitions(8)).unwrap();
+        right.run(6_500_000, || true);
+        let table = Table::of(&left, &right);
+        let skew = find(&table, "skew");
+        assert!(skew.right.value > skew.left.value.map(|left| left * 3 / 2), "{skew:?}");
+    }
+
+    #[test]
+    fn records_lost_with_a_disk_do_not_count_as_lag() {
+        let mut session = run(&[("replication.factor", "1"), ("rate", "400")]);
+        for action in ["lose-disk:b1", "start:b1"] {
+            session.act(parse_action(action).unwrap()).unwrap();
+            session.run(session.now() + 500_000, || true);
+        }
+        let lag = session.focus().view().partitions.iter().map(|row| row.lag).sum();
+        let table = Table::of(&session, &session);
+        assert_eq!(find(&table, "lag").left.value, Some(lag));
+    }
+
+    #[test]
+    fn a_tiny_difference_does_not_make_a_side_better() {
+        assert_eq!(better_side(Better::Less, Some(1_000), Some(1_010)), None);
+        assert_eq!(better_side(Better::Less, Some(1_000), Some(1_100)), Some(Side::Left));
+        assert_eq!(
+            better_side(Better::Less, Some(1), Some(0)),
+            Some(Side::Right),
+            "one lost record is one too many"
+        );
+        assert_eq!(better_side(Better::More, Some(10), Some(20)), Some(Side::Right));
+        assert_eq!(better_side(Better::Less, None, Some(20)), None);
+    }
+}

@@ -1,0 +1,243 @@
+//! The chart: lanes over time, bands for rebalances, and the axis.
+
+use super::lanes::{Lane, of_members, of_partitions};
+use super::scene::{Past, Told};
+use partitura_engine::base::{EventId, Micros};
+use partitura_run::format::{lasted, short_moment};
+use partitura_run::view_id::Reading;
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Chart {
+    pub width: f64,
+    pub height: f64,
+    /// Upper edge of the lanes.
+    pub top: f64,
+    /// Lower edge of the lanes.
+    pub bottom: f64,
+    pub axis: Axis,
+    /// Places and texts of the time axis.
+    pub ticks: Vec<(f64, String)>,
+    pub lanes: Vec<Lane>,
+    /// The oldest first.
+    pub bands: Vec<Band>,
+}
+
+/// Width of the lane names, in a wide and in a narrow chart.
+const NAMES: (f64, f64) = (112.0, 94.0);
+/// Below this width, a chart is narrow.
+const NARROW: f64 = 560.0;
+/// Margin on the right.
+const EDGE: f64 = 18.0;
+/// Height of the texts below the lanes.
+const FOOT: f64 = 20.0;
+
+impl Chart {
+    pub fn of(past: &Past, reading: Reading, width: f64) -> Self {
+        let names = if width < NARROW { NAMES.1 } else { NAMES.0 };
+        let (from_us, until_us) = past.window.at(past.now_us);
+        let axis = Axis {
+            from_us,
+            until_us,
+            now_us: past.now_us,
+            x0: names,
+            x1: (width - EDGE).max(names + 40.0),
+        };
+        let top = f64::from(ROWS) * ROW + 6.0;
+        let lanes = match reading {
+            Reading::Members => of_members(past, &axis, top),
+            Reading::Partitions => of_partitions(past, &axis, top),
+        };
+        let bottom = lanes.last().map_or(top + 40.0, |lane| lane.y + lane.h + 6.0);
+        Self {
+            width,
+            height: bottom + FOOT,
+            top,
+            bottom,
+            ticks: axis.ticks(),
+            bands: bands(past, &axis),
+            lanes,
+            axis,
+        }
+    }
+}
+
+/// Converts moments to places.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Axis {
+    pub from_us: Micros,
+    pub until_us: Micros,
+    /// Nothing is drawn beyond it.
+    pub now_us: Micros,
+    /// Place of the first moment, in pixels.
+    pub x0: f64,
+    /// Place of the last moment, in pixels.
+    pub x1: f64,
+}
+
+/// Least distance of two ticks, in pixels.
+const APART: f64 = 64.0;
+
+impl Axis {
+    /// The place of a moment, clamped to the axis.
+    pub fn x(&self, at: Micros) -> f64 {
+        let at = at.clamp(self.from_us, self.until_us);
+        let span = (self.until_us - self.from_us).max(1);
+        self.x0 + (self.x1 - self.x0) * (at - self.from_us) as f64 / span as f64
+    }
+
+    /// The visible part of a time span.
+    pub fn seen(&self, from: Micros, until: Micros) -> Option<(f64, f64)> {
+        (until >= self.from_us && from <= self.until_us).then(|| (self.x(from), self.x(until)))
+    }
+
+    /// Places and texts.
+    pub fn ticks(&self) -> Vec<(f64, String)> {
+        const STEPS: [Micros; 10] = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
+        let span = (self.until_us - self.from_us).max(1);
+        let most = ((self.x1 - self.x0) / APART).max(1.0) as Micros;
+        let wide = |step: &Micros| span / (step * 1_000_000) < most;
+        let step = STEPS.into_iter().find(wide).unwrap_or(span / 1_000_000 / most + 1) * 1_000_000;
+        let first = self.from_us.div_ceil(step);
+        (first..=self.until_us / step)
+            .map(|n| (self.x(n * step), short_moment(n * step)))
+            .collect()
+    }
+}
+
+/// A rebalance, or several that are too short to show apart.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Band {
+    pub x: f64,
+    /// At least [`NARROWEST`].
+    pub w: f64,
+    /// The event that led to it.
+    pub reason: EventId,
+    /// The generation after it.
+    pub generation: u32,
+    /// Whether it has not ended yet.
+    pub is_open: bool,
+    /// Number of rebalances.
+    pub count: u32,
+    pub label: Option<Label>,
+    pub title: String,
+}
+
+/// Two lines above a band.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Label {
+    pub x: f64,
+    pub w: f64,
+    /// Whether the band is at its right end.
+    pub is_left: bool,
+    /// 0 is the row next to the lanes.
+    pub row: u8,
+    /// `gen 3`, and with room `gen 3 · 2.9 s · 5 moved`.
+    pub first: String,
+    /// The reason.
+    pub second: String,
+}
+
+/// Rows of labels.
+pub const ROWS: u8 = 2;
+/// Height of a row.
+pub const ROW: f64 = 32.0;
+const NARROWEST: f64 = 2.0;
+/// Estimated width of a letter, and of the space around a text.
+const LETTER: f64 = 5.9;
+const AROUND: f64 = 12.0;
+
+/// The visible bands, the oldest first. The newest ones get their labels first.
+pub fn bands(past: &Past, axis: &Axis) -> Vec<Band> {
+    let mut bands: Vec<(Band, &Told)> = Vec::new();
+    for told in &past.rebalances {
+        let one = &told.rebalance;
+        let until = one.until_us.unwrap_or(past.now_us);
+        let Some((from, end)) = axis.seen(one.from_us, until) else {
+            continue;
+        };
+        let w = (end - from).max(NARROWEST);
+        let generation = one.generation;
+        if let Some((last, of)) = bands.last_mut().filter(|(last, _)| from < last.x + NARROWEST) {
+            last.w = (from + w - last.x).max(last.w);
+            last.count += 1;
+            (last.reason, last.generation, last.is_open) = (one.reason, generation, one.until_us.is_none());
+            *of = told;
+            continue;
+        }
+        let band = Band {
+            x: from,
+            w,
+            reason: one.reason,
+            generation,
+            is_open: one.until_us.is_none(),
+            count: 1,
+            label: None,
+            title: String::new(),
+        };
+        bands.push((band, told));
+    }
+    let mut taken: [f64; ROWS as usize] = [f64::INFINITY; ROWS as usize];
+    for (band, told) in bands.iter_mut().rev() {
+        band.title = title(band, told, past);
+        band.label = label(band, told, past, axis, &mut taken);
+    }
+    bands.into_iter().map(|(band, _)| band).collect()
+}
+
+/// The label, in the lowest row with room beside the labels that are there.
+fn label(band: &Band, told: &Told, past: &Past, axis: &Axis, taken: &mut [f64; ROWS as usize]) -> Option<Label> {
+    let (short, long) = first_line(band, told, past);
+    let wide = |text: &str| text.chars().count() as f64 * LETTER + AROUND;
+    let full = wide(&long).max(wide(&told.why));
+    let why = told.why.as_str();
+    let brief = wide(&short).max(wide(why));
+    for (first, second, w) in [(&long, why, full), (&short, why, brief), (&short, "", wide(&short))] {
+        // Without room to the right of its band, it is left of the end of the band.
+        let is_left = band.x + w > axis.x1;
+        let x = if is_left { band.x + band.w - w } else { band.x };
+        // It is left of all labels in its row and above, because their lines go down through its row. Its own line is
+        // left of the labels below.
+        let line = if is_left { x + w } else { x };
+        let free = |row: &usize| {
+            taken[*row..].iter().all(|edge| x + w + 4.0 <= *edge)
+                && taken[..*row].iter().all(|edge| line + 2.0 <= *edge)
+        };
+        let row = (0..taken.len()).find(free);
+        if let (Some(row), true) = (row, x >= axis.x0) {
+            taken[row] = x;
+            return Some(Label {
+                x,
+                w,
+                is_left,
+                row: row as u8,
+                first: first.clone(),
+                second: second.to_owned(),
+            });
+        }
+    }
+    None
+}
+
+/// The short form, and the one with all figures.
+fn first_line(band: &Band, told: &Told, past: &Past) -> (String, String) {
+    let one = &told.rebalance;
+    // The classic protocol knows the new generation only when all members have joined.
+    let short = match one.until_us {
+        None if !past.is_modern => "rebalance".to_owned(),
+        _ => format!("{} {}", if past.is_modern { "epoch" } else { "gen" }, band.generation),
+    };
+    let time = lasted(one.until_us.unwrap_or(past.now_us) - one.from_us);
+    let long = match one.until_us {
+        _ if band.count > 1 => format!("{short} · {} rebalances", band.count),
+        None => format!("{short} · {time} so far"),
+        Some(_) => format!("{short} · {time} · {} moved", one.moved),
+    };
+    (short, long)
+}
+
+fn title(band: &Band, told: &Told, past: &Past) -> String {
+    format!("{} · {}. Why?", first_line(band, told, past).1, told.why)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,223 @@
+//! The figures at the head of the room.
+
+use crate::panel::result::Trial;
+use partitura_engine::base::{Micros, PartitionId};
+use partitura_engine::observe::GroupView;
+use partitura_engine::setup::Setting;
+use partitura_engine::trace::GroupHistory;
+use partitura_run::Session;
+use partitura_run::format::{counted, grouped, lasted};
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Figure {
+    /// For tests.
+    pub id: &'static str,
+    pub name: &'static str,
+    pub value: String,
+    /// More about it.
+    pub note: String,
+    pub is_bad: bool,
+}
+
+fn figure(id: &'static str, name: &'static str, value: impl Into<String>, note: impl Into<String>) -> Figure {
+    Figure {
+        id,
+        name,
+        value: value.into(),
+        note: note.into(),
+        is_bad: false,
+    }
+}
+
+const UNKNOWN: &str = "–";
+
+/// `places` are the partitions that the consumers of the group have owned.
+pub fn figures(
+    group: &GroupView,
+    history: Option<&GroupHistory>,
+    session: &Session,
+    places: &[(PartitionId, String)],
+    now: Micros,
+) -> Vec<Figure> {
+    let is_modern = group.protocol == "consumer";
+    let state = if group.state.is_empty() { UNKNOWN } else { group.state };
+    let members = counted(group.members.into(), "member");
+    let mut standing = figure("state", "State", state, members);
+    standing.is_bad = !matches!(group.state, "Stable" | "");
+    let assignor = if is_modern {
+        Setting::find("group.remote.assignor")
+            .map(|setting| session.value(setting))
+            .unwrap_or_default()
+    } else {
+        assignor_of(session)
+    };
+    let protocol = if group.protocol.is_empty() {
+        UNKNOWN
+    } else {
+        group.protocol
+    };
+    let (epoch, of) = if is_modern {
+        ("Group epoch", "KIP-848")
+    } else {
+        ("Generation", "")
+    };
+    let generation = figure("generation", epoch, group.generation.to_string(), of);
+    let coordinator = group.coordinator.map_or_else(
+        || "none".to_owned(),
+        |broker| format!("broker {}", session.world().setup().broker_ids.of(broker)),
+    );
+    let mut all = vec![
+        standing,
+        figure("protocol", "Protocol", protocol, assignor),
+        generation,
+        figure("coordinator", "Coordinator", coordinator, ""),
+    ];
+    if let Some(history) = history {
+        all.extend(costs(history, places, now));
+    }
+    all
+}
+
+/// The cost of the rebalances.
+fn costs(history: &GroupHistory, places: &[(PartitionId, String)], now: Micros) -> [Figure; 3] {
+    let mut going_us = history.rebalancing_us;
+    if let Some(last) = history.rebalances().next_back().filter(|last| last.until_us.is_none()) {
+        going_us += now - last.from_us;
+    }
+    let took = match going_us {
+        0 => String::new(),
+        us => format!("{} in all", lasted(us)),
+    };
+    let rebalances = figure("rebalances", "Rebalances", grouped(history.rebalanced), took);
+    let free = places
+        .iter()
+        .map(|(place, name)| (history.unowned_us(*place, now), name));
+    let sum: Micros = free.clone().map(|(us, _)| us).sum();
+    let worst = free.max_by_key(|(us, _)| *us).filter(|(us, _)| *us > 0);
+    let note = worst.map(|(us, name)| format!("worst {name} {}", lasted(us)));
+    let mut unowned = figure("unowned", "Without owner", none_or(sum), note.unwrap_or_default());
+    unowned.is_bad = sum > 0;
+    [rebalances, unowned, stopped(history, now)]
+}
+
+fn none_or(us: Micros) -> String {
+    if us == 0 { "never".to_owned() } else { lasted(us) }
+}
+
+/// With an eager assignor, all members stop; with a cooperative one, hardly any.
+fn stopped(history: &GroupHistory, now: Micros) -> Figure {
+    const NAME: &str = "Last rebalance";
+    let Some(last) = history.rebalances().next_back() else {
+        return figure("stopped", NAME, UNKNOWN, "");
+    };
+    let stops = history.stops_of(last, now);
+    if stops.had_work == 0 {
+        return figure("stopped", NAME, UNKNOWN, "all were idle");
+    }
+    let value = format!("{} of {} stopped", stops.stopped, stops.had_work);
+    let note = match stops.longest_us {
+        0 => "no waiting".to_owned(),
+        us => format!("for up to {}", lasted(us)),
+    };
+    Figure {
+        is_bad: stops.stopped > 0,
+        ..figure("stopped", NAME, value, note)
+    }
+}
+
+const PROTOCOL: &str = "group.protocol";
+const STRATEGY: &str = "partition.assignment.strategy";
+
+/// An assignor, or the protocol of KIP-848.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Rival {
+    pub name: &'static str,
+    /// What it does.
+    pub about: &'static str,
+    /// Whether the run uses it.
+    pub is_now: bool,
+    pub trial: Trial,
+}
+
+/// Name and description.
+const ALL: [(&str, &str); 5] = [
+    (
+        "range",
+        "Eager: all members give up all partitions. Each gets a block of each topic, the first members one more.",
+    ),
+    (
+        "roundrobin",
+        "Eager: all members give up all partitions. These are dealt out one by one.",
+    ),
+    (
+        "sticky",
+        "Eager: all members give up all partitions, and get most of them back.",
+    ),
+    (
+        "cooperative-sticky",
+        "Only partitions that move are given up. This takes two rebalances (KIP-429).",
+    ),
+    (
+        KIP_848,
+        "The coordinator moves partitions without stopping the whole group (group.protocol=consumer).",
+    ),
+];
+const KIP_848: &str = "KIP-848";
+
+pub fn rivals(session: &Session) -> Vec<Rival> {
+    let (Some(protocol), Some(strategy)) = (Setting::find(PROTOCOL), Setting::find(STRATEGY)) else {
+        return Vec::new();
+    };
+    let now = if session.value(protocol) == "consumer" {
+        KIP_848.to_owned()
+    } else {
+        assignor_of(session)
+    };
+    let rival = |(name, about): (&'static str, &'static str)| {
+        let settings = match name {
+            KIP_848 => vec![(session.scoped(protocol), "consumer".to_owned())],
+            _ => vec![
+                (session.scoped(protocol), "classic".to_owned()),
+                (session.scoped(strategy), name.to_owned()),
+            ],
+        };
+        Rival {
+            name,
+            about,
+            is_now: name == now,
+            trial: Trial::of(name, &now, settings),
+        }
+    };
+    ALL.into_iter().map(rival).collect()
+}
+
+/// The first assignor in the list. All members have the same list.
+pub fn assignor_of(session: &Session) -> String {
+    let listed = Setting::find(STRATEGY)
+        .map(|setting| session.value(setting))
+        .unwrap_or_default();
+    listed.split(',').next().unwrap_or_default().to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_lesson::Scenario;
+    use partitura_run::Plan;
+    use std::rc::Rc;
+
+    #[test]
+    fn range_is_the_default_and_each_other_assignor_is_a_trial() {
+        let plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
+        let all = rivals(&Session::open(plan.clone()).unwrap());
+        let now = |all: &[Rival]| -> Vec<&str> {
+            let now = all.iter().filter(|rival| rival.is_now);
+            now.map(|rival| rival.name).collect()
+        };
+        assert_eq!((all.len(), now(&all).len()), (5, 1));
+        for rival in &all {
+            let other = rival.trial.plan(&plan).unwrap();
+            assert_eq!(now(&rivals(&Session::open(other.clone()).unwrap())), [rival.name]);
+        }
+    }
+}

@@ -1,0 +1,314 @@
+//! The lanes of the chart: the states and partitions of each member, or the owners of each partition.
+
+use super::chart::Axis;
+use super::scene::{Past, Person};
+use partitura_engine::base::{Micros, PartitionId};
+use partitura_engine::trace::{MemberDoes, Span, SpanEnd};
+use partitura_run::format::lasted;
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Lane {
+    /// For tests: `c4`, `P2`.
+    pub id: String,
+    pub consumer: Option<u8>,
+    pub title: String,
+    /// `worker-1`, `working`
+    pub notes: Vec<String>,
+    /// The present state of a member.
+    pub does: Option<MemberDoes>,
+    /// Whether the process of the member was killed.
+    pub is_crashed: bool,
+    pub y: f64,
+    pub h: f64,
+    /// The past states of a member.
+    pub strip: Vec<Piece>,
+    pub bars: Vec<Bar>,
+    /// Times without an owner.
+    pub gaps: Vec<Gap>,
+}
+
+/// A state of a member.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Piece {
+    pub x: f64,
+    pub w: f64,
+    pub does: MemberDoes,
+    /// Duration.
+    pub long_us: Micros,
+}
+
+/// A period of ownership, or several that are too short to show apart.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Bar {
+    pub x: f64,
+    pub w: f64,
+    pub y: f64,
+    pub h: f64,
+    /// Index of its colour.
+    pub ink: u16,
+    /// `None` without room.
+    pub label: Option<String>,
+    pub end: SpanEnd,
+    /// Number of periods.
+    pub count: u32,
+    pub title: String,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Gap {
+    pub x: f64,
+    pub w: f64,
+    pub y: f64,
+    pub h: f64,
+    /// The duration; `None` without room.
+    pub label: Option<String>,
+    pub title: String,
+}
+
+/// Gap between two lanes.
+const BETWEEN: f64 = 8.0;
+pub const STRIP: f64 = 7.0;
+/// Distance of the bars from the upper edge of a member's lane.
+const ABOVE_BARS: f64 = STRIP + 4.0;
+/// Least height of a lane, for its name.
+const NAME: f64 = 36.0;
+/// Estimated width of a letter.
+const LETTER: f64 = 6.6;
+/// Narrower things are joined with their neighbours.
+const PIXEL: f64 = 1.0;
+
+/// Depends on the number of rows.
+fn bar_height(rows: usize) -> f64 {
+    match rows {
+        0..=28 => 14.0,
+        29..=64 => 11.0,
+        _ => 6.0,
+    }
+}
+
+fn fits(text: &str, width: f64, height: f64) -> bool {
+    height >= 10.0 && text.chars().count() as f64 * LETTER + 8.0 <= width
+}
+
+/// `top` is the upper edge of the first lane.
+pub fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<Lane> {
+    let height = bar_height(past.rows.len());
+    let mut y = top;
+    let lane = |person: &Person| {
+        let own = past.rows.iter().filter(|(consumer, _)| *consumer == person.consumer);
+        let mut bars = Vec::new();
+        let mut rows = 0;
+        for (_, partition) in own {
+            let at = y + ABOVE_BARS + f64::from(rows) * (height + 2.0);
+            let spans = past.spans.iter();
+            let spans = spans.filter(|span| (span.consumer, span.partition) == (person.consumer, *partition));
+            let name = name_of(past, *partition);
+            row(&mut bars, spans, axis, (at, height), |_| {
+                (partition.index, name.to_owned())
+            });
+            rows += 1;
+        }
+        let mut notes = Vec::new();
+        notes.extend(person.instance.clone());
+        notes.push(person.state.clone());
+        let h = (ABOVE_BARS + f64::from(rows) * (height + 2.0)).max(NAME + 12.0 * (notes.len() as f64 - 1.0));
+        let lane = Lane {
+            id: format!("c{}", person.consumer),
+            consumer: Some(person.consumer),
+            title: format!("consumer {}", person.consumer),
+            notes,
+            does: Some(person.does),
+            is_crashed: person.is_crashed,
+            y,
+            h,
+            strip: strip(past, person.consumer, axis),
+            bars,
+            gaps: Vec::new(),
+        };
+        y += h + BETWEEN;
+        lane
+    };
+    past.people.iter().map(lane).collect()
+}
+
+/// `top` is the upper edge of the first lane.
+pub fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<Lane> {
+    let height = bar_height(past.places.len()).max(10.0);
+    let mut y = top;
+    let lane = |(partition, name): &(PartitionId, String)| {
+        let mut spans: Vec<&Span> = past.spans.iter().filter(|span| span.partition == *partition).collect();
+        spans.sort_by_key(|span| span.from_us);
+        let mut bars = Vec::new();
+        // Two members own a partition while one of them has not noticed its loss. Then their bars are below each other.
+        let mut rows: Vec<Vec<&Span>> = Vec::new();
+        for span in &spans {
+            let free = |row: &&mut Vec<&Span>| row.last().is_none_or(|last| last.until_us <= span.from_us);
+            match rows.iter_mut().find(free) {
+                Some(row) => row.push(span),
+                None => rows.push(vec![span]),
+            }
+        }
+        for (place, spans) in rows.iter().enumerate() {
+            let at = y + place as f64 * (height + 2.0);
+            let ink = |span: &Span| (u16::from(span.consumer).wrapping_sub(1), format!("c{}", span.consumer));
+            row(&mut bars, spans.iter().copied(), axis, (at, height), ink);
+        }
+        let h = rows.len().max(1) as f64 * (height + 2.0) - 2.0;
+        let lane = Lane {
+            id: name.clone(),
+            consumer: None,
+            title: name.clone(),
+            notes: Vec::new(),
+            does: None,
+            is_crashed: false,
+            y,
+            h,
+            strip: Vec::new(),
+            bars,
+            gaps: gaps(&spans, axis, (y, height), name),
+        };
+        y += h + BETWEEN;
+        lane
+    };
+    past.places.iter().map(lane).collect()
+}
+
+fn name_of(past: &Past, partition: PartitionId) -> &str {
+    let found = past.places.iter().find(|(place, _)| *place == partition);
+    found.map_or("?", |(_, name)| name)
+}
+
+fn strip(past: &Past, consumer: u8, axis: &Axis) -> Vec<Piece> {
+    let mut pieces: Vec<Piece> = Vec::new();
+    for spell in past.spells.iter().filter(|spell| spell.consumer == consumer) {
+        let Some((from, until)) = axis.seen(spell.from_us, spell.until_us) else {
+            continue;
+        };
+        let long_us = spell.until_us - spell.from_us;
+        match pieces.last_mut() {
+            Some(last) if until - last.x < PIXEL || last.does == spell.does => {
+                last.w = (until - last.x).max(0.0);
+                last.long_us += long_us;
+            }
+            _ => pieces.push(Piece {
+                x: from,
+                w: until - from,
+                does: spell.does,
+                long_us,
+            }),
+        }
+    }
+    pieces
+}
+
+/// Bars in one row, which do not overlap.
+fn row<'s>(
+    bars: &mut Vec<Bar>,
+    spans: impl Iterator<Item = &'s Span>,
+    axis: &Axis,
+    (y, h): (f64, f64),
+    ink_of: impl Fn(&Span) -> (u16, String),
+) {
+    let first = bars.len();
+    for span in spans {
+        let Some((from, until)) = axis.seen(span.from_us, span.until_us) else {
+            continue;
+        };
+        let (ink, name) = ink_of(span);
+        let before = bars.get_mut(first..).and_then(<[Bar]>::last_mut);
+        if let Some(before) =
+            before.filter(|before| until - (before.x + before.w) < PIXEL && from - before.x < 2.0 * PIXEL)
+        {
+            before.w = (until - before.x).max(before.w);
+            (before.end, before.label) = (span.end, None);
+            before.count += 1;
+            before.title = format!("{name}: {} periods, too short to show apart", before.count);
+            continue;
+        }
+        bars.push(Bar {
+            x: from,
+            w: until - from,
+            y,
+            h,
+            ink,
+            label: Some(name.clone()).filter(|name| fits(name, until - from, h)),
+            end: span.end,
+            count: 1,
+            title: title(span, &name),
+        });
+    }
+}
+
+/// `P3: 2.9 s, generation 4, revoked: given up in a rebalance`.
+fn title(span: &Span, name: &str) -> String {
+    let (time, (end, meaning)) = (lasted(span.until_us - span.from_us), ending(span.end));
+    format!("{name}: {time}, from generation {}, {end}: {meaning}", span.generation)
+}
+
+/// Times without an owner, from the first owner on.
+fn gaps(spans: &[&Span], axis: &Axis, (y, h): (f64, f64), name: &str) -> Vec<Gap> {
+    let mut gaps = Vec::new();
+    let mut free_since = None;
+    let mut add = |from: Micros, until: Micros| {
+        let Some((x, end)) = axis.seen(from, until).filter(|(x, end)| end - x >= PIXEL) else {
+            return;
+        };
+        let long = lasted(until - from);
+        let title = format!("{name}: no owner for {long}");
+        gaps.push(Gap {
+            x,
+            w: end - x,
+            y,
+            h,
+            label: Some(long).filter(|long| fits(long, end - x, h)),
+            title,
+        });
+    };
+    for span in spans {
+        if let Some(free) = free_since.filter(|free| *free < span.from_us) {
+            add(free, span.from_us);
+        }
+        free_since = free_since.max(Some(span.until_us));
+    }
+    let owned = spans.iter().any(|span| span.end == SpanEnd::Open);
+    if let Some(free) = free_since.filter(|free| !owned && *free < axis.now_us) {
+        add(free, axis.now_us);
+    }
+    gaps
+}
+
+/// The state of a member as a word, which is also its CSS class, and its meaning.
+pub fn state(does: MemberDoes) -> (&'static str, &'static str) {
+    match does {
+        MemberDoes::Gone => ("gone", "not running"),
+        MemberDoes::Waiting => ("waiting", "waits for its partitions: it joins, or the group rebalances"),
+        MemberDoes::Working => ("working", "reads its partitions"),
+        MemberDoes::Idle => ("idle", "has no partition: there are more members than partitions"),
+        MemberDoes::Paused => ("paused", "its process is frozen: no heartbeats"),
+        MemberDoes::Stalled => ("stalled", "its application hangs: heartbeats, but no poll()"),
+    }
+}
+
+/// How an ownership ended, in a word, and the meaning.
+pub fn ending(end: SpanEnd) -> (&'static str, &'static str) {
+    match end {
+        SpanEnd::Open => ("ongoing", "still the owner"),
+        SpanEnd::Revoked => ("revoked", "given up in a rebalance (onPartitionsRevoked)"),
+        SpanEnd::Lost => ("lost", "removed from the group (onPartitionsLost)"),
+        SpanEnd::Crashed => ("crashed", "its process was killed"),
+        SpanEnd::Closed => ("closed", "closed, and left the group"),
+    }
+}
+
+/// In the legend.
+pub const ENDS: [SpanEnd; 4] = [SpanEnd::Revoked, SpanEnd::Lost, SpanEnd::Crashed, SpanEnd::Closed];
+
+/// In the legend.
+pub const SPELLS: [MemberDoes; 6] = [
+    MemberDoes::Working,
+    MemberDoes::Idle,
+    MemberDoes::Waiting,
+    MemberDoes::Paused,
+    MemberDoes::Stalled,
+    MemberDoes::Gone,
+];

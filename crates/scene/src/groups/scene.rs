@@ -1,0 +1,254 @@
+//! The data of the room at one moment.
+
+use super::described::{self, Printed};
+use super::head::{self, Figure, Rival, rivals};
+use super::lanes::state;
+use crate::brokers::consumer_box::number;
+use crate::brokers::member::Member;
+use partitura_engine::base::{Micros, PartitionId};
+use partitura_engine::observe::{ConsumerView, GroupView, View};
+use partitura_engine::trace::{GroupHistory, MemberDoes, Rebalance, Span, SpanEnd, Spell, Style};
+use partitura_run::Session;
+use partitura_run::account::reason::Reasons;
+use partitura_run::view_id::{Reading, Window};
+use partitura_run::why::Words;
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Scene {
+    pub group: String,
+    /// Names and states.
+    pub groups: Vec<(String, &'static str)>,
+    pub figures: Vec<Figure>,
+    pub reading: Reading,
+    pub past: Past,
+    /// `None` for a group that reads another topic.
+    pub offsets: Option<Printed>,
+    /// The lag in time, for each row of `offsets`.
+    pub lags: Vec<String>,
+    pub members: Printed,
+    /// The members that the open step points at.
+    pub pointed: Vec<u8>,
+    pub rivals: Vec<Rival>,
+}
+
+impl Scene {
+    /// `view` is that of the shown group.
+    pub fn of(session: &Session, view: &View, reading: Reading, window: Window) -> Self {
+        let (world, group) = (session.focus(), &view.group);
+        let (topic, trace) = (&world.topic().name, world.trace());
+        let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));
+        let words = Words {
+            names: world.world().names(),
+            topic: world.topic_id(),
+        };
+        let mut past = history.map_or_else(Past::default, |history| {
+            let people = history.present_spells().map(|spell| {
+                let consumer = view.consumers.iter().find(|one| number(one) == spell.consumer);
+                person(spell.consumer, spell.does, consumer, group)
+            });
+            let mut people: Vec<Person> = people.collect();
+            people.sort_by_key(|person| person.consumer);
+            let reasons = &session.account().reasons;
+            Past::of(history, reasons, view.now_us, window, people, |place| {
+                words.partition(place)
+            })
+        });
+        (past.now_us, past.window) = (view.now_us, window);
+        past.is_modern = group.protocol == "consumer";
+        past.forget_the_gone();
+        let is_of_topic = group.id == world.group().name();
+        Self {
+            groups: view.groups.iter().map(|one| (one.id.clone(), one.state)).collect(),
+            figures: head::figures(group, history, session, &past.places, view.now_us),
+            reading,
+            offsets: is_of_topic.then(|| described::offsets(group, topic)),
+            lags: described::lags(group),
+            members: if is_of_topic {
+                described::members(group, topic)
+            } else {
+                members_elsewhere(group, &past, &words)
+            },
+            pointed: Vec::new(),
+            rivals: rivals(session),
+            group: group.id.clone(),
+            past,
+        }
+    }
+}
+
+/// The members of a group that reads another topic. Only the history knows their partitions.
+fn members_elsewhere(group: &GroupView, past: &Past, words: &Words) -> Printed {
+    let mut group = group.clone();
+    for member in &mut group.member_list {
+        let own = past.spans.iter().filter(|span| span.consumer == member.consumer);
+        let own = own.filter(|span| span.end == SpanEnd::Open);
+        member.assigned = own.map(|span| span.partition.index).collect();
+        member.assigned.sort_unstable();
+    }
+    let topic = past
+        .places
+        .first()
+        .map(|(place, _)| words.names.topic(place.topic).to_string());
+    described::members(&group, &topic.unwrap_or_default())
+}
+
+fn person(consumer: u8, does: MemberDoes, view: Option<&ConsumerView>, group: &GroupView) -> Person {
+    let member = group.member_list.iter().find(|member| member.consumer == consumer);
+    let standing = view
+        .map(Member::of)
+        .filter(|member| !matches!(member, Member::Waiting(_)));
+    Person {
+        consumer,
+        instance: member
+            .and_then(|member| member.instance_id.as_ref())
+            .map(ToString::to_string),
+        is_crashed: standing == Some(Member::Crashed),
+        state: standing
+            .and_then(Member::words)
+            .unwrap_or_else(|| state(does).0.to_owned()),
+        does,
+    }
+}
+
+/// A present or former member.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Person {
+    pub consumer: u8,
+    /// `group.instance.id` of a static member.
+    pub instance: Option<String>,
+    /// Its present state.
+    pub does: MemberDoes,
+    /// Whether its process was killed, and not closed.
+    pub is_crashed: bool,
+    /// Its state in words, more precise than `does`: `200 ms each`.
+    pub state: String,
+}
+
+/// A rebalance with its reason.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Told {
+    pub rebalance: Rebalance,
+    pub why: String,
+}
+
+/// Everything that has not ended yet ends now.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Past {
+    pub now_us: Micros,
+    pub window: Window,
+    /// Whether generations are epochs (KIP-848).
+    pub is_modern: bool,
+    /// By number.
+    pub people: Vec<Person>,
+    /// All partitions that have had an owner, ascending, with their names.
+    pub places: Vec<(PartitionId, String)>,
+    /// Which member has owned which partition, ascending.
+    pub rows: Vec<(u8, PartitionId)>,
+    /// In the order of their ends.
+    pub spans: Vec<Span>,
+    /// The states of each member in order, including times without a process.
+    pub spells: Vec<Spell>,
+    /// The oldest first.
+    pub rebalances: Vec<Told>,
+}
+
+impl Past {
+    /// `called` is the name of a partition.
+    pub fn of(
+        history: &GroupHistory,
+        reasons: &Reasons,
+        now_us: Micros,
+        window: Window,
+        people: Vec<Person>,
+        called: impl Fn(PartitionId) -> String,
+    ) -> Self {
+        let (from_us, _) = window.at(now_us);
+        let mut places = Vec::new();
+        let mut rows = Vec::new();
+        let mut spans: Vec<Span> = Vec::new();
+        for span in history.spans() {
+            insert(&mut places, span.partition);
+            insert(&mut rows, (span.consumer, span.partition));
+            let until_us = if span.end == SpanEnd::Open {
+                now_us
+            } else {
+                span.until_us
+            };
+            spans.push(Span { until_us, ..*span });
+        }
+        // The last period before the window says since when a partition has no owner.
+        let spans = spans.iter().enumerate().filter(|(place, span)| {
+            let is_last = || spans[place + 1..].iter().all(|later| later.partition != span.partition);
+            span.until_us >= from_us || is_last()
+        });
+        let spans: Vec<Span> = spans.map(|(_, span)| *span).collect();
+        let seen = history
+            .rebalances()
+            .filter(|one| one.until_us.is_none_or(|until| until >= from_us));
+        Self {
+            now_us,
+            window,
+            is_modern: false,
+            places: places.into_iter().map(|place| (place, called(place))).collect(),
+            rows,
+            spans,
+            spells: spells(history, now_us, from_us),
+            rebalances: seen
+                .map(|one| Told {
+                    rebalance: *one,
+                    why: reasons.words(one.reason),
+                })
+                .collect(),
+            people,
+        }
+    }
+}
+
+impl Past {
+    /// Drops the members whose process has ended and that have left nothing visible.
+    pub fn forget_the_gone(&mut self) {
+        let (from_us, _) = self.window.at(self.now_us);
+        let Self {
+            people, spells, spans, ..
+        } = self;
+        people.retain(|person| {
+            let seen = |spell: &Spell| spell.consumer == person.consumer && spell.does != MemberDoes::Gone;
+            person.does != MemberDoes::Gone
+                || spells.iter().any(seen)
+                || spans
+                    .iter()
+                    .any(|span| span.consumer == person.consumer && span.until_us >= from_us)
+        });
+        self.rows
+            .retain(|(consumer, _)| self.people.iter().any(|person| person.consumer == *consumer));
+    }
+}
+
+/// Keeps `all` sorted and without duplicates.
+fn insert<T: Ord + Copy>(all: &mut Vec<T>, new: T) {
+    if let Err(place) = all.binary_search(&new) {
+        all.insert(place, new);
+    }
+}
+
+/// The states of the members from then on, including times without a process.
+fn spells(history: &GroupHistory, now: Micros, from: Micros) -> Vec<Spell> {
+    let mut ended: [Option<Micros>; 256] = [None; 256];
+    let mut spells = Vec::new();
+    let present = history.present_spells().map(|spell| Spell { until_us: now, ..spell });
+    for spell in history.past_spells().copied().chain(present) {
+        let before = ended[usize::from(spell.consumer)].replace(spell.until_us);
+        if let Some(before) = before.filter(|before| *before < spell.from_us && spell.from_us >= from) {
+            spells.push(Spell {
+                does: MemberDoes::Gone,
+                from_us: before,
+                until_us: spell.from_us,
+                ..spell
+            });
+        }
+        if spell.until_us >= from {
+            spells.push(spell);
+        }
+    }
+    spells
+}

@@ -1,0 +1,137 @@
+//! Another number of partitions: which keys move, and what that breaks.
+
+use super::figures::Tile;
+use super::words::{part, percent};
+use partitura_engine::base::murmur2::partition_for_key;
+use partitura_keys::{KeyAt, Keys, moved};
+use partitura_run::format::{counted, grouped};
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct MoveRow {
+    pub tile: Tile,
+    pub text: String,
+    pub share: String,
+    /// From and to.
+    pub way: (u32, u32),
+}
+
+/// The effect of another number of partitions.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Change {
+    /// `3 of 12 keys`
+    pub keys: String,
+    pub keys_part: String,
+    pub load_part: String,
+    /// The heaviest of them.
+    pub rows: Vec<MoveRow>,
+    pub more: u64,
+    pub breaks: String,
+    /// Why that many keys move.
+    pub why: Option<String>,
+}
+
+const LISTED: usize = 8;
+const LOOKED_AT: usize = 400;
+
+/// What happens to the keys when a topic with `from` partitions gets `to`.
+pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyAt, usize) -> Tile) -> Change {
+    let moved = moved(keys, from, to);
+    let all = keys.len() as u64;
+    let total = keys.total().weight.max(1);
+    let row = |(rank, at): (usize, KeyAt)| {
+        let way = (keys.partition(at, from), keys.partition(at, to));
+        let weight = keys.tally(at).weight;
+        (way.0 != way.1).then(|| MoveRow {
+            tile: tile(at, rank),
+            text: keys.key(at).to_owned(),
+            share: part((weight * 1000 / total) as u32, weight > 0),
+            way,
+        })
+    };
+    let top = keys.top(LOOKED_AT).into_iter().enumerate();
+    let rows: Vec<MoveRow> = top.filter_map(row).take(LISTED).collect();
+    let keys_permille = (u128::from(moved.keys) * 1000)
+        .checked_div(u128::from(all))
+        .unwrap_or(0) as u32;
+    Change {
+        keys: format!("{} of {}", grouped(moved.keys), counted(all, "key")),
+        keys_part: part(keys_permille, moved.keys > 0),
+        load_part: part(moved.weight_permille, moved.tally.weight > 0),
+        more: moved.keys - rows.len() as u64,
+        rows,
+        breaks: breaks(moved.keys, from, to),
+        why: (moved.expected_permille > 0).then(|| {
+            let expected = percent(u64::from(moved.expected_permille));
+            if moved.only_into_new() {
+                format!(
+                    "{to} is a multiple of {from}: a key stays, or moves to a new partition, never to another old one. \
+                     On average, {expected} of the keys move."
+                )
+            } else {
+                format!(
+                    "{to} is not a multiple of {from}, so keys also move between old partitions. On average, \
+                     {expected} of the keys move. With a multiple, fewer would."
+                )
+            }
+        }),
+    }
+}
+
+fn breaks(moved: u64, from: u32, to: u32) -> String {
+    if from == to {
+        return "Nothing changes.".to_owned();
+    }
+    if to < from {
+        return format!("Kafka cannot remove partitions. For {to}, create a new topic and write all records again.");
+    }
+    if moved == 0 {
+        return "No key moves, so all of them stay in order.".to_owned();
+    }
+    "Old records stay where they are. Only new ones go to the new partition, so a consumer may read a new record of a \
+     key before an old one. Joins and state stores, which work by partition, no longer find these keys."
+        .to_owned()
+}
+
+/// The partition of a key before and after.
+pub fn way(key: &[u8], from: u32, to: u32) -> (u32, u32) {
+    (partition_for_key(key, from), partition_for_key(key, to))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_keys::ONE;
+
+    fn users(count: u32) -> Keys {
+        let names: Vec<String> = (0..count).map(|i| format!("user-{i}")).collect();
+        Keys::weighted(names.iter().map(|name| (name.as_str(), ONE)))
+    }
+
+    fn of(from: u32, to: u32) -> Change {
+        change(&users(1000), from, to, &|_, rank| Tile::of_rank(rank))
+    }
+
+    #[test]
+    fn doubling_moves_about_half_of_the_keys_and_only_to_new_partitions() {
+        let change = of(6, 12);
+        assert!(change.why.unwrap().contains("never to another old one"));
+        assert!(change.rows.iter().all(|row| row.way.1 == row.way.0 + 6));
+        assert!(change.breaks.contains("stay where they are"));
+        assert_eq!(change.rows.len(), LISTED);
+        assert!(change.more > 400);
+    }
+
+    #[test]
+    fn one_more_partition_moves_most_keys() {
+        let change = of(6, 7);
+        assert!(change.keys_part.starts_with('8'), "{}", change.keys_part);
+        assert!(change.why.unwrap().contains("not a multiple"));
+    }
+
+    #[test]
+    fn kafka_cannot_remove_partitions() {
+        assert!(of(6, 4).breaks.contains("cannot remove partitions"));
+        assert_eq!(of(6, 6).breaks, "Nothing changes.");
+        assert_eq!(way(b"user-1", 6, 8), (2, 4));
+    }
+}

@@ -1,0 +1,241 @@
+//! The partition of a key in every client, and whether two services would separate its records.
+
+use super::words::percent;
+use partitura_keys::{Client, ClientHash, Keys, Place, disagreement, places, told_apart};
+use partitura_run::format::grouped;
+
+/// Clients that choose the same partition.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PlaceRow {
+    /// `P3`, or `any`.
+    pub place: String,
+    pub is_javas: bool,
+    /// The first ones by name.
+    pub who: String,
+    pub clients: Vec<ClientRow>,
+}
+
+/// A client with one of its settings.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ClientRow {
+    pub name: &'static str,
+    pub version: String,
+    pub setting: &'static str,
+    pub is_default: bool,
+    /// How it chooses the partition.
+    pub how: String,
+}
+
+/// Java's partition is first. With `wanted`, only clients with this text in name, language, setting or hash.
+pub fn table(key: &[u8], partitions: u32, wanted: &str) -> Vec<PlaceRow> {
+    let wanted = wanted.trim().to_ascii_lowercase();
+    let row = |place: Place| {
+        let is_wanted = |client: &&Client| {
+            let (library, rule) = (client.library, client.partitioner());
+            let texts = [
+                library.name,
+                library.language,
+                client.setting.text,
+                rule.by_key.name(),
+                rule.name,
+            ];
+            texts.iter().any(|text| text.to_ascii_lowercase().contains(&wanted))
+        };
+        let clients: Vec<Client> = place.clients.iter().filter(is_wanted).copied().collect();
+        (!clients.is_empty()).then(|| PlaceRow {
+            place: named(place.partition),
+            is_javas: place.is_javas,
+            who: who(&clients),
+            clients: clients
+                .iter()
+                .map(|client| client_row(*client, place.how(*client, partitions)))
+                .collect(),
+        })
+    };
+    places(key, partitions).into_iter().filter_map(row).collect()
+}
+
+fn client_row(client: Client, how: String) -> ClientRow {
+    let library = client.library;
+    ClientRow {
+        name: library.name,
+        version: [library.language, library.version].join(" "),
+        setting: client.setting.text,
+        is_default: client.is_default(),
+        how,
+    }
+}
+
+fn named(partition: Option<u32>) -> String {
+    partition.map_or("any".to_owned(), |partition| format!("P{partition}"))
+}
+
+/// Most clients that are named in a line.
+const NAMED: usize = 3;
+
+/// The Rust crate is called `kafka`, which is unclear without its language.
+fn name(client: Client) -> String {
+    let name = told_apart(client);
+    if name == "kafka" {
+        return [&name, " (", client.library.language, ")"].concat();
+    }
+    name
+}
+
+/// The first clients with this behaviour by default, or else the first of all.
+fn who(clients: &[Client]) -> String {
+    let defaults = clients.iter().filter(|client| client.is_default());
+    let mut names: Vec<String> = defaults.map(|client| name(*client)).collect();
+    if names.is_empty() {
+        names = clients.iter().map(|client| client.library.name.to_owned()).collect();
+    }
+    names.dedup();
+    let more = names.len().saturating_sub(NAMED);
+    names.truncate(NAMED);
+    let mut text = names.join(", ");
+    if more > 0 {
+        text.push_str(&format!(" and {more} more"));
+    }
+    text
+}
+
+/// Most other partitions in a sentence.
+const PLACES: usize = 3;
+
+/// The consequence for two services that write the same key. `true` for a warning.
+pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
+    if partitions < 2 {
+        return (false, "With one partition, all clients agree.".to_owned());
+    }
+    let mut java = None;
+    let mut others: Vec<Place> = Vec::new();
+    for mut place in places(key, partitions) {
+        if place.is_javas {
+            java = place.partition;
+            continue;
+        }
+        // Clients that ignore all keys separate every key, which is another problem.
+        place
+            .clients
+            .retain(|client| client.is_default() && client.partitioner().by_key.hash().is_some());
+        if !place.clients.is_empty() {
+            others.push(place);
+        }
+    }
+    if others.is_empty() {
+        let text = "All clients that hash keys agree here, by luck: their hashes differ. Another key, or another \
+                    number of partitions, can separate them.";
+        return (false, text.to_owned());
+    }
+    // The partition of most clients comes first.
+    others.sort_by_key(|place| usize::MAX - place.clients.len());
+    others.truncate(PLACES);
+    let other = |place: &Place| {
+        let where_to = place
+            .partition
+            .map_or("any partition".to_owned(), |partition| format!("P{partition}"));
+        format!("one with {} to {where_to}", with(&place.clients))
+    };
+    let others: Vec<String> = others.iter().map(other).collect();
+    let text = format!(
+        "A Java service sends this key to {}, {}. If two of them write it, its records are in two partitions. Then \
+         their order is lost, and joins miss some of them.",
+        named(java),
+        others.join(", ")
+    );
+    (true, text)
+}
+
+/// The common name of these clients, or their names.
+fn with(clients: &[Client]) -> String {
+    if clients.len() > 1 && clients.iter().all(|client| client.library.has_librdkafka) {
+        return "librdkafka’s default".to_owned();
+    }
+    who(clients)
+}
+
+/// With more keys, the comparison would be slow.
+const MOST_COMPARED: usize = 20_000;
+
+/// How much of a load Java and the default of librdkafka put on different partitions.
+pub fn apart(keys: &Keys, partitions: u32) -> Option<String> {
+    if keys.is_empty() || keys.len() > MOST_COMPARED || partitions < 2 {
+        return None;
+    }
+    let apart = disagreement(keys, partitions, ClientHash::Java, ClientHash::ConsistentRandom);
+    Some(format!(
+        "Java and librdkafka’s default disagree about {} of {} keys, which are {} of the load.",
+        grouped(apart.keys),
+        grouped(keys.len() as u64),
+        percent(u64::from(apart.weight_permille))
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn services_that_separate_a_key_get_a_warning() {
+        let (warns, text) = verdict(b"user-1", 7);
+        assert!(warns, "{text}");
+        assert!(text.contains("Java service sends this key to P3"), "{text}");
+        assert!(text.contains("one with librdkafka’s default to P5"), "{text}");
+    }
+
+    #[test]
+    fn java_hashes_the_empty_key_and_librdkafka_does_not() {
+        let (warns, text) = verdict(b"", 6);
+        assert!(warns && text.contains("to any partition"), "{text}");
+    }
+
+    #[test]
+    fn one_partition_needs_no_warning() {
+        assert!(!verdict(b"user-1", 1).0);
+    }
+
+    #[test]
+    fn the_table_has_every_client_and_javas_partition_first() {
+        let rows = table(b"user-2", 6, "");
+        assert_eq!((&*rows[0].place, rows[0].is_javas), ("P2", true));
+        assert_eq!(rows[0].clients[0].name, "KafkaProducer (Apache Kafka)");
+        assert!(rows[0].who.starts_with("KafkaProducer (Apache Kafka), ") && rows[0].who.ends_with(" more"));
+        assert_eq!(
+            rows.iter().map(|row| row.clients.len()).sum::<usize>(),
+            Client::all().count()
+        );
+        assert_eq!(rows.last().map(|row| &*row.place), Some("any"));
+    }
+
+    #[test]
+    fn a_client_is_found_by_its_name_language_setting_or_hash() {
+        let found = |wanted| {
+            let rows = table(b"user-2", 6, wanted).into_iter().flat_map(|row| row.clients);
+            rows.map(|client| client.name).collect::<Vec<_>>()
+        };
+        assert_eq!(found(" Platformatic"), ["@platformatic/kafka"]);
+        assert_eq!(found("SHA-1"), ["pykafka"]);
+        assert_eq!(found("rust").len(), 5);
+        assert!(found("murmur2balancer").iter().all(|name| name.starts_with("kafka-go")));
+        assert_eq!(found("no such client"), [""; 0]);
+    }
+
+    #[test]
+    fn a_warning_names_the_version_that_disagrees() {
+        // kafkajs 2 puts it where Java does.
+        let (warns, text) = verdict(b"user-2", 4);
+        assert!(
+            warns && text.contains("kafkajs 1.16.0") && text.contains("kafka (Rust)"),
+            "{text}"
+        );
+        assert!(!text.contains("kafkajs 2"), "{text}");
+    }
+
+    #[test]
+    fn a_client_that_agrees_only_about_this_key_is_there_by_luck() {
+        let rows = table(b"user-1", 6, "confluent-kafka");
+        let mut clients = rows[0].clients.iter();
+        let how = &clients.find(|client| client.name == "confluent-kafka").unwrap().how;
+        assert_eq!(how, "CRC-32: here by luck");
+    }
+}

@@ -1,0 +1,16 @@
+//! *Where does my key go, and what makes a partition hot?* The path of one key to its partition, the load of each
+//! partition (of the run, or of the person's own file), and the keys that another number of partitions would move.
+//!
+//! All figures come from `partitura-keys` and from the hashes of the engine. **Invariant:** nothing here sends a
+//! request over the network.
+
+pub mod change;
+pub mod clients;
+pub mod figures;
+pub mod run_load;
+pub mod steps;
+pub mod use_own;
+pub mod words;
+
+/// The room shows at most this many partitions. (A run can have 128; Kafka has no such limit.)
+pub const MOST_PARTITIONS: u32 = 256;

@@ -1,0 +1,171 @@
+//! The load of the open run: its keys with their weights.
+
+use super::figures::Tile;
+use crate::palette::Palette;
+use partitura_engine::base::KeyId;
+use partitura_engine::setup::Setting;
+use partitura_keys::{Keys, ONE, Weight};
+use partitura_run::Session;
+
+/// Everything that the load of a run depends on.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MadeFor {
+    run: u64,
+    partitions: u32,
+    keys: Vec<KeyId>,
+    /// The values of [`SETTINGS`].
+    settings: Vec<String>,
+    letters: usize,
+}
+
+/// Besides the keys.
+const SETTINGS: [&str; 4] = ["keys", "key", "own.weights", "partitioner.class"];
+
+#[derive(Debug, Clone)]
+pub struct RunLoad {
+    pub made_for: MadeFor,
+    pub partitions: u32,
+    pub keys: Keys,
+    /// Colour and letter of each key.
+    pub tiles: Vec<Tile>,
+    /// The setting `keys`.
+    pub distribution: String,
+    /// A difference between this run and what the room shows.
+    pub note: Option<String>,
+}
+
+impl PartialEq for RunLoad {
+    fn eq(&self, other: &Self) -> bool {
+        self.made_for == other.made_for
+    }
+}
+
+fn value(session: &Session, name: &str) -> String {
+    Setting::find(name).map_or_else(String::new, |setting| session.value(setting))
+}
+
+impl MadeFor {
+    /// `run` is the number of the run on the desk.
+    pub fn of(session: &Session, run: u64, partitions: u32) -> Self {
+        let world = session.focus();
+        Self {
+            run,
+            partitions,
+            keys: world.keys().to_vec(),
+            settings: SETTINGS.iter().map(|name| value(session, name)).collect(),
+            letters: world.known_keys().len(),
+        }
+    }
+}
+
+impl RunLoad {
+    /// `palette` has the colours and letters of the run.
+    pub fn of(palette: &Palette, made_for: MadeFor) -> Self {
+        let [distribution, key, weights, partitioner] = [0, 1, 2, 3].map(|place| made_for.settings[place].clone());
+        let weights = weights_of(&distribution, &weights, made_for.keys.len());
+        let texts = made_for.keys.iter().map(|key| palette.text(*key));
+        Self {
+            keys: Keys::weighted(texts.zip(weights)),
+            tiles: made_for.keys.iter().map(|key| Tile::of(palette, *key)).collect(),
+            partitions: made_for.partitions,
+            note: note(&key, &partitioner),
+            distribution,
+            made_for,
+        }
+    }
+}
+
+/// A difference between this run and what the room shows.
+fn note(key: &str, partitioner: &str) -> Option<String> {
+    if !matches!(partitioner, "" | "default") {
+        return Some(format!(
+            "This run uses the partitioner {partitioner}. You see where the default would put the keys."
+        ));
+    }
+    match key {
+        "" | "subject" => None,
+        "none" => Some("This run sends records with no key now. You see where they would go with one.".to_owned()),
+        other => Some(format!(
+            "This run changes its keys with {other}. You see where the plain keys would go."
+        )),
+    }
+}
+
+/// The weights of `count` keys for a value of the setting `keys`, as in the engine's sampler.
+fn weights_of(distribution: &str, own: &str, count: usize) -> Vec<Weight> {
+    let (name, argument) = distribution.split_once(':').unwrap_or((distribution, ""));
+    let ranks = 1..=count as Weight;
+    match name {
+        "zipf" => {
+            // As in the engine, in halves: 1 / n^(halves / 2).
+            let halves = match argument {
+                "0.5" => 1,
+                "1" => 2,
+                "1.5" => 3,
+                _ => 4,
+            };
+            let weight = |rank: Weight| (ONE << 32) / (rank.pow(halves) << 32).isqrt().max(1);
+            ranks.map(weight).collect()
+        }
+        "hot" if count > 1 => {
+            let percent = argument.parse::<Weight>().unwrap_or(0).min(100);
+            let others = (100 - percent) * ONE;
+            let weight = |rank| match rank {
+                1 => percent * ONE * (count as Weight - 1),
+                _ => others,
+            };
+            ranks.map(weight).collect()
+        }
+        "weights" => {
+            let mut own = own
+                .split(',')
+                .map(|weight| weight.trim().parse::<Weight>().unwrap_or(0));
+            ranks.map(|_| own.next().unwrap_or(0) * ONE).collect()
+        }
+        _ => vec![ONE; count],
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_lesson::{BUILT_IN, Scenario};
+    use partitura_run::Plan;
+    use std::rc::Rc;
+
+    fn permille(weights: &[Weight]) -> Vec<Weight> {
+        let all: Weight = weights.iter().sum();
+        weights.iter().map(|weight| weight * 1000 / all).collect()
+    }
+
+    #[test]
+    fn weights_are_those_of_the_distribution() {
+        assert_eq!(permille(&weights_of("uniform", "", 4)), [250; 4]);
+        assert_eq!(permille(&weights_of("zipf:1", "", 4)), [480, 240, 159, 120]);
+        assert_eq!(permille(&weights_of("zipf:2", "", 2)), [800, 200]);
+        assert_eq!(permille(&weights_of("hot:60", "", 5)), [600, 100, 100, 100, 100]);
+        assert_eq!(permille(&weights_of("hot:60", "", 1)), [1000]);
+        assert_eq!(permille(&weights_of("weights", "3,1", 3)), [750, 250, 0]);
+    }
+
+    #[test]
+    fn the_keys_of_a_run_have_the_same_letters_as_on_the_stage() {
+        let scenario = Scenario::built_in(BUILT_IN[0].0).map(Rc::new).unwrap();
+        let session = Session::open(Plan::of(scenario)).unwrap();
+        let palette = Palette::new(session.world().dictionary(), session.focus().known_keys());
+        let load = RunLoad::of(&palette, MadeFor::of(&session, 0, 4));
+        let key = session.focus().keys()[0];
+        assert_eq!(load.keys.len(), session.focus().keys().len());
+        assert_eq!(load.keys.key(0), palette.text(key));
+        assert_eq!(load.tiles[0].letters, palette.label(key));
+    }
+
+    #[test]
+    fn a_different_partitioner_or_key_is_reported() {
+        assert_eq!(note("subject", "default"), None);
+        assert_eq!(note("subject", ""), None);
+        assert!(note("none", "").unwrap().contains("no key"));
+        assert!(note("salt:8", "default").unwrap().contains("salt:8"));
+        assert!(note("subject", "round-robin").unwrap().contains("round-robin"));
+    }
+}

@@ -1,0 +1,285 @@
+//! The person's own keys as the workload of a run, and messages about a file.
+
+use super::words::percent;
+use partitura_engine::setup::{Kind, Setting};
+use partitura_keys::{
+    Doubt, Field, Format, Guess, Import, Layout, Placed, Workload, about_schema_id, schema_ids, workload,
+};
+use partitura_run::format::{capitalised, counted, grouped};
+
+/// With more keys, a link could not hold the workload.
+const MOST_KEYS: usize = 1_000;
+
+/// The settings that make these keys the workload.
+pub fn settings(import: &Import, partitions: Option<u32>) -> Vec<(&'static str, String)> {
+    let made = workload(import, MOST_KEYS);
+    let mut settings = vec![
+        ("own.keys", made.own_keys()),
+        ("own.weights", made.own_weights()),
+        ("keys", "weights".to_owned()),
+        ("key", "subject".to_owned()),
+    ];
+    if let Some(rate) = made.rows_per_s {
+        settings.push(("rate", within("rate", rate)));
+    }
+    if let Some(partitions) = partitions {
+        settings.push(("partitions", within("partitions", u64::from(partitions))));
+    }
+    settings
+}
+
+/// Clamps a number to the limits of a setting.
+fn within(name: &str, n: u64) -> String {
+    match Setting::find(name).map(|setting| &setting.kind) {
+        Some(Kind::Number { min, max }) => n.clamp(*min, *max),
+        _ => n,
+    }
+    .to_string()
+}
+
+/// The workload in sentences, with everything that it leaves out.
+pub fn told(import: &Import) -> Vec<String> {
+    let Workload {
+        keys,
+        stand_ins,
+        exact,
+        covered_permille,
+        left_out,
+        rows_per_s,
+        ..
+    } = workload(import, MOST_KEYS);
+    let mut told = vec![format!(
+        "{} with {} of the load.",
+        counted(keys.len() as u64, "key"),
+        percent(u64::from(covered_permille))
+    )];
+    let renamed = "that a run cannot hold (too long, or not plain text). They go to the same partitions";
+    for (before, count, thing, after) in [
+        ("Left out:", left_out.lighter, "key", "with the least load"),
+        ("Short names stand for", stand_ins as u64, "key", renamed),
+        ("Left out:", left_out.weightless, "key", "of weight 0"),
+        ("Left out:", left_out.without_key.rows, "row", "without a key"),
+    ] {
+        told.extend((count > 0).then(|| format!("{before} {} {after}.", counted(count, thing))));
+    }
+    if !exact {
+        told.push("The weights are rounded.".to_owned());
+    }
+    told.push(match rows_per_s {
+        Some(rate) => format!("{} per second, from the times in the rows.", counted(rate, "record")),
+        None => "The rows have no times, so the rate stays as it is.".to_owned(),
+    });
+    told
+}
+
+/// `3 rows, 2 keys`
+pub fn summary(import: &Import) -> String {
+    let mut text = format!(
+        "{}, {}",
+        counted(import.rows, "row"),
+        counted(import.keys.len() as u64, "key")
+    );
+    if import.without_key.rows > 0 {
+        text.push_str(&format!(
+            ". {} without a key: they spread evenly, and are not in the bars",
+            counted(import.without_key.rows, "row")
+        ));
+    }
+    text
+}
+
+/// Whose rule placed the keys, and whether they have a schema.
+pub fn writers(import: &Import, placed: Option<&Placed>) -> Vec<String> {
+    let placed = placed.map(Placed::sentence);
+    let schema = schema_ids(&import.keys).first().map(|id| about_schema_id(*id));
+    placed.into_iter().chain(schema).collect()
+}
+
+/// An assumption about a file, with the opposite one.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Assumption {
+    /// With the question, if there is one.
+    pub text: String,
+    /// The text of the button for the opposite.
+    pub button: String,
+    /// The layout for the opposite.
+    pub layout: Layout,
+}
+
+/// `None` without a doubt, or if the person has chosen another layout.
+pub fn assumption(guess: &Guess, layout: &Layout) -> Option<Assumption> {
+    let Doubt {
+        ask,
+        assumed,
+        otherwise,
+        layout: other,
+    } = guess.doubt.as_ref()?;
+    let (assumed, otherwise, other) = match layout {
+        layout if *layout == guess.layout => (assumed, otherwise, other),
+        layout if layout == other => (otherwise, assumed, &guess.layout),
+        _ => return None,
+    };
+    let ask = ask.map_or(String::new(), |ask| capitalised(ask) + " ");
+    Some(Assumption {
+        text: format!("{ask}Assumed: {assumed}."),
+        button: capitalised(otherwise),
+        layout: other.clone(),
+    })
+}
+
+/// Why a file has no figures; `None` if it has some.
+pub fn problem(import: &Import, layout: &Layout) -> Option<String> {
+    if import.rows == 0 {
+        return Some("There are no rows.".to_owned());
+    }
+    if !import.keys.is_empty() {
+        let weightless = import.keys.total().weight == 0;
+        return weightless.then(|| "All weights are 0: is that the right column?".to_owned());
+    }
+    let rows = grouped(import.rows);
+    if import.bad.total() == import.rows {
+        let last = import.bad.kinds().last();
+        let reason = last.map_or("cannot be read", |(kind, _)| kind.reason());
+        return Some(format!(
+            "None of the {rows} rows can be used: each {reason}. Check the format."
+        ));
+    }
+    Some(format!(
+        "None of the {rows} rows has a key in “{}”. Choose another field.",
+        name(layout)
+    ))
+}
+
+fn name(layout: &Layout) -> String {
+    match (&layout.key, &layout.format) {
+        (_, Format::List) => "the line".to_owned(),
+        (Field::Column(column), Format::Pattern(pattern)) => pattern
+            .fields()
+            .nth(*column)
+            .map_or("the key", |what| what.name())
+            .to_owned(),
+        (Field::Column(column), _) => format!("column {}", column + 1),
+        (Field::Path(path), _) => path.clone(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_keys::{Importer, placed};
+
+    fn import(layout: &Layout, text: &str) -> Import {
+        let mut importer = Importer::new(layout.clone());
+        importer.push(text.as_bytes());
+        importer.finish()
+    }
+
+    fn csv() -> Layout {
+        Layout {
+            format: Format::CSV,
+            ..Layout::list()
+        }
+    }
+
+    #[test]
+    fn a_list_becomes_keys_with_their_counts() {
+        let import = import(&Layout::list(), "a\nb\na\na\n");
+        let settings = settings(&import, Some(8));
+        let value = |name: &str| {
+            settings
+                .iter()
+                .find(|(of, _)| *of == name)
+                .map(|(_, value)| value.as_str())
+        };
+        assert_eq!((value("own.keys"), value("own.weights")), (Some("a\nb\n"), Some("3,1")));
+        assert_eq!(
+            (value("keys"), value("partitions"), value("rate")),
+            (Some("weights"), Some("8"), None)
+        );
+        assert!(told(&import)[0].starts_with("2 keys"), "{:?}", told(&import));
+    }
+
+    #[test]
+    fn numbers_are_clamped_to_the_limits_of_a_run() {
+        assert_eq!(within("partitions", 256), "128");
+    }
+
+    #[test]
+    fn keys_that_are_left_out_are_reported() {
+        let text: String = (0..1_500).map(|i| format!("k{i}\n")).collect();
+        let told = told(&import(&Layout::list(), &text));
+        assert!(
+            told.iter().any(|line| line.contains("500 keys with the least load")),
+            "{told:?}"
+        );
+    }
+
+    #[test]
+    fn keys_that_no_setting_can_hold_get_short_names() {
+        let import = import(&Layout::list(), &format!("a\n{}\n", "x".repeat(1_000)));
+        let told = told(&import);
+        assert!(
+            told.iter().any(|line| line.contains("stand for 1 key that")),
+            "{told:?}"
+        );
+        assert_eq!(settings(&import, None)[1].1, "1,1");
+    }
+
+    #[test]
+    fn an_assumption_can_be_reversed_and_restored() {
+        let guess = partitura_keys::detect(b"\"cart-1\"\t{\"a\":1}\n\"cart-2\"\t{\"a\":2}\n");
+        let first = assumption(&guess, &guess.layout).unwrap();
+        assert_eq!(
+            first.text,
+            "Are the quotes part of the key? Assumed: the quotes are part of the key."
+        );
+        assert_eq!(first.button, "The quotes are not part of the key");
+        let back = assumption(&guess, &first.layout).unwrap();
+        assert_eq!(
+            (back.button.as_str(), &back.layout),
+            ("The quotes are part of the key", &guess.layout)
+        );
+        assert_eq!(assumption(&guess, &Layout::list()), None);
+    }
+
+    #[test]
+    fn a_file_with_partitions_shows_who_placed_the_keys() {
+        let text: String = (0..40)
+            .map(|i| {
+                format!(
+                    "cart-{i}\t{}\n",
+                    partitura_keys::ClientHash::ConsistentRandom
+                        .partition(format!("cart-{i}").as_bytes(), 6)
+                        .unwrap()
+                )
+            })
+            .collect();
+        let guess = partitura_keys::detect(text.as_bytes());
+        let import = import(&guess.layout, &text);
+        let placed = placed(&import.keys, &import.places, None);
+        let told = writers(&import, placed.as_ref());
+        assert!(told.len() == 1 && told[0].contains("consistent_random"), "{told:?}");
+    }
+
+    #[test]
+    fn a_file_without_usable_keys_says_why() {
+        assert_eq!(
+            problem(&import(&csv(), ""), &csv()).as_deref(),
+            Some("There are no rows.")
+        );
+        let wrong = Layout {
+            key: Field::Column(7),
+            ..csv()
+        };
+        let told = problem(&import(&wrong, "a,1\nb,2\n"), &wrong).unwrap();
+        assert!(told.contains("None of the 2 rows"), "{told}");
+        let json = Layout {
+            format: Format::JsonLines,
+            key: Field::Path("user.id".to_owned()),
+            ..csv()
+        };
+        let told = problem(&import(&json, "{\"id\":1}\n"), &json).unwrap();
+        assert!(told.contains("user.id"), "{told}");
+        assert_eq!(problem(&import(&csv(), "a\n"), &csv()), None);
+    }
+}

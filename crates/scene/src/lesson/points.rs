@@ -1,0 +1,149 @@
+//! Finds on the page what a step points at.
+
+use crate::brokers::{Tagged, Target};
+use partitura_engine::base::{BrokerId, Dictionary, KeyId};
+use partitura_engine::observe::View;
+use partitura_lesson::{self as lesson, Pointer};
+use partitura_run::RecordName;
+
+/// What a step points at.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Pointed {
+    pub stage: Vec<Target>,
+    /// Labels beside things on the stage.
+    pub labels: Vec<(Tagged, String)>,
+    /// Labels in the room of the logs: partition, offset, and the text while it is shown.
+    pub offsets: Vec<(u16, u64, Option<String>)>,
+    /// The parts in the room of the system, each with its label while that is shown.
+    pub parts: Vec<(String, Option<String>)>,
+    /// The reader's page.
+    pub page: bool,
+    pub ledger: bool,
+    pub timeline: bool,
+    pub clock: bool,
+    /// By its name in links.
+    pub room: Option<&'static str>,
+    /// The share groups in the room of the queue.
+    pub share_groups: bool,
+    /// The record that is followed in the room of the retries.
+    pub record: Option<RecordName>,
+    /// By name.
+    pub settings: Vec<&'static str>,
+}
+
+/// What a step points at while its question is open: nothing that gives the answer away. A question about a log needs its
+/// room, and the copies in it. A question about the system needs that room.
+pub fn before_the_answer(pointers: &[Pointer]) -> Vec<Pointer> {
+    let log = lesson::Target::Room("log");
+    let is_about_a_log = pointers.iter().any(|pointer| pointer.target == log);
+    let is_needed = |pointer: &&Pointer| {
+        pointer.target == log || matches!(pointer.target, lesson::Target::Replica(..) | lesson::Target::Offset(..))
+    };
+    let is_system = |pointer: &&Pointer| pointer.target == lesson::Target::Room("system");
+    let needed = pointers
+        .iter()
+        .filter(|pointer| is_system(pointer) || is_about_a_log && is_needed(pointer));
+    needed
+        .map(|pointer| Pointer {
+            label: None,
+            ..pointer.clone()
+        })
+        .collect()
+}
+
+/// Resolves the pointers at this moment, and leaves out things that are not there yet. `partition_of` returns the
+/// partition of a record, given its subject and its number there.
+pub fn pointed(
+    pointers: &[Pointer],
+    view: &View,
+    texts: &Dictionary,
+    partition_of: impl Fn(KeyId, u32) -> Option<u16>,
+) -> Pointed {
+    let partitions = u16::try_from(view.partitions.len()).unwrap_or(u16::MAX);
+    let row = |row: &lesson::Row| row.index(partitions);
+    let mut found = Pointed::default();
+    for Pointer { target, label, during } in pointers {
+        let on_stage = match target {
+            lesson::Target::Partition(of) => Some(Target::Partition(row(of))),
+            lesson::Target::Replica(of, broker) => Some(Target::Replica(row(of), BrokerId(*broker))),
+            lesson::Target::Leader(of) => Some(Target::Leader(row(of))),
+            lesson::Target::HighWatermark(of) => Some(Target::HighWatermark(row(of))),
+            lesson::Target::Broker(broker) => Some(Target::Broker(BrokerId(*broker))),
+            lesson::Target::Coordinator => view.group.coordinator.map(Target::Broker),
+            lesson::Target::Producers | lesson::Target::Producer(_) => Some(Target::Producers),
+            lesson::Target::Consumers | lesson::Target::Group => Some(Target::Group),
+            lesson::Target::Consumer(number) => Some(Target::Consumer(*number)),
+            lesson::Target::Key(key) => texts.find_key(key).map(Target::Key),
+            _ => None,
+        };
+        match target {
+            lesson::Target::Page => found.page = true,
+            lesson::Target::Ledger => found.ledger = true,
+            lesson::Target::Timeline => found.timeline = true,
+            lesson::Target::Clock => found.clock = true,
+            lesson::Target::Room(name) => found.room = Some(name),
+            lesson::Target::ShareGroups => found.share_groups = true,
+            lesson::Target::Setting(setting) => found.settings.push(setting.name),
+            lesson::Target::Record(subject, sequence) => {
+                found.record = Some(RecordName {
+                    subject: subject.clone(),
+                    sequence: *sequence,
+                });
+            }
+            _ => {}
+        }
+        found.stage.extend(on_stage);
+        let tagged = match target {
+            lesson::Target::Record(subject, sequence) => texts.find_key(subject).map(|subject| Tagged::Record {
+                subject,
+                sequence: *sequence,
+                partition: partition_of(subject, *sequence),
+            }),
+            _ => on_stage.map(Tagged::Thing),
+        };
+        let label = label.clone().filter(|_| during.contains(&view.now_us));
+        if let lesson::Target::Offset(of, offset) = target {
+            found.offsets.push((row(of), *offset, label.clone()));
+        }
+        match target {
+            lesson::Target::Part(name) => found.parts.push((name.clone(), label.clone())),
+            lesson::Target::Broker(number) => found.parts.push((format!("broker {number}"), label.clone())),
+            _ => {}
+        }
+        found.labels.extend(tagged.zip(label));
+    }
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_target_is_found_in_its_place() {
+        let targets: Vec<Pointer> = ["broker 2", "coordinator", "page", "setting rate", "consumer 3"]
+            .map(|target| Pointer {
+                target: target.parse().unwrap(),
+                label: (target == "broker 2").then(|| "the leader".to_owned()),
+                during: 0..5,
+            })
+            .into();
+        let mut view = View::default();
+        let found = pointed(&targets, &view, &Dictionary::default(), |_, _| None);
+        assert_eq!(
+            found.stage,
+            [Target::Broker(BrokerId(2)), Target::Consumer(3)],
+            "there is no coordinator yet"
+        );
+        assert_eq!(
+            found.labels,
+            [(Tagged::Thing(Target::Broker(BrokerId(2))), "the leader".to_owned())]
+        );
+        assert!(found.page && !found.timeline);
+        assert_eq!(found.settings, ["rate"]);
+        (view.group.coordinator, view.now_us) = (Some(BrokerId(3)), 5);
+        let found = pointed(&targets, &view, &Dictionary::default(), |_, _| None);
+        assert!(found.stage.contains(&Target::Broker(BrokerId(3))));
+        assert!(found.labels.is_empty(), "their time is over");
+    }
+}

@@ -1,0 +1,19 @@
+//! What the page shows of a run, as plain data: rows, rectangles and labels. Each view has a module with its name on
+//! the screen. The app turns a scene into HTML and SVG.
+//!
+//! **Invariant:** nothing here knows a browser, or decides anything about Kafka.
+
+pub mod brokers;
+pub mod compare;
+pub mod groups;
+pub mod keys;
+pub mod lesson;
+pub mod log;
+pub mod menu;
+pub mod palette;
+pub mod panel;
+pub mod queue;
+pub mod retries;
+pub mod slides;
+pub mod system;
+pub mod timeline;

@@ -1,0 +1,94 @@
+//! The transactions in a strip: a bracket from the first record of each to its marker.
+
+use super::strip::{Content, Strip};
+use partitura_engine::base::{Offset, ProducerId};
+use partitura_engine::log::Log;
+use std::ops::Range;
+
+/// Brackets that overlap lie above each other. Those that need a further level are left out.
+const LEVELS: usize = 3;
+
+partitura_run::table! {
+    /// The state of a transaction in one partition, with its CSS class and its word.
+    pub enum Outcome: [&'static str; 2] {
+        Open = ["open", "open"],
+        /// The coordinator has decided, but the marker is not here yet.
+        Decided = ["open", "waits for its marker"],
+        Committed = ["committed", "committed"],
+        Aborted = ["aborted", "aborted"],
+    }
+}
+
+impl Outcome {
+    pub fn class(self) -> &'static str {
+        self.row()[0]
+    }
+
+    pub fn words(self) -> &'static str {
+        self.row()[1]
+    }
+
+    /// The outcome of a producer's transactional record, as the log knows it.
+    pub fn at(log: &Log, producer: ProducerId, offset: Offset) -> Self {
+        let producers = log.producers();
+        let open_from = producers.get(producer).and_then(|state| state.open_from);
+        let mut aborted = producers.aborted_between(offset, offset + 1).into_iter();
+        match open_from {
+            Some(from) if from <= offset => Self::Open,
+            _ if aborted.any(|aborted| aborted.producer_id == producer) => Self::Aborted,
+            _ => Self::Committed,
+        }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Bracket {
+    pub producer: ProducerId,
+    pub columns: Range<usize>,
+    pub level: usize,
+    pub outcome: Outcome,
+}
+
+/// The brackets, by their first columns. `decided` has the producers whose coordinators are sending markers.
+pub fn of(strip: &Strip, log: &Log, decided: &[ProducerId]) -> Vec<Bracket> {
+    let (mut brackets, mut unended): (Vec<Bracket>, Vec<usize>) = Default::default();
+    for (place, column) in strip.columns.iter().enumerate() {
+        let Some(producer) = column.transaction else { continue };
+        let known = unended
+            .iter()
+            .copied()
+            .find(|known| brackets[*known].producer == producer);
+        let own = known.unwrap_or_else(|| {
+            let outcome = match Outcome::at(log, producer, column.offsets.start) {
+                Outcome::Open if decided.contains(&producer) => Outcome::Decided,
+                outcome => outcome,
+            };
+            unended.push(brackets.len());
+            brackets.push(Bracket {
+                producer,
+                columns: place..place,
+                level: 0,
+                outcome,
+            });
+            brackets.len() - 1
+        });
+        brackets[own].columns.end = place + 1;
+        if let Content::Marker { commit } = column.content {
+            brackets[own].outcome = if commit { Outcome::Committed } else { Outcome::Aborted };
+            unended.retain(|other| *other != own);
+        }
+    }
+    let mut ends = [0; LEVELS];
+    brackets.retain_mut(|bracket| {
+        // An open transaction reaches to the end of the log.
+        if matches!(bracket.outcome, Outcome::Open | Outcome::Decided) {
+            bracket.columns.end = bracket.columns.end.max(strip.border(log.end()));
+        }
+        let Some(level) = ends.iter().position(|end| *end <= bracket.columns.start) else {
+            return false;
+        };
+        (ends[level], bracket.level) = (bracket.columns.end, level);
+        true
+    });
+    brackets
+}

@@ -1,0 +1,121 @@
+//! What retention and the cleaner will do to a log, in words.
+
+use super::strip::Frame;
+use partitura_engine::base::Micros;
+use partitura_engine::log::{Breach, Cleanable, LogConfig};
+use partitura_engine::observe::Unit;
+use partitura_engine::server::broker::Replica;
+use partitura_run::format::{counted, grouped, in_words, with_unit};
+
+/// The future of one replica's log.
+pub struct Cleanup<'a> {
+    replica: &'a Replica,
+    now: Micros,
+    /// The broker's next check of retention, and the next round of its cleaner.
+    tasks: [Option<Micros>; 2],
+    cleanable: Cleanable,
+    /// Number of segments that the next check deletes.
+    due: usize,
+}
+
+/// A span of time in its largest unit, rounded up: `4 s`, `7 days`.
+pub fn span(us: Micros) -> String {
+    match us.div_ceil(1_000_000) {
+        seconds @ 0..120 => format!("{seconds} s"),
+        seconds @ 120..7_200 => format!("{} min", seconds.div_ceil(60)),
+        seconds @ 7_200..172_800 => format!("{} h", seconds.div_ceil(3_600)),
+        seconds => format!("{} days", seconds.div_ceil(86_400)),
+    }
+}
+
+/// A setting's time in the largest unit that divides it.
+fn exactly(us: Micros) -> String {
+    let (ms, units) = (
+        us / 1_000,
+        [(86_400_000, "days"), (3_600_000, "h"), (60_000, "min"), (1_000, "s")],
+    );
+    let (size, unit) = units
+        .into_iter()
+        .find(|(size, _)| ms > *size && ms.is_multiple_of(*size))
+        .unwrap_or((1, "ms"));
+    format!("{} {unit}", grouped(ms / size))
+}
+
+/// What a topic keeps, in one or two sentences.
+pub fn policy(config: &LogConfig) -> String {
+    let time = config
+        .retention
+        .0
+        .map(|us| format!("{} after its last record", exactly(us)));
+    let size = config
+        .retention_bytes
+        .0
+        .map(|bytes| format!("when {} are left without it", with_unit(bytes, Unit::Bytes)));
+    let limits: Vec<String> = time.into_iter().chain(size).filter(|_| config.cleanup.delete).collect();
+    let compacts = if config.cleanup.compact {
+        "Compacted: the last record of each key stays. "
+    } else {
+        ""
+    };
+    match (compacts, &limits[..]) {
+        ("", []) => "Every record stays for ever.".to_owned(),
+        (_, []) => compacts.trim_end().to_owned(),
+        _ => format!("{compacts}A segment is deleted {}.", limits.join(", or ")),
+    }
+}
+
+impl<'a> Cleanup<'a> {
+    pub fn of(replica: &'a Replica, now: Micros, tasks: [Option<Micros>; 2]) -> Self {
+        let (log, committed) = (replica.log(), replica.high_watermark());
+        let due = Breach::ALL.map(|breach| log.deletable(breach, committed, now.cast_signed()));
+        Self {
+            replica,
+            now,
+            tasks,
+            cleanable: log.cleanable(committed, now.cast_signed()),
+            due: due.into_iter().max().unwrap_or(0),
+        }
+    }
+
+    /// The CSS class of a frame, and its state in a few words.
+    pub fn state(&self, frame: &Frame) -> (&'static str, String) {
+        let log = self.replica.log();
+        let (place, compacts) = (frame.segments.start, log.config().cleanup.compact);
+        let segment = &log.segments()[place];
+        let left = log
+            .expires_at(segment)
+            .filter(|_| segment.bytes > 0)
+            .map(|at| (at - self.now.cast_signed()).max(0).cast_unsigned());
+        match frame.segments.len() {
+            0 => ("deleted", "deleted".to_owned()),
+            2.. => ("many", counted(frame.segments.len() as u64, "segment")),
+            _ if place < self.due => ("due", "expired".to_owned()),
+            _ if place + 1 == log.segments().len() => ("active", "active".to_owned()),
+            _ if compacts && segment.base < self.cleanable.first_dirty => ("clean", "clean".to_owned()),
+            _ if compacts => ("dirty", "dirty".to_owned()),
+            _ => (
+                "closed",
+                left.map_or("closed".to_owned(), |us| format!("{} left", span(us))),
+            ),
+        }
+    }
+
+    /// What happens to the log next; empty if nothing does soon.
+    pub fn next(&self) -> String {
+        let (log, cleanable) = (self.replica.log(), &self.cleanable);
+        let [check, round] = self.tasks.map(|at| at.map(|at| span(at.saturating_sub(self.now))));
+        let dirty = in_words(cleanable.dirty_permille(), Unit::Permille);
+        match (check, round) {
+            (Some(check), _) if self.due > 0 => {
+                let offset = grouped(log.segment_end(self.due - 1));
+                format!("In {check}, retention deletes everything before offset {offset}.")
+            }
+            (_, Some(round)) if cleanable.is_due => format!("{dirty} dirty: the cleaner starts in {round}."),
+            (_, Some(_)) if log.config().cleanup.compact && cleanable.dirty_bytes > 0 => {
+                let least = in_words(log.config().min_dirty_ratio.0.into(), Unit::Permille);
+                format!("{dirty} dirty: the cleaner waits for more than {least}.")
+            }
+            _ => String::new(),
+        }
+    }
+}

@@ -1,0 +1,48 @@
+//! The files of a log: its segments with their two indexes.
+
+use super::strip::Strip;
+use partitura_engine::log::Log;
+use partitura_engine::observe::Unit;
+use partitura_run::format::{grouped, moment, with_unit};
+
+/// The most entries that are listed of each index.
+const ENTRIES: usize = 3;
+
+pub const HEADS: [&str; 4] = [
+    "Segment",
+    "Size",
+    "Offset index: offset → byte",
+    "Time index: time → offset",
+];
+
+/// A line below [`HEADS`] for each segment with a frame of its own.
+pub fn of(log: &Log, strip: &Strip) -> Vec<[String; 4]> {
+    let single = strip.frames.iter().filter(|frame| frame.segments.len() == 1);
+    let line = |place: usize| {
+        let (segment, indexes) = (&log.segments()[place], log.indexes(place));
+        let offsets = indexes
+            .offsets
+            .iter()
+            .map(|(offset, at)| format!("{} → {}", grouped(*offset), grouped((*at).into())));
+        let times = indexes
+            .times
+            .iter()
+            .map(|(time, offset)| format!("{} → {}", moment((*time).max(0).cast_unsigned()), grouped(*offset)));
+        [
+            format!("{:020}.log", segment.base),
+            with_unit(segment.bytes.into(), Unit::Bytes),
+            listed(offsets.take(ENTRIES).collect(), indexes.offsets.len()),
+            listed(times.take(ENTRIES).collect(), indexes.times.len()),
+        ]
+    };
+    single.map(|frame| line(frame.segments.start)).collect()
+}
+
+fn listed(mut first: Vec<String>, all: usize) -> String {
+    match all - first.len() {
+        0 if all == 0 => return "empty".to_owned(),
+        0 => {}
+        more => first.push(format!("{} more", grouped(more as u64))),
+    }
+    first.join(", ")
+}

@@ -1,0 +1,14 @@
+//! The room *Log* shows the inside of partitions: segments, what retention and compaction do to them, transactions with
+//! their markers, and what each group gets to read.
+//!
+//! [`Scene`] holds the data of one moment. Its size is bounded, however long the logs are. The views render it.
+
+pub mod brackets;
+pub mod cleanup;
+pub mod files;
+pub mod readers;
+pub mod scene;
+pub mod strip;
+pub mod writers;
+
+pub use scene::Scene;

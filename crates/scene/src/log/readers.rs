@@ -1,0 +1,84 @@
+//! What a group has got of a partition.
+
+use super::brackets::Outcome;
+use super::strip::{Content, Strip};
+use partitura_engine::base::PartitionId;
+use partitura_engine::log::Log;
+use partitura_engine::observe::View;
+use partitura_engine::sim::Focus;
+use partitura_engine::wire::IsolationLevel;
+use partitura_run::format::grouped;
+
+/// A group below a strip.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Reader {
+    pub group: String,
+    /// `isolation.level`, if the run has transactions.
+    pub level: &'static str,
+    /// The consumer that owns the partition.
+    pub owner: Option<u8>,
+    /// The [border](Strip::border) up to which it has read.
+    pub reach: usize,
+    /// The columns whose records its application has got.
+    pub got: Vec<usize>,
+    /// Its committed offset and its lag, in words.
+    pub figures: String,
+    /// Records that it has missed or processed twice, in words; empty for none.
+    pub trouble: String,
+}
+
+impl Reader {
+    /// `None` for a group that has no consumers and has never committed.
+    pub fn of(focus: Focus, view: &View, id: PartitionId, (strip, log): (&Strip, &Log)) -> Option<Self> {
+        let group = view.groups.iter().find(|group| group.id == focus.group().name())?;
+        let own = group.partitions.iter().find(|own| own.partition == id.index)?;
+        let mut members = view
+            .consumers
+            .iter()
+            .filter(|consumer| *consumer.group == *group.id)
+            .peekable();
+        if members.peek().is_none() && own.committed.is_none() {
+            return None;
+        }
+        let owned = members
+            .flat_map(|member| &member.owned)
+            .find(|owned| owned.partition == id.index);
+        let position = owned.map(|owned| owned.processed).max(own.committed).unwrap_or(0);
+        let hides = focus.group().consumer.isolation == IsolationLevel::ReadCommitted;
+        let has_got = |place: &usize| {
+            let column = &strip.columns[*place];
+            let offset = column.offsets.start;
+            let is_aborted = |producer| Outcome::at(log, producer, offset) == Outcome::Aborted;
+            matches!(column.content, Content::Record { .. })
+                && focus.has_handled(id, offset)
+                && !(hides && column.transaction.is_some_and(is_aborted))
+        };
+        let committed = own.committed.map_or("no commit".to_owned(), |offset| {
+            format!("committed {}", grouped(offset))
+        });
+        let effects = focus.effects();
+        let troubles = [
+            (effects.lost, "never read"),
+            (effects.repeated, "processed twice"),
+            (effects.ignored, "ignored as repeats"),
+        ];
+        // These are figures of the whole topic.
+        let troubles = troubles.iter().filter(|(count, _)| *count > 0 && id.index == 0);
+        Some(Self {
+            group: group.id.clone(),
+            level: match focus.transactions().next() {
+                None => "",
+                Some(_) if hides => "read_committed",
+                Some(_) => "read_uncommitted",
+            },
+            owner: own.owner,
+            reach: strip.border(position),
+            got: (0..strip.columns.len()).filter(has_got).collect(),
+            figures: format!("{committed} · lag {}", grouped(own.lag)),
+            trouble: troubles
+                .map(|(count, what)| format!("{} {what}", grouped(*count)))
+                .collect::<Vec<_>>()
+                .join(", "),
+        })
+    }
+}

@@ -1,0 +1,332 @@
+//! The data of the room at one moment.
+
+use super::brackets::{self, Bracket, Outcome};
+use super::cleanup::{Cleanup, policy};
+use super::readers::Reader;
+use super::strip::{COLUMNS, Strip, describe};
+use super::writers::{self, Writer};
+use crate::brokers::{Tagged, Target};
+use crate::lesson::points::Pointed;
+use crate::palette::Palette;
+use partitura_engine::apps::application::Guarantee;
+use partitura_engine::base::{BrokerId, NodeId, PartitionId};
+use partitura_engine::log::{Codec, Log, LogConfig};
+use partitura_engine::observe::{Unit, View};
+use partitura_engine::sim::Focus;
+use partitura_run::format::{counted, grouped, with_unit};
+
+/// The most partitions that are shown. If all topics fit, all are shown.
+const PARTITIONS: usize = 8;
+/// The most groups below a strip.
+const READERS: usize = 3;
+
+/// The copy of a partition whose files are shown.
+pub type Opened = (PartitionId, BrokerId);
+
+/// The content of the room.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Scene {
+    pub topics: Vec<Topic>,
+    pub transactions: Vec<Writer>,
+    /// The label of the open step for a writer, or for all producers.
+    pub tags: Vec<(Option<NodeId>, String)>,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Topic {
+    pub name: String,
+    /// Whether it is the topic that the page shows.
+    pub is_shown: bool,
+    /// What it keeps.
+    pub policy: String,
+    /// Whether those are Kafka's defaults.
+    pub is_usual: bool,
+    pub copies: Vec<Copy>,
+    /// Number of partitions for which there is no room.
+    pub hidden: usize,
+    /// The applications that turn its records into those of another topic.
+    pub applications: Vec<Writer>,
+}
+
+/// One replica's log.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Copy {
+    pub id: Opened,
+    /// Its broker and its role.
+    pub place: String,
+    pub is_down: bool,
+    pub strip: Strip,
+    /// For each frame of the strip: its CSS class, and its state in words.
+    pub states: Vec<(&'static str, String)>,
+    /// For each column: the outcome of its transaction.
+    pub outcomes: Vec<Option<Outcome>>,
+    pub brackets: Vec<Bracket>,
+    /// Whether a transaction that has not ended has this partition.
+    pub is_in_transaction: bool,
+    /// The last stable offset and the high watermark, where they are not the end of the log: border and name.
+    pub lines: Vec<(usize, &'static str)>,
+    pub readers: Vec<Reader>,
+    /// Its offsets and its size, in words.
+    pub figures: String,
+    /// What happens to it next.
+    pub next: String,
+    /// The newest batch of a busy log, in words.
+    pub last_batch: String,
+    /// Whether labels and brackets may come. They get their rows at once, so that nothing jumps.
+    pub reserves: [bool; 2],
+    /// Empty unless it is opened.
+    pub files: Vec<[String; 4]>,
+    /// The labels of the open step: for a column, for a group, or for the whole copy.
+    pub tags: Vec<(Place, String)>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Place {
+    Copy,
+    Column(usize),
+    /// By its place in [`Copy::readers`].
+    Reader(usize),
+}
+
+impl Scene {
+    /// The open step of a lesson points at parts of the topic in `shown`.
+    pub fn of(shown: Focus, palette: &Palette, pointed: &Pointed, opened: Option<Opened>) -> Self {
+        let all: usize = shown.topics().map(|topic| usize::from(topic.partition_count())).sum();
+        let is_shown = |topic: &Focus| topic.topic().name == shown.topic().name;
+        let topics: Vec<Focus> = shown
+            .world()
+            .topics()
+            .filter(|topic| all <= PARTITIONS || is_shown(topic))
+            .collect();
+        let views: Vec<View> = topics.iter().map(Focus::view).collect();
+        let nothing = Pointed::default();
+        let topic = |(topic, view): (&Focus, &View)| {
+            let (world, pointed) = if is_shown(topic) {
+                (shown, pointed)
+            } else {
+                (*topic, &nothing)
+            };
+            Reading {
+                world,
+                view,
+                palette,
+                pointed,
+                opened,
+            }
+            .topic(is_shown(topic))
+        };
+        let writers = pointed.labels.iter().filter_map(|(tagged, label)| match tagged {
+            Tagged::Thing(Target::Producers) => Some((None, label.clone())),
+            Tagged::Thing(Target::Consumer(number)) => Some((Some(NodeId::Consumer(*number)), label.clone())),
+            _ => None,
+        });
+        Self {
+            topics: topics.iter().zip(&views).map(topic).collect(),
+            transactions: writers::transactions(shown, &views),
+            tags: writers.collect(),
+        }
+    }
+
+    /// Leaves out the figures and forecasts that would answer an open question.
+    pub fn without_answers(mut self) -> Self {
+        for topic in &mut self.topics {
+            topic.policy.clear();
+            for copy in &mut topic.copies {
+                (copy.figures, copy.next, copy.last_batch) = Default::default();
+                copy.states
+                    .iter_mut()
+                    .filter(|(class, _)| *class == "closed")
+                    .for_each(|(_, words)| words.clear());
+            }
+        }
+        self
+    }
+}
+
+/// What the part of one topic is made from.
+struct Reading<'a> {
+    world: Focus<'a>,
+    view: &'a View,
+    palette: &'a Palette,
+    pointed: &'a Pointed,
+    opened: Option<Opened>,
+}
+
+impl Reading<'_> {
+    /// The leaders, and the other copies that are opened or pointed at. An opened partition is never left out.
+    fn topic(&self, is_shown: bool) -> Topic {
+        let (mut copies, mut hidden) = (Vec::new(), 0);
+        for (partition, topic) in self
+            .view
+            .partitions
+            .iter()
+            .zip(self.world.topic_id().into_iter().cycle())
+        {
+            let id = topic.partition_at(partition.index);
+            if usize::from(id.index) >= PARTITIONS && self.opened.is_none_or(|(opened, _)| opened != id) {
+                hidden += 1;
+                continue;
+            }
+            let first = partition
+                .leader
+                .or(partition.last_known_leader)
+                .or(partition.replicas.first().copied());
+            let is_wanted = |broker: &BrokerId| {
+                self.opened == Some((id, *broker)) || self.pointed.stage.contains(&Target::Replica(id.index, *broker))
+            };
+            let brokers = partition
+                .replicas
+                .iter()
+                .copied()
+                .filter(|broker| Some(*broker) == first || is_wanted(broker));
+            copies.extend(brokers.filter_map(|broker| self.copy((id, broker), Some(broker) == first)));
+        }
+        let config = self
+            .world
+            .leader_of(0)
+            .map_or(&self.world.topic().log, |leader| leader.log().config());
+        Topic {
+            name: self.world.topic().name.clone(),
+            is_shown,
+            policy: policy(config),
+            is_usual: *config == LogConfig::default(),
+            copies,
+            hidden,
+            applications: writers::applications(self.world, self.view),
+        }
+    }
+
+    fn copy(&self, (id, broker): Opened, is_read: bool) -> Option<Copy> {
+        let (world, replica) = (self.world, self.world.replica_at(broker, id)?);
+        let (log, committed, tasks) = (replica.log(), replica.high_watermark(), world.next_log_tasks(broker));
+        let strip = Strip::of(log, &|record| {
+            describe(
+                record,
+                self.palette,
+                record.value.map(|value| world.dictionary().value_text(value)),
+            )
+        });
+        let cleanup = Cleanup::of(replica, world.now(), tasks.unwrap_or_default());
+        let own = || {
+            world
+                .transactions()
+                .map(|(_, state)| state)
+                .filter(|state| state.partitions.contains(&id))
+        };
+        let decided: Vec<_> = own()
+            .filter(|state| state.decision().is_some())
+            .map(|state| state.producer_id)
+            .collect();
+        let groups = world.groups().filter(|_| is_read);
+        let readers: Vec<Reader> = groups
+            .filter_map(|group| Reader::of(group, self.view, id, (&strip, log)))
+            .take(READERS)
+            .collect();
+        let lines = [
+            (log.last_stable(committed), committed, "last stable offset"),
+            (committed, log.end(), "high watermark"),
+        ];
+        let role = match tasks {
+            None => "down",
+            Some(_) if replica.is_leader() => "leader",
+            Some(_) => "follower",
+        };
+        Some(Copy {
+            id: (id, broker),
+            place: format!("broker {} · {role}", self.view.broker_ids.of(broker)),
+            is_down: tasks.is_none(),
+            states: strip.frames.iter().map(|frame| cleanup.state(frame)).collect(),
+            outcomes: strip
+                .columns
+                .iter()
+                .map(|column| Some(Outcome::at(log, column.transaction?, column.offsets.start)))
+                .collect(),
+            brackets: brackets::of(&strip, log, &decided),
+            is_in_transaction: own().next().is_some(),
+            lines: lines
+                .into_iter()
+                .filter(|(at, next, _)| at < next && is_read)
+                .map(|(at, _, name)| (strip.border(at), name))
+                .collect(),
+            figures: format!(
+                "start {} · end {} · {}",
+                grouped(log.start()),
+                grouped(log.end()),
+                with_unit(log.bytes(), Unit::Bytes)
+            ),
+            next: cleanup.next(),
+            last_batch: last_batch(log).unwrap_or_default(),
+            reserves: [
+                self.pointed
+                    .offsets
+                    .iter()
+                    .any(|(index, ..)| *index == id.index && is_read),
+                is_written_in_transactions(world),
+            ],
+            files: if self.opened == Some((id, broker)) {
+                super::files::of(log, &strip)
+            } else {
+                Vec::new()
+            },
+            tags: self.tags((id, broker), is_read, &strip, &readers),
+            strip,
+            readers,
+        })
+    }
+
+    fn tags(&self, (id, broker): Opened, is_read: bool, strip: &Strip, readers: &[Reader]) -> Vec<(Place, String)> {
+        let things = self.pointed.labels.iter().filter_map(|(tagged, label)| {
+            let place = match *tagged {
+                Tagged::Thing(Target::Replica(index, of)) if (index, of) == (id.index, broker) => Place::Copy,
+                Tagged::Thing(Target::Partition(index) | Target::Leader(index)) if index == id.index && is_read => {
+                    Place::Copy
+                }
+                Tagged::Thing(Target::Group) if id.index == 0 => Place::Reader(
+                    readers
+                        .iter()
+                        .position(|reader| reader.group == self.world.group().name())?,
+                ),
+                _ => return None,
+            };
+            Some((place, label.clone()))
+        });
+        let offsets = self
+            .pointed
+            .offsets
+            .iter()
+            .filter(|(index, ..)| *index == id.index && is_read);
+        let offsets =
+            offsets.filter_map(|(_, offset, label)| Some((Place::Column(strip.place_of(*offset)?), label.clone()?)));
+        things.chain(offsets).collect()
+    }
+}
+
+fn is_written_in_transactions(topic: Focus) -> bool {
+    let mut applications = topic.setup().groups.iter().map(|group| &group.consumer.application);
+    !topic.topic().producer.transactional_id.is_empty()
+        || applications.any(|one| one.output_topic == topic.topic().name && one.guarantee == Guarantee::ExactlyOnce)
+}
+
+/// `None` for a log with few records, such as that of a lesson about something else.
+fn last_batch(log: &Log) -> Option<String> {
+    let mut newest = log
+        .entries_backwards()
+        .take(2)
+        .filter(|_| log.end() > 2 * COLUMNS as u64);
+    let batch = &newest.find(|entry| !entry.batch.is_empty())?.batch;
+    let (records, each) = (
+        counted(batch.len().into(), "record"),
+        u64::from(batch.size_bytes() / batch.len()),
+    );
+    let codec = match batch.codec() {
+        Codec::None => "not compressed",
+        codec => codec.name(),
+    };
+    Some(format!(
+        "Last batch: {records}, {codec}, {} each",
+        with_unit(each, Unit::Bytes)
+    ))
+}
+
+#[cfg(test)]
+mod tests;

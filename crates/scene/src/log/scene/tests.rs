@@ -1,0 +1,205 @@
+//! The data of the room *Log* in runs of the built-in lessons.
+
+use super::*;
+use crate::log::strip::{COLUMNS, Content};
+use partitura_engine::setup::Setting;
+use partitura_lesson::Scenario;
+use partitura_run::{Plan, Session};
+use std::rc::Rc;
+
+fn session(id: &str, settings: &[(&str, &str)]) -> Session {
+    let mut plan = Plan::of(Rc::new(Scenario::built_in(id).unwrap()));
+    for (name, value) in settings {
+        plan.set(Setting::named(name).unwrap(), value).unwrap();
+    }
+    Session::open(plan).unwrap()
+}
+
+fn at(session: &mut Session, ms: u64, opened: Option<u8>) -> Scene {
+    session.run(ms * 1_000, || true);
+    let world = session.focus();
+    let opened = opened
+        .zip(world.topic_id())
+        .map(|(broker, topic)| (topic.partition_at(0), BrokerId(broker)));
+    Scene::of(
+        world,
+        &Palette::new(world.dictionary(), world.known_keys()),
+        &Pointed::default(),
+        opened,
+    )
+}
+
+/// A strip as text: each frame with its state and its columns.
+fn drawn(copy: &Copy) -> String {
+    let sign = |column: &crate::log::strip::Column| match &column.content {
+        Content::Record {
+            letter,
+            is_tombstone: true,
+            ..
+        } => letter.to_lowercase(),
+        Content::Record { letter, .. } => letter.clone(),
+        Content::Marker { commit } => if *commit { "✓" } else { "✕" }.to_owned(),
+        Content::Gap | Content::Deleted => "_".to_owned(),
+        Content::More => "…".to_owned(),
+        Content::Nothing => String::new(),
+    };
+    let frames = copy.strip.frames.iter().zip(&copy.states).map(|(frame, (_, state))| {
+        format!(
+            "[{state}: {}]",
+            copy.strip.columns[frame.columns.clone()]
+                .iter()
+                .map(sign)
+                .collect::<String>()
+        )
+    });
+    frames.collect()
+}
+
+#[test]
+fn a_segment_says_when_it_goes() {
+    let mut run = session("retention", &[]);
+    let scene = at(&mut run, 12_500, None);
+    assert_eq!(
+        scene.topics[0].policy,
+        "A segment is deleted 10 s after its last record."
+    );
+    assert_eq!(
+        drawn(&scene.topics[0].copies[0]),
+        "[4 s left: ABAC][8 s left: BAAA][active: BA]"
+    );
+    let copy = &at(&mut run, 16_500, None).topics[0].copies[0];
+    assert_eq!(copy.next, "In 1 s, retention deletes everything before offset 4.");
+    let copy = &at(&mut run, 17_500, None).topics[0].copies[0];
+    assert!(
+        drawn(copy).starts_with("[deleted: _][3 s left: BAAA]"),
+        "{}",
+        drawn(copy)
+    );
+}
+
+#[test]
+fn compaction_leaves_gaps_and_a_tombstone() {
+    let mut run = session("user-profiles", &[]);
+    let copy = &at(&mut run, 18_000, None).topics[0].copies[0];
+    assert_eq!(drawn(copy), "[dirty: ABACAB][active: C]");
+    assert_eq!(copy.next, "100 % dirty: the cleaner starts in 2 s.");
+    assert_eq!(
+        drawn(&at(&mut run, 33_000, None).topics[0].copies[0]),
+        "[clean: ____A_Cb][active: A]"
+    );
+}
+
+#[test]
+fn an_opened_follower_is_shown_with_its_files() {
+    let scene = at(&mut session("tombstone-came-back", &[]), 17_000, Some(3));
+    let [down, leader] = &scene.topics[0].copies[..] else {
+        panic!("two copies")
+    };
+    assert_eq!((&*down.place, &*leader.place), ("broker 3 · down", "broker 1 · leader"));
+    assert_eq!(
+        (drawn(down), down.files.len(), leader.files.len()),
+        ("[active: ABC]".to_owned(), 1, 0)
+    );
+    assert_eq!(down.files[0][0], "00000000000000000000.log");
+}
+
+#[test]
+fn the_two_isolation_levels_get_different_records() {
+    let scene = at(&mut session("topic-to-topic", &[]), 20_000, None);
+    let copy = &scene.topics[1].copies[0];
+    assert_eq!(drawn(copy), "[active: A✓B✕B✓]");
+    let brackets: Vec<_> = copy
+        .brackets
+        .iter()
+        .map(|one| (one.columns.clone(), one.outcome.words()))
+        .collect();
+    assert_eq!(brackets, [(0..2, "committed"), (2..4, "aborted"), (4..6, "committed")]);
+    let got: Vec<_> = copy
+        .readers
+        .iter()
+        .map(|one| (one.level, &one.got[..], &*one.trouble))
+        .collect();
+    assert_eq!(
+        got,
+        [
+            ("read_committed", &[0, 4][..], ""),
+            ("read_uncommitted", &[0, 2, 4][..], "1 processed twice")
+        ]
+    );
+    assert_eq!(
+        scene.topics[0].applications[0].sentence,
+        "It reads orders and writes invoices, in transactions."
+    );
+}
+
+#[test]
+fn an_open_transaction_lies_over_the_later_ones() {
+    let scene = at(&mut session("died-in-transaction", &[]), 12_000, None);
+    let copy = &scene.topics[1].copies[0];
+    let brackets: Vec<_> = copy
+        .brackets
+        .iter()
+        .map(|one| (one.columns.clone(), one.level))
+        .collect();
+    assert_eq!(brackets, [(0..7, 0), (1..3, 1), (3..5, 1), (5..7, 1)]);
+    assert_eq!(copy.lines, [(0, "last stable offset")]);
+    let open = scene.transactions.iter().find(|one| one.name == "billing-c1").unwrap();
+    assert_eq!(
+        open.sentence,
+        "Open in invoices-0. It times out in 54 s. Its producer is gone."
+    );
+}
+
+#[test]
+fn a_partition_without_its_marker_says_so() {
+    let scene = at(&mut session("half-committed", &[]), 13_000, None);
+    let copies = scene.topics[0].copies.iter();
+    let states: Vec<_> = copies
+        .map(|copy| (copy.brackets[0].outcome.words(), copy.is_in_transaction))
+        .collect();
+    assert_eq!(states, [("committed", false), ("waits for its marker", true)]);
+}
+
+#[test]
+fn a_long_log_fits_into_its_strip_and_no_offset_is_left_out() {
+    for policy in ["delete", "compact", "compact,delete"] {
+        let settings = [
+            ("cleanup.policy", policy),
+            ("segment.ms", "700"),
+            ("retention.ms", "9000"),
+            ("log.initial.task.delay.ms", "0"),
+            ("log.retention.check.interval.ms", "1000"),
+            ("log.cleaner.backoff.ms", "3000"),
+            ("transactional.id", "match"),
+            ("transaction.abort.percent", "30"),
+        ];
+        let mut run = session("broker-dies", &settings);
+        for ms in (0..30_000).step_by(370) {
+            for copy in at(&mut run, ms, Some(3)).topics.iter().flat_map(|topic| &topic.copies) {
+                let columns = &copy.strip.columns;
+                assert!(columns.len() <= COLUMNS, "{policy} at {ms}: {}", drawn(copy));
+                let end = columns.iter().fold(0, |next, column| {
+                    assert_eq!(column.offsets.start, next, "{policy} at {ms}: {}", drawn(copy));
+                    column.offsets.end
+                });
+                assert_eq!(end, run.world().replica_at(copy.id.1, copy.id.0).unwrap().log().end());
+            }
+        }
+    }
+}
+
+#[test]
+fn the_retention_of_a_topic_is_not_rounded() {
+    for (ms, words) in [
+        ("100", "100 ms"),
+        ("150000", "150 s"),
+        ("176400000", "49 h"),
+        ("604800000", "7 days"),
+    ] {
+        let scene = at(&mut session("retention", &[("retention.ms", ms)]), 1_000, None);
+        assert_eq!(
+            scene.topics[0].policy,
+            format!("A segment is deleted {words} after its last record.")
+        );
+    }
+}

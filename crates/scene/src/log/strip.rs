@@ -1,0 +1,200 @@
+//! A log as a strip of columns. A short log has a column for each offset. A long one shows the ends of its segments.
+
+use crate::palette::Palette;
+use partitura_engine::base::{Offset, ProducerId};
+use partitura_engine::log::{Log, LogEntry};
+use std::ops::Range;
+
+/// The most columns of a strip.
+pub const COLUMNS: usize = 28;
+/// The most segments with a frame of their own. Further ones, in the middle, share a frame.
+const FRAMES: usize = 6;
+/// A frame has at least this many columns, so that its words fit.
+const NARROWEST: usize = 3;
+/// More removed offsets in a row share one column.
+const SINGLE_GAPS: u64 = 4;
+/// How far back a segment is searched for records.
+const SEARCHED: u64 = 256;
+
+/// One column.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Column {
+    /// Empty for a column that only fills its frame.
+    pub offsets: Range<Offset>,
+    pub content: Content,
+    /// The producer whose transaction it belongs to.
+    pub transaction: Option<ProducerId>,
+    /// The first offset of its batch.
+    pub batch: Option<Offset>,
+}
+
+/// What a column shows.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Content {
+    /// `text` has the key and the value.
+    Record {
+        letter: String,
+        colour: &'static str,
+        text: String,
+        is_tombstone: bool,
+    },
+    Marker {
+        commit: bool,
+    },
+    /// Compaction has removed the records.
+    Gap,
+    /// The records are before the log start offset.
+    Deleted,
+    /// Offsets for which there is no room.
+    More,
+    Nothing,
+}
+
+/// The columns of one or more segments. Without segments, it stands for those that are deleted.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Frame {
+    /// Places in [`Log::segments`].
+    pub segments: Range<usize>,
+    pub columns: Range<usize>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Strip {
+    pub columns: Vec<Column>,
+    pub frames: Vec<Frame>,
+}
+
+/// Turns a record into the content of its column.
+pub type Describe<'a> = &'a dyn Fn(&partitura_engine::log::Record) -> Content;
+
+impl Strip {
+    pub fn of(log: &Log, describe: Describe) -> Self {
+        let count = log.segments().len();
+        let mut groups: Vec<Range<usize>> = (0..count).map(|place| place..place + 1).collect();
+        if count > FRAMES {
+            groups.splice(2..count + 3 - FRAMES, Some(2..count + 3 - FRAMES));
+        }
+        let first = log.segments()[0].base;
+        if first > 0 {
+            groups.insert(0, 0..0);
+        }
+        // The newest segments get the room first.
+        let mut spare = COLUMNS - groups.len() * NARROWEST;
+        let mut parts = Vec::new();
+        for segments in groups.into_iter().rev() {
+            let mut columns = match segments.len() {
+                0 => vec![column(0..first, Content::Deleted)],
+                1 => last_columns(log, segments.start, NARROWEST + spare, describe),
+                _ => vec![column(
+                    log.segments()[segments.start].base..log.segment_end(segments.end - 1),
+                    Content::More,
+                )],
+            };
+            let end = columns.last().map_or(log.end(), |last| last.offsets.end);
+            columns.resize(columns.len().max(NARROWEST), column(end..end, Content::Nothing));
+            spare -= columns.len() - NARROWEST;
+            parts.push((segments, columns));
+        }
+        let mut strip = Self::default();
+        for (segments, columns) in parts.into_iter().rev() {
+            let from = strip.columns.len();
+            strip.columns.extend(columns);
+            strip.frames.push(Frame {
+                segments,
+                columns: from..strip.columns.len(),
+            });
+        }
+        strip
+    }
+
+    /// The number of columns that end at or before an offset, which is the place of a line in front of that offset.
+    pub fn border(&self, offset: Offset) -> usize {
+        let is_before = |column: &Column| !column.offsets.is_empty() && column.offsets.end <= offset;
+        self.columns.iter().rposition(is_before).map_or(0, |place| place + 1)
+    }
+
+    /// The columns of each batch.
+    pub fn batches(&self) -> Vec<Range<usize>> {
+        let mut from = 0;
+        let runs = self.columns.chunk_by(|a, b| a.batch == b.batch).filter_map(|run| {
+            from += run.len();
+            run[0].batch.map(|_| from - run.len()..from)
+        });
+        runs.collect()
+    }
+
+    /// The column with an offset.
+    pub fn place_of(&self, offset: Offset) -> Option<usize> {
+        self.columns.iter().position(|column| column.offsets.contains(&offset))
+    }
+}
+
+/// The content of a record's column.
+pub fn describe(record: &partitura_engine::log::Record, palette: &Palette, value: Option<&str>) -> Content {
+    let value = value.map_or_else(|| format!("update {}", record.sequence), str::to_owned);
+    Content::Record {
+        letter: palette.label(record.subject).to_owned(),
+        colour: palette.colour(record.subject).class(),
+        text: format!("{}: {value}", palette.text(record.subject)),
+        is_tombstone: record.is_tombstone(),
+    }
+}
+
+fn column(offsets: Range<Offset>, content: Content) -> Column {
+    Column {
+        offsets,
+        content,
+        transaction: None,
+        batch: None,
+    }
+}
+
+/// The last columns of a segment, at most `most`. The first one stands for all offsets that do not fit.
+fn last_columns(log: &Log, place: usize, most: usize, describe: Describe) -> Vec<Column> {
+    let (base, end) = (log.segments()[place].base, log.segment_end(place));
+    let from = base.max(end.saturating_sub(SEARCHED));
+    let (mut columns, mut next) = (Vec::new(), from);
+    for entry in log.entries_between(from, end) {
+        for (offset, content) in contents(entry, from, describe) {
+            add_gap(&mut columns, next..offset);
+            let content = if offset < log.start() {
+                Content::Deleted
+            } else {
+                content
+            };
+            columns.push(Column {
+                offsets: offset..offset + 1,
+                content,
+                transaction: entry.batch.transaction(),
+                batch: Some(entry.base_offset),
+            });
+            next = offset + 1;
+        }
+    }
+    add_gap(&mut columns, next..end);
+    if from > base || columns.len() > most {
+        columns.drain(..columns.len().saturating_sub(most - 1));
+        columns.insert(0, column(base..columns[0].offsets.start, Content::More));
+    }
+    columns
+}
+
+/// The records of a batch from an offset on, or its marker.
+fn contents<'a>(entry: &'a LogEntry, from: Offset, describe: Describe<'a>) -> impl Iterator<Item = (Offset, Content)> {
+    let marker = entry
+        .batch
+        .marker()
+        .map(|marker| (entry.base_offset, Content::Marker { commit: marker.commit }));
+    let records = entry.records().skip(entry.place_of(from));
+    records
+        .map(move |(offset, record)| (offset, describe(record)))
+        .chain(marker)
+}
+
+fn add_gap(columns: &mut Vec<Column>, offsets: Range<Offset>) {
+    if offsets.end - offsets.start > SINGLE_GAPS {
+        columns.push(column(offsets, Content::Gap));
+    } else {
+        columns.extend(offsets.map(|offset| column(offset..offset + 1, Content::Gap)));
+    }
+}

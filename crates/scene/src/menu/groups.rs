@@ -1,0 +1,329 @@
+//! Menus of consumers and groups: process faults, calls by the application, and administrative commands.
+
+use super::{Does, Entry, Menu, Sub, act, entry};
+use crate::brokers::Target;
+use crate::brokers::consumer_box::number;
+use crate::brokers::label::{brief, grouped};
+use crate::brokers::member::Member;
+use partitura_engine::base::NodeId;
+use partitura_engine::observe::{ConsumerView, GroupView, PartitionView, View};
+use partitura_engine::setup::{Limits, Setup};
+use partitura_engine::sim::{Command, Focus, ProcessState};
+use partitura_engine::trace::ProcessFault;
+use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
+
+const NOT_RUNNING: &str = "It is not running.";
+const PAUSED: &str = "It is paused. Resume it first.";
+const HAS_MEMBERS: &str =
+    "The group has members. Close all consumers first. A crashed one counts until session.timeout.ms is over.";
+/// As `HAS_MEMBERS`, for the entries below the first one.
+const HAS_MEMBERS_TOO: &str = "The group has members.";
+const NOT_EMPTY: &str = "Only an empty group can be deleted.";
+
+/// The menu of a consumer. An action and its opposite share one place.
+pub(super) fn consumer_menu(wanted: u8, view: &View, world: Focus) -> Option<Menu> {
+    let consumer = view.consumers.iter().find(|consumer| number(consumer) == wanted)?;
+    let node = NodeId::Consumer(wanted);
+    let (gone, paused) = (Member::of(consumer).is_gone(), consumer.process == ProcessState::Paused);
+    let id = instance(consumer, view);
+    let fault = |fault| Command::Process { node, fault };
+    let first = if gone {
+        let note = match &id {
+            Some(id) => format!("It keeps group.instance.id {id}. Within session.timeout.ms it is the same member."),
+            None => "It joins as a new member, and the group rebalances.".to_owned(),
+        };
+        entry("Start again", note, Does::Act(fault(ProcessFault::Start)))
+    } else {
+        act(fault(ProcessFault::Crash)).also("Other consumers read again what it has not committed.")
+    };
+    let leave = if id.is_some() {
+        "close(): it commits. A static member keeps its partitions for a while."
+    } else {
+        "close(): it commits and leaves. The group rebalances at once."
+    };
+    let pause = if paused {
+        act(fault(ProcessFault::Resume))
+    } else {
+        let note = "The whole process stops. After session.timeout.ms the group removes it.";
+        entry("Pause (no heartbeats)", note, Does::Act(fault(ProcessFault::Pause)))
+    };
+    let unable = |entry: Entry| entry.unless(paused, PAUSED).unless(gone, NOT_RUNNING);
+    let mut entries = vec![
+        first,
+        unable(entry("Leave cleanly", leave, Does::Act(fault(ProcessFault::Stop)))),
+        pause.unless(gone, NOT_RUNNING),
+        unable(act(Command::Stall {
+            consumer: wanted,
+            stalled: !consumer.stalled,
+        })),
+        unable(slow(wanted, consumer.slow_us, world)),
+    ];
+    let note = "seek(): it continues at another offset. Its next commit stores that.";
+    let nothing = consumer.owned.is_empty();
+    entries
+        .push(unable(entry("Seek…", note, Does::More(Sub::Seek(wanted)))).unless(nothing && !gone, "No partitions."));
+    let events = Does::Events(Target::Consumer(wanted));
+    entries.push(entry("Show events", "What happened at this consumer.", events));
+    Some(Menu {
+        title: format!("Consumer {wanted}"),
+        entries,
+    })
+}
+
+/// The consumer's `group.instance.id`, as the group coordinator knows it.
+fn instance(consumer: &ConsumerView, view: &View) -> Option<String> {
+    let members = &view.group.member_list;
+    let member = members.iter().find(|member| member.consumer == number(consumer))?;
+    member.instance_id.as_ref().map(ToString::to_string)
+}
+
+/// Makes processing ten times slower, at least 200 ms per record, or restores the usual speed.
+fn slow(consumer: u8, slow_us: Option<u64>, world: Focus) -> Entry {
+    let usual_us = world.group().consumer.processing_us;
+    let processing_us = match slow_us {
+        Some(_) => None,
+        None => Some((usual_us * 10).clamp(200_000, 60_000_000)),
+    };
+    act(Command::Slow {
+        consumer,
+        processing_us,
+    })
+}
+
+/// The positions to which a consumer can seek.
+pub(super) fn seek_menu(consumer: u8, view: &View) -> Option<Menu> {
+    let owner = view.consumers.iter().find(|one| number(one) == consumer)?;
+    let seek = |to| Command::Seek { consumer, to };
+    let mut entries = vec![act(seek(SeekTo::Earliest)), act(seek(SeekTo::Latest))];
+    for owned in owner.owned.iter().take(MOST_ROWS) {
+        let (partition, offset) = (owned.partition, owned.processed.saturating_sub(10));
+        entries.push(entry(
+            format!("Ten records back in P{partition}"),
+            format!("seek(P{partition}, {}): it processes them again.", grouped(offset)),
+            Does::Act(seek(SeekTo::Offset { partition, offset })),
+        ));
+    }
+    Some(Menu {
+        title: format!("Consumer {consumer}: seek"),
+        entries,
+    })
+}
+
+/// Maximum number of partitions in a menu.
+const MOST_ROWS: usize = 6;
+
+/// The menu of the group on the screen.
+pub(super) fn group_menu(view: &View, world: Focus) -> Menu {
+    let group = &view.group;
+    let leaving = |consumer: &&ConsumerView| consumer.process != ProcessState::ShuttingDown;
+    let count = u8::try_from(view.consumers.iter().filter(leaving).count()).unwrap_or(u8::MAX);
+    let mut entries = Vec::new();
+    let others = view.groups.iter().filter(|other| other.id != group.id);
+    entries.extend(others.map(|other| {
+        entry(
+            format!("Show {}", other.id),
+            standing(other),
+            Does::ShowGroup(other.id.clone()),
+        )
+    }));
+    let members = |consumers| match *group.id == *world.group().consumer.group {
+        true => Does::Act(Command::Consumers(consumers)),
+        false => Does::Act(Command::Group {
+            group: group.id.clone(),
+            consumers,
+        }),
+    };
+    entries.extend([
+        entry(
+            "Add a consumer",
+            "It joins, and the group rebalances.",
+            members(count.saturating_add(1)),
+        )
+        .unless(
+            world.wanted_consumers() >= Limits::MAX_CONSUMERS.into(),
+            "The run has as many consumers as it can have.",
+        ),
+        entry(
+            "Remove a consumer",
+            "The last one commits and leaves.",
+            members(count.saturating_sub(1)),
+        )
+        .unless(count == 0, "It has no consumers."),
+        entry(
+            "Close all consumers",
+            "Then the group is empty, and you can reset its offsets.",
+            members(0),
+        )
+        .unless(count == 0, "It has no consumers."),
+        new_group(world.setup()),
+        entry(
+            "Reset offsets…",
+            "kafka-consumer-groups --reset-offsets: earliest, latest, a time or an offset.",
+            Does::More(Sub::Reset),
+        ),
+        act(Command::DeleteGroup {
+            group: group.id.clone(),
+        })
+        .unless(group.state != "Empty", NOT_EMPTY),
+        entry(
+            "Show events",
+            "What happened in the group.",
+            Does::Events(Target::Group),
+        ),
+    ]);
+    Menu {
+        title: format!("Group {}", group.id),
+        entries,
+    }
+}
+
+/// The group's state, such as `Stable, consumers: 2, lag: 12`.
+fn standing(group: &GroupView) -> String {
+    let state = if group.state.is_empty() {
+        "Not yet known"
+    } else {
+        group.state
+    };
+    let lag: u64 = group.partitions.iter().map(|part| part.lag).sum();
+    format!("{state}, consumers: {}, lag: {}.", group.members, grouped(lag))
+}
+
+/// Adds a group, which reads all records independently of the others.
+fn new_group(setup: &Setup) -> Entry {
+    const NAMES: [&str; 6] = ["billing", "audit", "search", "alerts", "reports", "archive"];
+    let free = NAMES.into_iter().find(|name| !setup.has_group_called(name));
+    let name = free.map_or_else(|| setup.spare_group_name("more"), str::to_owned);
+    let act = Does::Act(Command::Group {
+        group: name.clone(),
+        consumers: 1,
+    });
+    let note = "One consumer. It reads the same records, with its own offsets.";
+    let full = setup.groups.len() >= Limits::MAX_GROUPS;
+    entry(format!("Add group {name}"), note, act).unless(full, "No more groups are possible.")
+}
+
+/// The offsets to which the selected group can be reset.
+pub(super) fn reset_menu(view: &View) -> Menu {
+    let group = &view.group.id;
+    let all = |spec, why| {
+        let (group, to) = (group.clone(), ResetTo::All(spec));
+        act(Command::ResetOffsets { group, to }).unless(view.group.members > 0, why)
+    };
+    let mut entries = vec![
+        all(OffsetSpec::Earliest, HAS_MEMBERS),
+        all(OffsetSpec::Latest, HAS_MEMBERS_TOO),
+    ];
+    for seconds in [10, 60] {
+        let since = view.now_us.saturating_sub(seconds * 1_000_000);
+        let title = format!("To a time: {seconds} s ago");
+        let note = "Each partition starts at its first record since then.".to_owned();
+        entries.push(reset(view, &title, note, ResetTo::All(OffsetSpec::Timestamp(since))));
+    }
+    for row in view.partitions.iter().take(MOST_ROWS) {
+        entries.extend(skip(row, view));
+    }
+    Menu {
+        title: format!("Reset offsets of {group}"),
+        entries,
+    }
+}
+
+/// Moves the committed offset past one record, which helps with a record that always fails. `None` if there is no lag.
+fn skip(row: &PartitionView, view: &View) -> Option<Entry> {
+    let (partition, offset) = (row.index, row.committed.filter(|_| row.lag > 0)? + 1);
+    let title = format!("P{partition} to offset {}", grouped(offset));
+    let note = format!("One record is skipped, lag {}.", brief(row.lag.saturating_sub(1)));
+    Some(reset(view, &title, note, ResetTo::Offset { partition, offset }))
+}
+
+fn reset(view: &View, title: &str, note: String, to: ResetTo) -> Entry {
+    let group = view.group.id.clone();
+    let act = Does::Act(Command::ResetOffsets { group, to });
+    entry(title, note, act).unless(view.group.members > 0, HAS_MEMBERS_TOO)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::menu::{menu_of, more};
+    use partitura_engine::setup::Setup;
+    use partitura_engine::sim::World;
+
+    fn world() -> World {
+        let mut world = World::new(&Setup::new(7, "worldcup"));
+        world.run_until(3_000_000);
+        world
+    }
+
+    fn labels(menu: &Menu) -> Vec<(&str, bool)> {
+        let entries = menu.entries.iter();
+        entries
+            .map(|entry| (entry.label.as_str(), entry.refused.is_none()))
+            .collect()
+    }
+
+    #[test]
+    fn a_consumer_fault_and_its_opposite_share_one_menu_entry() {
+        let world = world();
+        let mut view = world.first().view();
+        let menu = |view: &View| menu_of(Target::Consumer(1), view, world.first()).expect("a menu");
+        let names = |view: &View| -> Vec<String> { menu(view).entries.into_iter().map(|entry| entry.label).collect() };
+        assert_eq!(
+            names(&view),
+            [
+                "Crash",
+                "Leave cleanly",
+                "Pause (no heartbeats)",
+                "Stall (no poll)",
+                "Slow down: 200 ms per record",
+                "Seek…",
+                "Show events"
+            ]
+        );
+        (view.consumers[0].stalled, view.consumers[0].slow_us) = (true, Some(200_000));
+        assert_eq!(names(&view)[3..5], ["Resume the application", "Restore its speed"]);
+        view.consumers[0].process = ProcessState::Paused;
+        assert_eq!(names(&view)[2], "Resume");
+        view.consumers[0].process = ProcessState::Crashed;
+        let crashed = menu(&view);
+        assert_eq!(
+            labels(&crashed)[..3],
+            [
+                ("Start again", true),
+                ("Leave cleanly", false),
+                ("Pause (no heartbeats)", false)
+            ]
+        );
+    }
+
+    #[test]
+    fn offsets_can_be_reset_only_while_the_group_is_empty() {
+        let world = world();
+        let mut view = world.first().view();
+        let menu = more(Sub::Reset, &view).expect("a menu");
+        assert_eq!(menu.entries[0].refused, Some(HAS_MEMBERS));
+        assert!(menu.entries.iter().all(|entry| entry.refused.is_some()));
+        view.group.members = 0;
+        let menu = more(Sub::Reset, &view).expect("a menu");
+        assert_eq!(labels(&menu)[..2], [("To earliest", true), ("To latest", true)]);
+        let Does::Act(Command::ResetOffsets { group, to }) = &menu.entries[2].does else {
+            panic!("a reset")
+        };
+        assert_eq!(
+            (group.as_str(), *to),
+            ("readers", ResetTo::All(OffsetSpec::Timestamp(0)))
+        );
+    }
+
+    #[test]
+    fn the_group_menu_adds_and_removes_a_consumer_and_adds_a_group() {
+        let world = world();
+        let view = world.first().view();
+        let menu = menu_of(Target::Group, &view, world.first()).expect("a menu");
+        let acts: Vec<&Does> = menu.entries.iter().map(|entry| &entry.does).collect();
+        assert_eq!(*acts[0], Does::Act(Command::Consumers(4)));
+        assert_eq!(*acts[1], Does::Act(Command::Consumers(2)));
+        assert_eq!(*acts[2], Does::Act(Command::Consumers(0)));
+        assert_eq!(menu.entries[3].label, "Add group billing");
+    }
+}

@@ -1,0 +1,447 @@
+//! Menus of the stage: broker and controller faults, elections and reassignments, and the list of scenarios.
+//! `groups` has the menus of consumers and groups.
+
+mod groups;
+pub mod more;
+
+use crate::brokers::Target;
+use crate::brokers::standing::{Standing, is_cut_off};
+use partitura_engine::base::{BrokerId, NodeId, NodeSet, PartitionId};
+use partitura_engine::observe::{PartitionView, View};
+use partitura_engine::sim::{Command, Focus, ProcessState};
+use partitura_engine::trace::ProcessFault;
+use partitura_lesson::{BUILT_IN, SUBJECTS, question_of};
+use partitura_run::format::shortened;
+
+/// A menu.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Menu {
+    /// The heading of the menu.
+    pub title: String,
+    /// The entries in display order.
+    pub entries: Vec<Entry>,
+}
+
+/// An entry of a menu.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Entry {
+    /// The name of the action.
+    pub label: String,
+    /// The effect of the action, in one line.
+    pub note: String,
+    /// The reason why the entry is disabled, if it is.
+    pub refused: Option<&'static str>,
+    /// Whether the entry stands for the item that is open now.
+    pub current: bool,
+    /// The heading above the entry, if it starts a section.
+    pub heading: Option<&'static str>,
+    /// The action that the page carries out.
+    pub does: Does,
+}
+
+/// The action of an entry.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Does {
+    /// Applies a command to the run.
+    Act(Command),
+    /// Shows the events that concern an element.
+    Events(Target),
+    /// Explains why the partition has its current leader.
+    WhyLeader(u16),
+    /// Shows the files of a replica, in the room *Log*.
+    OpenLog(PartitionId, BrokerId),
+    /// Opens a submenu in the same place.
+    More(Sub),
+    /// Presents, prints or exports the run.
+    Outlet(crate::menu::more::Outlet),
+    /// Shows a group beside the partitions.
+    ShowGroup(String),
+    /// Goes to the page with that fragment.
+    Visit(&'static str),
+    /// Opens the scenario with that id.
+    Open(&'static str),
+    /// Asks for a scenario file.
+    File,
+    /// Opens a file that was opened before, by its name.
+    Reopen(String),
+    /// Calls that function of the editor for lessons.
+    Editor(&'static str),
+    /// Shows the partition of a key, in the room *Keys*.
+    Where(String),
+}
+
+/// A submenu.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Sub {
+    /// The positions to which a consumer can seek.
+    Seek(u8),
+    /// The offsets to which the selected group can be reset.
+    Reset,
+}
+
+pub fn entry(label: impl Into<String>, note: impl Into<String>, does: Does) -> Entry {
+    Entry {
+        label: label.into(),
+        note: note.into(),
+        refused: None,
+        current: false,
+        heading: None,
+        does,
+    }
+}
+
+/// An entry that applies a command, with the command's label and hint.
+pub(super) fn act(command: Command) -> Entry {
+    let (label, hint) = command.button();
+    entry(label, hint, Does::Act(command))
+}
+
+impl Entry {
+    /// Adds a sentence to the hint.
+    pub(super) fn also(mut self, sentence: &str) -> Self {
+        self.note.push(' ');
+        self.note.push_str(sentence);
+        self
+    }
+
+    pub(super) fn unless(self, refused: bool, why: &'static str) -> Self {
+        Self {
+            refused: if refused { Some(why) } else { self.refused },
+            ..self
+        }
+    }
+}
+
+/// The menu of an element of the stage. `None` if it has no actions.
+#[must_use]
+pub fn menu_of(target: Target, view: &View, world: Focus) -> Option<Menu> {
+    match target {
+        Target::Broker(id) => broker_menu(id, view, slow_disk(world)),
+        Target::Controller(number) => controller_menu(number, view),
+        Target::Partition(index) => partition_menu(index, view, world),
+        Target::Replica(index, broker) => replica_menu(index, broker, view, world),
+        Target::Consumer(number) => groups::consumer_menu(number, view, world),
+        Target::Group => Some(groups::group_menu(view, world)),
+        _ => None,
+    }
+}
+
+/// The menu for `sub`.
+#[must_use]
+pub fn more(sub: Sub, view: &View) -> Option<Menu> {
+    match sub {
+        Sub::Seek(consumer) => groups::seek_menu(consumer, view),
+        Sub::Reset => Some(groups::reset_menu(view)),
+    }
+}
+
+/// A quarter of the average write load of a broker's disk, in bytes per second.
+fn slow_disk(world: Focus) -> u64 {
+    /// Approximate overhead of a record beside its value, in bytes.
+    const AROUND: u64 = 40;
+    let setup = world.setup();
+    let copies = u64::from(world.topic().replication_factor);
+    let all = u64::from(world.rate()) * (u64::from(world.topic().workload.value_bytes) + AROUND) * copies;
+    (all / u64::from(setup.brokers.max(1)) / 4).clamp(1_000, 10_000_000)
+}
+
+const NOT_RUNNING: &str = "It is not running.";
+const PAUSED: &str = "It is paused. Resume it first.";
+
+/// Crash, stop and pause, or their opposites. The order is the same in every state of the process.
+fn process_entries(node: NodeId, gone: bool, paused: bool, what: &str) -> Vec<Entry> {
+    let fault = |fault| act(Command::Process { node, fault });
+    let first = if gone {
+        fault(ProcessFault::Start)
+    } else {
+        fault(ProcessFault::Crash).also(what)
+    };
+    let stop = fault(ProcessFault::Stop);
+    let pause = fault(if paused {
+        ProcessFault::Resume
+    } else {
+        ProcessFault::Pause
+    });
+    vec![
+        first,
+        stop.unless(paused, PAUSED).unless(gone, NOT_RUNNING),
+        pause.unless(gone, NOT_RUNNING),
+    ]
+}
+
+/// Cuts a node off from all others, or heals the network.
+fn cut_entry(node: NodeId, is_cut: bool) -> Entry {
+    act(if is_cut {
+        Command::Heal
+    } else {
+        Command::Cut {
+            from: NodeSet::only(node),
+            to: NodeSet::ALL,
+            both_ways: true,
+        }
+    })
+}
+
+fn broker_menu(id: BrokerId, view: &View, slow: u64) -> Option<Menu> {
+    let broker = view.brokers.iter().find(|broker| broker.id == id)?;
+    let node = NodeId::from(id);
+    let gone = Standing::of(broker, view).is_gone();
+    let paused = broker.process == ProcessState::Paused;
+    let what = match broker.controller {
+        Some(_) => "The controller in the same process dies, too.",
+        None => "The controller only notices missing heartbeats.",
+    };
+    let mut entries = process_entries(node, gone, paused, what);
+    entries.push(cut_entry(node, is_cut_off(view, id)));
+    let disk = |bytes_per_s| Command::SlowDisk {
+        broker: id,
+        bytes_per_s,
+    };
+    entries.push(match broker.disk_bytes_per_s {
+        Some(_) => act(disk(None)),
+        None => entry(
+            "Slow the disk",
+            format!(
+                "To {} bytes/s: a quarter of what arrives.",
+                partitura_run::format::grouped(slow)
+            ),
+            Does::Act(disk(Some(slow))),
+        ),
+    });
+    let destroy = act(Command::Process {
+        node,
+        fault: ProcessFault::LoseDisk,
+    });
+    entries.push(destroy.unless(broker.process == ProcessState::DiskLost, "It is gone already."));
+    entries.push(entry(
+        "Show events",
+        "What happened at this broker.",
+        Does::Events(Target::Broker(id)),
+    ));
+    Some(Menu {
+        title: format!("Broker {}", view.broker_ids.of(id)),
+        entries,
+    })
+}
+
+fn controller_menu(number: u8, view: &View) -> Option<Menu> {
+    let controller = view.controllers.iter().find(|controller| controller.number == number)?;
+    let node = NodeId::Controller(number);
+    let gone = !matches!(
+        controller.process,
+        ProcessState::Running | ProcessState::ShuttingDown | ProcessState::Paused
+    );
+    let mut entries = process_entries(
+        node,
+        gone,
+        controller.process == ProcessState::Paused,
+        "The others can replace it while they are a majority.",
+    );
+    let is_cut = view
+        .cuts
+        .iter()
+        .any(|cut| cut.from == NodeSet::only(node) || cut.to == NodeSet::only(node));
+    entries.push(cut_entry(node, is_cut));
+    let events = Does::Events(Target::Controller(number));
+    entries.push(entry("Show events", "What happened at this controller.", events));
+    Some(Menu {
+        title: format!("Controller {number}"),
+        entries,
+    })
+}
+
+fn replica_menu(index: u16, broker: BrokerId, view: &View, world: Focus) -> Option<Menu> {
+    let (partition, id) = (view.partitions.get(usize::from(index))?, view.broker_ids.of(broker));
+    let open = Does::OpenLog(world.topic_id()?.partition_at(index), broker);
+    let mut entries = vec![entry(
+        "Open its log",
+        "Segments, indexes and transactions. Opens the Log tab.",
+        open,
+    )];
+    if partition.leader == Some(broker) {
+        entries.push(entry(
+            "Why does it lead?",
+            "Shows the chain of causes.",
+            Does::WhyLeader(index),
+        ));
+    }
+    let events = Does::Events(Target::Replica(index, broker));
+    entries.push(entry("Show events", "What happened to this copy.", events));
+    Some(Menu {
+        title: format!("P{index} on broker {id}"),
+        entries,
+    })
+}
+
+fn partition_menu(index: u16, view: &View, world: Focus) -> Option<Menu> {
+    let partition = view.partitions.iter().find(|partition| partition.index == index)?;
+    let preferred = view.partitions.iter().all(|p| p.leader == p.replicas.first().copied());
+    let offline = view.partitions.iter().any(|p| p.leader.is_none());
+    let mut entries = vec![
+        entry(
+            match partition.leader {
+                Some(leader) => format!("Why does broker {} lead it?", view.broker_ids.of(leader)),
+                None => "Why does it have no leader?".to_owned(),
+            },
+            "Shows the chain of causes.",
+            Does::WhyLeader(index),
+        ),
+        act(Command::ElectLeaders { unclean: false }).unless(preferred, "They lead already."),
+        act(Command::ElectLeaders { unclean: true }).unless(!offline, "All partitions have a leader."),
+    ];
+    entries.extend(moves(partition, view));
+    if let Some((key, _)) = partition.top.first() {
+        let key = world.dictionary().key_text(*key);
+        entries.push(entry(
+            format!("Show where {} goes", shortened(key, 24)),
+            "The key with the most records here. Opens the Keys tab.",
+            Does::Where(key.to_string()),
+        ));
+    }
+    let events = Does::Events(Target::Partition(index));
+    entries.push(entry("Show events", "What happened to this partition.", events));
+    Some(Menu {
+        title: format!("P{index}"),
+        entries,
+    })
+}
+
+/// Moves the replica in the worst state to a broker without a replica of the partition.
+fn moves(partition: &PartitionView, view: &View) -> Option<Entry> {
+    let standing = |id: BrokerId| view.brokers.iter().find(|b| b.id == id).map(|b| Standing::of(b, view));
+    let is_up = |id: BrokerId| standing(id) == Some(Standing::Up);
+    let (replicas, brokers) = (&partition.replicas, view.brokers.iter().map(|broker| broker.id));
+    let from = replicas
+        .iter()
+        .copied()
+        .find(|id| !is_up(*id))
+        .or(replicas.last().copied())?;
+    let to = brokers.into_iter().find(|id| is_up(*id) && !replicas.contains(id))?;
+    let replicas = replicas.iter().map(|id| if *id == from { to } else { *id }).collect();
+    Some(
+        entry(
+            format!(
+                "Move a replica: broker {} → {}",
+                view.broker_ids.of(from),
+                view.broker_ids.of(to)
+            ),
+            "Reassignment: the new copy catches up first.",
+            Does::Act(Command::Reassign {
+                partition: partition.index,
+                replicas,
+            }),
+        )
+        .unless(partition.reassigning, "It is being moved already."),
+    )
+}
+
+/// The built-in scenarios. `open` is the id of the current one, or `None` if it came from a file.
+#[must_use]
+pub fn walkthroughs(open: Option<&str>) -> Menu {
+    let built_in = BUILT_IN.iter().filter_map(|(id, _)| Some((*id, question_of(id)?)));
+    let mut entries: Vec<Entry> = built_in
+        .map(|(id, question)| Entry {
+            current: open == Some(id),
+            heading: SUBJECTS
+                .iter()
+                .find(|(_, first)| *first == id)
+                .map(|(heading, _)| *heading),
+            ..entry(question, "", Does::Open(id))
+        })
+        .collect();
+    entries.push(Entry {
+        heading: Some("On your own"),
+        ..entry("Practise for an interview", "", Does::Visit("#practice"))
+    });
+    entries.push(entry("Cheat sheet", "", Does::Visit("#cheat-sheet")));
+    entries.push(entry(
+        "Write a lesson",
+        "Start one, or continue your draft.",
+        Does::Editor("open"),
+    ));
+    entries.push(entry("Edit a copy of this lesson", "", Does::Editor("copy")));
+    let note = "A scenario of your own. You can also drop it on the page.";
+    entries.push(entry("Open a file…", note, Does::File));
+    Menu {
+        title: "Lessons".to_owned(),
+        entries,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_engine::setup::Setup;
+    use partitura_engine::sim::{CutView, World};
+
+    fn world() -> World {
+        let mut setup = Setup::new(7, "worldcup");
+        setup.brokers = 4;
+        let mut world = World::new(&setup);
+        world.run_until(3_000_000);
+        world
+    }
+
+    fn labels(menu: &Menu) -> Vec<(&str, bool)> {
+        menu.entries
+            .iter()
+            .map(|entry| (entry.label.as_str(), entry.refused.is_none()))
+            .collect()
+    }
+
+    #[test]
+    fn a_broker_fault_and_its_opposite_share_one_menu_entry() {
+        let world = world();
+        let mut view = world.first().view();
+        let menu = |view: &View| menu_of(Target::Broker(BrokerId(3)), view, world.first()).unwrap();
+        let names = [
+            "Crash",
+            "Stop cleanly",
+            "Pause (long GC)",
+            "Cut from the network",
+            "Slow the disk",
+            "Destroy the disk",
+            "Show events",
+        ];
+        assert_eq!(labels(&menu(&view)), names.map(|name| (name, true)));
+        view.brokers[2].process = ProcessState::Crashed;
+        assert_eq!(
+            labels(&menu(&view))[..3],
+            [
+                ("Start again", true),
+                ("Stop cleanly", false),
+                ("Pause (long GC)", false)
+            ]
+        );
+        view.brokers[2].process = ProcessState::Paused;
+        assert_eq!(labels(&menu(&view))[2], ("Resume", true));
+        let Does::Act(Command::Cut { from, to, .. }) = &menu(&view).entries[3].does else {
+            panic!("a cut")
+        };
+        view.cuts = vec![CutView { from: *from, to: *to }];
+        assert_eq!(labels(&menu(&view))[3], ("Heal the network", true));
+    }
+
+    #[test]
+    fn a_partition_can_be_moved_off_a_dead_broker() {
+        let world = world();
+        let mut view = world.first().view();
+        let dead = view.partitions[0].replicas[1];
+        view.brokers[usize::from(dead.0) - 1].process = ProcessState::Crashed;
+        let menu = menu_of(Target::Partition(0), &view, world.first()).unwrap();
+        let moved = menu.entries.iter().find_map(|entry| match &entry.does {
+            Does::Act(Command::Reassign { replicas, .. }) => Some(replicas.clone()),
+            _ => None,
+        });
+        let moved = moved.expect("broker 4 has none");
+        assert!(!moved.contains(&dead) && moved.len() == 3, "{moved:?}");
+        assert!(labels(&menu).contains(&("Run an unclean election", false)));
+    }
+
+    #[test]
+    fn the_open_walkthrough_is_marked_and_a_file_can_always_be_opened() {
+        let menu = walkthroughs(Some("world-cup"));
+        assert!(menu.entries[0].current && menu.entries[0].label.ends_with('?'));
+        assert_eq!(menu.entries.last().unwrap().does, Does::File);
+    }
+}

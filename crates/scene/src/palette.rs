@@ -1,0 +1,291 @@
+//! A key has one colour and one letter, everywhere on the page.
+
+use partitura_engine::base::{Dictionary, KeyId};
+use partitura_engine::observe::RecordView;
+use partitura_run::RecordName;
+
+/// One of the eight colours of keys, or the neutral one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Colour(u8);
+
+impl Colour {
+    /// With more keys, the colours repeat, with other letters.
+    pub const COUNT: usize = 8;
+    /// For keys outside of the workload.
+    pub const NONE: Colour = Colour(Self::COUNT as u8);
+    /// The neutral one is last.
+    pub fn all() -> [Self; Self::COUNT + 1] {
+        std::array::from_fn(|index| Self(index as u8))
+    }
+
+    /// The colour of the key of that rank, from 0.
+    pub fn of_rank(rank: usize) -> Self {
+        Self((rank % Self::COUNT) as u8)
+    }
+
+    pub fn index(self) -> usize {
+        self.0 as usize
+    }
+
+    pub fn class(self) -> &'static str {
+        ["k0", "k1", "k2", "k3", "k4", "k5", "k6", "k7", "kn"][self.index()]
+    }
+
+    /// The custom property in `theme.css`.
+    pub fn token(self) -> String {
+        match self {
+            Self::NONE => "--key-none".to_owned(),
+            Self(index) => format!("--key-{index}"),
+        }
+    }
+}
+
+/// Colours and letters of keys by their place in the workload: the first key is an orange A.
+#[derive(Debug, Clone, Default)]
+pub struct Palette {
+    texts: Dictionary,
+    /// By the index in the dictionary; `None` for keys outside of the workload.
+    ranks: Vec<Option<(Box<str>, Colour)>>,
+}
+
+impl Palette {
+    /// Keys outside of the workload are neutral, and have the first two letters of their text.
+    pub fn new(texts: &Dictionary, keys: &[KeyId]) -> Self {
+        let mut ranks = vec![None; texts.key_count()];
+        for (rank, key) in keys.iter().enumerate() {
+            if let Some(entry) = ranks.get_mut(key.index()) {
+                *entry = Some((letters(rank).into(), Colour::of_rank(rank)));
+            }
+        }
+        Self {
+            texts: texts.clone(),
+            ranks,
+        }
+    }
+
+    /// Letters and colour of the key of that rank, from 0.
+    pub fn by_rank(rank: usize) -> (String, Colour) {
+        (letters(rank), Colour::of_rank(rank))
+    }
+
+    /// One letter for the first 26 keys, then two.
+    pub fn label(&self, key: KeyId) -> &str {
+        match self.ranks.get(key.index()) {
+            Some(Some((label, _))) => label,
+            Some(None) => first_letters(self.texts.key_text(key)),
+            None => "?",
+        }
+    }
+
+    /// Neutral for a key outside of the workload.
+    pub fn colour(&self, key: KeyId) -> Colour {
+        self.ranks
+            .get(key.index())
+            .and_then(Option::as_ref)
+            .map_or(Colour::NONE, |(_, colour)| *colour)
+    }
+
+    /// The whole key; `?` for one that is newer than this palette.
+    pub fn text(&self, key: KeyId) -> &str {
+        if key.index() < self.ranks.len() {
+            self.texts.key_text(key)
+        } else {
+            "?"
+        }
+    }
+}
+
+/// A dictionary only grows, so two of the same length in one run are equal.
+impl PartialEq for Palette {
+    fn eq(&self, other: &Self) -> bool {
+        self.ranks == other.ranks
+    }
+}
+
+/// A … Z, AA … ZZ, AAA …
+fn letters(rank: usize) -> String {
+    let mut label = Vec::new();
+    let mut rest = rank + 1;
+    while rest > 0 {
+        label.push(b'A' + ((rest - 1) % 26) as u8);
+        rest = (rest - 1) / 26;
+    }
+    label.iter().rev().map(|letter| char::from(*letter)).collect()
+}
+
+fn first_letters(text: &str) -> &str {
+    if text == "(no key)" {
+        return "–";
+    }
+    let end = text.char_indices().nth(2).map_or(text.len(), |(end, _)| end);
+    if end == 0 { "?" } else { &text[..end] }
+}
+
+/// A smaller tile has room for its letter only.
+pub const LEAST_WIDTH: f64 = 13.0;
+pub const LEAST_HEIGHT: f64 = 22.0;
+/// Most characters of an index on a tile.
+const MOST: usize = 3;
+/// Most keys in a tooltip.
+const NAMED: usize = 4;
+
+/// The part of the key after the subject: `#3`, `|region-2`.
+pub fn rest<'t>(record: &RecordView, palette: &'t Palette) -> Option<&'t str> {
+    let key = record.key.filter(|key| *key != record.subject)?;
+    let rest = palette.text(key).strip_prefix(palette.text(record.subject))?;
+    rest.starts_with(['#', '|']).then_some(rest)
+}
+
+/// The number at the end of that part, for a tile. A long one is cut: `…13`.
+pub fn index(record: &RecordView, palette: &Palette) -> Option<String> {
+    let rest = rest(record, palette)?;
+    let figures = rest.len() - rest.trim_end_matches(|c: char| c.is_ascii_digit()).len();
+    match figures {
+        0 => rest.chars().nth(1).map(String::from),
+        1..=MOST => Some(rest[rest.len() - figures..].to_owned()),
+        _ => Some(format!("…{}", &rest[rest.len() + 1 - MOST..])),
+    }
+}
+
+/// The last keys of this kind, the newest first: `ad-1#3, ad-1#0`.
+pub fn said(records: &[RecordView], palette: &Palette) -> String {
+    let mut named: Vec<&str> = Vec::new();
+    for record in records.iter().rev().filter(|record| rest(record, palette).is_some()) {
+        let key = record.key.map_or("", |key| palette.text(key));
+        if named.len() < NAMED && !named.contains(&key) {
+            named.push(key);
+        }
+    }
+    named.join(", ")
+}
+
+/// A record in a list, with letter and colour of its subject.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Tile {
+    pub letter: String,
+    pub colour: &'static str,
+    pub name: RecordName,
+}
+
+impl Tile {
+    pub fn of(palette: &Palette, subject: KeyId, sequence: u32) -> Self {
+        Self {
+            letter: palette.label(subject).to_owned(),
+            colour: palette.colour(subject).class(),
+            name: RecordName {
+                subject: palette.text(subject).to_owned(),
+                sequence,
+            },
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_engine::base::Dictionary;
+
+    fn keys(count: usize) -> (Dictionary, Vec<KeyId>) {
+        let mut dictionary = Dictionary::default();
+        let keys = (0..count)
+            .filter_map(|i| dictionary.key(&format!("match-{i}")))
+            .collect();
+        (dictionary, keys)
+    }
+
+    #[test]
+    fn the_first_key_is_an_orange_a_and_the_ninth_an_orange_i() {
+        let (dictionary, keys) = keys(9);
+        let palette = Palette::new(&dictionary, &keys);
+        assert_eq!(
+            (palette.label(keys[0]), &*palette.colour(keys[0]).token()),
+            ("A", "--key-0")
+        );
+        assert_eq!(
+            (palette.label(keys[8]), &*palette.colour(keys[8]).token()),
+            ("I", "--key-0")
+        );
+        assert_eq!(palette.text(keys[8]), "match-8");
+    }
+
+    #[test]
+    fn the_rank_counts_and_not_the_place_in_the_dictionary() {
+        let (dictionary, mut keys) = keys(3);
+        keys.reverse();
+        let palette = Palette::new(&dictionary, &keys);
+        assert_eq!(palette.label(keys[0]), "A");
+        assert_eq!(palette.text(keys[0]), "match-2");
+    }
+
+    #[test]
+    fn after_z_come_two_letters() {
+        assert_eq!(
+            ["Z", "AA", "AZ", "BA", "ZZ", "AAA"],
+            [25, 26, 51, 52, 701, 702].map(letters).each_ref().map(|l| &**l)
+        );
+    }
+
+    #[test]
+    fn no_two_keys_share_colour_and_letter() {
+        let (dictionary, keys) = keys(1000);
+        let palette = Palette::new(&dictionary, &keys);
+        let mut seen: Vec<_> = keys
+            .iter()
+            .map(|key| (palette.label(*key), palette.colour(*key)))
+            .collect();
+        seen.sort_unstable();
+        seen.dedup();
+        assert_eq!(seen.len(), 1000);
+    }
+
+    #[test]
+    fn a_key_outside_of_the_workload_is_neutral() {
+        let (mut dictionary, keys) = keys(2);
+        let typed = dictionary.key("Élan vital").unwrap();
+        let odd = dictionary.key("").unwrap();
+        let palette = Palette::new(&dictionary, &keys);
+        assert_eq!((palette.label(typed), palette.colour(typed)), ("Él", Colour::NONE));
+        assert_eq!(palette.label(odd), "?");
+        let later = dictionary.key("later").unwrap();
+        assert_eq!((palette.label(later), palette.colour(later).class()), ("?", "kn"));
+    }
+
+    fn record(texts: &mut Dictionary, subject: &str, key: Option<&str>) -> RecordView {
+        RecordView {
+            offset: 0,
+            key: key.and_then(|key| texts.key(key)),
+            subject: texts.key(subject).unwrap(),
+            sequence: 1,
+            value: None,
+            sent_us: 0,
+            acknowledged: true,
+        }
+    }
+
+    #[test]
+    fn the_index_tells_the_keys_of_a_subject_apart() {
+        let mut texts = Dictionary::default();
+        let records = [
+            Some("ad-1#3"),
+            Some("ad-1|region-12"),
+            Some("ad-1|user-48213"),
+            Some("ad-1|north"),
+            Some("ad-1"),
+            Some("ad-12"),
+            Some("elsewhere"),
+            None,
+        ]
+        .map(|key| record(&mut texts, "ad-1", key));
+        let palette = Palette::new(&texts, &[]);
+        let indices = records.each_ref().map(|record| index(record, &palette));
+        let shown = indices.each_ref().map(Option::as_deref);
+        assert_eq!(
+            shown,
+            [Some("3"), Some("12"), Some("…13"), Some("n"), None, None, None, None]
+        );
+        assert_eq!(
+            said(&records, &palette),
+            "ad-1|north, ad-1|user-48213, ad-1|region-12, ad-1#3"
+        );
+    }
+}

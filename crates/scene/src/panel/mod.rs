@@ -1,0 +1,9 @@
+//! What the panel shows: the settings, the lag, and the result of a run.
+
+pub mod about;
+pub mod lag;
+pub mod result;
+pub mod scale;
+pub mod setting_forms;
+pub mod setting_sections;
+pub mod settings;

@@ -1,0 +1,323 @@
+//! The outcome of the records, and trials of the same run with other settings.
+
+use crate::palette::Palette;
+use partitura_engine::base::{EventId, Micros};
+use partitura_engine::observe::{MergedSubject, Readings};
+use partitura_engine::setup::{ScopedSetting, Setting};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::LedgerColumn;
+use partitura_lesson::{Span, Text};
+use partitura_run::Session;
+use partitura_run::plan::{Action, Plan};
+use std::rc::Rc;
+
+/// A line of the ledger: a measure and its texts in this panel.
+pub struct Line {
+    /// The measure's id.
+    pub id: &'static str,
+    /// The label of the line.
+    pub name: &'static str,
+    /// A short explanation of the count.
+    pub about: &'static str,
+    /// The column whose records can be listed. `None` if the figure has no list of records.
+    pub column: Option<LedgerColumn>,
+    /// Whether a count above zero is bad news.
+    pub is_bad: bool,
+}
+
+macro_rules! lines {
+    ($($id:ident $name:literal $about:literal $column:expr, $is_bad:literal;)*) => {
+        /// The lines in display order: the outcome of the records, then records that the shown group
+        /// processed twice or never.
+        pub const LINES: &[Line] = &[$(Line {
+            id: stringify!($id),
+            name: $name,
+            about: $about,
+            column: $column,
+            is_bad: $is_bad,
+        },)*];
+    };
+}
+
+lines! {
+    sent "sent" "accepted by send()" Some(LedgerColumn::Sent), false;
+    acknowledged "acknowledged" "the producer counts them as stored" Some(LedgerColumn::Acknowledged), false;
+    refused "refused" "send() reported an error" Some(LedgerColumn::Refused), true;
+    retried_records "retried by producers" "sent more than once, not counting consumers’ retries"
+        Some(LedgerColumn::Retried), false;
+    duplicated "duplicated" "stored more than once" Some(LedgerColumn::Duplicated), true;
+    lost "lost after acknowledgement" "not in the leader’s log" Some(LedgerColumn::Lost), true;
+    effects "took effect" "each counted once" None, false;
+    redelivered "processed again" "more often than needed" None, true;
+    effects_repeated "took effect twice" "sink.dedup prevents this" None, true;
+    lost_by_group "never processed" "skipped by auto.offset.reset, or committed too early" None, true;
+}
+
+/// The values of all [`LINES`].
+pub type Figures = [u64; LINES.len()];
+
+/// The current ledger of a run.
+#[must_use]
+pub fn figures(world: Focus) -> Figures {
+    let mut readings = Readings::of(world);
+    std::array::from_fn(|place| readings.named(LINES[place].id, None))
+}
+
+/// Maximum number of records listed for a column.
+pub const LISTED: usize = 200;
+
+/// A record in the list of a column.
+#[derive(Debug, Clone, PartialEq)]
+pub struct LedgerRow {
+    /// The letter of its key.
+    pub letter: String,
+    /// The CSS class for the colour of its key.
+    pub colour: &'static str,
+    /// The record's subject and its sequence number.
+    pub subject: String,
+    /// The record's own text, if it has one.
+    pub value: Option<String>,
+    /// Partition and offset, such as `P2 @ 41`.
+    pub place: String,
+    /// The time at which the record was sent.
+    pub at_us: Micros,
+    /// The event that put the record into the column.
+    pub event: EventId,
+}
+
+/// The count for one subject, merged from all consumers.
+#[derive(Debug, Clone, PartialEq)]
+pub struct MergedRow {
+    /// The subject's letter and the CSS class of its colour.
+    pub tile: (String, &'static str),
+    /// The subject's name.
+    pub subject: String,
+    /// Records sent about the subject.
+    pub sent: u64,
+    /// The total of all partial counts.
+    pub counted: u64,
+    /// Number of partitions with a partial count.
+    pub partitions: u32,
+    /// Records processed after a later one about the same subject.
+    pub late: u64,
+}
+
+/// Maximum number of subjects with a total.
+const MERGED: usize = 5;
+
+/// The totals of the most frequent subjects. Empty while the records of each subject are in one partition and in order.
+#[must_use]
+pub fn merged(session: &Session, palette: &Palette) -> Rc<[MergedRow]> {
+    let subjects = session.focus().merged_subjects();
+    if !subjects
+        .iter()
+        .any(|s| s.partials > 1 || s.partitions > 1 || s.out_of_order > 0)
+    {
+        return Rc::new([]);
+    }
+    let row = |merged: &MergedSubject| MergedRow {
+        tile: (
+            palette.label(merged.subject).to_owned(),
+            palette.colour(merged.subject).class(),
+        ),
+        subject: palette.text(merged.subject).to_owned(),
+        sent: merged.sent,
+        counted: merged.aggregate,
+        partitions: merged.partitions,
+        late: merged.out_of_order,
+    };
+    subjects.iter().take(MERGED).map(row).collect()
+}
+
+/// The first records of a column, at most [`LISTED`].
+#[must_use]
+pub fn rows(session: &Session, column: LedgerColumn, palette: &Palette) -> Rc<[LedgerRow]> {
+    let world = session.focus();
+    let texts = world.dictionary();
+    let lines = world.ledger_lines(column, LISTED);
+    let row = |line: &partitura_engine::trace::LedgerLine| {
+        let record = line.offset.and_then(|offset| world.record_at(line.partition, offset));
+        LedgerRow {
+            letter: palette.label(line.subject).to_owned(),
+            colour: palette.colour(line.subject).class(),
+            subject: format!("{} #{}", texts.key_text(line.subject), line.sequence),
+            value: record
+                .and_then(|record| record.value)
+                .map(|value| texts.value_text(value).to_string()),
+            place: match line.offset {
+                Some(offset) => format!("P{} @ {offset}", line.partition),
+                None => format!("P{}", line.partition),
+            },
+            at_us: line.sent_us,
+            event: line.event,
+        }
+    };
+    lines.iter().map(row).collect()
+}
+
+/// The ledger of the first run, kept for comparison while the same run is played with other settings.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Kept {
+    /// The plan of that run.
+    pub plan: Plan,
+    /// The virtual time at which the figures were read.
+    pub at_us: Micros,
+    /// The figures.
+    pub figures: Figures,
+}
+
+impl Kept {
+    /// The current ledger of a run.
+    #[must_use]
+    pub fn of(session: &Session) -> Self {
+        Self {
+            plan: session.plan().clone(),
+            at_us: session.now(),
+            figures: figures(session.focus()),
+        }
+    }
+}
+
+/// The same run with other settings: one changed setting, or a variant from the scenario file.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Trial {
+    /// The difference: `acks=1`, or the variant's title.
+    pub title: String,
+    /// The value in the first run, such as `acks=all`.
+    pub before: String,
+    settings: Vec<(ScopedSetting, String)>,
+    actions: Vec<Action>,
+    /// The explanation of the scenario's author; may be empty.
+    pub about: String,
+}
+
+impl Trial {
+    /// A trial with the given settings.
+    #[must_use]
+    pub fn of(title: &str, before: &str, settings: Vec<(ScopedSetting, String)>) -> Self {
+        Self {
+            title: title.to_owned(),
+            before: before.to_owned(),
+            settings,
+            actions: Vec::new(),
+            about: String::new(),
+        }
+    }
+
+    /// The plan of the trial: the same seed and the same actions, with the trial's settings, from the start.
+    ///
+    /// # Errors
+    ///
+    /// Names the setting that does not accept its value.
+    pub fn plan(&self, first: &Plan) -> Result<Plan, String> {
+        let mut plan = first.clone();
+        for (setting, value) in &self.settings {
+            plan.set(setting.clone(), value)?;
+        }
+        for action in &self.actions {
+            let before = plan.actions.partition_point(|other| other.at_us <= action.at_us);
+            plan.insert(before, action.clone())?;
+        }
+        Ok(plan)
+    }
+}
+
+/// The text without its markup.
+fn plain(text: &Text) -> String {
+    let words = |span: &Span| match span {
+        Span::Text(words) | Span::Code(words) | Span::Emphasis(words) | Span::Term { shown: words, .. } => {
+            words.clone()
+        }
+    };
+    text.0.iter().map(words).collect()
+}
+
+/// Settings offered as trials, the best-known one first.
+const TRIED: [(&str, &[&str]); 4] = [
+    ("acks", &["1", "0", "all"]),
+    ("min.insync.replicas", &["1", "2", "3"]),
+    ("unclean.leader.election.enable", &["true", "false"]),
+    ("enable.idempotence", &["false", "true"]),
+];
+
+/// The trials for a run: the variants of its scenario, then single settings of the topic that is shown.
+#[must_use]
+pub fn trials(first: &Plan, shown: &Session) -> Vec<Trial> {
+    let Ok(setup) = first.setup() else {
+        return Vec::new();
+    };
+    let variants = first.scenario.variants.iter().map(|variant| Trial {
+        title: variant.title.clone(),
+        before: first.scenario.title.clone(),
+        settings: variant.settings.clone(),
+        actions: variant
+            .actions
+            .iter()
+            .map(|(at_us, command)| Action {
+                at_us: *at_us,
+                command: command.clone(),
+            })
+            .collect(),
+        about: plain(&variant.text),
+    });
+    let mut trials: Vec<Trial> = variants.collect();
+    for (name, values) in TRIED {
+        let Some(setting) = Setting::find(name) else { continue };
+        let scoped = shown.scoped(setting);
+        let now = scoped.read(&setup);
+        let fits = |value: &&&str| **value != now && setting.canonical(value).is_ok();
+        trials.extend(values.iter().filter(fits).map(|value| Trial {
+            title: format!("{name}={value}"),
+            before: format!("{name}={now}"),
+            settings: vec![(scoped.clone(), (*value).to_owned())],
+            actions: Vec::new(),
+            about: String::new(),
+        }));
+    }
+    trials
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_lesson::Scenario;
+
+    fn session() -> Session {
+        let scenario = Rc::new(Scenario::built_in("world-cup").unwrap());
+        Session::open(Plan::of(scenario)).unwrap()
+    }
+
+    fn named(trials: &[Trial], title: &str) -> Trial {
+        trials
+            .iter()
+            .find(|trial| trial.title == title)
+            .expect("a trial")
+            .clone()
+    }
+
+    #[test]
+    fn the_current_value_is_not_offered_as_a_trial() {
+        let trials = trials(session().plan(), &session());
+        let acks = named(&trials, "acks=1").before;
+        assert!(trials.iter().all(|trial| trial.title != acks), "{trials:?}");
+    }
+
+    #[test]
+    fn a_second_trial_is_compared_with_the_first_run() {
+        let mut session = session();
+        let first = Kept::of(&session);
+        let trials = trials(&first.plan, &session);
+        session
+            .play(named(&trials, "acks=1").plan(&first.plan).unwrap())
+            .unwrap();
+        session
+            .play(named(&trials, "min.insync.replicas=3").plan(&first.plan).unwrap())
+            .unwrap();
+        let acks = Setting::find("acks").unwrap();
+        assert_eq!(
+            session.value(acks),
+            acks.read(&first.plan.setup().unwrap()),
+            "only one setting differs"
+        );
+    }
+}

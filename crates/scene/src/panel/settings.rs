@@ -1,0 +1,47 @@
+//! The settings of a run as text for the panel.
+
+use partitura_engine::base::ShortMap;
+use partitura_engine::setup::{Scope, Setting, notes};
+use partitura_run::Session;
+
+/// The settings of a run.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Values {
+    /// The current value by setting name.
+    pub now: ShortMap<&'static str, String>,
+    /// The value by setting name without the user's changes.
+    pub original: ShortMap<&'static str, String>,
+    /// The current seed.
+    pub seed: u64,
+    /// The scenario's seed.
+    pub original_seed: u64,
+    /// Number of changes and actions by the user.
+    pub changes: usize,
+    /// Settings that Kafka accepts but does not apply as written. One sentence each, without a full stop.
+    pub notes: Vec<String>,
+    /// The topic whose values these are, if there are several.
+    pub topic: Option<String>,
+    /// The group whose values these are, unless they are those of all groups.
+    pub group: Option<String>,
+}
+
+impl Values {
+    /// The current values of a run.
+    #[must_use]
+    pub fn of(session: &Session) -> Self {
+        Self {
+            now: Setting::all()
+                .map(|setting| (setting.name, session.value(setting)))
+                .collect(),
+            original: Setting::all()
+                .map(|setting| (setting.name, session.original_value(setting)))
+                .collect(),
+            seed: session.plan().seed,
+            original_seed: session.scenario().setup.seed,
+            changes: session.plan().changes(),
+            topic: session.name_in_front(Scope::Topic).map(str::to_owned),
+            group: session.name_in_front(Scope::Group).map(str::to_owned),
+            notes: notes(session.world().setup()),
+        }
+    }
+}

@@ -1,0 +1,236 @@
+//! Compares the work queue, the topic and the share groups by the figures of this run.
+
+use super::hand::running;
+use super::sharing::ShareBand;
+use super::topic::TopicBand;
+use super::work::WorkBand;
+use partitura_engine::base::Micros;
+use partitura_engine::observe::Readings;
+use partitura_run::Session;
+use partitura_run::format::{counted, grouped, seconds};
+
+/// A row of the comparison.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Row {
+    /// A short id for tests.
+    pub id: &'static str,
+    /// The label of the row.
+    pub name: &'static str,
+    /// The reason why the three figures differ.
+    pub why: &'static str,
+    /// The figures of the work queue, the topic with its group, and the share groups. `None` for each one
+    /// that the run does not have.
+    pub figures: [Option<Figure>; 3],
+}
+
+/// One figure of a row.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Figure {
+    /// The formatted value.
+    pub text: String,
+    /// The text below the value.
+    pub note: String,
+    /// Whether the figure is a cost or a warning.
+    pub warns: bool,
+}
+
+/// A count that is a warning if it is above zero.
+fn bad(count: u64, note: String) -> Figure {
+    Figure {
+        text: grouped(count),
+        note,
+        warns: count > 0,
+    }
+}
+
+fn plain(text: &str, note: &str) -> Figure {
+    Figure {
+        text: text.to_owned(),
+        note: note.to_owned(),
+        warns: false,
+    }
+}
+
+/// The remaining time, or `otherwise` if none is left.
+fn until(left_us: Micros, otherwise: String) -> String {
+    match left_us {
+        0 => otherwise,
+        us => format!("for {} more", seconds(us)),
+    }
+}
+
+/// The rows of the comparison.
+#[must_use]
+pub fn rows(session: &Session, work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> Vec<Row> {
+    let mut readings = Readings::of(session.focus());
+    let mut read = |name| readings.named(name, None);
+    let row = |id, name, why, figures: [Figure; 3]| {
+        let [queue, stream, share] = figures;
+        Row {
+            id,
+            name,
+            why,
+            figures: [work.map(|_| queue), Some(stream), (!shares.is_empty()).then_some(share)],
+        }
+    };
+    let kept = grouped(topic.kept);
+    let of_all = match topic.groups.get(1) {
+        Some((group, processed)) => plain(&grouped(*processed), &format!("{group} has read so far")),
+        None => plain(&kept, "all, from the beginning"),
+    };
+    vec![
+        row(
+            "who",
+            "Who gets a record",
+            "In a group, one consumer reads each partition, so extra consumers have no work. In a queue or a share group, \
+             all have work.",
+            who(work, topic, shares),
+        ),
+        row(
+            "again",
+            "Delivered more than once",
+            "A queue repeats the message that a dead worker had. A group repeats all records after its last commit. A share \
+             group repeats the records that a dead member had.",
+            [
+                ("queue_redelivered", "done again: ", "queue_processed_again", ""),
+                ("redelivered", "of ", "processed", " processed"),
+                ("share_acquired_again", "done again: ", "share_processed_again", ""),
+            ]
+            .map(|(name, before, noted, after)| bad(read(name), format!("{before}{}{after}", grouped(read(noted))))),
+        ),
+        row(
+            "disorder",
+            "Order broken per key",
+            "One consumer reads a partition from front to back, so a key keeps its order. Where several share the records, \
+             one can overtake another.",
+            ["queue_out_of_order", "out_of_order", "share_out_of_order"]
+                .map(|name| bad(read(name), "after a later one".to_owned())),
+        ),
+        row(
+            "oldest",
+            "Oldest waiting",
+            "In a queue, a slow or lost message holds up no other. In a partition, all records behind it wait.",
+            [
+                (
+                    work.map_or(0, |band| band.oldest_us),
+                    read("queue_ready") + read("queue_in_flight"),
+                ),
+                (read("lag_ms"), read("lag")),
+                (
+                    shares.iter().map(|band| band.oldest_us).max().unwrap_or(0),
+                    read("share_lag"),
+                ),
+            ]
+            .map(|(us, count)| {
+                let age = if us == 0 { "–".to_owned() } else { seconds(us) };
+                plain(&age, &(grouped(count) + " not done"))
+            }),
+        ),
+        row(
+            "held",
+            "Held up by crashes",
+            "A dead worker hides one message until its visibility timeout. A dead consumer’s partitions wait until its \
+             session times out. A dead share member’s records come back at once, or when their locks end. Records that only \
+             it would read wait for its session timeout.",
+            held(session, work, (topic.held, read("unowned_ms")), shares),
+        ),
+        row(
+            "replay",
+            "Can be read again",
+            "A queue deletes what is acknowledged. A topic keeps its records: set the offset back, and read again.",
+            [
+                plain("0", &(grouped(read("queue_deleted")) + " deleted")),
+                plain(&kept, "all, from the beginning"),
+                plain(&kept, "all: the topic is the same"),
+            ],
+        ),
+        row(
+            "second",
+            "A second app gets",
+            "Two apps on one queue share its messages. On a topic, each group reads all records at its own pace.",
+            [
+                plain(&grouped(read("queue_ready")), "what the first has not taken"),
+                of_all.clone(),
+                of_all,
+            ],
+        ),
+    ]
+}
+
+fn who(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> [Figure; 3] {
+    let workers = work.map_or((0, 0), |band| running(&band.hands));
+    let hands = shares.iter().map(|band| running(&band.hands));
+    let members = hands.fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
+    [
+        (workers, " workers", "the first to ask"),
+        (
+            (topic.owners, topic.hands.len()),
+            " consumers",
+            "the owner of its partition",
+        ),
+        (members, " members", "the first to ask"),
+    ]
+    .map(|((up, all), name, note)| plain(&format!("{up} of {all}{name}"), note))
+}
+
+/// Counts the records that wait because of a dead process. `topic` has the count for the shown group and the
+/// longest time without an owner.
+fn held(session: &Session, work: Option<&WorkBand>, topic: (u64, Micros), shares: &[ShareBand]) -> [Figure; 3] {
+    let at_most = |us: Micros| format!("at most {} each", seconds(us));
+    let sharing = &session.world().setup().broker.sharing;
+    let (messages, left_us) = work.map_or((0, 0), WorkBand::stuck);
+    let unowned = match topic.1 {
+        0 => "never without an owner".to_owned(),
+        us => format!("longest without owner: {}", seconds(us)),
+    };
+    let unread: u64 = shares.iter().map(|band| band.unread).sum();
+    let stuck = shares.iter().map(|band| band.stuck);
+    let (out, out_us) = stuck.fold((0, 0), |sum, one| (sum.0 + one.0, sum.1.max(one.1)));
+    let shared = match unread {
+        0 => until(out_us, at_most(sharing.record_lock_duration_us)),
+        _ => format!("until its session ends: {}", seconds(sharing.session_timeout_us)),
+    };
+    [
+        bad(
+            messages as u64,
+            until(left_us, at_most(work.map_or(0, |band| band.timeout_us))),
+        ),
+        bad(topic.0, unowned),
+        bad(out as u64 + unread, shared),
+    ]
+}
+
+impl Row {
+    /// The column titles. Screen readers announce one with each figure.
+    #[must_use]
+    pub fn columns() -> [&'static str; 3] {
+        ["Work queue", "Topic and group", "Share group"]
+    }
+}
+
+/// Summarises the room in one sentence.
+#[must_use]
+pub fn summary(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> String {
+    let mut words = String::new();
+    if let Some(band) = work {
+        let [ready, in_flight, deleted] = [
+            counted(band.ready, "message"),
+            grouped(band.in_flight),
+            grouped(band.deleted),
+        ];
+        words += &format!("The work queue has {ready} waiting, {in_flight} in flight and {deleted} deleted. ");
+    }
+    let [kept, groups] = [
+        counted(topic.kept, "record"),
+        counted(topic.groups.len() as u64, "group"),
+    ];
+    words += &format!("The topic keeps {kept} for {groups}.");
+    for band in shares {
+        words += &format!(
+            " Share group {} has {} to process.",
+            band.id,
+            counted(band.lag, "record")
+        );
+    }
+    words
+}

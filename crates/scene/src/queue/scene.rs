@@ -1,0 +1,59 @@
+//! The data of the room at one moment.
+
+use super::figures::{Row, rows, summary};
+use super::sharing::{ShareBand, bands};
+use super::topic::TopicBand;
+use super::work::WorkBand;
+use crate::palette::Palette;
+use partitura_engine::observe::View;
+use partitura_engine::setup::{Limits, Setup};
+use partitura_run::Session;
+
+/// The content of the room.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Scene {
+    /// The plain work queue, if the run has one.
+    pub work: Option<WorkBand>,
+    /// The topic and its groups.
+    pub topic: TopicBand,
+    /// The share groups.
+    pub shares: Vec<ShareBand>,
+    /// The comparison of all three by their figures.
+    pub rows: Vec<Row>,
+    /// A summary in a few sentences.
+    pub summary: String,
+    /// A free name for another group. `None` if no further group can be added.
+    pub next_group: Option<&'static str>,
+}
+
+impl Scene {
+    /// The current data of the room. `view` must be the view of the shown group.
+    #[must_use]
+    pub fn of(session: &Session, view: &View, palette: &Palette) -> Self {
+        let world = session.focus();
+        let work = WorkBand::of(world, palette);
+        let topic = TopicBand::of(session, view, palette);
+        let shares = bands(world, palette);
+        Self {
+            rows: rows(session, work.as_ref(), &topic, &shares),
+            summary: summary(work.as_ref(), &topic, &shares),
+            next_group: next_group(world.setup()),
+            work,
+            topic,
+            shares,
+        }
+    }
+}
+
+/// The first suggested name that no group has.
+fn next_group(setup: &Setup) -> Option<&'static str> {
+    const NAMES: [&str; 4] = ["billing", "audit", "search", "reports"];
+    let is_free = |name: &&str| setup.find_group(name).is_none();
+    NAMES
+        .into_iter()
+        .find(is_free)
+        .filter(|_| setup.groups.len() < Limits::MAX_GROUPS)
+}
+
+#[cfg(test)]
+mod tests;

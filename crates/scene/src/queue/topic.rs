@@ -1,0 +1,204 @@
+//! The band of the topic: the last records of each partition and the progress of each group.
+
+use super::hand::{Hand, Stands};
+use crate::palette::{Palette, Tile};
+use partitura_engine::base::{NodeId, Offset};
+use partitura_engine::observe::{ConsumerView, GroupPartitionView, GroupView, PartitionView, View};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::Focus;
+use partitura_run::Session;
+use partitura_run::format::{counted, grouped};
+
+/// The topic at one moment.
+#[derive(Debug, Clone, PartialEq)]
+pub struct TopicBand {
+    /// The topic's name.
+    pub topic: String,
+    /// Number of records in the log.
+    pub kept: u64,
+    /// The first partitions, at most [`ROWS`].
+    pub rows: Vec<PartitionRow>,
+    /// Number of partitions of the topic.
+    pub partitions: usize,
+    /// The groups and their numbers of processed records. The shown group comes first.
+    pub groups: Vec<(String, u64)>,
+    /// The consumers of the shown group.
+    pub hands: Vec<Hand>,
+    /// Lag of the shown group in partitions without a running owner.
+    pub held: u64,
+    /// Number of consumers in the shown group that own a partition.
+    pub owners: usize,
+}
+
+/// A partition with its last records and the progress of each group.
+#[derive(Debug, Clone, PartialEq)]
+pub struct PartitionRow {
+    /// The index of the partition.
+    pub index: u16,
+    /// The offset of the first cell.
+    pub from: Offset,
+    /// The log start offset.
+    pub start: Offset,
+    /// The log end offset.
+    pub end: Offset,
+    /// The last records, at most [`CELLS`].
+    pub cells: Vec<Option<Tile>>,
+    /// The progress of each group, in the order of [`TopicBand::groups`].
+    pub reaches: Vec<Reach>,
+}
+
+/// The progress of a group in one partition.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Reach {
+    /// The committed offset, from which a restarted consumer continues.
+    pub committed: Offset,
+    /// The offset that the owner processes next, if the partition has an owner.
+    pub position: Option<Offset>,
+    /// The number of the consumer that owns the partition.
+    pub owner: Option<u8>,
+    /// The high watermark minus the committed offset.
+    pub lag: u64,
+    /// Number of cells before the committed offset, and before the position.
+    pub cells: (usize, usize),
+}
+
+/// Maximum number of records shown per partition.
+pub const CELLS: usize = 24;
+/// Maximum number of partitions shown.
+pub const ROWS: usize = 6;
+/// Maximum number of groups shown.
+pub const GROUPS: usize = 4;
+
+impl TopicBand {
+    /// The current state of the topic. `view` must be the view of the shown group.
+    #[must_use]
+    pub fn of(session: &Session, view: &View, palette: &Palette) -> Self {
+        let world = session.focus();
+        let shown = &*world.group().consumer.group;
+        let groups: Vec<&GroupView> = groups(view, world.setup());
+        let consumers = || view.consumers.iter().filter(|consumer| *consumer.group == *shown);
+        let ends = |index: u16| {
+            let leader = view.replicas.iter().find(|r| r.partition == index && r.is_leader);
+            leader.map_or((0, 0), |replica| (replica.log_start, replica.log_end))
+        };
+        let row =
+            |partition: &PartitionView| row(world, view, palette, partition.index, &groups, ends(partition.index));
+        let kept = view.partitions.iter().map(|partition| ends(partition.index));
+        let of_shown = groups.first().into_iter().flat_map(|group| &group.partitions);
+
+        Self {
+            topic: world.topic().name.clone(),
+            kept: kept.map(|(start, end)| end.saturating_sub(start)).sum(),
+            rows: view.partitions.iter().take(ROWS).map(row).collect(),
+            partitions: view.partitions.len(),
+            groups: groups.iter().map(|group| (group.id.clone(), group.processed)).collect(),
+            hands: consumers().map(hand).collect(),
+            held: of_shown.filter(|part| !is_read(part, view)).map(|part| part.lag).sum(),
+            owners: consumers().filter(|consumer| !consumer.owned.is_empty()).count(),
+        }
+    }
+}
+
+/// The groups that read the topic. Groups of retry topics and of the dead-letter topic are left out.
+fn groups<'v>(view: &'v View, setup: &Setup) -> Vec<&'v GroupView> {
+    let others = view
+        .groups
+        .iter()
+        .filter(|group| group.id != view.group.id && setup.find_group(&group.id).is_some());
+    [&view.group].into_iter().chain(others).take(GROUPS).collect()
+}
+
+/// Returns whether the partition's owner runs and is not stalled.
+fn is_read(part: &GroupPartitionView, view: &View) -> bool {
+    part.owner.is_some_and(|owner| {
+        let mut consumers = view.consumers.iter();
+        let owner = consumers.find(|consumer| consumer.node == NodeId::Consumer(owner));
+        owner.is_some_and(|owner| !owner.stalled && matches!(Stands::of(owner.process, true), Stands::Busy))
+    })
+}
+
+fn row(
+    world: Focus,
+    view: &View,
+    palette: &Palette,
+    index: u16,
+    groups: &[&GroupView],
+    (start, end): (Offset, Offset),
+) -> PartitionRow {
+    let from = end.saturating_sub(CELLS as u64).max(start);
+    let cell = |offset| {
+        let record = world.record_at(index, offset)?;
+        Some(Tile::of(palette, record.subject, record.sequence))
+    };
+    let reach = |group: &&GroupView| reach(group, view, index, (from, end));
+    PartitionRow {
+        index,
+        from,
+        start,
+        end,
+        cells: (from..end).map(cell).collect(),
+        reaches: groups.iter().map(reach).collect(),
+    }
+}
+
+fn reach(group: &GroupView, view: &View, index: u16, (from, end): (Offset, Offset)) -> Reach {
+    let part = group.partitions.iter().find(|part| part.partition == index);
+    let committed = part.and_then(|part| part.committed).unwrap_or(0);
+    let owner = part.and_then(|part| part.owner);
+    let mut owners = view
+        .consumers
+        .iter()
+        .filter(|one| Some(one.node) == owner.map(NodeId::Consumer));
+    let mut owned = owners.next().into_iter().flat_map(|owner| &owner.owned);
+    let position = owned
+        .find(|owned| owned.partition == index)
+        .map(|owned| owned.processed);
+    let cells = |offset: Offset| usize::try_from(offset.clamp(from, end) - from).unwrap_or(0);
+    let upto = position.unwrap_or(committed).max(committed);
+    Reach {
+        committed,
+        position,
+        owner,
+        lag: part.map_or(0, |part| part.lag),
+        cells: (cells(committed), cells(upto)),
+    }
+}
+
+fn hand(consumer: &ConsumerView) -> Hand {
+    let mut note = String::new();
+    for owned in consumer.owned.iter().take(3) {
+        note.push_str(if note.is_empty() { "P" } else { " P" });
+        note.push_str(&owned.partition.to_string());
+    }
+    if consumer.owned.len() > 3 {
+        note.push('…');
+    }
+    let stands = Stands::of(consumer.process, consumer.busy);
+    if consumer.owned.is_empty() && stands != Stands::Down {
+        note.push_str(if consumer.state == "stable" {
+            "owns nothing"
+        } else {
+            consumer.state
+        });
+    }
+    Hand {
+        node: consumer.node,
+        stands,
+        note,
+        has: None,
+    }
+}
+
+impl PartitionRow {
+    /// The text for screen readers.
+    #[must_use]
+    pub fn words(&self, groups: &[(String, u64)]) -> String {
+        let kept = counted(self.end.saturating_sub(self.start), "record");
+        let mut words = format!("Partition {}: {kept} kept", self.index);
+        for (reach, (group, _)) in self.reaches.iter().zip(groups) {
+            let (committed, lag) = (grouped(reach.committed), grouped(reach.lag));
+            words += &format!(", {group} has committed {committed}, lag {lag}");
+        }
+        words
+    }
+}

@@ -1,0 +1,172 @@
+//! The band of the plain work queue.
+
+use super::hand::{Hand, Stands};
+use crate::palette::{Palette, Tile};
+use partitura_engine::apps::work_queue::WorkerState;
+use partitura_engine::base::Micros;
+use partitura_engine::sim::{Focus, QueueView, QueuedView};
+use partitura_engine::wire::WorkItem;
+use partitura_run::format::{counted, seconds};
+
+/// The queue at one moment. Messages are listed up to [`CELLS`] of each kind.
+#[derive(Debug, Clone, PartialEq)]
+pub struct WorkBand {
+    /// The next messages, in queue order.
+    pub next: Vec<Queued>,
+    /// Number of available messages.
+    pub ready: u64,
+    /// Messages that workers have received. The one whose visibility timeout ends first comes first.
+    pub held: Vec<Held>,
+    /// Number of received messages that are not acknowledged yet.
+    pub in_flight: u64,
+    /// The last dead letters, newest first.
+    pub dead: Vec<Queued>,
+    /// Total number of dead letters.
+    pub dead_all: u64,
+    /// The limit `queue.max.receives`. A message becomes a dead letter after this many deliveries.
+    pub max_receives: u32,
+    /// Number of acknowledged messages, which the queue has deleted.
+    pub deleted: u64,
+    /// Number of messages that became visible again because their acknowledgement did not arrive in time.
+    pub reappeared: u64,
+    /// The setting `queue.visibility.timeout.ms`.
+    pub timeout_us: Micros,
+    /// The age of the oldest message in the queue. 0 if the queue is empty.
+    pub oldest_us: Micros,
+    /// The workers of the queue.
+    pub hands: Vec<Hand>,
+}
+
+/// A message that no worker has at the moment.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Queued {
+    /// The name, letter and colour of the record.
+    pub tile: Tile,
+    /// The delivery count.
+    pub receives: u32,
+}
+
+/// A message that a worker has received.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Held {
+    /// The message. Its delivery count includes this delivery.
+    pub message: Queued,
+    /// The number of the worker.
+    pub worker: u8,
+    /// The time until the message becomes visible again.
+    pub left_us: Micros,
+    /// The remaining time in percent of the visibility timeout.
+    pub left_percent: u64,
+    /// Whether only the visibility timeout can return the message, because its worker is dead or has restarted since.
+    pub stuck: bool,
+}
+
+/// Maximum number of messages shown of each kind.
+pub const CELLS: usize = 24;
+
+impl WorkBand {
+    /// The current state of the queue. `None` if the run has no work queue.
+    #[must_use]
+    pub fn of(world: Focus, palette: &Palette) -> Option<Self> {
+        let queue = world.work_queue()?;
+        let config = &world.setup().work_queue;
+        let queued = |message: &QueuedView| Queued {
+            tile: tile(palette, &message.item),
+            receives: message.receives,
+        };
+        let timeout_us = config.visibility_timeout_us;
+        let held = queue.held.iter().enumerate().filter_map(|(place, message)| {
+            let (worker, visible_us) = message.held?;
+            let left_us = visible_us.saturating_sub(world.now());
+            Some(Held {
+                message: queued(message),
+                worker,
+                left_us,
+                left_percent: left_us * 100 / timeout_us.max(1),
+                stuck: is_stuck(&queue, worker, place),
+            })
+        });
+        let open = queue.next.iter().chain(&queue.held);
+        let oldest = open.map(|message| message.item.sent_us).min();
+        Some(Self {
+            next: queue.next.iter().take(CELLS).map(queued).collect(),
+            ready: queue.ready,
+            held: held.take(CELLS).collect(),
+            in_flight: queue.in_flight,
+            dead: queue.dead.iter().take(CELLS).map(queued).collect(),
+            dead_all: queue.counts.dead,
+            max_receives: config.max_receives,
+            deleted: queue.counts.deleted,
+            reappeared: queue.counts.reappeared,
+            timeout_us,
+            oldest_us: oldest.map_or(0, |sent_us| world.now().saturating_sub(sent_us)),
+            hands: hands(&queue, palette),
+        })
+    }
+
+    /// Number of messages that only the visibility timeout can return, and the time until the last of them returns.
+    #[must_use]
+    pub fn stuck(&self) -> (usize, Micros) {
+        let stuck = || self.held.iter().filter(|held| held.stuck);
+        (stuck().count(), stuck().map(|held| held.left_us).max().unwrap_or(0))
+    }
+}
+
+fn tile(palette: &Palette, item: &WorkItem) -> Tile {
+    Tile::of(palette, item.subject, item.sequence)
+}
+
+/// Returns whether the worker no longer has the message. A worker processes only the message that it received last.
+fn is_stuck(queue: &QueueView, worker: u8, place: usize) -> bool {
+    let state = queue.workers.iter().find(|view| view.node.number() == worker);
+    let is_down = state.is_none_or(|view| view.state == WorkerState::Down);
+    let mut later = queue.held.iter().skip(place + 1);
+    is_down || later.any(|other| other.held.is_some_and(|(other, _)| other == worker))
+}
+
+fn hands(queue: &QueueView, palette: &Palette) -> Vec<Hand> {
+    let hand = |worker: &partitura_engine::sim::WorkerView| {
+        let works_on = worker.works_on;
+        let receives = |item: &WorkItem| {
+            let held = queue.held.iter().rev().find(|held| held.item == *item);
+            held.map_or(1, |held| held.receives)
+        };
+        Hand {
+            node: worker.node,
+            stands: match worker.state {
+                WorkerState::Down => Stands::Down,
+                WorkerState::Idle => Stands::Idle,
+                WorkerState::Working => Stands::Busy,
+            },
+            note: String::new(),
+            has: works_on.map(|item| (tile(palette, &item), receives(&item))),
+        }
+    };
+    queue.workers.iter().map(hand).collect()
+}
+
+impl Held {
+    /// The text for screen readers and for the tooltip.
+    #[must_use]
+    pub fn words(&self) -> String {
+        let state = if self.stuck { "is down: back" } else { "has it, timeout" };
+        let (message, left) = (self.message.words(), seconds(self.left_us));
+        format!("{message}, worker {} {state} in {left}", self.worker)
+    }
+}
+
+impl Queued {
+    /// The record's name and its delivery count.
+    #[must_use]
+    pub fn words(&self) -> String {
+        self.tile.name.words() + &delivered(self.receives.into())
+    }
+}
+
+/// The end of a sentence about a record: `, delivered 2 times`.
+pub(super) fn delivered(times: u64) -> String {
+    match times {
+        0 => String::new(),
+        _ => format!(", delivered {}", counted(times, "time")),
+    }
+}

@@ -1,0 +1,113 @@
+//! What the policy has cost in this run, in figures, and the runs that it can be compared with.
+
+use super::standing::StandRow;
+use crate::panel::result::Trial;
+use partitura_engine::apps::application::FailurePolicy;
+use partitura_engine::base::TopicId;
+use partitura_engine::observe::{Readings, RetriesView};
+use partitura_engine::setup::Setting;
+use partitura_run::Session;
+use partitura_run::format::{grouped, seconds};
+
+/// One figure.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Cost {
+    /// A short word, for tests.
+    pub id: &'static str,
+    /// What is counted.
+    pub name: &'static str,
+    /// What that means.
+    pub about: String,
+    /// How many.
+    pub count: u64,
+}
+
+/// The figures of that run so far.
+#[must_use]
+pub fn costs(session: &Session, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost> {
+    let (world, tally, failed) = (session.focus(), &session.account().retries, &retries.counters);
+    let mut readings = Readings::of(world);
+    let [out_of_order, repeated, ignored, skipped] =
+        ["out_of_order", "effects_repeated", "effects_ignored", "skipped"].map(|name| readings.named(name, None));
+    let waiting: u64 = stands.iter().map(|stands| stands.behind).sum();
+    let longest = match tally.longest_wait_us() {
+        0 => "behind a failed record (head-of-line blocking)".to_owned(),
+        us => format!("behind a failed record, {} at most", seconds(us)),
+    };
+    let followed = || {
+        let topics = (0..).zip(world.names().topics);
+        topics.map(|(id, _)| tally.ways(TopicId(id)).followed).sum()
+    };
+    let in_order = world.group().consumer.application.keep_order.then(|| {
+        let about = "to retry, after an earlier record that failed".to_owned();
+        ("followed", "followed their key", about, followed())
+    });
+    let written = failed.sent_to_retry + failed.sent_to_dead_letters + failed.redriven;
+    let costs = [
+        Some(("waited", "waited", longest, tally.waited() + waiting)),
+        in_order,
+        Some((
+            "disorder",
+            "out of order",
+            "processed after a newer record".to_owned(),
+            out_of_order,
+        )),
+        Some((
+            "second-writes",
+            "written again",
+            "to retry and dead-letter topics, and back".to_owned(),
+            written,
+        )),
+        Some((
+            "repeated",
+            "processed again",
+            again_words(repeated, ignored),
+            repeated + ignored,
+        )),
+        Some(("skipped", "skipped", "never processed".to_owned(), skipped)),
+    ];
+    let cost = |(id, name, about, count)| Cost { id, name, about, count };
+    costs.into_iter().flatten().map(cost).collect()
+}
+
+fn again_words(repeated: u64, ignored: u64) -> String {
+    match (repeated, ignored) {
+        (0, 0) => "after a crash, or a rebalance".to_owned(),
+        (0, _) => "all ignored by the database".to_owned(),
+        (_, 0) => "each booked twice".to_owned(),
+        (_, ignored) => format!("{} ignored by the database", grouped(ignored)),
+    }
+}
+
+/// The same run with the other policies.
+#[must_use]
+pub fn trials(session: &Session) -> Vec<Trial> {
+    let application = &session.focus().group().consumer.application;
+    let (Some(policy), Some(order)) = (Setting::find("failure.policy"), Setting::find("retry.keep.order")) else {
+        return Vec::new();
+    };
+    let now = super::switches::POLICIES
+        .iter()
+        .find(|(_, policy, _)| *policy == application.policy);
+    let before = now.map_or("", |(name, ..)| name);
+    let others = super::switches::POLICIES
+        .iter()
+        .filter(|(_, policy, _)| *policy != application.policy);
+    let trial = |(name, ..): &(&str, FailurePolicy, &str)| {
+        Trial::of(name, before, vec![(session.scoped(policy), (*name).to_owned())])
+    };
+    let mut trials: Vec<Trial> = others.map(trial).collect();
+    if application.policy == FailurePolicy::RetryTopics {
+        let (title, value) = if application.keep_order {
+            ("order not kept", "off")
+        } else {
+            ("order kept", "on")
+        };
+        trials.push(Trial::of(
+            title,
+            before,
+            vec![(session.scoped(order), value.to_owned())],
+        ));
+    }
+    trials
+}

@@ -1,0 +1,275 @@
+//! The flow of records: a column for each topic, and arrows between them.
+
+use super::standing::unread;
+use crate::palette::{Palette, Tile};
+use partitura_engine::base::{Micros, PartitionId, TopicId};
+use partitura_engine::client::consumer::Role;
+use partitura_engine::observe::{FailedView, RetriesView, View};
+use partitura_run::Session;
+use partitura_run::account::tally::{Tally, Ways};
+use partitura_run::format::{counted, delay, grouped, seconds};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Of {
+    #[default]
+    Main,
+    /// By its number, from 1.
+    Tier(u8),
+    DeadLetters,
+}
+
+/// A topic.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Column {
+    pub of: Of,
+    pub topic: String,
+    /// What happens there.
+    pub about: String,
+    /// The records that came from the column before.
+    pub arrow: Option<Arrow>,
+    /// Records that wait there. In the main topic, these are the records that the group has not processed yet.
+    pub waiting: u64,
+    /// The first of them, by due time.
+    pub cells: Vec<Waiting>,
+    /// The next due record, the age of the oldest failure, and paused partitions.
+    pub facts: Vec<(String, String)>,
+    /// What happened to the other records.
+    pub ends: Vec<End>,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Arrow {
+    /// Sent on after a failure.
+    pub failed: u64,
+    /// The word for that.
+    pub words: &'static str,
+    /// Sent on because an earlier record of their key was.
+    pub followed: u64,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Waiting {
+    pub tile: Tile,
+    /// Its place, and when it is due.
+    pub words: String,
+    pub is_due: bool,
+}
+
+/// A way out of a column.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct End {
+    /// For tests.
+    pub id: &'static str,
+    pub words: &'static str,
+    pub count: u64,
+    pub is_good: bool,
+}
+
+/// Most cells of a column.
+pub const CELLS: usize = 20;
+
+struct Look<'a> {
+    session: &'a Session,
+    view: &'a View,
+    palette: &'a Palette,
+    retries: &'a RetriesView,
+    tally: &'a Tally,
+}
+
+pub fn columns(session: &Session, view: &View, palette: &Palette, retries: &RetriesView) -> Vec<Column> {
+    let tally = &session.account().retries;
+    let look = Look {
+        session,
+        view,
+        palette,
+        retries,
+        tally,
+    };
+    let mut columns = vec![look.main()];
+    for place in 0..retries.tiers.len() {
+        columns.push(look.tier(place));
+    }
+    if session.focus().group().consumer.application.has_dead_letters() {
+        columns.push(look.dead_letters());
+    }
+    columns
+}
+
+fn topic_named(session: &Session, name: &str) -> Option<TopicId> {
+    let topics = session.world().names().topics;
+    let place = topics.iter().position(|topic| **topic == *name)?;
+    u16::try_from(place).ok().map(TopicId)
+}
+
+impl Look<'_> {
+    fn now(&self) -> Micros {
+        self.session.now()
+    }
+
+    fn ways(&self, topic: &str) -> Ways {
+        topic_named(self.session, topic).map_or_else(Ways::default, |topic| self.tally.ways(topic))
+    }
+
+    fn original_topic(&self) -> &str {
+        &self.session.focus().topic().name
+    }
+
+    fn main(&self) -> Column {
+        let ways = self.ways(self.original_topic());
+        let partitions = self.view.partitions.iter();
+        let lag = partitions.map(|partition| unread(self.view, partition.index)).sum();
+        Column {
+            topic: self.original_topic().to_owned(),
+            about: "the first attempt".to_owned(),
+            waiting: lag,
+            facts: self.main_facts(&ways, lag),
+            ends: ends(&ways),
+            ..Column::default()
+        }
+    }
+
+    fn main_facts(&self, ways: &Ways, waiting: u64) -> Vec<(String, String)> {
+        let group = &self.session.focus().group().consumer.group;
+        let parts = self.view.groups.iter().find(|view| *view.id == **group);
+        let parts = parts.iter().flat_map(|view| &view.partitions);
+        let oldest = match parts.map(|part| part.lag_us).max().filter(|_| waiting > 0) {
+            None | Some(0) => "–".to_owned(),
+            Some(us) => seconds(us),
+        };
+        vec![
+            ("oldest".to_owned(), oldest),
+            ("failed".to_owned(), grouped(ways.failed)),
+        ]
+    }
+
+    /// The age of the first failure.
+    fn oldest(&self, failed: &[&FailedView]) -> Option<(String, String)> {
+        let first_us = failed.iter().map(|failed| failed.headers.first_failed_us).min()?;
+        Some(("oldest".to_owned(), seconds(self.now().saturating_sub(first_us))))
+    }
+
+    fn tier(&self, place: usize) -> Column {
+        let tier = &self.retries.tiers[place];
+        let before = match place.checked_sub(1) {
+            None => self.ways(self.original_topic()),
+            Some(before) => self.ways(&self.retries.tiers[before].topic),
+        };
+        let arrow = Arrow {
+            failed: before.sent_on,
+            words: if place == 0 { "failed" } else { "failed again" },
+            followed: before.followed,
+        };
+        let mut waiting: Vec<&FailedView> = tier.first.iter().collect();
+        waiting.sort_by_key(|failed| (failed.headers.due_us, failed.partition));
+        let mut facts = Vec::new();
+        if let Some(head) = waiting.first() {
+            facts.push(("next".to_owned(), self.due(head.headers.due_us)));
+        }
+        facts.extend(self.oldest(&waiting));
+        facts.extend(self.pauses(&tier.topic));
+        Column {
+            of: Of::Tier(tier.tier),
+            topic: tier.topic.clone(),
+            about: format!("attempt {}, after {}", u32::from(tier.tier) + 1, delay(tier.delay_us)),
+            arrow: Some(arrow),
+            waiting: tier.waiting,
+            cells: waiting.iter().take(CELLS).map(|failed| self.cell(failed)).collect(),
+            facts,
+            ends: ends(&self.ways(&tier.topic)),
+        }
+    }
+
+    fn dead_letters(&self) -> Column {
+        let columns = self.retries.tiers.iter().map(|tier| self.ways(&tier.topic).dead);
+        let dead = self.ways(self.original_topic()).dead + columns.sum::<u64>();
+        let topic = self.session.focus().topic_for(Role::DeadLetter);
+        let back = self.ways(&topic).redriven;
+        let letters: Vec<&FailedView> = self.retries.dead_letters.iter().collect();
+        Column {
+            of: Of::DeadLetters,
+            topic,
+            about: "to check by hand".to_owned(),
+            arrow: Some(Arrow {
+                failed: dead,
+                words: "given up",
+                followed: 0,
+            }),
+            waiting: self.retries.dead,
+            cells: letters.iter().take(CELLS).map(|failed| self.cell(failed)).collect(),
+            facts: self.oldest(&letters).into_iter().collect(),
+            ends: vec![End {
+                id: "redriven",
+                words: "sent back",
+                count: back,
+                is_good: true,
+            }],
+        }
+    }
+
+    /// The paused partitions of that topic. The first to resume is first.
+    fn pauses(&self, topic: &str) -> Vec<(String, String)> {
+        let Some(topic) = topic_named(self.session, topic) else {
+            return Vec::new();
+        };
+        let indexes = self.view.partitions.iter().map(|partition| partition.index);
+        let paused = indexes.filter_map(|index| {
+            let until = self.tally.paused_until(PartitionId { topic, index }, self.now())?;
+            Some((until, index))
+        });
+        let mut paused: Vec<(Micros, u16)> = paused.collect();
+        paused.sort_unstable();
+        let shown = paused.iter().take(3).map(|(until, index)| {
+            let left = seconds(until.saturating_sub(self.now()));
+            (format!("P{index}"), format!("paused {left}"))
+        });
+        let mut shown: Vec<(String, String)> = shown.collect();
+        if paused.len() > 3 {
+            shown.push((String::new(), counted(paused.len() as u64 - 3, "more partition")));
+        }
+        shown
+    }
+
+    fn due(&self, due_us: Micros) -> String {
+        match due_us.checked_sub(self.now()) {
+            None | Some(0) => "due now".to_owned(),
+            Some(left) => format!("due in {}", seconds(left)),
+        }
+    }
+
+    fn cell(&self, failed: &FailedView) -> Waiting {
+        let tile = Tile::of(self.palette, failed.subject, failed.sequence);
+        let mut letters = self.retries.dead_letters.iter();
+        let is_dead = letters.any(|letter| std::ptr::eq(letter, failed));
+        let state = if failed.is_leaving {
+            "on its way back".to_owned()
+        } else if is_dead {
+            counted(failed.headers.attempt.into(), "attempt")
+        } else {
+            self.due(failed.headers.due_us)
+        };
+        Waiting {
+            words: format!(
+                "{}, P{} @ {}, {state}",
+                tile.name.words(),
+                failed.partition,
+                failed.offset
+            ),
+            is_due: failed.is_leaving || (!is_dead && failed.headers.due_us <= self.now()),
+            tile,
+        }
+    }
+}
+
+fn ends(ways: &Ways) -> Vec<End> {
+    let end = |id, words, count, is_good| End {
+        id,
+        words,
+        count,
+        is_good,
+    };
+    let mut ends = vec![end("processed", "processed", ways.processed, true)];
+    if ways.skipped > 0 {
+        ends.push(end("skipped", "skipped", ways.skipped, false));
+    }
+    ends
+}

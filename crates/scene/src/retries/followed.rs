@@ -1,0 +1,221 @@
+//! One record through all its topics.
+
+use super::standing::failure_words;
+use crate::palette::{Palette, Tile};
+use partitura_engine::apps::application::Destination;
+use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
+use partitura_engine::log::RetryHeaders;
+use partitura_engine::observe::{FailedView, RetriesView};
+use partitura_engine::trace::{JourneyStep, JourneyWhat, MarkKind};
+use partitura_run::format::{delay, moment, seconds};
+use partitura_run::history::Mark;
+use partitura_run::{RecordName, Session};
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Followed {
+    pub tile: Tile,
+    pub state: String,
+    pub places: Vec<Place>,
+    /// The headers that it has now.
+    pub headers: Vec<(&'static str, String)>,
+    /// Partition and offset of the dead letter, unless it is on its way back.
+    pub dead_letter: Option<(u16, Offset)>,
+}
+
+/// A place of the record.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Place {
+    /// `orders-retry-1`.
+    pub topic: String,
+    /// `P1 @ 7`.
+    pub spot: String,
+    pub lines: Vec<Line>,
+}
+
+/// An event at that place.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Line {
+    pub at_us: Micros,
+    pub what: String,
+    /// An explanation.
+    pub about: &'static str,
+    pub error: Option<&'static str>,
+    /// CSS class.
+    pub tone: &'static str,
+    /// The event whose causes *Why* shows.
+    pub event: EventId,
+}
+
+/// The events of that record; `None` if the run does not know it.
+pub fn journey(session: &Session, name: &RecordName) -> Option<(KeyId, Vec<JourneyStep>)> {
+    let world = session.focus();
+    let subject = world.dictionary().find_key(&name.subject)?;
+    let steps = world.reads().journey(subject, name.sequence);
+    (!steps.is_empty()).then(|| (subject, steps.to_vec()))
+}
+
+/// `None` before the first failure, and if the record is forgotten.
+pub fn followed(session: &Session, palette: &Palette, retries: &RetriesView, name: &RecordName) -> Option<Followed> {
+    let (subject, steps) = journey(session, name)?;
+    let here = |failed: &&FailedView| failed.subject == subject && failed.sequence == name.sequence;
+    let mut waiting = retries.tiers.iter().flat_map(|tier| &tier.first).filter(here);
+    let dead = retries.dead_letters.iter().find(here);
+    let headers = dead.or_else(|| waiting.next()).map(|failed| &failed.headers);
+    let names = session.world().names();
+    Some(Followed {
+        tile: Tile::of(palette, subject, name.sequence),
+        state: state(session, &steps),
+        places: places(session, &steps),
+        headers: headers.map_or_else(Vec::new, |headers| {
+            table(headers, names.topic(headers.original_partition.topic))
+        }),
+        dead_letter: dead
+            .filter(|dead| !dead.is_leaving)
+            .map(|dead| (dead.partition, dead.offset)),
+    })
+}
+
+fn state(session: &Session, steps: &[JourneyStep]) -> String {
+    let names = session.world().names();
+    let Some(last) = steps.last() else {
+        return String::new();
+    };
+    let due = steps.iter().rev().find_map(|step| match step.what {
+        JourneyWhat::SentOn { due_us, .. } => Some(due_us),
+        _ => None,
+    });
+    match last.what {
+        JourneyWhat::Processed => format!("processed at {}", moment(last.at_us)),
+        JourneyWhat::Skipped => format!("skipped at {}", moment(last.at_us)),
+        JourneyWhat::DeadLetter => "a dead letter: waits for a person".to_owned(),
+        JourneyWhat::Crashed => "killed its consumer".to_owned(),
+        JourneyWhat::Failed { .. } => "is tried again in place".to_owned(),
+        JourneyWhat::SentOn { .. } => "on its way".to_owned(),
+        JourneyWhat::Stored => {
+            let topic = names.topic(last.partition.topic);
+            match due
+                .map(|due| due.saturating_sub(session.now()))
+                .filter(|left| *left > 0)
+            {
+                Some(left) => format!("waits in {topic}, due in {}", seconds(left)),
+                None => format!("in {topic}"),
+            }
+        }
+    }
+}
+
+/// Events at one place are together.
+fn places(session: &Session, steps: &[JourneyStep]) -> Vec<Place> {
+    let names = session.world().names();
+    let mut places: Vec<((PartitionId, Offset), Place)> = Vec::new();
+    for step in steps {
+        let spot = (step.partition, step.offset);
+        let known = places.iter().position(|(known, _)| *known == spot);
+        let place = known.unwrap_or_else(|| {
+            let place = Place {
+                topic: names.topic(step.partition.topic).to_owned(),
+                spot: format!("P{} @ {}", step.partition.index, step.offset),
+                lines: Vec::new(),
+            };
+            places.push((spot, place));
+            places.len() - 1
+        });
+        let lines = &mut places[place].1.lines;
+        // The next consumer may see the record before its producer gets the acknowledgement.
+        let at = if step.what == JourneyWhat::Stored {
+            0
+        } else {
+            lines.len()
+        };
+        lines.insert(at, line(step));
+    }
+    places.into_iter().map(|(_, place)| place).collect()
+}
+
+fn line(step: &JourneyStep) -> Line {
+    let mut about = "";
+    let (mut what, error, tone) = match step.what {
+        JourneyWhat::Failed { attempt, why } => {
+            about = failure_words(why);
+            (format!("attempt {attempt} failed:"), Some(why.name()), "bad")
+        }
+        JourneyWhat::Crashed => ("was killed by this record".to_owned(), None, "bad"),
+        JourneyWhat::SentOn { to, due_us, .. } => {
+            let wait = delay_words(due_us.saturating_sub(step.at_us));
+            let what = match to {
+                Destination::Main | Destination::Output(_) => "sent back by hand".to_owned(),
+                Destination::Tier(tier) => format!("sent to retry topic {tier}{wait}"),
+                Destination::DeadLetters => "given up: sent to the dead letters".to_owned(),
+            };
+            (what, None, "warn")
+        }
+        JourneyWhat::Stored => {
+            about = "now its consumer can commit past it";
+            ("stored here and acknowledged".to_owned(), None, "")
+        }
+        JourneyWhat::DeadLetter => ("waits for a person to check it".to_owned(), None, "bad"),
+        JourneyWhat::Skipped => ("skipped: never processed".to_owned(), None, "bad"),
+        JourneyWhat::Processed => ("processed".to_owned(), None, "ok"),
+    };
+    if matches!(step.node, NodeId::Consumer(_)) {
+        what = format!("{}: {what}", step.node);
+    }
+    Line {
+        at_us: step.at_us,
+        what,
+        about,
+        error,
+        tone,
+        event: step.event,
+    }
+}
+
+fn delay_words(us: Micros) -> String {
+    if us == 0 {
+        String::new()
+    } else {
+        format!(", due after {}", delay(us))
+    }
+}
+
+/// The headers with the names that the application writes.
+fn table(headers: &RetryHeaders, topic: &str) -> Vec<(&'static str, String)> {
+    vec![
+        ("retry-attempt", headers.attempt.to_string()),
+        ("retry-original-topic", topic.to_owned()),
+        ("retry-original-partition", headers.original_partition.index.to_string()),
+        ("retry-original-offset", headers.original_offset.to_string()),
+        ("retry-original-timestamp", moment(headers.sent_us)),
+        ("retry-error", headers.error.name().to_owned()),
+        ("retry-first-failed", moment(headers.first_failed_us)),
+        ("retry-due", moment(headers.due_us)),
+        ("retry-redrives", headers.redrives.to_string()),
+    ]
+}
+
+/// A mark for each turn, in the order of time.
+pub fn marks(session: &Session, name: &RecordName) -> Vec<Mark> {
+    let Some((_, steps)) = journey(session, name) else {
+        return Vec::new();
+    };
+    let mark = |step: &JourneyStep| {
+        let (kind, what) = match step.what {
+            JourneyWhat::Failed { .. } | JourneyWhat::Stored | JourneyWhat::DeadLetter => return None,
+            JourneyWhat::SentOn { to, .. } => match to {
+                Destination::Main | Destination::Output(_) => (MarkKind::You, "sent back".to_owned()),
+                Destination::Tier(tier) => (MarkKind::Retry, format!("to retry {tier}")),
+                Destination::DeadLetters => (MarkKind::Trouble, "a dead letter".to_owned()),
+            },
+            JourneyWhat::Crashed => (MarkKind::Trouble, "kills its consumer".to_owned()),
+            JourneyWhat::Skipped => (MarkKind::Trouble, "skipped".to_owned()),
+            JourneyWhat::Processed => (MarkKind::Stable, "processed".to_owned()),
+        };
+        Some(Mark {
+            at_us: step.at_us,
+            kind,
+            label: format!("{}: {what}", name.words()),
+            event: session.world().trace().get(step.event).copied(),
+        })
+    };
+    steps.iter().filter_map(mark).collect()
+}

@@ -1,0 +1,53 @@
+//! The data of the room at one moment.
+
+use super::cost::{Cost, costs, trials};
+use super::flow::{Column, columns};
+use super::followed::{Followed, followed};
+use super::standing::{LetterRow, SkippedRow, StandRow, letters, skipped, stands};
+use super::switches::Switches;
+use crate::palette::Palette;
+use crate::panel::result::Trial;
+use partitura_engine::observe::View;
+use partitura_run::{RecordName, Session};
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Scene {
+    /// The causes of failures, and the policy.
+    pub switches: Switches,
+    pub has_failed: bool,
+    /// From left to right.
+    pub columns: Vec<Column>,
+    pub stands: Vec<StandRow>,
+    pub skipped: Vec<SkippedRow>,
+    /// The first ones.
+    pub letters: Vec<LetterRow>,
+    /// Number of all dead letters.
+    pub dead: u64,
+    /// The chosen record, and what the run knows about it.
+    pub chosen: Option<(RecordName, Option<Followed>)>,
+    pub costs: Vec<Cost>,
+    pub trials: Vec<Trial>,
+}
+
+impl Scene {
+    pub fn of(session: &Session, view: &View, palette: &Palette, chosen: Option<&RecordName>) -> Self {
+        let retries = session.focus().retries();
+        let stands = stands(session, view, palette);
+        let chosen = chosen.map(|name| (name.clone(), followed(session, palette, &retries, name)));
+        Self {
+            switches: Switches::of(session, view),
+            has_failed: retries.counters.failed_attempts > 0,
+            columns: columns(session, view, palette, &retries),
+            skipped: skipped(session, palette),
+            letters: letters(&retries, palette, session.now()),
+            dead: retries.dead,
+            chosen,
+            costs: costs(session, &retries, &stands),
+            trials: trials(session),
+            stands,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

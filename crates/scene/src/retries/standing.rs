@@ -1,0 +1,162 @@
+//! Blocked partitions and skipped records, which are the result of policies without retry topics.
+
+use crate::palette::{Palette, Tile};
+use partitura_engine::apps::application::FailurePolicy;
+use partitura_engine::base::{Micros, Offset};
+use partitura_engine::log::FailureWhy;
+use partitura_engine::observe::{ReplicaView, RetriesView, View};
+use partitura_run::Session;
+use partitura_run::account::tally::{BlockingRecord, PassedOver};
+use partitura_run::format::{counted, moment, seconds};
+use partitura_run::why::node;
+
+/// A record that blocks the ones behind it.
+#[derive(Debug, Clone, PartialEq)]
+pub struct StandRow {
+    pub tile: Tile,
+    /// `P1 @ 50`
+    pub place: String,
+    /// The partition, or all partitions of the consumer.
+    pub what: String,
+    pub since_us: Micros,
+    /// How long ago that was.
+    pub stood: String,
+    pub attempts: u32,
+    /// Of the last failure.
+    pub error: &'static str,
+    /// When it is tried again.
+    pub next: String,
+    pub behind: u64,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct SkippedRow {
+    pub tile: Tile,
+    /// `P1 @ 50`
+    pub place: String,
+    pub at_us: Micros,
+}
+
+/// Records of that partition that the group has not processed.
+pub(super) fn unread(view: &View, index: u16) -> u64 {
+    let Some(row) = view.partitions.iter().find(|partition| partition.index == index) else {
+        return 0;
+    };
+    let leads = |replica: &&ReplicaView| replica.partition == index && Some(replica.broker) == row.leader;
+    let leader = view.replicas.iter().find(leads);
+    let high_watermark = leader.map_or(0, |leader| leader.high_watermark);
+    high_watermark.saturating_sub(row.position.or(row.committed).unwrap_or(0))
+}
+
+pub fn stands(session: &Session, view: &View, palette: &Palette) -> Vec<StandRow> {
+    let application = &session.focus().group().consumer.application;
+    let now = session.now();
+    let row = |stands: &BlockingRecord| {
+        // After the partition has another owner, the record blocks nothing any more.
+        let owner = view.consumers.iter().find(|consumer| {
+            consumer.node == stands.node
+                && *consumer.group == *session.focus().group().consumer.group
+                && consumer
+                    .owned
+                    .iter()
+                    .any(|owned| owned.partition == stands.partition.index)
+        })?;
+        let (index, offset) = (stands.partition.index, stands.offset);
+        let (what, behind) = if application.policy == FailurePolicy::InPlace {
+            let owned = owner.owned.iter().map(|owned| unread(view, owned.partition));
+            let partitions = counted(owner.owned.len() as u64, "partition");
+            let who = node(stands.node);
+            (
+                format!("{who} is blocked at P{index} @ {offset}, with {partitions}"),
+                owned.sum::<u64>(),
+            )
+        } else {
+            (format!("P{index} is blocked at offset {offset}"), unread(view, index))
+        };
+        let wait_us = application
+            .delays
+            .after(stands.attempts)
+            .filter(|_| application.jitter_percent == 0);
+        let in_place = wait_us.map(|wait_us| stands.tried_us + wait_us);
+        let next_us = stands.paused_until_us.or(in_place);
+        Some(StandRow {
+            tile: Tile::of(palette, stands.subject, stands.sequence),
+            place: format!("P{} @ {}", stands.partition.index, stands.offset),
+            what,
+            since_us: stands.since_us,
+            stood: seconds(now.saturating_sub(stands.since_us)),
+            attempts: stands.attempts,
+            error: stands.why.name(),
+            next: match next_us.map(|next_us| next_us.saturating_sub(now)) {
+                None => "soon".to_owned(),
+                Some(0) => "now".to_owned(),
+                Some(left) => format!("in {}", seconds(left)),
+            },
+            behind: behind.saturating_sub(1),
+        })
+    };
+    session.account().retries.stands().iter().filter_map(row).collect()
+}
+
+/// The newest first.
+pub fn skipped(session: &Session, palette: &Palette) -> Vec<SkippedRow> {
+    let names = session.world().names();
+    let row = |passed: &PassedOver| SkippedRow {
+        tile: Tile::of(palette, passed.subject, passed.sequence),
+        place: format!("{} @ {}", names.partition(passed.partition), passed.offset),
+        at_us: passed.at_us,
+    };
+    session.account().retries.skipped().rev().map(row).collect()
+}
+
+pub fn failure_words(why: FailureWhy) -> &'static str {
+    match why {
+        FailureWhy::Poison => "it fails at every attempt",
+        FailureWhy::Transient => "another attempt may succeed",
+        FailureWhy::Outage => "the service that it calls is down",
+        FailureWhy::Unreadable => "the application's schema cannot read it",
+        FailureWhy::Follows => "an earlier record of its key is in retry",
+    }
+}
+
+impl StandRow {
+    /// In a sentence, for screen readers.
+    pub fn words(&self) -> String {
+        format!(
+            "{}: {} since {}",
+            self.tile.name.words(),
+            self.what,
+            moment(self.since_us)
+        )
+    }
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct LetterRow {
+    pub tile: Tile,
+    /// Its partition and offset in the dead-letter topic, which a redrive needs.
+    pub at: (u16, Offset),
+    pub error: &'static str,
+    pub attempts: u32,
+    pub first_failed_us: Micros,
+    /// How long ago that was.
+    pub age: String,
+    /// How often it was sent back.
+    pub redrives: u32,
+    pub is_leaving: bool,
+}
+
+/// The dead letters that are kept in the view; there may be more.
+pub fn letters(retries: &RetriesView, palette: &Palette, now: Micros) -> Vec<LetterRow> {
+    let row = |letter: &partitura_engine::observe::FailedView| LetterRow {
+        tile: Tile::of(palette, letter.subject, letter.sequence),
+        at: (letter.partition, letter.offset),
+        error: letter.headers.error.name(),
+        attempts: letter.headers.attempt,
+        first_failed_us: letter.headers.first_failed_us,
+        age: seconds(now.saturating_sub(letter.headers.first_failed_us)),
+        redrives: letter.headers.redrives,
+        is_leaving: letter.is_leaving,
+    };
+    retries.dead_letters.iter().map(row).collect()
+}

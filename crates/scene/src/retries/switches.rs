@@ -1,0 +1,90 @@
+//! What makes records fail, and the policy for failures.
+
+use partitura_engine::apps::application::FailurePolicy;
+use partitura_engine::observe::View;
+use partitura_engine::setup::Setting;
+use partitura_lesson::BUILT_IN;
+use partitura_run::Session;
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Switches {
+    /// `failure.policy`.
+    pub policy: &'static str,
+    pub has_dead_letters: bool,
+    /// Records that always fail, as the setting is written; `None` for none.
+    pub poison: Option<String>,
+    /// Percentage of attempts that fail at random.
+    pub percent: u32,
+    /// The service that processing calls is down.
+    pub is_down: bool,
+    /// A value of `poison` for a record that is still to come.
+    pub next_poison: Option<String>,
+    /// Ids and titles of the lessons about failures.
+    pub walks: Vec<(&'static str, &'static str)>,
+}
+
+/// Name, policy, and what happens to a failed record.
+pub const POLICIES: [(&str, FailurePolicy, &str); 4] = [
+    (
+        "stop",
+        FailurePolicy::Stop,
+        "The record is tried again and again, and blocks its partition.",
+    ),
+    ("skip", FailurePolicy::Skip, "The record is skipped, and lost."),
+    (
+        "in-place",
+        FailurePolicy::InPlace,
+        "The record is tried again after each delay. All records behind it wait.",
+    ),
+    (
+        "retry-topics",
+        FailurePolicy::RetryTopics,
+        "The record goes to a retry topic for each delay. Later records overtake it.",
+    ),
+];
+
+/// Lessons about this room.
+const WALKS: [(&str, &str); 3] = [
+    ("poison-record", "The poison record"),
+    ("retry-topics", "Retry topics and the dead-letter queue"),
+    ("retries-in-order", "Retries that keep order"),
+];
+
+impl Switches {
+    pub fn of(session: &Session, view: &View) -> Self {
+        let value = |name: &str| {
+            Setting::find(name)
+                .map(|setting| session.value(setting))
+                .unwrap_or_default()
+        };
+        let application = &session.focus().group().consumer.application;
+        let policy = POLICIES.iter().find(|(_, policy, _)| *policy == application.policy);
+        let poison = value("poison");
+        Self {
+            policy: policy.map_or("", |(name, ..)| name),
+            has_dead_letters: application.has_dead_letters(),
+            poison: (poison != "none" && !poison.is_empty()).then_some(poison),
+            percent: value("failure.percent").parse().unwrap_or(0),
+            is_down: value("downstream") == "down",
+            next_poison: next_poison(view),
+            walks: WALKS
+                .into_iter()
+                .filter(|(id, _)| BUILT_IN.iter().any(|(built_in, _)| built_in == id))
+                .collect(),
+        }
+    }
+
+    pub fn is_calm(&self) -> bool {
+        self.poison.is_none() && self.percent == 0 && !self.is_down
+    }
+}
+
+/// Near the end of the busiest partition: `offset:1:53`.
+fn next_poison(view: &View) -> Option<String> {
+    let busiest = view.partitions.iter().max_by_key(|partition| partition.sent)?;
+    let leader = view
+        .replicas
+        .iter()
+        .find(|replica| replica.partition == busiest.index && Some(replica.broker) == busiest.leader)?;
+    Some(format!("offset:{}:{}", busiest.index, leader.log_end + 3))
+}

@@ -1,0 +1,102 @@
+//! A card: one part of the system, with its figures and with the parts that it feeds.
+
+use crate::palette::{Palette, Tile};
+use partitura_engine::base::{KeyId, NodeId};
+use partitura_engine::sim::{Command, ProcessState, World};
+use partitura_engine::trace::ProcessFault;
+use partitura_run::format::grouped;
+
+/// The most records on a card.
+pub const TILES: usize = 7;
+
+/// How a part is doing. The page adds words to the colour.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Tone {
+    #[default]
+    Plain,
+    Good,
+    Warn,
+    Bad,
+}
+
+impl Tone {
+    pub fn class(self) -> &'static str {
+        ["", "good", "warn", "bad"][self as usize]
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Card {
+    /// Its name in a lesson's `part`.
+    pub id: String,
+    /// What it is, such as `topic`.
+    pub kind: &'static str,
+    pub title: String,
+    /// Its main number, and what that counts.
+    pub figure: Option<(String, &'static str)>,
+    pub lines: Vec<(Tone, String)>,
+    pub tiles: Vec<Tile>,
+    /// How much of something is done or used, in percent.
+    pub bar: Option<u64>,
+    pub is_down: bool,
+    /// Whether records flow into it.
+    pub is_fed: bool,
+    pub actions: Vec<(&'static str, Command)>,
+    pub next: Vec<Card>,
+}
+
+impl Card {
+    pub fn new(id: &str, kind: &'static str, title: &str) -> Self {
+        Self {
+            id: id.to_owned(),
+            kind,
+            title: title.to_owned(),
+            ..Self::default()
+        }
+    }
+
+    pub fn show(&mut self, number: u64, what: &'static str) {
+        self.figure = Some((grouped(number), what));
+    }
+
+    pub fn say(&mut self, tone: Tone, text: &str) {
+        self.lines.push((tone, text.to_owned()));
+    }
+
+    /// Adds a line such as `3 lost`, unless the number is 0.
+    pub fn count(&mut self, tone: Tone, number: u64, what: &str) {
+        if number > 0 {
+            self.lines.push((tone, format!("{} {what}", grouped(number))));
+        }
+    }
+
+    /// Shows the first records, each given by its subject and its number.
+    pub fn hold(&mut self, records: &mut dyn Iterator<Item = (KeyId, u32)>, palette: &Palette) {
+        let tiles = records
+            .take(TILES)
+            .map(|(subject, sequence)| Tile::of(palette, subject, sequence));
+        self.tiles = tiles.collect();
+    }
+
+    /// Adds the state of a process, and the button that changes it.
+    pub fn run_by(&mut self, node: NodeId, world: &World) {
+        let (words, label, fault) = match world.process_of(node) {
+            Some(ProcessState::Running | ProcessState::ShuttingDown) => ("", "Crash", ProcessFault::Crash),
+            Some(ProcessState::Paused) => ("paused", "Resume", ProcessFault::Resume),
+            _ => ("down", "Start", ProcessFault::Start),
+        };
+        self.is_down = !words.is_empty();
+        if self.is_down {
+            self.say(Tone::Bad, words);
+        }
+        self.actions.push((label, Command::Process { node, fault }));
+    }
+
+    /// This card and all that it feeds.
+    #[cfg(test)]
+    pub fn all(&self) -> Vec<&Self> {
+        std::iter::once(self)
+            .chain(self.next.iter().flat_map(Self::all))
+            .collect()
+    }
+}

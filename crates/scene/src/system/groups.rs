@@ -1,0 +1,215 @@
+//! The cards of the groups that read a topic, and of what their applications do.
+
+use super::card::{Card, Tone};
+use super::topics;
+use crate::palette::Palette;
+use partitura_engine::apps::application::{Operation, Side};
+use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::base::{NodeId, ShortMap};
+use partitura_engine::observe::GroupView;
+use partitura_engine::sim::Focus;
+use partitura_run::format::{counted, grouped, lasted, short_moment};
+
+/// The most counts on a card, and the most windows.
+const COUNTS: usize = 4;
+const WINDOWS: usize = 3;
+
+/// Whether a group has consumers, or has had some.
+pub(super) fn is_used(group: Focus) -> bool {
+    group.own_consumers().next().is_some() || group.reads().processed > 0
+}
+
+/// The groups and the share groups of a topic.
+pub(super) fn of(topic: Focus, palette: &Palette) -> Vec<Card> {
+    let view = topic.view();
+    let is_mirrored = topic.mirrored().is_some();
+    let shown = topic
+        .groups()
+        .zip(&view.groups)
+        .filter(|(group, _)| is_mirrored || is_used(*group));
+    let mut cards: Vec<Card> = shown.map(|(group, view)| one(group, view, palette)).collect();
+    for group in topic.share_groups() {
+        let mut card = Card::new(&group.id, "share group", &group.id);
+        let counts = &topic.writes().share;
+        card.show(group.partitions.iter().map(|partition| partition.lag).sum(), "waiting");
+        card.say(
+            Tone::Plain,
+            &format!("{} processed", grouped(counts.processed - counts.processed_again)),
+        );
+        card.count(Tone::Warn, counts.out_of_order, "out of order");
+        card.count(Tone::Warn, counts.processed_again, "processed again");
+        card.is_fed = topic.rate() > 0;
+        cards.push(card);
+    }
+    cards
+}
+
+fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
+    let (name, application) = (group.group().name(), &group.group().consumer.application);
+    let mut card = Card::new(name, "group", name);
+    let consumers: Vec<u8> = group.own_consumers().map(|(number, _)| number).collect();
+    let running = consumers
+        .iter()
+        .filter(|number| group.is_running(NodeId::Consumer(**number)))
+        .count();
+    let (effects, lag) = (
+        group.effects(),
+        view.partitions.iter().map(|partition| partition.lag).sum(),
+    );
+    if running == 0 {
+        card.is_down = true;
+        card.say(
+            if consumers.is_empty() { Tone::Plain } else { Tone::Bad },
+            "no consumer runs",
+        );
+    }
+    // An idle group in the other region has no lag that anybody waits for.
+    if !consumers.is_empty() {
+        card.show(lag, "lag");
+    }
+    card.is_fed = running > 0 && (lag > 0 || group.rate() > 0);
+    match application.stream.operation {
+        Operation::Count => count(&mut card, group),
+        Operation::Join => join(&mut card, group),
+        operation => {
+            let verb = if operation == Operation::Repartition {
+                "written again by key"
+            } else {
+                "processed"
+            };
+            card.say(Tone::Plain, &format!("{} {verb}", grouped(effects.applied)));
+            card.count(Tone::Warn, effects.repeated, "processed again");
+            // Without keys no order is promised, and a replay goes back on purpose.
+            if effects.repeated == 0 && group.topic().workload.key != KeyRule::None {
+                card.count(Tone::Warn, group.reads().out_of_order, "out of order");
+            }
+        }
+    }
+    card.count(Tone::Bad, effects.lost, "never read");
+    troubles(&mut card, group);
+    if let Some((migration, _)) = group
+        .migration()
+        .filter(|_| group.beside_other_brokers().group().name() == name)
+    {
+        let is_in_charge = migration.step().in_charge() == Side::Kafka;
+        card.say(
+            if is_in_charge { Tone::Good } else { Tone::Plain },
+            if is_in_charge {
+                "has the effects"
+            } else {
+                "in the shadow"
+            },
+        );
+    }
+    if let Some(first) = consumers.first().filter(|_| !group.setup().systems.regions.is_west) {
+        let mut process = Card::default();
+        process.run_by(NodeId::Consumer(*first), &group);
+        card.actions = process.actions;
+    }
+    let output = group
+        .topics()
+        .find(|topic| topic.topic().name == application.output_topic);
+    card.next.extend(output.map(|output| topics::alone(output, palette)));
+    card
+}
+
+fn troubles(card: &mut Card, group: Focus) {
+    if group.is_sink_down() {
+        card.say(Tone::Bad, "its sink is down");
+    } else if group.reads().retries.failed_attempts > 0 {
+        card.count(Tone::Bad, group.reads().retries.failed_attempts, "failed attempts");
+    }
+    for (_, consumer) in group.own_consumers() {
+        if consumer.waits_for_schema() {
+            card.say(Tone::Bad, "waits for the registry");
+        }
+        if let Some((read, all)) = consumer.restore_progress() {
+            card.bar = Some(read * 100 / all.max(1));
+            card.say(Tone::Warn, "rebuilds its state");
+        }
+    }
+    let stream = group.stream();
+    if stream.is_refused {
+        card.say(Tone::Bad, "its topics are not co-partitioned");
+    }
+    if stream.restored > 0 && card.bar.is_none() {
+        let text = format!(
+            "rebuilt from {} in {}",
+            counted(stream.restored, "record"),
+            lasted(stream.restore_us)
+        );
+        card.say(Tone::Good, &text);
+    }
+}
+
+/// The last windows, or else the counts of the first keys. A key in several stores has several counts.
+fn count(card: &mut Card, group: Focus) {
+    let running = || {
+        group
+            .own_consumers()
+            .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)))
+    };
+    let stores = || running().flat_map(|(_, consumer)| consumer.stores());
+    let config = &group.group().consumer.application.stream;
+    let mut counts: ShortMap<i64, Vec<u64>> = ShortMap::new();
+    for ((start, subject), count) in stores().flat_map(|store| store.counts.iter()) {
+        let place = if config.window_us > 0 {
+            *start
+        } else {
+            subject.index() as i64
+        };
+        counts.or_default(place).push((*count).into());
+    }
+    if config.window_us > 0 {
+        let time = stores().map(|store| store.stream_time).min().unwrap_or(0);
+        for (start, counts) in counts
+            .iter()
+            .skip(counts.len().saturating_sub(WINDOWS))
+            .filter(|(start, _)| **start >= 0)
+        {
+            let (from, sum) = (start.cast_unsigned(), grouped(counts.iter().sum()));
+            let is_closed = (from + config.window_us + config.grace_us).cast_signed() <= time;
+            let (from, to) = (short_moment(from), short_moment(from + config.window_us));
+            card.say(
+                Tone::Plain,
+                &format!("{from} to {to}: {sum}, {}", if is_closed { "final" } else { "open" }),
+            );
+        }
+        return card.count(Tone::Bad, group.stream().late, "too late, not counted");
+    }
+    for (index, counts) in counts.iter().take(COUNTS) {
+        let key = group.dictionary().key_at(*index as usize);
+        let parts: Vec<String> = counts.iter().copied().map(grouped).collect();
+        let tone = if parts.len() > 1 { Tone::Warn } else { Tone::Plain };
+        card.say(
+            tone,
+            &format!(
+                "{}: {}",
+                key.map_or("", |key| group.dictionary().key_text(key)),
+                parts.join(" | ")
+            ),
+        );
+    }
+    if stores().next().is_some() && stores().all(|store| store.is_restored) {
+        let (counted, processed) = (group.counts(None).sum::<u64>(), group.effects().applied);
+        card.count(Tone::Bad, counted.saturating_sub(processed), "counted twice");
+        card.count(Tone::Bad, processed.saturating_sub(counted), "missing in the counts");
+    }
+}
+
+fn join(card: &mut Card, group: Focus) {
+    let stream = group.stream();
+    if group.group().consumer.application.stream.table == group.topic().name {
+        card.id.push_str(" as a table");
+        for (number, consumer) in group.own_consumers().take(COUNTS) {
+            let rows: u64 = consumer.stores().iter().map(|store| store.total(None)).sum();
+            card.say(
+                Tone::Plain,
+                &format!("consumer {number} knows {}", counted(rows, "row")),
+            );
+        }
+    } else if !stream.is_refused {
+        card.say(Tone::Plain, &format!("{} joined", grouped(stream.joined)));
+        card.count(Tone::Bad, stream.unjoined, "without their row");
+    }
+}

@@ -1,0 +1,15 @@
+//! The room *System* shows a run as a whole: who writes to which topic, who reads it, and the systems around Kafka.
+//!
+//! [`Scene`] holds the data of one moment: trees of [cards](card::Card), each of which feeds its children. The view
+//! renders it.
+
+pub mod card;
+mod groups;
+pub mod operations;
+mod other_brokers;
+mod regions;
+pub mod scene;
+mod service;
+mod topics;
+
+pub use scene::Scene;

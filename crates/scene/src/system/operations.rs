@@ -1,0 +1,91 @@
+//! The brokers as an operator sees them, and the alerts.
+
+use super::card::{Card, Tone};
+use partitura_engine::base::EventId;
+use partitura_engine::sim::{Command, Focus, Metric, ProcessState, Rolled};
+use partitura_run::format::counted;
+
+/// An alert, whether it fires or not.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Lamp {
+    pub metric: &'static str,
+    pub meaning: &'static str,
+    pub value: u64,
+    /// The event with which it fired, while it does.
+    pub fired: Option<EventId>,
+}
+
+/// The alerts of a run that has them.
+pub(super) fn lamps(world: Focus) -> Vec<Lamp> {
+    let setup = world.setup();
+    let is_watched =
+        |metric: &Metric| setup.systems.has_alerts && (*metric != Metric::Disk || setup.broker.disk_bytes > 0);
+    let lamp = |metric: Metric| {
+        let alert = world.alerts().iter().find(|alert| alert.metric == metric);
+        Lamp {
+            metric: metric.name(),
+            meaning: match metric {
+                Metric::UnderReplicated => "with a copy missing",
+                Metric::AtMinIsr => "one failure from an outage",
+                Metric::UnderMinIsr => "without writes",
+                Metric::Offline => "without a leader",
+                Metric::Lag => "records behind",
+                Metric::Disk => "% of a disk is used",
+            },
+            value: alert.map_or(0, |alert| alert.value),
+            fired: alert.map(|alert| alert.event),
+        }
+    };
+    Metric::ALL.into_iter().filter(is_watched).map(lamp).collect()
+}
+
+/// Whether the run is about running the cluster.
+pub(super) fn matter(world: Focus) -> bool {
+    let setup = world.setup();
+    let rolls = setup
+        .commands
+        .iter()
+        .any(|(_, command)| matches!(command, Command::Roll { .. }));
+    rolls || world.rolling().is_some() || setup.systems.has_alerts || setup.broker.disk_bytes > 0
+}
+
+pub(super) fn brokers(world: Focus) -> Vec<Card> {
+    let view = world.view();
+    let cards = view.brokers.iter().enumerate().map(|(place, broker)| {
+        let id = view.broker_ids.of(broker.id);
+        let mut card = Card::new(&format!("broker {}", broker.id.0), "", &format!("Broker {id}"));
+        card.run_by(broker.id.into(), &world);
+        let own = view
+            .partitions
+            .iter()
+            .filter(|partition| partition.replicas.contains(&broker.id));
+        let behind = own.filter(|partition| !partition.isr.contains(&broker.id)).count();
+        match broker.process {
+            ProcessState::ShuttingDown => card.say(Tone::Warn, "hands over its partitions"),
+            ProcessState::Running if behind > 0 || !broker.unfenced => card.say(Tone::Warn, "not in sync yet"),
+            ProcessState::Running => card.say(
+                Tone::Plain,
+                &format!("leads {}", counted(broker.leads.into(), "partition")),
+            ),
+            _ => {}
+        }
+        match world
+            .rolling()
+            .map(|rolling| (rolling.brokers.get(place), rolling.is_upgrade))
+        {
+            Some((Some(Rolled::Started), true)) => card.say(Tone::Good, "new version"),
+            Some((Some(Rolled::Started), false)) => card.say(Tone::Good, "restarted"),
+            Some((_, true)) => card.say(Tone::Plain, "old version"),
+            _ => {}
+        }
+        card.bar = world.disk_percent(broker.id);
+        if let Some(percent) = card.bar {
+            card.say(
+                if percent >= 80 { Tone::Bad } else { Tone::Plain },
+                &format!("disk: {percent} % used"),
+            );
+        }
+        card
+    });
+    cards.collect()
+}

@@ -1,0 +1,109 @@
+//! The cards of RabbitMQ, SQS and Pulsar, and of their consumers.
+
+use super::card::{Card, Tone};
+use crate::palette::Palette;
+use partitura_engine::apps::application::{MigrationStep, Side};
+use partitura_engine::apps::systems::{OtherBroker, SqsQueue, Subscription};
+use partitura_engine::base::{NodeId, System};
+use partitura_engine::sim::{Command, World};
+use partitura_engine::trace::ProcessFault;
+use partitura_run::format::{capitalised, grouped, lasted};
+
+/// The most consumers whose messages are listed.
+const LISTED: usize = 6;
+
+/// The other brokers of the run.
+pub(super) fn all(world: &World, palette: &Palette) -> Vec<Card> {
+    let one = |product| Some(broker(product, world.other_broker(product)?, world, palette));
+    System::OTHER_BROKERS.into_iter().filter_map(one).collect()
+}
+
+/// Its kind of queue, and what that cannot do.
+fn about(product: System, world: &World) -> (&'static str, &'static str) {
+    let config = &world.setup().systems.others;
+    match (product, config.sqs, config.pulsar) {
+        (System::RabbitMq, ..) => ("queue", "no replay, and no order with several consumers"),
+        (System::Sqs, Some(SqsQueue::Fifo), _) => ("FIFO queue", "no replay, no priorities, 300 per second"),
+        (System::Sqs, ..) => ("standard queue", "no order, no replay, no priorities"),
+        (.., Some(Subscription::Shared)) => ("shared", "no order, no priorities"),
+        (.., Some(Subscription::KeyShared)) => ("key_shared", "no priorities, and no order after a failure"),
+        (.., subscription) => (
+            subscription.map_or("", Subscription::name),
+            "only one consumer works, no delay",
+        ),
+    }
+}
+
+fn broker(product: System, model: &OtherBroker, world: &World, palette: &Palette) -> Card {
+    let (figures, (kind, cannot)) = (model.figures(), about(product, world));
+    let mut card = Card::new(product.name(), kind, &capitalised(product.title()));
+    let step = world
+        .migration()
+        .filter(|_| product == System::RabbitMq)
+        .map(|(migration, _)| migration.step());
+    card.is_fed = world.beside_other_brokers().rate() > 0 && step.is_none_or(|step| step.writes_to(Side::Queue));
+    card.show(model.waiting(), "waiting");
+    card.hold(&mut model.queued().map(|item| (item.subject, item.sequence)), palette);
+    card.say(Tone::Plain, cannot);
+    card.count(Tone::Bad, figures.dropped, "not taken");
+    card.count(Tone::Warn, figures.dead, "in dead letters");
+    if let Some(until_us) = model.down_until_us() {
+        card.is_down = true;
+        card.say(
+            Tone::Bad,
+            &format!(
+                "another broker takes over in {}",
+                lasted(until_us - world.now().min(until_us))
+            ),
+        );
+    } else if product == System::Pulsar {
+        let (node, fault) = (NodeId::System(product), ProcessFault::Crash);
+        card.actions
+            .push(("Crash its broker", Command::Process { node, fault }));
+    }
+    let mut consumers = Card::new(&format!("consumers of {}", product.name()), "", "Its consumers");
+    consumers.is_fed = model.in_flight() > 0 || card.is_fed && !card.is_down;
+    consumers.show(figures.processed(), "processed");
+    let held = model.consumers().iter().take(LISTED);
+    let held = held.map(|one| {
+        if one.is_up {
+            grouped(one.held().len() as u64)
+        } else {
+            "down".to_owned()
+        }
+    });
+    let held: Vec<String> = held.collect();
+    let longest = lasted(figures.longest_us(None));
+    if model.consumers().iter().any(|one| !one.is_up || one.held().len() > 1) {
+        consumers.say(Tone::Plain, &format!("each holds: {}", held.join(" | ")));
+    }
+    consumers.say(Tone::Plain, &format!("longest wait: {longest}"));
+    consumers.count(Tone::Warn, figures.out_of_order, "out of order");
+    consumers.count(Tone::Warn, figures.repeated(), "processed again");
+    match step.map(MigrationStep::in_charge) {
+        Some(Side::Queue) => consumers.say(Tone::Good, "have the effects"),
+        Some(Side::Kafka) => consumers.say(Tone::Plain, "in the shadow"),
+        None => {}
+    }
+    card.next.push(consumers);
+    card
+}
+
+/// What the move to Kafka has come to, and its next steps.
+pub(super) fn migration(world: &World) -> Option<Card> {
+    let (migration, pending) = world.migration()?;
+    let mut card = Card::new("effects", "of both sides", "Effects");
+    card.show(migration.effects().applied, "done");
+    card.count(Tone::Warn, pending, "without an effect so far");
+    card.count(Tone::Bad, migration.effects().repeated, "done twice");
+    card.count(Tone::Plain, migration.differences(), "seen by only one side so far");
+    let steps = [
+        ("Only the queue", MigrationStep::Queue),
+        ("Write to both", MigrationStep::Shadow),
+        ("Switch to Kafka", MigrationStep::Switched),
+        ("Only Kafka", MigrationStep::Kafka),
+    ];
+    let others = steps.into_iter().filter(|(_, step)| *step != migration.step());
+    card.actions = others.map(|(label, step)| (label, Command::Migration(step))).collect();
+    Some(card)
+}

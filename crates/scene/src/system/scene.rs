@@ -1,0 +1,91 @@
+//! The data of the room at one moment.
+
+use super::card::Card;
+use super::operations::{self, Lamp};
+use super::{groups, other_brokers, regions, service, topics};
+use crate::palette::Palette;
+use partitura_engine::sim::{Command, Focus};
+use partitura_engine::trace::Region;
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct Scene {
+    pub bands: Vec<Band>,
+    pub lamps: Vec<Lamp>,
+    pub brokers: Vec<Card>,
+    /// Whether a lesson needs the brokers.
+    pub brokers_matter: bool,
+    /// The parts that the open step points at, each with its label.
+    pub pointed: Vec<(String, Option<String>)>,
+}
+
+/// Trees of cards that belong together: a region, or all of a run with one region.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Band {
+    pub id: &'static str,
+    /// Empty for a run with one region.
+    pub title: String,
+    pub note: &'static str,
+    pub actions: Vec<(&'static str, Command)>,
+    pub trees: Vec<Card>,
+}
+
+impl Scene {
+    pub fn of(shown: Focus, palette: &Palette, pointed: Vec<(String, Option<String>)>) -> Self {
+        let world = shown.world();
+        let mut trees: Vec<Card> = world.topics().filter_map(|topic| tree(topic, palette)).collect();
+        trees.extend(
+            service::registry(world)
+                .into_iter()
+                .chain(other_brokers::migration(world)),
+        );
+        let mut bands: Vec<Band> = Region::ALL
+            .into_iter()
+            .filter_map(|region| regions::band(region, world, palette))
+            .collect();
+        if !trees.is_empty() {
+            bands.push(Band {
+                trees,
+                ..Band::default()
+            });
+        }
+        Self {
+            bands,
+            lamps: operations::lamps(shown),
+            brokers: operations::brokers(shown),
+            brokers_matter: operations::matter(shown),
+            pointed,
+        }
+    }
+}
+
+/// The tree in which a topic has its readers. `None` if another tree or a region shows all of it.
+fn tree(topic: Focus, palette: &Palette) -> Option<Card> {
+    let (name, setup) = (&topic.topic().name, topic.setup());
+    if setup.systems.regions.concerns(name) {
+        None
+    } else if *name == setup.systems.service_topic {
+        service::service(topic, palette)
+    } else if setup
+        .groups
+        .iter()
+        .any(|group| group.consumer.application.output_topic == *name)
+    {
+        topic
+            .groups()
+            .any(groups::is_used)
+            .then(|| topics::with_readers(topic, palette))
+    } else {
+        let mut producers = topics::producers(topic);
+        producers.next.push(topics::with_readers(topic, palette));
+        if topic.beside_other_brokers().topic().name == *name {
+            producers.next.extend(other_brokers::all(&topic, palette));
+        }
+        if let [kafka, _, ..] = &mut producers.next[..] {
+            kafka.title = "Kafka".to_owned();
+        }
+        Some(producers)
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,380 @@
+//! Places on the timeline, in fractions of its width.
+
+use partitura_engine::base::Micros;
+use partitura_engine::trace::MarkKind;
+use partitura_run::history::{Bucket, History, Mark};
+
+const SECOND: Micros = 1_000_000;
+
+/// The moments below the axis, from 0 on.
+pub fn ticks(span: Micros, most: u64) -> Vec<Micros> {
+    const STEPS_S: [Micros; 15] = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 21_600];
+    let most = most.max(2);
+    let fits = |step: &Micros| span / step < most;
+    let step = STEPS_S.iter().map(|s| s * SECOND).find(fits).unwrap_or(span / most + 1);
+    (0..=span / step).map(|n| n * step).collect()
+}
+
+/// From 0 to 1.
+pub fn place(at: Micros, span: Micros) -> f64 {
+    if span == 0 {
+        0.0
+    } else {
+        (at.min(span) as f64) / (span as f64)
+    }
+}
+
+/// The same in percent, for a style.
+pub fn percent(at: Micros, span: Micros) -> f64 {
+    place(at, span) * 100.0
+}
+
+/// The two curves as points from 0 to 1, y upwards.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Curves {
+    /// Records per second.
+    pub throughput: Vec<(f64, f64)>,
+    pub lag: Vec<(f64, f64)>,
+    /// Top of the throughput scale.
+    pub most_per_second: u64,
+    /// Top of the lag scale.
+    pub most_lag: u64,
+}
+
+/// Throughput is a mean over several buckets: at 20 records per second, a bucket of 50 ms holds one or none.
+pub fn curves(history: &History, now: Micros, span: Micros) -> Curves {
+    let buckets = history.buckets();
+    let width = history.width_us();
+    let whole = usize::try_from(now / width).unwrap_or(0).min(buckets.len());
+    let reach = usize::try_from((SECOND / 4).div_ceil(width)).unwrap_or(1).max(1);
+    let mean = |index: usize| {
+        let from = index.saturating_sub(reach);
+        let part = &buckets[from..=index];
+        part.iter().map(|b| b.records).sum::<u64>().saturating_mul(SECOND) / (width * part.len() as u64)
+    };
+    let per_second: Vec<u64> = (0..whole).map(mean).collect();
+    let most_per_second = nice(per_second.iter().copied().max().unwrap_or(0));
+    let most_lag = nice(buckets[..whole].iter().map(|b: &Bucket| b.lag).max().unwrap_or(0)).max(10);
+    let x = |index: usize| place((index as u64 + 1) * width, span);
+    let scaled = |value: u64, most: u64| if most == 0 { 0.0 } else { value as f64 / most as f64 };
+    Curves {
+        throughput: per_second
+            .iter()
+            .enumerate()
+            .map(|(i, n)| (x(i), scaled(*n, most_per_second)))
+            .collect(),
+        lag: buckets[..whole]
+            .iter()
+            .enumerate()
+            .map(|(i, b)| (x(i), scaled(b.lag, most_lag)))
+            .collect(),
+        most_per_second,
+        most_lag,
+    }
+}
+
+/// Scales the curves of two runs alike.
+pub fn to_one_scale(one: &mut Curves, other: &mut Curves) {
+    let per_second = one.most_per_second.max(other.most_per_second);
+    let lag = one.most_lag.max(other.most_lag);
+    for curves in [one, other] {
+        squeeze(&mut curves.throughput, curves.most_per_second, per_second);
+        squeeze(&mut curves.lag, curves.most_lag, lag);
+        (curves.most_per_second, curves.most_lag) = (per_second, lag);
+    }
+}
+
+fn squeeze(points: &mut [(f64, f64)], most: u64, to: u64) {
+    if most < to {
+        let by = most as f64 / to as f64;
+        points.iter_mut().for_each(|(_, y)| *y *= by);
+    }
+}
+
+/// The next number of the series 1, 2, 5, 10, 20, 50 …, so that the scale changes seldom.
+fn nice(n: u64) -> u64 {
+    let mut unit: u64 = 1;
+    while unit.saturating_mul(10) < n {
+        unit = unit.saturating_mul(10);
+    }
+    let mut round = [1, 2, 5, 10].into_iter().map(|k| unit.saturating_mul(k));
+    round.find(|k| *k >= n).unwrap_or(n)
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct PlacedMark {
+    /// Of several marks in one place, the first one, or the trouble.
+    pub mark: Mark,
+    /// Number of further marks in this place.
+    pub more: usize,
+    /// From 0 to 1.
+    pub x: f64,
+    /// 0 is the upper row.
+    pub row: usize,
+    /// Whether there is room for its label.
+    pub labelled: bool,
+}
+
+/// Width of a sign, and of a letter of a label.
+const SIGN_PX: f64 = 22.0;
+const LETTER_PX: f64 = 6.4;
+pub const ROWS: usize = 2;
+
+/// Places the marks on an axis of `width` pixels: with labels if there is room, and else as signs. Marks that would
+/// overlap share a sign, but trouble and faults always have their own.
+pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> {
+    let mut rows = Rows {
+        placed: Vec::new(),
+        free: [f64::NEG_INFINITY; ROWS],
+        width,
+    };
+    for (index, mark) in marks.iter().enumerate() {
+        let left = place(mark.at_us, span) * width - SIGN_PX / 2.0;
+        let spot = if is_trouble(mark) {
+            rows.spot_for_trouble(mark, left)
+        } else {
+            rows.free_row(left).map(|row| Spot { row, left, more: 0 })
+        };
+        let Some(spot) = spot else {
+            if let Some(last) = rows.placed.last_mut() {
+                last.more += 1;
+            }
+            continue;
+        };
+        // The row of the next mark is not known yet, so a label may only reach it if the other row is free.
+        let other_is_free = (0..ROWS).any(|other| other != spot.row && rows.free[other] <= left);
+        let next = marks[index + 1..]
+            .iter()
+            .map(|m| place(m.at_us, span) * width)
+            .find(|next| *next > left + SIGN_PX);
+        let end = spot.left + SIGN_PX + 6.0 + mark.label.chars().count() as f64 * LETTER_PX;
+        let next_is_far = next.is_none_or(|next| end < next - SIGN_PX / 2.0);
+        let labelled = end <= width && (other_is_free || next_is_far || is_trouble(mark));
+        rows.free[spot.row] = if labelled { end } else { spot.left + SIGN_PX };
+        rows.placed.push(PlacedMark {
+            mark: mark.clone(),
+            more: spot.more,
+            x: if width > 0.0 {
+                (spot.left + SIGN_PX / 2.0) / width
+            } else {
+                0.0
+            },
+            row: spot.row,
+            labelled,
+        });
+    }
+    rows.placed
+}
+
+/// Marks that always stay visible.
+fn is_trouble(mark: &Mark) -> bool {
+    matches!(mark.kind, MarkKind::Trouble | MarkKind::Fault | MarkKind::Fenced)
+}
+
+/// Faults of the same moment belong together, and need no further sign.
+fn is_at_once(one: &Mark, other: &Mark) -> bool {
+    one.at_us == other.at_us && one.kind == MarkKind::Fault && other.kind == MarkKind::Fault
+}
+
+/// The place of a mark, and the number of marks that it replaces.
+struct Spot {
+    row: usize,
+    left: f64,
+    more: usize,
+}
+
+/// The placed marks, and from where each row is free.
+struct Rows {
+    placed: Vec<PlacedMark>,
+    free: [f64; ROWS],
+    width: f64,
+}
+
+impl Rows {
+    fn free_row(&self, left: f64) -> Option<usize> {
+        (0..ROWS).find(|row| self.free[*row] <= left)
+    }
+
+    /// Makes room for trouble: another mark loses its label or its sign; beside other trouble, it moves to the right.
+    /// Returns `None` if the same trouble is there already, or a fault of the same moment; that mark is then the last
+    /// one placed.
+    fn spot_for_trouble(&mut self, mark: &Mark, left: f64) -> Option<Spot> {
+        if let Some(row) = self.free_row(left) {
+            return Some(Spot { row, left, more: 0 });
+        }
+        let lasts: Vec<usize> = (0..ROWS)
+            .filter_map(|row| self.placed.iter().rposition(|placed| placed.row == row))
+            .collect();
+        let end = |placed: &PlacedMark| placed.x * self.width + SIGN_PX / 2.0;
+        let is_trouble = |placed: &PlacedMark| is_trouble(&placed.mark);
+        let without_words = |place: &&usize| end(&self.placed[**place]) <= left && !is_trouble(&self.placed[**place]);
+        if let Some(place) = lasts.iter().find(without_words).copied() {
+            self.placed[place].labelled = false;
+            let row = self.placed[place].row;
+            return Some(Spot { row, left, more: 0 });
+        }
+        if let Some(place) = lasts.iter().find(|place| !is_trouble(&self.placed[**place])).copied() {
+            let gone = self.placed.remove(place);
+            return Some(Spot {
+                row: gone.row,
+                left,
+                more: gone.more + 1,
+            });
+        }
+        let is_same = |place: &&usize| {
+            let last = &self.placed[**place];
+            last.mark.label == mark.label || is_at_once(&last.mark, mark)
+        };
+        if let Some(place) = lasts.iter().find(is_same) {
+            let same = self.placed.remove(*place);
+            self.placed.push(same);
+            return None;
+        }
+        let row = usize::from(self.free[1] < self.free[0]);
+        let left = self.free[row].min(self.width - SIGN_PX).max(left);
+        Some(Spot { row, left, more: 0 })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn two_runs_have_the_scale_of_the_higher_one() {
+        let curve = |most, y| Curves {
+            throughput: vec![(0.5, y)],
+            lag: vec![(0.5, y)],
+            most_per_second: most,
+            most_lag: 10,
+        };
+        let (mut low, mut high) = (curve(100, 0.8), curve(400, 0.5));
+        to_one_scale(&mut low, &mut high);
+        assert_eq!((low.throughput[0].1, high.throughput[0].1), (0.2, 0.5));
+        assert_eq!((low.lag[0].1, low.most_per_second), (0.8, 400));
+    }
+
+    #[test]
+    fn ticks_fit_on_the_axis() {
+        assert_eq!(ticks(30 * SECOND, 16).len(), 16);
+        assert_eq!(ticks(30 * SECOND, 8).last(), Some(&(30 * SECOND)));
+        assert!(ticks(10 * 86_400 * SECOND, 10).len() <= 11);
+    }
+
+    #[test]
+    fn the_curves_stay_between_0_and_1() {
+        let mut history = History::default();
+        for at in 0..1000 {
+            history.acknowledged(at * 10_000, (at % 3) as u32);
+            history.lag(at * 10_000, at / 5);
+        }
+        let curves = curves(&history, 9_995_000, 10 * SECOND);
+        assert_eq!(
+            curves.throughput.len(),
+            999,
+            "the bucket that is not over yet is left out"
+        );
+        assert!(
+            curves
+                .throughput
+                .iter()
+                .chain(&curves.lag)
+                .all(|(x, y)| (0.0..=1.0).contains(x) && (0.0..=1.0).contains(y))
+        );
+        assert_eq!(curves.most_per_second, 200);
+        assert_eq!(curves.most_lag, 200);
+    }
+
+    #[test]
+    fn scales_are_round_numbers() {
+        assert_eq!(
+            [0, 1, 3, 7, 19, 240, 1_000_001].map(nice),
+            [1, 1, 5, 10, 20, 500, 2_000_000]
+        );
+    }
+
+    fn mark(at_s: u64, label: &str) -> Mark {
+        Mark {
+            at_us: at_s * SECOND,
+            kind: MarkKind::You,
+            label: label.to_owned(),
+            event: None,
+        }
+    }
+
+    #[test]
+    fn distant_marks_share_the_upper_row() {
+        let placed = place_marks(&[mark(1, "one"), mark(20, "two")], 30 * SECOND, 1000.0);
+        assert!(placed.iter().all(|p| p.row == 0 && p.labelled && p.more == 0));
+    }
+
+    #[test]
+    fn close_marks_use_the_lower_row_and_then_share_a_sign() {
+        let marks = [mark(10, "a rebalance"), mark(10, "another"), mark(10, "a third")];
+        let placed = place_marks(&marks, 30 * SECOND, 1000.0);
+        assert_eq!(placed.iter().map(|p| p.row).collect::<Vec<_>>(), [0, 1]);
+        assert_eq!(placed[1].more, 1);
+    }
+
+    #[test]
+    fn labels_do_not_overlap() {
+        let marks: Vec<Mark> = (0..30).map(|n| mark(n, "something with words")).collect();
+        let placed = place_marks(&marks, 30 * SECOND, 1000.0);
+        for row in 0..ROWS {
+            let mut end = f64::NEG_INFINITY;
+            for mark in placed.iter().filter(|p| p.row == row) {
+                let left = mark.x * 1000.0 - SIGN_PX / 2.0;
+                assert!(left >= end, "row {row}: {left} is left of {end}");
+                end = left
+                    + if mark.labelled {
+                        SIGN_PX + 6.0 + 20.0 * LETTER_PX
+                    } else {
+                        SIGN_PX
+                    };
+                assert!(end <= 1000.0 + SIGN_PX);
+            }
+        }
+    }
+
+    fn trouble(at_s: u64, label: &str) -> Mark {
+        Mark {
+            kind: MarkKind::Trouble,
+            ..mark(at_s, label)
+        }
+    }
+
+    #[test]
+    fn trouble_has_a_sign_of_its_own() {
+        let mut marks = vec![mark(10, "a rebalance"); 9];
+        marks.push(trouble(10, "record limit"));
+        marks.push(mark(10, "stable"));
+        let placed = place_marks(&marks, 30 * SECOND, 1000.0);
+        let signs: Vec<(&str, bool, usize)> = placed
+            .iter()
+            .map(|p| (p.mark.label.as_str(), p.labelled, p.more))
+            .collect();
+        assert_eq!(placed.iter().map(|p| p.more + 1).sum::<usize>(), marks.len());
+        assert!(signs.contains(&("record limit", true, 2)), "{signs:?}");
+    }
+
+    #[test]
+    fn faults_of_one_moment_stay_at_their_time() {
+        let fault = |label: &str| Mark {
+            kind: MarkKind::Fault,
+            ..mark(10, label)
+        };
+        let marks = ["crash consumer 2", "crash worker 2", "crash share consumer 2"].map(fault);
+        let placed = place_marks(&marks, 30 * SECOND, 1000.0);
+        assert_eq!(placed.iter().map(|p| p.more + 1).sum::<usize>(), marks.len());
+        assert!(placed.iter().all(|p| (p.x - 1.0 / 3.0).abs() < 0.02), "{placed:?}");
+    }
+
+    #[test]
+    fn different_trouble_stays_visible_and_equal_trouble_is_counted() {
+        let marks = ["records failed", "records failed", "record limit", "records failed"].map(|l| trouble(10, l));
+        let placed = place_marks(&marks, 30 * SECOND, 1000.0);
+        assert_eq!(placed.iter().filter(|p| p.mark.label == "record limit").count(), 1);
+        assert_eq!(placed.iter().map(|p| p.more + 1).sum::<usize>(), marks.len());
+        assert!(placed.iter().all(|p| p.mark.label != "record limit" || p.more == 0));
+    }
+}

@@ -1,0 +1,5 @@
+//! The run over virtual time: throughput and lag, what happened when, and where the walkthrough's steps are.
+//!
+//! [`layout`] is pure, and `view` draws it.
+
+pub mod layout;

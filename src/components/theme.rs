@@ -1,0 +1,104 @@
+//! The theme: dark, light, or that of the system.
+
+use super::icon::Icon;
+use crate::browser::{media, storage};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::MediaQueryList;
+
+const STORED_AS: &str = "partitura.theme";
+
+partitura_run::table! {
+    /// The choice of the person, with its name and its icon.
+    #[derive(Default)]
+    pub enum Theme: (&'static str, Icon) {
+        #[default]
+        System = ("system", Icon::System),
+        Dark = ("dark", Icon::Moon),
+        Light = ("light", Icon::Sun),
+    }
+}
+
+impl Theme {
+    /// The last choice. Without one, the theme of the system.
+    pub fn stored() -> Self {
+        let stored = storage().and_then(|storage| storage.get_item(STORED_AS).ok().flatten());
+        // Older versions stored the name in quotes.
+        match stored.as_deref().map(|name| name.trim_matches('"')) {
+            Some("dark") => Theme::Dark,
+            Some("light") => Theme::Light,
+            _ => Theme::System,
+        }
+    }
+
+    /// Stores the choice, if this browser can.
+    pub fn store(self) {
+        if let Some(storage) = storage() {
+            let _ = storage.set_item(STORED_AS, self.name());
+        }
+    }
+
+    pub fn name(self) -> &'static str {
+        self.row().0
+    }
+
+    /// The next choice of the button: from the theme of the system to the opposite, so that the page changes visibly, then
+    /// to the other one, and back to the system.
+    pub fn next(self) -> Self {
+        let (as_system, opposite) = if system_is_dark() {
+            (Theme::Dark, Theme::Light)
+        } else {
+            (Theme::Light, Theme::Dark)
+        };
+        match self {
+            Theme::System => opposite,
+            chosen if chosen == opposite => as_system,
+            _ => Theme::System,
+        }
+    }
+
+    pub fn apply(self) {
+        let dark = match self {
+            Theme::Dark => true,
+            Theme::Light => false,
+            Theme::System => system_is_dark(),
+        };
+        if let Some(root) = gloo::utils::document().document_element() {
+            let _ = root.set_attribute("data-theme", if dark { "dark" } else { "light" });
+        }
+    }
+}
+
+/// Dark is also the default without a preference of the system.
+fn system_is_dark() -> bool {
+    !system_is_light().is_some_and(|query| query.matches())
+}
+
+fn system_is_light() -> Option<MediaQueryList> {
+    media("(prefers-color-scheme: light)")
+}
+
+/// Reports changes of the system's theme, until it is dropped.
+pub struct SystemWatch {
+    query: Option<MediaQueryList>,
+    on_change: Closure<dyn FnMut()>,
+}
+
+impl SystemWatch {
+    pub fn new(on_change: impl FnMut() + 'static) -> Self {
+        let on_change = Closure::<dyn FnMut()>::new(on_change);
+        let query = system_is_light();
+        if let Some(query) = &query {
+            let _ = query.add_event_listener_with_callback("change", on_change.as_ref().unchecked_ref());
+        }
+        Self { query, on_change }
+    }
+}
+
+impl Drop for SystemWatch {
+    fn drop(&mut self) {
+        if let Some(query) = &self.query {
+            let _ = query.remove_event_listener_with_callback("change", self.on_change.as_ref().unchecked_ref());
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! The controls of time: restart, play, step, speed, and the clock of the run.
+
+use super::button::button;
+use super::icon::{Icon, sign};
+use partitura_lesson::Speed;
+use partitura_run::desk::Desk;
+use partitura_run::intent::Intent;
+use partitura_run::speed;
+use web_sys::HtmlInputElement;
+use yew::{Callback, Html, InputEvent, NodeRef, TargetCast, html};
+
+/// The frame loop writes the virtual time into the two nodes of `clock`.
+pub fn view(desk: &Desk, clock: &(NodeRef, NodeRef), on_intent: &Callback<Intent>) -> Html {
+    let restart = button("ghost square", "restart")
+        .title("Back to 00:00")
+        .label("Restart: back to 00:00");
+    let step = button("ghost square", "step")
+        .title("Next event (.)")
+        .label("Next event");
+    let step = step.disabled(desk.seek().is_some());
+    let back = button("ghost square", "step-back")
+        .title("Previous event (,)")
+        .label("Previous event");
+    html! {
+        <div class="transport" role="group" aria-label="Playback">
+            { restart.on(on_intent.reform(|_| Intent::Restart)).icon(Icon::Restart) }
+            { back.on(on_intent.reform(|_| Intent::StepBack)).icon(Icon::StepBack) }
+            { play(desk.is_playing(), on_intent) }
+            { step.on(on_intent.reform(|_| Intent::StepEvent)).icon(Icon::Step) }
+            { speed_slider(desk.speed(), on_intent) }
+            <p class="clock mono" role="timer" aria-label="Virtual time" title="Virtual time of the run">
+                <span data-testid="clock" ref={clock.0.clone()}></span><small ref={clock.1.clone()} aria-hidden="true"></small>
+            </p>
+        </div>
+    }
+}
+
+pub fn play(playing: bool, on_intent: &Callback<Intent>) -> Html {
+    let (icon, label) = if playing {
+        (Icon::Pause, "Pause (space)")
+    } else {
+        (Icon::Play, "Play (space)")
+    };
+    html! {
+        <button
+            type="button"
+            class="play"
+            title={label}
+            aria-label={label}
+            data-testid="play"
+            data-playing={playing.to_string()}
+            onclick={on_intent.reform(|_| Intent::TogglePlay)}
+        >
+            { sign(icon) }
+        </button>
+    }
+}
+
+/// The stops that are written under the slider.
+const WRITTEN: [usize; 5] = [0, 3, 6, 9, 13];
+
+fn speed_slider(now: Speed, on_intent: &Callback<Intent>) -> Html {
+    let last = speed::LAST;
+    let on_input = on_intent.reform(|event: InputEvent| {
+        let notch = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
+        // A cast of a float stops at 0, also for NaN.
+        Intent::Speed(speed::at_notch(notch as usize))
+    });
+    let notch = speed::notch(now);
+    let label = |stop: usize| {
+        let on_click = on_intent.reform(move |_| Intent::Speed(speed::at_notch(stop)));
+        let place = format!("left: {:.2}%", stop as f64 * 100.0 / last as f64);
+        let class = if stop == notch { "stop on" } else { "stop" };
+        html! { <span {class} style={place} onclick={on_click}>{ speed::at_notch(stop).to_string() }</span> }
+    };
+    html! {
+        <div class="speed">
+            <span class="speed-value mono" aria-hidden="true">{ now.to_string() }</span>
+            <div class="speed-scale">
+                <input
+                    type="range"
+                    min="0"
+                    max={last.to_string()}
+                    step="1"
+                    value={notch.to_string()}
+                    data-testid="speed"
+                    aria-label="Speed"
+                    aria-valuetext={speed::spoken(now)}
+                    title="Speed (↑ faster, ↓ slower)"
+                    style={format!("--at: {:.2}%", notch as f64 * 100.0 / last as f64)}
+                    oninput={on_input}
+                />
+                <div class="speed-stops" aria-hidden="true">{ for WRITTEN.into_iter().map(label) }</div>
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,267 @@
+//! The text of a lesson: the question of the open step or what the step tells, and the buttons to the next one.
+
+use crate::components::button::button;
+use crate::components::icon::Icon;
+use crate::components::term::Term;
+use partitura_lesson::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
+use partitura_run::desk::Desk;
+use partitura_run::guess::{Given, Verdict};
+use partitura_run::intent::Intent;
+use partitura_scene::lesson::order::{next_after, place_before_interview};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlInputElement, SubmitEvent};
+use yew::{Callback, Html, MouseEvent, TargetCast, html};
+
+pub struct Props<'a> {
+    pub desk: &'a Desk,
+    /// Whether the lesson is from a file, so that no other one follows.
+    pub is_file: bool,
+    pub before_interview: bool,
+    pub on_intent: Callback<Intent>,
+    /// Folds the text away.
+    pub on_fold: Callback<MouseEvent>,
+    /// Opens the lesson with that id.
+    pub on_open: Callback<&'static str>,
+}
+
+pub fn view(props: &Props) -> Html {
+    let (desk, scenario) = (props.desk, props.desk.session().scenario());
+    let (count, number) = (scenario.steps.len(), desk.step_number());
+    let Some(step) = desk.step() else {
+        return Html::default();
+    };
+    let place = place_before_interview(&scenario.id).filter(|_| props.before_interview);
+    let beat = |beat: usize| match beat.cmp(&number) {
+        std::cmp::Ordering::Less => "done",
+        std::cmp::Ordering::Equal => "on",
+        std::cmp::Ordering::Greater => "",
+    };
+    let fold = button("ghost square", "fold-reader")
+        .title("Close the text")
+        .label("Close the text");
+    html! {
+        <>
+            <div class="walk-head">
+                <p class="eyebrow" data-testid="step-number">
+                    if let Some((place, of)) = place { { format!("Question {place} of {of} · ") } }
+                    { format!("Step {} of {count}", number + 1) }
+                </p>
+                <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
+                { fold.on(props.on_fold.clone()).icon(Icon::FoldLeft) }
+            </div>
+            <div class="walk-body" key={number} tabindex="-1" aria-live="polite">
+                if desk.is_off_the_story() { { changed(props) } }
+                if let Some(ask) = step.ask.as_ref().filter(|_| desk.is_asking()) {
+                    { question(ask, &scenario.glossary, &props.on_intent.reform(Intent::Answer)) }
+                } else {
+                    { told(step, desk) }
+                }
+            </div>
+            { way_on(props, number + 1 == count) }
+        </>
+    }
+}
+
+/// What the step tells.
+fn told(step: &Step, desk: &Desk) -> Html {
+    let Scenario {
+        remember,
+        glossary,
+        steps,
+        ..
+    } = &**desk.session().scenario();
+    let number = desk.step_number();
+    let guess = desk.guess().zip(step.ask.as_ref());
+    let paragraph = |text: &Text| html! { <p>{ prose(text, glossary) }</p> };
+    // The summary of the lesson repeats what the last step says.
+    let remember = remember.iter().filter(|_| number + 1 == steps.len());
+    let has_summary = remember.clone().next().is_some();
+    html! {
+        <>
+            <h2 data-testid="step-title">{ unbroken(&step.title) }</h2>
+            if let Some(verdict) = guess.and_then(|(guess, ask)| guess.verdict(ask)) {
+                { self::verdict(&verdict, glossary) }
+            } else if let Some(words) = guess.and_then(|(guess, ask)| guess.words(ask)) {
+                <p class="guess" data-testid="guess">{ "Your guess: " }<strong>{ words }</strong>{ ". Watch the picture." }</p>
+            }
+            { for step.paragraphs.iter().map(paragraph) }
+            if has_summary {
+                <section class="remember" data-testid="remember">
+                    <h3>{ "Remember" }</h3>
+                    <ol>{ for remember.map(|text| html! { <li>{ prose(text, glossary) }</li> }) }</ol>
+                </section>
+            } else if let Some(say) = &step.say {
+                <blockquote class="say">{ prose(say, glossary) }</blockquote>
+            }
+            if !step.why.is_empty() {
+                <details class="why" key={number} data-testid="step-why">
+                    <summary>{ "Why?" }</summary>
+                    { for step.why.iter().map(paragraph) }
+                </details>
+            }
+        </>
+    }
+}
+
+fn changed(props: &Props) -> Html {
+    let back = button("quiet", "back-to-lesson").on(props.on_intent.reform(|_| Intent::BackToLesson));
+    let release = button("ghost", "release").on(props.on_intent.reform(|_| Intent::ReleaseScript));
+    html! {
+        <section class="changed" data-testid="changed">
+            <p>
+                <strong>{ "You changed the run." }</strong>
+                { " The text describes it without your change." }
+                if props.desk.is_script_held() { { " Later events of the lesson are held back." } }
+            </p>
+            { back.text("Back to the lesson") }
+            if props.desk.is_script_held() { { release.text("Play them anyway") } }
+        </section>
+    }
+}
+
+fn way_on(props: &Props, is_last: bool) -> Html {
+    let next =
+        next_after(&props.desk.session().scenario().id, props.before_interview).filter(|_| is_last && !props.is_file);
+    let back = button("quiet", "back")
+        .disabled(props.desk.step_number() == 0)
+        .on(props.on_intent.reform(|_| Intent::PreviousStep));
+    let on = if props.desk.is_asking() {
+        let show = props.on_intent.reform(|_| Intent::Answer(Given::Pass));
+        button("strong", "show-me").on(show).text("Show me")
+    } else if let Some(id) = next.as_ref().map(|next| next.id) {
+        button("strong", "next-walkthrough")
+            .on(props.on_open.reform(move |_| id))
+            .text("Next question")
+    } else if is_last {
+        html! { <a class="strong" href="#" data-testid="all-questions">{ "All questions" }</a> }
+    } else {
+        button("strong", "next")
+            .on(props.on_intent.reform(|_| Intent::NextStep))
+            .text("Next")
+    };
+    html! {
+        <div class="walk-foot">
+            <div class="walk-nav">{ back.text("Back") }{ on }</div>
+            if let Some(next) = next.filter(|_| !props.desk.is_asking()) { <p class="walk-next">{ next.question }</p> }
+        </div>
+    }
+}
+
+pub fn prose(text: &Text, glossary: &Glossary) -> Html {
+    // A line can end after a term, as after any button. So the punctuation mark behind it is tied to it.
+    let mark_after = |place: usize| match (&text.0[place], text.0.get(place + 1)) {
+        (Span::Term { .. }, Some(Span::Text(words))) if words.starts_with(['.', ',', ':', ';', '?']) => &words[..1],
+        _ => "",
+    };
+    let part = |(place, part): (usize, &Span)| match (part, mark_after(place)) {
+        (Span::Text(words), _) if place > 0 => html! { words[mark_after(place - 1).len()..].to_owned() },
+        (_, "") => span(part, glossary),
+        (_, mark) => html! { <span class="tied">{ span(part, glossary) }{ mark.to_owned() }</span> },
+    };
+    text.0.iter().enumerate().map(part).collect()
+}
+
+/// Keeps names in one line: `ad-1` does not end a line after its hyphen.
+fn unbroken(title: &str) -> String {
+    let next = title.chars().skip(1).map(Some).chain([None]);
+    let joined = title.chars().zip(next).map(|(letter, next)| match (letter, next) {
+        ('-', Some('0'..='9')) => '\u{2011}',
+        _ => letter,
+    });
+    joined.collect()
+}
+
+fn span(span: &Span, glossary: &Glossary) -> Html {
+    match span {
+        Span::Text(words) => html! { words.clone() },
+        Span::Code(code) => html! { <code>{ code.clone() }</code> },
+        Span::Emphasis(words) => html! { <strong>{ words.clone() }</strong> },
+        Span::Term { term, shown } => match glossary.get(term) {
+            Some(meaning) => {
+                let moment =
+                    Glossary::moment_of(term).map(|(lesson, step)| format!("#v1;scenario={lesson};step={step}"));
+                html! { <Term word={shown.clone()} title={term.clone()} meaning={meaning.to_string()} {moment} /> }
+            }
+            None => html! { shown.clone() },
+        },
+    }
+}
+
+pub fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<Given>) -> Html {
+    let Ask {
+        question,
+        hint,
+        answers,
+        ..
+    } = ask;
+    html! {
+        <>
+            <p class="eyebrow">{ "Your guess" }</p>
+            <h2 data-testid="question">{ prose(question, glossary) }</h2>
+            if let Some(hint) = hint { <p>{ prose(hint, glossary) }</p> }
+            { match answers {
+                Answers::Choices(choices) => {
+                    let choice = |(index, choice): (usize, &partitura_lesson::Choice)| html! {
+                        <li>
+                            { button("answer", format!("answer-{}", index + 1))
+                                .on(on_answer.reform(move |_| Given::Choice(index)))
+                                .html(html! { <><span>{ prose(&choice.answer, glossary) }</span><kbd aria-hidden="true">{ index + 1 }</kbd></> }) }
+                        </li>
+                    };
+                    html! { <ol class="answers">{ for choices.iter().enumerate().map(choice) }</ol> }
+                }
+                Answers::Number(number) => number_field(&number.unit, on_answer),
+            } }
+        </>
+    }
+}
+
+fn number_field(unit: &str, on_answer: &Callback<Given>) -> Html {
+    let onsubmit = on_answer.filter_reform(|event: SubmitEvent| {
+        event.prevent_default();
+        let form = event.target_dyn_into::<Element>()?;
+        let field = form.query_selector("input").ok()??;
+        let field = field.dyn_into::<HtmlInputElement>().ok()?;
+        let number = Some(field.value_as_number()).filter(|number| number.is_finite() && *number >= 0.0)?;
+        Some(Given::Number(number as u64))
+    });
+    html! {
+        <form class="number-answer" onsubmit={move |event| { onsubmit.emit(event); }}>
+            <input
+                class="field"
+                type="number"
+                min="0"
+                step="1"
+                required=true
+                inputmode="numeric"
+                aria-label={format!("Your guess, in {unit}")}
+                data-testid="answer-number"
+            />
+            <span>{ unit.to_owned() }</span>
+            <button type="submit" class="quiet" data-testid="answer-check">{ "Check" }</button>
+        </form>
+    }
+}
+
+pub fn verdict(verdict: &Verdict, glossary: &Glossary) -> Html {
+    let (class, head) = match (verdict.right, &verdict.given) {
+        (Some(true), Some(given)) => ("right", format!("Right: {given}")),
+        (Some(false), Some(given)) => ("wrong", format!("Not quite: {given}")),
+        _ => ("shown", "The answer".to_owned()),
+    };
+    let solution = verdict.solution.as_ref();
+    html! {
+        <section class={format!("verdict {class}")} role="status" data-testid="verdict">
+            <h3>{ head }</h3>
+            if let Some(why_not) = &verdict.why_not { <p>{ prose(why_not, glossary) }</p> }
+            if let Some((answer, why)) = solution {
+                <p>
+                    if verdict.right != Some(true) { <strong>{ answer.clone() }{ ". " }</strong> }
+                    { prose(why, glossary) }
+                </p>
+            } else {
+                <p>{ "You changed the run, so none of the answers is right." }</p>
+            }
+        </section>
+    }
+}

@@ -1,0 +1,254 @@
+//! The tab *Settings*: the most important settings first, all others below.
+
+pub mod own_keys;
+pub mod row;
+pub mod send;
+
+use crate::components::icon::{Icon, sign};
+use crate::components::topics;
+use own_keys::OwnKeys;
+use partitura_engine::base::ShortMap;
+use partitura_engine::setup::Setting;
+use partitura_run::intent::Intent;
+use partitura_run::plan::SEED;
+use partitura_run::view_id::Room;
+use partitura_scene::compare::differs::Difference;
+use partitura_scene::panel::setting_sections::{self as sections, Below, OWN_KEYS, Section, WEIGHTS};
+use partitura_scene::panel::settings::Values;
+use row::{SettingRow, sides};
+use send::SendForm;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Event, HtmlElement, HtmlInputElement};
+use yew::{Callback, Html, Properties, TargetCast, component, html, use_effect_with, use_state};
+
+/// Properties of the settings panel.
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// The room on the screen. Its settings come first.
+    pub room: Room,
+    /// The values of all settings.
+    pub values: Rc<Values>,
+    /// The reasons why changes were rejected, by setting name.
+    pub problems: Rc<ShortMap<&'static str, String>>,
+    /// The settings at which the current step points.
+    pub pointed: Vec<&'static str>,
+    /// The setting to scroll to, and a counter that makes repeated requests different.
+    #[prop_or_default]
+    pub sought: Option<(&'static str, u32)>,
+    /// The differences between two compared runs. `None` if there is only one run.
+    #[prop_or_default]
+    pub differences: Option<Rc<[Difference]>>,
+    /// Called with the user's action.
+    pub on_intent: Callback<Intent>,
+}
+
+/// The panel with all settings.
+#[component]
+pub fn SettingsPanel(props: &Props) -> Html {
+    let everything = use_state(|| false);
+    let on_toggle = {
+        let everything = everything.clone();
+        Callback::from(move |event: Event| {
+            everything.set(event.target_unchecked_into::<web_sys::Element>().has_attribute("open"));
+        })
+    };
+    {
+        let everything = everything.clone();
+        use_effect_with((props.sought, *everything), move |(sought, shown)| {
+            let Some((name, _)) = *sought else { return };
+            // Opens the folded settings first. The effect then runs again and finds the setting.
+            if !show(name) && !*shown {
+                everything.set(true);
+            }
+        });
+    }
+    use_effect_with((props.pointed.clone(), *everything), {
+        let everything = everything.clone();
+        move |(pointed, shown)| {
+            if !pointed.is_empty() && !bring_near() && !*shown {
+                everything.set(true);
+            }
+        }
+    });
+    let on_set = props.on_intent.reform(|(name, value)| Intent::Set(name, value));
+    let on_alike = props.on_intent.reform(|(name, side)| Intent::Alike(name, side));
+    let row = |setting: &'static Setting| {
+        let value = |values: &ShortMap<&'static str, String>| values.get(setting.name).cloned().unwrap_or_default();
+        html! {
+            <SettingRow
+                key={setting.name}
+                {setting}
+                value={value(&props.values.now)}
+                original={value(&props.values.original)}
+                values={props.values.clone()}
+                problem={props.problems.get(setting.name).cloned()}
+                pointed={props.pointed.contains(&setting.name)}
+                on_set={on_set.clone()}
+                differs={difference(props, setting.name).cloned()}
+                on_alike={on_alike.clone()}
+            />
+        }
+    };
+    html! {
+        <div class="lens settings" data-testid="settings">
+            if props.values.changes > 0 { { yours(props) } }
+            { topics::owners(&props.values) }
+            { for props.values.notes.iter().map(|note| html! {
+                <p class="setting-note" role="note" data-testid="setting-note">{ note }{ "." }</p>
+            }) }
+            { for sections::of(props.room).map(|section| group(props, section, &row)) }
+            <div class="setting-group" key="others">
+                <details open={*everything} ontoggle={on_toggle}>
+                    <summary data-testid="all-settings">{ sign(Icon::Chevron) }{ "All other settings" }</summary>
+                    if *everything {
+                        { for sections::others(props.room).map(|(title, rest)| html! {
+                            <><h4>{ title }</h4>{ for rest.into_iter().map(&row) }</>
+                        }) }
+                    }
+                </details>
+            </div>
+        </div>
+    }
+}
+
+/// Renders a section. Empty if earlier sections list all of its settings.
+fn group(props: &Props, section: &'static Section, row: &dyn Fn(&'static Setting) -> Html) -> Html {
+    let mut rows = sections::rows(section, props.room).peekable();
+    if rows.peek().is_none() && section.below == Below::Nothing {
+        return Html::default();
+    }
+    html! {
+        <div class="setting-group" key={section.title}>
+            <h3>{ section.title }</h3>
+            { for rows.map(row) }
+            { below(props, section.below, row) }
+        </div>
+    }
+}
+
+fn below(props: &Props, below: Below, row: &dyn Fn(&'static Setting) -> Html) -> Html {
+    let now = |name| props.values.now.get(name).map_or("", |value| value.as_str());
+    match below {
+        Below::Nothing => Html::default(),
+        Below::OwnKeys => {
+            let weights = (now("keys") == "weights").then(|| Setting::find(WEIGHTS)).flatten();
+            let on_alike = props.on_intent.reform(|(name, side)| Intent::Alike(name, side));
+            html! {
+                <>
+                    <OwnKeys
+                        keys={now(OWN_KEYS).to_owned()}
+                        problem={props.problems.get(OWN_KEYS).cloned()}
+                        on_set={props.on_intent.reform(|(name, value)| Intent::Set(name, value))}
+                    />
+                    { for weights.map(row) }
+                    { sides(difference(props, OWN_KEYS), &on_alike) }
+                </>
+            }
+        }
+        Below::SendForm => {
+            let partitions = now("partitions").parse().unwrap_or(1);
+            let hashes = now("partitioner.class") == "default" && now("partitioner.ignore.keys") != "true";
+            html! { <SendForm {partitions} {hashes} on_act={props.on_intent.reform(Intent::Act)} /> }
+        }
+        Below::Topics => topics::buttons(&props.values, &props.on_intent),
+        Below::Seed => seed(props),
+    }
+}
+
+/// Moves the focus to a setting's field. Returns `false` if the setting is not on the page.
+fn show(name: &str) -> bool {
+    let row = format!("[data-testid=\"setting-{}\"]", name.replace('.', "-"));
+    let found = gloo::utils::document().query_selector(&row).ok().flatten();
+    let Some(row) = found else { return false };
+    let inner = row.query_selector("button").ok().flatten();
+    let field: HtmlElement = inner.unwrap_or(row).unchecked_into();
+    field.scroll_into_view();
+    field.focus().is_ok()
+}
+
+/// Scrolls only the panel, to the setting at which the current step points. Returns `false` if the
+/// setting is not on the page.
+fn bring_near() -> bool {
+    let Some(row) = gloo::utils::document()
+        .query_selector(".lens .setting.pointed")
+        .ok()
+        .flatten()
+    else {
+        return false;
+    };
+    let Some(panel) = row.closest(".lens").ok().flatten() else {
+        return false;
+    };
+    let (row, place) = (row.get_bounding_client_rect(), panel.get_bounding_client_rect());
+    if row.top() < place.top() || row.bottom() > place.bottom() {
+        let to = row.top() - place.top() + f64::from(panel.scroll_top()) - place.height() / 3.0;
+        panel.set_scroll_top(to.max(0.0) as i32);
+    }
+    true
+}
+
+fn yours(props: &Props) -> Html {
+    let changes = partitura_run::format::counted(props.values.changes as u64, "change");
+    html! {
+        <p class="yours">
+            <span>{ changes }</span>
+            <button
+                type="button"
+                class="quiet"
+                data-testid="forget"
+                onclick={props.on_intent.reform(|_| Intent::Forget)}
+            >
+                { "Reset all" }
+            </button>
+        </p>
+    }
+}
+
+fn seed(props: &Props) -> Html {
+    let values = &props.values;
+    let problem = props.problems.get(SEED).cloned();
+    let on_change = props
+        .on_intent
+        .reform(|event: Event| Intent::Set(SEED, event.target_unchecked_into::<HtmlInputElement>().value()));
+    let set_to = |seed: u64| props.on_intent.reform(move |_| Intent::Set(SEED, seed.to_string()));
+    let next = values.seed.wrapping_add(1);
+    html! {
+        <div class={if values.seed == values.original_seed { "setting" } else { "setting changed" }}>
+            <div class="setting-line">
+                <label class="setting-name" for="setting-seed-field">{ "seed" }</label>
+                <input
+                    id="setting-seed-field"
+                    class="field"
+                    type="text"
+                    inputmode="numeric"
+                    autocomplete="off"
+                    data-testid="setting-seed"
+                    aria-invalid={problem.is_some().then_some("true")}
+                    value={values.seed.to_string()}
+                    onchange={on_change}
+                />
+            </div>
+            <p class="setting-note">{ "The same seed gives the same run." }</p>
+            <p class="setting-facts">
+                <span class="when">{ sign(Icon::Replay) }{ "replays up to now" }</span>
+                <button type="button" onclick={set_to(next)}>{ "try another" }</button>
+                if values.seed != values.original_seed {
+                    <button type="button" onclick={set_to(values.original_seed)}>
+                        { format!("reset to {}", values.original_seed) }
+                    </button>
+                }
+            </p>
+            { sides(difference(props, SEED), &props.on_intent.reform(|(name, side)| Intent::Alike(name, side))) }
+            if let Some(problem) = problem { <p class="field-problem" role="alert">{ problem }</p> }
+        </div>
+    }
+}
+
+fn difference<'a>(props: &'a Props, name: &str) -> Option<&'a Difference> {
+    props
+        .differences
+        .as_ref()?
+        .iter()
+        .find(|difference| difference.name == name && difference.elsewhere.is_none())
+}

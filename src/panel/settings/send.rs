@@ -1,0 +1,181 @@
+//! The form that sends one record, and shows the partition of its key.
+
+use partitura_engine::base::murmur2::{murmur2, to_positive};
+use partitura_engine::sim::Command;
+use partitura_run::format::grouped;
+use partitura_scene::brokers::captions::signed;
+use web_sys::{HtmlInputElement, HtmlSelectElement, SubmitEvent};
+use yew::{Callback, Component, Context, Event, Html, InputEvent, Properties, TargetCast, html};
+
+/// Properties of the form.
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// Number of partitions of the topic.
+    pub partitions: u16,
+    /// Whether the producers hash keys as Kafka's Java client does.
+    pub hashes: bool,
+    /// Called with the command that sends the record.
+    pub on_act: Callback<Command>,
+}
+
+/// Messages of the form.
+pub enum Msg {
+    /// The key has changed.
+    Key(String),
+    /// The value has changed.
+    Value(String),
+    /// The user has chosen a partition, or `None` for the partitioner's choice.
+    Partition(Option<u16>),
+    /// The user sends the record.
+    Send,
+}
+
+/// The component of the form.
+#[derive(Default)]
+pub struct SendForm {
+    key: String,
+    value: String,
+    partition: Option<u16>,
+}
+
+/// Maximum length of a typed key or value, in bytes.
+const MOST_BYTES: usize = 256;
+
+impl Component for SendForm {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(_ctx: &Context<Self>) -> Self {
+        Self::default()
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Key(key) => self.key = key,
+            Msg::Value(value) => self.value = value,
+            Msg::Partition(partition) => self.partition = partition,
+            Msg::Send => {
+                if self.problem().is_none() {
+                    let key = Some(self.key.clone()).filter(|key| !key.is_empty());
+                    ctx.props().on_act.emit(Command::Send {
+                        key,
+                        value: self.value.clone(),
+                        partition: self.partition,
+                    });
+                    self.value.clear();
+                }
+            }
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let link = ctx.link();
+        let text = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value();
+        let on_submit = link.callback(|event: SubmitEvent| {
+            event.prevent_default();
+            Msg::Send
+        });
+        let problem = self.problem();
+        html! {
+            <form class="form" onsubmit={on_submit} aria-label="Send one record">
+                <div class="form-row">
+                    <label>{ "Key" }
+                        <input
+                            class="field mono"
+                            type="text"
+                            placeholder="no key"
+                            autocomplete="off"
+                            spellcheck="false"
+                            data-testid="send-key"
+                            value={self.key.clone()}
+                            oninput={link.callback(move |event| Msg::Key(text(event)))}
+                        />
+                    </label>
+                    <label>{ "Value" }
+                        <input
+                            class="field"
+                            type="text"
+                            placeholder="Goal!"
+                            autocomplete="off"
+                            data-testid="send-value"
+                            value={self.value.clone()}
+                            oninput={link.callback(move |event| Msg::Value(text(event)))}
+                        />
+                    </label>
+                </div>
+                <p class="computed mono" data-testid="send-computed">{ self.computation(ctx.props()) }</p>
+                if let Some(problem) = &problem { <p class="field-problem" role="alert">{ problem.clone() }</p> }
+                <div class="form-foot">
+                    { self.partitions(ctx) }
+                    <button
+                        type="submit"
+                        class="quiet"
+                        data-testid="send"
+                        disabled={problem.is_some()}
+                    >
+                        { "Send it" }
+                    </button>
+                </div>
+            </form>
+        }
+    }
+}
+
+impl SendForm {
+    fn problem(&self) -> Option<String> {
+        let too_long = |what: &str, text: &str| {
+            (text.len() > MOST_BYTES)
+                .then(|| format!("The {what} is too long: {} bytes of at most {MOST_BYTES}.", text.len()))
+        };
+        let control = |what: &str, text: &str| {
+            text.chars()
+                .any(char::is_control)
+                .then(|| format!("The {what} has a character that cannot be shown."))
+        };
+        too_long("key", &self.key)
+            .or_else(|| too_long("value", &self.value))
+            .or_else(|| control("key", &self.key))
+            .or_else(|| control("value", &self.value))
+    }
+
+    /// Renders the choice of partition: the partitioner's, or one set in the record (`ProducerRecord.partition`).
+    fn partitions(&self, ctx: &Context<Self>) -> Html {
+        let on_change = ctx.link().callback(|event: Event| {
+            let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
+            Msg::Partition(chosen.parse().ok())
+        });
+        html! {
+            <select class="field" aria-label="Partition" data-testid="send-partition" onchange={on_change}>
+                <option value="" selected={self.partition.is_none()}>{ "by partitioner" }</option>
+                { for (0..ctx.props().partitions).map(|partition| html! {
+                    <option value={partition.to_string()} selected={self.partition == Some(partition)}>{ "to P" }{ partition }</option>
+                }) }
+            </select>
+        }
+    }
+
+    /// Renders `Utils.toPositive(Utils.murmur2(key)) % partitions`, the rule of Kafka's default partitioner.
+    fn computation(&self, props: &Props) -> Html {
+        if let Some(partition) = self.partition {
+            return html! { <>{ "chosen by you → " }<b>{ "P" }{ partition }</b></> };
+        }
+        if !props.hashes {
+            return html! { "partitioner.class decides" };
+        }
+        if self.key.is_empty() {
+            return html! { "no key: the sticky partitioner picks" };
+        }
+        let partitions = props.partitions;
+        let hash = murmur2(self.key.as_bytes());
+        let positive = to_positive(hash);
+        let partition = positive % u32::from(partitions.max(1));
+        let (computed, shown) = (grouped(u64::from(positive)), signed(hash));
+        let masked = if hash < 0 {
+            format!(" & 0x7fffffff = {computed}")
+        } else {
+            String::new()
+        };
+        html! { <>{ format!("murmur2 = {shown}{masked} mod {partitions} → ") }<b>{ format!("P{partition}") }</b></> }
+    }
+}

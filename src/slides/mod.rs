@@ -1,0 +1,3 @@
+//! The page as a slide: *Present*, and `?embed`.
+
+pub mod parts;

@@ -1,0 +1,107 @@
+//! The parts of a slide around its picture.
+
+use crate::components::button::button;
+use crate::components::icon::Icon;
+use crate::components::transport;
+use crate::lesson::{caption, text};
+use crate::msg::{Key, Msg};
+use partitura_lesson::{Ask, Text};
+use partitura_run::desk::Desk;
+use partitura_run::format::short_moment;
+use partitura_run::intent::Intent;
+use partitura_scene::slides::beat::Beat;
+use yew::{Callback, Html, html};
+
+/// The question that waits for an answer.
+pub fn open_question(desk: &Desk) -> Option<&Ask> {
+    let ask = desk.step()?.ask.as_ref();
+    ask.filter(|_| desk.is_lesson() && desk.is_asking())
+}
+
+/// What has just happened, or else what the step or the run is about.
+pub fn caption(desk: &Desk) -> Html {
+    let (tone, text) = match (caption::news(desk), desk.step()) {
+        (Some(news), _) => (news.tone.name(), &news.text),
+        (None, Some(step)) if desk.is_lesson() => ("plain", &step.title),
+        _ => ("plain", &desk.session().scenario().title),
+    };
+    html! {
+        <p class={format!("caption-text {tone}")} role="status" data-testid="caption">
+            <i aria-hidden="true"></i><strong>{ text }</strong>
+        </p>
+    }
+}
+
+/// The number. A click shows another one, unless the step has chosen it.
+pub fn number((name, value): (&str, String), is_fixed: bool, on: &Callback<Msg>) -> Html {
+    let figure = button("figure", "figure").disabled(is_fixed);
+    let figure = figure.on(on.reform(|_| Msg::NextNumber));
+    figure.html(html! { <>{ name.to_owned() }<b>{ value }</b></> })
+}
+
+/// The words of a lesson: its question, the point of its step, or its summary. Nothing while a clip is watched.
+pub fn card(desk: &Desk, beat: Beat, on: &Callback<Msg>) -> Html {
+    let Some(step) = desk.step().filter(|_| desk.is_lesson()) else {
+        return Html::default();
+    };
+    let scenario = desk.session().scenario();
+    let glossary = &scenario.glossary;
+    let paragraph = |text: &Text| html! { <p>{ text::prose(text, glossary) }</p> };
+    let verdict = step.ask.as_ref().and_then(|ask| desk.guess()?.verdict(ask));
+    let (class, words) = match (open_question(desk), beat, verdict) {
+        (Some(ask), ..) => {
+            let on_answer = on.reform(|given| Msg::Intent(Intent::Answer(given)));
+            ("slide-question", text::question(ask, glossary, &on_answer))
+        }
+        (_, Beat::Remember, _) => (
+            "slide-summary",
+            html! { <><h2>{ "Remember" }</h2>{ for scenario.remember.iter().map(paragraph) }</> },
+        ),
+        (_, Beat::Point, Some(verdict)) => ("slide-point", text::verdict(&verdict, glossary)),
+        (_, Beat::Point, None) if !desk.is_playing() => {
+            let point = step.say.as_ref().or(step.paragraphs.first());
+            ("slide-point", point.map(paragraph).unwrap_or_default())
+        }
+        _ => return Html::default(),
+    };
+    html! { <div {class} data-testid={class}>{ words }</div> }
+}
+
+/// The controls, and where the run is. `way_out` leads to the whole page.
+pub fn foot(desk: &Desk, way_out: Html, on: &Callback<Msg>) -> Html {
+    let scenario = desk.session().scenario();
+    let key = |id: &'static str, label: &'static str, key: Key, icon: Icon| {
+        let press = on.reform(move |_| Msg::Key(key));
+        button(format!("ghost square {id}"), id)
+            .label(label)
+            .on(press)
+            .icon(icon)
+    };
+    let place = match desk.step().filter(|_| desk.is_lesson()) {
+        Some(step) => {
+            // The title of a step can give its answer away.
+            let title = if desk.is_asking() { "Your guess" } else { &step.title };
+            format!("{} of {} · {title}", desk.step_number() + 1, scenario.steps.len())
+        }
+        None => short_moment(desk.session().now()),
+    };
+    html! {
+        <footer class="slide-foot">
+            { key("back", "Back", Key::Back, Icon::Chevron) }
+            { transport::play(desk.is_playing(), &on.reform(Msg::Intent)) }
+            if desk.is_lesson() {
+                { key("next", "Next", Key::Next, Icon::Chevron) }
+            } else {
+                { key("step", "Next event", Key::Step, Icon::Step) }
+            }
+            <p data-testid="slide-place">{ place }</p>
+            if desk.ahead().is_some() {
+                { button("ghost", "go-there").on(on.reform(|_| Msg::Intent(Intent::GoToOutlook))).text("Go to the result") }
+            }
+            if !desk.is_lesson() && desk.step().is_some() {
+                { button("ghost", "lesson").on(on.reform(|_| Msg::Lab(false))).text("Back to the lesson") }
+            }
+            { way_out }
+        </footer>
+    }
+}

@@ -1,0 +1,3 @@
+//! The app's part of the start page, which is plain HTML in `index.html`.
+
+pub mod live;

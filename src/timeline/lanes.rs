@@ -1,0 +1,32 @@
+//! The branches below the timeline: futures that the person has left.
+
+use crate::components::button::button;
+use partitura_engine::base::Micros;
+use partitura_run::desk::Lane;
+use partitura_run::format::moment;
+use partitura_run::history::Mark;
+use partitura_run::intent::Intent;
+use partitura_scene::timeline::layout::percent;
+use yew::{Callback, Html, html};
+
+pub(super) fn view(lanes: &[Lane], span: Micros, on_intent: &Callback<Intent>) -> Html {
+    let dot = |mark: &Mark| {
+        let title = format!("{}: {}", moment(mark.at_us), mark.label);
+        html! { <i class={super::look_of(mark.kind).2} style={format!("left: {:.3}%", percent(mark.at_us, span))} {title}></i> }
+    };
+    let lane = |(number, lane): (usize, &Lane)| {
+        let (from, until) = (percent(lane.from_us, span), percent(lane.until_us, span));
+        // The words stand on the side of the line that has more room.
+        let class = if from > 100.0 - until { "branch late" } else { "branch" };
+        let back = button("", "branch").on(on_intent.reform(move |_| Intent::Return(number)));
+        html! {
+            <li {class} style={format!("--from: {from:.3}%; --until: {until:.3}%")}>
+                { for lane.marks.iter().map(dot) }
+                { back.text(format!("Return to the run {}", lane.words)) }
+            </li>
+        }
+    };
+    html! {
+        if !lanes.is_empty() { <ol class="branches" aria-label="Branches">{ for lanes.iter().enumerate().map(lane) }</ol> }
+    }
+}

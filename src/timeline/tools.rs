@@ -1,0 +1,82 @@
+//! The buttons above the timeline: undo, redo, and the ways to a moment.
+
+use crate::components::button::button;
+use crate::components::icon::{Icon, sign};
+use partitura_run::desk::Way;
+use partitura_run::format::capitalised;
+use partitura_run::intent::Intent;
+use partitura_run::landmark::Landmark;
+use web_sys::HtmlInputElement;
+use yew::{Callback, Html, NodeRef, SubmitEvent, html};
+
+/// `changes` has the change that each [`Way`] would revert. `condition` gets the field for a condition.
+pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent: &Callback<Intent>) -> Html {
+    let does = |intent: Intent| on_intent.reform(move |_| intent.clone());
+    let revert = |way: Way, name: &'static str, keys: &str, icon| {
+        let change = changes[way as usize].as_deref();
+        let title = format!(
+            "{}{} ({keys})",
+            capitalised(name),
+            change.map_or(String::new(), |c| format!(": {c}"))
+        );
+        let button = button("ghost square", name).title(title.clone()).label(title);
+        button
+            .disabled(change.is_none())
+            .on(does(Intent::Revert(way)))
+            .icon(icon)
+    };
+    let landmark = |landmark: Landmark| {
+        let name = landmark.row();
+        let go = |way: &'static str, intent| {
+            let button = button("quiet", format!("{way}-{name}")).label(format!("{} {name}", capitalised(way)));
+            button.on(does(intent)).text(capitalised(way))
+        };
+        html! {
+            <li>
+                <span>{ capitalised(name) }</span>
+                { go("previous", Intent::Previous(landmark)) }
+                { go("next", Intent::Next(landmark)) }
+            </li>
+        }
+    };
+    let field = condition.clone();
+    let on_submit = on_intent.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        let text = field.cast::<HtmlInputElement>().map(|field| field.value());
+        Intent::RunUntil(
+            text.filter(|text| !text.is_empty())
+                .unwrap_or_else(|| EXAMPLE.to_owned()),
+        )
+    });
+    html! {
+        <div class="time-tools">
+            { revert(Way::Undo, "undo", "Ctrl+Z", Icon::Undo) }
+            { revert(Way::Redo, "redo", "Ctrl+Shift+Z", Icon::Redo) }
+            <button type="button" class="ghost" popovertarget="go-to" data-testid="go-to">
+                { "Go to" }{ sign(Icon::Chevron) }
+            </button>
+            <div id="go-to" class="go-to" popover="auto" role="group" aria-label="Go to">
+                <ul>{ for Landmark::ALL.map(landmark) }</ul>
+                <form onsubmit={on_submit}>
+                    <label>{ "Run until" }
+                        <input
+                            ref={condition.clone()}
+                            class="field mono"
+                            type="text"
+                            placeholder={EXAMPLE}
+                            autocomplete="off"
+                            autocapitalize="off"
+                            spellcheck="false"
+                            data-testid="condition"
+                        />
+                    </label>
+                    <button type="submit" class="quiet">{ "Run" }</button>
+                </form>
+                <p>{ "More examples: " }<code>{ "lag P0 = 0" }</code>{ ", " }<code>{ "lost > 0" }</code>{ ", " }<code>{ "sent >= 500" }</code></p>
+            </div>
+        </div>
+    }
+}
+
+/// An empty field runs its example.
+const EXAMPLE: &str = "lag > 100";

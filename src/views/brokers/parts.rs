@@ -1,0 +1,537 @@
+//! The parts of a layout as SVG. However many records a cell has, they are one path for each colour and one text.
+
+use partitura_scene::brokers::aside::Aside;
+use partitura_scene::brokers::cells::{Cell, Role, Tile};
+use partitura_scene::brokers::columns::{BrokerHead, Seat};
+use partitura_scene::brokers::consumer_box::ConsumerBox;
+use partitura_scene::brokers::consumers::GroupHead;
+use partitura_scene::brokers::cursors::Flag;
+use partitura_scene::brokers::focus::Target;
+use partitura_scene::brokers::geometry::Rect;
+use partitura_scene::brokers::grid::Detail;
+use partitura_scene::brokers::label::{Align, Badge, Label};
+use partitura_scene::brokers::layout::Layout;
+use partitura_scene::brokers::rows::RowHead;
+use partitura_scene::brokers::strip::Strip;
+use partitura_scene::brokers::warmth::HeatBar;
+use partitura_scene::palette::Colour;
+use std::fmt::Write;
+use std::rc::Rc;
+use yew::html;
+use yew::prelude::*;
+
+/// A crown around the origin, 16 wide and 13 high.
+pub(super) const CROWN: &str = "M-6 4.5 -7.6 -3.4 -3.4 -.6 0 -6.2 3.4 -.6 7.6 -3.4 6 4.5Z M-5.8 6.4H5.8";
+const CROWN_WIDTH: f64 = 16.0;
+
+/// A part of a layout that can be clicked and focused.
+#[derive(PartialEq)]
+enum Thing<'l> {
+    Broker(&'l BrokerHead),
+    Controller(&'l Seat),
+    Partition(&'l RowHead),
+    Replica(&'l Cell),
+    Group(&'l GroupHead),
+    Consumer(&'l ConsumerBox),
+    Producers(&'l Strip),
+}
+
+#[derive(Properties)]
+pub(super) struct PartProps {
+    pub(super) layout: Rc<Layout>,
+    pub(super) target: Target,
+    /// Place in the list of the layout.
+    pub(super) index: usize,
+    pub(super) selected: bool,
+    /// Whether the Tab key stops here.
+    pub(super) tab: bool,
+}
+
+impl PartProps {
+    fn thing(&self) -> Option<Thing<'_>> {
+        let (layout, at) = (&self.layout, self.index);
+        Some(match self.target {
+            Target::Broker(_) => Thing::Broker(layout.columns.get(at)?),
+            Target::Controller(_) => Thing::Controller(layout.quorum.seats.get(at)?),
+            Target::Partition(_) => Thing::Partition(layout.rows.get(at)?),
+            Target::Replica(..) => Thing::Replica(layout.cells.get(at)?),
+            Target::Consumer(_) => Thing::Consumer(layout.consumers.get(at)?),
+            Target::Group => Thing::Group(&layout.group),
+            _ => Thing::Producers(&layout.strip),
+        })
+    }
+}
+
+/// Each moment has its own layout, but only the parts that look different are drawn again.
+impl PartialEq for PartProps {
+    fn eq(&self, other: &Self) -> bool {
+        (self.target, self.selected, self.tab) == (other.target, other.selected, other.tab)
+            && self.thing() == other.thing()
+    }
+}
+
+#[component]
+pub(super) fn Part(props: &PartProps) -> Html {
+    let Some(thing) = props.thing() else {
+        return Html::default();
+    };
+    let has_menu = props.target.has_menu();
+    let (class, title, id, inner) = match thing {
+        Thing::Broker(it) => (
+            classes!("broker", it.standing.class()),
+            &it.title,
+            format!("broker-B{}", it.broker.0),
+            broker(it),
+        ),
+        Thing::Controller(it) => (
+            classes!("seat", it.down.then_some("gone")),
+            &it.badge.title,
+            format!("controller-{}", it.number),
+            html! { <>{ outline("outline", &it.badge.rect.inset(-3.0), 10.0) }{ badge(&it.badge) }</> },
+        ),
+        Thing::Partition(it) => (
+            classes!("row", it.hot.then_some("hot")),
+            &it.title,
+            format!("row-P{}", it.partition),
+            row(it),
+        ),
+        Thing::Replica(it) => {
+            let strip = props.layout.grid.detail == Detail::Strip;
+            let class = classes!(
+                "cell",
+                it.role.look().0,
+                strip.then_some("strip"),
+                it.faded.then_some("faded")
+            );
+            let id = format!("cell-P{}-B{}", it.partition, it.broker.0);
+            (class, &it.title, id, cell(it, strip))
+        }
+        Thing::Group(it) => (
+            classes!("group"),
+            &it.title,
+            "group".to_owned(),
+            html! { <>{ rect("outline", &it.rect.inset(-2.0), 7.0) }{ for it.labels.iter().map(text) }</> },
+        ),
+        Thing::Consumer(it) => {
+            let marks = (it.behind.then_some("behind"), it.idle.then_some("idle"));
+            let class = classes!("consumer", marks.0, marks.1, it.member.class());
+            (class, &it.title, format!("consumer-{}", it.number), consumer(it))
+        }
+        Thing::Producers(it) => (classes!("producers"), &it.title, "producers".to_owned(), strip(it)),
+    };
+    html! {
+        <g
+            class={classes!("thing", class, props.selected.then_some("selected"))}
+            role="button"
+            tabindex={if props.tab { "0" } else { "-1" }}
+            aria-haspopup={has_menu.then_some("menu")}
+            aria-pressed={(!has_menu).then_some(if props.selected { "true" } else { "false" })}
+            aria-label={title.clone()}
+            data-target={props.target.hook()}
+            data-testid={id}
+        >{ inner }</g>
+    }
+}
+
+fn broker(broker: &BrokerHead) -> Html {
+    let mut beats = String::new();
+    broker.beats.iter().for_each(|beat| boxes(&mut beats, beat));
+    html! {
+        <>
+            { outline("outline", &broker.rect, 12.0) }
+            { for broker.labels.iter().map(text) }
+            { for broker.badges.iter().map(badge) }
+            { for broker.beat_line.iter().map(|line| rect("beat-line", line, 0.0)) }
+            <path class="beats" d={beats} />
+            { for broker.heat.iter().map(heat_bar) }
+        </>
+    }
+}
+
+fn row(row: &RowHead) -> Html {
+    let chips = row.chips.iter().map(|chip| {
+        let size = if chip.radius > 7.5 { 10.0 } else { 9.0 };
+        let (x, y) = (chip.centre.x, chip.centre.y);
+        html! {
+            <>
+                <circle class={chip.colour.class()} cx={px(x)} cy={px(y)} r={px(chip.radius)} />
+                <text class="on-key" x={px(x)} y={px(y + size * 0.36)} font-size={px(size)} text-anchor="middle">{ &chip.label }</text>
+            </>
+        }
+    });
+    html! {
+        <>
+            { rect("outline", &row.rect.inset(-3.0), 7.0) }
+            { for row.labels.iter().map(text) }
+            if let Some(share) = &row.share {
+                <g class="of-load" data-testid={format!("share-P{}", row.partition)}>{ text(share) }</g>
+            }
+            if let Some((track, part)) = &row.bar { { bar(track, part) } }
+            if let Some(heat) = &row.heat {
+                { heat_bar(&heat.bar) }
+                <g data-testid={format!("heat-P{}", row.partition)}>{ for heat.label.iter().map(text) }</g>
+            }
+            { for chips }
+            { for row.badges.iter().map(badge) }
+        </>
+    }
+}
+
+fn bar(track: &Rect, part: &Rect) -> Html {
+    html! { <>{ rect("bar-track", track, track.h / 2.0) }{ rect("bar", part, track.h / 2.0) }</> }
+}
+
+fn consumer(consumer: &ConsumerBox) -> Html {
+    html! {
+        <>
+            { outline("outline", &consumer.rect, consumer.rect.h.min(20.0) / 2.0) }
+            { for consumer.also.iter().map(|mark| rect("also", mark, 2.0)) }
+            { for consumer.labels.iter().map(text) }
+            if let Some((x, y)) = consumer.light {
+                <circle class={classes!("light", consumer.busy.then_some("busy"))} cx={px(x)} cy={px(y)} r="3" />
+            }
+        </>
+    }
+}
+
+fn strip(strip: &Strip) -> Html {
+    html! {
+        <>
+            { outline("outline", &strip.rect, 10.0) }
+            { for strip.labels.iter().map(text) }
+            if let Some(buffer) = &strip.buffer {
+                <g class={classes!("buffer", buffer.full.then_some("is-over"))} data-testid="buffer">
+                    { bar(&buffer.track, &buffer.part) }
+                    { for buffer.label.iter().map(text) }
+                </g>
+            }
+            <g class="of-hash" data-testid="computation">{ for strip.computation.iter().map(text) }</g>
+        </>
+    }
+}
+
+/// A bar, hatched beyond the capacity.
+fn heat_bar(bar: &HeatBar) -> Html {
+    let mut hatches = String::new();
+    for (from, to) in bar.hatches() {
+        let _ = write!(
+            hatches,
+            "M{} {}L{} {}",
+            px(from),
+            px(bar.track.bottom()),
+            px(to),
+            px(bar.track.y)
+        );
+    }
+    let corner = bar.track.h / 2.0;
+    html! {
+        <g class={classes!("heat-bar", bar.warmth.class())}>
+            { rect("bar-track", &bar.track, corner) }
+            { rect("bar", &bar.within, corner) }
+            { for bar.above.iter().map(|above| rect("beyond", above, 0.0)) }
+            { path("hatch", hatches) }
+            { rect("capacity", &bar.capacity, 0.0) }
+        </g>
+    }
+}
+
+fn cell(cell: &Cell, is_strip: bool) -> Html {
+    let corner = (cell.rect.h / 5.0).clamp(2.0, 9.0);
+    let crown = cell.crown.map(|(at, width)| {
+        let transform = format!("translate({} {}) scale({:.3})", px(at.x), px(at.y), width / CROWN_WIDTH);
+        html! { <path class="crown" d={CROWN} {transform} /> }
+    });
+    let warm = cell.warmth.class();
+    html! {
+        <>
+            { outline("outline", &cell.rect, corner) }
+            { for warm.map(|warm| outline(classes!("warm-edge", warm), &cell.rect.inset(-2.0), corner + 2.0)) }
+            { for crown }
+            { for cell.labels.iter().map(text) }
+            if !is_strip { { records(cell) } }
+            if let Some((frame, label)) = &cell.sign {
+                <g class={classes!("heat-sign", warm)}>{ rect("frame", frame, frame.h / 2.0) }{ text(label) }</g>
+            }
+        </>
+    }
+}
+
+fn records(cell: &Cell) -> Html {
+    let (mut dots, mut crosses) = (String::new(), String::new());
+    for at in cell.tiles.iter().filter_map(|tile| tile.dot) {
+        let _ = write!(dots, "M{} {}h.01", px(at.x), px(at.y));
+    }
+    for rect in cell.tiles.iter().filter(|tile| tile.missing).map(|tile| tile.rect) {
+        let [left, top, right, bottom] = [rect.x, rect.y, rect.right(), rect.bottom()].map(px);
+        let _ = write!(crosses, "M{left} {bottom}L{right} {top}");
+    }
+    let watermark = cell.watermark.map(|line| {
+        let d = format!("M{} {}V{}", px(line.x), px(line.top), px(line.bottom));
+        path(classes!("watermark", line.counts.then_some("counts")), d)
+    });
+    html! {
+        <>
+            { tiles(&cell.tiles, cell.letters) }
+            { path("unacknowledged", dots) }
+            { path("missing", crosses) }
+            { fallen(cell) }
+            { for watermark }
+            { for cell.cursors.committed.map(|flag| cursor(flag, "committed")) }
+            { for cell.cursors.position.map(|flag| cursor(flag, "position")) }
+        </>
+    }
+}
+
+fn cursor(Flag { x, pole, cloth, beyond }: Flag, class: &'static str) -> Html {
+    let (x, out, half) = (px(x), px(cloth.0), px(cloth.1 / 2.0));
+    let (top, bottom, end) = (px(pole.0), px(pole.1), px(pole.0 + cloth.1));
+    let d = format!("M{x} {bottom}V{top}l{out} {half}L{x} {end}");
+    path(classes!("cursor", class, beyond.then_some("beyond")), d)
+}
+
+/// Truncated records fall out of the cell once. The jagged line where the log was cut stays for a while.
+fn fallen(cell: &Cell) -> Html {
+    let Some(truncated) = &cell.truncated else {
+        return Html::default();
+    };
+    let mut teeth = String::new();
+    if let Some(cut) = truncated.cut {
+        let _ = write!(teeth, "M{} {}", px(cut.x), px(cut.top));
+        let count = ((cut.bottom - cut.top) / 5.0).floor().max(2.0);
+        let step = px((cut.bottom - cut.top) / count / 2.0);
+        for tooth in 0..count as u32 {
+            let side = if tooth % 2 == 0 { 3.0 } else { -3.0 };
+            let _ = write!(teeth, "l{side} {step}l{} {step}", -side);
+        }
+    }
+    html! {
+        <>
+            <g class="fallen" key={truncated.at_us.to_string()} aria-hidden="true">{ tiles(&truncated.tiles, cell.letters) }</g>
+            { path("jag", teeth) }
+        </>
+    }
+}
+
+/// The tiles below the high watermark are filled, those above it are outlines.
+fn tiles(all: &[Tile], letters: Option<f64>) -> Html {
+    html! { <>{ tiles_if(all, letters, true) }{ tiles_if(all, letters, false) }</> }
+}
+
+fn tiles_if(all: &[Tile], size: Option<f64>, committed: bool) -> Html {
+    const INDEX_SIZE: f64 = 7.5;
+    let open = (!committed).then_some("open");
+    let tiles = || all.iter().filter(|tile| tile.committed == committed);
+    let Some(first) = tiles().next() else {
+        return Html::default();
+    };
+    let mut paths: [String; Colour::COUNT + 1] = Default::default();
+    tiles().for_each(|tile| rounded(&mut paths[tile.colour.index()], tile, committed));
+    let paths = Colour::all().into_iter().zip(paths);
+    let paths = paths.map(|(colour, d)| path(classes!("record", colour.class(), open), d));
+    // If one tile has an index beneath its letter, all letters make room for it.
+    let lift = if all.iter().any(|tile| tile.shard.is_some()) {
+        3.0
+    } else {
+        0.0
+    };
+    let letters = size.map(|size| {
+        let step = |tile: &Tile| size.min(tile.rect.w / (0.62 * tile.label.chars().count() as f64)) * 0.62;
+        let mut words = tiles().map(|tile| (tile.label.as_str(), tile.rect.centre().x, step(tile)));
+        let baseline = first.rect.centre().y - lift + size * 0.36;
+        let mut indices = tiles().filter_map(|tile| {
+            let shard = tile.shard.as_deref()?;
+            Some((shard, tile.rect.centre().x, INDEX_SIZE * 0.6))
+        });
+        html! {
+            <>
+                { spaced(classes!("letters", open), &mut words, baseline, size) }
+                { spaced(classes!("letters", "index", open), &mut indices, first.rect.bottom() - 2.5, INDEX_SIZE) }
+            </>
+        }
+    });
+    html! { <>{ for paths }{ for letters }</> }
+}
+
+/// Words in one element, each with its centre and the distance of its letters.
+fn spaced(class: Classes, words: &mut dyn Iterator<Item = (&str, f64, f64)>, baseline: f64, size: f64) -> Html {
+    let (mut all, mut places) = (String::new(), String::new());
+    for (word, centre, step) in words {
+        let middle = (word.chars().count() as f64 - 1.0) / 2.0;
+        for (i, letter) in word.chars().enumerate() {
+            let _ = write!(places, "{} ", px(centre + (i as f64 - middle) * step));
+            all.push(letter);
+        }
+    }
+    if all.is_empty() {
+        return Html::default();
+    }
+    html! { <text {class} x={places} y={px(baseline)} font-size={px(size)} text-anchor="middle">{ all }</text> }
+}
+
+/// An outline is drawn within the edge of the tile.
+fn rounded(path: &mut String, tile: &Tile, filled: bool) {
+    let inset = if filled { 0.0 } else { 0.5_f64.min(tile.rect.w / 4.0) };
+    let rect = tile.rect.inset(inset);
+    let r = (rect.w / 4.0).min(rect.h / 4.0).min(3.0);
+    let (w, h) = (rect.w - 2.0 * r, rect.h - 2.0 * r);
+    let _ = write!(
+        path,
+        "M{} {}h{w:.1}a{r:.1} {r:.1} 0 0 1 {r:.1} {r:.1}v{h:.1}a{r:.1} {r:.1} 0 0 1 -{r:.1} {r:.1}h-{w:.1}\
+         a{r:.1} {r:.1} 0 0 1 -{r:.1} -{r:.1}v-{h:.1}a{r:.1} {r:.1} 0 0 1 {r:.1} -{r:.1}z",
+        px(rect.x + r),
+        px(rect.y),
+    );
+}
+
+/// The records of all heat strips together: at most three paths for each colour, even for hundreds of cells.
+pub(super) fn heat(layout: &Layout) -> Html {
+    let mut paths: [[String; 3]; Colour::COUNT + 1] = Default::default();
+    // Strips have no room for flags: a line marks the committed offset, half a line the position.
+    let mut lines: [String; 2] = Default::default();
+    for cell in &layout.cells {
+        for tile in &cell.tiles {
+            let kind = match cell.role {
+                Role::Offline(_) | Role::Fenced(_) => 2,
+                _ => usize::from(!tile.committed),
+            };
+            boxes(&mut paths[tile.colour.index()][kind], &tile.rect);
+        }
+        let halves = [(cell.cursors.committed, 1.0), (cell.cursors.position, 0.5)];
+        for (line, (flag, part)) in lines.iter_mut().zip(halves) {
+            if let Some(Flag { x, pole, .. }) = flag {
+                let _ = write!(line, "M{} {}v{}", px(x), px(pole.0), px((pole.1 - pole.0) * part));
+            }
+        }
+    }
+    let paths = Colour::all().into_iter().zip(paths).flat_map(|(colour, paths)| {
+        let kinds = paths.into_iter().zip([None, Some("open"), Some("off")]);
+        kinds.map(move |(d, kind)| path(classes!("record", colour.class(), kind), d))
+    });
+    let [committed, position] = lines;
+    html! {
+        <g class="heat" aria-hidden="true">
+            { for paths }
+            <path class="cursor committed" d={committed} />
+            <path class="cursor position" d={position} />
+        </g>
+    }
+}
+
+/// Lanes, hot rows, the path from the producers, captions.
+pub(super) fn backdrop(layout: &Layout) -> Html {
+    let (mut outer, mut inner, mut blanks) = (String::new(), String::new(), String::new());
+    let thin = layout.grid.detail <= Detail::Line;
+    for lane in &layout.lanes {
+        let into = if lane.inner { &mut inner } else { &mut outer };
+        let _ = write!(into, "M{} {}h{}", px(lane.from.x), px(lane.from.y), px(lane.length));
+        if let Some(end) = lane.bend {
+            let (x, y, top) = (lane.from.x + lane.length, lane.from.y, end.y);
+            let r = ((end.x - x) * 0.8).min(8.0);
+            let _ = write!(
+                into,
+                "Q{x} {y} {x} {}V{}Q{x} {top} {} {top}H{}",
+                y - r,
+                top + r,
+                x + r,
+                end.x
+            );
+        }
+    }
+    for blank in &layout.blanks {
+        let _ = write!(blanks, "M{} {}h.01", px(blank.x), px(blank.y));
+    }
+    html! {
+        <g class="backdrop" aria-hidden="true">
+            { for layout.rows.iter().filter(|row| row.hot).map(|row| rect("hot-band", &row.band, 10.0)) }
+            <path class={classes!("lane", thin.then_some("thin"))} d={outer} />
+            <path class="lane inner" d={inner} />
+            <path class="lane" d={trunk(layout)} />
+            <path class="blank" d={blanks} />
+            { for layout.notes.iter().chain(&layout.quorum.label).map(text) }
+            if let Some(lost) = &layout.quorum.lost { <g data-testid="quorum-lost">{ text(lost) }</g> }
+        </g>
+    }
+}
+
+/// From the producers up to the first row.
+fn trunk(layout: &Layout) -> String {
+    let Some(top) = layout.lanes.first() else {
+        return String::new();
+    };
+    let (strip, x) = (layout.strip.rect, layout.grid.trunk());
+    let top = top.from.y;
+    if strip.x > x {
+        let y = strip.centre().y;
+        let round = format!("V{}Q{x} {top} {} {top}", top + 8.0, x + 8.0);
+        format!(
+            "M{} {}H{}Q{x} {y} {x} {}{round}",
+            px(strip.x),
+            px(y),
+            px(x + 10.0),
+            px(y - 10.0)
+        )
+    } else {
+        format!("M{x} {}V{}Q{x} {top} {} {top}", px(strip.y), top + 8.0, x + 8.0)
+    }
+}
+
+/// A length to a tenth of a pixel, without trailing zeros.
+pub fn px(value: f64) -> AttrValue {
+    let rounded = (value * 10.0).round() / 10.0;
+    rounded.to_string().into()
+}
+
+pub(super) fn text(label: &Label) -> Html {
+    let class = classes!(
+        label.tone.class(),
+        label.strong.then_some("heavy"),
+        label.mono.then_some("mono"),
+        label.aside.map(Aside::name)
+    );
+    let anchor = match label.align {
+        Align::Start => None,
+        Align::Middle => Some("middle"),
+        Align::End => Some("end"),
+    };
+    html! {
+        <text {class} x={px(label.at.x)} y={px(label.at.y)} font-size={px(label.size)} text-anchor={anchor}>
+            { &label.text }
+        </text>
+    }
+}
+
+pub(super) fn badge(badge: &Badge) -> Html {
+    html! {
+        <g class={classes!("badge", badge.kind.row().0)}>
+            <title>{ &badge.title }</title>
+            { outline("frame", &badge.rect, 8.0) }
+            { text(&badge.label) }
+        </g>
+    }
+}
+
+pub(super) fn rect(class: impl Into<Classes>, rect: &Rect, corner: f64) -> Html {
+    html! {
+        <rect class={class.into()} x={px(rect.x)} y={px(rect.y)} width={px(rect.w)} height={px(rect.h)} rx={px(corner)} />
+    }
+}
+
+/// A rectangle with a hairline, moved by half a pixel so that the line is sharp.
+pub(super) fn outline(class: impl Into<Classes>, around: &Rect, corner: f64) -> Html {
+    let whole = Rect::new(around.x.round(), around.y.round(), around.w.round(), around.h.round());
+    rect(class, &whole.inset(0.5), corner)
+}
+
+/// A path; nothing if it is empty.
+pub(super) fn path(class: impl Into<Classes>, d: String) -> Html {
+    if d.is_empty() {
+        return Html::default();
+    }
+    html! { <path class={class.into()} {d} /> }
+}
+
+/// Adds a rectangle to a path: many in one element.
+pub(super) fn boxes(path: &mut String, rect: &Rect) {
+    let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(px);
+    let _ = write!(path, "M{x} {y}h{w}v{h}h-{w}z");
+}

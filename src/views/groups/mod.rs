@@ -1,0 +1,199 @@
+//! The room on the page. Its size is bounded by the pixels of the chart.
+
+pub mod chart;
+
+use crate::browser::under;
+use crate::components::button::{button, choice};
+use crate::components::icon::{Icon, sign};
+use crate::msg::{MenuOf, Msg};
+use chart::ChartPart;
+use partitura_run::view_id::{Reading, Window};
+use partitura_scene::brokers::Target;
+use partitura_scene::groups::described::{Printed, command};
+use partitura_scene::groups::head::{Figure, Rival};
+use partitura_scene::groups::lanes::{ENDS, SPELLS, ending, state};
+use partitura_scene::groups::scene::Scene;
+use partitura_scene::menu::Does;
+use std::rc::Rc;
+use yew::{Callback, Html, MouseEvent, html};
+
+pub fn room(scene: &Rc<Scene>, on: &Callback<Msg>) -> Html {
+    html! {
+        <section class="groups" role="group" aria-label="Consumer groups" data-testid="groups" tabindex="0">
+            <header class="groups-head">
+                { groups(scene, on) }
+                { figures(&scene.figures) }
+            </header>
+            { rivals(&scene.rivals, on) }
+            { chart(scene, on) }
+            { tables(scene, on) }
+        </section>
+    }
+}
+
+fn chart(scene: &Rc<Scene>, on: &Callback<Msg>) -> Html {
+    let (shown, window) = (scene.reading, scene.past.window);
+    let reading = |name, reading| {
+        let choose = on.reform(move |_: MouseEvent| Msg::Chart(reading, window));
+        (name, shown == reading, choose)
+    };
+    let readings = [
+        reading("by member", Reading::Members),
+        reading("by partition", Reading::Partitions),
+    ];
+    let windows = Window::ALL.map(|(one, name)| {
+        let choose = on.reform(move |_: MouseEvent| Msg::Chart(shown, one));
+        (name, one == window, choose)
+    });
+    html! {
+        <section class="groups-chart">
+            <div class="groups-bar">
+                <h3>{ "Partition owners" }</h3>
+                { choice("Chart", "groups-reading", &readings) }
+                { choice("Time span", "groups-window", &windows) }
+            </div>
+            <ChartPart scene={scene.clone()} on={on.clone()} />
+            { legend(scene.reading) }
+        </section>
+    }
+}
+
+fn legend(reading: Reading) -> Html {
+    let spell = |does| {
+        html! {
+            <li title={state(does).1}>
+                <svg width="22" height="8" aria-hidden="true"><g class={state(does).0}>{ super::groups::chart::piece(0.0, 0.5, 22.0, does) }</g></svg>
+                { state(does).0 }
+            </li>
+        }
+    };
+    let end = |end| {
+        html! {
+            <li title={ending(end).1}>
+                <svg width="22" height="12" aria-hidden="true">
+                    <rect class="owned" x="0" y="1" width="15" height="10" />
+                    { super::groups::chart::cap(15.0, 1.0, 10.0, end) }
+                </svg>
+                { ending(end).0 }
+            </li>
+        }
+    };
+    html! {
+        <ul class="groups-legend" aria-label="Legend">
+            if reading == Reading::Members { { for SPELLS.into_iter().map(spell) } }
+            else { <li><i class="gap-key"></i>{ "no owner" }</li> }
+            { for ENDS.into_iter().map(end) }
+            <li><i class="band-key"></i>{ "rebalance" }</li>
+        </ul>
+    }
+}
+
+/// The name of the group, which opens its menu, and the other groups.
+fn groups(scene: &Scene, on: &Callback<Msg>) -> Html {
+    let menu = on.reform(|event: MouseEvent| Msg::Menu(Some((MenuOf::Thing(Target::Group), under(&event)))));
+    let name = button("ghost", "groups-menu")
+        .title("Actions for this group")
+        .menu(None)
+        .on(menu);
+    let group = |(name, state): &(String, &'static str)| {
+        let shown = name.clone();
+        let show = on.reform(move |_| Msg::Does(Does::ShowGroup(shown.clone())));
+        let choice = button("choice", format!("groups-show-{name}"))
+            .pressed(*name == scene.group)
+            .on(show);
+        choice.html(html! { <>{ name.clone() }<small>{ *state }</small></> })
+    };
+    html! {
+            <div class="groups-title">
+                <h2>{ name.html(html! { <><small>{ "Group" }</small>{ &scene.group }{ sign(Icon::Chevron) }</> }) }</h2>
+                if scene.groups.len() > 1 {
+                    <div class="choices" role="group" aria-label="Groups">{ for scene.groups.iter().map(group) }</div>
+                }
+            </div>
+    }
+}
+
+fn figures(figures: &[Figure]) -> Html {
+    let one = |figure: &Figure| {
+        html! {
+            <div data-testid={format!("groups-{}", figure.id)}>
+                <dt>{ figure.name }</dt>
+                <dd class={if figure.is_bad { "warn" } else { "" }}>{ &figure.value }</dd>
+                <dd class="note">{ &figure.note }</dd>
+            </div>
+        }
+    };
+    html! { <dl class="groups-figures">{ for figures.iter().map(one) }</dl> }
+}
+
+/// Buttons that put the same run with another assignor beside this one.
+fn rivals(all: &[Rival], on: &Callback<Msg>) -> Html {
+    let one = |rival: &Rival| {
+        let trial = rival.trial.clone();
+        button("quiet", format!("groups-with-{}", rival.name))
+            .title(rival.about)
+            .disabled(rival.is_now)
+            .current(rival.is_now.then_some("true"))
+            .on(on.reform(move |_| Msg::Compare(Some(trial.clone()))))
+            .text(rival.name)
+    };
+    html! {
+        <div class="groups-rivals" role="group" aria-label="Compare with another assignor">
+            <span>{ "Compare with" }</span>
+            { for all.iter().map(one) }
+        </div>
+    }
+}
+
+fn tables(scene: &Scene, on: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            if let Some(offsets) = &scene.offsets {
+                { table(command(&scene.group, false), "offsets", offsets, Some(&scene.lags), on) }
+            } else {
+                <p class="groups-other">{ "This group reads another topic. The Retries tab shows its progress." }</p>
+            }
+            { table(command(&scene.group, true), "members", &scene.members, None, on) }
+        </>
+    }
+}
+
+/// A table below its command line.
+fn table(command: String, id: &'static str, printed: &Printed, lags: Option<&Vec<String>>, on: &Callback<Msg>) -> Html {
+    let copied = printed.clone();
+    // The lag in time is beside the tool's own lag.
+    let with_ours = |column: &'static str, cell: Html, ours: Option<Html>| {
+        let ours = ours.filter(|_| column == "LAG");
+        html! { <>{ cell }{ ours.unwrap_or_default() }</> }
+    };
+    let row = |(place, cells): (usize, &Vec<String>)| {
+        let lag = lags.and_then(|lags| lags.get(place));
+        let cells = printed.columns.iter().zip(cells).map(|(column, cell)| {
+            let ours = lag.map(|lag| html! { <td class="ours">{ lag }</td> });
+            with_ours(column, html! { <td>{ cell }</td> }, ours)
+        });
+        html! { <tr>{ for cells }</tr> }
+    };
+    let names = printed.columns.iter().map(|column| {
+        let about = "Age of the oldest record that is not committed. Kafka's tool does not show it";
+        let ours = lags.map(|_| html! { <th scope="col" class="ours" title={about}>{ "lag in time" }</th> });
+        with_ours(column, html! { <th scope="col">{ *column }</th> }, ours)
+    });
+    html! {
+        <section class="groups-table" data-testid={format!("groups-{id}")}>
+            <div class="groups-bar">
+                <h3 class="mono">{ command }</h3>
+                { button("quiet", format!("groups-copy-{id}")).on(on.reform(move |_| Msg::Copy(copied.text()))).text("Copy") }
+            </div>
+            if let Some(warning) = &printed.warning { <p class="mono warn">{ warning }</p> }
+            <div class="groups-scroll" tabindex="0" role="region" aria-label={format!("Table of {id}")}>
+                <table class="mono">
+                    <thead>
+                        <tr>{ for names }</tr>
+                    </thead>
+                    <tbody>{ for printed.rows.iter().enumerate().map(row) }</tbody>
+                </table>
+            </div>
+        </section>
+    }
+}

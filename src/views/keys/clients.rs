@@ -1,0 +1,119 @@
+//! The partition of a key in every client, folded into a few lines, and what makes the clients agree.
+
+use super::{KeysRoom, Msg};
+use crate::components::icon::{Icon, sign};
+use partitura_keys::consumer_groups::{self, by_assignor};
+use partitura_keys::{OneTopic, about_sometimes, by_language, one_topic};
+use partitura_scene::keys::clients::{self, ClientRow, PlaceRow};
+use web_sys::HtmlInputElement;
+use yew::{Context, Html, InputEvent, TargetCast, html};
+
+impl KeysRoom {
+    pub(super) fn clients(&self, ctx: &Context<Self>, key: &[u8], n: u32) -> Html {
+        let (warns, verdict) = clients::verdict(key, n);
+        let find = |event: InputEvent| Msg::FindClient(event.target_unchecked_into::<HtmlInputElement>().value());
+        let rows = clients::table(key, n, &self.wanted_client);
+        let is_open = !self.wanted_client.trim().is_empty();
+        html! {
+            <section class="keys-clients" aria-label="The same key in every client" data-testid="keys-clients">
+                <h2 class="keys-title">{ "The same key in every client" }</h2>
+                <p class={if warns { "keys-verdict warns" } else { "keys-verdict" }} data-testid="keys-verdict">
+                    if warns { { sign(Icon::Alert) } }
+                    <span>{ verdict }</span>
+                </p>
+                if let Some(apart) = &self.apart { <p class="keys-said">{ apart }</p> }
+                <input
+                    class="field"
+                    type="search"
+                    autocomplete="off"
+                    spellcheck="false"
+                    aria-label="Find a client"
+                    placeholder="Find yours: python, sarama, …"
+                    data-testid="keys-find-client"
+                    value={self.wanted_client.clone()}
+                    oninput={ctx.link().callback(find)}
+                />
+                if rows.is_empty() { <p class="empty">{ "No client found." }</p> }
+                <div data-testid="keys-places">{ for rows.iter().map(|row| place(row, is_open)) }</div>
+                { one_topic_part(n) }
+                { one_group_part() }
+            </section>
+        }
+    }
+}
+
+fn place(row: &PlaceRow, is_open: bool) -> Html {
+    let class = if row.is_javas { "keys-place" } else { "keys-place other" };
+    html! {
+        <details key={row.place.clone()} {class} open={is_open}>
+            <summary>
+                { sign(Icon::Chevron) }
+                <b class="mono">{ &row.place }</b>
+                <span>
+                    { &row.who }
+                    if row.is_javas { <small>{ "where Java’s client puts it" }</small> }
+                </span>
+            </summary>
+            <ul>{ for row.clients.iter().map(client) }</ul>
+        </details>
+    }
+}
+
+fn client(row: &ClientRow) -> Html {
+    html! {
+        <li>
+            <b>{ row.name }</b>{ " " }{ &row.version }
+            if row.is_default { <i>{ "default" }</i> }
+            <code>{ row.setting }</code>
+            <small>{ &row.how }</small>
+        </li>
+    }
+}
+
+/// Clients that can write to one topic, and settings that make the others agree with Java.
+fn one_topic_part(n: u32) -> Html {
+    let OneTopic {
+        circles,
+        cures,
+        sometimes,
+        ..
+    } = one_topic(n);
+    let cure = |setting: Option<&'static str>| match setting {
+        Some(setting) => html! { <code>{ setting }</code> },
+        None => html! { "no setting: choose the partition yourself" },
+    };
+    html! {
+        <details class="keys-agree" data-testid="keys-one-topic">
+            <summary>{ sign(Icon::Chevron) }{ "Clients that can write to one topic" }</summary>
+            <p>{ format!("By default, with {n} partitions, the clients in one line agree about every key:") }</p>
+            <dl>{ for circles.iter().map(|circle| html! {
+                <><dt>{ circle.hash.name() }</dt><dd>{ by_language(&circle.clients) }</dd></>
+            }) }</dl>
+            if !cures.is_empty() { <p>{ "To agree with Java’s client, set:" }</p> }
+            <dl>{ for cures.iter().map(|cured| html! {
+                <><dt>{ cure(cured.setting) }</dt><dd>{ by_language(&cured.clients) }</dd></>
+            }) }</dl>
+            { for sometimes.iter().map(|(agreement, clients)| html! { <p>{ about_sometimes(*agreement, clients, n) }</p> }) }
+        </details>
+    }
+}
+
+/// Clients that can share a group.
+fn one_group_part() -> Html {
+    let refused = consumer_groups::MEMBERS
+        .iter()
+        .filter_map(|member| Some((member.name, member.refused?)));
+    html! {
+        <details class="keys-agree" data-testid="keys-one-group">
+            <summary>{ sign(Icon::Chevron) }{ "Clients that can share a group" }</summary>
+            <p>{ consumer_groups::ABOUT_REFUSAL }</p>
+            <dl>{ for by_assignor().into_iter().map(|(assignor, members)| {
+                let names: Vec<&str> = members.iter().map(|member| member.name).collect();
+                html! { <><dt><code>{ assignor }</code></dt><dd>{ names.join(", ") }</dd></> }
+            }) }</dl>
+            <p>{ consumer_groups::ABOUT_NEW_PROTOCOL }</p>
+            <p>{ "What a refused client reports:" }</p>
+            <dl>{ for refused.map(|(name, seen)| html! { <><dt>{ name }</dt><dd>{ seen }</dd></> }) }</dl>
+        </details>
+    }
+}

@@ -1,0 +1,160 @@
+//! Reads a file or a pasted text in slices of a few milliseconds, so that the page stays responsive.
+
+use crate::browser::now_ms as now;
+use partitura_keys::{
+    Format, Guess, Import, Importer, Layout, detect, detect_as, detect_with_header, detect_written, is_text,
+};
+use std::cell::Cell;
+use std::rc::Rc;
+use std::time::Duration;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::js_sys::Uint8Array;
+use yew::Callback;
+use yew::platform::spawn_local;
+use yew::platform::time::sleep;
+
+/// The source of the rows. It is read again for another layout.
+#[derive(Clone, PartialEq)]
+pub enum Origin {
+    Text(Rc<str>),
+    /// A local file.
+    File(web_sys::File),
+}
+
+pub enum How {
+    /// As its first bytes suggest.
+    Guess,
+    As(Format),
+    /// With or without names in the first row.
+    Header(Format, bool),
+    /// With the fields of that layout; the file shows how they are written.
+    Fields(Layout),
+    /// With that layout.
+    By(Layout),
+}
+
+impl How {
+    /// The layout, with a guess unless the layout was given.
+    fn layout(self, start: &[u8]) -> (Layout, Option<Guess>) {
+        let guess = match self {
+            How::By(layout) => return (layout, None),
+            How::Guess => detect(start),
+            How::As(format) => detect_as(start, format),
+            How::Header(format, has_header) => detect_with_header(start, format, has_header),
+            How::Fields(layout) => detect_written(start, layout),
+        };
+        (guess.layout.clone(), Some(guess))
+    }
+}
+
+/// News of a reading.
+pub enum Fed {
+    /// Bytes read, all bytes, and rows.
+    Progress(u64, u64, u64),
+    /// The guess is `None` if the layout was given.
+    Done(Box<(Import, Layout, Option<Guess>)>),
+    Failed(String),
+}
+
+/// Stops when it is dropped.
+pub(super) struct Feed {
+    wanted: Rc<Cell<bool>>,
+}
+
+/// How long the page is busy at a time, in milliseconds.
+const SLICE_MS: f64 = 7.0;
+/// How often progress is reported, in milliseconds. Each time, the room is drawn again.
+const TOLD_EVERY_MS: f64 = 60.0;
+/// Bytes between two looks at the clock.
+const PIECE_BYTES: usize = 64 << 10;
+/// Bytes that are read from the disk at a time.
+const CHUNK_BYTES: u64 = 2 << 20;
+/// Bytes that the layout is guessed from.
+const START_BYTES: usize = 64 << 10;
+/// A larger file is refused.
+pub(super) const MOST_BYTES: u64 = 1 << 30;
+
+impl Drop for Feed {
+    fn drop(&mut self) {
+        self.wanted.set(false);
+    }
+}
+
+impl Origin {
+    fn len(&self) -> u64 {
+        match self {
+            Origin::Text(text) => text.len() as u64,
+            Origin::File(file) => file.size() as u64,
+        }
+    }
+
+    /// The next bytes.
+    async fn chunk(&self, from: u64) -> Result<Vec<u8>, String> {
+        let to = (from + CHUNK_BYTES).min(self.len());
+        match self {
+            Origin::Text(text) => Ok(text.as_bytes()[from as usize..to as usize].to_vec()),
+            Origin::File(file) => {
+                let gone = || "The file cannot be read. Has it been moved or changed?".to_owned();
+                let part = file
+                    .slice_with_f64_and_f64(from as f64, to as f64)
+                    .map_err(|_| gone())?;
+                let buffer = JsFuture::from(part.array_buffer()).await.map_err(|_| gone())?;
+                Ok(Uint8Array::new(&buffer).to_vec())
+            }
+        }
+    }
+}
+
+impl Feed {
+    pub(super) fn start(origin: Origin, how: How, on_fed: Callback<Fed>) -> Self {
+        let wanted = Rc::new(Cell::new(true));
+        let still = wanted.clone();
+        spawn_local(async move {
+            let fed = read(&origin, how, &still, &on_fed).await;
+            if still.get() {
+                on_fed.emit(fed.unwrap_or_else(Fed::Failed));
+            }
+        });
+        Self { wanted }
+    }
+}
+
+async fn read(origin: &Origin, how: How, still: &Cell<bool>, on_fed: &Callback<Fed>) -> Result<Fed, String> {
+    let whole = origin.len();
+    if whole > MOST_BYTES {
+        return Err("The file is larger than 1 GB, which is the limit.".to_owned());
+    }
+    let mut chunk = origin.chunk(0).await?;
+    let start = &chunk[..chunk.len().min(START_BYTES)];
+    if !is_text(start) {
+        return Err("This is not a text file. Use CSV, JSON, the output of a tool, or a list of keys.".to_owned());
+    }
+    let (layout, guess) = how.layout(start);
+    let mut importer = Importer::new(layout.clone());
+    let (mut from, mut since) = (0, now());
+    let mut told = since;
+    loop {
+        for piece in chunk.chunks(PIECE_BYTES) {
+            let progress = importer.push(piece);
+            if now() - since > SLICE_MS {
+                if now() - told > TOLD_EVERY_MS {
+                    told = now();
+                    on_fed.emit(Fed::Progress(progress.bytes, whole, progress.rows));
+                }
+                // Lets the browser handle frames and keys.
+                sleep(Duration::ZERO).await;
+                since = now();
+            }
+            if !still.get() {
+                return Err(String::new());
+            }
+        }
+        from += chunk.len() as u64;
+        if from >= whole || chunk.is_empty() {
+            break;
+        }
+        chunk = origin.chunk(from).await?;
+        since = now();
+    }
+    Ok(Fed::Done(Box::new((importer.finish(), layout, guess))))
+}

@@ -1,0 +1,145 @@
+//! The path of a key to its partition.
+
+use super::own_keys::encoding_names;
+use super::{KeysRoom, Msg};
+use crate::components::icon::{Icon, sign};
+use partitura_engine::base::murmur2::{murmur2, to_positive};
+use partitura_keys::{KeyEncoding, about_schema_id, schema_id};
+use partitura_run::format::{counted, grouped};
+use partitura_scene::brokers::captions::signed;
+use partitura_scene::keys::steps::{self, byte_glyphs, glyphs, word};
+use std::borrow::Cow;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::{Context, Event, Html, InputEvent, TargetCast, html};
+
+/// Most characters or bytes that are shown.
+const SHOWN: usize = 48;
+
+impl KeysRoom {
+    /// The bytes of the typed key, or why the text is no key of the chosen type.
+    pub(super) fn bytes(&self) -> Result<Cow<'_, [u8]>, String> {
+        self.encoding.bytes(&self.key)
+    }
+
+    /// The left part of the room.
+    pub(super) fn one(&self, ctx: &Context<Self>) -> Html {
+        let n = self.n(ctx.props());
+        let typed = |event: InputEvent| Msg::Key(event.target_unchecked_into::<HtmlInputElement>().value());
+        html! {
+            <section class="panel left keys-one" aria-label="One key">
+                <div class="lens">
+                    <p class="eyebrow">{ "Partition of a key" }</p>
+                    <label class="keys-label">
+                        { "Key" }
+                        <input
+                            class="field mono"
+                            type="text"
+                            autocomplete="off"
+                            spellcheck="false"
+                            data-testid="keys-key"
+                            placeholder="the empty key"
+                            value={self.key.clone()}
+                            oninput={ctx.link().callback(typed)}
+                        />
+                    </label>
+                    { self.written_as(ctx) }
+                    { match self.bytes() {
+                        Ok(key) => html! {
+                            <>
+                                { self.computed(&key, n) }
+                                <details class="keys-steps">
+                                    <summary data-testid="keys-steps">{ sign(Icon::Chevron) }{ "Step by step" }</summary>
+                                    { table_of_steps(&key, n) }
+                                </details>
+                                { self.clients(ctx, &key, n) }
+                            </>
+                        },
+                        Err(problem) => html! { <p class="keys-verdict warns" role="alert" data-testid="keys-no-key">{ problem }</p> },
+                    } }
+                </div>
+            </section>
+        }
+    }
+
+    fn written_as(&self, ctx: &Context<Self>) -> Html {
+        let chosen = ctx.link().callback(|event: Event| {
+            let name = event.target_unchecked_into::<HtmlSelectElement>().value();
+            Msg::WrittenAs(KeyEncoding::named(&name).unwrap_or_default())
+        });
+        html! {
+            <label class="keys-label keys-as">
+                { "Type" }
+                <select class="field" data-testid="keys-as" onchange={chosen}>
+                    { for KeyEncoding::ALL.map(|encoding| html! {
+                        <option value={encoding.name()} selected={encoding == self.encoding}>{ encoding_names(encoding)[0] }</option>
+                    }) }
+                </select>
+            </label>
+        }
+    }
+
+    /// Bytes, hash, positive, partition.
+    fn computed(&self, key: &[u8], n: u32) -> Html {
+        let hash = murmur2(key);
+        let positive = to_positive(hash);
+        let is_text = self.encoding == KeyEncoding::Text;
+        let (shown, all) = if is_text {
+            (glyphs(&self.key, SHOWN), self.key.chars().count())
+        } else {
+            (byte_glyphs(key, SHOWN), key.len())
+        };
+        let more = all.saturating_sub(SHOWN);
+        let glyph = |glyph: steps::Glyph| {
+            let class = if glyph.hex.len() > 1 { "wide" } else { "" };
+            html! { <li {class}><b>{ glyph.shown }</b><span class="mono">{ glyph.hex.join(" ") }</span></li> }
+        };
+        // Numbers and UUIDs have no schema.
+        let is_raw = matches!(self.encoding, KeyEncoding::Hex | KeyEncoding::Base64);
+        let schema = schema_id(key).filter(|_| is_raw);
+        html! {
+            <ol class="keys-way" aria-label="From the key to its partition">
+                <li>
+                    <p class="keys-what">
+                        { counted(key.len() as u64, "byte") }
+                        <small>{ if is_text { "the key in UTF-8" } else { "the key" } }</small>
+                    </p>
+                    if key.is_empty() {
+                        <p class="empty">{ "Even an empty key is a key, and has its partition. Only a record without a key has none." }</p>
+                    }
+                    <ol class="keys-bytes" data-testid="keys-bytes" aria-label="Bytes">
+                        { for shown.into_iter().map(glyph) }
+                        if more > 0 { <li class="keys-more">{ format!("+{more}") }</li> }
+                    </ol>
+                    if let Some(id) = schema { <p class="keys-said" data-testid="keys-schema">{ about_schema_id(id) }</p> }
+                </li>
+                <li>
+                    <p class="keys-what">{ "murmur2" }<small>{ "seed 0x9747b28c" }</small></p>
+                    <p class="mono keys-value">
+                        <span data-testid="keys-hash" data-value={hash.to_string()}>{ signed(hash) }</span>
+                        <small>{ word(hash.cast_unsigned()) }</small>
+                    </p>
+                </li>
+                <li>
+                    <p class="keys-what">{ "toPositive" }<small>{ if hash < 0 { "without the sign bit" } else { "already positive" } }</small></p>
+                    <p class="mono keys-value"><span>{ grouped(u64::from(positive)) }</span><small>{ word(positive) }</small></p>
+                </li>
+                <li class="keys-end" aria-live="polite">
+                    <p class="keys-what">{ format!("mod {n}") }<small>{ "the partition" }</small></p>
+                    <p class="keys-value"><b data-testid="keys-partition">{ format!("P{}", positive % n) }</b></p>
+                </li>
+            </ol>
+        }
+    }
+}
+
+fn table_of_steps(key: &[u8], n: u32) -> Html {
+    let line = |line: steps::Line| {
+        html! {
+            <>
+                if let Some(title) = line.title { <tr><th colspan="2" scope="colgroup">{ title }</th></tr> }
+                <tr><td>{ line.what }</td><td class="mono">{ line.value }</td></tr>
+            </>
+        }
+    };
+    html! { <table class="keys-table"><tbody>{ for steps::lines(key, n).into_iter().map(line) }</tbody></table> }
+}

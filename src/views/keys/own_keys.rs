@@ -1,0 +1,326 @@
+//! The person's own data: how they come in, how they are read, and what is wrong with them.
+
+use super::feed::{How, Origin};
+use super::rows::megabytes;
+use super::{KeysRoom, Msg, Own};
+use crate::components::button::button;
+use crate::components::icon::{Icon, sign};
+use partitura_keys::{Field, FieldGuess, Format, KeyEncoding, Layout, Pattern};
+use partitura_run::format::{counted, grouped, shortened};
+use partitura_scene::keys::use_own;
+use wasm_bindgen::JsCast;
+use web_sys::{ClipboardEvent, Event, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use yew::{Context, Html, InputEvent, TargetCast, html};
+
+/// A longer pasted text is not put into the field, which would be slow.
+const LONG: usize = 100_000;
+
+impl KeysRoom {
+    /// Above the figures.
+    pub(super) fn own_part(&self, ctx: &Context<Self>) -> Html {
+        html! {
+            <div class="keys-source">
+                { self.asking(ctx) }
+                if self.reading.is_some() { { self.progress(ctx) } }
+                if let Some(problem) = &self.problem {
+                    <p class="keys-verdict warns" role="alert" data-testid="keys-problem">{ sign(Icon::Alert) }<span>{ problem }</span></p>
+                }
+                if let Some(own) = &self.own {
+                    { self.layout(ctx, own) }
+                    { self.assumption(ctx, own) }
+                    { summary(own) }
+                    { self.workload(ctx, own) }
+                }
+            </div>
+        }
+    }
+
+    fn asking(&self, ctx: &Context<Self>) -> Html {
+        let (name, text) = match &self.origin {
+            Some((Origin::Text(text), _)) if text.len() <= LONG => (None, &**text),
+            Some((_, name)) => (Some(name.clone()), ""),
+            None => (None, ""),
+        };
+        let chosen = ctx.link().batch_callback(|event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            let file = input.files().and_then(|files| files.get(0));
+            // So that the same file can be chosen again after a change.
+            input.set_value("");
+            file.map(Msg::File)
+        });
+        html! {
+            <>
+                if let Some(name) = name {
+                    <p class="keys-file">
+                        <strong data-testid="keys-file-name">{ shortened(&name, 40) }</strong>
+                        { button("ghost square", "keys-clear").label("Remove the data").title("Remove the data")
+                            .on(ctx.link().callback(|_| Msg::Clear)).icon(Icon::Close) }
+                    </p>
+                } else {
+                    { pasting(ctx, text) }
+                }
+                <p class="keys-open">
+                    <label class="quiet">
+                        { "Open a file…" }
+                        <input
+                            type="file"
+                            class="visually-hidden"
+                            accept=".csv,.tsv,.txt,.json,.jsonl,.ndjson,.log,.out,text/*"
+                            data-testid="keys-file"
+                            onchange={chosen}
+                        />
+                    </label>
+                    <span>{ "or drop one here" }</span>
+                </p>
+                <p class="keys-private">{ "Your data never leaves this page." }</p>
+            </>
+        }
+    }
+
+    fn progress(&self, ctx: &Context<Self>) -> Html {
+        let (done, whole, rows) = self.progress;
+        html! {
+            <div class="keys-progress" role="status">
+                <progress max={whole.max(1).to_string()} value={done.to_string()} aria-label="Progress"></progress>
+                <p>
+                    <span class="mono">{ format!("{} of {}, {}", megabytes(done), megabytes(whole), counted(rows, "row")) }</span>
+                    { button("quiet", "").on(ctx.link().callback(|_| Msg::Stop)).text("Stop") }
+                </p>
+            </div>
+        }
+    }
+
+    fn layout(&self, ctx: &Context<Self>, own: &Own) -> Html {
+        let layout = &own.layout;
+        let fields: &[FieldGuess] = self.guess.as_ref().map_or(&[], |guess| &guess.fields);
+        let format = place_of(&layout.format);
+        let on_format = ctx.link().callback(|event: Event| {
+            let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+            let chosen = FORMATS.get(place.max(0) as usize).map(|(format, _)| format.clone());
+            let by_pattern = || Pattern::parse("%k\\t%s").map_or(Format::List, Format::Pattern);
+            Msg::Read(How::As(chosen.unwrap_or_else(by_pattern)))
+        });
+        let on_pattern = ctx.link().callback(|event: Event| {
+            match Pattern::parse(&event.target_unchecked_into::<HtmlInputElement>().value()) {
+                Ok(pattern) => Msg::Read(How::As(Format::Pattern(pattern))),
+                Err(problem) => Msg::Problem(format!("Wrong pattern: {problem}.")),
+            }
+        });
+        let written = layout.clone();
+        let on_encoding = ctx.link().callback(move |event: Event| {
+            let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+            let encoding = KeyEncoding::ALL.get(place.max(0) as usize).copied().unwrap_or_default();
+            let mut layout = written.clone();
+            layout.key_form.encoding = encoding;
+            Msg::Read(How::By(layout))
+        });
+        let with = |to: fn(&mut Layout, Option<Field>)| {
+            let (layout, fields) = (layout.clone(), fields.to_vec());
+            ctx.link().callback(move |event: Event| {
+                let value = event.target_unchecked_into::<HtmlSelectElement>().value();
+                let field = value.parse::<usize>().ok().and_then(|place| fields.get(place));
+                let mut layout = layout.clone();
+                to(&mut layout, field.map(|field| field.field.clone()));
+                Msg::Read(How::Fields(layout))
+            })
+        };
+        let (of, has_header) = (layout.format.clone(), layout.has_header);
+        let header = ctx
+            .link()
+            .callback(move |_: Event| Msg::Read(How::Header(of.clone(), !has_header)));
+        let picker = |label: &'static str, id: &'static str, now: Option<&Field>, none: bool, to| {
+            html! { <label>{ label }{ select(id, fields, now, none, with(to)) }</label> }
+        };
+        html! {
+            <div class="keys-layout" data-testid="keys-layout">
+                <label>
+                    { "Format" }
+                    <select class="field" data-testid="keys-format" onchange={on_format}>
+                        { for FORMATS.iter().map(|(_, name)| *name).chain([OF_A_TOOL]).enumerate().map(|(place, name)| html! { <option selected={place == format}>{ name }</option> }) }
+                    </select>
+                </label>
+                if let Format::Pattern(pattern) = &layout.format {
+                    <label>
+                        { "Pattern" }
+                        <input
+                            class="field mono"
+                            type="text"
+                            spellcheck="false"
+                            autocomplete="off"
+                            title="As in kcat -f: %k key, %s value, %p partition, %o offset, %T time"
+                            data-testid="keys-pattern"
+                            value={pattern.to_string()}
+                            onchange={on_pattern}
+                        />
+                    </label>
+                }
+                if layout.format != Format::List {
+                    { picker("Key", "keys-column", Some(&layout.key), false, |layout, field| if let Some(field) = field { layout.key = field }) }
+                    { picker("Weight", "keys-weight", layout.weight.as_ref(), true, |layout, field| layout.weight = field) }
+                    { picker("Time", "keys-time", layout.timestamp.as_ref(), true, |layout, field| layout.timestamp = field) }
+                }
+                <label>
+                    { "Type of the keys" }
+                    <select class="field" data-testid="keys-encoding" onchange={on_encoding}>
+                        { for KeyEncoding::ALL.into_iter().map(|encoding| html! { <option selected={encoding == layout.key_form.encoding}>{ encoding_names(encoding)[1] }</option> }) }
+                    </select>
+                </label>
+                if !layout.format.is_json() {
+                    <label class="keys-check">
+                        <input type="checkbox" checked={layout.has_header} onchange={header} data-testid="keys-header" />
+                        { "First row: names" }
+                    </label>
+                }
+            </div>
+        }
+    }
+
+    /// The assumption about the file in a line, with a button for the other layout.
+    fn assumption(&self, ctx: &Context<Self>, own: &Own) -> Html {
+        let Some(assumption) = self
+            .guess
+            .as_ref()
+            .and_then(|guess| use_own::assumption(guess, &own.layout))
+        else {
+            return Html::default();
+        };
+        let layout = assumption.layout;
+        let other = ctx.link().callback(move |_| Msg::Read(How::By(layout.clone())));
+        html! {
+            <p class="keys-said" data-testid="keys-assumed">
+                { assumption.text }{ " " }
+                { button("quiet", "keys-otherwise").on(other).text(assumption.button) }
+            </p>
+        }
+    }
+
+    fn workload(&self, ctx: &Context<Self>, own: &Own) -> Html {
+        if own.import.keys.is_empty() {
+            return Html::default();
+        }
+        html! {
+            <div class="keys-use">
+                { button("strong", "keys-use").on(ctx.link().callback(|_| Msg::Use))
+                    .html(html! { <>{ sign(Icon::Replay) }{ "Use these keys in the run" }</> }) }
+                <ul>{ for own.told.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+            </div>
+        }
+    }
+}
+
+fn pasting(ctx: &Context<KeysRoom>, text: &str) -> Html {
+    let typed = |event: InputEvent| Msg::Text(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+    let pasted = ctx.link().batch_callback(|event: Event| {
+        let event = event.dyn_into::<ClipboardEvent>().ok()?;
+        let text = event.clipboard_data()?.get_data("text/plain").ok()?;
+        (text.len() > LONG).then(|| {
+            event.prevent_default();
+            Msg::Text(text)
+        })
+    });
+    html! {
+        <label class="keys-label">
+            { "Paste the output of a tool, CSV, JSON, or one key per line" }
+            <textarea
+                class="field mono"
+                rows="5"
+                spellcheck="false"
+                data-testid="keys-paste"
+                placeholder={"ad-1\nad-2\nad-1"}
+                value={text.to_owned()}
+                oninput={ctx.link().callback(typed)}
+                onpaste={pasted}
+            />
+        </label>
+    }
+}
+
+fn summary(own: &Own) -> Html {
+    let bad = &own.import.bad;
+    html! {
+        <>
+            <p class="keys-said" data-testid="keys-summary">{ use_own::summary(&own.import) }{ "." }</p>
+            { for own.writers.iter().map(|line| html! { <p class="keys-said" data-testid="keys-writers">{ line }</p> }) }
+            if bad.total() > 0 {
+                <details class="keys-bad" data-testid="keys-bad">
+                    <summary>
+                        { sign(Icon::Chevron) }
+                        { counted(bad.total(), "bad row") }{ ", not counted" }
+                    </summary>
+                    <ul>{ for bad.kinds().map(|(kind, count)| html! { <li>{ grouped(count) }{ " × " }{ kind.reason() }</li> }) }</ul>
+                    <table class="keys-table"><tbody>
+                        { for bad.shown().iter().map(|row| html! {
+                            <tr><td class="mono">{ "line " }{ grouped(row.line) }</td><td><code>{ &row.excerpt }</code></td></tr>
+                        }) }
+                    </tbody></table>
+                </details>
+            }
+        </>
+    }
+}
+
+const FORMATS: [(Format, &str); 7] = [
+    (Format::List, "one key per line"),
+    (Format::Delimited(b','), "CSV, with commas"),
+    (Format::Delimited(b';'), "CSV, with semicolons"),
+    (Format::Delimited(b'\t'), "TSV, with tabs"),
+    (Format::Delimited(b'|'), "with bars: a|b"),
+    (Format::JsonLines, "JSON, one object per line"),
+    (Format::Json(0), "JSON on several lines"),
+];
+/// The last one of the formats.
+const OF_A_TOOL: &str = "output of a tool";
+
+fn place_of(format: &Format) -> usize {
+    let is_same = |known: &Format| match (known, format) {
+        (Format::Json(_), Format::Json(_)) => true,
+        _ => known == format,
+    };
+    // A pattern is the last entry. Another separator counts as a comma.
+    let otherwise = if matches!(format, Format::Pattern(_)) {
+        FORMATS.len()
+    } else {
+        1
+    };
+    FORMATS
+        .iter()
+        .position(|(known, _)| is_same(known))
+        .unwrap_or(otherwise)
+}
+
+/// The name of an encoding for one key, and for the keys of a file.
+pub(super) fn encoding_names(encoding: KeyEncoding) -> [&'static str; 2] {
+    match encoding {
+        KeyEncoding::Text => ["text"; 2],
+        KeyEncoding::Hex => ["bytes in hexadecimal"; 2],
+        KeyEncoding::Base64 => ["bytes in Base64"; 2],
+        KeyEncoding::Int => ["a number in 4 bytes", "int: numbers of 4 bytes"],
+        KeyEncoding::Long => ["a number in 8 bytes", "long: numbers of 8 bytes"],
+        KeyEncoding::Uuid => ["a UUID in 16 bytes (Java writes text)", "UUIDs of 16 bytes"],
+        KeyEncoding::Escaped => ["bytes with escapes: \\x00"; 2],
+    }
+}
+
+fn select(id: &'static str, fields: &[FieldGuess], now: Option<&Field>, none: bool, on: yew::Callback<Event>) -> Html {
+    let is_known = fields.iter().any(|field| Some(&field.field) == now);
+    let option = |(place, field): (usize, &FieldGuess)| {
+        let mut text = shortened(&field.name, 24);
+        if let Some(sample) = field.samples.first() {
+            text.push_str(": ");
+            text.push_str(&shortened(sample, 20));
+        }
+        html! { <option value={place.to_string()} selected={Some(&field.field) == now}>{ text }</option> }
+    };
+    html! {
+        <select class="field" data-testid={id} onchange={on}>
+            if none { <option value="" selected={now.is_none()}>{ "none" }</option> }
+            if let Some(Field::Column(column)) = now.filter(|_| !is_known) {
+                <option value="" selected=true>{ format!("column {}", column + 1) }</option>
+            }
+            if let Some(Field::Path(path)) = now.filter(|_| !is_known) {
+                <option value="" selected=true>{ path.clone() }</option>
+            }
+            { for fields.iter().enumerate().map(option) }
+        </select>
+    }
+}

@@ -1,0 +1,353 @@
+//! The partitions as rows: the load of each one, and the place of the key.
+
+use super::{KeysRoom, Msg};
+use crate::components::button::button;
+use crate::components::icon::{Icon, sign};
+use partitura_engine::setup::{Kind, Setting};
+use partitura_run::format::{counted, grouped};
+use partitura_scene::keys::MOST_PARTITIONS;
+use partitura_scene::keys::change::{self, MoveRow};
+use partitura_scene::keys::figures::{Figures, Row, Tile, TopKey};
+use partitura_scene::keys::words::both_ends;
+use web_sys::HtmlInputElement;
+use yew::{Callback, Context, Html, InputEvent, TargetCast, classes, html};
+
+/// With more partitions, rows have no room for the names of their keys.
+const ROOMY: usize = 16;
+
+impl KeysRoom {
+    /// The middle part of the room: the partitions, and the effect of another number of them.
+    pub(super) fn middle(&self, ctx: &Context<Self>) -> Html {
+        let (props, n) = (ctx.props(), self.n(ctx.props()));
+        let run = props.run.partitions;
+        let way = self.bytes().ok().map(|key| change::way(&key, n, run.max(1)));
+        let (here, before) = way.unzip();
+        let set = ctx.link().callback(Msg::Partitions);
+        html! {
+            <main class="keys-middle">
+                <header class="keys-head">
+                    <div>
+                        <h2>{ "Load of each partition" }</h2>
+                        <p>
+                            { if self.is_own && self.has_figures() { "Your data. " } else { "The keys of this run. " } }
+                            { "Each bar is the share of the load that a partition gets. The line is a fair share." }
+                        </p>
+                    </div>
+                    <div class="keys-count">
+                        { stepper("Partitions", "keys-n", n, MOST_PARTITIONS, &set) }
+                        <p class="keys-of-run">
+                            if n == run {
+                                { "as in the run" }
+                            } else {
+                                { button("", "keys-as-in-run").on(ctx.link().callback(|_| Msg::AsInRun)).text(format!("Use the run’s {run}")) }
+                            }
+                        </p>
+                    </div>
+                </header>
+                { rows(&self.figures, &self.key, here, before.filter(|_| n != run).map(|before| (before, run))) }
+                { self.changing(ctx) }
+                { without_key() }
+            </main>
+        }
+    }
+}
+
+/// A number with a slider and two buttons.
+pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, most: u32, set: &Callback<u32>) -> Html {
+    let typed = |event: InputEvent| {
+        event
+            .target_unchecked_into::<HtmlInputElement>()
+            .value()
+            .parse()
+            .unwrap_or(1)
+    };
+    let by = |to: u32| set.reform(move |_| to);
+    let slider = most.min(64);
+    let at = n.min(slider).saturating_sub(1) * 100 / (slider - 1);
+    html! {
+        <div class="keys-stepper" role="group" aria-label={label}>
+            <span>{ label }</span>
+            <input
+                type="range"
+                min="1"
+                max={slider.to_string()}
+                aria-label={label}
+                style={format!("--at: {at}%")}
+                value={n.min(slider).to_string()}
+                oninput={set.reform(typed)}
+            />
+            { button("quiet square", "").label("One fewer").disabled(n <= 1).on(by(n.saturating_sub(1))).text("−") }
+            <input
+                class="field mono"
+                type="text"
+                inputmode="numeric"
+                aria-label={label}
+                data-testid={id}
+                value={n.to_string()}
+                onchange={set.reform(|event: web_sys::Event| event.target_unchecked_into::<HtmlInputElement>().value().trim().parse().unwrap_or(1))}
+            />
+            { button("quiet square", "").label("One more").disabled(n >= most).on(by(n + 1)).text("+") }
+        </div>
+    }
+}
+
+pub(super) fn tile(tile: &Tile, title: &str) -> Html {
+    html! { <span class={classes!("tile", tile.class)} title={title.to_owned()}>{ &tile.letters }</span> }
+}
+
+/// `here` is the partition of the key. `before` is its partition in the run, with the number of partitions there.
+fn rows(figures: &Figures, key: &str, here: Option<u32>, before: Option<(u32, u32)>) -> Html {
+    let many = figures.rows.len() > ROOMY;
+    let class = if many { "keys-rows many" } else { "keys-rows" };
+    let style = format!("--here: {}; --fair: {}%", here.unwrap_or_default(), figures.fair_at);
+    let row = |(place, one): (usize, &Row)| {
+        let place = place as u32;
+        let was = before
+            .filter(|(was, _)| *was == place && Some(place) != here)
+            .map(|(_, of)| of);
+        row(place, one, key, Some(place) == here, was, many)
+    };
+    html! {
+        <ol {class} {style} data-testid="keys-rows" aria-label="Partitions">
+            { for figures.rows.iter().enumerate().map(row) }
+            if !many && here.is_some() { <li class="keys-mark" aria-hidden="true"></li> }
+        </ol>
+    }
+}
+
+fn row(place: u32, row: &Row, key: &str, here: bool, was: Option<u32>, many: bool) -> Html {
+    let word = match row.heat {
+        partitura_scene::keys::figures::Heat::Fair => "",
+        partitura_scene::keys::figures::Heat::Warm => "warm",
+        partitura_scene::keys::figures::Heat::Hot => "hot",
+    };
+    html! {
+        <li
+            key={place}
+            class={classes!("keys-row", row.heat.class(), here.then_some("here"), was.map(|_| "was"))}
+            data-testid={format!("keys-P{place}")}
+        >
+            <span class="keys-p">{ "P" }{ place }</span>
+            <span class="mono keys-share">{ &row.share }</span>
+            <span class="keys-bar"><i style={format!("width: {}%", row.bar)}></i></span>
+            <span class="keys-over mono">{ &row.over }<small>{ word }</small></span>
+            if many {
+                if here { <span class="keys-here">{ key }</span> }
+            } else {
+                <span class="keys-tiles">
+                    if here { <span class="keys-here">{ if key.is_empty() { "the empty key" } else { key } }</span> }
+                    if let Some(of) = was { <span class="keys-was">{ format!("was here with {of}") }</span> }
+                    { for row.tiles.iter().map(|(sign, text)| tile(sign, text)) }
+                </span>
+                <span class="keys-of mono">{ if row.keys == 0 { "no key".to_owned() } else { counted(row.keys, "key") } }</span>
+            }
+        </li>
+    }
+}
+
+impl KeysRoom {
+    /// The right part of the room.
+    pub(super) fn load(&self, ctx: &Context<Self>) -> Html {
+        let link = ctx.link();
+        let choice = |own: bool, title: &'static str, id: &'static str| {
+            let choose = link.callback(move |_| Msg::Own(own));
+            button("choice", id).pressed(self.is_own == own).on(choose).text(title)
+        };
+        html! {
+            <section class="panel right keys-load" aria-label="Source of the keys">
+                <div class="lens">
+                    <p class="eyebrow">{ "Source of the keys" }</p>
+                    <div class="choices keys-choices" role="group" aria-label="Source of the keys">
+                        { choice(false, "This run", "keys-run") }
+                        { choice(true, "My data", "keys-own") }
+                    </div>
+                    if self.is_own { { self.own_part(ctx) } } else { { of_run(ctx) } }
+                    if !self.is_own || self.has_figures() { { self.figures_part(ctx) } }
+                </div>
+            </section>
+        }
+    }
+
+    /// Whether the person's own data have keys.
+    pub(super) fn has_figures(&self) -> bool {
+        self.own.as_ref().is_some_and(|own| !own.import.keys.is_empty())
+    }
+
+    fn figures_part(&self, ctx: &Context<Self>) -> Html {
+        let figures = &self.figures;
+        let more = figures.keys.saturating_sub(figures.top.len() as u64);
+        let heat = if figures.heat == partitura_scene::keys::figures::Heat::Fair {
+            ""
+        } else {
+            "bad"
+        };
+        html! {
+            <>
+                <dl class="totals keys-totals">
+                    <div class={heat}><dt>{ "Max ÷ mean" }</dt><dd class="mono" data-testid="keys-skew">{ &figures.skew }</dd></div>
+                    <div><dt>{ "Gini" }</dt><dd class="mono" data-testid="keys-gini">{ &figures.gini }</dd></div>
+                </dl>
+                if let Some(busiest) = &figures.busiest {
+                    <p class="keys-said">{ busiest }{ " A fair share is " }{ &figures.fair }{ "." }</p>
+                }
+                if let Some(hottest) = &figures.hottest { <p class="keys-said strong-said" data-testid="keys-hottest">{ hottest }</p> }
+                <h3 class="keys-title">{ "Busiest keys" }</h3>
+                <table class="keys-top" data-testid="keys-top">
+                    <thead class="visually-hidden"><tr><th>{ "Key" }</th><th>{ "Share" }</th><th>{ "Partition" }</th></tr></thead>
+                    <tbody>{ for figures.top.iter().map(|key| top_key(ctx, key)) }</tbody>
+                </table>
+                if more > 0 { <p class="empty">{ format!("and {}", counted(more, "more key")) }</p> }
+            </>
+        }
+    }
+}
+
+fn top_key(ctx: &Context<KeysRoom>, key: &TopKey) -> Html {
+    let text = key.text.clone();
+    let asked = ctx.link().callback(move |_| Msg::Key(text.clone()));
+    let name = if key.text.is_empty() {
+        "the empty key".to_owned()
+    } else {
+        both_ends(&key.text)
+    };
+    let name = html! { <span class="keys-name">{ name }<i style={format!("width: {}%", key.bar)}></i></span> };
+    html! {
+        <tr>
+            <td>
+                { button("", "").title("Show its partition").on(asked).html(html! { <>{ tile(&key.tile, &key.text) }{ name }</> }) }
+            </td>
+            <td class="mono">{ &key.share }</td>
+            <td class="mono">{ "P" }{ key.partition }</td>
+        </tr>
+    }
+}
+
+fn of_run(ctx: &Context<KeysRoom>) -> Html {
+    let run = &ctx.props().run;
+    html! {
+        <div class="keys-source">
+            <p class="keys-said">
+                { "This run sends " }{ counted(run.keys.len() as u64, "key") }{ ", keys = " }<code>{ &run.distribution }</code>{ "." }
+            </p>
+            if let Some(note) = &run.note { <p class="keys-verdict warns"><span>{ note }</span></p> }
+            if run.keys.is_empty() { <p class="empty">{ "This run only sends the records that its scenario lists." }</p> }
+        </div>
+    }
+}
+
+pub(super) fn megabytes(bytes: u64) -> String {
+    let tenths = bytes / 100_000;
+    format!("{}.{} MB", grouped(tenths / 10), tenths % 10)
+}
+
+impl KeysRoom {
+    pub(super) fn changing(&self, ctx: &Context<Self>) -> Html {
+        let props = ctx.props();
+        let (n, m, change) = (self.n(props), self.m(props), &self.change);
+        let way = self.bytes().ok().map(|key| change::way(&key, n, m));
+        let set = ctx.link().callback(Msg::To);
+        html! {
+            <section class="keys-change" aria-label="Another number of partitions" data-testid="keys-change">
+                <header class="keys-head">
+                    <h2>{ format!("From {n} partitions to {m}") }</h2>
+                    { stepper("to", "keys-m", m, 2 * MOST_PARTITIONS, &set) }
+                </header>
+                <dl class="totals keys-totals">
+                    <div><dt>{ "Keys that move" }</dt><dd data-testid="keys-moved">{ &change.keys_part }<small>{ &change.keys }</small></dd></div>
+                    <div><dt>{ "Load that moves" }</dt><dd>{ &change.load_part }</dd></div>
+                    <div>
+                        <dt>{ "Your key" }</dt>
+                        <dd data-testid="keys-yours">
+                            { match way {
+                                None => "–".to_owned(),
+                                Some((from, to)) if from == to => format!("stays in P{from}"),
+                                Some((from, to)) => format!("P{from} → P{to}"),
+                            } }
+                        </dd>
+                    </div>
+                </dl>
+                <p>{ &change.breaks }</p>
+                if let Some(why) = &change.why { <p class="keys-why">{ why }</p> }
+                if !change.rows.is_empty() {
+                    <ol class="keys-moves" data-testid="keys-moves" aria-label="Keys that move, the busiest first">
+                        { for change.rows.iter().map(moving) }
+                        if change.more > 0 { <li class="keys-more">{ format!("and {} more", partitura_run::format::grouped(change.more)) }</li> }
+                    </ol>
+                }
+                { self.play(ctx, m) }
+            </section>
+        }
+    }
+
+    fn play(&self, ctx: &Context<Self>, m: u32) -> Html {
+        let run = ctx.props().run.partitions;
+        let most = match Setting::find("partitions").map(|setting| &setting.kind) {
+            Some(Kind::Number { max, .. }) => *max as u32,
+            _ => run,
+        };
+        let refused = if m <= run {
+            Some(format!("The run has {run} partitions, and Kafka cannot remove any."))
+        } else if m > most {
+            Some(format!("A run can have at most {most} partitions."))
+        } else {
+            None
+        };
+        html! {
+            <p class="keys-do">
+                { button("strong", "keys-play").disabled(refused.is_some()).on(ctx.link().callback(|_| Msg::Play))
+                    .html(html! { <>{ sign(Icon::Play) }{ "Add the partitions" }</> }) }
+                <span>{ refused.unwrap_or_else(|| format!("The run continues with {m} partitions, in the tab Cluster.")) }</span>
+            </p>
+        }
+    }
+}
+
+/// Links to two runs side by side, with different partitioners for records without a key.
+pub(super) fn without_key() -> Html {
+    let beside = |id: &'static str, differs: &'static str, title: &'static str, about: &'static str| {
+        html! {
+            <li>
+                <a class="quiet" href={format!("#v1;scenario=no-key-at-all;{differs}")} data-testid={id}>
+                    { sign(Icon::Beside) }{ title }
+                </a>
+                <span>{ about }</span>
+            </li>
+        }
+    };
+    html! {
+        <section class="keys-change keys-without" aria-label="Records without a key" data-testid="keys-without">
+            <h2>{ "Records without a key" }</h2>
+            <p>
+                { "The producer chooses their partition. It stays with one for a whole batch, so that batches are \
+                   large. Each link plays two runs side by side, with different partitioners." }
+            </p>
+            <ul>
+                { beside(
+                    "without-round-robin",
+                    "at=20.000;vs.partitioner.class=round-robin",
+                    "Sticky and round-robin",
+                    "Round-robin is as even, but needs three times the batches: see “batches” and “messages” in the \
+                     table.",
+                ) }
+                { beside(
+                    "without-adaptive",
+                    "replication.factor=1;min.insync.replicas=1;@5.000=slow-disk:b2:60000;at=20.000;vs.partitioner.class=uniform-sticky",
+                    "Adaptive and uniform",
+                    "One broker is slow. Kafka’s partitioner since 3.3 (KIP-794) sends it less. That of 2.4 (KIP-480) \
+                     does not, and records pile up in the producer: see “acknowledged”.",
+                ) }
+            </ul>
+        </section>
+    }
+}
+
+fn moving(row: &MoveRow) -> Html {
+    html! {
+        <li>
+            { tile(&row.tile, &row.text) }
+            <span class="keys-name">{ &row.text }</span>
+            <span class="mono">{ &row.share }</span>
+            <span class="mono keys-to">{ format!("P{} → P{}", row.way.0, row.way.1) }</span>
+        </li>
+    }
+}

@@ -1,0 +1,96 @@
+//! Renders the room *Log*, about ten times per second.
+
+pub mod strip;
+
+use crate::components::button::button;
+use partitura_engine::base::NodeId;
+use partitura_run::format::counted;
+use partitura_run::intent::Intent;
+use partitura_scene::log::scene::{Opened, Scene, Topic};
+use partitura_scene::log::strip::Content;
+use partitura_scene::log::writers::Writer;
+use strip::{copy, tag};
+use yew::{Callback, Html, html};
+
+pub fn room(scene: &Scene, on: &Callback<Intent>, on_open: &Callback<Option<Opened>>) -> Html {
+    let topic = |topic: &Topic| {
+        html! {
+            <section class={if topic.is_shown { "q-band shown" } else { "q-band" }} role="group" aria-label={format!("Topic {}", topic.name)}>
+                <header><h3>{ "Topic " }{ &topic.name }</h3><p class={if topic.is_usual { "l-usual" } else { "" }}>{ &topic.policy }</p></header>
+                { for topic.copies.iter().map(|one| copy(one, &topic.name, on_open)) }
+                if topic.copies.is_empty() { <p class="q-note">{ "The topic does not exist." }</p> }
+                if topic.hidden > 0 {
+                    <p class="q-note">{ counted(topic.hidden as u64, "more partition") }{ ". Open one from its cell in the tab Cluster." }</p>
+                }
+                { for topic.applications.iter().map(|one| writer(one, scene, on)) }
+            </section>
+        }
+    };
+    html! {
+        <section class="queues logs" role="group" aria-label="Logs" data-testid="logs" tabindex="0">
+            <h2 class="visually-hidden">{ "The logs of the partitions" }</h2>
+            <div class={if scene.topics.iter().any(|topic| !topic.applications.is_empty()) { "q-bands l-flow" } else { "q-bands" }} data-copies={scene.topics.iter().map(|topic| topic.copies.len()).sum::<usize>().to_string()}>
+                { for scene.topics.iter().map(topic) }
+                if !scene.transactions.is_empty() {
+                    <section class="q-band" role="group" aria-label="Transactions" data-testid="transactions">
+                        { for scene.transactions.iter().map(|one| writer(one, scene, on)) }
+                    </section>
+                }
+                { legend(scene) }
+            </div>
+        </section>
+    }
+}
+
+fn writer(writer: &Writer, scene: &Scene, on: &Callback<Intent>) -> Html {
+    let is_own = |node: &Option<NodeId>| match node {
+        None => matches!(writer.node, Some(NodeId::Producer(_))),
+        node => *node == writer.node,
+    };
+    let commands = writer.commands.iter().cloned().map(|(text, command)| {
+        button("quiet", "")
+            .on(on.reform(move |_| Intent::Act(command.clone())))
+            .text(text)
+    });
+    html! {
+        <p class="l-writer" data-testid={format!("writer-{}", writer.name)}>
+            <b>{ if writer.details.is_empty() { "" } else { "Transactions of " } }{ &writer.name }</b>
+            <code class={writer.state.0}>{ writer.state.1 }</code>
+            <span class="tabular">{ &writer.sentence }</span>
+            { for scene.tags.iter().filter(|(node, _)| is_own(node)).map(|(_, label)| tag(label)) }
+            <small class="tabular">{ &writer.details }</small>
+            { for commands }
+        </p>
+    }
+}
+
+/// Explains the signs that are on the screen.
+fn legend(scene: &Scene) -> Html {
+    let columns = || {
+        scene
+            .topics
+            .iter()
+            .flat_map(|topic| &topic.copies)
+            .flat_map(|copy| &copy.strip.columns)
+    };
+    let has = |is_it: fn(&Content) -> bool| columns().any(|column| is_it(&column.content));
+    let signs = [
+        (
+            true,
+            "A frame is a segment, a tile is a record, and the number is its offset. A dot is a record that the group has got.",
+        ),
+        (
+            has(|content| matches!(content, Content::Marker { .. })),
+            " ✓ and ✕ are the markers of a commit and an abort.",
+        ),
+        (
+            has(|content| matches!(content, Content::Record { is_tombstone: true, .. })),
+            " A hollow tile with a slash is a tombstone.",
+        ),
+        (
+            has(|content| *content == Content::Gap),
+            " A dashed tile was removed by the cleaner.",
+        ),
+    ];
+    html! { <p class="q-legend">{ for signs.into_iter().filter(|(is_there, _)| *is_there).map(|(_, words)| Html::from(words)) }</p> }
+}

@@ -1,0 +1,176 @@
+//! Renders one replica's log. All parts lie in one grid, with a column for each column of the strip.
+
+use crate::components::button::button;
+use partitura_run::format::grouped;
+use partitura_scene::log::files::HEADS;
+use partitura_scene::log::readers::Reader;
+use partitura_scene::log::scene::{Copy, Opened, Place};
+use partitura_scene::log::strip::{Column, Content};
+use std::ops::Range;
+use yew::{Callback, Html, classes, html};
+
+/// The grid's rows: labels, three levels of brackets, the segments, and then the readers.
+const SEGMENTS_ROW: usize = 5;
+/// With more columns, a phone has no room for a number below each.
+const LONG: usize = 16;
+
+fn at(row: usize, columns: &Range<usize>) -> String {
+    format!("grid-area:{row}/{}/{}/{}", columns.start + 1, row + 1, columns.end + 1)
+}
+
+pub(super) fn tag(label: &str) -> Html {
+    html! { <b class="l-tag">{ label.to_owned() }</b> }
+}
+
+fn tags(copy: &Copy, wanted: Place) -> Html {
+    copy.tags
+        .iter()
+        .filter(|(place, _)| *place == wanted)
+        .map(|(_, label)| tag(label))
+        .collect()
+}
+
+pub(super) fn copy(copy: &Copy, topic: &str, on_open: &Callback<Option<Opened>>) -> Html {
+    let (id, is_open) = (copy.id, !copy.files.is_empty());
+    let name = format!("{topic}-{}-B{}", id.0.index, id.1.0);
+    let files = button("ghost", format!("files-{name}")).pressed(is_open);
+    let files = files.on(on_open.reform(move |_| Some(id).filter(|_| !is_open)));
+    let class = match (copy.is_down, copy.is_in_transaction) {
+        (true, _) => "l-copy down",
+        (_, true) => "l-copy in-transaction",
+        _ => "l-copy",
+    };
+    html! {
+        <div {class} data-testid={format!("log-{name}")}>
+            <p class="l-head">
+                <b>{ "P" }{ id.0.index }</b><span>{ &copy.place }</span><span class="l-figures tabular">{ &copy.figures }</span>
+                <span class="l-batch tabular">{ &copy.last_batch }</span>{ tags(copy, Place::Copy) }<span class="l-next tabular">{ &copy.next }</span>{ files.text("Files") }
+            </p>
+            { strip(copy) }
+            if is_open {
+                <table class="l-files" data-testid="files">
+                    <tr>{ for HEADS.map(|head| html! { <th scope="col">{ head }</th> }) }</tr>
+                    { for copy.files.iter().map(|line| html! { <tr>{ for line.iter().map(|text| html! { <td>{ text }</td> }) }</tr> }) }
+                </table>
+            }
+        </div>
+    }
+}
+
+fn strip(copy: &Copy) -> Html {
+    let strip = &copy.strip;
+    // A label in the right half is on the left of its line.
+    let is_right = |place: usize| place * 2 > strip.columns.len().max(14);
+    let frames = strip.frames.iter().zip(&copy.states).map(|(frame, (class, state))| {
+        html! { <span class={format!("l-frame {class}")} style={at(SEGMENTS_ROW, &frame.columns)}>{ state }</span> }
+    });
+    let brackets = copy.brackets.iter().map(|bracket| {
+        let (outcome, style) = (bracket.outcome, at(SEGMENTS_ROW - 1 - bracket.level, &bracket.columns));
+        let has_room = bracket.columns.len() > 1 || outcome.class() == "open";
+        let words = if has_room { outcome.words() } else { "" };
+        let title = format!("A transaction of producer id {}: {}", bracket.producer, outcome.words());
+        html! { <span class={format!("l-bracket {}", outcome.class())} {style} {title}>{ words }</span> }
+    });
+    // The batches of a busy log take the place of the brackets.
+    let batches = strip
+        .batches()
+        .into_iter()
+        .filter(|_| !copy.last_batch.is_empty() && !copy.reserves[1]);
+    let batches = batches.map(|columns| {
+        let words = if columns.len() > 4 { "one batch" } else { "" };
+        html! { <span class="l-bracket batch" style={at(SEGMENTS_ROW - 1, &columns)} title="One batch">{ words }</span> }
+    });
+    let lines = copy.lines.iter().enumerate().map(|(place, (border, name))| {
+        let style = at(SEGMENTS_ROW, &(*border..border + 1));
+        html! { <span class={classes!("l-line", (place > 0).then_some("second"), is_right(*border).then_some("right"))} {style}><small>{ *name }</small></span> }
+    });
+    let pointers = copy.tags.iter().filter_map(|(place, label)| {
+        let Place::Column(place) = *place else { return None };
+        let class = if is_right(place) {
+            "l-pointer right"
+        } else {
+            "l-pointer"
+        };
+        Some(html! { <span {class} style={format!("grid-area:1/{}/{SEGMENTS_ROW}", place + 1)}>{ tag(label) }</span> })
+    });
+    let readers = copy
+        .readers
+        .iter()
+        .enumerate()
+        .map(|(place, one)| reader(one, place, copy));
+    html! {
+        <div class={classes!("l-strip", (strip.columns.len() > LONG).then_some("long"), copy.reserves[0].then_some("labelled"), copy.reserves[1].then_some("bracketed"))} style={format!("--columns:{}", strip.columns.len())}>
+            { for frames }{ for brackets }{ for batches }
+            { for strip.columns.iter().enumerate().map(|(place, one)| column(one, place, copy)) }
+            { for lines }{ for pointers }{ for readers }
+        </div>
+    }
+}
+
+fn column(column: &Column, place: usize, copy: &Copy) -> Html {
+    let (first, last) = (column.offsets.start, column.offsets.end.saturating_sub(1));
+    let outcome = copy.outcomes[place].map_or("", |outcome| outcome.class());
+    let (class, sign, what) = match &column.content {
+        Content::Nothing => return Html::default(),
+        Content::Record {
+            letter,
+            colour,
+            text,
+            is_tombstone,
+        } => {
+            let kind = if *is_tombstone { "tombstone" } else { outcome };
+            (
+                format!("l-tile {colour} {kind}"),
+                letter.as_str(),
+                format!("{text} {kind}"),
+            )
+        }
+        Content::Marker { commit: true } => ("l-tile commit".to_owned(), "✓", "commit marker".to_owned()),
+        Content::Marker { commit: false } => ("l-tile abort".to_owned(), "✕", "abort marker".to_owned()),
+        Content::Gap => ("l-tile gap".to_owned(), "", "removed by compaction".to_owned()),
+        Content::Deleted => ("l-tile gap".to_owned(), "", "deleted".to_owned()),
+        Content::More => ("l-tile more".to_owned(), "…", "not shown".to_owned()),
+    };
+    let (title, number) = match (first == last, last < 1_000) {
+        (true, true) => (format!("Offset {first}, {what}"), first.to_string()),
+        // Long numbers have no room below each column.
+        (true, false) => (
+            format!("Offset {}, {what}", grouped(first)),
+            format!("·{:02}", first % 100),
+        ),
+        (false, is_short) => {
+            let number = if is_short && column.content == Content::Deleted {
+                format!("{first}–{last}")
+            } else {
+                String::new()
+            };
+            (
+                format!("Offsets {} to {}, {what}", grouped(first), grouped(last)),
+                number,
+            )
+        }
+    };
+    html! {
+        <span {class} style={at(SEGMENTS_ROW, &(place..place + 1))} role="img" aria-label={title.clone()} {title}>
+            <i>{ sign.to_owned() }</i><small>{ number }</small>
+        </span>
+    }
+}
+
+/// A line up to the group's position, with a dot for each record that it has got, and its words below.
+fn reader(reader: &Reader, place: usize, copy: &Copy) -> Html {
+    let row = SEGMENTS_ROW + 1 + 2 * place;
+    let class = if reader.reach == 0 { "l-reach none" } else { "l-reach" };
+    html! {
+        <>
+            <span {class} style={at(row, &(0..reader.reach.max(1)))}></span>
+            { for reader.got.iter().map(|column| html! { <span class="l-got" style={at(row, &(*column..column + 1))}></span> }) }
+            <p class="l-reader tabular" style={format!("grid-row:{}", row + 1)} data-testid={format!("reader-{}", reader.group)}>
+                <b>{ &reader.group }</b>
+                if !reader.level.is_empty() { <code>{ reader.level }</code> }
+                <span>{ &reader.figures }{ if reader.owner.is_none() { " · no consumer" } else { "" } }</span>
+                <em>{ &reader.trouble }</em>{ tags(copy, Place::Reader(place)) }
+            </p>
+        </>
+    }
+}

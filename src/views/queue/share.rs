@@ -1,0 +1,72 @@
+//! Renders the bands of the share groups.
+
+use super::band::{Here, band, cell, hands, more_partitions, times, without};
+use partitura_run::format::grouped;
+use partitura_run::intent::Intent;
+use partitura_scene::queue::sharing::{ShareBand, ShareCell, ShareDoes, ShareRow};
+use yew::{Callback, Html, html};
+
+const ABOUT: &str = "KIP-932: members share partitions, and acknowledge record by record.";
+
+pub(super) fn shares(bands: &[ShareBand], points: bool, on: &Callback<Intent>) -> Html {
+    if bands.is_empty() {
+        let content = without(
+            "This run has no share group, Kafka’s own answer to a queue.",
+            "share.groups",
+            "workers:3",
+            on,
+        );
+        return band("share", "Share groups", ABOUT, content);
+    }
+    let first = |place: usize| points && place == 0;
+    html! { <>{ for bands.iter().enumerate().map(|(place, one)| share(one, first(place), on)) }</> }
+}
+
+fn share(group: &ShareBand, points: bool, on: &Callback<Intent>) -> Html {
+    let content = html! {
+        <>
+            if points { <Here /> }
+            { for group.rows.iter().map(row) }
+            if group.rows.is_empty() { <p class="q-note">{ "It has read nothing yet. A new group gets its partitions after 5 s, with the second heartbeat of its first member." }</p> }
+            { more_partitions(group.partitions - group.rows.len()) }
+            { hands("Members of the share group", &group.hands, on) }
+            <p class="q-legend" aria-hidden="true">
+                <span>{ "s1 acquired" }</span><span>{ "✓ acknowledged" }</span><span>{ "✕ archived" }</span><span>{ "no mark: available" }</span>
+                <span>{ "×2 delivered twice" }</span>
+            </p>
+        </>
+    };
+    band("share", &format!("Share group {}", group.id), ABOUT, content)
+}
+
+fn row(row: &ShareRow) -> Html {
+    let (waits, out, finished) = row.counts;
+    html! {
+        <div class="q-row" data-testid={format!("share-P{}", row.index)} data-start={row.start.to_string()}>
+            <span class="visually-hidden">{ row.words() }</span>
+            <span class="q-p" aria-hidden="true"><b>{ "P" }{ row.index }</b><small class="tabular">{ "start " }{ grouped(row.start) }</small></span>
+            <span class="q-cells" aria-hidden="true">{ for row.cells.iter().map(|one| record(one, row.start)) }</span>
+            <span class="q-end tabular" aria-hidden="true">
+                <span>{ grouped(waits) }{ " available" }</span><span>{ grouped(out.into()) }{ " acquired" }</span>
+                if finished > 0 { <span>{ grouped(finished.into()) }{ " done early" }</span> }
+            </span>
+        </div>
+    }
+}
+
+fn record(cell_of: &ShareCell, start: u64) -> Html {
+    let is_start = cell_of.offset == start;
+    let (class, sign) = match cell_of.does {
+        ShareDoes::Passed => ("passed", "✓".to_owned()),
+        ShareDoes::Available if is_start => ("available at-start", String::new()),
+        ShareDoes::Available => ("available", String::new()),
+        ShareDoes::Acquired(member, _) => {
+            let class = if is_start { "acquired at-start" } else { "acquired" };
+            (class, format!("s{member}"))
+        }
+        ShareDoes::Acknowledged => ("acknowledged", "✓".to_owned()),
+        ShareDoes::Archived => ("archived", "✕".to_owned()),
+    };
+    let below = html! { <>{ times(cell_of.delivered.into(), 2) }<small>{ sign }</small></> };
+    cell(Some(&cell_of.tile), class, cell_of.words(), below)
+}

@@ -1,0 +1,97 @@
+//! Renders the band of the topic.
+
+use super::band::{band, cell, hands, more_partitions, sum, without};
+use crate::components::button::button;
+use partitura_engine::sim::Command;
+use partitura_run::format::grouped;
+use partitura_run::intent::Intent;
+use partitura_scene::queue::scene::Scene;
+use partitura_scene::queue::topic::{PartitionRow, Reach, TopicBand};
+use yew::{Callback, Html, html};
+
+/// Number of cells per partition in a narrow window. The style sheet has the same number.
+const NARROW: usize = 16;
+
+pub(super) fn topic(scene: &Scene, on: &Callback<Intent>) -> Html {
+    let topic = &scene.topic;
+    let content = html! {
+        <>
+            { for topic.rows.iter().map(|row| partition(row, topic)) }
+            { more_partitions(topic.partitions - topic.rows.len()) }
+            { hands("Consumers of the shown group", &topic.hands, on) }
+            { groups(scene, on) }
+        </>
+    };
+    let title = format!("Topic {}", topic.topic);
+    band(
+        "topic",
+        &title,
+        "Reading deletes nothing. Each group has its own committed offset in each partition.",
+        content,
+    )
+}
+
+fn partition(row: &PartitionRow, topic: &TopicBand) -> Html {
+    html! {
+        <div class="q-row" data-testid={format!("log-P{}", row.index)}>
+            <span class="visually-hidden">{ row.words(&topic.groups) }</span>
+            <span class="q-p" aria-hidden="true"><b>{ "P" }{ row.index }</b><small class="tabular">{ grouped(row.from) }{ "…" }</small></span>
+            <span class="q-cells" aria-hidden="true">
+                { for row.cells.iter().map(|tile| {
+                    let title = tile.as_ref().map(|tile| tile.name.words()).unwrap_or_default();
+                    cell(tile.as_ref(), "", title, Html::default())
+                }) }
+            </span>
+            <span class="q-end tabular" aria-hidden="true">{ grouped(row.end.saturating_sub(row.start)) }{ " kept" }</span>
+            <div class="q-reaches" aria-hidden="true">
+                { for row.reaches.iter().zip(&topic.groups).map(|(one, (group, _))| reach(one, group, row.cells.len())) }
+            </div>
+        </div>
+    }
+}
+
+/// A group's progress: a solid line up to the committed offset, and a thin line up to the owner's position.
+fn reach(reach: &Reach, group: &str, shown: usize) -> Html {
+    let ((committed, position), hidden) = (reach.cells, shown.saturating_sub(NARROW));
+    let style = format!("--committed:{committed};--position:{position};--hidden:{hidden}");
+    let mut title = format!("{group}: committed {}", grouped(reach.committed));
+    if let Some(position) = reach.position {
+        title += &format!(", position {}", grouped(position));
+    }
+    html! {
+        <span class="q-reach" {title}>
+            <span class="q-group">{ group.to_owned() }</span>
+            <span class="q-track" {style}><i></i><u></u></span>
+            <span class={if reach.owner.is_some() { "tabular" } else { "tabular q-free" }}>
+                if let Some(owner) = reach.owner { { "c" }{ owner } } else { { "no owner" } }
+                { " · lag " }{ grouped(reach.lag) }
+            </span>
+        </span>
+    }
+}
+
+fn groups(scene: &Scene, on: &Callback<Intent>) -> Html {
+    let one = scene.topic.groups.len() < 2;
+    let now = scene.next_group.map(|name| {
+        let group = Command::Group {
+            group: name.to_owned(),
+            consumers: 3,
+        };
+        button("quiet", "second-group")
+            .title(format!("group:{name}:3, with offsets of its own"))
+            .on(on.reform(move |_| Intent::Act(group.clone())))
+            .text(format!("Add group {name}"))
+    });
+    html! {
+        <div class="q-foot">
+            <dl class="q-sums">
+                { sum("log-kept", "kept", scene.topic.kept, None) }
+                { for scene.topic.groups.iter().map(|(group, processed)| {
+                    sum(&format!("group-{group}"), &format!("{group} processed"), *processed, None)
+                }) }
+            </dl>
+            if one { { without("One group only. For a second one from the start:", "more.groups", "billing:3", on) } }
+            { now }
+        </div>
+    }
+}
