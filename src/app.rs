@@ -1,4 +1,4 @@
-//! The page as a whole: the run on the desk, what is shown of it, and the handling of messages.
+//! The page as a whole: the run on the screen, what is shown of it, and the handling of messages.
 
 mod address;
 mod asked;
@@ -9,19 +9,19 @@ mod files;
 mod frames;
 mod header;
 mod keys;
-mod keys_room;
+mod keys_view;
 mod lesson;
 mod menus;
-mod outlets;
+mod more;
 mod own;
 mod page;
 mod practice;
-mod rooms;
 mod shelf;
 mod shown;
 mod slides;
 mod trials;
 mod update;
+mod views;
 
 use crate::browser::announce;
 use crate::components::notices::Problems;
@@ -39,10 +39,10 @@ use menus::OpenMenu;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::Drain;
 use partitura_engine::trace::LedgerColumn;
-use partitura_run::desk::Desk;
 use partitura_run::link::Origin;
+use partitura_run::playback::Playback;
 use partitura_run::turns::Due;
-use partitura_run::view_id::{Reading, Room, Window};
+use partitura_run::view_id::{Reading, ViewId, Window};
 use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
 use partitura_scene::panel::result::{self, Kept, LedgerRow, MergedRow, Trial};
@@ -83,16 +83,16 @@ mod tab {
 }
 
 struct App {
-    desk: Rc<RefCell<Desk>>,
+    playback: Rc<RefCell<Playback>>,
     look: Look,
     on_stage: OnStage,
     /// The right stage, while two runs are compared.
     beside: Option<Beside>,
     on_timeline: crate::timeline::Shown,
     on_panel: OnPanel,
-    on_keys: keys_room::OnKeys,
-    /// What the open room shows of each side.
-    scenes: [Option<rooms::Scene>; 2],
+    on_keys: keys_view::OnKeys,
+    /// What the open view shows of each side.
+    scenes: [Option<views::Scene>; 2],
     slides: slides::Slides,
     console: console::Console,
     refs: Refs,
@@ -129,8 +129,8 @@ struct Look {
     panel_folded: bool,
     tab: usize,
     listed: Listed,
-    room: Room,
-    /// Whether a step of the lesson has opened the room.
+    view_id: ViewId,
+    /// Whether a step of the lesson has opened the view.
     led: bool,
     at_start: bool,
     /// Whether everything can be changed, and not only a lesson is shown.
@@ -148,11 +148,11 @@ struct Look {
     column: Option<LedgerColumn>,
     /// The setting that the panel was last opened at, and a count of these requests.
     sought: Option<(&'static str, u32)>,
-    /// The chart in the room of the groups.
+    /// The chart in the view of the groups.
     chart: (Reading, Window),
-    /// The record that is followed in the room of the retries.
+    /// The record that is followed in the view of the retries.
     record: Option<RecordName>,
-    /// The copy whose files the room of the logs shows.
+    /// The copy whose files the view of the logs shows.
     opened_log: Option<partitura_scene::log::scene::Opened>,
 }
 
@@ -194,7 +194,7 @@ impl Component for App {
             address::open(true)
         };
         let place = opened.place;
-        let desk = Rc::new(RefCell::new(opened.desk.unwrap_or_else(address::live)));
+        let playback = Rc::new(RefCell::new(opened.playback.unwrap_or_else(address::live)));
         let refs = Refs::default();
         let on_address = ctx.link().callback(|()| Msg::Address);
         let on_system = ctx.link().callback(|()| Msg::SystemTheme);
@@ -203,26 +203,32 @@ impl Component for App {
             EventListener::new(&gloo::utils::window(), "hashchange", move |_| on_address.emit(())),
             SystemWatch::new(move || on_system.emit(())),
         );
-        let key_in = |room| if place.room == room { place.key.as_str() } else { "" };
+        let key_in = |view_id| {
+            if place.view_id == view_id {
+                place.key.as_str()
+            } else {
+                ""
+            }
+        };
         let mut app = Self {
-            on_stage: OnStage::of(&desk.borrow(), Side::Left, &OnStage::default()),
+            on_stage: OnStage::of(&playback.borrow(), Side::Left, &OnStage::default()),
             beside: None,
-            on_timeline: shown::timeline(&desk.borrow(), None),
+            on_timeline: shown::timeline(&playback.borrow(), None),
             on_panel: OnPanel {
-                values: Rc::new(Values::of(desk.borrow().session())),
+                values: Rc::new(Values::of(playback.borrow().run())),
                 ..OnPanel::default()
             },
             look: Look {
                 theme: Theme::stored(),
-                // Two panels have no room beside the stage.
+                // Two panels have no space beside the stage.
                 panel_folded: is_narrower(1100.0),
-                room: place.room,
+                view_id: place.view_id,
                 at_start,
                 before_interview: place.before_interview,
-                record: RecordName::parse(key_in(Room::Retries)).ok(),
+                record: RecordName::parse(key_in(ViewId::Retries)).ok(),
                 ..Look::default()
             },
-            on_keys: keys_room::OnKeys::of(&desk.borrow(), key_in(Room::Keys), place.encoding),
+            on_keys: keys_view::OnKeys::of(&playback.borrow(), key_in(ViewId::Keys), place.encoding),
             scenes: [None, None],
             slides: slides::Slides::at_start(ctx),
             console: console::Console::default(),
@@ -238,16 +244,16 @@ impl Component for App {
             written: None,
             touched: false,
             is_dragged: false,
-            _frames: Frames::start(desk.clone(), refs.clone(), ctx.link().callback(Msg::Due)),
+            _frames: Frames::start(playback.clone(), refs.clone(), ctx.link().callback(Msg::Due)),
             _listeners: listeners,
-            desk: desk.clone(),
+            playback: playback.clone(),
             refs,
         };
-        outlets::watch_printing(ctx);
+        more::watch_printing(ctx);
         console::listen(ctx);
         own::resume_editor(ctx);
         app.dock(None);
-        app.make_room();
+        app.make_space();
         app.follow_step();
         app.let_step_lead();
         app.choose_mode(place.is_moment);

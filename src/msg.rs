@@ -1,15 +1,15 @@
-//! What can happen to the page. Rooms and panels send these messages, and `app` handles them.
+//! What can happen to the page. Views and panels send these messages, and `app` handles them.
 
 use crate::components::theme::Theme;
 use crate::panel::events::Listed;
 use partitura_engine::base::{BrokerId, EventId, KeyId, PartitionId};
 use partitura_engine::trace::{Event, LedgerColumn};
 use partitura_keys::KeyEncoding;
-use partitura_run::desk::{Desk, Way};
 use partitura_run::intent::Intent;
 use partitura_run::link::Origin;
+use partitura_run::playback::{Playback, Way};
 use partitura_run::turns::Due;
-use partitura_run::view_id::{Reading, Room, Window};
+use partitura_run::view_id::{Reading, ViewId, Window};
 use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
 use partitura_scene::menu::{Does, Sub};
@@ -76,14 +76,14 @@ pub enum Msg {
     Arrived(bool),
     /// The address bar is due to get the link of this moment.
     Written,
-    Room(Room),
-    /// Another chart in the room of the groups.
+    View(ViewId),
+    /// Another chart in the view of the groups.
     Chart(Reading, Window),
-    /// Follows a record in the room of the retries.
+    /// Follows a record in the view of the retries.
     Follow(Option<RecordName>),
-    /// Shows the files of a copy in the room of the logs; `None` closes them.
+    /// Shows the files of a copy in the view of the logs; `None` closes them.
     OpenLog(Option<(PartitionId, BrokerId)>),
-    /// Shows in the room of the keys where that key goes.
+    /// Shows in the view of the keys where that key goes.
     Where(String),
     KeyTyped((String, KeyEncoding)),
     /// Plays the run from its start with these settings.
@@ -99,7 +99,7 @@ pub enum Own {
     /// Removes a file from the list.
     Remove(String),
     /// Plays a draft of the editor.
-    Play(Box<Desk>, Rc<Origin>),
+    Play(Box<Playback>, Rc<Origin>),
     /// Shows the editor, or closes it.
     Dock(Option<web_sys::Node>),
     /// Why the editor or the Share dialog did not open.
@@ -120,8 +120,8 @@ pub enum MenuOf {
     Thing(Target),
     /// A menu that an entry of another one opens.
     More(Sub),
-    Walkthroughs,
-    Outlets,
+    Lessons,
+    MoreMenu,
 }
 
 /// A key with a shortcut.

@@ -207,7 +207,7 @@ async function showPractice() {
 /** Of all marks, the legend explains those that are in the picture. */
 function openLegend() {
   const legend = document.getElementById("legend");
-  const picture = document.querySelector(".score");
+  const picture = document.querySelector(".picture");
   for (const row of legend.querySelectorAll("[data-mark]")) {
     const marks = picture?.querySelectorAll(row.dataset.mark) ?? [];
     row.hidden = picture && ![...marks].some((mark) => mark.getClientRects().length);
@@ -229,7 +229,7 @@ addEventListener("hashchange", () => (document.getElementById("loading") ? showP
 document.getElementById("open-file")?.addEventListener("click", () => document.querySelector("input[data-testid=file]")?.click());
 document.getElementById("your-cluster")?.addEventListener("click", () => partitura.call("tools/cluster", "open", []).catch(({ message }) => alert(message)));
 // A file that is no scenario is about a person's cluster. Dialogs, the console and the tab Keys take their own files.
-const takesFiles = ({ target }) => target.closest?.("dialog, .console, .keys-room");
+const takesFiles = ({ target }) => target.closest?.("dialog, .console, .keys-view");
 addEventListener("dragover", (event) => event.dataTransfer.types.includes("Files") && event.preventDefault());
 addEventListener(
   "drop",

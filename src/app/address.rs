@@ -4,11 +4,11 @@ use crate::browser::file_text;
 use crate::components::notices::Problems;
 use partitura_engine::sim::Selection;
 use partitura_lesson::{BUILT_IN, Scenario, Speed};
-use partitura_run::desk::Desk;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, LinkProblem};
+use partitura_run::playback::Playback;
 use partitura_run::view_id::Place;
-use partitura_run::{Plan, Session};
+use partitura_run::{Plan, Run};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
@@ -18,7 +18,7 @@ use yew::platform::spawn_local;
 #[derive(Default)]
 pub(super) struct Opened {
     /// `None` if no run could be opened, and the one before stays.
-    pub(super) desk: Option<Desk>,
+    pub(super) playback: Option<Playback>,
     pub(super) problems: Option<Problems>,
     pub(super) place: Place,
 }
@@ -41,17 +41,17 @@ pub(super) fn scenario() -> &'static str {
 }
 
 /// The run on the start page.
-pub(super) fn live() -> Desk {
-    let mut desk = plain().without_scouts();
-    desk.set_lesson(true);
-    desk
+pub(super) fn live() -> Playback {
+    let mut playback = plain().without_scouts();
+    playback.set_lesson(true);
+    playback
 }
 
 /// The scenario of the address, unchanged.
-fn plain() -> Desk {
+fn plain() -> Playback {
     let scenario = Scenario::built_in(scenario()).map(Rc::new);
     let plan = Plan::of(scenario.expect("invariant scenario-is-valid: the scenario of the address is there"));
-    Desk::new(Session::open(plan).expect("invariant scenario-is-valid: a built-in scenario can be played"))
+    Playback::new(Run::open(plan).expect("invariant scenario-is-valid: a built-in scenario can be played"))
 }
 
 /// Opens the link in the address bar. If it cannot be played, the open run stays; `is_first` means that there is none,
@@ -67,21 +67,21 @@ pub(super) fn open(is_first: bool) -> Opened {
     let names_a_run = fragment.split([';', '#']).any(|part| part.starts_with("scenario="));
     let says_nothing = || link.scenario == BUILT_IN[0].0 && link == Link::parse("").0;
     let failed = |problems: Problems| Opened {
-        desk: is_first.then(plain),
+        playback: is_first.then(plain),
         problems: Some(problems),
         place: Place::default(),
     };
     if !problems.is_empty() && !names_a_run && says_nothing() {
         return failed(told(&problems, &format!("It cannot be read: {otherwise}")));
     }
-    match desk_of(&link, link.lesson()) {
-        Ok(desk) => Opened {
-            desk: Some(desk),
+    match playback_of(&link, link.lesson()) {
+        Ok(playback) => Opened {
+            playback: Some(playback),
             problems: (!problems.is_empty()).then(|| told(&problems, "The rest is open.")),
             place: Place {
-                room: link.room,
-                key: link.room_key,
-                encoding: link.room_as,
+                view_id: link.view_id,
+                key: link.view_key,
+                encoding: link.view_as,
                 before_interview: link.before_interview,
                 is_moment: link.at_us.is_some() && link.step.is_none(),
                 origin: link.origin,
@@ -95,18 +95,18 @@ pub(super) fn open(is_first: bool) -> Opened {
 }
 
 /// The run of a link, with the one beside it.
-fn desk_of(link: &Link, scenario: Rc<Scenario>) -> Result<Desk, String> {
-    let mut desk = Desk::at(Session::open(link.plan(scenario.clone()))?, link.step, link.at_us);
-    if link.origin.is_some() && desk.step().is_none() {
+fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> {
+    let mut playback = Playback::at(Run::open(link.plan(scenario.clone()))?, link.step, link.at_us);
+    if link.origin.is_some() && playback.step().is_none() {
         // No step chooses a speed, and the events of a task are seconds away.
-        desk.execute(Intent::Speed(Speed::Permille(1_000)));
+        playback.execute(Intent::Speed(Speed::Permille(1_000)));
     }
     if link.selection != Selection::default() {
-        desk.show(&link.selection);
+        playback.show(&link.selection);
     }
     match link.right_plan(scenario) {
-        Some(right) => desk.with_right(right),
-        None => Ok(desk),
+        Some(right) => playback.with_right(right),
+        None => Ok(playback),
     }
 }
 
@@ -119,21 +119,23 @@ fn told(problems: &[LinkProblem], outcome: &str) -> Problems {
 }
 
 /// The link of this moment.
-pub(super) fn link(desk: &Desk, place: Place) -> Link {
+pub(super) fn link(playback: &Playback, place: Place) -> Link {
     Link {
         origin: place.origin,
-        room: place.room,
-        room_key: place.key,
-        room_as: place.encoding,
+        view_id: place.view_id,
+        view_key: place.key,
+        view_as: place.encoding,
         before_interview: place.before_interview,
-        ..desk.link()
+        ..playback.link()
     }
 }
 
 /// Writes the link of this moment into the address bar. A run that fits in no link removes the old one, which would
 /// open another run. Returns why there is no link.
-pub(super) fn write(desk: &Desk, place: Place) -> Result<(), String> {
-    let fragment = link(desk, place).to_fragment().map_err(|problem| problem.to_string());
+pub(super) fn write(playback: &Playback, place: Place) -> Result<(), String> {
+    let fragment = link(playback, place)
+        .to_fragment()
+        .map_err(|problem| problem.to_string());
     let address = match &fragment {
         Ok(fragment) => format!("#{fragment}"),
         Err(_) => gloo::utils::window().location().pathname().unwrap_or_default(),

@@ -9,22 +9,22 @@ use crate::views::brokers::FlightHandle;
 use partitura_engine::base::EventId;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::Event;
-use partitura_run::desk::Desk;
 use partitura_run::intent::Intent;
 use partitura_run::link::Origin;
+use partitura_run::playback::Playback;
 use partitura_run::why::{Link, Why, chain};
-use partitura_run::{Session, Side};
+use partitura_run::{Run, Side};
 use partitura_scene::brokers::Target;
 use partitura_scene::panel::result::{self, Kept, Trial};
 use std::rc::Rc;
 use yew::Context;
 
 /// The causes of an event, as far as the trace still has them.
-fn asked(session: &Session, event: &Event) -> Asked {
-    let world = session.focus();
+fn asked(run: &Run, event: &Event) -> Asked {
+    let world = run.focus();
     let words = super::shown::words(world);
     let why = Why::new(&chain(world.trace(), event), &words, |event| {
-        super::shown::is_yours(event, session)
+        super::shown::is_yours(event, run)
     });
     let causes = why.links.iter().filter_map(|link| match link {
         Link::Cause(cause) => Some(cause),
@@ -33,14 +33,14 @@ fn asked(session: &Session, event: &Event) -> Asked {
     let settings = causes
         .flat_map(|cause| cause.settings)
         .filter_map(|name| Setting::find(name));
-    let values = settings.map(|setting| (setting.name, session.value(setting))).collect();
+    let values = settings.map(|setting| (setting.name, run.value(setting))).collect();
     Asked { why, values }
 }
 
 impl App {
     /// Shows the causes of that event in the panel.
     pub(super) fn why(&mut self, event: &Event) {
-        let answer = asked(self.looked(&self.desk.borrow()), event);
+        let answer = asked(self.looked(&self.playback.borrow()), event);
         self.on_panel.asked = Some(Rc::new(answer));
         self.show_tab(tab::EVENTS);
     }
@@ -66,11 +66,11 @@ impl App {
 
     /// The same for the id of an event.
     pub(super) fn why_of(&mut self, ctx: &Context<Self>, id: EventId) {
-        let desk = self.desk.borrow();
-        let session = self.looked(&desk);
-        let kept = || session.account().milestones.newest_first().find(|event| event.id == id);
-        let event = session.world().trace().get(id).or_else(kept).copied();
-        drop(desk);
+        let playback = self.playback.borrow();
+        let run = self.looked(&playback);
+        let kept = || run.account().milestones.newest_first().find(|event| event.id == id);
+        let event = run.world().trace().get(id).or_else(kept).copied();
+        drop(playback);
         match event {
             Some(event) => self.why(&event),
             None => self.say(ctx, "This event is gone. A long run forgets its oldest events."),
@@ -78,7 +78,11 @@ impl App {
     }
 
     pub(super) fn why_leader(&mut self, partition: u16) {
-        let event = self.looked(&self.desk.borrow()).account().election(partition).copied();
+        let event = self
+            .looked(&self.playback.borrow())
+            .account()
+            .election(partition)
+            .copied();
         if let Some(event) = event {
             self.why(&event);
         }
@@ -93,18 +97,18 @@ impl App {
 
     /// Plays the run again with other settings, and keeps the first ledger beside the new one.
     pub(super) fn try_with(&mut self, ctx: &Context<Self>, trial: Trial) {
-        if self.desk.borrow().is_comparing() {
+        if self.playback.borrow().is_comparing() {
             return self.compare(ctx, Some(trial));
         }
         let kept = match &self.kept {
             Some((kept, _)) => kept.clone(),
-            None => Rc::new(Kept::of(self.desk.borrow().session())),
+            None => Rc::new(Kept::of(self.playback.borrow().run())),
         };
         match trial.plan(&kept.plan) {
             Ok(plan) => {
-                let runs = self.desk.borrow().runs();
+                let runs = self.playback.borrow().run_number();
                 self.want(ctx, Intent::Play(Box::new(plan), trial.title.clone()));
-                if self.desk.borrow().runs() != runs {
+                if self.playback.borrow().run_number() != runs {
                     self.kept = Some((kept, trial));
                     self.refresh_panel();
                 }
@@ -114,27 +118,24 @@ impl App {
     }
 
     pub(super) fn refresh_ledger(&mut self) {
-        let desk = self.desk.borrow();
-        let session = self.looked(&desk);
-        self.on_panel.figures = result::figures(session.focus());
-        let trials = result::trials(
-            self.kept.as_ref().map_or(session.plan(), |(kept, _)| &kept.plan),
-            session,
-        );
+        let playback = self.playback.borrow();
+        let run = self.looked(&playback);
+        self.on_panel.figures = result::figures(run.focus());
+        let trials = result::trials(self.kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan), run);
         if *self.on_panel.trials != *trials {
             self.on_panel.trials = trials.into();
         }
-        self.on_panel.merged = result::merged(session, &self.stage_of(self.look.side).palette);
+        self.on_panel.merged = result::merged(run, &self.stage_of(self.look.side).palette);
         self.on_panel.records = match self.look.column {
-            Some(column) => result::rows(session, column, &self.stage_of(self.look.side).palette),
+            Some(column) => result::rows(run, column, &self.stage_of(self.look.side).palette),
             None => Rc::new([]),
         };
     }
 
-    /// Replaces the run on the desk.
-    pub(super) fn put(&mut self, desk: Desk, origin: Option<Rc<Origin>>) {
-        let desk = desk.after(&self.desk.borrow());
-        *self.desk.borrow_mut() = desk;
+    /// Replaces the run on the screen.
+    pub(super) fn put(&mut self, playback: Playback, origin: Option<Rc<Origin>>) {
+        let playback = playback.after(&self.playback.borrow());
+        *self.playback.borrow_mut() = playback;
         self.origin = origin;
         self.kept = None;
         self.menu = None;
@@ -143,7 +144,7 @@ impl App {
         self.dock(None);
         self.look.side = Side::Left;
         self.refs.flights.iter().for_each(FlightHandle::clear);
-        self.make_room();
+        self.make_space();
         self.follow_step();
     }
 }

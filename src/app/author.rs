@@ -7,9 +7,9 @@ use partitura_engine::base::Micros;
 use partitura_engine::observe::{Measure, Of};
 use partitura_engine::sim::World;
 use partitura_lesson::{Scenario, Solution, Speed};
-use partitura_run::desk::Desk;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Origin, Task};
+use partitura_run::playback::Playback;
 use std::ops::Deref;
 use toml::de::{DeTable, DeValue};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
@@ -41,21 +41,21 @@ impl Author {
     /// that the lesson's text does not describe the run.
     pub fn state(&self) -> JsValue {
         let app = self.app();
-        let desk = app.desk.borrow();
-        let (link, origin) = (desk.link(), app.origin.as_deref());
-        let is_changed = desk.session().plan().changes() > 0 || origin.is_some_and(Origin::is_changed);
+        let playback = app.playback.borrow();
+        let (link, origin) = (playback.link(), app.origin.as_deref());
+        let is_changed = playback.run().plan().changes() > 0 || origin.is_some_and(Origin::is_changed);
         object(&[
             ("id", link.scenario.into()),
             ("file", origin.and_then(|origin| origin.file.as_deref()).into()),
             ("title", app.task().map(|task| &*task.title).into()),
             ("task", app.task().map(|task| &*task.text).into()),
             ("isChanged", is_changed.into()),
-            ("isComparing", desk.is_comparing().into()),
+            ("isComparing", playback.is_comparing().into()),
             ("isEditing", app.editor.is_some().into()),
             ("hasSteps", link.step.is_some().into()),
             ("now", (link.at_us.unwrap_or(0) as f64 / 1e6).into()),
-            ("speed", desk.speed().to_string().into()),
-            ("room", app.look.room.name().into()),
+            ("speed", playback.speed().to_string().into()),
+            ("room", app.look.view_id.name().into()),
             ("topic", link.selection.topic.as_deref().into()),
             ("group", link.selection.group.as_deref().into()),
         ])
@@ -64,7 +64,7 @@ impl Author {
     /// The fragment of the link to the open run. Fails if it is too long.
     pub fn link(&self, title: String, text: String, from_start: bool) -> Result<String, String> {
         let app = self.app();
-        let mut link = address::link(&app.desk.borrow(), app.place());
+        let mut link = address::link(&app.playback.borrow(), app.place());
         if from_start {
             (link.step, link.at_us) = (None, None);
         }
@@ -76,24 +76,24 @@ impl Author {
 
     /// `{ file, lacking }`: the open run as a file without steps, and the number of records that no file can hold.
     pub fn run(&self) -> Result<JsValue, String> {
-        let (file, lacking) = self.app().desk.borrow().session().plan().to_file()?;
+        let (file, lacking) = self.app().playback.borrow().run().plan().to_file()?;
         Ok(object(&[("file", file.into()), ("lacking", lacking.into())]))
     }
 
     /// Plays a file from a step (from 0). A file without steps waits at `at`, in seconds. Fails if it has mistakes.
     pub fn show(&self, file: String, step: usize, at: Option<f64>) -> Result<(), String> {
-        let (session, origin) = files::open("", Ok(file)).map_err(|problems| problems.lines.join("\n"))?;
-        let mut desk = Desk::at(session, Some(step), at.map(|at| (at * 1e6).round() as Micros));
-        if desk.step().is_none() {
-            desk.execute(Intent::Speed(Speed::Permille(1_000)));
+        let (run, origin) = files::open("", Ok(file)).map_err(|problems| problems.lines.join("\n"))?;
+        let mut playback = Playback::at(run, Some(step), at.map(|at| (at * 1e6).round() as Micros));
+        if playback.step().is_none() {
+            playback.execute(Intent::Speed(Speed::Permille(1_000)));
         }
-        self.app.send_message(Msg::Own(Own::Play(Box::new(desk), origin)));
+        self.app.send_message(Msg::Own(Own::Play(Box::new(playback), origin)));
         Ok(())
     }
 
     /// Plays or pauses the run.
     pub fn play(&self, playing: bool) {
-        let is_playing = self.app().desk.borrow().is_playing();
+        let is_playing = self.app().playback.borrow().is_playing();
         if is_playing != playing {
             self.app.send_message(Msg::Intent(Intent::TogglePlay));
         }

@@ -5,10 +5,10 @@ use super::{App, Msg, address, is_narrower, tab};
 use crate::compare::table::TablePart;
 use crate::components::button::{button, choice};
 use crate::msg::Pane;
-use partitura_run::desk::Desk;
 use partitura_run::intent::Intent;
-use partitura_run::view_id::Room;
-use partitura_run::{On, Session, Side, Sides};
+use partitura_run::playback::Playback;
+use partitura_run::view_id::ViewId;
+use partitura_run::{On, Run, Side, Sides};
 use partitura_scene::compare::differs::{Difference, differences, titles};
 use partitura_scene::compare::table::Table;
 use partitura_scene::panel::result::Trial;
@@ -27,13 +27,13 @@ pub(crate) struct Beside {
     table: Option<Rc<Table>>,
 }
 
-/// In a narrower window, two stages need the room of the reader or of the panel.
+/// In a narrower window, two stages need the space of the reader or of the panel.
 const WIDE: f64 = 1700.0;
 
 impl App {
     /// The run that the panel shows.
-    pub(super) fn looked<'a>(&self, desk: &'a Desk) -> &'a Session {
-        desk.sessions().or_left(self.look.side)
+    pub(super) fn looked<'a>(&self, playback: &'a Playback) -> &'a Run {
+        playback.runs().or_left(self.look.side)
     }
 
     pub(super) fn stage_of(&self, side: Side) -> &OnStage {
@@ -45,24 +45,24 @@ impl App {
 
     /// Puts another run beside this one, or removes it.
     pub(super) fn compare(&mut self, ctx: &Context<Self>, trial: Option<Trial>) {
-        let comparing = self.desk.borrow().is_comparing();
+        let comparing = self.playback.borrow().is_comparing();
         let plan = match trial {
             None if comparing => return self.want(ctx, Intent::Keep(Side::Left)),
             None => Ok(None),
-            Some(trial) => trial.plan(self.desk.borrow().session().plan()).map(Some),
+            Some(trial) => trial.plan(self.playback.borrow().run().plan()).map(Some),
         };
         match plan {
             Err(problem) => self.say(ctx, problem),
             Ok(plan) => {
                 if !comparing {
                     // The browser's Back button then leads to the single run.
-                    let _ = address::write(&self.desk.borrow(), self.place());
+                    let _ = address::write(&self.playback.borrow(), self.place());
                     address::keep();
                 }
                 self.kept = None;
-                // The room of the keys shows one run only.
-                if !self.look.room.is_of_the_run() {
-                    self.look.room = Room::Score;
+                // The view of the keys shows one run only.
+                if !self.look.view_id.is_of_the_run() {
+                    self.look.view_id = ViewId::Brokers;
                 }
                 let is_tried = plan.is_some();
                 self.want(ctx, Intent::Compare(plan.map(Box::new)));
@@ -77,9 +77,9 @@ impl App {
         }
     }
 
-    /// Makes room for two runs that a link has opened. The text stays open.
-    pub(super) fn make_room(&mut self) {
-        if self.desk.borrow().is_comparing() && is_narrower(WIDE) {
+    /// Makes space for two runs that a link has opened. The text stays open.
+    pub(super) fn make_space(&mut self) {
+        if self.playback.borrow().is_comparing() && is_narrower(WIDE) {
             let has_text = self.has_text();
             self.look.panel_folded |= has_text;
             self.look.reader_folded |= !has_text;
@@ -87,8 +87,8 @@ impl App {
     }
 
     pub(super) fn refresh_beside(&mut self) {
-        let desk = self.desk.borrow();
-        let Sides { left, right } = desk.sessions();
+        let playback = self.playback.borrow();
+        let Sides { left, right } = playback.runs();
         let Some(right) = right else {
             self.beside = None;
             (self.look.side, self.look.pane) = (Side::Left, Pane::Left);
@@ -96,9 +96,9 @@ impl App {
         };
         let before = self.beside.take().unwrap_or_default();
         let differences = differences(left, right);
-        let digest = |session: &Session| session.world().trace().digest();
+        let digest = |run: &Run| run.world().trace().digest();
         self.beside = Some(Beside {
-            on_stage: OnStage::of(&desk, Side::Right, &before.on_stage),
+            on_stage: OnStage::of(&playback, Side::Right, &before.on_stage),
             titles: titles(left, right, &differences),
             digests: Sides {
                 left: digest(left),
@@ -114,9 +114,9 @@ impl App {
     }
 
     pub(super) fn refresh_table(&mut self) {
-        let desk = self.desk.borrow();
-        if let (Some(beside), Some(right)) = (&mut self.beside, &desk.sessions().right) {
-            let table = Table::of(desk.session(), right);
+        let playback = self.playback.borrow();
+        if let (Some(beside), Some(right)) = (&mut self.beside, &playback.runs().right) {
+            let table = Table::of(playback.run(), right);
             if beside.table.as_deref() != Some(&table) {
                 beside.table = Some(Rc::new(table));
             }
@@ -164,15 +164,15 @@ impl App {
     }
 
     /// Buttons for the run that settings change, or that the panel shows.
-    pub(super) fn choice_of_side(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
-        if !desk.is_comparing() {
+    pub(super) fn choice_of_side(&self, ctx: &Context<Self>, playback: &Playback) -> Html {
+        if !playback.is_comparing() {
             return Html::default();
         }
         let link = ctx.link();
         if self.look.tab == tab::CHANGE {
             let on = |name, on| {
                 let choose = link.callback(move |_| Msg::Intent(Intent::On(on)));
-                (name, desk.on() == on, choose)
+                (name, playback.on() == on, choose)
             };
             let all = [on("left", On::Left), on("both", On::Both), on("right", On::Right)];
             return html! { <div class="of-side"><span>{ "Change" }</span>{ choice("Run to change", "on", &all) }</div> };

@@ -3,13 +3,13 @@
 use super::{App, Msg, address};
 use crate::browser::call_tool;
 use gloo::events::EventListener;
-use partitura_console::{Run, Terminal};
+use partitura_console::{Run as TerminalRun, Terminal};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, Selection, World};
 use partitura_lesson::Speed;
 use partitura_run::Plan;
-use partitura_run::desk::{Answer, Desk};
 use partitura_run::intent::Intent;
+use partitura_run::playback::{Answer, Playback};
 use partitura_run::turns::Due;
 use partitura_run::view_id::Place;
 use wasm_bindgen::JsValue;
@@ -26,29 +26,29 @@ pub(super) struct Console {
     prompt: &'static str,
 }
 
-/// The left run of the desk, for one call of the terminal.
-struct OnDesk<'d> {
-    desk: &'d mut Desk,
+/// The left run of the playback, for one call of the terminal.
+struct OnPlayback<'d> {
+    playback: &'d mut Playback,
     place: Place,
     has_acted: bool,
     wanted: Option<Selection>,
 }
 
-impl Run for OnDesk<'_> {
+impl TerminalRun for OnPlayback<'_> {
     fn world(&self) -> &World {
-        self.desk.session().world()
+        self.playback.run().world()
     }
 
     fn act(&mut self, command: Command) -> Result<(), String> {
         self.has_acted = true;
-        match self.desk.execute(Intent::Act(command)) {
+        match self.playback.execute(Intent::Act(command)) {
             Answer::Refused(why) => Err(why),
             Answer::Done | Answer::Said(_) => Ok(()),
         }
     }
 
     fn show(&mut self, topic: &str, group: Option<&str>) {
-        let (setup, shown) = (self.world().setup(), self.desk.session().focus());
+        let (setup, shown) = (self.world().setup(), self.playback.run().focus());
         let group = group.filter(|group| setup.find_group(group).is_some());
         let is_shown = shown.topic().name == topic && group.is_none_or(|group| shown.group().name() == group);
         if setup.find_topic(topic).is_some() && !is_shown {
@@ -58,7 +58,7 @@ impl Run for OnDesk<'_> {
     }
 
     fn link(&self) -> Result<String, String> {
-        let fragment = address::link(self.desk, self.place.clone()).to_fragment();
+        let fragment = address::link(self.playback, self.place.clone()).to_fragment();
         let fragment = fragment.map_err(|why| format!("There is no link: {why}."))?;
         let here = gloo::utils::window().location().href().unwrap_or_default();
         Ok(format!("{}#{fragment}", here.split('#').next().unwrap_or_default()))
@@ -91,7 +91,7 @@ impl App {
             "end" => terminal.end_input(),
             "file" => terminal.write_file(name, text.to_owned()),
             "tab" => {
-                let completion = terminal.complete(text, self.desk.borrow().session().world());
+                let completion = terminal.complete(text, self.playback.borrow().run().world());
                 return tell(
                     ctx,
                     "complete",
@@ -106,7 +106,7 @@ impl App {
         }
         self.run_console(ctx, kind == "interrupt");
         // A command that waits needs the time of the run.
-        if self.console.terminal.is_busy() && !self.desk.borrow().is_playing() {
+        if self.console.terminal.is_busy() && !self.playback.borrow().is_playing() {
             self.want(ctx, Intent::TogglePlay);
         }
     }
@@ -116,14 +116,14 @@ impl App {
         self.open_lab();
         (self.look.reader_folded, self.look.panel_folded) = (true, true);
         self.want(ctx, Intent::Speed(Speed::Permille(1_000)));
-        if !self.desk.borrow().is_playing() {
+        if !self.playback.borrow().is_playing() {
             self.want(ctx, Intent::TogglePlay);
         }
         let link = ctx.link().clone();
         let send = Closure::<dyn Fn(String, String, String)>::new(move |kind, text, name| {
             link.send_message(Msg::Console(kind, text, name));
         });
-        let topic = self.desk.borrow().session().focus().topic().name.as_str().into();
+        let topic = self.playback.borrow().run().focus().topic().name.as_str().into();
         tell(ctx, "open", vec![send.into_js_value(), topic]);
     }
 
@@ -135,18 +135,18 @@ impl App {
     }
 
     fn run_console(&mut self, ctx: &Context<Self>, is_interrupted: bool) {
-        let (place, console, mut desk) = (self.place(), &mut self.console, self.desk.borrow_mut());
-        if desk.seek().is_some() {
+        let (place, console, mut playback) = (self.place(), &mut self.console, self.playback.borrow_mut());
+        if playback.seek().is_some() {
             return;
         }
-        let (now, plan) = (desk.session().now(), desk.session().plan());
+        let (now, plan) = (playback.run().now(), playback.run().plan());
         let has_left =
             |(at_us, seen): &(Micros, Plan)| now < *at_us || plan.parts_from(seen).is_some_and(|from| from < *at_us);
         if self.look.at_start || console.seen.as_ref().is_some_and(has_left) {
             console.terminal.abandon();
         }
-        let mut run = OnDesk {
-            desk: &mut desk,
+        let mut run = OnPlayback {
+            playback: &mut playback,
             place,
             has_acted: false,
             wanted: None,
@@ -155,18 +155,18 @@ impl App {
             console.terminal.interrupt(&mut run);
         }
         console.terminal.poll(&mut run);
-        let OnDesk { has_acted, wanted, .. } = run;
+        let OnPlayback { has_acted, wanted, .. } = run;
         console.seen = console
             .terminal
             .is_running()
-            .then(|| (now, desk.session().plan().clone()));
-        drop(desk);
+            .then(|| (now, playback.run().plan().clone()));
+        drop(playback);
         let (output, prompt) = (console.terminal.take_output(), console.terminal.prompt());
         if std::mem::replace(&mut console.prompt, prompt) != prompt || !output.is_empty() {
             let parts = output
                 .into_iter()
                 .map(|(stream, text)| Array::of2(&(stream as u8).into(), &text.into()));
-            let topic = self.desk.borrow().session().focus().topic().name.clone();
+            let topic = self.playback.borrow().run().focus().topic().name.clone();
             let topic = wanted.as_ref().and_then(|wanted| wanted.topic.clone()).unwrap_or(topic);
             tell(
                 ctx,

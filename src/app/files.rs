@@ -3,7 +3,7 @@
 use crate::components::notices::Problems;
 use partitura_lesson::{ScenarioError, ScenarioErrors};
 use partitura_run::link::Origin;
-use partitura_run::{Plan, Session};
+use partitura_run::{Plan, Run};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
@@ -44,7 +44,7 @@ async fn text_of(file: &File) -> Result<String, String> {
     text.ok_or_else(|| "it cannot be read".to_owned())
 }
 
-pub(super) fn open(name: &str, text: Result<String, String>) -> Result<(Session, Rc<Origin>), Problems> {
+pub(super) fn open(name: &str, text: Result<String, String>) -> Result<(Run, Rc<Origin>), Problems> {
     let problems = |lines: Vec<String>| Problems {
         title: format!("{name} cannot be played."),
         outcome: "The run that was open stays.".to_owned(),
@@ -53,8 +53,8 @@ pub(super) fn open(name: &str, text: Result<String, String>) -> Result<(Session,
     let problem = |line: String| problems(vec![line]);
     let text = text.map_err(problem)?;
     let origin = Origin::of_file(&text).map_err(|errors| problems(mistakes(&errors)))?;
-    let session = Session::open(Plan::of(origin.scenario.clone())).map_err(problem)?;
-    Ok((session, Rc::new(origin)))
+    let run = Run::open(Plan::of(origin.scenario.clone())).map_err(problem)?;
+    Ok((run, Rc::new(origin)))
 }
 
 /// The mistakes in a file, with their places.

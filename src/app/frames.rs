@@ -9,8 +9,8 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::Flight;
 use partitura_lesson::Speed;
-use partitura_run::desk::Desk;
 use partitura_run::format::clock;
+use partitura_run::playback::Playback;
 use partitura_run::turns::{Due, FrameTimes, Turns};
 use std::cell::{Cell, RefCell};
 use std::fmt::Display;
@@ -46,7 +46,7 @@ pub(super) struct Frames {
 }
 
 struct State {
-    desk: Rc<RefCell<Desk>>,
+    playback: Rc<RefCell<Playback>>,
     refs: Refs,
     on_due: Callback<Due>,
     next: RefCell<Option<AnimationFrame>>,
@@ -61,16 +61,16 @@ struct Drawn {
     summed_ms: f64,
     now: Option<Micros>,
     /// The numbers of the run and of the last jump.
-    runs: (u64, u64),
+    run_number: (u64, u64),
     flow: f32,
     flights: Vec<Flight>,
     places: [Option<web_sys::Node>; 2],
 }
 
 impl Frames {
-    pub(super) fn start(desk: Rc<RefCell<Desk>>, refs: Refs, on_due: Callback<Due>) -> Self {
+    pub(super) fn start(playback: Rc<RefCell<Playback>>, refs: Refs, on_due: Callback<Due>) -> Self {
         let state = State {
-            desk,
+            playback,
             refs,
             on_due,
             next: RefCell::default(),
@@ -103,26 +103,26 @@ fn ask(state: &Rc<State>) {
 fn frame(state: &Rc<State>, wall_ms: f64) {
     let started = now_ms();
     let refs = &state.refs;
-    let Ok(mut desk) = state.desk.try_borrow_mut() else {
+    let Ok(mut playback) = state.playback.try_borrow_mut() else {
         return;
     };
-    let leaps = desk.seek().is_some();
+    let leaps = playback.seek().is_some();
     let budget_ms = if leaps { SEEKING_BUDGET_MS } else { BUDGET_MS };
-    let moving = desk.frame((wall_ms * 1000.0) as u64, || now_ms() - started < budget_ms);
+    let moving = playback.frame((wall_ms * 1000.0) as u64, || now_ms() - started < budget_ms);
     let mut drawn = state.drawn.borrow_mut();
     if leaps {
         // Flights of another moment say nothing about this one.
         refs.flights.iter().for_each(FlightHandle::clear);
     }
-    draw(refs, &desk, &mut drawn);
-    let due = drawn.turns.next(moving, desk.is_comparing(), wall_ms);
+    draw(refs, &playback, &mut drawn);
+    let due = drawn.turns.next(moving, playback.is_comparing(), wall_ms);
     let sum_up = wall_ms - drawn.summed_ms >= SUMMED_EVERY_MS;
     if sum_up {
         drawn.summed_ms = wall_ms;
-        publish("data-keyframe-bytes", desk.session().keyframe_bytes());
-        publish("data-scouting", desk.session().has_to_scout(desk.span()));
+        publish("data-keyframe-bytes", playback.run().keyframe_bytes());
+        publish("data-scouting", playback.run().has_to_scout(playback.span()));
     }
-    drop((desk, drawn));
+    drop((playback, drawn));
 
     let times = state.times.clone();
     let took = move || {
@@ -142,18 +142,18 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
 }
 
 /// Draws what moves in every frame.
-fn draw(refs: &Refs, desk: &Desk, drawn: &mut Drawn) {
-    let world = desk.session().focus();
+fn draw(refs: &Refs, playback: &Playback, drawn: &mut Drawn) {
+    let world = playback.run().focus();
     let now = world.now();
-    if drawn.runs != (desk.runs(), desk.jumps()) {
-        drawn.runs = (desk.runs(), desk.jumps());
+    if drawn.run_number != (playback.run_number(), playback.jumps()) {
+        drawn.run_number = (playback.run_number(), playback.jumps());
         refs.flights.iter().for_each(FlightHandle::clear);
     }
     let latency_us = world.setup().network.client.latency_us;
-    let wanted = wanted_flow(desk.speed(), latency_us);
+    let wanted = wanted_flow(playback.speed(), latency_us);
     drawn.flow += (wanted - drawn.flow).clamp(-0.06, 0.06);
-    for ((_, session), flights) in desk.sessions().iter().zip(&refs.flights) {
-        session.focus().flights(&mut drawn.flights);
+    for ((_, run), flights) in playback.runs().iter().zip(&refs.flights) {
+        run.focus().flights(&mut drawn.flights);
         flights.draw(&drawn.flights, now as f64, drawn.flow);
     }
     // Clock and playhead come and go with the lab and with slides, also while the run stands still.

@@ -6,56 +6,58 @@ use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use crate::components::transport;
 use crate::msg::MenuOf;
-use partitura_run::desk::Desk;
-use partitura_run::view_id::Room;
+use partitura_run::playback::Playback;
+use partitura_run::view_id::ViewId;
 use yew::{Callback, Context, Html, MouseEvent, html};
 
 impl App {
-    pub(super) fn header(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
-        let (link, lab, scenario) = (ctx.link(), self.look.lab, desk.session().scenario());
+    pub(super) fn header(&self, ctx: &Context<Self>, playback: &Playback) -> Html {
+        let (link, lab, scenario) = (ctx.link(), self.look.lab, playback.run().scenario());
         let name = scenario.question.as_ref().filter(|_| !lab).unwrap_or(&scenario.title);
         let (title, label) = if lab {
             ("Other questions, and files", format!("{name}. Choose another question"))
         } else {
             ("Other questions", format!("Question: {name}. Choose another one"))
         };
-        let walks = button("ghost walks", "walkthroughs")
+        let walks = button("ghost lessons", "lessons")
             .title(title)
             .label(label)
-            .menu(Some(self.walks_open()));
-        let walks = walks.on(link.callback(|event: MouseEvent| Msg::Menu(Some((MenuOf::Walkthroughs, under(&event))))));
+            .menu(Some(self.lessons_open()));
+        let walks = walks.on(link.callback(|event: MouseEvent| Msg::Menu(Some((MenuOf::Lessons, under(&event))))));
         html! {
             <header class={if lab { "top" } else { "top lesson-top" }}>
-                <h1 class="brand"><a href="#" title="All questions" data-testid="home">{ sign(Icon::Score) }<span>{ "Partitura" }</span></a></h1>
+                <h1 class="brand"><a href="#" title="All questions" data-testid="home">{ sign(Icon::Logo) }<span>{ "Partitura" }</span></a></h1>
                 { walks.html(html! { <><i>{ sign(Icon::Menu) }</i><span><b>{ name.clone() }</b>{ sign(Icon::Chevron) }</span></> }) }
-                if lab { { self.controls(ctx, desk) } }
-                <div class="actions">{ self.actions(ctx, desk) }</div>
+                if lab { { self.controls(ctx, playback) } }
+                <div class="actions">{ self.actions(ctx, playback) }</div>
             </header>
         }
     }
 
-    fn controls(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
+    fn controls(&self, ctx: &Context<Self>, playback: &Playback) -> Html {
         let link = ctx.link();
-        let room = |room: Room| {
-            let choice = button("choice", format!("room-{}", room.name())).pressed(self.look.room == room);
-            choice.on(link.callback(move |_| Msg::Room(room))).text(room.title())
+        let view_id = |view_id: ViewId| {
+            let choice = button("choice", format!("view-{}", view_id.name())).pressed(self.look.view_id == view_id);
+            choice
+                .on(link.callback(move |_| Msg::View(view_id)))
+                .text(view_id.title())
         };
         let to_lesson = button("ghost to-lesson", "lesson").label("Back to the lesson");
         let to_lesson = to_lesson.on(link.callback(|_| Msg::Lab(false)));
         html! {
             <>
-                <div class="rooms choices" role="group" aria-label="Tabs">{ for Room::ALL.map(room) }</div>
-                if desk.step().is_some() {
+                <div class="views choices" role="group" aria-label="Views">{ for ViewId::ALL.map(view_id) }</div>
+                if playback.step().is_some() {
                     { to_lesson.html(html! { <><span>{ "Back to the lesson" }</span><span class="short">{ "Lesson" }</span></> }) }
                 }
                 <p class="crumbs"></p>
-                { transport::view(desk, &self.refs.clock, &link.callback(Msg::Intent)) }
+                { transport::view(playback, &self.refs.clock, &link.callback(Msg::Intent)) }
             </>
         }
     }
 
-    fn actions(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
-        let (link, lab, comparing) = (ctx.link(), self.look.lab, desk.is_comparing());
+    fn actions(&self, ctx: &Context<Self>, playback: &Playback) -> Html {
+        let (link, lab, comparing) = (ctx.link(), self.look.lab, playback.is_comparing());
         let with_icon = |icon, text: &'static str| html! { <>{ sign(icon) }<span>{ text }</span></> };
         let compare = button("quiet compare", "compare")
             .pressed(comparing)
@@ -106,7 +108,7 @@ impl App {
         };
         let more = button(if lab { "quiet square" } else { "ghost square" }, "more");
         let more = more.label("More").title("Present, print, export").menu(None);
-        let more = more.on(link.callback(|event: MouseEvent| Msg::Menu(Some((MenuOf::Outlets, under(&event))))));
+        let more = more.on(link.callback(|event: MouseEvent| Msg::Menu(Some((MenuOf::MoreMenu, under(&event))))));
         let more = more.icon(Icon::More);
         if lab {
             return html! { <>{ compare.html(with_icon(Icon::Beside, "Compare")) }{ share }{ theme }{ legend }{ more }</> };

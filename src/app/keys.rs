@@ -2,7 +2,7 @@
 
 use crate::msg::Key;
 use gloo::events::{EventListener, EventListenerOptions};
-use partitura_run::desk::Way;
+use partitura_run::playback::Way;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -90,7 +90,7 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
         _ if within("input, textarea, select, dialog, [contenteditable]") => true,
         Key::TogglePlay => !is_clicked && within("button, summary, [role=button], a"),
         // These keys scroll there.
-        Key::Faster | Key::Slower => within(".lens, .walk-body"),
+        Key::Faster | Key::Slower => within(".panel-body, .lesson-body"),
         _ => false,
     };
     // A key that is held down repeats steps, but not play and pause.

@@ -1,13 +1,13 @@
-//! The room of the keys.
+//! The view of the keys.
 
 use super::{App, Msg};
-use crate::views::keys::KeysRoom;
+use crate::views::keys::KeysView;
 use partitura_engine::setup::Setting;
 use partitura_keys::KeyEncoding;
-use partitura_run::desk::Desk;
 use partitura_run::intent::Intent;
-use partitura_run::view_id::Room;
-use partitura_run::{Plan, Session};
+use partitura_run::playback::Playback;
+use partitura_run::view_id::ViewId;
+use partitura_run::{Plan, Run};
 use partitura_scene::keys::run_load::{MadeFor, RunLoad};
 use partitura_scene::palette::Palette;
 use std::rc::Rc;
@@ -23,10 +23,14 @@ pub(super) struct OnKeys {
 
 impl OnKeys {
     /// With that key, or else the hottest key of the run.
-    pub(super) fn of(desk: &Desk, key: &str, encoding: KeyEncoding) -> Self {
-        let world = desk.session().focus();
+    pub(super) fn of(playback: &Playback, key: &str, encoding: KeyEncoding) -> Self {
+        let world = playback.run().focus();
         let palette = Palette::new(world.dictionary(), world.known_keys());
-        let made_for = MadeFor::of(desk.session(), desk.runs(), u32::from(world.topic().partitions));
+        let made_for = MadeFor::of(
+            playback.run(),
+            playback.run_number(),
+            u32::from(world.topic().partitions),
+        );
         let run = Rc::new(RunLoad::of(&palette, made_for));
         let given = (!key.is_empty()).then(|| key.to_owned());
         let encoding = if given.is_some() { encoding } else { KeyEncoding::Text };
@@ -65,7 +69,7 @@ fn hottest(run: &RunLoad) -> String {
 
 impl App {
     pub(super) fn show_key(&mut self, ctx: &Context<Self>, key: String) {
-        self.look.room = Room::Keys;
+        self.look.view_id = ViewId::Keys;
         self.on_keys.ask(key, KeyEncoding::Text);
         self.arranged(ctx);
     }
@@ -73,49 +77,50 @@ impl App {
     /// Plays the run from its start with the person's own keys; also the run beside it.
     pub(super) fn play_load(&mut self, ctx: &Context<Self>, settings: &[(&'static str, String)]) {
         let plans: Result<Vec<Plan>, String> = {
-            let desk = self.desk.borrow();
-            desk.sessions()
+            let playback = self.playback.borrow();
+            playback
+                .runs()
                 .iter()
-                .map(|(_, session)| with_load(session, settings))
+                .map(|(_, run)| with_load(run, settings))
                 .collect()
         };
         let mut plans = match plans {
             Ok(plans) => plans.into_iter(),
             Err(problem) => return self.say(ctx, problem),
         };
-        let runs = self.desk.borrow().runs();
+        let runs = self.playback.borrow().run_number();
         if let Some(plan) = plans.next() {
             self.want(ctx, Intent::Play(Box::new(plan), "your keys".to_owned()));
         }
         if let Some(right) = plans.next() {
             self.want(ctx, Intent::Compare(Some(Box::new(right))));
         }
-        if self.desk.borrow().runs() != runs {
-            self.look.room = Room::Score;
+        if self.playback.borrow().run_number() != runs {
+            self.look.view_id = ViewId::Brokers;
         }
         self.arranged(ctx);
     }
 
-    /// Refreshes the load of the run while the room is open.
-    pub(super) fn refresh_keys_room(&mut self) {
-        if self.look.room != Room::Keys {
+    /// Refreshes the load of the run while the view is open.
+    pub(super) fn refresh_keys_view(&mut self) {
+        if self.look.view_id != ViewId::Keys {
             return;
         }
-        let desk = self.desk.borrow();
+        let playback = self.playback.borrow();
         let partitions = self.on_stage.view.partitions.len() as u32;
-        let made_for = MadeFor::of(desk.session(), desk.runs(), partitions);
+        let made_for = MadeFor::of(playback.run(), playback.run_number(), partitions);
         if self.on_keys.run.made_for != made_for {
             let run = Rc::new(RunLoad::of(&self.on_stage.palette, made_for));
             self.on_keys.show(run);
         }
     }
 
-    /// The room keeps its data while another one is open.
+    /// The view keeps its data while another one is open.
     pub(super) fn keys_part(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         html! {
-            <KeysRoom
-                open={self.look.room == Room::Keys}
+            <KeysView
+                open={self.look.view_id == ViewId::Keys}
                 run={self.on_keys.run.clone()}
                 asked={self.on_keys.asked.clone()}
                 on_key={link.callback(Msg::KeyTyped)}
@@ -127,12 +132,12 @@ impl App {
 }
 
 /// The plan with other settings, and without the actions that would change them again. Returns which value is refused.
-fn with_load(session: &Session, settings: &[(&'static str, String)]) -> Result<Plan, String> {
-    let mut plan = session.plan().clone();
+fn with_load(run: &Run, settings: &[(&'static str, String)]) -> Result<Plan, String> {
+    let mut plan = run.plan().clone();
     for (name, value) in settings {
-        let setting = session.scoped(Setting::named(name)?);
+        let setting = run.scoped(Setting::named(name)?);
         plan.actions
-            .retain(|action| setting.value_of(&action.command, session.world().setup()).is_none());
+            .retain(|action| setting.value_of(&action.command, run.world().setup()).is_none());
         let set = plan.set(setting, value);
         set.map_err(|problem| format!("{name}: {problem}."))?;
     }

@@ -6,11 +6,11 @@ use crate::lesson::{progress, text};
 use crate::start::live;
 use gloo::timers::callback::Timeout;
 use partitura_lesson::Answers;
-use partitura_run::desk::Desk;
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
 use partitura_run::turns::Due;
-use partitura_run::view_id::Room;
+use partitura_run::view_id::ViewId;
 use partitura_scene::lesson::live::Picture;
 use partitura_scene::menu::Does;
 use yew::{Context, Html, create_portal};
@@ -21,19 +21,19 @@ impl App {
         if practice::is_proof() {
             self.show_proof(is_moment);
         }
-        let desk = self.desk.borrow();
-        let is_unchanged = !desk.is_comparing() && desk.session().plan().changes() == 0;
-        let is_lesson = !is_moment && desk.step().is_some() && is_unchanged;
-        drop(desk);
-        let is_led = self.look.room == Room::Score || self.look.led;
+        let playback = self.playback.borrow();
+        let is_unchanged = !playback.is_comparing() && playback.run().plan().changes() == 0;
+        let is_lesson = !is_moment && playback.step().is_some() && is_unchanged;
+        drop(playback);
+        let is_led = self.look.view_id == ViewId::Brokers || self.look.led;
         self.look.lab = !(is_lesson && is_led);
-        self.desk.borrow_mut().set_lesson(!self.look.lab);
+        self.playback.borrow_mut().set_lesson(!self.look.lab);
     }
 
     pub(super) fn open_lab(&mut self) {
         if !self.look.lab && !self.look.at_start {
             self.look.lab = true;
-            self.desk.borrow_mut().set_lesson(false);
+            self.playback.borrow_mut().set_lesson(false);
         }
     }
 
@@ -46,8 +46,8 @@ impl App {
             return;
         }
         self.look.lab = false;
-        self.desk.borrow_mut().set_lesson(true);
-        self.look.room = Room::Score;
+        self.playback.borrow_mut().set_lesson(true);
+        self.look.view_id = ViewId::Brokers;
         self.want(ctx, Intent::BackToLesson);
         self.let_step_lead();
     }
@@ -60,8 +60,8 @@ impl App {
 
     /// The answer with that number, while a question is open.
     pub(super) fn choice(&self, number: usize) -> Option<Intent> {
-        let desk = self.desk.borrow();
-        let ask = desk.step()?.ask.as_ref().filter(|_| desk.is_asking())?;
+        let playback = self.playback.borrow();
+        let ask = playback.step()?.ask.as_ref().filter(|_| playback.is_asking())?;
         match &ask.answers {
             Answers::Choices(choices) if number <= choices.len() => Some(Intent::Answer(Given::Choice(number - 1))),
             _ => None,
@@ -73,23 +73,23 @@ impl App {
         if self.slides.is_embedded {
             return;
         }
-        let desk = self.desk.borrow();
-        let scenario = desk.session().scenario();
+        let playback = self.playback.borrow();
+        let scenario = playback.run().scenario();
         if self.look.at_start || self.origin.is_some() || scenario.steps.is_empty() || practice::is_proof() {
             return;
         }
-        if desk.step_number() + 1 == scenario.steps.len() && !desk.is_asking() {
+        if playback.step_number() + 1 == scenario.steps.len() && !playback.is_asking() {
             progress::finish(&scenario.id);
         } else {
             let question = scenario.question.as_ref().unwrap_or(&scenario.title);
-            progress::open(&scenario.id, desk.step_number(), question);
+            progress::open(&scenario.id, playback.step_number(), question);
         }
     }
 
-    pub(super) fn text(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
+    pub(super) fn text(&self, ctx: &Context<Self>, playback: &Playback) -> Html {
         let link = ctx.link();
         text::view(&text::Props {
-            desk,
+            playback,
             is_file: self.origin.is_some(),
             before_interview: self.look.before_interview,
             on_intent: link.callback(Msg::Intent),
@@ -100,13 +100,13 @@ impl App {
 
     /// Scrolls to the top when another text is shown. On a phone, the page itself scrolls.
     pub(super) fn scroll_to_text(&mut self) {
-        let is_shown = !self.look.at_start && !self.look.reader_folded && self.look.room.is_of_the_run();
-        let desk = self.desk.borrow();
-        let text = is_shown.then(|| (desk.step_number(), desk.is_asking()));
+        let is_shown = !self.look.at_start && !self.look.reader_folded && self.look.view_id.is_of_the_run();
+        let playback = self.playback.borrow();
+        let text = is_shown.then(|| (playback.step_number(), playback.is_asking()));
         if text == std::mem::replace(&mut self.text_shown, text) || text.is_none() {
             return;
         }
-        if let Ok(Some(body)) = gloo::utils::document().query_selector(".walk-body") {
+        if let Ok(Some(body)) = gloo::utils::document().query_selector(".lesson-body") {
             body.set_scroll_top(0);
         }
         gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
@@ -152,11 +152,11 @@ impl App {
         if !self.look.at_start {
             return;
         }
-        let mut desk = self.desk.borrow_mut();
-        let step = (desk.step_number() + 1) % LIVE_STEPS;
-        desk.execute(Intent::GoToStep(step));
-        desk.execute(Intent::Answer(Given::Pass));
-        desk.forget_versions();
+        let mut playback = self.playback.borrow_mut();
+        let step = (playback.step_number() + 1) % LIVE_STEPS;
+        playback.execute(Intent::GoToStep(step));
+        playback.execute(Intent::Answer(Given::Pass));
+        playback.forget_versions();
     }
 
     /// The picture, in its place in `index.html`.
@@ -165,10 +165,10 @@ impl App {
             return Html::default();
         };
         let _ = place.set_attribute("data-live", "");
-        let desk = self.desk.borrow();
+        let playback = self.playback.borrow();
         let picture = Picture::of(&self.on_stage.view, &self.on_stage.palette);
-        let headline = desk.session().account().headline();
+        let headline = playback.run().account().headline();
         let news = headline.filter(|news| news.at_us > 5_000_000);
-        create_portal(live::view(&picture, news, desk.later()), place)
+        create_portal(live::view(&picture, news, playback.later()), place)
     }
 }

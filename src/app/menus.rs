@@ -6,7 +6,7 @@ use crate::msg::MenuOf;
 use gloo::timers::callback::Timeout;
 use partitura_lesson::BEFORE_AN_INTERVIEW;
 use partitura_run::intent::Intent;
-use partitura_scene::menu::{Does, Menu, menu_of, more, walkthroughs};
+use partitura_scene::menu::{Does, Menu, lessons, menu_of, more};
 use std::rc::Rc;
 use yew::{Context, Html, html};
 
@@ -27,22 +27,22 @@ impl App {
     }
 
     fn made(&self, of: MenuOf) -> Option<Menu> {
-        let desk = self.desk.borrow();
+        let playback = self.playback.borrow();
         match of {
             MenuOf::Thing(target) => {
                 let side = self.look.side;
-                let mut menu = menu_of(target, &self.stage_of(side).view, self.looked(&desk).focus())?;
+                let mut menu = menu_of(target, &self.stage_of(side).view, self.looked(&playback).focus())?;
                 // A slide has no panel that could show these.
                 let needs_panel = |does: &Does| matches!(does, Does::Events(_) | Does::WhyLeader(_) | Does::Where(_));
                 menu.entries
                     .retain(|entry| !self.slides.on || !needs_panel(&entry.does));
                 Some(menu)
             }
-            MenuOf::Outlets => Some(more::menu(self.look.room.is_of_the_run())),
+            MenuOf::MoreMenu => Some(more::menu(self.look.view_id.is_of_the_run())),
             MenuOf::More(sub) => more(sub, &self.stage_of(self.look.side).view),
-            MenuOf::Walkthroughs => {
-                let id = desk.session().scenario().id.as_str();
-                Some(self.with_files(walkthroughs(Some(id).filter(|_| self.origin.is_none()))))
+            MenuOf::Lessons => {
+                let id = playback.run().scenario().id.as_str();
+                Some(self.with_files(lessons(Some(id).filter(|_| self.origin.is_none()))))
             }
         }
     }
@@ -64,8 +64,8 @@ impl App {
         }
     }
 
-    pub(super) fn walks_open(&self) -> bool {
-        self.menu.as_ref().is_some_and(|menu| menu.of == MenuOf::Walkthroughs)
+    pub(super) fn lessons_open(&self) -> bool {
+        self.menu.as_ref().is_some_and(|menu| menu.of == MenuOf::Lessons)
     }
 
     pub(super) fn menu_part(&self, ctx: &Context<Self>) -> Html {
@@ -92,10 +92,10 @@ impl App {
                 Timeout::new(0, open).forget();
             }
             Does::ShowGroup(group) => {
-                let selection = self.desk.borrow().session().with_group(group);
+                let selection = self.playback.borrow().run().with_group(group);
                 self.want(ctx, Intent::Show(selection));
             }
-            Does::Outlet(outlet) => self.outlet(ctx, outlet),
+            Does::MoreEntry(more_entry) => self.more_entry(ctx, more_entry),
             Does::Act(command) => self.want(ctx, Intent::Act(command)),
             Does::Events(target) => self.show_events_of(target),
             Does::WhyLeader(partition) => self.why_leader(partition),

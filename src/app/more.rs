@@ -6,11 +6,11 @@ use crate::compare::table::TablePart;
 use crate::components::theme::Theme;
 use gloo::events::EventListener;
 use partitura_run::Side;
-use partitura_run::desk::Desk;
 use partitura_run::export::{Export, Format};
 use partitura_run::format::moment;
+use partitura_run::playback::Playback;
 use partitura_scene::compare::table::Table;
-use partitura_scene::menu::more::Outlet;
+use partitura_scene::menu::more::MoreEntry;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
@@ -53,22 +53,22 @@ fn save_made(ctx: &Context<App>, script: &'static str, function: &'static str, n
 }
 
 impl App {
-    pub(super) fn outlet(&mut self, ctx: &Context<Self>, outlet: Outlet) {
-        let id = self.desk.borrow().session().scenario().id.clone();
+    pub(super) fn more_entry(&mut self, ctx: &Context<Self>, more_entry: MoreEntry) {
+        let id = self.playback.borrow().run().scenario().id.clone();
         let mut outcome = Ok(());
-        match outlet {
-            Outlet::Present => self.present(ctx),
-            Outlet::Sizing => call(ctx, "tools/sizing", "open", self.sizing_inputs()),
-            Outlet::Cluster => call(ctx, "tools/cluster", "open", Vec::new()),
-            Outlet::Console => self.open_console(ctx),
-            Outlet::Print => call(ctx, "tools/export", "printPage", Vec::new()),
-            Outlet::Embed => outcome = self.embed(ctx),
-            Outlet::CopyPicture => call(ctx, "export/picture", "copy", Vec::new()),
-            Outlet::Svg => save_made(ctx, "export/picture", "svg", format!("{id}.svg"), "image/svg+xml"),
-            Outlet::Png => save_made(ctx, "export/picture", "png", format!("{id}.png"), "image/png"),
-            Outlet::Figures => outcome = self.export(ctx, Format::Figures, "csv"),
-            Outlet::Trace => outcome = self.export(ctx, Format::Trace, "jsonl"),
-            Outlet::Page => save_made(
+        match more_entry {
+            MoreEntry::Present => self.present(ctx),
+            MoreEntry::Sizing => call(ctx, "tools/sizing", "open", self.sizing_inputs()),
+            MoreEntry::Cluster => call(ctx, "tools/cluster", "open", Vec::new()),
+            MoreEntry::Console => self.open_console(ctx),
+            MoreEntry::Print => call(ctx, "tools/export", "printPage", Vec::new()),
+            MoreEntry::Embed => outcome = self.embed(ctx),
+            MoreEntry::CopyPicture => call(ctx, "export/picture", "copy", Vec::new()),
+            MoreEntry::Svg => save_made(ctx, "export/picture", "svg", format!("{id}.svg"), "image/svg+xml"),
+            MoreEntry::Png => save_made(ctx, "export/picture", "png", format!("{id}.png"), "image/png"),
+            MoreEntry::Figures => outcome = self.export(ctx, Format::Figures, "csv"),
+            MoreEntry::Trace => outcome = self.export(ctx, Format::Trace, "jsonl"),
+            MoreEntry::Page => save_made(
                 ctx,
                 "export/single-file",
                 "pack",
@@ -83,8 +83,8 @@ impl App {
 
     /// What the calculator takes from the run, in the order of the arguments of `open` in `static/tools/sizing.js`.
     fn sizing_inputs(&self) -> Vec<JsValue> {
-        let desk = self.desk.borrow();
-        let shown = desk.session().focus();
+        let playback = self.playback.borrow();
+        let shown = playback.run().focus();
         let (topic, consumer) = (shown.topic(), &shown.group().consumer);
         let inputs = [
             shown.rate().into(),
@@ -98,12 +98,12 @@ impl App {
     }
 
     fn embed(&self, ctx: &Context<Self>) -> Result<(), String> {
-        let desk = self.desk.borrow();
-        let mut link = address::link(&desk, self.place());
+        let playback = self.playback.borrow();
+        let mut link = address::link(&playback, self.place());
         // Without its moment, a step opens with its question.
         link.at_us = link.at_us.filter(|_| self.look.lab);
         let fragment = format!("#{}", link.to_fragment().map_err(|problem| problem.to_string())?);
-        let title = desk.session().scenario().title.as_str();
+        let title = playback.run().scenario().title.as_str();
         call(
             ctx,
             "tools/export",
@@ -115,15 +115,15 @@ impl App {
 
     /// Saves a file for each run.
     fn export(&self, ctx: &Context<Self>, format: Format, ending: &str) -> Result<(), String> {
-        let desk = self.desk.borrow();
+        let playback = self.playback.borrow();
         let mut files = Vec::new();
-        for (side, session) in desk.sessions().iter() {
-            let id = &session.scenario().id;
-            let name = match desk.is_comparing() {
+        for (side, run) in playback.runs().iter() {
+            let id = &run.scenario().id;
+            let name = match playback.is_comparing() {
                 true => format!("{id}-{}.{ending}", side.word()),
                 false => format!("{id}.{ending}"),
             };
-            let mut export = Export::of(session, desk.furthest(), format)?;
+            let mut export = Export::of(run, playback.furthest(), format)?;
             let next = Closure::<dyn FnMut() -> JsValue>::new(move || match export.piece() {
                 Some(text) => Array::of2(&text.into(), &export.progress().into()).into(),
                 None => JsValue::NULL,
@@ -141,19 +141,19 @@ impl App {
     }
 
     /// Title, step and figures, which `static/css/print.css` puts around the picture.
-    pub(super) fn paper(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
-        if !self.look.is_printing || !self.look.room.is_of_the_run() {
+    pub(super) fn paper(&self, ctx: &Context<Self>, playback: &Playback) -> Html {
+        if !self.look.is_printing || !self.look.view_id.is_of_the_run() {
             return Html::default();
         }
-        let (session, scenario) = (desk.session(), desk.session().scenario());
-        let table = Table::of(session, desk.sessions().or_left(Side::Right));
+        let (run, scenario) = (playback.run(), playback.run().scenario());
+        let table = Table::of(run, playback.runs().or_left(Side::Right));
         html! {
-            <div class={if desk.is_comparing() { "paper" } else { "paper of-one" }}>
+            <div class={if playback.is_comparing() { "paper" } else { "paper of-one" }}>
                 <h1>
                     { scenario.question.as_ref().unwrap_or(&scenario.title) }
-                    <small>{ "Partitura · " }{ moment(session.now()) }</small>
+                    <small>{ "Partitura · " }{ moment(run.now()) }</small>
                 </h1>
-                <div class="paper-step">{ self.task_part() }{ self.text(ctx, desk) }</div>
+                <div class="paper-step">{ self.task_part() }{ self.text(ctx, playback) }</div>
                 <TablePart table={Rc::new(table)} />
             </div>
         }

@@ -7,8 +7,8 @@ use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::notices::Problems;
 use crate::msg::Own;
-use partitura_run::desk::Desk;
 use partitura_run::link::{Origin, Task};
+use partitura_run::playback::Playback;
 use partitura_run::turns::Due;
 use partitura_scene::menu::{Does, Entry, Menu, entry};
 use std::rc::Rc;
@@ -43,9 +43,9 @@ impl App {
     pub(super) fn own(&mut self, ctx: &Context<Self>, own: Own) {
         match own {
             Own::Remove(name) => _ = shelf::remove(&name),
-            Own::Play(desk, origin) => {
+            Own::Play(playback, origin) => {
                 let editor = self.editor.take();
-                self.show_own(ctx, *desk, origin);
+                self.show_own(ctx, *playback, origin);
                 self.dock(editor);
             }
             Own::Dock(editor) => {
@@ -74,28 +74,28 @@ impl App {
     /// Opens the run of a file, or shows what is wrong with the file.
     pub(super) fn open_file(&mut self, ctx: &Context<Self>, name: &str, text: Result<String, String>) {
         match files::open(name, text) {
-            Ok((session, origin)) => {
+            Ok((run, origin)) => {
                 if origin.file.as_ref().and_then(|text| shelf::keep(name, text)).is_none() {
                     self.say(ctx, "The browser cannot keep this file, so it is not in the list.");
                 }
                 address::clear();
-                self.show_own(ctx, Desk::new(session), origin);
+                self.show_own(ctx, Playback::new(run), origin);
             }
             Err(problems) => self.problems = Some(problems),
         }
     }
 
-    fn show_own(&mut self, ctx: &Context<Self>, desk: Desk, origin: Rc<Origin>) {
-        self.put(desk, Some(origin));
+    fn show_own(&mut self, ctx: &Context<Self>, playback: Playback, origin: Rc<Origin>) {
+        self.put(playback, Some(origin));
         (self.look.at_start, self.look.before_interview) = (false, false);
-        self.look.room = Default::default();
+        self.look.view_id = Default::default();
         self.let_step_lead();
         self.choose_mode(false);
         self.show_place();
         self.problems = None;
         self.refresh(Due::All);
         self.touched = true;
-        let _ = address::write(&self.desk.borrow(), self.place());
+        let _ = address::write(&self.playback.borrow(), self.place());
         self.write_soon(ctx);
     }
 
@@ -115,7 +115,7 @@ impl App {
 
     /// Whether there is anything to read beside the run.
     pub(super) fn has_text(&self) -> bool {
-        self.desk.borrow().step().is_some() || self.task().is_some() || self.editor.is_some()
+        self.playback.borrow().step().is_some() || self.task().is_some() || self.editor.is_some()
     }
 
     /// The editor or the task, above the text of the lesson.
@@ -130,7 +130,7 @@ impl App {
         html! {
             <section class="task" aria-label="Your task" tabindex="0" data-testid="task">
                 <p class="eyebrow">{ "Your task" }</p>
-                <h2>{ self.desk.borrow().session().scenario().title.clone() }</h2>
+                <h2>{ self.playback.borrow().run().scenario().title.clone() }</h2>
                 <p>{ task.text.clone() }</p>
             </section>
         }

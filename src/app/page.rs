@@ -15,9 +15,9 @@ use crate::timeline::Timeline;
 use crate::views::brokers::Stage;
 use partitura_engine::base::Micros;
 use partitura_run::Side;
-use partitura_run::desk::Desk;
 use partitura_run::format::moment;
 use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
 use partitura_scene::brokers::Counts;
 use partitura_scene::panel::about::words;
 use std::rc::Rc;
@@ -29,7 +29,7 @@ impl App {
         if self.look.at_start {
             return html! { <>{ self.start_page() }{ Self::own_lessons(ctx) }{ self.file_field(ctx) }{ problems }</> };
         }
-        let desk = self.desk.borrow();
+        let playback = self.playback.borrow();
         let pointed = &self.on_stage.pointed;
         let read = ctx.link().callback(|(name, text)| Msg::File(name, text));
         let on_drop = Callback::from(move |event: DragEvent| {
@@ -43,7 +43,7 @@ impl App {
                     class="page"
                     data-mode={if self.look.lab { "lab" } else { "lesson" }}
                     data-speaks-of={self.on_stage.spoken_of.clone().filter(|_| !self.look.lab)}
-                    data-room={self.look.room.name()}
+                    data-view={self.look.view_id.name()}
                     data-walk={folded(self.look.reader_folded)}
                     data-side={if self.shows_panel() { folded(self.look.panel_folded) } else { "none" }}
                     data-points-timeline={pointed.timeline.to_string()}
@@ -52,15 +52,15 @@ impl App {
                     ondrop={on_drop}
                 >
                     if self.slides.on {
-                        { self.slide(ctx, &desk) }
+                        { self.slide(ctx, &playback) }
                     } else {
-                        { self.header(ctx, &desk) }
+                        { self.header(ctx, &playback) }
                         // Yew cannot insert a node right in front of this component while it is empty.
                         { self.keys_part(ctx) }
-                        if self.look.room.is_of_the_run() { { self.of_the_run(ctx, &desk) } } else { { self.task_part() } }
+                        if self.look.view_id.is_of_the_run() { { self.of_the_run(ctx, &playback) } } else { { self.task_part() } }
                     }
                 </div>
-                { self.paper(ctx, &desk) }
+                { self.paper(ctx, &playback) }
                 { self.file_field(ctx) }
                 { self.menu_part(ctx) }
                 { problems }
@@ -115,30 +115,30 @@ impl App {
         }
     }
 
-    /// The open room with everything around it.
-    fn of_the_run(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
+    /// The open view with everything around it.
+    fn of_the_run(&self, ctx: &Context<Self>, playback: &Playback) -> Html {
         html! {
             <>
-                { self.reader(ctx, desk) }
+                { self.reader(ctx, playback) }
                 <main class="place-stage">
-                    { topics::bar(desk.session(), &ctx.link().callback(Msg::Intent)) }
+                    { topics::bar(playback.run(), &ctx.link().callback(Msg::Intent)) }
                     if let Some(beside) = &self.beside {
                         { self.both_stages(ctx, beside) }
                     } else {
-                        { caption::view(desk, &ctx.link().callback(Msg::Intent)) }
+                        { caption::view(playback, &ctx.link().callback(Msg::Intent)) }
                         <div class="stage-frame">{ self.scene(ctx, Side::Left) }</div>
                     }
-                    { seeking(ctx, desk) }
+                    { seeking(ctx, playback) }
                 </main>
-                if self.shows_panel() { { self.panel(ctx, desk) } }
-                { self.timeline(ctx, desk) }
+                if self.shows_panel() { { self.panel(ctx, playback) } }
+                { self.timeline(ctx, playback) }
             </>
         }
     }
 
-    fn reader(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
+    fn reader(&self, ctx: &Context<Self>, playback: &Playback) -> Html {
         if !self.look.reader_folded {
-            return html! { <aside class="panel left" aria-label="The lesson">{ self.own_text() }{ self.text(ctx, desk) }</aside> };
+            return html! { <aside class="panel left" aria-label="The lesson">{ self.own_text() }{ self.text(ctx, playback) }</aside> };
         }
         let unfold = button("ghost", "fold-reader").title("Open the text").folded();
         let unfold = unfold.on(ctx.link().callback(|_| Msg::FoldReader(false)));
@@ -151,7 +151,7 @@ impl App {
         }
     }
 
-    fn panel(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
+    fn panel(&self, ctx: &Context<Self>, playback: &Playback) -> Html {
         let link = ctx.link();
         if self.look.panel_folded {
             let unfold = button("ghost", "fold-panel").title("Open the panel").folded();
@@ -170,19 +170,19 @@ impl App {
         };
         html! {
             <aside class="panel right" aria-label="Settings, events and result">
-                { tabs(&props, html! { <>{ self.choice_of_side(ctx, desk) }{ self.open_tab(ctx, desk) }</> }) }
+                { tabs(&props, html! { <>{ self.choice_of_side(ctx, playback) }{ self.open_tab(ctx, playback) }</> }) }
             </aside>
         }
     }
 
-    fn open_tab(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
+    fn open_tab(&self, ctx: &Context<Self>, playback: &Playback) -> Html {
         let (link, shown) = (ctx.link(), &self.on_panel);
         match self.look.tab {
             tab::CHANGE => html! {
                 <SettingsPanel
-                    room={self.look.room}
+                    view_id={self.look.view_id}
                     values={shown.values.clone()}
-                    problems={Rc::new(desk.problems().clone())}
+                    problems={Rc::new(playback.problems().clone())}
                     pointed={self.on_stage.pointed.settings.clone()}
                     sought={self.look.sought}
                     differences={self.beside.as_ref().map(|beside| beside.differences.clone())}
@@ -235,17 +235,18 @@ impl App {
         }
     }
 
-    fn timeline(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
-        let steps = desk.session().scenario().steps.iter().enumerate();
-        let steps = steps.map(|(index, step)| (step.at_us, Some(step.title.clone()).filter(|_| desk.is_told(index))));
+    fn timeline(&self, ctx: &Context<Self>, playback: &Playback) -> Html {
+        let steps = playback.run().scenario().steps.iter().enumerate();
+        let steps =
+            steps.map(|(index, step)| (step.at_us, Some(step.title.clone()).filter(|_| playback.is_told(index))));
         html! {
             <Timeline
                 shown={self.on_timeline.clone()}
                 steps={steps.collect::<Rc<[(Micros, Option<String>)]>>()}
                 plain={!self.look.lab}
-                playing={desk.is_playing()}
+                playing={playback.is_playing()}
                 on_intent={ctx.link().callback(Msg::Intent)}
-                step={desk.step_number()}
+                step={playback.step_number()}
                 theme={self.look.theme.name()}
                 playhead={self.refs.playhead.clone()}
                 on_why={ctx.link().callback(Msg::Why)}
@@ -255,17 +256,20 @@ impl App {
 }
 
 /// While the run runs ahead: its progress, and a button to stop it.
-fn seeking(ctx: &Context<App>, desk: &Desk) -> Html {
+fn seeking(ctx: &Context<App>, playback: &Playback) -> Html {
     /// A shorter way takes only a few frames.
     const SHORT_US: Micros = 500_000;
-    let Some(seek) = desk.seek().filter(|seek| seek.to.saturating_sub(seek.from) > SHORT_US) else {
+    let Some(seek) = playback
+        .seek()
+        .filter(|seek| seek.to.saturating_sub(seek.from) > SHORT_US)
+    else {
         return Html::default();
     };
-    let (done, whole) = (desk.session().now().saturating_sub(seek.from), seek.to - seek.from);
+    let (done, whole) = (playback.run().now().saturating_sub(seek.from), seek.to - seek.from);
     let stop = ctx.link().callback(|_| Msg::Intent(Intent::StopSeeking));
     html! {
         <div class="seeking" role="status">
-            if let Some(sought) = desk.sought() {
+            if let Some(sought) = playback.sought() {
                 <span>{ format!("Looking for {sought}") }</span>
             } else {
                 <span>{ "Going to " }<span class="mono">{ moment(seek.to) }</span></span>

@@ -5,7 +5,7 @@ use crate::msg::Pane;
 use gloo::utils::{document, window};
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
-use partitura_run::view_id::Room;
+use partitura_run::view_id::ViewId;
 
 /// Whether the address is one of the practice or the cheat sheet. `static/boot.js` has the same rule.
 pub(super) fn is_open() -> bool {
@@ -31,13 +31,13 @@ impl App {
     pub(super) fn show_proof(&mut self, is_moment: bool) {
         if is_moment {
             self.look.reader_folded = true;
-            self.look.panel_folded = self.desk.borrow().is_comparing() || self.look.room != Room::Score;
+            self.look.panel_folded = self.playback.borrow().is_comparing() || self.look.view_id != ViewId::Brokers;
             (self.look.tab, self.look.pane) = (tab::LEDGER, Pane::Right);
         } else {
-            self.desk.borrow_mut().execute(Intent::Answer(Given::Pass));
-            self.desk.borrow_mut().forget_versions();
+            self.playback.borrow_mut().execute(Intent::Answer(Given::Pass));
+            self.playback.borrow_mut().forget_versions();
             self.follow_step();
-            self.follow_to_room();
+            self.follow_to_view();
         }
     }
 }

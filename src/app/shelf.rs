@@ -23,7 +23,7 @@ pub(super) fn text(name: &str) -> Option<String> {
     read(&key(name))
 }
 
-/// Replaces a file of the same name. `None` if the browser has no room, or keeps nothing.
+/// Replaces a file of the same name. `None` if the browser has no space, or keeps nothing.
 pub(super) fn keep(name: &str, text: &str) -> Option<()> {
     storage()?.set_item(&key(name), text).ok()?;
     let mut names = others(name);

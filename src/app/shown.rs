@@ -1,4 +1,4 @@
-//! What the page shows of the desk: plain data, made a few times a second, and compared by Yew.
+//! What the page shows of the playback: plain data, made a few times a second, and compared by Yew.
 
 use crate::panel::events::{EventRow, Listed};
 use crate::panel::read::ReadRow;
@@ -9,11 +9,11 @@ use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_lesson::Scenario;
 use partitura_run::account::reading::Reading;
-use partitura_run::desk::{Desk, Way};
 use partitura_run::format::clock;
 use partitura_run::history::Mark;
+use partitura_run::playback::{Playback, Way};
 use partitura_run::why::{Words, sentence, subject};
-use partitura_run::{RecordName, Session, Side};
+use partitura_run::{RecordName, Run, Side};
 use partitura_scene::brokers::aside::{Aside, spoken_of};
 use partitura_scene::brokers::captions::captions;
 use partitura_scene::brokers::consumers::show_group;
@@ -45,17 +45,17 @@ pub(super) struct OnStage {
 
 impl OnStage {
     /// Keeps the palette if it still holds.
-    pub(super) fn of(desk: &Desk, side: Side, before: &OnStage) -> Self {
-        let world = desk.sessions().or_left(side).focus();
+    pub(super) fn of(playback: &Playback, side: Side, before: &OnStage) -> Self {
+        let world = playback.runs().or_left(side).focus();
         let mut view = world.view();
-        let selection = desk.session().selection();
+        let selection = playback.run().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
-        let step = desk.step().filter(|_| !desk.is_off_the_story());
+        let step = playback.step().filter(|_| !playback.is_off_the_story());
         let step = step.filter(|_| !super::practice::is_proof_at_a_moment());
         // What a step points at is in its own topic.
         let step = step.filter(|step| world.focus(&step.selection).topic().name == world.topic().name);
         let targets = step.map_or(&[][..], |step| &step.highlight);
-        let targets = &*if desk.is_asking() {
+        let targets = &*if playback.is_asking() {
             before_the_answer(targets).into()
         } else {
             Cow::from(targets)
@@ -66,9 +66,9 @@ impl OnStage {
             Tagged::Record { subject, .. } | Tagged::Thing(Target::Key(subject)) => Some(*subject),
             Tagged::Thing(_) => None,
         });
-        let open = desk
+        let open = playback
             .step()
-            .map(|_| (desk.session().scenario().clone(), desk.step_number()));
+            .map(|_| (playback.run().scenario().clone(), playback.step_number()));
         let is_same = match (&open, &before.step) {
             (Some((scenario, step)), Some((old, old_step))) => Rc::ptr_eq(scenario, old) && step == old_step,
             _ => false,
@@ -76,14 +76,18 @@ impl OnStage {
         let spoken_of = if is_same {
             before.spoken_of.clone()
         } else {
-            desk.step().map(|step| spoken_of(step).into())
+            playback.step().map(|step| spoken_of(step).into())
         };
         let speaks_of_keys = spoken_of.iter().any(|names| names.contains(Aside::Hash.name()));
         let captions = Captions {
-            no_computation: desk.is_lesson() && !speaks_of_keys,
+            no_computation: playback.is_lesson() && !speaks_of_keys,
             ..captions(world, &view, about)
         };
-        let made_for = (desk.runs(), world.dictionary().key_count(), world.known_keys().to_vec());
+        let made_for = (
+            playback.run_number(),
+            world.dictionary().key_count(),
+            world.known_keys().to_vec(),
+        );
         let palette = if made_for == before.made_for {
             before.palette.clone()
         } else {
@@ -106,50 +110,50 @@ fn kept_or_new<T: PartialEq>(before: &Rc<T>, now: T) -> Rc<T> {
 }
 
 /// What the timeline shows, with the journey of a record.
-pub(super) fn timeline(desk: &Desk, followed: Option<&RecordName>) -> Shown {
-    let session = desk.session();
-    let (world, now, span_us) = (session.focus(), session.now(), desk.span());
-    let history = desk.history(Side::Left).unwrap_or(&session.account().history);
-    let furthest = desk.furthest();
+pub(super) fn timeline(playback: &Playback, followed: Option<&RecordName>) -> Shown {
+    let run = playback.run();
+    let (world, now, span_us) = (run.focus(), run.now(), playback.span());
+    let history = playback.history(Side::Left).unwrap_or(&run.account().history);
+    let furthest = playback.furthest();
     let last_event = world.trace().get(world.trace().count());
-    let to_come = session.plan().actions.iter().filter(|action| action.at_us > furthest);
+    let to_come = run.plan().actions.iter().filter(|action| action.at_us > furthest);
     let to_come = to_come.map(|action| Mark {
         at_us: action.at_us,
         kind: MarkKind::You,
-        label: session.words_for(&action.command),
+        label: run.words_for(&action.command),
         event: None,
     });
     let mut marks: Vec<Mark> = history.marks().iter().cloned().chain(to_come).collect();
     if let Some(name) = followed {
-        marks.extend(retries::followed::marks(session, name));
+        marks.extend(retries::followed::marks(run, name));
         marks.sort_by_key(|mark| mark.at_us);
     }
     let mut curves = layout::curves(history, furthest, span_us);
-    let beside = desk.history(Side::Right).map(|right| {
+    let beside = playback.history(Side::Right).map(|right| {
         let mut beside = layout::curves(right, furthest, span_us);
         layout::to_one_scale(&mut curves, &mut beside);
         Rc::new(beside)
     });
     Shown {
-        seed: session.plan().seed,
+        seed: run.plan().seed,
         events: world.trace().count(),
         digest: world.trace().digest(),
-        per_second: session.account().history.recent_per_second(now),
-        lag: session.account().lag(),
-        last_event: last_event.map(|event| said(event, session)).unwrap_or_default(),
+        per_second: run.account().history.recent_per_second(now),
+        lag: run.account().lag(),
+        last_event: last_event.map(|event| said(event, run)).unwrap_or_default(),
         now_us: now,
         span_us,
         curves: Rc::new(curves),
         beside,
         marks: marks.into(),
-        lanes: desk.lanes().into(),
-        changes: [Way::Undo, Way::Redo].map(|way| desk.next_change(way).map(str::to_owned)),
+        lanes: playback.lanes().into(),
+        changes: [Way::Undo, Way::Redo].map(|way| playback.next_change(way).map(str::to_owned)),
     }
 }
 
 /// In the order of reading.
-pub(super) fn read_rows(session: &Session, palette: &Palette, about: Option<KeyId>) -> Rc<[ReadRow]> {
-    let (world, texts) = (session.focus(), session.world().dictionary());
+pub(super) fn read_rows(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[ReadRow]> {
+    let (world, texts) = (run.focus(), run.world().dictionary());
     let row = |read: &partitura_run::account::reading::ReadRecord| {
         let record = world.record_at(read.partition, read.offset);
         let value = record
@@ -167,13 +171,13 @@ pub(super) fn read_rows(session: &Session, palette: &Palette, about: Option<KeyI
             sequence: read.sequence,
         }
     };
-    session.account().reading.in_order(about).map(row).collect()
+    run.account().reading.in_order(about).map(row).collect()
 }
 
 /// Subjects to which the reader's page can be narrowed: the first keys of the workload, and the chosen one even if the
 /// workload has other keys now.
-pub(super) fn subjects(session: &Session, palette: &Palette, about: Option<KeyId>) -> Rc<[(KeyId, String)]> {
-    let keys = session.focus().keys();
+pub(super) fn subjects(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[(KeyId, String)]> {
+    let keys = run.focus().keys();
     let known = keys.iter().filter(|key| key.index() < Reading::SUBJECTS);
     let gone = about.iter().filter(|key| !keys.contains(key));
     known
@@ -188,41 +192,41 @@ const LISTED: usize = 40;
 const SEARCHED: usize = 20_000;
 
 /// The newest first.
-pub(super) fn event_rows(session: &Session, listed: Listed, about: Option<Target>) -> Rc<[EventRow]> {
-    let focus = session.focus();
+pub(super) fn event_rows(run: &Run, listed: Listed, about: Option<Target>) -> Rc<[EventRow]> {
+    let focus = run.focus();
     let topic = focus.topic_id();
     let wanted = |event: &&Event| focus.concerns(event) && about.is_none_or(|target| concerns(event, target, topic));
-    let row = |event: &Event| row(event, session);
+    let row = |event: &Event| row(event, run);
     match listed {
         Listed::Milestones => {
-            let newest = session.account().milestones.newest_first();
+            let newest = run.account().milestones.newest_first();
             newest.filter(wanted).take(LISTED).map(row).collect()
         }
         Listed::Everything => {
-            let newest = session.world().trace().since(0).rev().take(SEARCHED);
+            let newest = run.world().trace().since(0).rev().take(SEARCHED);
             newest.filter(wanted).take(LISTED).map(row).collect()
         }
     }
 }
 
 /// Whether the person did that, and not the scenario.
-pub(super) fn is_yours(event: &Event, session: &Session) -> bool {
-    let acted = session.plan().actions.iter().any(|action| action.at_us == event.at);
+pub(super) fn is_yours(event: &Event, run: &Run) -> bool {
+    let acted = run.plan().actions.iter().any(|action| action.at_us == event.at);
     acted && matches!((event.node, event.fact), (NodeId::User, Fact::Commanded(_)))
 }
 
-fn row(event: &Event, session: &Session) -> EventRow {
+fn row(event: &Event, run: &Run) -> EventRow {
     let (moment, micros) = clock(event.at);
     EventRow {
         id: event.id,
         moment: format!("{moment}{micros}"),
-        who: subject(event, is_yours(event, session), &words(session.focus())),
-        what: sentence(&event.fact, &words(session.focus())),
+        who: subject(event, is_yours(event, run), &words(run.focus())),
+        what: sentence(&event.fact, &words(run.focus())),
     }
 }
 
-fn said(event: &Event, session: &Session) -> String {
-    let row = row(event, session);
+fn said(event: &Event, run: &Run) -> String {
+    let row = row(event, run);
     format!("{} {}", row.who, row.what)
 }
 

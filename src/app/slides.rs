@@ -6,10 +6,10 @@ use crate::components::button::button;
 use crate::components::topics;
 use crate::msg::Key;
 use crate::slides::parts;
-use partitura_run::desk::Desk;
 use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
 use partitura_run::turns::Due;
-use partitura_run::{Session, Side};
+use partitura_run::{Run, Side};
 use partitura_scene::brokers::aside::Aside;
 use partitura_scene::lesson::order::next_after;
 use partitura_scene::menu::Does;
@@ -78,20 +78,20 @@ impl App {
     /// A key of the remote control.
     pub(super) fn turn_slide(&mut self, ctx: &Context<Self>, is_forward: bool) {
         let turn = if is_forward { Beat::forward } else { Beat::back };
-        let next = turn(self.slides.beat, &self.desk.borrow());
+        let next = turn(self.slides.beat, &self.playback.borrow());
         match next {
             Move::Do(intent) => self.want(ctx, intent),
             Move::Show(beat) => self.slides.beat = beat,
             Move::Finish(end_us) => {
                 // Only a clip that plays into its end gives the answer.
-                if !self.desk.borrow().is_playing() {
+                if !self.playback.borrow().is_playing() {
                     self.want(ctx, Intent::TogglePlay);
                 }
-                self.desk.borrow_mut().go_to(end_us, true);
+                self.playback.borrow_mut().go_to(end_us, true);
                 self.slides.beat = Beat::Point;
             }
             Move::NextLesson => {
-                let next = next_after(&self.desk.borrow().session().scenario().id, self.look.before_interview);
+                let next = next_after(&self.playback.borrow().run().scenario().id, self.look.before_interview);
                 match next.filter(|_| !self.slides.is_embedded && self.origin.is_none()) {
                     Some(next) => self.does(ctx, Does::Open(next.id)),
                     None => self.say(ctx, "This is the end of the lesson."),
@@ -100,29 +100,29 @@ impl App {
         }
     }
 
-    pub(super) fn slide(&self, ctx: &Context<Self>, desk: &Desk) -> Html {
+    pub(super) fn slide(&self, ctx: &Context<Self>, playback: &Playback) -> Html {
         let on = ctx.link().callback(|msg| msg);
-        let chosen = |session: &Session| parts::number(number::chosen(session, self.slides.turns), false, &on);
+        let chosen = |run: &Run| parts::number(number::chosen(run, self.slides.turns), false, &on);
         let mut spoken_of = self.on_stage.spoken_of.iter();
         let lag_matters = self.look.lab || spoken_of.any(|names| names.contains(Aside::Lag.name()));
         let run = |side: Side| {
-            let session = desk.sessions().get(side)?;
+            let run = playback.runs().get(side)?;
             let head = match &self.beside {
-                Some(beside) => html! { <><h2>{ beside.titles.or_left(side) }</h2>{ chosen(session) }</> },
+                Some(beside) => html! { <><h2>{ beside.titles.or_left(side) }</h2>{ chosen(run) }</> },
                 None => html! {
                     <>
-                        { parts::caption(desk) }
-                        if let Some(figure) = desk.figure() {
+                        { parts::caption(playback) }
+                        if let Some(figure) = playback.figure() {
                             { parts::number(figure, true, &on) }
                         } else if lag_matters {
-                            { chosen(session) }
+                            { chosen(run) }
                         }
                     </>
                 },
             };
             Some(html! {
                 <div class="slide-run">
-                    if parts::open_question(desk).is_none() { <div class="slide-head">{ head }</div> }
+                    if parts::open_question(playback).is_none() { <div class="slide-head">{ head }</div> }
                     <div class="stage-frame">{ self.scene(ctx, side) }</div>
                 </div>
             })
@@ -136,13 +136,13 @@ impl App {
         };
         html! {
             <main class="slide" data-testid="slide">
-                <h1 class="visually-hidden">{ &desk.session().scenario().title }</h1>
-                { topics::bar(desk.session(), &on.reform(Msg::Intent)) }
+                <h1 class="visually-hidden">{ &playback.run().scenario().title }</h1>
+                { topics::bar(playback.run(), &on.reform(Msg::Intent)) }
                 <div class="slide-runs">{ for Side::ALL.into_iter().filter_map(run) }</div>
-                if desk.step().is_none() { { self.task_part() } }
-                { parts::card(desk, self.slides.beat, &on) }
-                if let Some(later) = desk.later() { <p class="later" role="status">{ later.words() }</p> }
-                { parts::foot(desk, way_out, &on) }
+                if playback.step().is_none() { { self.task_part() } }
+                { parts::card(playback, self.slides.beat, &on) }
+                if let Some(later) = playback.later() { <p class="later" role="status">{ later.words() }</p> }
+                { parts::foot(playback, way_out, &on) }
             </main>
         }
     }

@@ -7,10 +7,10 @@ use crate::components::notices::Problems;
 use crate::msg::Key;
 use gloo::timers::callback::Timeout;
 use partitura_run::account::reading::Reading;
-use partitura_run::desk::{Answer, Desk};
 use partitura_run::intent::Intent;
+use partitura_run::playback::{Answer, Playback};
 use partitura_run::turns::Due;
-use partitura_run::view_id::Room;
+use partitura_run::view_id::ViewId;
 use partitura_run::{Side, speed};
 use partitura_scene::brokers::Target;
 use partitura_scene::panel::settings::Values;
@@ -30,7 +30,7 @@ impl App {
     pub(super) fn handle(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Due(due) => {
-                let news = self.desk.borrow_mut().take_news();
+                let news = self.playback.borrow_mut().take_news();
                 news.into_iter().for_each(|news| self.say(ctx, news));
                 self.continue_console(ctx);
                 self.refresh(due);
@@ -117,7 +117,7 @@ impl App {
             Msg::Outcome(text) => self.say(ctx, text),
             Msg::Address | Msg::Arrived(true) => self.open_address(ctx),
             Msg::Arrived(false) => self.lesson_is_missing(ctx),
-            Msg::Room(room) => self.enter(ctx, room),
+            Msg::View(view_id) => self.enter(ctx, view_id),
             Msg::Chart(reading, window) => {
                 self.look.chart = (reading, window);
                 Side::ALL.into_iter().for_each(|side| self.refresh_scene(side));
@@ -135,9 +135,9 @@ impl App {
                 return false;
             }
             Msg::OnStage(intent) => {
-                self.look.room = Room::Score;
+                self.look.view_id = ViewId::Brokers;
                 self.want(ctx, intent);
-                if !self.desk.borrow().is_playing() {
+                if !self.playback.borrow().is_playing() {
                     self.want(ctx, Intent::TogglePlay);
                 }
             }
@@ -148,7 +148,7 @@ impl App {
                     return false;
                 }
                 // If the run does not fit in a link, sharing it reports that.
-                let _ = address::write(&self.desk.borrow(), self.place());
+                let _ = address::write(&self.playback.borrow(), self.place());
                 return false;
             }
         }
@@ -156,7 +156,7 @@ impl App {
     }
 
     fn key(&mut self, ctx: &Context<Self>, key: Key) -> bool {
-        let speed = self.desk.borrow().speed();
+        let speed = self.playback.borrow().speed();
         let intent = match key {
             Key::TogglePlay => Intent::TogglePlay,
             Key::Step => Intent::StepEvent,
@@ -195,8 +195,8 @@ impl App {
     pub(super) fn want(&mut self, ctx: &Context<Self>, intent: Intent) {
         self.touched = true;
         self.slides.beat = Beat::Watch;
-        let open = |desk: &Desk| (desk.step_number(), desk.is_asking());
-        let before = open(&self.desk.borrow());
+        let open = |playback: &Playback| (playback.step_number(), playback.is_asking());
+        let before = open(&self.playback.borrow());
         // A problem with a setting is shown beside it.
         let is_setting = matches!(intent, Intent::Set(..));
         self.is_dragged = matches!(intent, Intent::Scrub(_) | Intent::Skip { .. } | Intent::StepBack);
@@ -208,17 +208,17 @@ impl App {
         ) {
             self.open_lab();
         }
-        let topic = |desk: &Desk| desk.session().focus().topic().name.clone();
-        let topic_before = topic(&self.desk.borrow());
-        let answer = self.desk.borrow_mut().execute(intent);
+        let topic = |playback: &Playback| playback.run().focus().topic().name.clone();
+        let topic_before = topic(&self.playback.borrow());
+        let answer = self.playback.borrow_mut().execute(intent);
         // Undo and redo can lead to a changed run, too.
-        if is_revert && (self.desk.borrow().is_off_the_story() || self.desk.borrow().is_comparing()) {
+        if is_revert && (self.playback.borrow().is_off_the_story() || self.playback.borrow().is_comparing()) {
             self.open_lab();
         }
         if is_revert {
             self.kept = None;
         }
-        if topic(&self.desk.borrow()) != topic_before {
+        if topic(&self.playback.borrow()) != topic_before {
             // They name partitions, keys and records of the other topic.
             (self.look.about, self.look.read_about, self.look.record, self.kept) = (None, None, None, None);
         }
@@ -230,9 +230,9 @@ impl App {
             Answer::Refused(text) if !is_setting => self.say(ctx, text),
             Answer::Done | Answer::Refused(_) => {}
         }
-        if open(&self.desk.borrow()) != before {
+        if open(&self.playback.borrow()) != before {
             self.follow_step();
-            self.follow_to_room();
+            self.follow_to_view();
         }
         self.refresh(Due::All);
         self.keep_progress();
@@ -242,7 +242,7 @@ impl App {
     /// Opens the tab that the open step points at, and narrows the reader's page to the key that it points at.
     pub(super) fn follow_step(&mut self) {
         self.slides.beat = Beat::Watch;
-        self.on_stage = OnStage::of(&self.desk.borrow(), Side::Left, &self.on_stage);
+        self.on_stage = OnStage::of(&self.playback.borrow(), Side::Left, &self.on_stage);
         let pointed = &self.on_stage.pointed;
         if pointed.page {
             self.look.tab = tab::PAGE;
@@ -271,7 +271,7 @@ impl App {
         {
             match side {
                 Side::Left => {
-                    self.on_stage = OnStage::of(&self.desk.borrow(), side, &self.on_stage);
+                    self.on_stage = OnStage::of(&self.playback.borrow(), side, &self.on_stage);
                     self.refresh_menu();
                 }
                 Side::Right => self.refresh_beside(),
@@ -281,10 +281,14 @@ impl App {
         if matches!(due, Due::Stage(_)) {
             return;
         }
-        let followed = self.look.record.as_ref().filter(|_| self.look.room == Room::Retries);
-        self.on_timeline = shown::timeline(&self.desk.borrow(), followed);
+        let followed = self
+            .look
+            .record
+            .as_ref()
+            .filter(|_| self.look.view_id == ViewId::Retries);
+        self.on_timeline = shown::timeline(&self.playback.borrow(), followed);
         self.refs.span.set(self.on_timeline.span_us);
-        self.refresh_keys_room();
+        self.refresh_keys_view();
         self.on_panel.passed += 1;
         // The table and the panel take turns.
         if due == Due::All || self.on_panel.passed == 1 {
@@ -303,30 +307,30 @@ impl App {
         if self.look.tab == tab::LEDGER {
             return self.refresh_ledger();
         }
-        let desk = self.desk.borrow();
-        let session = self.looked(&desk);
+        let playback = self.playback.borrow();
+        let run = self.looked(&playback);
         let palette = self.stage_of(self.look.side).palette.clone();
         match self.look.tab {
             tab::CHANGE => {
-                let values = Values::of(desk.sessions().or_left(desk.on().shown()));
+                let values = Values::of(playback.runs().or_left(playback.on().shown()));
                 if *self.on_panel.values != values {
                     self.on_panel.values = Rc::new(values);
                 }
             }
             tab::PAGE => {
-                let reading = &session.account().reading;
+                let reading = &run.account().reading;
                 (self.on_panel.processed, self.on_panel.late) = (reading.processed(), reading.late());
                 self.on_panel.drains = self.stage_of(self.look.side).captions.drains.iter().copied().collect();
-                self.on_panel.rows = shown::read_rows(session, &palette, self.look.read_about);
-                self.on_panel.subjects = shown::subjects(session, &palette, self.look.read_about);
+                self.on_panel.rows = shown::read_rows(run, &palette, self.look.read_about);
+                self.on_panel.subjects = shown::subjects(run, &palette, self.look.read_about);
             }
-            _ => self.on_panel.events = shown::event_rows(session, self.look.listed, self.look.about),
+            _ => self.on_panel.events = shown::event_rows(run, self.look.listed, self.look.about),
         }
     }
 
     fn share(&mut self, ctx: &Context<Self>) {
         // The link is that of this moment, so the run waits while the dialog is open.
-        let is_playing = self.desk.borrow().is_playing();
+        let is_playing = self.playback.borrow().is_playing();
         self.want(ctx, if is_playing { Intent::TogglePlay } else { Intent::Settle });
         own::open_tool(ctx, if self.editor.is_some() { "editor" } else { "share" }, "share");
     }
@@ -337,9 +341,9 @@ impl App {
         if !self.touched || self.look.at_start {
             return;
         }
-        if !self.desk.borrow().is_playing() && !self.is_dragged {
+        if !self.playback.borrow().is_playing() && !self.is_dragged {
             self.written = None;
-            let _ = address::write(&self.desk.borrow(), self.place());
+            let _ = address::write(&self.playback.borrow(), self.place());
         } else if self.written.is_none() {
             let link = ctx.link().clone();
             self.written = Some(Timeout::new(WRITTEN_EVERY_MS, move || link.send_message(Msg::Written)));
@@ -362,9 +366,9 @@ impl App {
         let was_at_start = std::mem::take(&mut self.look.at_start);
         let opened = address::open(was_at_start);
         // If the link could not be opened, the address bar gets the link of the run that stays.
-        self.touched = opened.desk.is_none();
-        if let Some(desk) = opened.desk {
-            self.put(desk, opened.place.origin.clone());
+        self.touched = opened.playback.is_none();
+        if let Some(playback) = opened.playback {
+            self.put(playback, opened.place.origin.clone());
         }
         self.problems = opened.problems;
         let is_moment = opened.place.is_moment;

@@ -47,7 +47,7 @@ impl Component for MenuPart {
         let size = |length: Result<wasm_bindgen::JsValue, _>| length.ok().and_then(|n| n.as_f64()).unwrap_or(0.0);
         let (width, height) = (size(window().inner_width()), size(window().inner_height()));
         let (x, y) = ctx.props().at;
-        let place = |at: f64, own: i32, room: f64| at.min(room - f64::from(own) - 8.0).max(8.0);
+        let place = |at: f64, own: i32, space: f64| at.min(space - f64::from(own) - 8.0).max(8.0);
         let (left, top) = (
             place(x, list.offset_width(), width),
             place(y, list.offset_height(), height),

@@ -1,4 +1,4 @@
-//! Counts in the rooms.
+//! Counts in the views.
 
 use partitura_run::format::grouped;
 use yew::{Html, html};

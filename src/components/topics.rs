@@ -2,7 +2,7 @@
 
 use crate::components::button::button;
 use partitura_engine::sim::{Focus, Selection};
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::format::counted;
 use partitura_run::intent::Intent;
 use partitura_scene::panel::settings::Values;
@@ -10,8 +10,8 @@ use yew::html;
 use yew::prelude::*;
 
 /// A button for each topic, which says how it is doing. Nothing if the run has one topic.
-pub fn bar(session: &Session, on_intent: &Callback<Intent>) -> Html {
-    let shown = session.focus();
+pub fn bar(run: &Run, on_intent: &Callback<Intent>) -> Html {
+    let shown = run.focus();
     if shown.setup().topics.len() == 1 {
         return Html::default();
     }

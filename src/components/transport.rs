@@ -3,21 +3,21 @@
 use super::button::button;
 use super::icon::{Icon, sign};
 use partitura_lesson::Speed;
-use partitura_run::desk::Desk;
 use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
 use partitura_run::speed;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, NodeRef, TargetCast, html};
 
 /// The frame loop writes the virtual time into the two nodes of `clock`.
-pub fn view(desk: &Desk, clock: &(NodeRef, NodeRef), on_intent: &Callback<Intent>) -> Html {
+pub fn view(playback: &Playback, clock: &(NodeRef, NodeRef), on_intent: &Callback<Intent>) -> Html {
     let restart = button("ghost square", "restart")
         .title("Back to 00:00")
         .label("Restart: back to 00:00");
     let step = button("ghost square", "step")
         .title("Next event (.)")
         .label("Next event");
-    let step = step.disabled(desk.seek().is_some());
+    let step = step.disabled(playback.seek().is_some());
     let back = button("ghost square", "step-back")
         .title("Previous event (,)")
         .label("Previous event");
@@ -25,9 +25,9 @@ pub fn view(desk: &Desk, clock: &(NodeRef, NodeRef), on_intent: &Callback<Intent
         <div class="transport" role="group" aria-label="Playback">
             { restart.on(on_intent.reform(|_| Intent::Restart)).icon(Icon::Restart) }
             { back.on(on_intent.reform(|_| Intent::StepBack)).icon(Icon::StepBack) }
-            { play(desk.is_playing(), on_intent) }
+            { play(playback.is_playing(), on_intent) }
             { step.on(on_intent.reform(|_| Intent::StepEvent)).icon(Icon::Step) }
-            { speed_slider(desk.speed(), on_intent) }
+            { speed_slider(playback.speed(), on_intent) }
             <p class="clock mono" role="timer" aria-label="Virtual time" title="Virtual time of the run">
                 <span data-testid="clock" ref={clock.0.clone()}></span><small ref={clock.1.clone()} aria-hidden="true"></small>
             </p>

@@ -4,16 +4,16 @@ use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::term::Term;
 use partitura_lesson::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
-use partitura_run::desk::Desk;
 use partitura_run::guess::{Given, Verdict};
 use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
 use partitura_scene::lesson::order::{next_after, place_before_interview};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, SubmitEvent};
 use yew::{Callback, Html, MouseEvent, TargetCast, html};
 
 pub struct Props<'a> {
-    pub desk: &'a Desk,
+    pub playback: &'a Playback,
     /// Whether the lesson is from a file, so that no other one follows.
     pub is_file: bool,
     pub before_interview: bool,
@@ -25,9 +25,9 @@ pub struct Props<'a> {
 }
 
 pub fn view(props: &Props) -> Html {
-    let (desk, scenario) = (props.desk, props.desk.session().scenario());
-    let (count, number) = (scenario.steps.len(), desk.step_number());
-    let Some(step) = desk.step() else {
+    let (playback, scenario) = (props.playback, props.playback.run().scenario());
+    let (count, number) = (scenario.steps.len(), playback.step_number());
+    let Some(step) = playback.step() else {
         return Html::default();
     };
     let place = place_before_interview(&scenario.id).filter(|_| props.before_interview);
@@ -41,7 +41,7 @@ pub fn view(props: &Props) -> Html {
         .label("Close the text");
     html! {
         <>
-            <div class="walk-head">
+            <div class="lesson-head">
                 <p class="eyebrow" data-testid="step-number">
                     if let Some((place, of)) = place { { format!("Question {place} of {of} · ") } }
                     { format!("Step {} of {count}", number + 1) }
@@ -49,12 +49,12 @@ pub fn view(props: &Props) -> Html {
                 <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
                 { fold.on(props.on_fold.clone()).icon(Icon::FoldLeft) }
             </div>
-            <div class="walk-body" key={number} tabindex="-1" aria-live="polite">
-                if desk.is_off_the_story() { { changed(props) } }
-                if let Some(ask) = step.ask.as_ref().filter(|_| desk.is_asking()) {
+            <div class="lesson-body" key={number} tabindex="-1" aria-live="polite">
+                if playback.is_off_the_story() { { changed(props) } }
+                if let Some(ask) = step.ask.as_ref().filter(|_| playback.is_asking()) {
                     { question(ask, &scenario.glossary, &props.on_intent.reform(Intent::Answer)) }
                 } else {
-                    { told(step, desk) }
+                    { told(step, playback) }
                 }
             </div>
             { way_on(props, number + 1 == count) }
@@ -63,15 +63,15 @@ pub fn view(props: &Props) -> Html {
 }
 
 /// What the step tells.
-fn told(step: &Step, desk: &Desk) -> Html {
+fn told(step: &Step, playback: &Playback) -> Html {
     let Scenario {
         remember,
         glossary,
         steps,
         ..
-    } = &**desk.session().scenario();
-    let number = desk.step_number();
-    let guess = desk.guess().zip(step.ask.as_ref());
+    } = &**playback.run().scenario();
+    let number = playback.step_number();
+    let guess = playback.guess().zip(step.ask.as_ref());
     let paragraph = |text: &Text| html! { <p>{ prose(text, glossary) }</p> };
     // The summary of the lesson repeats what the last step says.
     let remember = remember.iter().filter(|_| number + 1 == steps.len());
@@ -111,25 +111,25 @@ fn changed(props: &Props) -> Html {
             <p>
                 <strong>{ "You changed the run." }</strong>
                 { " The text describes it without your change." }
-                if props.desk.is_script_held() { { " Later events of the lesson are held back." } }
+                if props.playback.is_script_held() { { " Later events of the lesson are held back." } }
             </p>
             { back.text("Back to the lesson") }
-            if props.desk.is_script_held() { { release.text("Play them anyway") } }
+            if props.playback.is_script_held() { { release.text("Play them anyway") } }
         </section>
     }
 }
 
 fn way_on(props: &Props, is_last: bool) -> Html {
     let next =
-        next_after(&props.desk.session().scenario().id, props.before_interview).filter(|_| is_last && !props.is_file);
+        next_after(&props.playback.run().scenario().id, props.before_interview).filter(|_| is_last && !props.is_file);
     let back = button("quiet", "back")
-        .disabled(props.desk.step_number() == 0)
+        .disabled(props.playback.step_number() == 0)
         .on(props.on_intent.reform(|_| Intent::PreviousStep));
-    let on = if props.desk.is_asking() {
+    let on = if props.playback.is_asking() {
         let show = props.on_intent.reform(|_| Intent::Answer(Given::Pass));
         button("strong", "show-me").on(show).text("Show me")
     } else if let Some(id) = next.as_ref().map(|next| next.id) {
-        button("strong", "next-walkthrough")
+        button("strong", "next-lesson")
             .on(props.on_open.reform(move |_| id))
             .text("Next question")
     } else if is_last {
@@ -140,9 +140,9 @@ fn way_on(props: &Props, is_last: bool) -> Html {
             .text("Next")
     };
     html! {
-        <div class="walk-foot">
-            <div class="walk-nav">{ back.text("Back") }{ on }</div>
-            if let Some(next) = next.filter(|_| !props.desk.is_asking()) { <p class="walk-next">{ next.question }</p> }
+        <div class="lesson-foot">
+            <div class="lesson-nav">{ back.text("Back") }{ on }</div>
+            if let Some(next) = next.filter(|_| !props.playback.is_asking()) { <p class="lesson-next">{ next.question }</p> }
         </div>
     }
 }

@@ -6,24 +6,24 @@ use crate::components::transport;
 use crate::lesson::{caption, text};
 use crate::msg::{Key, Msg};
 use partitura_lesson::{Ask, Text};
-use partitura_run::desk::Desk;
 use partitura_run::format::short_moment;
 use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
 use partitura_scene::slides::beat::Beat;
 use yew::{Callback, Html, html};
 
 /// The question that waits for an answer.
-pub fn open_question(desk: &Desk) -> Option<&Ask> {
-    let ask = desk.step()?.ask.as_ref();
-    ask.filter(|_| desk.is_lesson() && desk.is_asking())
+pub fn open_question(playback: &Playback) -> Option<&Ask> {
+    let ask = playback.step()?.ask.as_ref();
+    ask.filter(|_| playback.is_lesson() && playback.is_asking())
 }
 
 /// What has just happened, or else what the step or the run is about.
-pub fn caption(desk: &Desk) -> Html {
-    let (tone, text) = match (caption::news(desk), desk.step()) {
+pub fn caption(playback: &Playback) -> Html {
+    let (tone, text) = match (caption::news(playback), playback.step()) {
         (Some(news), _) => (news.tone.name(), &news.text),
-        (None, Some(step)) if desk.is_lesson() => ("plain", &step.title),
-        _ => ("plain", &desk.session().scenario().title),
+        (None, Some(step)) if playback.is_lesson() => ("plain", &step.title),
+        _ => ("plain", &playback.run().scenario().title),
     };
     html! {
         <p class={format!("caption-text {tone}")} role="status" data-testid="caption">
@@ -40,15 +40,15 @@ pub fn number((name, value): (&str, String), is_fixed: bool, on: &Callback<Msg>)
 }
 
 /// The words of a lesson: its question, the point of its step, or its summary. Nothing while a clip is watched.
-pub fn card(desk: &Desk, beat: Beat, on: &Callback<Msg>) -> Html {
-    let Some(step) = desk.step().filter(|_| desk.is_lesson()) else {
+pub fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html {
+    let Some(step) = playback.step().filter(|_| playback.is_lesson()) else {
         return Html::default();
     };
-    let scenario = desk.session().scenario();
+    let scenario = playback.run().scenario();
     let glossary = &scenario.glossary;
     let paragraph = |text: &Text| html! { <p>{ text::prose(text, glossary) }</p> };
-    let verdict = step.ask.as_ref().and_then(|ask| desk.guess()?.verdict(ask));
-    let (class, words) = match (open_question(desk), beat, verdict) {
+    let verdict = step.ask.as_ref().and_then(|ask| playback.guess()?.verdict(ask));
+    let (class, words) = match (open_question(playback), beat, verdict) {
         (Some(ask), ..) => {
             let on_answer = on.reform(|given| Msg::Intent(Intent::Answer(given)));
             ("slide-question", text::question(ask, glossary, &on_answer))
@@ -58,7 +58,7 @@ pub fn card(desk: &Desk, beat: Beat, on: &Callback<Msg>) -> Html {
             html! { <><h2>{ "Remember" }</h2>{ for scenario.remember.iter().map(paragraph) }</> },
         ),
         (_, Beat::Point, Some(verdict)) => ("slide-point", text::verdict(&verdict, glossary)),
-        (_, Beat::Point, None) if !desk.is_playing() => {
+        (_, Beat::Point, None) if !playback.is_playing() => {
             let point = step.say.as_ref().or(step.paragraphs.first());
             ("slide-point", point.map(paragraph).unwrap_or_default())
         }
@@ -68,8 +68,8 @@ pub fn card(desk: &Desk, beat: Beat, on: &Callback<Msg>) -> Html {
 }
 
 /// The controls, and where the run is. `way_out` leads to the whole page.
-pub fn foot(desk: &Desk, way_out: Html, on: &Callback<Msg>) -> Html {
-    let scenario = desk.session().scenario();
+pub fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Html {
+    let scenario = playback.run().scenario();
     let key = |id: &'static str, label: &'static str, key: Key, icon: Icon| {
         let press = on.reform(move |_| Msg::Key(key));
         button(format!("ghost square {id}"), id)
@@ -77,28 +77,32 @@ pub fn foot(desk: &Desk, way_out: Html, on: &Callback<Msg>) -> Html {
             .on(press)
             .icon(icon)
     };
-    let place = match desk.step().filter(|_| desk.is_lesson()) {
+    let place = match playback.step().filter(|_| playback.is_lesson()) {
         Some(step) => {
             // The title of a step can give its answer away.
-            let title = if desk.is_asking() { "Your guess" } else { &step.title };
-            format!("{} of {} · {title}", desk.step_number() + 1, scenario.steps.len())
+            let title = if playback.is_asking() {
+                "Your guess"
+            } else {
+                &step.title
+            };
+            format!("{} of {} · {title}", playback.step_number() + 1, scenario.steps.len())
         }
-        None => short_moment(desk.session().now()),
+        None => short_moment(playback.run().now()),
     };
     html! {
         <footer class="slide-foot">
             { key("back", "Back", Key::Back, Icon::Chevron) }
-            { transport::play(desk.is_playing(), &on.reform(Msg::Intent)) }
-            if desk.is_lesson() {
+            { transport::play(playback.is_playing(), &on.reform(Msg::Intent)) }
+            if playback.is_lesson() {
                 { key("next", "Next", Key::Next, Icon::Chevron) }
             } else {
                 { key("step", "Next event", Key::Step, Icon::Step) }
             }
             <p data-testid="slide-place">{ place }</p>
-            if desk.ahead().is_some() {
+            if playback.ahead().is_some() {
                 { button("ghost", "go-there").on(on.reform(|_| Msg::Intent(Intent::GoToOutlook))).text("Go to the result") }
             }
-            if !desk.is_lesson() && desk.step().is_some() {
+            if !playback.is_lesson() && playback.step().is_some() {
                 { button("ghost", "lesson").on(on.reform(|_| Msg::Lab(false))).text("Back to the lesson") }
             }
             { way_out }

@@ -1,8 +1,8 @@
 //! The moving picture, in the place that `index.html` keeps for it. Markup and styles are those of the still picture
 //! there.
 
-use partitura_run::desk::Later;
 use partitura_run::headline::Headline;
+use partitura_run::playback::Later;
 use partitura_scene::lesson::live::{Copy, Picture};
 use yew::{Html, classes, html};
 

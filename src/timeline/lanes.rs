@@ -2,10 +2,10 @@
 
 use crate::components::button::button;
 use partitura_engine::base::Micros;
-use partitura_run::desk::Lane;
 use partitura_run::format::moment;
 use partitura_run::history::Mark;
 use partitura_run::intent::Intent;
+use partitura_run::playback::Lane;
 use partitura_scene::timeline::layout::percent;
 use yew::{Callback, Html, html};
 
@@ -16,7 +16,7 @@ pub(super) fn view(lanes: &[Lane], span: Micros, on_intent: &Callback<Intent>) -
     };
     let lane = |(number, lane): (usize, &Lane)| {
         let (from, until) = (percent(lane.from_us, span), percent(lane.until_us, span));
-        // The words stand on the side of the line that has more room.
+        // The words stand on the side of the line that has more space.
         let class = if from > 100.0 - until { "branch late" } else { "branch" };
         let back = button("", "branch").on(on_intent.reform(move |_| Intent::Return(number)));
         html! {

@@ -11,10 +11,10 @@ use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_engine::trace::{Event, MarkKind};
-use partitura_run::desk::Lane;
 use partitura_run::format::{counted, grouped, moment, rate, short_moment};
 use partitura_run::history::Mark;
 use partitura_run::intent::Intent;
+use partitura_run::playback::Lane;
 use partitura_scene::timeline::layout::{Curves, PlacedMark, percent, place, place_marks, ticks};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -116,7 +116,7 @@ impl Component for Timeline {
         let plain = ctx.props().plain;
         if self.was_plain.replace(plain) != Some(plain) {
             self.measure();
-            // After the room of the keys, the page gets its columns later.
+            // After the space of the keys, the page gets its columns later.
             let link = ctx.link().clone();
             Timeout::new(0, move || link.send_message(Resized)).forget();
         }
@@ -263,7 +263,7 @@ fn head(figures: &Shown, tools: Html) -> Html {
 fn look_of(kind: MarkKind) -> (Icon, &'static str, &'static str) {
     match kind {
         MarkKind::You => (Icon::Hand, "you", "you"),
-        MarkKind::Scenario => (Icon::Score, "scenario", "scenario"),
+        MarkKind::Scenario => (Icon::Logo, "scenario", "scenario"),
         MarkKind::Fault => (Icon::Close, "fault", "fault"),
         MarkKind::Fenced => (Icon::Fence, "controller", "fenced"),
         MarkKind::Truncated => (Icon::Scissors, "log", "truncated"),

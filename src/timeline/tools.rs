@@ -2,10 +2,10 @@
 
 use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
-use partitura_run::desk::Way;
 use partitura_run::format::capitalised;
 use partitura_run::intent::Intent;
 use partitura_run::landmark::Landmark;
+use partitura_run::playback::Way;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 

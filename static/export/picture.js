@@ -5,7 +5,7 @@
 const LEFT_OUT = `.visually-hidden, .stage-tip, .seeking, .later, .ahead, .choices, button.quiet, .side-title button, .q-hand button,
   .fold-figures, .compared, .groups-rivals, .retries-compare, title`;
 /** These scroll on the screen, and are whole in the file. */
-const ROOMS = ".stage, .groups, .retries, .queues";
+const VIEWS = ".stage, .groups, .retries, .queues";
 const PAINT = ["fill", "stroke", "stroke-width", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "opacity"];
 const FONT = ["font-family", "font-size", "font-weight", "font-style"];
 const SHAPE = ["d", "x", "y", "width", "height", "rx", "cx", "cy", "r", "transform", "viewBox", "text-anchor"];
@@ -33,16 +33,16 @@ export async function png() {
 
 export function svg() {
   const place = document.querySelector(".place-stage");
-  const rooms = [...place.querySelectorAll(ROOMS)].filter((room) => room.clientHeight);
-  if (!rooms.length) throw new Error("No picture is on the screen.");
-  const scrolled = rooms.map((room) => room.scrollTop);
-  for (const room of rooms) room.scrollTop = 0;
+  const views = [...place.querySelectorAll(VIEWS)].filter((view) => view.clientHeight);
+  if (!views.length) throw new Error("No picture is on the screen.");
+  const scrolled = views.map((view) => view.scrollTop);
+  for (const view of views) view.scrollTop = 0;
   const { x, y, width } = boxOf(place);
-  const height = Math.max(...rooms.map((room) => boxOf(room).y + room.scrollHeight)) - y;
+  const height = Math.max(...rooms.map((view) => boxOf(view).y + view.scrollHeight)) - y;
   const file = add(null, "svg", { width, height, viewBox: `${x} ${y} ${width} ${height}` });
   add(file, "rect", { x, y, width, height, fill: getComputedStyle(document.body).backgroundColor });
   drawElement(file, place);
-  rooms.forEach((room, index) => (room.scrollTop = scrolled[index]));
+  views.forEach((view, index) => (view.scrollTop = scrolled[index]));
   return new XMLSerializer().serializeToString(file);
 }
 
@@ -79,7 +79,7 @@ function drawElement(parent, element) {
   if (style.opacity !== "1") parent = add(parent, "g", { opacity: style.opacity });
   drawBox(parent, box, style);
   // An inner `svg` cuts off what sticks out of it.
-  if (style.overflow !== "visible" && !element.matches(ROOMS)) parent = add(parent, "svg", { ...box, viewBox: Object.values(box).join(" ") });
+  if (style.overflow !== "visible" && !element.matches(VIEWS)) parent = add(parent, "svg", { ...box, viewBox: Object.values(box).join(" ") });
   for (const name of ["::before", "::after"]) drawDecoration(parent, box, getComputedStyle(element, name));
   for (const child of element.childNodes) {
     if (child instanceof Text) drawText(parent, child, style);

@@ -111,7 +111,7 @@ function close() {
   if (lessons.mistakesOf(editor.page, editor.lesson, false).length === 0) editor.page.show(lessons.fileOf(editor.lesson).text, 0);
   followsRun = false;
   editor.page.dock();
-  document.querySelector(".walks").focus();
+  document.querySelector(".lessons").focus();
 }
 
 const warning = (text) => element("p", { className: "form-note form-warning" }, text);
@@ -194,7 +194,7 @@ function extendStep() {
   const { page, recorded: step } = editor;
   if (!step) return;
   const { now, speed, room, topic, group } = page.state();
-  const highlight = ["score", "keys"].includes(room) ? undefined : [`room ${room}`];
+  const highlight = ["brokers", "keys"].includes(room) ? undefined : [`room ${room}`];
   Object.assign(step, { run: now > step.at ? Math.ceil((now - step.at) * 1000 - 1e-6) / 1000 : undefined, speed, topic, group, highlight });
 }
 

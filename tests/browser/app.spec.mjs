@@ -161,9 +161,9 @@ test("each step can be opened, with the run at its moment", async ({ page }) => 
     expect(await events(page)).toBeGreaterThan(last);
     last = await events(page);
   }
-  // The last step leads to the next walkthrough.
+  // The last step leads to the next lesson.
   await expect(id(page, "next")).toHaveCount(0);
-  await id(page, "next-walkthrough").click();
+  await id(page, "next-lesson").click();
   await expect(page).toHaveURL(/scenario=where-does-my-key-go/);
   await expect(id(page, "step-number")).toContainText(/step 1/i);
 });

@@ -47,7 +47,7 @@ test("a setting that a step points at is scrolled into view", async ({ page }) =
 });
 
 test("a step marks the lane of its consumer", async ({ page }) => {
-  await openOwn(page, '"room groups", "consumer 4"');
+  await openOwn(page, '"View groups", "consumer 4"');
   await expect(id(page, "groups-lane-c4")).toHaveClass(/pointed/);
   await expect(id(page, "groups-lane-c1")).not.toHaveClass(/pointed/);
 });
@@ -56,7 +56,7 @@ test("the header shows all its buttons at each width", async ({ page }) => {
   await open(page, "./#v1;scenario=acknowledged-invisible;step=1");
   for (const width of [1920, 1701, 1440, 1366, 1280, 1201, 1100, 1121, 1120, 1024, 901, 900, 800, 761, 760, 600, 390]) {
     await page.setViewportSize({ width, height: 900 });
-    for (const name of ["walkthroughs", "room-queue", "play", "share", "help"]) {
+    for (const name of ["lessons", "view-queue", "play", "share", "help"]) {
       await expect(id(page, name), `${name} at ${width}`).toBeInViewport({ ratio: 1 });
     }
     const over = await page.evaluate(() => {

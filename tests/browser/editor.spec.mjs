@@ -79,7 +79,7 @@ test("a lesson is built, recorded, written, previewed, saved, reopened and hande
 test("a copy of a lesson keeps its run and what the forms do not show", async ({ page }) => {
   const report = (file) => partitura("check", file).split("is well")[1];
   await visit(page, "./#v1;scenario=broker-dies");
-  await id(page, "walkthroughs").click();
+  await id(page, "lessons").click();
   await page.getByRole("menuitem", { name: "Edit a copy" }).click();
   await unfold(page, "What happens in the run");
   await press(page, "Remove crash:b3");

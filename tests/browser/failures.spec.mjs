@@ -132,9 +132,9 @@ test("a trial with another setting shows the first ledger next to the new one", 
   await expect(id(page, "ledger-first-sent")).toHaveCount(0);
 });
 
-test("the menu opens another walkthrough, and the browser's back button returns", async ({ page }) => {
+test("the menu opens another lesson, and the browser's back button returns", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup;seed=7;partitions=6");
-  await id(page, "walkthroughs").click();
+  await id(page, "lessons").click();
   await choose(page, /^Why was the goal/);
   await playUntil(page, (expect) => expect(id(page, "row-P3")).toBeVisible());
   await expect(id(page, "row-P4")).toHaveCount(0);

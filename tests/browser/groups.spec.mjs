@@ -55,7 +55,7 @@ test("the tables match the output of Kafka's tool", async ({ page, context }) =>
 
 test("the open tab is in the link, and names open menus", async ({ page }) => {
   await open(page);
-  await id(page, "room-groups").click();
+  await id(page, "view-groups").click();
   await expect(id(page, "groups")).toBeVisible();
   await expect(id(page, "stage")).toHaveCount(0);
   await playUntil(page, (expect) => expect(page.url()).toContain("room=groups"));

@@ -48,8 +48,8 @@ test("a changed lesson is handed out with a task, and the command line plays the
   await expect(id(page, "digest")).toHaveText(digest);
   expect(partitura("run", file, "--until", "5s")).toContain(digest);
 
-  for (const room of ["keys", "score"]) {
-    await id(page, `room-${room}`).click();
+  for (const view of ["keys", "brokers"]) {
+    await id(page, `view-${view}`).click();
     await expect(id(page, "task")).toBeInViewport();
   }
   await set(page, "partitions", 5);
@@ -82,7 +82,7 @@ test("the densest codes can be read from the back row, and a longer link gets no
 test("an opened file is in the link and stays in the list", async ({ page }) => {
   const header = page.locator("header.top");
   const choose = async (name) => {
-    await id(page, "walkthroughs").click();
+    await id(page, "lessons").click();
     await page.getByRole("menuitem", { name }).click();
   };
   await visit(page);

@@ -4,7 +4,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { arrive, expect, expectAccessibleEverywhere, id, open, playUntil, test, value } from "./support.mjs";
 import { millionRows } from "./scenes.mjs";
 
-const room = "./#v1;scenario=world-cup;room=keys";
+const view = "./#v1;scenario=world-cup;room=keys";
 
 /** Enters a number of partitions. */
 async function partitions(page, n) {
@@ -26,11 +26,11 @@ async function drop(page, name, text) {
     },
     [name, text],
   );
-  await id(page, "keys-room").dispatchEvent("drop", { dataTransfer: data });
+  await id(page, "keys-view").dispatchEvent("drop", { dataTransfer: data });
 }
 
 test("a typed key has the partition of Kafka's own classes", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   const rows = (await readFile(new URL("../vectors/murmur2.csv", import.meta.url), "utf8")).trim().split(/\r?\n/);
   // Keys may contain commas, so the bytes, the hash and the ten partitions are read from the end of the line.
   const typed = rows
@@ -52,20 +52,20 @@ test("a typed key has the partition of Kafka's own classes", async ({ page }) =>
   await partitions(page, 8);
   await expect(id(page, "keys-partition")).toHaveText("P4");
   await id(page, "keys-steps").click();
-  await expect(id(page, "keys-room")).toContainText("Bytes 0 to 3: 75 73 65 72");
+  await expect(id(page, "keys-view")).toContainText("Bytes 0 to 3: 75 73 65 72");
 });
 
 test("characters are shown with their bytes", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   await id(page, "keys-key").fill("日é");
   await expect(id(page, "keys-bytes")).toContainText("e6 97 a5");
   await expect(id(page, "keys-bytes")).toContainText("c3 a9");
   await id(page, "keys-key").fill("");
-  await expect(id(page, "keys-room")).toContainText("an empty key is a key");
+  await expect(id(page, "keys-view")).toContainText("an empty key is a key");
 });
 
 test("there is a warning if two services would put a key on different partitions", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   await id(page, "keys-key").fill("user-1");
   await partitions(page, 7);
   await expect(id(page, "keys-clients")).toContainText("consistent_random");
@@ -74,7 +74,7 @@ test("there is a warning if two services would put a key on different partitions
 });
 
 test("each client is listed with its partition for the key, and can be searched for", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   await id(page, "keys-key").fill("user-2");
   await partitions(page, 6);
   const places = id(page, "keys-places").locator("details");
@@ -92,7 +92,7 @@ test("each client is listed with its partition for the key, and can be searched 
 });
 
 test("a number and its text are different keys, and the link has the encoding", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   await partitions(page, 6);
   await id(page, "keys-key").fill("42");
   await expect(id(page, "keys-partition")).toHaveText("P4");
@@ -109,7 +109,7 @@ test("a number and its text are different keys, and the link has the encoding", 
 
 test("the open tab is in the link, and can be opened and closed", async ({ page }) => {
   await open(page);
-  await id(page, "room-keys").click();
+  await id(page, "view-keys").click();
   await expect(id(page, "stage")).toHaveCount(0);
   await id(page, "keys-key").fill("my key");
   await playUntil(page, (expect) => expect(page.url()).toContain("room=keys;room.key=my%20key"));
@@ -117,20 +117,20 @@ test("the open tab is in the link, and can be opened and closed", async ({ page 
   await page.goto("about:blank");
   await open(page, address);
   await expect(id(page, "keys-key")).toHaveValue("my key");
-  await id(page, "room-score").click();
+  await id(page, "view-brokers").click();
   await expect(id(page, "stage")).toBeVisible();
   await playUntil(page, (expect) => expect(page.url()).not.toContain("room="));
 });
 
 test("without data the Keys tab shows the keys of the open run", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   await expect(id(page, "keys-top").locator("tr")).not.toHaveCount(0);
   await expect(id(page, "keys-P0")).toBeVisible();
   await expect(id(page, "keys-hottest")).toContainText("of the load");
 });
 
 test("pasted keys are counted, and a frequent key makes its partition hot", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   await id(page, "keys-own").click();
   await partitions(page, 6);
   await id(page, "keys-paste").fill(["user-1", "user-1", "user-1", "user-1", "a", "b"].join("\n"));
@@ -141,7 +141,7 @@ test("pasted keys are counted, and a frequent key makes its partition hot", asyn
 });
 
 test("a dropped file is read with the selected column, and its bad rows are shown", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   await id(page, "keys-own").click();
   await drop(page, "clicks.csv", "ad,clicks\nad-1,60\nad-2,lots\nad-2,20\nad-3,20\n");
   await expect(id(page, "keys-file-name")).toHaveText("clicks.csv");
@@ -158,7 +158,7 @@ test("a dropped file is read with the selected column, and its bad rows are show
 });
 
 test("a file without text or without rows is refused, and the page still works", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   await id(page, "keys-own").click();
   await choose(page, "picture.png", "\x89PNG\r\n\x1a\n\0\0\0\rIHDR");
   await expect(id(page, "keys-problem")).toContainText("not a text file");
@@ -172,7 +172,7 @@ test("a file without text or without rows is refused, and the page still works",
 });
 
 test("another number of partitions moves keys, and the change can be played on the stage", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   await id(page, "keys-m").fill("8");
   await id(page, "keys-m").press("Enter");
   await expect(id(page, "keys-moved")).toContainText("%");
@@ -184,7 +184,7 @@ test("another number of partitions moves keys, and the change can be played on t
 });
 
 test("for records without a key, two partitioners can be compared with one click", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   await id(page, "without-adaptive").click();
   // The link opens in a later task of the browser, so the frames must come after that.
   await expect(id(page, "title-right")).toHaveText("partitioner.class = uniform-sticky");
@@ -195,7 +195,7 @@ test("for records without a key, two partitioners can be compared with one click
 });
 
 test("the user's own keys become the workload of the run", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   await id(page, "keys-own").click();
   await id(page, "keys-paste").fill("anna\nanna\nanna\nbert\n");
   await expect(id(page, "keys-summary")).toContainText("2 keys");
@@ -206,7 +206,7 @@ test("the user's own keys become the workload of the run", async ({ page }) => {
 });
 
 test("a million rows are read in short turns, without a request to the network", async ({ page }, info) => {
-  await open(page, room);
+  await open(page, view);
   await id(page, "keys-own").click();
   const file = info.outputPath("million.csv");
   const text = millionRows();
@@ -233,7 +233,7 @@ test("a million rows are read in short turns, without a request to the network",
 });
 
 test("the Keys tab is accessible, and the page cannot be scrolled sideways", async ({ page }) => {
-  await open(page, room);
+  await open(page, view);
   await id(page, "keys-own").click();
   await id(page, "keys-paste").fill("a\na\na\nb\n");
   await playUntil(page, (expect) => expect(id(page, "keys-summary")).toBeVisible());
@@ -242,7 +242,7 @@ test("the Keys tab is accessible, and the page cannot be scrolled sideways", asy
 
 test("the Keys tab works from the keyboard", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup");
-  await id(page, "room-keys").focus();
+  await id(page, "view-keys").focus();
   await page.keyboard.press("Enter");
   await id(page, "keys-key").focus();
   await page.keyboard.press("Control+A");

@@ -124,7 +124,7 @@ test("the last step has a summary of three sentences, and leads to the next ques
   await visit(page, `${LEADER_DIES};step=4`);
   await atEachSize(page, async () => {
     await expect(id(page, "remember").getByRole("listitem")).toHaveCount(3);
-    await expect(page.locator(".walk-next")).toContainText("What does acks=all really buy?");
+    await expect(page.locator(".lesson-next")).toContainText("What does acks=all really buy?");
     await expectNothingSticksOut(page);
   });
 });

@@ -1,4 +1,4 @@
-// The room Log: segments, transactions and readers, and the calls that a person makes there.
+// The view Log: segments, transactions and readers, and the calls that a person makes there.
 
 import { readFileSync } from "node:fs";
 import { arrive, expect, expectAccessibleEverywhere, id, open, playFast, playUntil, test } from "./support.mjs";
@@ -42,7 +42,7 @@ test("a person kills the application between two of its calls", async ({ page })
   await expect(application.getByRole("button")).toHaveText(["Start again"]);
 });
 
-test("the room is accessible in both themes, on a laptop and on a phone", async ({ page }) => {
+test("the view is accessible in both themes, on a laptop and on a phone", async ({ page }) => {
   await open(page, "./#v1;scenario=died-in-transaction;room=log;at=12.000");
   await id(page, "files-invoices-0-B3").click();
   await expectAccessibleEverywhere(page);

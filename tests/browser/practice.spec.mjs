@@ -83,7 +83,7 @@ test("Show me plays the run without another guess, and leads back to the answer,
   await visit(page, "./#v1;scenario=said-twice;step=3");
   await expect(id(page, "question")).toBeVisible();
   await expect(page.locator(".proof")).toHaveCount(0);
-  await id(page, "walkthroughs").click();
+  await id(page, "lessons").click();
   await page.getByRole("menuitem", { name: "Cheat sheet" }).click();
   await expect(title(page)).toHaveText("Kafka cheat sheet");
 });

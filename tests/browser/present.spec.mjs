@@ -78,7 +78,7 @@ test("pointing opens nothing, the pointer has a halo, and the view is remembered
   await expect(id(page, "clock")).toHaveText("00:04.000");
 });
 
-test("type has 1/40 of the height in each room, and with two runs side by side", async ({ page }) => {
+test("type has 1/40 of the height in each view, and with two runs side by side", async ({ page }) => {
   await present(page, PAIR);
   await expectReadable(page);
   for (const run of await page.locator(".slide-run").all()) await expect(run.locator(".consumer .of-lag")).toHaveCount(6);
@@ -150,7 +150,7 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
   await id(page, "fold-figures").click();
   await expect.poll(height).toBeGreaterThan(before);
 
-  // 1280x720 with a zoom of 150 %: more room does not take the lag away.
+  // 1280x720 with a zoom of 150 %: more space does not take the lag away.
   await page.setViewportSize({ width: 853, height: 480 });
   await visit(page, "./#v1;scenario=celebrity-ad;step=2");
   await expect(page.locator(".consumer .of-lag")).toHaveCount(6);

@@ -5,7 +5,7 @@ import { arrive, expect, expectAccessibleEverywhere, id, open, playUntil, test, 
 const run = "./#v1;scenario=world-cup;partitions=2;rate=60;processing.ms=1";
 const topics = `${run};failure.policy=retry-topics;retry.delays.ms=2000,5000`;
 /** Opens the Retries tab with the run at this second. */
-const room = async (page, settings, at, actions = "") => {
+const view = async (page, settings, at, actions = "") => {
   await open(page, `${settings};at=${at}.000;room=retries${actions}`);
   await expect(id(page, "clock")).toHaveText(new RegExp(`^00:${String(at).padStart(2, "0")}`));
 };
@@ -19,7 +19,7 @@ async function playTo(page, at) {
 }
 
 test("records that fail in an outage are processed in the first retry topic when they are due", async ({ page }) => {
-  await room(page, topics, 5, ";@4.000=downstream:down;@5.000=downstream:up");
+  await view(page, topics, 5, ";@4.000=downstream:down;@5.000=downstream:up");
   expect(await value(id(page, "flow-retry-1-waiting"))).toBeGreaterThan(20);
   const first = id(page, "flow-retry-1");
   await expect(first).toContainText(/next\s*due in [01]\.\d s/);
@@ -33,7 +33,7 @@ test("records that fail in an outage are processed in the first retry topic when
 });
 
 test("a poison record becomes a dead letter, and is processed after the bug is fixed", async ({ page }) => {
-  await room(page, `${topics};poison=offset:1:20`, 16);
+  await view(page, `${topics};poison=offset:1:20`, 16);
   expect(await value(id(page, "flow-dlq-waiting"))).toBe(1);
   const letter = id(page, "dead-letter");
   await expect(letter).toContainText("PoisonRecord");
@@ -74,7 +74,7 @@ test("a step opens the journey of its record, and on a phone the text comes befo
 
 test("all dead letters can be sent back at once, and poison records return", async ({ page }) => {
   const several = "poison=offset:1:20,offset:1:24,offset:0:20";
-  await room(page, `${topics};${several}`, 16);
+  await view(page, `${topics};${several}`, 16);
   await expect(id(page, "dead-letter")).toHaveCount(3);
   await id(page, "redrive-all").click();
   await playTo(page, 17);
@@ -89,7 +89,7 @@ test("all dead letters can be sent back at once, and poison records return", asy
 });
 
 test("with failure.policy=stop a partition is blocked, and the tab shows at which record", async ({ page }) => {
-  await room(page, `${run};failure.policy=stop;poison=offset:1:20`, 10);
+  await view(page, `${run};failure.policy=stop;poison=offset:1:20`, 10);
   await expect(id(page, "stand")).toHaveCount(1);
   await expect(id(page, "stand")).toContainText("P1 is blocked at offset 20");
   expect(await value(id(page, "behind"))).toBeGreaterThan(20);
@@ -104,7 +104,7 @@ test("with failure.policy=stop a partition is blocked, and the tab shows at whic
 });
 
 test("without failures the tab suggests one, and a click causes it", async ({ page }) => {
-  await room(page, topics, 4);
+  await view(page, topics, 4);
   await expect(id(page, "retries-empty")).toContainText("Nothing has failed");
   await id(page, "make-outage").click();
   await expect(id(page, "downstream-up")).toBeVisible();
@@ -118,12 +118,12 @@ test("without failures the tab suggests one, and a click causes it", async ({ pa
 
 test("the open tab is in the link, and works from the keyboard", async ({ page }) => {
   await open(page, run);
-  await id(page, "room-retries").focus();
+  await id(page, "view-retries").focus();
   await page.keyboard.press("Enter");
   await expect(id(page, "retries")).toBeVisible();
   await expect(id(page, "stage")).toHaveCount(0);
   await playUntil(page, (expect) => expect(page.url()).toContain("room=retries"));
-  await room(page, topics, 5, ";@4.000=downstream:down");
+  await view(page, topics, 5, ";@4.000=downstream:down");
   const cell = id(page, "flow-retry-1").locator(".flow-cell").first();
   await cell.focus();
   await page.keyboard.press("Enter");
@@ -133,7 +133,7 @@ test("the open tab is in the link, and works from the keyboard", async ({ page }
 });
 
 test("the Retries tab is accessible, and the page cannot be scrolled sideways", async ({ page }) => {
-  await room(page, `${topics};poison=offset:1:20`, 16, ";@15.000=downstream:down");
+  await view(page, `${topics};poison=offset:1:20`, 16, ";@15.000=downstream:down");
   await id(page, "dead-letter").first().locator(".retries-record").click();
   await expect(id(page, "journey-place")).toHaveCount(4);
   await expectAccessibleEverywhere(page);

@@ -21,7 +21,7 @@ for (const [width, height] of sizes) {
       await expect(question(page, "What happens when a leader dies?")).toContainText(/\d min/);
       await expectNothingSticksOut(page);
       const below = await page.evaluate(() => document.documentElement.scrollHeight - document.getElementById("start").offsetHeight);
-      expect(below, "empty room at the end of the page").toBeLessThanOrEqual(1);
+      expect(below, "empty space at the end of the page").toBeLessThanOrEqual(1);
       await expectAccessible(page);
     });
   });
@@ -77,7 +77,7 @@ test("the path for an interview connects the most frequent questions", async ({ 
   await question(page, "30 minutes before an interview").click();
   await expect(id(page, "step-number")).toContainText("Question 1 of 9");
   await visit(page, "./#v1;scenario=broker-dies;path=interview;step=4");
-  await id(page, "next-walkthrough").click();
+  await id(page, "next-lesson").click();
   await expect(page).toHaveURL(/scenario=what-acks-buys;path=interview/);
 });
 

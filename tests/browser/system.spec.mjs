@@ -1,4 +1,4 @@
-// The room System: the flow of records, the systems around Kafka, and what a person can do to them.
+// The view System: the flow of records, the systems around Kafka, and what a person can do to them.
 
 import { arrive, expect, expectAccessibleEverywhere, id, open, playFast, playUntil, test, visit } from "./support.mjs";
 
@@ -48,7 +48,7 @@ test("a term leads to the moment that shows it, also with the keyboard", async (
   await expect(page.getByRole("tooltip")).toContainText(/^consumer group/);
 });
 
-test("the room is accessible in both themes, on a laptop and on a phone", async ({ page }) => {
+test("the view is accessible in both themes, on a laptop and on a phone", async ({ page }) => {
   await open(page, "./#v1;scenario=which-broker;alerts=on;room=system;at=15.000");
   await expectAccessibleEverywhere(page);
 });

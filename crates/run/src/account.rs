@@ -1,4 +1,4 @@
-//! What is kept of a run for the timeline, the panel and the rooms.
+//! What is kept of a run for the timeline, the panel and the spaces.
 
 pub mod milestones;
 pub mod reading;

@@ -1,15 +1,15 @@
-//! Attaches the console's terminal to a session.
+//! Attaches the console's terminal to a run.
 
 use crate::link::{Link, Origin};
-use crate::{Plan, Session};
-use partitura_console::Run;
+use crate::{Plan, Run};
+use partitura_console::Run as TerminalRun;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, World};
 use std::rc::Rc;
 
 /// A run without a picture, for `partitura console`.
 pub struct ConsoleRun {
-    session: Session,
+    run: Run,
     origin: Option<Rc<Origin>>,
 }
 
@@ -22,8 +22,8 @@ impl ConsoleRun {
         let mut plan = link.plan(link.lesson());
         let at_us = link.at_us.or(plan.actions.last().map(|last| last.at_us)).unwrap_or(0);
         plan.actions.retain(|action| action.at_us <= at_us);
-        let (session, origin) = (Session::open(plan)?, link.origin.clone());
-        let mut run = Self { session, origin };
+        let (run, origin) = (Run::open(plan)?, link.origin.clone());
+        let mut run = Self { run, origin };
         run.wait(at_us);
         Ok(run)
     }
@@ -34,28 +34,28 @@ impl ConsoleRun {
     /// The file's mistakes, or why it cannot be played.
     pub fn of_file(text: &str) -> Result<Self, String> {
         let origin = Origin::of_file(text).map_err(|errors| errors.to_string())?;
-        let session = Session::open(Plan::of(origin.scenario.clone()))?;
+        let run = Run::open(Plan::of(origin.scenario.clone()))?;
         let origin = Some(Rc::new(origin));
-        Ok(Self { session, origin })
+        Ok(Self { run, origin })
     }
 
     /// Lets this much time pass.
     pub fn wait(&mut self, time_us: Micros) {
-        self.session.run(self.session.now() + time_us, || true);
+        self.run.advance_to(self.run.now() + time_us, || true);
     }
 }
 
-impl Run for ConsoleRun {
+impl TerminalRun for ConsoleRun {
     fn world(&self) -> &World {
-        self.session.world()
+        self.run.world()
     }
 
     fn act(&mut self, command: Command) -> Result<(), String> {
-        self.session.act(command)
+        self.run.act(command)
     }
 
     fn link(&self) -> Result<String, String> {
-        let mut link = Link::of_plan(self.session.plan(), None, Some(self.session.now()));
+        let mut link = Link::of_plan(self.run.plan(), None, Some(self.run.now()));
         link.origin.clone_from(&self.origin);
         let fragment = link.to_fragment().map_err(|why| format!("There is no link: {why}."))?;
         Ok(format!("#{fragment}"))

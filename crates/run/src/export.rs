@@ -2,7 +2,7 @@
 //!
 //! The run on the page keeps only its latest events. So an export plays the run again, and gives out the file in pieces.
 
-use crate::{Plan, Session};
+use crate::{Plan, Run};
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::observe::{Measure, Of};
 use partitura_engine::sim::{Selection, World};
@@ -39,16 +39,16 @@ const LINE_EVERY_US: Micros = 1_000_000;
 impl Export {
     /// From the start to the end of the scenario, or further if the person has played or acted beyond that.
     /// `Err` says why the run cannot be played.
-    pub fn of(session: &Session, furthest_us: Micros, format: Format) -> Result<Self, String> {
-        let plan = session.plan().clone();
+    pub fn of(run: &Run, furthest_us: Micros, format: Format) -> Result<Self, String> {
+        let plan = run.plan().clone();
         let acted_us = plan.actions.last().map_or(0, |action| action.at_us);
         Ok(Self {
             format,
-            selection: session.selection().clone(),
+            selection: run.selection().clone(),
             world: World::new(&plan.setup()?),
             done: 0,
             written: 0,
-            shown_us: session.now(),
+            shown_us: run.now(),
             end_us: plan.scenario.until_us.max(furthest_us).max(acted_us),
             line_us: Some(0),
             plan,
@@ -117,25 +117,25 @@ mod tests {
     use std::rc::Rc;
 
     /// A run of 40 s with a crash by hand, at that moment.
-    fn changed_run(now_us: Micros) -> Session {
-        let mut session = Session::open(Plan::of(Rc::new(Scenario::built_in("broker-dies").unwrap()))).unwrap();
-        session.run(4_000_000, || true);
-        session.act(parse_action("crash:b2").unwrap()).unwrap();
-        session.run(now_us, || true);
-        session
+    fn changed_run(now_us: Micros) -> Run {
+        let mut run = Run::open(Plan::of(Rc::new(Scenario::built_in("broker-dies").unwrap()))).unwrap();
+        run.advance_to(4_000_000, || true);
+        run.act(parse_action("crash:b2").unwrap()).unwrap();
+        run.advance_to(now_us, || true);
+        run
     }
 
-    fn file(session: &Session, format: Format) -> String {
-        let mut export = Export::of(session, session.now(), format).unwrap();
+    fn file(run: &Run, format: Format) -> String {
+        let mut export = Export::of(run, run.now(), format).unwrap();
         std::iter::from_fn(|| export.piece()).collect()
     }
 
     #[test]
     fn the_trace_has_all_events_although_the_run_has_forgotten_the_first() {
-        let session = changed_run(60_500_000);
-        let (trace, names) = (session.world().trace(), session.world().names());
+        let run = changed_run(60_500_000);
+        let (trace, names) = (run.world().trace(), run.world().names());
         assert!(trace.get(1).is_none());
-        let file = file(&session, Format::Trace);
+        let file = file(&run, Format::Trace);
         assert_eq!(file.lines().count() as u64, trace.count());
         for (line, event) in file.lines().rev().zip(trace.since(0).rev()) {
             assert_eq!(line, event_json(event, &names));
@@ -144,12 +144,12 @@ mod tests {
 
     #[test]
     fn the_figures_have_each_second_and_the_moment_on_the_page() {
-        let session = changed_run(7_250_000);
-        let file = file(&session, Format::Figures);
+        let run = changed_run(7_250_000);
+        let file = file(&run, Format::Figures);
         let mut reader = csv::Reader::from_reader(file.as_bytes());
         let lines: Vec<Vec<u64>> = reader.deserialize().map(Result::unwrap).collect();
         assert_eq!((lines.len(), lines[8][0], lines[41][0]), (42, 7_250_000, 40_000_000));
         let named = reader.headers().unwrap().iter().zip(lines[8].iter().copied());
-        assert_eq!(named.skip(1).collect::<Vec<_>>(), Measure::of_run(session.focus()));
+        assert_eq!(named.skip(1).collect::<Vec<_>>(), Measure::of_run(run.focus()));
     }
 }

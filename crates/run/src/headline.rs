@@ -209,15 +209,15 @@ fn told(event: &Event, words: &Words) -> Option<(u8, Tone, String)> {
 
 #[cfg(test)]
 mod tests {
-    use crate::{Plan, Session};
+    use crate::{Plan, Run};
     use partitura_lesson::Scenario;
     use std::rc::Rc;
 
     fn headline(id: &str, step: usize, at_us: u64) -> String {
-        let mut session = Session::open(Plan::of(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
-        session.open_step(step);
-        assert!(session.run(at_us, || true));
-        session.account().headline().unwrap().text.clone()
+        let mut run = Run::open(Plan::of(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
+        run.open_step(step);
+        assert!(run.advance_to(at_us, || true));
+        run.account().headline().unwrap().text.clone()
     }
 
     #[test]

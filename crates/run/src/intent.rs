@@ -1,14 +1,14 @@
 //! What a person can do with the run on the screen.
 
-use crate::desk::Way;
 use crate::guess::Given;
 use crate::landmark::Landmark;
+use crate::playback::Way;
 use crate::{On, Plan, Side};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, Selection};
 use partitura_lesson::Speed;
 
-/// An action on the run. Clicks and keys create it, and the desk carries it out or says why not.
+/// An action on the run. Clicks and keys create it, and the playback carries it out or says why not.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Intent {
     TogglePlay,

@@ -4,7 +4,7 @@ use crate::account::Account;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
 
-/// The state of a session after everything that is due at one moment.
+/// The state of a run after everything that is due at one moment.
 pub(super) struct Keyframe {
     pub(super) world: World,
     /// Number of the plan's actions that are done.

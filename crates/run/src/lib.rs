@@ -8,7 +8,6 @@ mod table;
 
 pub mod account;
 pub mod console;
-pub mod desk;
 pub mod export;
 pub mod format;
 pub mod guess;
@@ -24,6 +23,7 @@ pub mod link;
 pub mod outlook;
 pub mod pair;
 pub mod plan;
+pub mod playback;
 pub mod player;
 mod record_name;
 mod scripted;
@@ -52,7 +52,7 @@ use std::rc::Rc;
 use travel::Travel;
 
 /// A run: its plan, and the world that the plan has led to.
-pub struct Session {
+pub struct Run {
     plan: Plan,
     setup: Rc<Setup>,
     world: World,
@@ -69,7 +69,7 @@ pub struct Session {
 /// Inputs that the world handles between two looks at the wall clock and at new events.
 const SLICE: u32 = 256;
 
-impl Session {
+impl Run {
     /// Starts the run of a plan, or says why that is impossible.
     pub fn open(plan: Plan) -> Result<Self, String> {
         let setup = Rc::new(plan.setup()?);
@@ -144,7 +144,7 @@ impl Session {
     }
 
     /// Advances the run up to `target`, inclusive, while `may_go_on` allows. Returns whether it got there.
-    pub fn run(&mut self, target: Micros, mut may_go_on: impl FnMut() -> bool) -> bool {
+    pub fn advance_to(&mut self, target: Micros, mut may_go_on: impl FnMut() -> bool) -> bool {
         loop {
             let is_there = self.run_slice(target);
             if self.travel.keyframes.is_due(&self.world) {
@@ -180,7 +180,7 @@ impl Session {
             let next = self.world.next_event_at();
             let action = self.next_action();
             if action.is_some_and(|at| next.is_none_or(|next| next > at)) {
-                self.run(action.unwrap_or_default(), || false);
+                self.advance_to(action.unwrap_or_default(), || false);
             } else if !self.world.step() {
                 return false;
             }
@@ -279,7 +279,7 @@ impl Session {
     /// Handles everything that is due in this microsecond, so that a replay can find the moment.
     pub fn settle(&mut self) {
         let now = self.now();
-        while !self.run(now, || true) {}
+        while !self.advance_to(now, || true) {}
     }
 
     /// The value of a setting at this moment, after all commands.

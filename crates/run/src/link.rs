@@ -17,7 +17,7 @@ pub use origin::{Origin, Task};
 pub use problem::{LinkProblem, LinkTooLong};
 pub use versus::Versus;
 
-use crate::view_id::Room;
+use crate::view_id::ViewId;
 use crate::{Action, Plan};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::{ScopedSetting, Setting, Setup};
@@ -47,13 +47,13 @@ pub struct Link {
     pub versus: Option<Versus>,
     /// The topic and the group that are shown.
     pub selection: Selection,
-    /// The room that is looked at.
-    pub room: Room,
-    /// The key that is typed in the room of the keys, empty for the hottest; the record that is followed in that of the
+    /// The view that is looked at.
+    pub view_id: ViewId,
+    /// The key that is typed in the view of the keys, empty for the hottest; the record that is followed in that of the
     /// retries, empty for none.
-    pub room_key: String,
-    /// How the key in the room of the keys is written.
-    pub room_as: KeyEncoding,
+    pub view_key: String,
+    /// How the key in the view of the keys is written.
+    pub view_as: KeyEncoding,
     /// Whether the lesson is one of those before an interview, which lead to each other.
     pub before_interview: bool,
 }
@@ -77,9 +77,9 @@ impl Link {
             at_us: None,
             versus: None,
             selection: Selection::default(),
-            room: Room::Score,
-            room_key: String::new(),
-            room_as: KeyEncoding::Text,
+            view_id: ViewId::Brokers,
+            view_key: String::new(),
+            view_as: KeyEncoding::Text,
             before_interview: false,
         }
     }
@@ -97,9 +97,9 @@ impl Link {
             at_us,
             versus: None,
             selection: Selection::default(),
-            room: Room::Score,
-            room_key: String::new(),
-            room_as: KeyEncoding::Text,
+            view_id: ViewId::Brokers,
+            view_key: String::new(),
+            view_as: KeyEncoding::Text,
             before_interview: false,
         }
     }

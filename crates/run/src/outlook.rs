@@ -1,6 +1,6 @@
 //! What a change will lead to. A copy of the run is played out of sight until there is a result.
 
-use crate::Session;
+use crate::Run;
 use crate::headline::Headline;
 use partitura_engine::base::{EventId, Micros, NodeId, TopicId};
 use partitura_engine::sim::Command;
@@ -8,7 +8,7 @@ use partitura_engine::trace::{CommandFact, Event, Fact, GroupStateName, ProcessF
 
 /// The same run, played ahead.
 pub struct Outlook {
-    session: Session,
+    run: Run,
     awaited: Awaited,
     /// The time of the change.
     since_us: Micros,
@@ -59,10 +59,10 @@ impl Outlook {
     const SOON_US: Micros = 500_000;
 
     /// `None` if the change has no late result. `shown` has just made the change.
-    pub fn new(shown: &mut Session, command: &Command) -> Option<Self> {
+    pub fn new(shown: &mut Run, command: &Command) -> Option<Self> {
         Some(Self {
             awaited: Awaited::of(command)?,
-            session: shown.fork(),
+            run: shown.fork(),
             since_us: shown.now(),
             seen: shown.world().trace().count(),
             found: None,
@@ -79,12 +79,12 @@ impl Outlook {
         /// Virtual time between two looks at new events.
         const SLICE_US: Micros = 50_000;
         let end = self.since_us + Self::HORIZON_US;
-        while self.session.now() < end {
-            let slice_end = (self.session.now() / SLICE_US + 1) * SLICE_US;
-            if !self.session.run(slice_end, &mut may_go_on) {
+        while self.run.now() < end {
+            let slice_end = (self.run.now() / SLICE_US + 1) * SLICE_US;
+            if !self.run.advance_to(slice_end, &mut may_go_on) {
                 return true;
             }
-            let (world, topic) = (self.session.focus(), self.session.focus().topic_id());
+            let (world, topic) = (self.run.focus(), self.run.focus().topic_id());
             let mut news = world.trace().since(self.seen);
             if let Some(event) = news.find(|event| self.awaited.is(event, topic) && world.concerns(event)) {
                 // An earlier result is visible without help.
@@ -112,16 +112,16 @@ mod tests {
 
     /// The result of an action, and the time until it.
     fn outlook(id: &str, at_us: Micros, action: &str) -> Option<(Micros, String)> {
-        let mut session = Session::open(Plan::of(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
-        session.run(at_us, || true);
+        let mut run = Run::open(Plan::of(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
+        run.advance_to(at_us, || true);
         let command = parse_action(action).unwrap();
-        session.act(command.clone()).unwrap();
-        let mut outlook = Outlook::new(&mut session, &command)?;
+        run.act(command.clone()).unwrap();
+        let mut outlook = Outlook::new(&mut run, &command)?;
         while outlook.play(|| false) {}
         let found = outlook.found()?;
-        session.run(found.at_us, || true);
+        run.advance_to(found.at_us, || true);
         assert_eq!(
-            session.account().headline().unwrap().text,
+            run.account().headline().unwrap().text,
             found.text,
             "the run itself comes there, too"
         );

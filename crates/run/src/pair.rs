@@ -1,6 +1,6 @@
 //! Plays two runs in step. Callers always find both at the same virtual time.
 
-use crate::Session;
+use crate::Run;
 use partitura_engine::base::Micros;
 
 /// The longest stretch of virtual time by which one run leads before the other follows. A quiet run can skip a long
@@ -12,11 +12,11 @@ const STRIDE_US: Micros = 20_000;
 ///
 /// The left run goes first, for one time slice or one stride, whichever is shorter. The right run then follows to the
 /// same time. The division into slices does not affect the result of either run.
-pub fn run(left: &mut Session, right: &mut Session, target: Micros, mut may_go_on: impl FnMut() -> bool) -> bool {
+pub fn run(left: &mut Run, right: &mut Run, target: Micros, mut may_go_on: impl FnMut() -> bool) -> bool {
     loop {
         let stop = left.now().saturating_add(STRIDE_US).min(target);
-        let there = left.run(stop, || false);
-        right.run(left.now(), || true);
+        let there = left.advance_to(stop, || false);
+        right.advance_to(left.now(), || true);
         if there && stop == target {
             return true;
         }
@@ -28,7 +28,7 @@ pub fn run(left: &mut Session, right: &mut Session, target: Micros, mut may_go_o
 
 /// Plays the next step of either run. The other run follows to the same time. Returns `false` if
 /// neither run has any events left.
-pub fn step(left: &mut Session, right: &mut Session) -> bool {
+pub fn step(left: &mut Run, right: &mut Run) -> bool {
     // Events that are due now come first. An earlier step on one side may have left some.
     let is_rights = match (left.next_at(), right.next_at()) {
         (Some(l), Some(r)) => r < l,
@@ -39,8 +39,8 @@ pub fn step(left: &mut Session, right: &mut Session) -> bool {
         return false;
     }
     let now = first.now().max(second.now());
-    first.run(now, || true);
-    second.run(now, || true);
+    first.advance_to(now, || true);
+    second.advance_to(now, || true);
     true
 }
 
@@ -60,15 +60,15 @@ mod tests {
         plan
     }
 
-    fn digest(session: &Session) -> (Micros, u64) {
-        (session.now(), session.world().trace().digest())
+    fn digest(run: &Run) -> (Micros, u64) {
+        (run.now(), run.world().trace().digest())
     }
 
     #[test]
     fn two_runs_in_step_equal_the_same_runs_alone_and_stay_at_the_same_time() {
         // The right run has ten times as many records, and the left run has quiet stretches.
         let plans = [plan("rate", "100"), plan("rate", "1000")];
-        let [mut left, mut right] = plans.clone().map(|plan| Session::open(plan).unwrap());
+        let [mut left, mut right] = plans.clone().map(|plan| Run::open(plan).unwrap());
         let mut frames = 0;
         while !run(&mut left, &mut right, 3 * SECOND, || false) {
             assert_eq!(left.now(), right.now());
@@ -76,8 +76,8 @@ mod tests {
         }
         assert!(frames > 100, "in slices");
         let alone = plans.map(|plan| {
-            let mut alone = Session::open(plan).unwrap();
-            alone.run(3 * SECOND, || true);
+            let mut alone = Run::open(plan).unwrap();
+            alone.advance_to(3 * SECOND, || true);
             digest(&alone)
         });
         assert_eq!([digest(&left), digest(&right)], alone);
@@ -86,9 +86,8 @@ mod tests {
 
     #[test]
     fn a_step_advances_one_run_and_the_other_follows() {
-        let [mut left, mut right] =
-            [plan("rate", "100"), plan("rate", "1000")].map(|plan| Session::open(plan).unwrap());
-        let events = |left: &Session, right: &Session| [left, right].map(|s| s.world().trace().count());
+        let [mut left, mut right] = [plan("rate", "100"), plan("rate", "1000")].map(|plan| Run::open(plan).unwrap());
+        let events = |left: &Run, right: &Run| [left, right].map(|s| s.world().trace().count());
         run(&mut left, &mut right, SECOND, || true);
         for _ in 0..300 {
             let before = events(&left, &right);

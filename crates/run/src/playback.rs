@@ -1,4 +1,4 @@
-//! The run or two runs on the desk, the player, and the position in the lesson. It carries out every [`Intent`].
+//! The run or two runs on the screen, the player, and the position in the lesson. It carries out every [`Intent`].
 
 mod branch;
 mod lesson;
@@ -18,16 +18,16 @@ use crate::intent::Intent;
 use crate::link::Link;
 use crate::outlook::Outlook;
 use crate::player::Player;
-use crate::{Change, On, Session, Sides, pair};
+use crate::{Change, On, Run, Sides, pair};
 use partitura_engine::base::{Micros, ShortMap};
 use partitura_lesson::{Speed, Step};
 use std::rc::Rc;
 
 const SKIP_US: Micros = 5_000_000;
 
-pub struct Desk {
+pub struct Playback {
     /// With a right one while two runs are compared. Both are always at the same moment.
-    sessions: Sides<Session>,
+    runs: Sides<Run>,
     /// The runs that a changed setting applies to.
     on: On,
     player: Player,
@@ -50,7 +50,7 @@ pub struct Desk {
     /// Why settings could not be changed, by name.
     problems: ShortMap<&'static str, String>,
     /// Counts the runs. Nothing that was drawn of one holds for the next.
-    runs: u64,
+    run_number: u64,
     jumps: u64,
     /// What lies ahead after a jump back.
     seen: Option<Rc<time::Seen>>,
@@ -88,29 +88,29 @@ pub enum Answer {
     Refused(String),
 }
 
-impl Desk {
+impl Playback {
     /// At the first step of the lesson, or at the start of the run.
-    pub fn new(session: Session) -> Self {
-        let mut desk = Self::empty(session);
-        desk.go_to_step(0);
-        desk
+    pub fn new(run: Run) -> Self {
+        let mut playback = Self::empty(run);
+        playback.go_to_step(0);
+        playback
     }
 
     /// At the step and the moment of a link, as far as the link names them.
-    pub fn at(session: Session, step: Option<usize>, at_us: Option<Micros>) -> Self {
-        let mut desk = Self::empty(session);
-        desk.go_to_step(step.unwrap_or(0));
+    pub fn at(run: Run, step: Option<usize>, at_us: Option<Micros>) -> Self {
+        let mut playback = Self::empty(run);
+        playback.go_to_step(step.unwrap_or(0));
         if let Some(at_us) = at_us {
-            desk.pass_if_later(at_us);
-            desk.pause_at = None;
-            desk.go_to(at_us, false);
+            playback.pass_if_later(at_us);
+            playback.pause_at = None;
+            playback.go_to(at_us, false);
         }
-        desk
+        playback
     }
 
-    fn empty(session: Session) -> Self {
+    fn empty(run: Run) -> Self {
         Self {
-            sessions: Sides::alone(session),
+            runs: Sides::alone(run),
             on: On::Both,
             player: Player::new(Speed::Permille(50)),
             step: 0,
@@ -123,7 +123,7 @@ impl Desk {
             outlook: None,
             ahead: None,
             problems: ShortMap::new(),
-            runs: 0,
+            run_number: 0,
             jumps: 0,
             seen: None,
             branches: Vec::new(),
@@ -135,23 +135,23 @@ impl Desk {
         }
     }
 
-    /// Continues to count the runs of the desk that this one replaces.
+    /// Continues to count the runs of the playback that this one replaces.
     pub fn after(mut self, before: &Self) -> Self {
-        self.runs += before.runs + 1;
+        self.run_number += before.run_number + 1;
         self
     }
 
     /// The left one of two.
-    pub fn session(&self) -> &Session {
-        &self.sessions.left
+    pub fn run(&self) -> &Run {
+        &self.runs.left
     }
 
-    pub fn sessions(&self) -> &Sides<Session> {
-        &self.sessions
+    pub fn runs(&self) -> &Sides<Run> {
+        &self.runs
     }
 
     pub fn is_comparing(&self) -> bool {
-        self.sessions.right.is_some()
+        self.runs.right.is_some()
     }
 
     /// The runs that a changed setting applies to.
@@ -178,7 +178,7 @@ impl Desk {
     }
 
     pub fn step(&self) -> Option<&Step> {
-        self.session().scenario().steps.get(self.step)
+        self.run().scenario().steps.get(self.step)
     }
 
     pub fn problems(&self) -> &ShortMap<&'static str, String> {
@@ -186,8 +186,8 @@ impl Desk {
     }
 
     /// Counts the runs. When it changes, nothing on the screen is continued.
-    pub fn runs(&self) -> u64 {
-        self.runs
+    pub fn run_number(&self) -> u64 {
+        self.run_number
     }
 
     /// Advances the run for a frame at `wall_us`, as far as `may_go_on` allows. Returns whether it may have moved.
@@ -196,7 +196,7 @@ impl Desk {
         if let Some(seek) = self.seek {
             if let Some(search) = self.search.take() {
                 self.search_on(search, seek.to, &mut may_go_on);
-            } else if self.run(seek.to, may_go_on) && !is_telling {
+            } else if self.advance_to(seek.to, may_go_on) && !is_telling {
                 self.arrive(seek);
             }
             return true;
@@ -207,7 +207,7 @@ impl Desk {
         };
         let target = self.pause_at.map_or(target, |pause| pause.max(now).min(target));
         let skip = self.next_skip().filter(|skip| skip.start <= target);
-        self.run(skip.as_ref().map_or(target, |skip| skip.start), &mut may_go_on);
+        self.advance_to(skip.as_ref().map_or(target, |skip| skip.start), &mut may_go_on);
         if let Some(skip) = skip.filter(|skip| self.now() >= skip.start) {
             self.skip(&skip);
         } else if self.pause_at.is_some_and(|pause| self.now() >= pause) {
@@ -262,7 +262,7 @@ impl Desk {
             Intent::Answer(given) => self.answer(given),
             Intent::BackToLesson => return self.back_to_lesson(),
             Intent::ReleaseScript => {
-                return self.change(On::Both, Session::release_script, "with all events of the lesson");
+                return self.change(On::Both, Run::release_script, "with all events of the lesson");
             }
             Intent::GoToOutlook => self.go_to_outlook(),
             Intent::NextStep => self.turn_to(self.step + 1),
@@ -272,7 +272,7 @@ impl Desk {
             Intent::Act(command) => {
                 // Actions that the person has seen belong to the old future. Those that a link has planned stay.
                 let seen_us = self.furthest();
-                let act = |session: &mut Session| session.act_instead(command.clone(), seen_us).map(|()| Change::Live);
+                let act = |run: &mut Run| run.act_instead(command.clone(), seen_us).map(|()| Change::Live);
                 let answer = self.change(On::Both, act, "");
                 if !matches!(answer, Answer::Refused(_)) {
                     self.await_result(&command);
@@ -296,7 +296,7 @@ impl Desk {
             Intent::Return(branch) => return self.return_to(branch),
             Intent::Revert(way) => return self.revert(way),
             Intent::Play(plan, what) => {
-                let play = |session: &mut Session| session.play((*plan).clone());
+                let play = |run: &mut Run| run.play((*plan).clone());
                 return self.change(On::Left, play, &format!("with {what}"));
             }
             Intent::Compare(plan) => return self.compare(plan.map(|plan| *plan)),
@@ -304,7 +304,7 @@ impl Desk {
             Intent::On(on) => self.on = on,
             Intent::Alike(name, side) => return self.alike(name, side),
             Intent::Settle => self.settle(),
-            Intent::Forget => return self.change(self.on(), Session::forget, "without your changes"),
+            Intent::Forget => return self.change(self.on(), Run::forget, "without your changes"),
             Intent::StopSeeking => {
                 self.seek = None;
                 self.player.set_playing(false);
@@ -320,7 +320,7 @@ impl Desk {
 
     /// Opens a step: goes to its moment, and plays its clip. Does nothing beyond the last step.
     fn go_to_step(&mut self, step: usize) {
-        let Some((at, run)) = self.session().scenario().steps.get(step).map(|s| (s.at_us, s.run_us)) else {
+        let Some((at, run)) = self.run().scenario().steps.get(step).map(|s| (s.at_us, s.run_us)) else {
             return;
         };
         // The speed that the person has chosen stays when a clip is played again.
@@ -344,26 +344,26 @@ impl Desk {
     }
 
     fn restart(&mut self) {
-        self.sessions.iter_mut().for_each(|(_, session)| session.restart());
-        self.runs += 1;
+        self.runs.iter_mut().for_each(|(_, run)| run.restart());
+        self.run_number += 1;
     }
 
     /// Both sides are at the same moment.
     fn now(&self) -> Micros {
-        self.sessions.left.now()
+        self.runs.left.now()
     }
 
-    fn run(&mut self, target: Micros, may_go_on: impl FnMut() -> bool) -> bool {
+    fn advance_to(&mut self, target: Micros, may_go_on: impl FnMut() -> bool) -> bool {
         self.keep_keyframes();
-        let Sides { left, right } = &mut self.sessions;
+        let Sides { left, right } = &mut self.runs;
         match right {
             Some(right) => pair::run(left, right, target, may_go_on),
-            None => left.run(target, may_go_on),
+            None => left.advance_to(target, may_go_on),
         }
     }
 
     fn step_event(&mut self) -> bool {
-        let Sides { left, right } = &mut self.sessions;
+        let Sides { left, right } = &mut self.runs;
         match right {
             Some(right) => pair::step(left, right),
             None => left.step(),
@@ -371,7 +371,7 @@ impl Desk {
     }
 
     fn settle(&mut self) {
-        self.sessions.iter_mut().for_each(|(_, session)| session.settle());
+        self.runs.iter_mut().for_each(|(_, run)| run.settle());
     }
 
     fn set_playing(&mut self, playing: bool) {
@@ -386,13 +386,9 @@ impl Desk {
 
     /// The link to the run, or to both, at this step and moment.
     pub fn link(&self) -> Link {
-        let mut link = Link::of_plan(
-            self.session().plan(),
-            self.step().map(|_| self.step),
-            Some(self.moment()),
-        );
-        link.selection.clone_from(self.session().selection());
-        match &self.sessions.right {
+        let mut link = Link::of_plan(self.run().plan(), self.step().map(|_| self.step), Some(self.moment()));
+        link.selection.clone_from(self.run().selection());
+        match &self.runs.right {
             Some(right) => link.beside(right.plan()),
             None => link,
         }

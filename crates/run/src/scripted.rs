@@ -71,7 +71,7 @@ impl Plan {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Session;
+    use crate::Run;
     use crate::link::Link;
     use partitura_engine::observe::Measure;
     use partitura_lesson::{BUILT_IN, Span, Text};
@@ -84,9 +84,9 @@ mod tests {
     }
 
     fn figures(plan: Plan) -> Vec<(&'static str, u64)> {
-        let mut session = Session::open(plan).unwrap();
-        session.run(30_000_000, || true);
-        let mut figures = Measure::of_run(session.focus());
+        let mut run = Run::open(plan).unwrap();
+        run.advance_to(30_000_000, || true);
+        let mut figures = Measure::of_run(run.focus());
         // To hold the script is an event.
         figures.retain(|(name, _)| *name != "events");
         figures

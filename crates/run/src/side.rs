@@ -61,7 +61,7 @@ impl On {
         self == On::Both || self == On::from(side)
     }
 
-    /// The side to show where there is room for only one.
+    /// The side to show where there is space for only one.
     #[must_use]
     pub fn shown(self) -> Side {
         if self == On::Right { Side::Right } else { Side::Left }

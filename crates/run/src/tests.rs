@@ -1,8 +1,8 @@
-//! Sessions and the desk: restarts, intents, links, and two runs side by side.
+//! Runs and the playback: restarts, intents, links, and two runs side by side.
 
-use crate::desk::{Answer, Desk};
 use crate::intent::Intent;
-use crate::{On, Plan, Session, Side};
+use crate::playback::{Answer, Playback};
+use crate::{On, Plan, Run, Side};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
@@ -36,27 +36,23 @@ text = "Second."
     Rc::new(Scenario::parse(text).unwrap_or_else(|error| panic!("{error}")))
 }
 
-fn session() -> Session {
-    Session::open(Plan::of(scenario())).unwrap()
+fn run() -> Run {
+    Run::open(Plan::of(scenario())).unwrap()
 }
 
-fn run_to(session: &mut Session, moment: Micros) {
-    assert!(session.run(moment, || true));
+fn run_to(run: &mut Run, moment: Micros) {
+    assert!(run.advance_to(moment, || true));
 }
 
-fn digest(session: &Session) -> (Micros, u64, u64) {
-    (
-        session.now(),
-        session.world().trace().count(),
-        session.world().trace().digest(),
-    )
+fn digest(run: &Run) -> (Micros, u64, u64) {
+    (run.now(), run.world().trace().count(), run.world().trace().digest())
 }
 
-/// Lets the desk draw frames of 10 ms until it stops.
-fn watch(desk: &mut Desk) {
+/// Lets the playback draw frames of 10 ms until it stops.
+fn watch(playback: &mut Playback) {
     for frame in 0..100_000 {
-        desk.frame(frame * 10_000, || true);
-        if desk.seek().is_none() && !desk.is_playing() {
+        playback.frame(frame * 10_000, || true);
+        if playback.seek().is_none() && !playback.is_playing() {
             return;
         }
     }
@@ -65,7 +61,7 @@ fn watch(desk: &mut Desk) {
 
 #[test]
 fn a_replay_repeats_the_run_exactly() {
-    let mut first = session();
+    let mut first = run();
     run_to(&mut first, 5 * SECOND);
     first.act(Command::Rate(200)).unwrap();
     first
@@ -83,12 +79,12 @@ fn a_replay_repeats_the_run_exactly() {
     let expected = digest(&first);
     assert!(first.world().first().reads().processed > 0);
 
-    let mut second = Session::open(first.plan().clone()).unwrap();
+    let mut second = Run::open(first.plan().clone()).unwrap();
     run_to(&mut second, 9 * SECOND);
     assert_eq!(digest(&second), expected, "opened again");
     second.restart();
     while second.now() < 9 * SECOND {
-        second.run(9 * SECOND, || false);
+        second.advance_to(9 * SECOND, || false);
     }
     assert_eq!(digest(&second), expected, "in slices");
     second.restart();
@@ -101,99 +97,99 @@ fn a_replay_repeats_the_run_exactly() {
 
 #[test]
 fn a_setting_restarts_the_run_and_keeps_the_actions() {
-    let mut session = session();
-    run_to(&mut session, 5 * SECOND);
-    session.act(Command::Consumers(2)).unwrap();
+    let mut run = run();
+    run_to(&mut run, 5 * SECOND);
+    run.act(Command::Consumers(2)).unwrap();
     let partitions = Setting::find("partitions").unwrap();
-    session.set(partitions, "6").unwrap();
-    assert_eq!(session.now(), 0);
-    run_to(&mut session, 6 * SECOND);
-    assert_eq!(session.focus().view().partitions.len(), 6);
-    assert_eq!(session.value(Setting::find("consumers").unwrap()), "2");
-    assert_eq!(session.plan().changes(), 2);
-    session.set(partitions, "2").unwrap();
-    assert_eq!(session.plan().changes(), 1, "the scenario's own value is no change");
+    run.set(partitions, "6").unwrap();
+    assert_eq!(run.now(), 0);
+    run_to(&mut run, 6 * SECOND);
+    assert_eq!(run.focus().view().partitions.len(), 6);
+    assert_eq!(run.value(Setting::find("consumers").unwrap()), "2");
+    assert_eq!(run.plan().changes(), 2);
+    run.set(partitions, "2").unwrap();
+    assert_eq!(run.plan().changes(), 1, "the scenario's own value is no change");
 }
 
 #[test]
 fn an_invalid_change_is_refused_and_changes_nothing() {
-    let mut session = session();
-    run_to(&mut session, 5 * SECOND);
-    let before = digest(&session);
+    let mut run = run();
+    run_to(&mut run, 5 * SECOND);
+    let before = digest(&run);
     let refused = |result: Result<_, String>| result.map(|_: crate::Change| ()).unwrap_err();
-    let set = |session: &mut Session, name, value| session.set(Setting::find(name).unwrap(), value);
+    let set = |run: &mut Run, name, value| run.set(Setting::find(name).unwrap(), value);
     assert_eq!(
-        refused(set(&mut session, "partitions", "0")),
+        refused(set(&mut run, "partitions", "0")),
         "partitions must be 1 to 128, not 0"
     );
-    assert!(refused(set(&mut session, "replication.factor", "5")).contains("only 3 brokers"));
-    assert!(refused(set(&mut session, "rate", "many")).contains("rate must be"));
-    assert!(refused(session.set_seed("-1")).contains("seed must be"));
-    assert!(session.act(Command::Rate(u32::MAX)).is_err());
-    assert_eq!(digest(&session), before);
-    assert_eq!(session.plan().changes(), 0);
+    assert!(refused(set(&mut run, "replication.factor", "5")).contains("only 3 brokers"));
+    assert!(refused(set(&mut run, "rate", "many")).contains("rate must be"));
+    assert!(refused(run.set_seed("-1")).contains("seed must be"));
+    assert!(run.act(Command::Rate(u32::MAX)).is_err());
+    assert_eq!(digest(&run), before);
+    assert_eq!(run.plan().changes(), 0);
 }
 
 #[test]
 fn a_step_goes_to_its_moment_plays_its_clip_and_pauses() {
-    let mut desk = Desk::new(session());
-    watch(&mut desk);
-    assert_eq!(desk.session().now(), 5 * SECOND, "from 4 s, for one second");
-    desk.execute(Intent::NextStep);
-    watch(&mut desk);
-    assert_eq!((desk.step_number(), desk.session().now()), (1, 8 * SECOND));
-    desk.execute(Intent::NextStep);
-    assert_eq!(desk.step_number(), 1, "there is no third step");
-    let runs = desk.runs();
-    desk.execute(Intent::PreviousStep);
-    watch(&mut desk);
-    assert_eq!((desk.step_number(), desk.session().now()), (0, 5 * SECOND));
-    assert_eq!(desk.runs(), runs + 1, "only a restart goes back in time");
+    let mut playback = Playback::new(run());
+    watch(&mut playback);
+    assert_eq!(playback.run().now(), 5 * SECOND, "from 4 s, for one second");
+    playback.execute(Intent::NextStep);
+    watch(&mut playback);
+    assert_eq!((playback.step_number(), playback.run().now()), (1, 8 * SECOND));
+    playback.execute(Intent::NextStep);
+    assert_eq!(playback.step_number(), 1, "there is no third step");
+    let runs = playback.run_number();
+    playback.execute(Intent::PreviousStep);
+    watch(&mut playback);
+    assert_eq!((playback.step_number(), playback.run().now()), (0, 5 * SECOND));
+    assert_eq!(playback.run_number(), runs + 1, "only a restart goes back in time");
 }
 
 #[test]
-fn after_a_restart_the_desk_goes_back_to_the_same_moment() {
-    let mut desk = Desk::new(session());
-    watch(&mut desk);
-    let answer = desk.execute(Intent::Set("partitions", "5".into()));
+fn after_a_restart_the_playback_goes_back_to_the_same_moment() {
+    let mut playback = Playback::new(run());
+    watch(&mut playback);
+    let answer = playback.execute(Intent::Set("partitions", "5".into()));
     assert_eq!(answer, Answer::Said("Replayed from 00:00 with partitions 5.".into()));
-    watch(&mut desk);
-    assert_eq!(desk.session().now(), 5 * SECOND);
-    assert_eq!(desk.session().focus().view().partitions.len(), 5);
-    let answer = desk.execute(Intent::Set("brokers", "2".into()));
+    watch(&mut playback);
+    assert_eq!(playback.run().now(), 5 * SECOND);
+    assert_eq!(playback.run().focus().view().partitions.len(), 5);
+    let answer = playback.execute(Intent::Set("brokers", "2".into()));
     assert!(matches!(answer, Answer::Refused(_)), "{answer:?}");
-    assert!(desk.problems()["brokers"].contains("replication.factor"));
-    assert_eq!(desk.session().now(), 5 * SECOND);
-    desk.execute(Intent::Forget);
-    watch(&mut desk);
-    assert_eq!(desk.session().focus().view().partitions.len(), 2);
+    assert!(playback.problems()["brokers"].contains("replication.factor"));
+    assert_eq!(playback.run().now(), 5 * SECOND);
+    playback.execute(Intent::Forget);
+    watch(&mut playback);
+    assert_eq!(playback.run().focus().view().partitions.len(), 2);
 }
 
 #[test]
 fn each_single_step_adds_an_event() {
-    let mut desk = Desk::new(session());
-    watch(&mut desk);
+    let mut playback = Playback::new(run());
+    watch(&mut playback);
     for _ in 0..50 {
-        let before = desk.session().world().trace().count();
-        desk.execute(Intent::StepEvent);
-        assert!(desk.session().world().trace().count() > before);
+        let before = playback.run().world().trace().count();
+        playback.execute(Intent::StepEvent);
+        assert!(playback.run().world().trace().count() > before);
     }
 }
 
 #[test]
 fn the_account_of_a_run_agrees_with_its_counters() {
-    let mut session = session();
-    run_to(&mut session, 10 * SECOND);
-    let writes = session.world().first().writes();
-    let reads = session.world().first().reads();
-    let account = session.account();
+    let mut run = run();
+    run_to(&mut run, 10 * SECOND);
+    let writes = run.world().first().writes();
+    let reads = run.world().first().reads();
+    let account = run.account();
     assert_eq!(account.reading.processed(), reads.processed);
     assert_eq!(account.reading.late(), reads.out_of_order);
     assert_eq!(
         account.history.buckets().iter().map(|b| b.records).sum::<u64>(),
         writes.acknowledged
     );
-    let lag: u64 = session.focus().view().partitions.iter().map(|p| p.lag).sum();
+    let lag: u64 = run.focus().view().partitions.iter().map(|p| p.lag).sum();
     assert_eq!(account.history.buckets().last().map(|b| b.lag >= lag), Some(true));
     assert!(
         account.history.marks().iter().any(|mark| mark.label.contains("stable")),
@@ -204,132 +200,136 @@ fn the_account_of_a_run_agrees_with_its_counters() {
 
 #[test]
 fn a_link_opens_the_same_moment_of_the_same_run() {
-    let mut desk = Desk::new(session());
-    watch(&mut desk);
-    desk.execute(Intent::Set("partitions", "3".into()));
-    watch(&mut desk);
-    desk.execute(Intent::Act(Command::Send {
+    let mut playback = Playback::new(run());
+    watch(&mut playback);
+    playback.execute(Intent::Set("partitions", "3".into()));
+    watch(&mut playback);
+    playback.execute(Intent::Act(Command::Send {
         key: Some("a".into()),
         value: "By hand".into(),
         partition: None,
     }));
     (0..7).for_each(|_| {
-        desk.execute(Intent::StepEvent);
+        playback.execute(Intent::StepEvent);
     });
-    let link = desk.link();
-    let again = Session::open(link.plan(scenario())).unwrap();
-    let mut again = Desk::at(again, link.step, link.at_us);
+    let link = playback.link();
+    let again = Run::open(link.plan(scenario())).unwrap();
+    let mut again = Playback::at(again, link.step, link.at_us);
     watch(&mut again);
-    assert_eq!(digest(again.session()), digest(desk.session()));
+    assert_eq!(digest(again.run()), digest(playback.run()));
     assert_eq!(again.link(), link);
 }
 
 /// Two runs: the right one has another value of that setting.
-fn compared(name: &'static str, value: &str) -> Desk {
-    let mut desk = Desk::new(session());
-    watch(&mut desk);
-    assert_eq!(desk.execute(Intent::Compare(None)), Answer::Done);
-    desk.execute(Intent::Set(name, value.to_owned()));
-    watch(&mut desk);
-    desk
+fn compared(name: &'static str, value: &str) -> Playback {
+    let mut playback = Playback::new(run());
+    watch(&mut playback);
+    assert_eq!(playback.execute(Intent::Compare(None)), Answer::Done);
+    playback.execute(Intent::Set(name, value.to_owned()));
+    watch(&mut playback);
+    playback
 }
 
-fn on_right(desk: &Desk) -> &Session {
-    desk.sessions().right.as_ref().unwrap()
+fn on_right(playback: &Playback) -> &Run {
+    playback.runs().right.as_ref().unwrap()
 }
 
 #[test]
 fn a_comparison_begins_with_equal_runs_and_settings_change_the_right_one() {
-    let mut desk = Desk::new(session());
-    watch(&mut desk);
-    let now = desk.session().now();
-    desk.execute(Intent::Compare(None));
-    watch(&mut desk);
-    assert_eq!(digest(on_right(&desk)), digest(desk.session()), "nothing differs yet");
-    let answer = desk.execute(Intent::Set("partitions", "6".to_owned()));
+    let mut playback = Playback::new(run());
+    watch(&mut playback);
+    let now = playback.run().now();
+    playback.execute(Intent::Compare(None));
+    watch(&mut playback);
+    assert_eq!(
+        digest(on_right(&playback)),
+        digest(playback.run()),
+        "nothing differs yet"
+    );
+    let answer = playback.execute(Intent::Set("partitions", "6".to_owned()));
     assert_eq!(
         answer,
         Answer::Said("Both replayed from 00:00, the right one with partitions 6.".to_owned())
     );
-    watch(&mut desk);
-    assert_eq!((desk.session().now(), on_right(&desk).now()), (now, now));
-    assert_eq!(desk.session().focus().view().partitions.len(), 2);
-    assert_eq!(on_right(&desk).focus().view().partitions.len(), 6);
+    watch(&mut playback);
+    assert_eq!((playback.run().now(), on_right(&playback).now()), (now, now));
+    assert_eq!(playback.run().focus().view().partitions.len(), 2);
+    assert_eq!(on_right(&playback).focus().view().partitions.len(), 6);
 }
 
 #[test]
 fn both_runs_are_at_the_same_moment_in_every_frame() {
-    let mut desk = compared("rate", "400");
-    desk.execute(Intent::TogglePlay);
+    let mut playback = compared("rate", "400");
+    playback.execute(Intent::TogglePlay);
     for (frame, speed) in [50, 1_000, 100_000].into_iter().cycle().take(90).enumerate() {
         let speed = if frame % 4 == 3 {
             Speed::Max
         } else {
             Speed::Permille(speed)
         };
-        desk.execute(Intent::Speed(speed));
+        playback.execute(Intent::Speed(speed));
         let mut looks = 0;
-        desk.frame(frame as u64 * 10_000, || {
+        playback.frame(frame as u64 * 10_000, || {
             looks += 1;
             looks < 3
         });
-        assert_eq!(desk.session().now(), on_right(&desk).now());
+        assert_eq!(playback.run().now(), on_right(&playback).now());
     }
-    assert!(desk.session().now() > 5 * SECOND);
+    assert!(playback.run().now() > 5 * SECOND);
 }
 
 #[test]
 fn an_action_applies_to_both_runs_and_a_refusal_is_reported() {
-    let mut desk = compared("brokers", "4");
-    assert_eq!(desk.execute(Intent::Act(Command::Rate(300))), Answer::Done);
+    let mut playback = compared("brokers", "4");
+    assert_eq!(playback.execute(Intent::Act(Command::Rate(300))), Answer::Done);
     let crash = |n| Command::Process {
         node: NodeId::Broker(n),
         fault: ProcessFault::Crash,
     };
-    let Answer::Said(told) = desk.execute(Intent::Act(crash(4))) else {
+    let Answer::Said(told) = playback.execute(Intent::Act(crash(4))) else {
         panic!("one side has no broker 4");
     };
     assert!(told.starts_with("Done on the right only. Left: "), "{told}");
     assert_eq!(
         (
-            desk.session().plan().actions.len(),
-            on_right(&desk).plan().actions.len()
+            playback.run().plan().actions.len(),
+            on_right(&playback).plan().actions.len()
         ),
         (1, 2)
     );
-    assert!(matches!(desk.execute(Intent::Act(crash(9))), Answer::Refused(_)));
+    assert!(matches!(playback.execute(Intent::Act(crash(9))), Answer::Refused(_)));
 }
 
 #[test]
 fn a_link_opens_both_runs() {
-    let mut desk = compared("partitions", "6");
-    desk.execute(Intent::On(On::Left));
-    desk.execute(Intent::Set("rate", "70".to_owned()));
-    let link = desk.link();
-    let session = Session::open(link.plan(scenario())).unwrap();
+    let mut playback = compared("partitions", "6");
+    playback.execute(Intent::On(On::Left));
+    playback.execute(Intent::Set("rate", "70".to_owned()));
+    let link = playback.link();
+    let run = Run::open(link.plan(scenario())).unwrap();
     let right = link.right_plan(scenario()).unwrap();
-    let mut again = Desk::at(session, link.step, link.at_us).with_right(right).unwrap();
+    let mut again = Playback::at(run, link.step, link.at_us).with_right(right).unwrap();
     watch(&mut again);
-    assert_eq!(digest(again.session()), digest(desk.session()));
-    assert_eq!(digest(on_right(&again)), digest(on_right(&desk)));
+    assert_eq!(digest(again.run()), digest(playback.run()));
+    assert_eq!(digest(on_right(&again)), digest(on_right(&playback)));
     assert_eq!(again.on(), On::Both, "later settings apply to both");
 }
 
 #[test]
 fn the_run_that_is_kept_continues_alone() {
-    let mut desk = compared("partitions", "6");
-    let right = digest(on_right(&desk));
-    let runs = desk.runs();
-    desk.execute(Intent::Keep(Side::Right));
-    assert!(!desk.is_comparing() && desk.runs() > runs);
-    assert_eq!(digest(desk.session()), right);
-    let mut desk = compared("partitions", "6");
-    desk.execute(Intent::Keep(Side::Left));
-    assert_eq!(desk.session().plan().changes(), 0);
+    let mut playback = compared("partitions", "6");
+    let right = digest(on_right(&playback));
+    let runs = playback.run_number();
+    playback.execute(Intent::Keep(Side::Right));
+    assert!(!playback.is_comparing() && playback.run_number() > runs);
+    assert_eq!(digest(playback.run()), right);
+    let mut playback = compared("partitions", "6");
+    playback.execute(Intent::Keep(Side::Left));
+    assert_eq!(playback.run().plan().changes(), 0);
 }
 
 #[test]
-fn a_desk_that_replaces_another_one_has_another_run() {
-    let before = Desk::new(session());
-    assert!(Desk::new(session()).after(&before).runs() > before.runs());
+fn a_playback_that_replaces_another_one_has_another_run() {
+    let before = Playback::new(run());
+    assert!(Playback::new(run()).after(&before).run_number() > before.run_number());
 }

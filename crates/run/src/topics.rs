@@ -1,6 +1,6 @@
-//! The topic and the group that a session shows, and changes to the list of topics.
+//! The topic and the group that a run shows, and changes to the list of topics.
 
-use crate::{Change, Plan, Session};
+use crate::{Change, Plan, Run};
 use partitura_engine::setup::{Limits, Scope, ScopedSetting, Setting};
 use partitura_engine::sim::{Focus, Selection};
 
@@ -10,7 +10,7 @@ const NAMES: [&str; Limits::MAX_TOPICS] = [
     "returns", "metrics",
 ];
 
-impl Session {
+impl Run {
     /// The world, seen from the topic and the group that are shown.
     pub fn focus(&self) -> Focus<'_> {
         self.world.focus(&self.selection)

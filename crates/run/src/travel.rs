@@ -1,23 +1,23 @@
 //! Jumps in time, and the work in spare time that makes them fast.
 //!
-//! A *scout* is a copy of the session that plays ahead out of sight, and leaves keyframes. After a jump, another copy
+//! A *scout* is a copy of the run that plays ahead out of sight, and leaves keyframes. After a jump, another copy
 //! plays the older events again, because a keyframe does not have them.
 
 use crate::heap::weigh;
 use crate::keyframes::{Keyframe, Keyframes};
 use crate::landmark::Landmark;
-use crate::{Account, Session};
+use crate::{Account, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
 
-/// What a session keeps for jumps.
+/// What a run keeps for jumps.
 #[derive(Default)]
 pub(super) struct Travel {
     pub(super) keyframes: Keyframes,
-    scout: Option<Box<Session>>,
+    scout: Option<Box<Run>>,
     /// No keyframe is missing up to this moment.
     scouted_us: Micros,
-    recall: Option<Box<Session>>,
+    recall: Option<Box<Run>>,
 }
 
 impl Travel {
@@ -28,7 +28,7 @@ impl Travel {
     }
 }
 
-impl Session {
+impl Run {
     /// Keeps keyframes for a timeline of that length. `runs` share the memory.
     pub(super) fn keep_keyframes(&mut self, span: Micros, runs: usize) {
         self.travel.keyframes.allow(Keyframes::MOST_BYTES / runs, span);
@@ -77,7 +77,7 @@ impl Session {
         }
         let last = self.travel.keyframes.all().last();
         // The run itself leaves keyframes, too, and may have passed the scout.
-        let is_ahead = |scout: &Session| last.is_none_or(|last| last.at_us() <= scout.now());
+        let is_ahead = |scout: &Run| last.is_none_or(|last| last.at_us() <= scout.now());
         let scout = self.travel.scout.take().filter(|scout| is_ahead(scout));
         let mut scout = scout.unwrap_or_else(|| Box::new(self.copy_with(self.state_at(last))));
         scout.step = self.step_at(scout.now());

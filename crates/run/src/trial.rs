@@ -1,6 +1,6 @@
 //! Runs without a picture, for the dialog *Your cluster* (`static/tools/cluster.js`).
 
-use crate::Session;
+use crate::Run;
 use crate::link::Link;
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_engine::observe::Measure;
@@ -15,11 +15,11 @@ pub fn figures(link: &str, measures: &[&str]) -> Result<Vec<u64>, String> {
     if let Some(problem) = problems.first() {
         return Err(problem.to_string());
     }
-    let mut session = Session::open(link.plan(link.lesson()))?;
-    session.run(link.at_us.unwrap_or(0), || true);
+    let mut run = Run::open(link.plan(link.lesson()))?;
+    run.advance_to(link.at_us.unwrap_or(0), || true);
     let read = |name: &&str| {
         let measure = Measure::named(name)?;
-        Ok(measure.read(session.world().first(), None, None))
+        Ok(measure.read(run.world().first(), None, None))
     };
     measures.iter().map(read).collect()
 }

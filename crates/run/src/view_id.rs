@@ -1,4 +1,4 @@
-//! The rooms of the page, which are its tabs.
+//! The views of the page.
 
 use crate::link::Origin;
 use partitura_engine::base::Micros;
@@ -6,12 +6,12 @@ use partitura_keys::KeyEncoding;
 use std::rc::Rc;
 
 table! {
-    /// A room, with its names in links and in the header.
+    /// A view, with its names in links and in the header.
     #[derive(Default)]
-    pub enum Room: [&'static str; 2] {
+    pub enum ViewId: [&'static str; 2] {
         /// The cluster: partitions, brokers and clients.
         #[default]
-        Score = ["score", "Cluster"],
+        Brokers = ["brokers", "Brokers"],
         /// All topics and groups, and the systems around Kafka.
         System = ["system", "System"],
         /// Segments, compaction and transactions in the partitions.
@@ -30,10 +30,10 @@ table! {
 /// What a link says about the page.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Place {
-    pub room: Room,
+    pub view_id: ViewId,
     /// The key, record or group that is shown; empty for none.
     pub key: String,
-    /// The encoding of the key in the room of the keys.
+    /// The encoding of the key in the view of the keys.
     pub encoding: KeyEncoding,
     /// Whether the lesson is one of those before an interview.
     pub before_interview: bool,
@@ -43,7 +43,7 @@ pub struct Place {
     pub origin: Option<Rc<Origin>>,
 }
 
-impl Room {
+impl ViewId {
     pub fn name(self) -> &'static str {
         self.row()[0]
     }
@@ -52,18 +52,20 @@ impl Room {
         self.row()[1]
     }
 
-    /// Finds a room by its name in links.
+    /// Finds a view by its name in links.
     pub fn named(name: &str) -> Result<Self, String> {
-        let found = Self::ALL.into_iter().find(|room| room.name() == name);
+        let found = Self::ALL.into_iter().find(|view_id| view_id.name() == name);
+        // Its name in older links and lessons.
+        let found = found.or((name == "score").then_some(Self::Brokers));
         found.ok_or_else(|| {
-            let names: Vec<&str> = Self::ALL.iter().map(|room| room.name()).collect();
-            format!("room must be one of {}; the cluster is shown", names.join(", "))
+            let names: Vec<&str> = Self::ALL.iter().map(|view_id| view_id.name()).collect();
+            format!("the view must be one of {}; Brokers is shown", names.join(", "))
         })
     }
 
     /// Whether the reader, the panel and the timeline are around it, and two runs can be shown.
     pub fn is_of_the_run(self) -> bool {
-        self != Room::Keys
+        self != ViewId::Keys
     }
 }
 
@@ -92,7 +94,7 @@ impl Window {
     pub const ALL: [(Window, &'static str); 3] =
         [(Window::Short, "20 s"), (Window::Minute, "60 s"), (Window::All, "all")];
 
-    /// First and last moment of the chart. A young run leaves room at the right, so that not everything moves at its
+    /// First and last moment of the chart. A young run leaves space at the right, so that not everything moves at its
     /// start; but never half of the chart for long.
     pub fn at(self, now: Micros) -> (Micros, Micros) {
         let long = match self {

@@ -4,7 +4,7 @@
 //! `UPDATE=1 cargo test --test links` rewrites the digests.
 
 use partitura_lesson::{BUILT_IN, Scenario};
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::link::Link;
 use serde_json::Value;
 use std::rc::Rc;
@@ -20,13 +20,10 @@ fn play(text: &str) -> String {
         .find(|(id, _)| *id == link.scenario)
         .expect("a scenario of that name");
     let scenario = Rc::new(Scenario::parse(file).expect("a scenario that can be played"));
-    let mut session = Session::open(link.plan(scenario)).expect("a run that can be played");
-    assert!(session.run(link.at_us.expect("a moment"), || true));
-    assert!(
-        session.world().first().reads().processed > 1_000,
-        "{text}: little happens"
-    );
-    format!("{:016x}", session.world().trace().digest())
+    let mut run = Run::open(link.plan(scenario)).expect("a run that can be played");
+    assert!(run.advance_to(link.at_us.expect("a moment"), || true));
+    assert!(run.world().first().reads().processed > 1_000, "{text}: little happens");
+    format!("{:016x}", run.world().trace().digest())
 }
 
 #[test]

@@ -5,7 +5,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::observe::{Measure, Of};
 use partitura_engine::sim::Selection;
 use partitura_lesson::{BUILT_IN, EMPTY, Scenario};
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::link::Link;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -51,15 +51,15 @@ struct Checkpoint {
 }
 
 impl Checkpoint {
-    fn read(&self, sides: &[Session], shown: &Selection) -> Result<u64, String> {
-        let session = sides.get(usize::from(self.right)).ok_or("there is no right run")?;
+    fn read(&self, sides: &[Run], shown: &Selection) -> Result<u64, String> {
+        let run = sides.get(usize::from(self.right)).ok_or("there is no right run")?;
         let measure = Measure::named(&self.observe)?;
         if matches!(measure.of, Of::Partition | Of::Key) && self.partition.is_none() && self.key.is_none() {
             return Err(format!("{} needs a partition or a key", self.observe));
         }
         let mut selection = shown.clone();
         selection.topic = self.topic.clone().or(selection.topic);
-        Ok(measure.read(session.world().focus(&selection), self.partition, self.key.as_deref()))
+        Ok(measure.read(run.world().focus(&selection), self.partition, self.key.as_deref()))
     }
 
     fn holds(&self, value: u64) -> bool {
@@ -97,10 +97,10 @@ fn prove(link: &str, expect: &[Checkpoint]) -> Result<(), String> {
         _ => return Err("the link needs either a step or a moment".to_owned()),
     };
     let plans = std::iter::once(link.plan(scenario.clone())).chain(link.right_plan(scenario));
-    let mut sides = plans.map(Session::open).collect::<Result<Vec<_>, _>>()?;
+    let mut sides = plans.map(Run::open).collect::<Result<Vec<_>, _>>()?;
     let mut values_at = |at_us: Micros| -> Result<Vec<u64>, String> {
         for side in &mut sides {
-            assert!(side.run(at_us, || true));
+            assert!(side.advance_to(at_us, || true));
         }
         expect.iter().map(|one| one.read(&sides, &link.selection)).collect()
     };

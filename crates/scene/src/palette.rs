@@ -121,7 +121,7 @@ fn first_letters(text: &str) -> &str {
     if end == 0 { "?" } else { &text[..end] }
 }
 
-/// A smaller tile has room for its letter only.
+/// A smaller tile has space for its letter only.
 pub const LEAST_WIDTH: f64 = 13.0;
 pub const LEAST_HEIGHT: f64 = 22.0;
 /// Most characters of an index on a tile.

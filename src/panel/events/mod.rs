@@ -60,7 +60,7 @@ pub fn view(props: &Props) -> Html {
         }
     };
     html! {
-        <div key="events" class="lens events" data-testid="events-panel">
+        <div key="events" class="panel-body events" data-testid="events-panel">
             <div class="choices" role="group" aria-label="Which events">
                 { choice(Listed::Milestones, "Important") }
                 { choice(Listed::Everything, "All") }

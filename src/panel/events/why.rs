@@ -67,7 +67,7 @@ pub fn WhyPanel(props: &Props) -> Html {
     html! {
         <section
             ref={section}
-            class="lens why"
+            class="panel-body why"
             tabindex="-1"
             aria-label="Why did this happen?"
             data-testid="why"

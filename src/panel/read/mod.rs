@@ -57,8 +57,8 @@ pub struct Props {
 /// Renders the last processed records.
 pub fn view(props: &Props) -> Html {
     html! {
-        <div key="reading" class="lens reading" data-testid="reading" role="group" aria-label="Records read">
-            <p class="lens-lead">{ "The records that the consumers have read, newest last." }</p>
+        <div key="reading" class="panel-body reading" data-testid="reading" role="group" aria-label="Records read">
+            <p class="panel-lead">{ "The records that the consumers have read, newest last." }</p>
             <dl class="totals">
                 <div>
                     <dt>{ "Read" }</dt><dd class="mono" data-testid="read-count">{ grouped(props.processed) }</dd>

@@ -43,7 +43,7 @@ pub fn view(props: &Props) -> Html {
     let lines = || LINES.iter().zip(props.figures);
     let opened = lines().find(|(line, _)| line.column.is_some() && line.column == props.open);
     html! {
-        <div key="ledger" class="lens ledger" data-testid="ledger">
+        <div key="ledger" class="panel-body ledger" data-testid="ledger">
             <table class={if props.kept.is_some() { "figures two" } else { "figures" }}>
                 { head(props) }
                 <tbody>

@@ -11,7 +11,7 @@ use partitura_engine::base::ShortMap;
 use partitura_engine::setup::Setting;
 use partitura_run::intent::Intent;
 use partitura_run::plan::SEED;
-use partitura_run::view_id::Room;
+use partitura_run::view_id::ViewId;
 use partitura_scene::compare::differs::Difference;
 use partitura_scene::panel::setting_sections::{self as sections, Below, OWN_KEYS, Section, WEIGHTS};
 use partitura_scene::panel::settings::Values;
@@ -25,8 +25,8 @@ use yew::{Callback, Html, Properties, TargetCast, component, html, use_effect_wi
 /// Properties of the settings panel.
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The room on the screen. Its settings come first.
-    pub room: Room,
+    /// The view on the screen. Its settings come first.
+    pub view_id: ViewId,
     /// The values of all settings.
     pub values: Rc<Values>,
     /// The reasons why changes were rejected, by setting name.
@@ -91,18 +91,18 @@ pub fn SettingsPanel(props: &Props) -> Html {
         }
     };
     html! {
-        <div class="lens settings" data-testid="settings">
+        <div class="panel-body settings" data-testid="settings">
             if props.values.changes > 0 { { yours(props) } }
             { topics::owners(&props.values) }
             { for props.values.notes.iter().map(|note| html! {
                 <p class="setting-note" role="note" data-testid="setting-note">{ note }{ "." }</p>
             }) }
-            { for sections::of(props.room).map(|section| group(props, section, &row)) }
+            { for sections::of(props.view_id).map(|section| group(props, section, &row)) }
             <div class="setting-group" key="others">
                 <details open={*everything} ontoggle={on_toggle}>
                     <summary data-testid="all-settings">{ sign(Icon::Chevron) }{ "All other settings" }</summary>
                     if *everything {
-                        { for sections::others(props.room).map(|(title, rest)| html! {
+                        { for sections::others(props.view_id).map(|(title, rest)| html! {
                             <><h4>{ title }</h4>{ for rest.into_iter().map(&row) }</>
                         }) }
                     }
@@ -114,7 +114,7 @@ pub fn SettingsPanel(props: &Props) -> Html {
 
 /// Renders a section. Empty if earlier sections list all of its settings.
 fn group(props: &Props, section: &'static Section, row: &dyn Fn(&'static Setting) -> Html) -> Html {
-    let mut rows = sections::rows(section, props.room).peekable();
+    let mut rows = sections::rows(section, props.view_id).peekable();
     if rows.peek().is_none() && section.below == Below::Nothing {
         return Html::default();
     }
@@ -171,13 +171,13 @@ fn show(name: &str) -> bool {
 /// setting is not on the page.
 fn bring_near() -> bool {
     let Some(row) = gloo::utils::document()
-        .query_selector(".lens .setting.pointed")
+        .query_selector(".panel-body .setting.pointed")
         .ok()
         .flatten()
     else {
         return false;
     };
-    let Some(panel) = row.closest(".lens").ok().flatten() else {
+    let Some(panel) = row.closest(".panel-body").ok().flatten() else {
         return false;
     };
     let (row, place) = (row.get_bounding_client_rect(), panel.get_bounding_client_rect());

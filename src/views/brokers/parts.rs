@@ -328,7 +328,7 @@ fn tiles_if(all: &[Tile], size: Option<f64>, committed: bool) -> Html {
     tiles().for_each(|tile| rounded(&mut paths[tile.colour.index()], tile, committed));
     let paths = Colour::all().into_iter().zip(paths);
     let paths = paths.map(|(colour, d)| path(classes!("record", colour.class(), open), d));
-    // If one tile has an index beneath its letter, all letters make room for it.
+    // If one tile has an index beneath its letter, all letters make space for it.
     let lift = if all.iter().any(|tile| tile.shard.is_some()) {
         3.0
     } else {
@@ -386,7 +386,7 @@ fn rounded(path: &mut String, tile: &Tile, filled: bool) {
 /// The records of all heat strips together: at most three paths for each colour, even for hundreds of cells.
 pub(super) fn heat(layout: &Layout) -> Html {
     let mut paths: [[String; 3]; Colour::COUNT + 1] = Default::default();
-    // Strips have no room for flags: a line marks the committed offset, half a line the position.
+    // Strips have no space for flags: a line marks the committed offset, half a line the position.
     let mut lines: [String; 2] = Default::default();
     for cell in &layout.cells {
         for tile in &cell.tiles {

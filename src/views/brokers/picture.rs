@@ -147,7 +147,7 @@ pub fn Stage(props: &StageProps) -> Html {
             if let Some(layout) = &*layout {
                 <div class="stage-sheet" style={format!("height:{}px", layout.size().1)}>
                     <svg
-                        class="score"
+                        class="picture"
                         width={px(layout.size().0)}
                         height={px(layout.size().1)}
                         viewBox={format!("0 0 {} {}", px(layout.grid.size.0), px(layout.grid.size.1))}

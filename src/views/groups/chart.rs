@@ -61,7 +61,7 @@ fn drawn(chart: &Chart, props: &Props) -> Html {
     html! {
         <>
             <svg
-                class="score"
+                class="picture"
                 width={px(chart.width)}
                 height={px(chart.height)}
                 role="img"

@@ -1,4 +1,4 @@
-//! The room on the page. Its size is bounded by the pixels of the chart.
+//! The view on the page. Its size is bounded by the pixels of the chart.
 
 pub mod chart;
 
@@ -17,7 +17,7 @@ use partitura_scene::menu::Does;
 use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, html};
 
-pub fn room(scene: &Rc<Scene>, on: &Callback<Msg>) -> Html {
+pub fn picture(scene: &Rc<Scene>, on: &Callback<Msg>) -> Html {
     html! {
         <section class="groups" role="group" aria-label="Consumer groups" data-testid="groups" tabindex="0">
             <header class="groups-head">
@@ -151,7 +151,7 @@ fn tables(scene: &Scene, on: &Callback<Msg>) -> Html {
             if let Some(offsets) = &scene.offsets {
                 { table(command(&scene.group, false), "offsets", offsets, Some(&scene.lags), on) }
             } else {
-                <p class="groups-other">{ "This group reads another topic. The Retries tab shows its progress." }</p>
+                <p class="groups-other">{ "This group reads another topic. The view Retries shows its progress." }</p>
             }
             { table(command(&scene.group, true), "members", &scene.members, None, on) }
         </>

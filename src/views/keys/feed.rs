@@ -63,7 +63,7 @@ pub(super) struct Feed {
 
 /// How long the page is busy at a time, in milliseconds.
 const SLICE_MS: f64 = 7.0;
-/// How often progress is reported, in milliseconds. Each time, the room is drawn again.
+/// How often progress is reported, in milliseconds. Each time, the view is drawn again.
 const TOLD_EVERY_MS: f64 = 60.0;
 /// Bytes between two looks at the clock.
 const PIECE_BYTES: usize = 64 << 10;

@@ -1,4 +1,4 @@
-//! The state of the room: the typed key, the person's own data, and the figures.
+//! The state of the view: the typed key, the person's own data, and the figures.
 
 pub mod clients;
 pub mod feed;
@@ -19,7 +19,7 @@ use yew::{Callback, Component, Context, DragEvent, Html, Properties, html};
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The room keeps its data while it is closed.
+    /// The view keeps its data while it is closed.
     pub open: bool,
     pub run: Rc<RunLoad>,
     /// The key that was requested last, its encoding, and the number of requests.
@@ -74,7 +74,7 @@ struct Own {
 }
 
 #[derive(Default)]
-pub struct KeysRoom {
+pub struct KeysView {
     key: String,
     encoding: KeyEncoding,
     wanted_client: String,
@@ -95,7 +95,7 @@ pub struct KeysRoom {
     apart: Option<String>,
 }
 
-impl KeysRoom {
+impl KeysView {
     fn n(&self, props: &Props) -> u32 {
         self.partitions
             .unwrap_or_else(|| self.given(props))
@@ -183,18 +183,18 @@ fn dropped(event: &DragEvent) -> Option<Msg> {
     Some(msg)
 }
 
-impl Component for KeysRoom {
+impl Component for KeysView {
     type Message = Msg;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let mut room = Self {
+        let mut view_id = Self {
             key: ctx.props().asked.0.clone(),
             encoding: ctx.props().asked.1,
             ..Self::default()
         };
-        room.refresh(ctx.props());
-        room
+        view_id.refresh(ctx.props());
+        view_id
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
@@ -284,7 +284,7 @@ impl Component for KeysRoom {
         }
         let over = Callback::from(|event: DragEvent| event.prevent_default());
         html! {
-            <div class="keys-room" data-testid="keys-room" ondragover={over} ondrop={ctx.link().batch_callback(|event: DragEvent| dropped(&event))}>
+            <div class="keys-view" data-testid="keys-view" ondragover={over} ondrop={ctx.link().batch_callback(|event: DragEvent| dropped(&event))}>
                 { self.one(ctx) }
                 { self.middle(ctx) }
                 { self.load(ctx) }

@@ -1,7 +1,7 @@
 //! The path of a key to its partition.
 
 use super::own_keys::encoding_names;
-use super::{KeysRoom, Msg};
+use super::{KeysView, Msg};
 use crate::components::icon::{Icon, sign};
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_keys::{KeyEncoding, about_schema_id, schema_id};
@@ -15,19 +15,19 @@ use yew::{Context, Event, Html, InputEvent, TargetCast, html};
 /// Most characters or bytes that are shown.
 const SHOWN: usize = 48;
 
-impl KeysRoom {
+impl KeysView {
     /// The bytes of the typed key, or why the text is no key of the chosen type.
     pub(super) fn bytes(&self) -> Result<Cow<'_, [u8]>, String> {
         self.encoding.bytes(&self.key)
     }
 
-    /// The left part of the room.
+    /// The left part of the space.
     pub(super) fn one(&self, ctx: &Context<Self>) -> Html {
         let n = self.n(ctx.props());
         let typed = |event: InputEvent| Msg::Key(event.target_unchecked_into::<HtmlInputElement>().value());
         html! {
             <section class="panel left keys-one" aria-label="One key">
-                <div class="lens">
+                <div class="panel-body">
                     <p class="eyebrow">{ "Partition of a key" }</p>
                     <label class="keys-label">
                         { "Key" }

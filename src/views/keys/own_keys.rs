@@ -2,7 +2,7 @@
 
 use super::feed::{How, Origin};
 use super::rows::megabytes;
-use super::{KeysRoom, Msg, Own};
+use super::{KeysView, Msg, Own};
 use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use partitura_keys::{Field, FieldGuess, Format, KeyEncoding, Layout, Pattern};
@@ -15,7 +15,7 @@ use yew::{Context, Html, InputEvent, TargetCast, html};
 /// A longer pasted text is not put into the field, which would be slow.
 const LONG: usize = 100_000;
 
-impl KeysRoom {
+impl KeysView {
     /// Above the figures.
     pub(super) fn own_part(&self, ctx: &Context<Self>) -> Html {
         html! {
@@ -208,7 +208,7 @@ impl KeysRoom {
     }
 }
 
-fn pasting(ctx: &Context<KeysRoom>, text: &str) -> Html {
+fn pasting(ctx: &Context<KeysView>, text: &str) -> Html {
     let typed = |event: InputEvent| Msg::Text(event.target_unchecked_into::<HtmlTextAreaElement>().value());
     let pasted = ctx.link().batch_callback(|event: Event| {
         let event = event.dyn_into::<ClipboardEvent>().ok()?;

@@ -1,6 +1,6 @@
 //! The partitions as rows: the load of each one, and the place of the key.
 
-use super::{KeysRoom, Msg};
+use super::{KeysView, Msg};
 use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use partitura_engine::setup::{Kind, Setting};
@@ -12,11 +12,11 @@ use partitura_scene::keys::words::both_ends;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Context, Html, InputEvent, TargetCast, classes, html};
 
-/// With more partitions, rows have no room for the names of their keys.
-const ROOMY: usize = 16;
+/// With more partitions, rows have no space for the names of their keys.
+const SPACIOUS: usize = 16;
 
-impl KeysRoom {
-    /// The middle part of the room: the partitions, and the effect of another number of them.
+impl KeysView {
+    /// The middle part of the view: the partitions, and the effect of another number of them.
     pub(super) fn middle(&self, ctx: &Context<Self>) -> Html {
         let (props, n) = (ctx.props(), self.n(ctx.props()));
         let run = props.run.partitions;
@@ -97,7 +97,7 @@ pub(super) fn tile(tile: &Tile, title: &str) -> Html {
 
 /// `here` is the partition of the key. `before` is its partition in the run, with the number of partitions there.
 fn rows(figures: &Figures, key: &str, here: Option<u32>, before: Option<(u32, u32)>) -> Html {
-    let many = figures.rows.len() > ROOMY;
+    let many = figures.rows.len() > SPACIOUS;
     let class = if many { "keys-rows many" } else { "keys-rows" };
     let style = format!("--here: {}; --fair: {}%", here.unwrap_or_default(), figures.fair_at);
     let row = |(place, one): (usize, &Row)| {
@@ -145,8 +145,8 @@ fn row(place: u32, row: &Row, key: &str, here: bool, was: Option<u32>, many: boo
     }
 }
 
-impl KeysRoom {
-    /// The right part of the room.
+impl KeysView {
+    /// The right part of the view.
     pub(super) fn load(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let choice = |own: bool, title: &'static str, id: &'static str| {
@@ -155,7 +155,7 @@ impl KeysRoom {
         };
         html! {
             <section class="panel right keys-load" aria-label="Source of the keys">
-                <div class="lens">
+                <div class="panel-body">
                     <p class="eyebrow">{ "Source of the keys" }</p>
                     <div class="choices keys-choices" role="group" aria-label="Source of the keys">
                         { choice(false, "This run", "keys-run") }
@@ -202,7 +202,7 @@ impl KeysRoom {
     }
 }
 
-fn top_key(ctx: &Context<KeysRoom>, key: &TopKey) -> Html {
+fn top_key(ctx: &Context<KeysView>, key: &TopKey) -> Html {
     let text = key.text.clone();
     let asked = ctx.link().callback(move |_| Msg::Key(text.clone()));
     let name = if key.text.is_empty() {
@@ -222,7 +222,7 @@ fn top_key(ctx: &Context<KeysRoom>, key: &TopKey) -> Html {
     }
 }
 
-fn of_run(ctx: &Context<KeysRoom>) -> Html {
+fn of_run(ctx: &Context<KeysView>) -> Html {
     let run = &ctx.props().run;
     html! {
         <div class="keys-source">
@@ -240,7 +240,7 @@ pub(super) fn megabytes(bytes: u64) -> String {
     format!("{}.{} MB", grouped(tenths / 10), tenths % 10)
 }
 
-impl KeysRoom {
+impl KeysView {
     pub(super) fn changing(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let (n, m, change) = (self.n(props), self.m(props), &self.change);
@@ -296,7 +296,7 @@ impl KeysRoom {
             <p class="keys-do">
                 { button("strong", "keys-play").disabled(refused.is_some()).on(ctx.link().callback(|_| Msg::Play))
                     .html(html! { <>{ sign(Icon::Play) }{ "Add the partitions" }</> }) }
-                <span>{ refused.unwrap_or_else(|| format!("The run continues with {m} partitions, in the tab Cluster.")) }</span>
+                <span>{ refused.unwrap_or_else(|| format!("The run continues with {m} partitions, in the view Brokers.")) }</span>
             </p>
         }
     }

@@ -1,4 +1,4 @@
-//! Renders the room *Log*, about ten times per second.
+//! Renders the view *Log*, about ten times per second.
 
 pub mod strip;
 
@@ -12,7 +12,7 @@ use partitura_scene::log::writers::Writer;
 use strip::{copy, tag};
 use yew::{Callback, Html, html};
 
-pub fn room(scene: &Scene, on: &Callback<Intent>, on_open: &Callback<Option<Opened>>) -> Html {
+pub fn picture(scene: &Scene, on: &Callback<Intent>, on_open: &Callback<Option<Opened>>) -> Html {
     let topic = |topic: &Topic| {
         html! {
             <section class={if topic.is_shown { "q-band shown" } else { "q-band" }} role="group" aria-label={format!("Topic {}", topic.name)}>
@@ -20,7 +20,7 @@ pub fn room(scene: &Scene, on: &Callback<Intent>, on_open: &Callback<Option<Open
                 { for topic.copies.iter().map(|one| copy(one, &topic.name, on_open)) }
                 if topic.copies.is_empty() { <p class="q-note">{ "The topic does not exist." }</p> }
                 if topic.hidden > 0 {
-                    <p class="q-note">{ counted(topic.hidden as u64, "more partition") }{ ". Open one from its cell in the tab Cluster." }</p>
+                    <p class="q-note">{ counted(topic.hidden as u64, "more partition") }{ ". Open one from its cell in the view Brokers." }</p>
                 }
                 { for topic.applications.iter().map(|one| writer(one, scene, on)) }
             </section>

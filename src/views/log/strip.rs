@@ -11,7 +11,7 @@ use yew::{Callback, Html, classes, html};
 
 /// The grid's rows: labels, three levels of brackets, the segments, and then the readers.
 const SEGMENTS_ROW: usize = 5;
-/// With more columns, a phone has no room for a number below each.
+/// With more columns, a phone has no space for a number below each.
 const LONG: usize = 16;
 
 fn at(row: usize, columns: &Range<usize>) -> String {
@@ -66,8 +66,8 @@ fn strip(copy: &Copy) -> Html {
     });
     let brackets = copy.brackets.iter().map(|bracket| {
         let (outcome, style) = (bracket.outcome, at(SEGMENTS_ROW - 1 - bracket.level, &bracket.columns));
-        let has_room = bracket.columns.len() > 1 || outcome.class() == "open";
-        let words = if has_room { outcome.words() } else { "" };
+        let has_view = bracket.columns.len() > 1 || outcome.class() == "open";
+        let words = if has_view { outcome.words() } else { "" };
         let title = format!("A transaction of producer id {}: {}", bracket.producer, outcome.words());
         html! { <span class={format!("l-bracket {}", outcome.class())} {style} {title}>{ words }</span> }
     });
@@ -133,7 +133,7 @@ fn column(column: &Column, place: usize, copy: &Copy) -> Html {
     };
     let (title, number) = match (first == last, last < 1_000) {
         (true, true) => (format!("Offset {first}, {what}"), first.to_string()),
-        // Long numbers have no room below each column.
+        // Long numbers have no space below each column.
         (true, false) => (
             format!("Offset {}, {what}", grouped(first)),
             format!("·{:02}", first % 100),

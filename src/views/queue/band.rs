@@ -25,7 +25,7 @@ pub(super) fn band(id: &'static str, title: &str, about: &'static str, content: 
     }
 }
 
-/// Marks the band at which the current step of the lesson points, and scrolls the room to that band.
+/// Marks the band at which the current step of the lesson points, and scrolls the view to that band.
 #[component]
 pub(super) fn Here() -> Html {
     let here = use_node_ref();
@@ -34,9 +34,9 @@ pub(super) fn Here() -> Html {
             here.cast::<Element>()
                 .and_then(|here| here.closest(class).ok().flatten())
         };
-        if let (Some(band), Some(room)) = (up_to(".q-band"), up_to(".queues")) {
-            let above = band.get_bounding_client_rect().top() - room.get_bounding_client_rect().top();
-            room.set_scroll_top(room.scroll_top() + above as i32 - 12);
+        if let (Some(band), Some(view_id)) = (up_to(".q-band"), up_to(".queues")) {
+            let above = band.get_bounding_client_rect().top() - view_id.get_bounding_client_rect().top();
+            view_id.set_scroll_top(view_id.scroll_top() + above as i32 - 12);
         }
     });
     html! { <i class="q-here" ref={here} aria-hidden="true"></i> }

@@ -1,4 +1,4 @@
-//! Renders the room *Queue or stream*, about ten times per second, together with the stage.
+//! Renders the view *Queue or stream*, about ten times per second, together with the stage.
 
 pub mod band;
 pub mod figures;
@@ -14,13 +14,13 @@ use topic::topic;
 use work::work;
 use yew::{Callback, Html, html};
 
-/// Renders the room. `points` is `true` if the current step of the lesson points at the share groups.
-pub fn room(scene: &Scene, points: bool, on: &Callback<Intent>) -> Html {
+/// Renders the view. `points` is `true` if the current step of the lesson points at the share groups.
+pub fn picture(scene: &Scene, points: bool, on: &Callback<Intent>) -> Html {
     html! {
         <section class="queues" role="group" aria-label="Queue or stream" data-testid="queues" tabindex="0">
             <h2 class="visually-hidden">{ "Queue or stream: the same records three times" }</h2>
             <p class="visually-hidden" data-testid="queue-summary">{ &scene.summary }</p>
-            <div class="q-room">
+            <div class="q-view">
                 <div class="q-bands">
                     { work(scene.work.as_ref(), on) }
                     { topic(scene, on) }

@@ -1,4 +1,4 @@
-//! The room on the page. Its size is bounded, because records in flight have no elements.
+//! The view on the page. Its size is bounded, because records in flight have no elements.
 
 use crate::components::button::{Button, button, choice};
 use crate::components::icon::{Icon, sign};
@@ -19,7 +19,7 @@ use partitura_scene::retries::switches::{POLICIES, Switches};
 use yew::{Callback, Html, html};
 
 /// `is_one`: no other run is beside this one.
-pub fn room(scene: &Scene, is_one: bool, on: &Callback<Msg>) -> Html {
+pub fn picture(scene: &Scene, is_one: bool, on: &Callback<Msg>) -> Html {
     html! {
         <section class="retries" role="group" aria-label="Retries and dead letters" data-testid="retries" tabindex="0">
             { head(&scene.switches, is_one, on) }
@@ -123,7 +123,7 @@ fn invitation(switches: &Switches, on: &Callback<Msg>) -> Html {
                 </div>
             }
             if !switches.walks.is_empty() {
-                <p class="retries-walks">
+                <p class="retries-ways">
                     { "Lessons: " }
                     { for switches.walks.iter().map(|(id, title)| {
                         let id = *id;
@@ -391,7 +391,7 @@ fn end(column: &str, end: &End) -> Html {
     }
 }
 
-/// Columns beside each other only have room for the ends of the names.
+/// Columns beside each other only have space for the ends of the names.
 fn shown_name(one: &Column) -> String {
     let ending = match one.of {
         Of::Main => return one.topic.clone(),

@@ -1,4 +1,4 @@
-//! Renders the room *System*, about ten times per second.
+//! Renders the view *System*, about ten times per second.
 
 use crate::components::button::button;
 use crate::msg::Msg;
@@ -6,16 +6,16 @@ use partitura_engine::sim::Command;
 use partitura_run::format::grouped;
 use partitura_run::intent::Intent;
 use partitura_scene::menu::Does;
-use partitura_scene::menu::more::Outlet;
+use partitura_scene::menu::more::MoreEntry;
 use partitura_scene::system::card::Card;
 use partitura_scene::system::operations::Lamp;
 use partitura_scene::system::scene::{Band, Scene};
 use yew::{Callback, Html, classes, html};
 
-pub fn room(scene: &Scene, on: &Callback<Msg>) -> Html {
+pub fn picture(scene: &Scene, on: &Callback<Msg>) -> Html {
     let rolls = [("Rolling restart", false), ("Upgrade", true)];
     let rolls = rolls.map(|(label, is_upgrade)| (label, Command::Roll { is_upgrade }));
-    let sizing = button("quiet", "sizing").on(on.reform(|_| Msg::Does(Does::Outlet(Outlet::Sizing))));
+    let sizing = button("quiet", "sizing").on(on.reform(|_| Msg::Does(Does::MoreEntry(MoreEntry::Sizing))));
     html! {
         <section class="queues system" role="group" aria-label="System" data-testid="system" tabindex="0">
             <h2 class="visually-hidden">{ "The system as a whole. Each part feeds the parts in its list." }</h2>

@@ -83,7 +83,7 @@ fn a_pipe_is_one_action_and_its_end_does_not_wait_for_linger_ms() {
     ));
     assert!(typist.run.world().now() < 10_000_000);
     assert_eq!(typist.out("kafka-get-offsets $B --topic numbers"), "numbers:0:1000\n");
-    assert!(typist.run.session.plan().actions.len() < 10);
+    assert!(typist.run.run.plan().actions.len() < 10);
     typist.assert_that_the_link_replays();
 }
 
@@ -100,11 +100,11 @@ fn what_was_done_is_in_the_link() {
     );
     assert_eq!(typist.terminal.status(), 0);
     typist.assert_that_the_link_replays();
-    let (file, lacking) = typist.run.session.plan().to_file().unwrap();
+    let (file, lacking) = typist.run.run.plan().to_file().unwrap();
     let scenario = Scenario::parse(&file).unwrap();
     assert_eq!(
         (scenario.setup.commands.len(), lacking),
-        (typist.run.session.plan().actions.len(), 0)
+        (typist.run.run.plan().actions.len(), 0)
     );
 }
 
@@ -117,7 +117,7 @@ fn no_password_is_in_the_link() {
         echo a | kafka-console-producer $B --topic events --command-config client.properties --command-property ssl.key.password=wonderland
         kafka-console-consumer $B --topic events --command-config client.properties --timeout-ms 1000",
     );
-    let actions = format!("{:?}", typist.run.session.plan().actions);
+    let actions = format!("{:?}", typist.run.run.plan().actions);
     assert!(actions.contains("SCRAM-SHA-256") && actions.contains("OpenConsumer") && !actions.contains("wonderland"));
 }
 

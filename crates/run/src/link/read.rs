@@ -4,7 +4,7 @@ mod own;
 
 use super::{Link, LinkProblem, Versus, agree, packing, versus};
 use crate::plan::with_script;
-use crate::view_id::Room;
+use crate::view_id::ViewId;
 use crate::{Action, Plan, RecordName};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::decimal::parse_seconds;
@@ -224,11 +224,11 @@ impl Reader {
             "path" if value == "interview" => self.link.before_interview = true,
             "path" => return Err("path can only be interview".to_owned()),
             "at" => self.link.at_us = Some(moment(&value)?),
-            "room" => self.link.room = Room::named(&value)?,
-            "room.key" => self.link.room_key = value,
+            "room" => self.link.view_id = ViewId::named(&value)?,
+            "room.key" => self.link.view_key = value,
             "room.as" => {
                 let encoding = KeyEncoding::named(&value);
-                self.link.room_as = encoding.ok_or("room.as must be text, hex, base64, int, long or uuid")?;
+                self.link.view_as = encoding.ok_or("room.as must be text, hex, base64, int, long or uuid")?;
             }
             "room.record" => {
                 RecordName::parse(&value)?;
@@ -365,13 +365,15 @@ impl Reader {
     /// Completes the link, and leaves out everything that cannot be played.
     fn finish(mut self) -> (Link, Vec<LinkProblem>) {
         let scenario = self.link.lesson();
-        match self.link.room {
-            Room::Keys => {}
-            Room::Retries => self.link.room_key = std::mem::take(&mut self.record),
-            Room::Groups | Room::Score | Room::System | Room::Log | Room::Queue => self.link.room_key.clear(),
+        match self.link.view_id {
+            ViewId::Keys => {}
+            ViewId::Retries => self.link.view_key = std::mem::take(&mut self.record),
+            ViewId::Groups | ViewId::Brokers | ViewId::System | ViewId::Log | ViewId::Queue => {
+                self.link.view_key.clear()
+            }
         }
-        if self.link.room != Room::Keys {
-            self.link.room_as = KeyEncoding::Text;
+        if self.link.view_id != ViewId::Keys {
+            self.link.view_as = KeyEncoding::Text;
         }
         if let Some(step) = self.link.step.filter(|step| *step >= scenario.steps.len()) {
             self.link.step = None;

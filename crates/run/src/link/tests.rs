@@ -145,11 +145,11 @@ fn impossible_parts_of_the_right_run_are_left_out_and_reported() {
 }
 
 #[test]
-fn a_link_to_the_room_retries_contains_the_followed_record() {
+fn a_link_to_the_view_retries_contains_the_followed_record() {
     let (link, problems) = Link::parse("#v1;scenario=world-cup;room=retries;room.record=match-7:12;room.key=a");
     assert_eq!(
-        (link.room, &*link.room_key, problems.len()),
-        (Room::Retries, "match-7:12", 0)
+        (link.view_id, &*link.view_key, problems.len()),
+        (ViewId::Retries, "match-7:12", 0)
     );
     let text = link.to_fragment().unwrap();
     assert!(text.ends_with(";room=retries;room.record=match-7:12"), "{text}");
@@ -157,13 +157,16 @@ fn a_link_to_the_room_retries_contains_the_followed_record() {
     let (_, problems) = Link::parse("v1;room=retries;room.record=match-7");
     assert!(problems[0].to_string().contains("match-7:12"), "{problems:?}");
     let (keys, _) = Link::parse("v1;room=keys;room.record=match-7:12");
-    assert_eq!((keys.room, &*keys.room_key), (Room::Keys, ""));
+    assert_eq!((keys.view_id, &*keys.view_key), (ViewId::Keys, ""));
 }
 
 #[test]
-fn a_link_to_the_room_keys_contains_its_key() {
+fn a_link_to_the_view_keys_contains_its_key() {
     let (link, problems) = Link::parse("#v1;scenario=world-cup;room.key=a%3Bb;room=keys");
-    assert_eq!((link.room, &*link.room_key, problems.len()), (Room::Keys, "a;b", 0));
+    assert_eq!(
+        (link.view_id, &*link.view_key, problems.len()),
+        (ViewId::Keys, "a;b", 0)
+    );
     let text = link.to_fragment().unwrap();
     assert!(text.ends_with(";room=keys;room.key=a%3Bb"), "{text}");
     assert_eq!(Link::parse(&text).0, link);
@@ -180,13 +183,16 @@ fn a_link_to_the_room_keys_contains_its_key() {
             .ends_with(";room=groups;room.group=billing")
     );
     let (groups, problems) = Link::parse("v1;room=groups");
-    assert_eq!((groups.room, problems.len()), (Room::Groups, 0));
+    assert_eq!((groups.view_id, problems.len()), (ViewId::Groups, 0));
     assert!(groups.to_fragment().unwrap().ends_with(";room=groups"));
-    let (score, problems) = Link::parse("v1;room=score;room.key=a");
-    assert_eq!((score.room, &*score.room_key, problems.len()), (Room::Score, "", 0));
+    let (brokers, problems) = Link::parse("v1;room=score;room.key=a");
+    assert_eq!(
+        (brokers.view_id, &*brokers.view_key, problems.len()),
+        (ViewId::Brokers, "", 0)
+    );
     let (_, problems) = Link::parse("v1;room=attic");
     assert!(
-        problems[0].to_string().contains("score, system, log, keys"),
+        problems[0].to_string().contains("brokers, system, log, keys"),
         "{}",
         problems[0]
     );
@@ -195,12 +201,12 @@ fn a_link_to_the_room_keys_contains_its_key() {
 #[test]
 fn a_link_contains_the_encoding_of_a_key_that_is_not_text() {
     let (link, problems) = Link::parse("#v1;scenario=world-cup;room=keys;room.as=int;room.key=42");
-    assert_eq!((link.room_as, problems.len()), (KeyEncoding::Int, 0));
+    assert_eq!((link.view_as, problems.len()), (KeyEncoding::Int, 0));
     let text = link.to_fragment().unwrap();
     assert!(text.ends_with(";room=keys;room.key=42;room.as=int"), "{text}");
     assert_eq!(Link::parse(&text), (link, Vec::new()));
     let (elsewhere, _) = Link::parse("v1;room=groups;room.as=int");
-    assert_eq!(elsewhere.room_as, KeyEncoding::Text);
+    assert_eq!(elsewhere.view_as, KeyEncoding::Text);
     let (_, problems) = Link::parse("v1;room=keys;room.as=avro");
     assert!(problems[0].to_string().contains("base64"), "{}", problems[0]);
 }

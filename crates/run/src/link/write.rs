@@ -1,6 +1,6 @@
 //! Writes a run as the text of a link.
 
-use super::{Action, Link, Room, Versus, versus};
+use super::{Action, Link, Versus, ViewId, versus};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::write_action_for;
 use partitura_engine::sim::Command;
@@ -49,23 +49,23 @@ pub(super) fn parts(link: &Link) -> String {
     if let Some(at_us) = link.at_us {
         let _ = write!(text, ";at={}", seconds(at_us));
     }
-    if link.room != Room::Score {
-        let _ = write!(text, ";room={}", link.room.name());
+    if link.view_id != ViewId::Brokers {
+        let _ = write!(text, ";room={}", link.view_id.name());
     }
     for (what, name) in [("topic", &link.selection.topic), ("group", &link.selection.group)] {
         if let Some(name) = name {
             let _ = write!(text, ";room.{what}={}", encoded(name, VALUE));
         }
     }
-    let what = match link.room {
-        Room::Score | Room::System | Room::Log | Room::Queue | Room::Groups => None,
-        Room::Keys => Some("key"),
-        Room::Retries => Some("record"),
+    let what = match link.view_id {
+        ViewId::Brokers | ViewId::System | ViewId::Log | ViewId::Queue | ViewId::Groups => None,
+        ViewId::Keys => Some("key"),
+        ViewId::Retries => Some("record"),
     };
-    if let Some(what) = what.filter(|_| !link.room_key.is_empty()) {
-        let _ = write!(text, ";room.{what}={}", encoded(&link.room_key, VALUE));
-        if link.room == Room::Keys && link.room_as != KeyEncoding::Text {
-            let _ = write!(text, ";room.as={}", link.room_as.name());
+    if let Some(what) = what.filter(|_| !link.view_key.is_empty()) {
+        let _ = write!(text, ";room.{what}={}", encoded(&link.view_key, VALUE));
+        if link.view_id == ViewId::Keys && link.view_as != KeyEncoding::Text {
+            let _ = write!(text, ";room.as={}", link.view_as.name());
         }
     }
     actions(&mut text, "", link, &link.actions);

@@ -1,9 +1,9 @@
 //! Branches. A change in the past starts a new future, and the old one stays on the timeline.
 
 use super::time::Seen;
-use super::{Answer, Desk};
+use super::{Answer, Playback};
 use crate::history::Mark;
-use crate::{Action, Plan, Session, Sides};
+use crate::{Action, Plan, Run, Sides};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
 use std::rc::Rc;
@@ -30,17 +30,17 @@ pub struct Lane {
     pub marks: Vec<Mark>,
 }
 
-impl Desk {
+impl Playback {
     /// The branches, the oldest first.
     pub fn lanes(&self) -> Vec<Lane> {
-        let own = self.session().plan();
+        let own = self.run().plan();
         let lane = |branch: &Branch| {
             let (other, until_us) = (&branch.plans.left, branch.seen.until_us);
             let from_us = self.parts_from(branch).unwrap_or(0).min(until_us);
             let only_in = |one: &Plan, other: &Plan| {
                 let is_own =
                     |action: &&Action| action.command != Command::HoldScript && !other.actions.contains(action);
-                Some(self.session().words_for(&one.actions.iter().find(is_own)?.command))
+                Some(self.run().words_for(&one.actions.iter().find(is_own)?.command))
             };
             let words = match (own.starts_like(other), only_in(other, own), only_in(own, other)) {
                 (true, Some(its), _) => format!("with “{its}”"),
@@ -61,8 +61,8 @@ impl Desk {
 
     /// The first moment at which one of the runs differs from its side of the branch.
     pub(super) fn parts_from(&self, branch: &Branch) -> Option<Micros> {
-        let parts = |(side, session): (_, &Session)| session.plan().parts_from(branch.plans.get(side)?);
-        self.sessions.iter().filter_map(parts).min()
+        let parts = |(side, run): (_, &Run)| run.plan().parts_from(branch.plans.get(side)?);
+        self.runs.iter().filter_map(parts).min()
     }
 
     /// Goes to the end of a branch.

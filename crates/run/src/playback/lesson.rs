@@ -1,11 +1,11 @@
-//! A lesson on the desk: each step asks, plays its clip, and pauses.
+//! A lesson on the screen: each step asks, plays its clip, and pauses.
 
-use super::{Answer, Desk, Seek};
+use super::{Answer, Playback, Seek};
 use crate::format::in_words;
 use crate::guess::{Given, Guess};
 use crate::headline::Headline;
 use crate::outlook::Outlook;
-use crate::{On, Session};
+use crate::{On, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
 use partitura_lesson::{Speed, Step};
@@ -40,7 +40,7 @@ impl Later {
     }
 }
 
-impl Desk {
+impl Playback {
     /// Whether each step plays its clip and stops.
     pub fn is_lesson(&self) -> bool {
         self.is_lesson
@@ -69,17 +69,17 @@ impl Desk {
     pub fn is_told(&self, step: usize) -> bool {
         let asks = |step: &Step| step.ask.is_some();
         let guessed = self.guesses.iter().any(|guess| guess.step == step);
-        guessed || !self.session().scenario().steps.get(step).is_some_and(asks)
+        guessed || !self.run().scenario().steps.get(step).is_some_and(asks)
     }
 
     /// Whether the person has changed the run, so that the text describes another one.
     pub fn is_off_the_story(&self) -> bool {
-        !self.session().scenario().steps.is_empty() && self.session().plan().changes() > 0
+        !self.run().scenario().steps.is_empty() && self.run().plan().changes() > 0
     }
 
     /// Whether later events of the lesson are held back because of a change.
     pub fn is_script_held(&self) -> bool {
-        let mut actions = self.session().plan().actions.iter();
+        let mut actions = self.run().plan().actions.iter();
         actions.any(|action| action.command == Command::HoldScript)
     }
 
@@ -87,8 +87,8 @@ impl Desk {
     pub fn figure(&self) -> Option<(&str, String)> {
         let is_told = self.is_lesson && !self.is_asking() && !self.is_off_the_story();
         let figure = self.step().filter(|_| is_told)?.figure.as_ref()?;
-        let value = figure.value(self.counted, self.session().world())?;
-        if figure.observe.is_vacant(self.session().world()) {
+        let value = figure.value(self.counted, self.run().world())?;
+        if figure.observe.is_vacant(self.run().world()) {
             return Some((&figure.name, "none".to_owned()));
         }
         Some((&figure.name, in_words(value, figure.observe.observe.unit)))
@@ -104,9 +104,7 @@ impl Desk {
         self.counted = None;
         self.ahead = None;
         self.outlook = None;
-        self.sessions
-            .iter_mut()
-            .for_each(|(_, session)| session.open_step(step));
+        self.runs.iter_mut().for_each(|(_, run)| run.open_step(step));
     }
 
     /// The waiting that the clip skips next.
@@ -148,12 +146,12 @@ impl Desk {
         let Some(step) = self.step().filter(|step| step.at_us == self.now()) else {
             return;
         };
-        let world = self.sessions.left.world();
+        let world = self.runs.left.world();
         let counted = step.figure.as_ref().map(|figure| figure.observe.observe(world));
         let ask = step.ask.clone();
         self.counted = counted;
         let Some(ask) = ask else { return };
-        let (step, world) = (self.step, self.sessions.left.world());
+        let (step, world) = (self.step, self.runs.left.world());
         if let Some(guess) = self.guesses.iter_mut().find(|guess| guess.step == step) {
             guess.begin(&ask, world);
         }
@@ -165,7 +163,7 @@ impl Desk {
         let Some(ask) = self.step().and_then(|step| step.ask.clone()) else {
             return;
         };
-        let world = self.sessions.left.world();
+        let world = self.runs.left.world();
         if let Some(guess) = self.guesses.iter_mut().find(|guess| guess.step == step) {
             guess.solve(&ask, world);
         }
@@ -205,7 +203,7 @@ impl Desk {
 
     pub(super) fn back_to_lesson(&mut self) -> Answer {
         let step = self.step;
-        let answer = self.change(On::Both, Session::forget, "without your changes");
+        let answer = self.change(On::Both, Run::forget, "without your changes");
         self.go_to_step(step);
         match answer {
             Answer::Refused(problem) => Answer::Refused(problem),
@@ -216,7 +214,7 @@ impl Desk {
     /// Looks for the result of a change.
     pub(super) fn await_result(&mut self, command: &Command) {
         self.ahead = None;
-        self.outlook = Outlook::new(&mut self.sessions.left, command);
+        self.outlook = Outlook::new(&mut self.runs.left, command);
     }
 
     /// Plays ahead in spare time. Returns whether there is a result.

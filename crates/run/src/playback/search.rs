@@ -1,7 +1,7 @@
 //! Goes to the next or the previous landmark, or to the first moment at which a condition holds.
 
-use super::{Answer, Desk, Seek};
-use crate::Session;
+use super::{Answer, Playback, Seek};
+use crate::Run;
 use crate::format::moment;
 use crate::landmark::Landmark;
 use partitura_engine::base::Micros;
@@ -26,18 +26,18 @@ enum Goal {
 }
 
 impl Search {
-    fn is_met(&self, session: &Session) -> bool {
+    fn is_met(&self, run: &Run) -> bool {
         match &self.goal {
-            Goal::Next(landmark) => session.account().landmarks.last(*landmark) > Some(self.from_us),
-            Goal::Holds(condition) => condition.holds(session.focus()),
+            Goal::Next(landmark) => run.account().landmarks.last(*landmark) > Some(self.from_us),
+            Goal::Holds(condition) => condition.holds(run.focus()),
         }
     }
 }
 
-impl Desk {
+impl Playback {
     pub(super) fn go_to_previous(&mut self, landmark: Landmark) -> Answer {
-        let before = |(_, session): (_, &Session)| session.account().landmarks.before(landmark, session.now());
-        let Some(at_us) = self.sessions.iter().filter_map(before).max() else {
+        let before = |(_, run): (_, &Run)| run.account().landmarks.before(landmark, run.now());
+        let Some(at_us) = self.runs.iter().filter_map(before).max() else {
             return Answer::Said(format!("There is no {} before this moment.", landmark.row()));
         };
         self.jump(at_us);
@@ -46,18 +46,18 @@ impl Desk {
 
     pub(super) fn go_to_next(&mut self, landmark: Landmark) {
         self.start_search(Goal::Next(landmark), format!("the next {}", landmark.row()));
-        let quiet = self.sessions.iter().map(|(_, session)| session.quiet_until(landmark));
+        let quiet = self.runs.iter().map(|(_, run)| run.quiet_until(landmark));
         self.leap(quiet.min().unwrap_or(0));
     }
 
     pub(super) fn run_until(&mut self, text: &str) -> Answer {
-        let (world, text) = (self.session().focus(), text.trim());
+        let (world, text) = (self.run().focus(), text.trim());
         let condition = match Condition::parse(text, world.topic().partitions.max(world.partition_count())) {
             Ok(condition) => condition,
             Err(problem) => return Answer::Refused(format!("This condition cannot be read: {problem}.")),
         };
-        if let Some((_, session)) = self.sessions.iter().find(|(_, run)| condition.holds(run.focus())) {
-            let value = condition.value(session.focus());
+        if let Some((_, run)) = self.runs.iter().find(|(_, run)| condition.holds(run.focus())) {
+            let value = condition.value(run.focus());
             return Answer::Said(format!("“{text}” is true already. The value is {value}."));
         }
         self.start_search(Goal::Holds(condition), text.to_owned());
@@ -89,19 +89,19 @@ impl Desk {
 
     /// Continues the search up to `end`, while `may_go_on` allows.
     pub(super) fn search_on(&mut self, search: Search, end: Micros, may_go_on: &mut dyn FnMut() -> bool) {
-        let is_met = |desk: &Self| desk.sessions.iter().any(|(_, session)| search.is_met(session));
+        let is_met = |playback: &Self| playback.runs.iter().any(|(_, run)| search.is_met(run));
         while self.now() < end {
             let before = self.now();
-            self.run(end.min(before + STRIDE_US), || false);
+            self.advance_to(end.min(before + STRIDE_US), || false);
             self.settle();
             if is_met(self) {
                 // The last stretch again, event by event.
                 let latest = self.now();
                 self.leap(before);
-                self.run(before, || true);
+                self.advance_to(before, || true);
                 while !is_met(self) && self.now() < latest {
-                    let next = self.sessions.iter().filter_map(|(_, session)| session.next_at());
-                    self.run(next.fold(latest, Micros::min), || true);
+                    let next = self.runs.iter().filter_map(|(_, run)| run.next_at());
+                    self.advance_to(next.fold(latest, Micros::min), || true);
                 }
                 self.seek = None;
                 return;

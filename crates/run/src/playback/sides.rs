@@ -1,16 +1,16 @@
 //! What a change applies to: one of two runs, or both.
 
-use super::{Answer, Desk};
+use super::{Answer, Playback};
 use crate::plan::SEED;
-use crate::{Change, On, Plan, Session, Side};
+use crate::{Change, On, Plan, Run, Side};
 use partitura_engine::setup::Setting;
 
-impl Desk {
+impl Playback {
     pub(super) fn alike(&mut self, name: &'static str, side: Side) -> Answer {
-        let session = self.sessions.or_left(side);
+        let run = self.runs.or_left(side);
         let value = match Setting::find(name) {
-            Some(setting) => session.value(setting),
-            None => session.plan().seed.to_string(),
+            Some(setting) => run.value(setting),
+            None => run.plan().seed.to_string(),
         };
         self.set(name, &value, On::from(side.other()))
     }
@@ -19,9 +19,9 @@ impl Desk {
         self.problems.remove(name);
         let said = format!("with {name} {}", value.trim());
         let answer = match Setting::find(name) {
-            None if name == SEED => self.change(on, |session| session.set_seed(value), &said),
+            None if name == SEED => self.change(on, |run| run.set_seed(value), &said),
             None => Answer::Refused(format!("There is no setting {name}.")),
-            Some(setting) => self.change(on, |session| session.set(setting, value), &said),
+            Some(setting) => self.change(on, |run| run.set(setting, value), &said),
         };
         if let Answer::Refused(problem) = &answer {
             self.problems.insert(name, problem.clone());
@@ -31,18 +31,13 @@ impl Desk {
 
     /// Applies a change to the runs that are meant. If one of them restarts, both do, and go back to the same moment.
     /// If only one side refuses the change, the other has it, with a message.
-    pub(super) fn change(
-        &mut self,
-        on: On,
-        change: impl Fn(&mut Session) -> Result<Change, String>,
-        said: &str,
-    ) -> Answer {
+    pub(super) fn change(&mut self, on: On, change: impl Fn(&mut Run) -> Result<Change, String>, said: &str) -> Answer {
         let (now, playing) = (self.moment(), self.is_playing());
         let comparing = self.is_comparing();
         let (mut restarted, mut done) = (false, false);
         let mut refusal: Option<(Side, String)> = None;
-        for (side, session) in self.sessions.iter_mut().filter(|(side, _)| on.has(*side)) {
-            match change(session) {
+        for (side, run) in self.runs.iter_mut().filter(|(side, _)| on.has(*side)) {
+            match change(run) {
                 Ok(change) => {
                     done = true;
                     restarted |= change == Change::Restarted;
@@ -73,12 +68,12 @@ impl Desk {
     /// Puts another run beside this one, of that plan or the same. Both are played from the start, so that they are in
     /// step.
     pub(super) fn compare(&mut self, plan: Option<Plan>) -> Answer {
-        let right = self.open_beside(plan.unwrap_or_else(|| self.session().plan().clone()));
+        let right = self.open_beside(plan.unwrap_or_else(|| self.run().plan().clone()));
         match right {
             Err(problem) => Answer::Refused(problem),
             Ok(right) => {
                 let (now, playing) = (self.moment(), self.is_playing());
-                self.sessions.right = Some(right);
+                self.runs.right = Some(right);
                 self.on = On::Right;
                 self.pause_at = None;
                 self.restart();
@@ -90,17 +85,17 @@ impl Desk {
 
     /// Ends the comparison, and keeps that run.
     pub(super) fn keep(&mut self, side: Side) {
-        if let Some(right) = self.sessions.right.take().filter(|_| side == Side::Right) {
-            self.sessions.left = right;
+        if let Some(right) = self.runs.right.take().filter(|_| side == Side::Right) {
+            self.runs.left = right;
             // The left run is replaced.
-            self.runs += 1;
+            self.run_number += 1;
             self.problems.clear();
         }
     }
 
     /// Puts a run beside this one before anything is played, for a link. Later actions apply to both.
     pub fn with_right(mut self, plan: Plan) -> Result<Self, String> {
-        self.sessions.right = Some(self.open_beside(plan)?);
+        self.runs.right = Some(self.open_beside(plan)?);
         self.on = On::Both;
         Ok(self)
     }

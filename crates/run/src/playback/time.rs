@@ -1,8 +1,8 @@
 //! Moves in time: to a moment, one event back or forward, and the work in spare time that prepares them.
 
-use super::{Answer, Desk, Seek};
+use super::{Answer, Playback, Seek};
 use crate::history::History;
-use crate::{Session, Side, Sides, span};
+use crate::{Run, Side, Sides, span};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use std::rc::Rc;
@@ -16,7 +16,7 @@ pub(crate) struct Seen {
     selection: Selection,
 }
 
-impl Desk {
+impl Playback {
     /// Goes to a moment, from the nearest keyframe. Frames play the rest of the way.
     pub fn go_to(&mut self, to: Micros, play: bool) {
         if to < self.now() {
@@ -34,14 +34,14 @@ impl Desk {
     /// Goes to the nearest keyframe before a moment, without remembering the moment that is left.
     pub(super) fn leap(&mut self, to: Micros) {
         self.jumps += 1;
-        self.runs += u64::from(to < self.now());
-        self.sessions.iter_mut().for_each(|(_, session)| session.leap(to));
+        self.run_number += u64::from(to < self.now());
+        self.runs.iter_mut().for_each(|(_, run)| run.leap(to));
         // Two runs have their keyframes at different moments.
-        let both = self.sessions.iter().map(|(_, session)| session.now()).min();
-        for (_, session) in self.sessions.iter_mut() {
-            if let Some(both) = both.filter(|both| *both < session.now()) {
-                session.leap(both);
-                session.run(both, || true);
+        let both = self.runs.iter().map(|(_, run)| run.now()).min();
+        for (_, run) in self.runs.iter_mut() {
+            if let Some(both) = both.filter(|both| *both < run.now()) {
+                run.leap(both);
+                run.advance_to(both, || true);
             }
         }
     }
@@ -57,7 +57,7 @@ impl Desk {
         const SLICES: u32 = 200;
         let mut slices = 0..SLICES;
         if let Some(seek) = self.seek
-            && self.run(seek.to, || slices.next().is_some())
+            && self.advance_to(seek.to, || slices.next().is_some())
             && self.later.is_none()
         {
             self.arrive(seek);
@@ -74,7 +74,7 @@ impl Desk {
     /// the way.
     pub(super) fn scrub(&mut self, mut to: Micros) {
         if self.is_lesson && !self.is_off_the_story() {
-            let last = self.session().step_at(to);
+            let last = self.run().step_at(to);
             let step = (self.step.min(last)..last)
                 .find(|step| !self.is_told(*step))
                 .unwrap_or(last);
@@ -96,9 +96,9 @@ impl Desk {
         };
         let (at, until) = (step.at_us, step.until_us());
         let needs_verdict = to >= until && self.guess().is_some_and(|guess| guess.solution.is_none());
-        let visit = |desk: &mut Self, moment| {
-            desk.go_to(moment, false);
-            desk.run(moment, || true);
+        let visit = |playback: &mut Self, moment| {
+            playback.go_to(moment, false);
+            playback.advance_to(moment, || true);
         };
         if needs_verdict || (step.figure.is_some() && self.counted.is_none()) {
             visit(self, at);
@@ -120,15 +120,14 @@ impl Desk {
     /// Goes back to the last moment before the newest events.
     pub(super) fn step_back(&mut self) -> Answer {
         let last_before = |limit: Micros| {
-            let of = |session: &Session| {
-                session
-                    .world()
+            let of = |run: &Run| {
+                run.world()
                     .trace()
                     .since(0)
                     .rfind(|event| event.at < limit)
                     .map(|e| e.at)
             };
-            self.sessions.iter().filter_map(|(_, session)| of(session)).max()
+            self.runs.iter().filter_map(|(_, run)| of(run)).max()
         };
         let Some(newest) = last_before(Micros::MAX).filter(|newest| *newest > 0) else {
             return Answer::Said("This is the start of the run.".to_owned());
@@ -152,7 +151,7 @@ impl Desk {
 
     /// The data of the timeline up to there. While a question is open, it ends at this moment.
     pub fn history(&self, side: Side) -> Option<&History> {
-        let is_shown = |seen: &&Rc<Seen>| seen.until_us > self.now() && seen.selection == *self.session().selection();
+        let is_shown = |seen: &&Rc<Seen>| seen.until_us > self.now() && seen.selection == *self.run().selection();
         match self
             .seen
             .as_ref()
@@ -160,7 +159,7 @@ impl Desk {
             .filter(|_| !(self.is_lesson && self.is_asking()))
         {
             Some(seen) => seen.histories.get(side),
-            None => Some(&self.sessions.get(side)?.account().history),
+            None => Some(&self.runs.get(side)?.account().history),
         }
     }
 
@@ -169,16 +168,16 @@ impl Desk {
         further.unwrap_or_else(|| {
             Rc::new(Seen {
                 until_us: self.now(),
-                histories: self.sessions.map(|session| session.account().history.clone()),
-                selection: self.session().selection().clone(),
+                histories: self.runs.map(|run| run.account().history.clone()),
+                selection: self.run().selection().clone(),
             })
         })
     }
 
     /// The last moment that the run is known to reach: the end of the scenario, or the last action of the person.
     fn planned(&self) -> Micros {
-        let actions = self.session().plan().actions.iter().map(|action| action.at_us);
-        actions.fold(self.session().scenario().until_us, Micros::max)
+        let actions = self.run().plan().actions.iter().map(|action| action.at_us);
+        actions.fold(self.run().scenario().until_us, Micros::max)
     }
 
     /// Length of the timeline.
@@ -199,10 +198,8 @@ impl Desk {
     }
 
     pub(super) fn keep_keyframes(&mut self) {
-        let (span, runs) = (self.span(), self.sessions.iter().count());
-        self.sessions
-            .iter_mut()
-            .for_each(|(_, session)| session.keep_keyframes(span, runs));
+        let (span, runs) = (self.span(), self.runs.iter().count());
+        self.runs.iter_mut().for_each(|(_, run)| run.keep_keyframes(span, runs));
     }
 
     /// Uses the rest of a frame to prepare jumps. Returns whether the run has got its older events back.
@@ -215,12 +212,12 @@ impl Desk {
         let (span, mut slices) = (self.span(), 0..SLICES[usize::from(!self.is_playing())]);
         let mut has_recalled = false;
         self.keep_keyframes();
-        for (_, session) in self.sessions.iter_mut() {
-            while session.lacks_events() && may_go_on() {
-                session.recall();
-                has_recalled |= !session.lacks_events();
+        for (_, run) in self.runs.iter_mut() {
+            while run.lacks_events() && may_go_on() {
+                run.recall();
+                has_recalled |= !run.lacks_events();
             }
-            while self.scouts && is_calm && slices.next().is_some() && may_go_on() && session.scout(span) {}
+            while self.scouts && is_calm && slices.next().is_some() && may_go_on() && run.scout(span) {}
         }
         has_recalled
     }

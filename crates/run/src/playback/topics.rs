@@ -1,18 +1,18 @@
 //! Choosing, adding and removing topics. Two runs side by side always show the same one.
 
-use super::{Answer, Desk};
+use super::{Answer, Playback};
 use crate::side::On;
-use crate::{Change, Plan, Session};
+use crate::{Change, Plan, Run};
 use partitura_engine::setup::Limits;
 use partitura_engine::sim::Selection;
 
-impl Desk {
+impl Playback {
     /// Shows another topic or group, at the same moment.
     pub fn show(&mut self, selection: &Selection) {
         let (now, playing) = (self.moment(), self.is_playing());
         let (mut restarted, seen) = (false, self.seen_so_far());
-        for (_, session) in self.sessions.iter_mut() {
-            restarted |= session.select(selection) == Change::Restarted;
+        for (_, run) in self.runs.iter_mut() {
+            restarted |= run.select(selection) == Change::Restarted;
         }
         if restarted {
             self.restart();
@@ -23,29 +23,25 @@ impl Desk {
     }
 
     /// Opens a run that shows the same topic and group as the left one.
-    pub(super) fn open_beside(&self, plan: Plan) -> Result<Session, String> {
-        let mut session = Session::open(plan)?;
-        session.select(self.session().selection());
-        Ok(session)
+    pub(super) fn open_beside(&self, plan: Plan) -> Result<Run, String> {
+        let mut run = Run::open(plan)?;
+        run.select(self.run().selection());
+        Ok(run)
     }
 
     pub(super) fn add_topic(&mut self) -> Answer {
-        let Some(name) = self.session().spare_topic() else {
+        let Some(name) = self.run().spare_topic() else {
             return Answer::Refused(format!("A run can have {} topics.", Limits::MAX_TOPICS));
         };
-        let answer = self.change(
-            On::Both,
-            |session| session.add_topic(name),
-            &format!("with the topic {name}"),
-        );
+        let answer = self.change(On::Both, |run| run.add_topic(name), &format!("with the topic {name}"));
         self.show_after(answer, Some(name))
     }
 
     pub(super) fn remove_topic(&mut self) -> Answer {
-        let name = self.session().focus().topic().name.clone();
+        let name = self.run().focus().topic().name.clone();
         let answer = self.change(
             On::Both,
-            |session| session.remove_topic(&name),
+            |run| run.remove_topic(&name),
             &format!("without the topic {name}"),
         );
         self.show_after(answer, None)

@@ -1,7 +1,7 @@
-//! Undo and redo. A run follows from its plan, so a version of the desk is little more than its plans and its moment.
+//! Undo and redo. A run follows from its plan, so a version of the playback is little more than its plans and its moment.
 
 use super::branch::Branch;
-use super::{Answer, Desk};
+use super::{Answer, Playback};
 use crate::guess::Guess;
 use crate::intent::Intent;
 use crate::{Plan, Sides};
@@ -11,7 +11,7 @@ use partitura_engine::sim::Selection;
 /// The most changes that can be undone.
 const MOST: usize = 100;
 
-/// The desk before or after a change.
+/// The playback before or after a change.
 pub(super) struct Version {
     /// The change, in words.
     change: String,
@@ -31,7 +31,7 @@ pub enum Way {
     Redo,
 }
 
-impl Desk {
+impl Playback {
     /// The change that would be undone or redone next, in words.
     pub fn next_change(&self, way: Way) -> Option<&str> {
         self.versions[way as usize].last().map(|version| &*version.change)
@@ -93,7 +93,7 @@ impl Desk {
         Answer::Said(said)
     }
 
-    /// Plays plans that were on the desk before, and pauses at that moment.
+    /// Plays plans that were on the screen before, and pauses at that moment.
     pub(super) fn play_plans(&mut self, plans: &Sides<Plan>, at_us: Micros) -> Answer {
         self.load(plans);
         self.go_to(at_us, false);
@@ -101,12 +101,12 @@ impl Desk {
         Answer::Done
     }
 
-    /// Puts these plans on the desk, at their start.
+    /// Puts these plans on the screen, at their start.
     fn load(&mut self, plans: &Sides<Plan>) {
         const PLAYED: &str = "invariant plan-was-played-before";
-        self.sessions.left.play(plans.left.clone()).expect(PLAYED);
-        let kept = self.sessions.right.take();
-        self.sessions.right = plans.right.clone().map(|plan| match kept {
+        self.runs.left.play(plans.left.clone()).expect(PLAYED);
+        let kept = self.runs.right.take();
+        self.runs.right = plans.right.clone().map(|plan| match kept {
             Some(mut right) => {
                 right.play(plan).expect(PLAYED);
                 right
@@ -119,7 +119,7 @@ impl Desk {
     }
 
     pub(super) fn plans(&self) -> Sides<Plan> {
-        self.sessions.map(|session| session.plan().clone())
+        self.runs.map(|run| run.plan().clone())
     }
 
     fn version(&self, change: String) -> Version {
@@ -130,7 +130,7 @@ impl Desk {
                 seen: self.seen_so_far(),
             },
             at_us: self.moment(),
-            selection: self.session().selection().clone(),
+            selection: self.run().selection().clone(),
             step: self.step,
             counted: self.counted,
             guesses: self.guesses.clone(),
@@ -141,7 +141,7 @@ impl Desk {
     /// `None` for an intent that only looks at the run.
     fn words_for(&self, intent: &Intent) -> Option<String> {
         let words = match intent {
-            Intent::Act(command) => return Some(self.session().words_for(command)),
+            Intent::Act(command) => return Some(self.run().words_for(command)),
             Intent::Set(name, _) | Intent::Alike(name, _) => return Some(format!("the change of {name}")),
             Intent::Play(_, what) => return Some(format!("the run with {what}")),
             Intent::Answer(_) => "your answer",

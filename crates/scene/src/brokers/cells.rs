@@ -73,7 +73,7 @@ pub struct Cell {
     pub labels: Vec<Label>,
     /// The last records, oldest first.
     pub tiles: Vec<Tile>,
-    /// Font size of the letters on the tiles; `None` without room for letters.
+    /// Font size of the letters on the tiles; `None` without space for letters.
     pub letters: Option<f64>,
     /// The high watermark that this replica knows.
     pub watermark: Option<Watermark>,
@@ -100,7 +100,7 @@ pub struct Tile {
     pub sequence: u32,
     pub colour: Colour,
     pub label: String,
-    /// What a salted or compound key has beyond its subject: `3` of `ad-1#3`. `None` without room.
+    /// What a salted or compound key has beyond its subject: `3` of `ad-1#3`. `None` without space.
     pub shard: Option<String>,
     /// Below the high watermark that this replica knows.
     pub committed: bool,
@@ -139,12 +139,12 @@ impl Cell {
         let shown = &replica.last[replica.last.len().saturating_sub(face.tiles)..];
         let slot = face.slots.w / face.tiles as f64;
         let gap = if slot >= 8.0 { 2.0 } else { 1.0 };
-        let roomy = slot - gap >= palette::LEAST_WIDTH && face.slots.h >= palette::LEAST_HEIGHT;
+        let spacious = slot - gap >= palette::LEAST_WIDTH && face.slots.h >= palette::LEAST_HEIGHT;
         let tile = |(i, record): (usize, &RecordView)| Tile {
             rect: Rect::new(face.slots.x + slot * i as f64, face.slots.y, slot - gap, face.slots.h),
             key: record.subject,
             sequence: record.sequence,
-            shard: roomy.then(|| palette::index(record, palette)).flatten(),
+            shard: spacious.then(|| palette::index(record, palette)).flatten(),
             colour: palette.colour(record.subject),
             label: palette.label(record.subject).to_owned(),
             committed: record.offset < replica.high_watermark,
@@ -163,7 +163,7 @@ impl Cell {
             let below = offset.saturating_sub(first.offset).min(shown.len() as u64);
             Watermark {
                 x: (face.slots.x + slot * below as f64 - 1.0).max(rect.x + 1.0),
-                // The room above the tiles is for the cursors.
+                // The space above the tiles is for the cursors.
                 top: face.slots.y - 1.0,
                 bottom: face.slots.bottom() + reach,
                 counts,

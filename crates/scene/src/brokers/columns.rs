@@ -61,14 +61,14 @@ impl BrokerHead {
             heat: None,
             title: title(broker, view, standing, silence),
         };
-        let room = (rect.x + pad, rect.right() - pad);
-        if grid.roomy {
-            head.three_lines(broker, view, silence, room);
+        let space = (rect.x + pad, rect.right() - pad);
+        if grid.spacious {
+            head.three_lines(broker, view, silence, space);
         } else {
-            head.two_lines(broker, view, silence, room);
+            head.two_lines(broker, view, silence, space);
         }
         if grid.limited {
-            head.asked(broker, grid, room);
+            head.asked(broker, grid, space);
         }
         head
     }
@@ -79,7 +79,7 @@ impl BrokerHead {
         let bottom = self.rect.y + grid.header;
         let permille = broker.heat_permille.filter(|_| !self.standing.is_gone());
         let bar = HeatBar::new(Rect::new(left, bottom - 5.0, right - left, 4.0), permille);
-        let size = if grid.roomy { 10.5 } else { 9.0 };
+        let size = if grid.spacious { 10.5 } else { 9.0 };
         let characters = (right - left) / Label::new(0.0, 0.0, size, Tone::Soft, "0").mono().width();
         let line = |x: f64, word: &str, figure: String| {
             let label = Label::new(x, bottom - 10.0, size, bar.warmth.tone(), format!("{word}{figure}")).mono();
@@ -179,28 +179,28 @@ impl BrokerHead {
     }
 
     /// One bar for each heartbeat. A silent broker leaves the right end empty.
-    fn heartbeat(&mut self, view: &BrokerView, now: Micros, room: Rect) {
+    fn heartbeat(&mut self, view: &BrokerView, now: Micros, space: Rect) {
         for beat in &view.heartbeats_us {
             let age = now.saturating_sub(*beat) as f64 / SPAN_US;
             if age < 1.0 {
-                let height = room.h * (1.0 - 0.55 * age);
-                let x = room.right() - 2.0 - age * (room.w - 2.0);
-                self.beats.push(Rect::new(x, room.bottom() - height, 2.0, height));
+                let height = space.h * (1.0 - 0.55 * age);
+                let x = space.right() - 2.0 - age * (space.w - 2.0);
+                self.beats.push(Rect::new(x, space.bottom() - height, 2.0, height));
             }
         }
-        self.beat_line = Some(Rect::new(room.x, room.bottom() - 0.5, room.w, 1.0));
+        self.beat_line = Some(Rect::new(space.x, space.bottom() - 0.5, space.w, 1.0));
     }
 }
 
-/// The longest name that fits: `Broker 101`, `B101` or `101`. The first one leaves room for a badge.
-fn named(label: Label, id: u32, room: f64, badge: f64) -> Label {
+/// The longest name that fits: `Broker 101`, `B101` or `101`. The first one leaves space for a badge.
+fn named(label: Label, id: u32, space: f64, badge: f64) -> Label {
     let long = label.text(format!("Broker {id}"));
-    if long.width() + badge <= room {
+    if long.width() + badge <= space {
         return long;
     }
     let short = long.text(format!("B{id}")).size(12.0);
     let bare = short.clone().text(id.to_string()).size(9.0);
-    short.or(bare, room)
+    short.or(bare, space)
 }
 
 /// Time since the last heartbeat, if that is longer than usual.

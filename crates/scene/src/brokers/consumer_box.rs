@@ -46,17 +46,17 @@ impl ConsumerBox {
         let idle = view.owned.is_empty() && view.owned_elsewhere == 0 && !gone;
         let behind = view.lag >= LAG_TO_WATCH && !gone;
         let pad = if rect.w >= 90.0 { 12.0 } else { 6.0 };
-        let (left, right, room) = (rect.x + pad, rect.right() - pad, rect.w - 2.0 * pad);
-        let name = |y: f64, size: f64, room: f64| {
+        let (left, right, space) = (rect.x + pad, rect.right() - pad, rect.w - 2.0 * pad);
+        let name = |y: f64, size: f64, space: f64| {
             let ink = if gone { Tone::Soft } else { Tone::Ink };
             let long = Label::new(left, rect.y + y, size, ink, format!("consumer {number}")).strong();
             // In a narrow column, all consumers have their short names.
-            let long = if long.width() <= room {
+            let long = if long.width() <= space {
                 long
             } else {
                 long.size(size.min(11.0))
             };
-            let is_long = rect.w >= 90.0 && long.width() <= room;
+            let is_long = rect.w >= 90.0 && long.width() <= space;
             if is_long { long } else { long.text(format!("c{number}")) }
         };
         let lag = |y: f64, size: f64| {
@@ -69,12 +69,12 @@ impl ConsumerBox {
                 .size(size.min(11.0));
             // A smaller font is better than a number without its last digits.
             let small = short.clone().size(10.0);
-            long.or(short.or(small, room), room)
+            long.or(short.or(small, space), space)
         };
         let soft = |y: f64, text: &str| Label::new(left, rect.y + y, 11.0, Tone::Soft, text);
         let owns = owns(view);
         let partitions = owns.replace("owns ", "");
-        let owned = |y: f64| soft(y, &owns).or(soft(y, &partitions), room);
+        let owned = |y: f64| soft(y, &owns).or(soft(y, &partitions), space);
         let drains = || view.owned.iter().filter_map(|owned| captions.drain(owned.partition));
         let when = drains::last(drains().map(|drain| drain.when));
         let asked = view.heat_permille.filter(|_| !idle).map(|_| {
@@ -83,12 +83,12 @@ impl ConsumerBox {
                 .tone(warmth.tone())
                 .strong_if(warmth.is_hot())
                 .of(Aside::Load);
-            heat.clone().text(format!("load {load}")).or(heat, room)
+            heat.clone().text(format!("load {load}")).or(heat, space)
         });
         // Its state, if that is unusual.
         let notice = |y: f64| {
             let label = |words: String| soft(y, &words).tone(member.tone()).strong_if(gone);
-            Some(label(member.words()?).or(label(member.short()?), room))
+            Some(label(member.words()?).or(label(member.short()?), space))
         };
         let owned_or_notice = |y: f64| notice(y).unwrap_or_else(|| owned(y));
         let mut labels = Vec::with_capacity(4);
@@ -100,24 +100,24 @@ impl ConsumerBox {
                     50.0.. => [16.0, 30.0, 45.0],
                     _ => [14.0, 28.0, 0.0],
                 };
-                labels.push(name(lines[0], if h >= 70.0 { 12.5 } else { 11.5 }, room));
+                labels.push(name(lines[0], if h >= 70.0 { 12.5 } else { 11.5 }, space));
                 labels.extend(notice(lines[1]));
                 if h >= 50.0 {
                     let again = |text| soft(lines[2], text).tone(Tone::Focus);
-                    labels.push(again("start again…").or(again("again…"), room));
+                    labels.push(again("start again…").or(again("again…"), space));
                 }
                 // Its partitions have no other owner while it stands beside them.
                 let unread = soft(82.0, "not read now");
-                let is_unread = h >= 88.0 && !view.owned.is_empty() && unread.width() <= room;
+                let is_unread = h >= 88.0 && !view.owned.is_empty() && unread.width() <= space;
                 labels.extend(is_unread.then_some(unread));
             }
             h if h >= 70.0 => {
                 let second = if h < 88.0 { owned_or_notice(40.0) } else { owned(40.0) };
-                labels.extend([name(22.0, 12.5, room - 14.0), second, lag(61.0, 13.0)]);
-                let wide = room >= 80.0;
+                labels.extend([name(22.0, 12.5, space - 14.0), second, lag(61.0, 13.0)]);
+                let wide = space >= 80.0;
                 let state = Some(soft(0.0, view.state).of(Aside::Group));
                 let told = notice(0.0);
-                let state = told.clone().or(state.filter(|state| wide || state.width() <= room));
+                let state = told.clone().or(state.filter(|state| wide || state.width() <= space));
                 let drain = drains::line(when).filter(|_| wide);
                 let drain = drain.map(|text| soft(0.0, &text).tone(Tone::Warn).of(Aside::Lag));
                 // The drain comes and goes, so it is last: then nothing moves. Without a line of its own, it is beside the lag.
@@ -133,12 +133,12 @@ impl ConsumerBox {
                 }
                 for (line, label) in below.into_iter().enumerate() {
                     let y = rect.y + 80.0 + 18.0 * line as f64;
-                    labels.extend(label.map(|label| label.at(left, y).fit(room)));
+                    labels.extend(label.map(|label| label.at(left, y).fit(space)));
                 }
                 light = wide.then_some((right - 3.0, rect.y + 18.0));
             }
             h if h >= 50.0 => {
-                labels.extend([name(16.0, 12.0, room), owned_or_notice(30.0), lag(45.0, 11.5)]);
+                labels.extend([name(16.0, 12.0, space), owned_or_notice(30.0), lag(45.0, 11.5)]);
                 beside(&mut labels, when, right);
             }
             h if h >= 33.0 => {
@@ -147,13 +147,13 @@ impl ConsumerBox {
                     _ => notice(28.0),
                 };
                 let has_lag = second.is_none();
-                labels.extend([name(14.0, 11.0, room), second.unwrap_or_else(|| lag(28.0, 10.5))]);
+                labels.extend([name(14.0, 11.0, space), second.unwrap_or_else(|| lag(28.0, 10.5))]);
                 beside(&mut labels, when, right);
                 // The partitions are beside the name, if nothing else is.
                 let what = soft(14.0, &partitions).at(right, rect.y + 14.0).end();
                 let is_free = labels.get(2).is_none_or(|drain| drain.at.y > what.at.y);
-                let has_room = is_free && labels[0].width() + 6.0 + what.width() <= room;
-                labels.extend(Some(what).filter(|_| has_lag && has_room));
+                let has_space = is_free && labels[0].width() + 6.0 + what.width() <= space;
+                labels.extend(Some(what).filter(|_| has_lag && has_space));
             }
             h if h >= 13.0 => {
                 let y = h / 2.0 + 3.6;
@@ -162,10 +162,10 @@ impl ConsumerBox {
                     tail = tail.text(word).tone(member.tone()).strong_if(false);
                     tail.mono = false;
                 }
-                let name = name(y, 10.0, room - tail.width() - 4.0);
-                let has_room = name.width() + 4.0 + tail.width() <= room;
+                let name = name(y, 10.0, space - tail.width() - 4.0);
+                let has_space = name.width() + 4.0 + tail.width() <= space;
                 labels.push(name);
-                labels.extend(has_room.then_some(tail));
+                labels.extend(has_space.then_some(tail));
             }
             _ => {}
         }

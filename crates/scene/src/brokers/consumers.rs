@@ -80,11 +80,11 @@ fn bench(grid: &Grid, place: usize, of: usize) -> Rect {
     const TWO_LINES: f64 = 33.0;
     let (width, height, gap) = Grid::CHIP;
     let most = (((grid.bench.w + gap) / (width + gap)).floor() as usize).max(1);
-    let room = |per_line: usize| (grid.bench.h + gap) / of.div_ceil(per_line).max(1) as f64 - gap;
-    // A few consumers have room for their state.
-    let spacious = (1..=most).find(|per_line| room(*per_line) >= TWO_LINES);
+    let space = |per_line: usize| (grid.bench.h + gap) / of.div_ceil(per_line).max(1) as f64 - gap;
+    // A few consumers have space for their state.
+    let spacious = (1..=most).find(|per_line| space(*per_line) >= TWO_LINES);
     let per_line = spacious.unwrap_or(most);
-    let height = room(per_line).min(spacious.map_or(height, |_| 48.0)).max(1.0);
+    let height = space(per_line).min(spacious.map_or(height, |_| 48.0)).max(1.0);
     let width = (grid.bench.w + gap) / per_line as f64 - gap;
     let (line, column) = (place / per_line, place % per_line);
     Rect::new(
@@ -100,13 +100,13 @@ impl GroupHead {
         let top = grid.top - 8.0 - grid.header;
         let rect = Rect::new(grid.group.x, top, grid.group.w, grid.header);
         let group = &view.group;
-        let (first, second) = if grid.roomy { (24.0, 42.0) } else { (18.0, 33.0) };
+        let (first, second) = if grid.spacious { (24.0, 42.0) } else { (18.0, 33.0) };
         let name = if grid.group.w >= 100.0 && (!grid.low || group.id.len() <= 10) {
             format!("group {}", group.id)
         } else {
             group.id.clone()
         };
-        let size = if grid.roomy { 14.0 } else { 12.0 };
+        let size = if grid.spacious { 14.0 } else { 12.0 };
         let generation = match group.protocol {
             "consumer" => "epoch",
             _ => "gen",
@@ -121,7 +121,7 @@ impl GroupHead {
             "Empty" | "Dead" => (group.state, Tone::Soft),
             state => (state, Tone::Warn),
         };
-        let small = if grid.roomy { 11.0 } else { 10.0 };
+        let small = if grid.spacious { 11.0 } else { 10.0 };
         let line = |text: &str, tone: Tone| Label::new(rect.x, top + second, small, tone, text);
         let both = match (told, generation.as_str()) {
             (told, "") => line(told, tone),
@@ -139,7 +139,7 @@ impl GroupHead {
             name.size = (rect.w * 0.99 / name.width() * size).max(9.5);
         }
         let mut labels = vec![name.fit(rect.w), how.fit(rect.w).of(Aside::Group)];
-        if grid.roomy {
+        if grid.spacious {
             let third = |text: &str| Label::new(rect.x, top + 59.0, 10.5, Tone::Faint, text);
             let legend = third("◂ committed  ▹ position").of(Aside::Commits);
             let legend = legend.size(9.5);

@@ -13,12 +13,12 @@ const BEHIND_TO_SHOW: u64 = 10;
 pub(super) struct Face {
     pub(super) detail: Detail,
     pub(super) rect: Rect,
-    /// Room for the tiles.
+    /// Space for the tiles.
     pub(super) slots: Rect,
     /// How many tiles fit.
     pub(super) tiles: usize,
     pub(super) crown: Option<(Point, f64)>,
-    /// Whether there is room for dots beneath the tiles.
+    /// Whether there is space for dots beneath the tiles.
     pub(super) has_dots: bool,
 }
 
@@ -98,8 +98,8 @@ impl Face {
         if self.detail >= Detail::Medium {
             self.header(view, role, &mut labels);
         }
-        let room = self.rect.bottom() - self.slots.bottom();
-        if self.detail >= Detail::Medium && room >= 18.0 && self.rect.w >= 40.0 {
+        let space = self.rect.bottom() - self.slots.bottom();
+        if self.detail >= Detail::Medium && space >= 18.0 && self.rect.w >= 40.0 {
             self.offsets(view, tiles, watermark, beyond, &mut labels);
         }
         labels
@@ -218,7 +218,7 @@ impl Face {
 }
 
 /// `−412`, or `−412/−400` if the application is ahead of its commits, in place of `first`. `None` if both cursors are
-/// visible, or without room.
+/// visible, or without space.
 fn behind(first: &Label, beyond: [Option<u64>; 2], right: f64) -> Option<Label> {
     let said = |number: u64| format!("−{}", brief(number));
     let label = |text: String| first.clone().text(text).tone(Tone::Soft).of(Aside::Commits);

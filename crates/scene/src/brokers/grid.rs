@@ -58,14 +58,14 @@ impl Counts {
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Grid {
-    /// Size of the drawing. It can be higher than the room, but never wider.
+    /// Size of the drawing. It can be higher than the space, but never wider.
     pub size: (f64, f64),
     pub detail: Detail,
-    /// Whether the heads have room for whole words.
-    pub roomy: bool,
-    /// Whether the room is low, as on a slide or a phone. Gaps then shrink, so that the rows keep their letters.
+    /// Whether the heads have space for whole words.
+    pub spacious: bool,
+    /// Whether the space is low, as on a slide or a phone. Gaps then shrink, so that the rows keep their letters.
     pub low: bool,
-    /// Baselines of the captions of columns and rows, if there is room.
+    /// Baselines of the captions of columns and rows, if there is space.
     pub captions: Option<(f64, f64)>,
     /// Where the line of the controllers begins, on its baseline; `None` if it would always be empty.
     pub quorum: Option<Point>,
@@ -86,15 +86,15 @@ pub struct Grid {
     pub rows: usize,
     /// The strip of the producers.
     pub strip: Rect,
-    /// Room for consumers without a partition.
+    /// Space for consumers without a partition.
     pub bench: Rect,
 }
 
-/// The smallest room that is drawn; less is clipped.
+/// The smallest space that is drawn; less is clipped.
 const LEAST: (f64, f64) = (240.0, 200.0);
-/// A room of less height is [low](Grid::low).
+/// A space of less height is [low](Grid::low).
 const LOW: f64 = 400.0;
-/// The least pitch at which the rows of a low room have letters.
+/// The least pitch at which the rows of a low space have letters.
 const LOW_LINE: f64 = 15.0;
 /// Gaps above and below the strip.
 const BELOW_COLUMNS: f64 = 16.0;
@@ -111,20 +111,20 @@ impl Grid {
     /// Height of a strip with one line of text.
     pub const STRIP_LINE: f64 = 24.0;
 
-    pub fn new(counts: Counts, room: (f64, f64)) -> Self {
-        let (width, room_height) = (room.0.max(LEAST.0), room.1.max(LEAST.1));
+    pub fn new(counts: Counts, space: (f64, f64)) -> Self {
+        let (width, space_height) = (space.0.max(LEAST.0), space.1.max(LEAST.1));
         let wide = width >= 640.0;
         let across = Across::new(width, wide, counts.brokers);
-        let low = room_height < LOW;
-        let roomy = across.column >= 108.0 && room_height >= if counts.partitions == 1 { 240.0 } else { 460.0 };
-        let captioned = wide && room_height >= 520.0;
+        let low = space_height < LOW;
+        let spacious = across.column >= 108.0 && space_height >= if counts.partitions == 1 { 240.0 } else { 460.0 };
+        let captioned = wide && space_height >= 520.0;
         let columns_top = match (captioned, counts.controllers) {
             (true, _) => 40.0,
             _ if low => 17.0,
             (false, 0) => 10.0,
             (false, _) => 30.0,
         };
-        let header = match (roomy, counts.limited) {
+        let header = match (spacious, counts.limited) {
             (true, false) => 68.0,
             (true, true) => 86.0,
             (false, false) if low => 32.0,
@@ -137,8 +137,8 @@ impl Grid {
         let strip_left = if wide && !low { across.columns } else { across.heads.0 };
         let strip_width = end - strip_left;
         let (below_columns, below_strip) = if low { (5.0, 3.0) } else { (BELOW_COLUMNS, BELOW_STRIP) };
-        // In a low room, the rows come before the computation.
-        let beside_rows = room_height - top - 18.0 - (LOW_LINE + 2.0) * counts.partitions as f64;
+        // In a low space, the rows come before the computation.
+        let beside_rows = space_height - top - 18.0 - (LOW_LINE + 2.0) * counts.partitions as f64;
         let strip_height = match strip_width {
             _ if low && (!counts.computes || beside_rows < 74.0) => Self::STRIP_LINE,
             Self::STRIP_IN_ONE.. => 52.0,
@@ -150,13 +150,13 @@ impl Grid {
         let foot = below_columns + bench_height.max(strip_height) + below_strip;
 
         let rows = counts.partitions;
-        let pitch = ((room_height - top - 10.0 - foot) / rows.max(1) as f64).floor();
+        let pitch = ((space_height - top - 10.0 - foot) / rows.max(1) as f64).floor();
         let pitch = pitch.clamp(Self::LEAST_PITCH, Self::MOST_PITCH);
         // With few rows, the spare height is shared between above and below.
-        let spare = (room_height - top - pitch * rows.max(1) as f64 - 8.0 - foot).max(0.0);
+        let spare = (space_height - top - pitch * rows.max(1) as f64 - 8.0 - foot).max(0.0);
         let down = (spare * 0.35).floor();
         let (columns_top, top) = (columns_top + down, top + down);
-        let captions = captioned.then_some((columns_top - 14.0, top - if roomy { 46.0 } else { 36.0 }));
+        let captions = captioned.then_some((columns_top - 14.0, top - if spacious { 46.0 } else { 36.0 }));
         let quorum_left = if captioned { across.columns } else { across.heads.0 };
         let quorum = Point::new(quorum_left, columns_top - if low { 5.0 } else { 14.0 });
         let quorum = (captioned || low || counts.controllers > 0).then_some(quorum);
@@ -173,10 +173,10 @@ impl Grid {
             })
             .collect();
         Self {
-            size: (width, (rows_bottom + 8.0 + foot).max(room_height)),
+            size: (width, (rows_bottom + 8.0 + foot).max(space_height)),
             detail: detail(pitch, low),
             low,
-            roomy,
+            spacious,
             captions,
             quorum,
             heads: across.heads,
@@ -258,12 +258,12 @@ impl Grid {
     /// replicas.
     pub fn lanes(&self, row: usize) -> (f64, f64) {
         let below = self.row_top(row) + self.cell_height();
-        let room = self.pitch - self.cell_height();
+        let space = self.pitch - self.cell_height();
         match self.detail {
             Detail::Full => (below + 8.0, below + 19.0),
             Detail::Medium if self.low => (below + 4.0, below + 10.0),
             Detail::Medium => (below + 5.5, below + 12.5),
-            Detail::Line | Detail::Strip => (below + room / 2.0, below + room / 2.0),
+            Detail::Line | Detail::Strip => (below + space / 2.0, below + space / 2.0),
         }
     }
 

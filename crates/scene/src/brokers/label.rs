@@ -100,11 +100,11 @@ impl Label {
 
     /// Cut to the width with an ellipsis.
     pub fn fit(mut self, width: f64) -> Self {
-        let room = (width / self.size / self.em()).floor().max(0.0);
-        if self.text.chars().count() as f64 > room {
-            let keep = (room as usize).saturating_sub(1);
+        let space = (width / self.size / self.em()).floor().max(0.0);
+        if self.text.chars().count() as f64 > space {
+            let keep = (space as usize).saturating_sub(1);
             self.text = self.text.chars().take(keep).collect();
-            if room >= 1.0 {
+            if space >= 1.0 {
                 self.text.push('…');
             }
         }

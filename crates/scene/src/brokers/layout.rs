@@ -22,7 +22,7 @@ pub struct Captions {
     pub producers: String,
     /// How the last key found its partition: at most two lines, of which the last one is the result.
     pub computation: Vec<String>,
-    /// Set in a lesson that does not speak of keys: then no room is kept for the computation.
+    /// Set in a lesson that does not speak of keys: then no space is kept for the computation.
     pub no_computation: bool,
     /// The assignor of the group: `range`.
     pub assignor: String,
@@ -60,19 +60,19 @@ impl Captions {
 
 impl Layout {
     #[cfg(test)]
-    pub fn of(view: &View, palette: &Palette, captions: &Captions, room: (f64, f64)) -> Self {
-        Self::beside(view, palette, captions, room, Counts::of(view))
+    pub fn of(view: &View, palette: &Palette, captions: &Captions, space: (f64, f64)) -> Self {
+        Self::beside(view, palette, captions, space, Counts::of(view))
     }
 
     /// Draws a view to the same scale as another one, of which `other` has the counts. The drawing may be higher than the
-    /// room, but never wider.
-    pub fn beside(view: &View, palette: &Palette, captions: &Captions, room: (f64, f64), other: Counts) -> Self {
+    /// space, but never wider.
+    pub fn beside(view: &View, palette: &Palette, captions: &Captions, space: (f64, f64), other: Counts) -> Self {
         let computes = |counts: Counts| Counts {
             computes: !captions.no_computation && other.computes,
             ..counts
         };
         let counts = computes(Counts::of(view));
-        let (mut grid, scale) = zoomed(counts.most(computes(other)), room);
+        let (mut grid, scale) = zoomed(counts.most(computes(other)), space);
         grid.keep(counts);
         let share = super::rows::share_of(view);
         let busiest = view.partitions.iter().map(share).max().unwrap_or(0);
@@ -185,13 +185,13 @@ impl Layout {
 }
 
 /// Larger type in a large window, as long as rows show as much as before.
-fn zoomed(counts: Counts, room: (f64, f64)) -> (Grid, f64) {
-    let plain = Grid::new(counts, room);
-    let most = (room.0 / 880.0).min(room.1 / 720.0).clamp(1.0, 2.0);
+fn zoomed(counts: Counts, space: (f64, f64)) -> (Grid, f64) {
+    let plain = Grid::new(counts, space);
+    let most = (space.0 / 880.0).min(space.1 / 720.0).clamp(1.0, 2.0);
     let mut scale = (most * 8.0).floor() / 8.0;
     while scale > 1.0 {
-        let grid = Grid::new(counts, (room.0 / scale, room.1 / scale));
-        if grid.detail == plain.detail && grid.roomy == plain.roomy && grid.size.1 <= room.1 / scale + 0.5 {
+        let grid = Grid::new(counts, (space.0 / scale, space.1 / scale));
+        if grid.detail == plain.detail && grid.spacious == plain.spacious && grid.size.1 <= space.1 / scale + 0.5 {
             return (grid, scale);
         }
         scale -= 0.125;
@@ -240,7 +240,7 @@ pub struct Lane {
     pub bend: Option<Point>,
 }
 
-/// Centres of places without a replica, where there is room to mark them.
+/// Centres of places without a replica, where there is space to mark them.
 pub(super) fn blanks(view: &View, grid: &Grid) -> Vec<Point> {
     if grid.detail < Detail::Medium {
         return Vec::new();

@@ -72,9 +72,9 @@ mod tests {
 
     #[test]
     fn a_badge_has_the_longest_word_that_fits() {
-        let word = |room| {
+        let word = |space| {
             Metric::UnderReplicated
-                .badge(0.0, room, 0.0)
+                .badge(0.0, space, 0.0)
                 .map(|badge| badge.label.text)
         };
         assert_eq!(word(120.0).as_deref(), Some("UnderReplicated"));

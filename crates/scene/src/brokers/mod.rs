@@ -8,7 +8,7 @@
 //!
 //! The stage fills its box, which needs a definite size, and scrolls if even compact rows do not fit. It observes its size, the
 //! theme, the pixel ratio and `prefers-reduced-motion` by itself. `FlightHandle::draw` is called once in each frame.
-//! `static/css/stage.css` belongs to the stage.
+//! `static/css/brokers.css` belongs to the stage.
 
 pub mod aside;
 pub mod captions;

@@ -109,7 +109,7 @@ impl RowHead {
         }
     }
 
-    /// Adds the figure beside the bar: the share, or the load with its word if there is room.
+    /// Adds the figure beside the bar: the share, or the load with its word if there is space.
     fn figure(&mut self, seen: &Row, label: Label, with_word: bool) {
         if let Some(heat) = &mut self.heat {
             let (asked, warmth) = (load(seen.partition.heat_permille), heat.bar.warmth);
@@ -146,7 +146,7 @@ impl RowHead {
             let size = if seen.has_heat() && !narrow { 11.0 } else { 12.0 };
             self.figure(seen, self.at(x, 40.0, size), !narrow);
         }
-        // Name and share each have room for a badge beside them, even while there is none.
+        // Name and share each have space for a badge beside them, even while there is none.
         let beside = |label: &Label| (label.bounds().right() + 6.0, x + w + 8.0, label.at.y - 1.0);
         let places = match &self.share {
             _ if narrow => vec![(x - 2.0, x + w + 8.0, rect.bottom() - 6.0)],
@@ -206,8 +206,8 @@ impl RowHead {
             self.warn(&counting, rect.y + 14.0, 11.0);
         }
         if aside && rect.h >= 42.0 {
-            let room = self.badges.first().map_or(w, |badge| badge.rect.x - 4.0 - x);
-            self.chips = chips(view, palette, Point::new(x + 7.0, rect.y + 36.0), 7.0, room);
+            let space = self.badges.first().map_or(w, |badge| badge.rect.x - 4.0 - x);
+            self.chips = chips(view, palette, Point::new(x + 7.0, rect.y + 36.0), 7.0, space);
         }
     }
 
@@ -237,7 +237,7 @@ impl RowHead {
         }
     }
 
-    /// A bar, and a name where there is room for one.
+    /// A bar, and a name where there is space for one.
     fn strip(&mut self, seen: &Row, row: usize, pitch: f64) {
         let (x, w, rect) = (self.rect.x, self.rect.w, self.rect);
         self.warn(&metrics(seen.partition), rect.y + rect.h / 2.0 + 2.8, 8.0);
@@ -292,7 +292,7 @@ impl Chip {
 /// The most frequent subjects of a partition, as many as fit.
 pub(super) fn chips(view: &PartitionView, palette: &Palette, first: Point, radius: f64, width: f64) -> Vec<Chip> {
     let step = 2.0 * radius + 5.0;
-    let room = ((width + 5.0) / step).floor() as usize;
+    let space = ((width + 5.0) / step).floor() as usize;
     let chip = |(i, (key, _)): (usize, &(_, u64))| Chip {
         key: *key,
         centre: Point::new(first.x + step * i as f64, first.y),
@@ -300,7 +300,7 @@ pub(super) fn chips(view: &PartitionView, palette: &Palette, first: Point, radiu
         colour: palette.colour(*key),
         label: palette.label(*key).to_owned(),
     };
-    view.top.iter().take(room).enumerate().map(chip).collect()
+    view.top.iter().take(space).enumerate().map(chip).collect()
 }
 
 /// Whether a partition asks for most of what its leader can do. Without such a limit: whether it gets well over twice

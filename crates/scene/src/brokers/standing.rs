@@ -202,8 +202,8 @@ mod tests {
             (Kind::Active, ["controller", "ctrl", "K"], String::new()),
             (Kind::Office, ["coordinator", "coord.", "C"], String::new()),
         ];
-        let words = |room: f64| -> Vec<String> {
-            let badges = place_badges(&offices, 0.0, room, 0.0);
+        let words = |space: f64| -> Vec<String> {
+            let badges = place_badges(&offices, 0.0, space, 0.0);
             badges.into_iter().map(|badge| badge.label.text).collect()
         };
         assert_eq!(words(200.0), ["controller", "coordinator"]);

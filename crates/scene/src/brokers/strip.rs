@@ -71,7 +71,7 @@ impl Strip {
         let rect = grid.strip;
         let in_one = rect.w >= Grid::STRIP_IN_ONE;
         let pad = if in_one { 14.0 } else { 10.0 };
-        let (left, room) = (rect.x + pad, rect.w - 2.0 * pad);
+        let (left, space) = (rect.x + pad, rect.w - 2.0 * pad);
         let troubles = producers(view);
         let filled = filled(view, captions);
         let is_shown = |filled: &u64| grid.limited || !troubles.is_empty() || *filled >= BUFFER_TO_SHOW;
@@ -82,24 +82,24 @@ impl Strip {
         let name_y = rect.y + if in_one { 22.0 } else { 20.0 };
         let name = Label::new(left, name_y, 12.5, Tone::Ink, "Producers").strong();
         let mut labels = Vec::with_capacity(2);
-        let about_room = (room * 0.42).min(230.0);
+        let about_space = (space * 0.42).min(230.0);
         let (x, width, first, step) = if in_one {
-            (left + about_room + 12.0, room - about_room - 12.0, 22.0, 18.0)
+            (left + about_space + 12.0, space - about_space - 12.0, 22.0, 18.0)
         } else {
-            (left, room, 42.0, 17.0)
+            (left, space, 42.0, 17.0)
         };
         let beside = name.bounds().right() + 8.0;
         labels.push(if in_one {
-            about(&troubles, captions, 11.0, about_room).at(left, rect.y + 40.0)
+            about(&troubles, captions, 11.0, about_space).at(left, rect.y + 40.0)
         } else {
-            let room = left + room - beside;
-            about(&troubles, captions, 10.5, room).at(beside, rect.y + 20.0)
+            let space = left + space - beside;
+            about(&troubles, captions, 10.5, space).at(beside, rect.y + 20.0)
         });
         let buffer = shown.map(|filled| {
             if in_one {
-                Buffer::beside(filled, beside, left + about_room, rect.y + 22.0)
+                Buffer::beside(filled, beside, left + about_space, rect.y + 22.0)
             } else {
-                Buffer::beneath(filled, left, left + room, rect.bottom() - 6.0)
+                Buffer::beneath(filled, left, left + space, rect.bottom() - 6.0)
             }
         });
         labels.push(name);
@@ -173,35 +173,35 @@ impl Buffer {
 }
 
 /// Who the producers are, or what holds them up. A long text gets a slightly smaller font, and then loses whole parts.
-fn about(troubles: &[String], captions: &Captions, size: f64, room: f64) -> Label {
+fn about(troubles: &[String], captions: &Captions, size: f64, space: f64) -> Label {
     let (text, tone) = if troubles.is_empty() {
         (captions.producers.clone(), Tone::Soft)
     } else {
         (troubles.join(" · "), Tone::Warn)
     };
     let mut label = Label::new(0.0, 0.0, size, tone, text);
-    label.size = (0.999 * room / label.width() * size).clamp(size - 1.0, size);
-    while label.width() > room
+    label.size = (0.999 * space / label.width() * size).clamp(size - 1.0, size);
+    while label.width() > space
         && let Some(end) = label.text.rfind(" · ")
     {
         label.text.truncate(end);
     }
-    label.fit(room)
+    label.fit(space)
 }
 
 /// How the last key found its partition, in the largest font that fits.
 fn computation(captions: &Captions, x: f64, y: f64, width: f64, step: f64) -> Vec<Label> {
-    let room = width / 0.603;
+    let space = width / 0.603;
     // If a line is too long, its beginning is left out, because the result is at the end.
     let end = |line: &'_ String| match line.split_once(" = ") {
-        Some((_, end)) if line.chars().count() as f64 * SMALLEST > 0.999 * room => end.to_owned(),
+        Some((_, end)) if line.chars().count() as f64 * SMALLEST > 0.999 * space => end.to_owned(),
         _ => line.clone(),
     };
     let lines: Vec<String> = captions.computation.iter().take(2).map(end).collect();
     let last = lines.len().saturating_sub(1);
     let longest = lines.iter().map(|line| line.chars().count()).max().unwrap_or(0);
     // A little less than fits, or rounding cuts the last letter.
-    let size = (0.999 * room / longest as f64).clamp(SMALLEST, 11.5);
+    let size = (0.999 * space / longest as f64).clamp(SMALLEST, 11.5);
     let label = |(i, line): (usize, &String)| {
         let tone = if i == last { Tone::Ink } else { Tone::Soft };
         let label = Label::new(x, y + step * i as f64, size, tone, line.as_str()).mono();

@@ -72,7 +72,7 @@ impl Layout {
     }
 
     /// The upper end of a thing's label: on its upper edge, or higher if its name is right below that edge. Without
-    /// room above, the label is on the lower edge.
+    /// space above, the label is on the lower edge.
     fn top_of(&self, about: Rect) -> f64 {
         let is_tight = about.h < 88.0 || self.grid.size.0 < 600.0 || self.grid.low;
         let above = about.y - if is_tight { HEIGHT - 3.0 } else { HEIGHT / 2.0 };
@@ -83,7 +83,7 @@ impl Layout {
         }
     }
 
-    /// A label without a ring, centred at `x` as far as there is room.
+    /// A label without a ring, centred at `x` as far as there is space.
     fn tag(&self, x: f64, y: f64, text: &str) -> Tag {
         let label = Label::new(0.0, 0.0, SIZE, Tone::Ink, text).strong().middle();
         let width = label.width() + 14.0;

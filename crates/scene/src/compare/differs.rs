@@ -3,7 +3,7 @@
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_run::format::{counted, shortened};
 use partitura_run::plan::SEED;
-use partitura_run::{Session, Sides};
+use partitura_run::{Run, Sides};
 
 /// A setting whose values differ between the two runs.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -25,7 +25,7 @@ const SHOWN: usize = 24;
 
 /// The settings that differ at this moment, in catalogue order. Only settings that the user has changed can differ.
 #[must_use]
-pub fn differences(left: &Session, right: &Session) -> Vec<Difference> {
+pub fn differences(left: &Run, right: &Run) -> Vec<Difference> {
     let plans = [left.plan(), right.plan()];
     let set = plans
         .iter()
@@ -70,8 +70,8 @@ pub fn differences(left: &Session, right: &Session) -> Vec<Difference> {
 }
 
 /// The settings that the user chose for the whole run, as a title.
-fn chosen(session: &Session) -> String {
-    let settings = &session.plan().settings;
+fn chosen(run: &Run) -> String {
+    let settings = &run.plan().settings;
     let named = settings.iter().take(NAMED);
     let named: Vec<String> = named
         .map(|(setting, value)| format!("{setting} = {}, from the start", shortened(value, SHOWN)))
@@ -85,7 +85,7 @@ fn chosen(session: &Session) -> String {
 
 /// The titles of the two runs, such as `key = subject` and `key = salt:8`.
 #[must_use]
-pub fn titles(left: &Session, right: &Session, differences: &[Difference]) -> Sides<String> {
+pub fn titles(left: &Run, right: &Run, differences: &[Difference]) -> Sides<String> {
     if differences.is_empty() {
         let same = left.plan().actions == right.plan().actions;
         // One run keeps a value from the start, and the script of the other run has reached the same value meanwhile.
@@ -124,30 +124,30 @@ mod tests {
     use partitura_run::Plan;
     use std::rc::Rc;
 
-    fn session(settings: &[(&str, &str)]) -> Session {
+    fn run(settings: &[(&str, &str)]) -> Run {
         let mut plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
         for (name, value) in settings {
             plan.set(Setting::named(name).unwrap(), value).unwrap();
         }
-        Session::open(plan).unwrap()
+        Run::open(plan).unwrap()
     }
 
-    fn called(left: &Session, right: &Session) -> (String, String) {
+    fn called(left: &Run, right: &Run) -> (String, String) {
         let titles = titles(left, right, &differences(left, right));
         (titles.left, titles.right.unwrap())
     }
 
     #[test]
     fn a_value_for_the_whole_run_is_named_even_when_the_other_runs_script_reaches_the_same_value() {
-        let own = session(&[]);
+        let own = run(&[]);
         let rate = Setting::find("rate").unwrap();
-        let (mut left, mut right) = (session(&[]), session(&[("rate", &last_of_script(&own, rate))]));
+        let (mut left, mut right) = (run(&[]), run(&[("rate", &last_of_script(&own, rate))]));
         assert!(
             right.plan().settings.len() == 1,
             "though a value that the script comes to"
         );
         for side in [&mut left, &mut right] {
-            side.run(own.scenario().until_us, || true);
+            side.advance_to(own.scenario().until_us, || true);
         }
         assert_eq!(left.value(rate), right.value(rate));
         let (left, right) = called(&left, &right);
@@ -158,31 +158,31 @@ mod tests {
         );
     }
 
-    fn last_of_script(session: &Session, setting: &'static Setting) -> String {
-        let script = session.scenario().setup.commands.iter().rev();
+    fn last_of_script(run: &Run, setting: &'static Setting) -> String {
+        let script = run.scenario().setup.commands.iter().rev();
         let mut values = script.filter_map(|(_, command)| Setting::of_command(command));
         values.find(|(changed, _)| *changed == setting).unwrap().1
     }
 
     #[test]
     fn the_titles_name_only_the_settings_that_differ() {
-        let left = session(&[("partitions", "8"), ("acks", "1")]);
-        let right = session(&[("partitions", "8"), ("acks", "0"), ("brokers", "5")]);
+        let left = run(&[("partitions", "8"), ("acks", "1")]);
+        let right = run(&[("partitions", "8"), ("acks", "0"), ("brokers", "5")]);
         assert_eq!(
             called(&left, &right),
             ("brokers = 3, acks = 1".to_owned(), "brokers = 5, acks = 0".to_owned())
         );
-        let more = session(&[("brokers", "5"), ("rate", "7"), ("consumers", "2")]);
+        let more = run(&[("brokers", "5"), ("rate", "7"), ("consumers", "2")]);
         assert!(
-            called(&session(&[]), &more).1.ends_with(", and 1 other"),
+            called(&run(&[]), &more).1.ends_with(", and 1 other"),
             "{:?}",
-            called(&session(&[]), &more)
+            called(&run(&[]), &more)
         );
     }
 
     #[test]
     fn a_live_setting_differs_from_the_moment_it_changes_on_one_side() {
-        let (left, mut right) = (session(&[]), session(&[]));
+        let (left, mut right) = (run(&[]), run(&[]));
         assert_eq!(called(&left, &right).1, "the same so far");
         let rate = Setting::named("rate").unwrap();
         right.set(rate, "777").unwrap();

@@ -57,7 +57,7 @@ mod tests {
     use partitura_engine::setup::Setting;
     use partitura_engine::sim::World;
     use partitura_lesson::Scenario;
-    use partitura_run::{Plan, Session};
+    use partitura_run::{Plan, Run};
     use std::rc::Rc;
 
     const LITTLE: &str = r#"
@@ -74,9 +74,9 @@ settings = { rate = 100, key = "subject", "own.keys" = ["a", "b", "c", "d", "e",
         for (name, value) in settings {
             plan.set(Setting::named(name).unwrap(), value).unwrap();
         }
-        let mut session = Session::open(plan).unwrap();
-        session.run(5_000_000, || true);
-        session.world().clone()
+        let mut run = Run::open(plan).unwrap();
+        run.advance_to(5_000_000, || true);
+        run.world().clone()
     }
 
     #[test]

@@ -4,7 +4,7 @@ use super::moved::{Moved, moved};
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::{Better, Measure, Readings, Unit};
 use partitura_run::format::{capitalised, grouped, with_unit};
-use partitura_run::{Session, Side};
+use partitura_run::{Run, Side};
 
 use partitura_engine::sim::Focus;
 
@@ -55,7 +55,7 @@ pub struct Cell {
 impl Table {
     /// Compares the current figures of two runs.
     #[must_use]
-    pub fn of(left: &Session, right: &Session) -> Self {
+    pub fn of(left: &Run, right: &Run) -> Self {
         let worlds = [left.focus(), right.focus()];
         let mut readings = worlds.map(Readings::of);
         let mut groups: Vec<Group> = Vec::new();
@@ -175,14 +175,14 @@ mod tests {
     use partitura_run::Plan;
     use std::rc::Rc;
 
-    fn run(settings: &[(&str, &str)]) -> Session {
+    fn run(settings: &[(&str, &str)]) -> Run {
         let mut plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
         for (name, value) in settings {
             plan.set(Setting::named(name).unwrap(), value).unwrap();
         }
-        let mut session = Session::open(plan).unwrap();
-        session.run(6_000_000, || true);
-        session
+        let mut run = Run::open(plan).unwrap();
+        run.advance_to(6_000_000, || true);
+        run
     }
 
     fn find<'a>(table: &'a Table, id: &str) -> &'a Row {
@@ -228,7 +228,7 @@ mod tests {
         let settings = [("partitions", "4"), ("rate", "400")];
         let (left, mut right) = (run(&settings), run(&settings));
         right.act(Command::AddPartitions(8)).unwrap();
-        right.run(6_500_000, || true);
+        right.advance_to(6_500_000, || true);
         let table = Table::of(&left, &right);
         let skew = find(&table, "skew");
         assert!(skew.right.value > skew.left.value.map(|left| left * 3 / 2), "{skew:?}");
@@ -236,13 +236,13 @@ mod tests {
 
     #[test]
     fn records_lost_with_a_disk_do_not_count_as_lag() {
-        let mut session = run(&[("replication.factor", "1"), ("rate", "400")]);
+        let mut run = run(&[("replication.factor", "1"), ("rate", "400")]);
         for action in ["lose-disk:b1", "start:b1"] {
-            session.act(parse_action(action).unwrap()).unwrap();
-            session.run(session.now() + 500_000, || true);
+            run.act(parse_action(action).unwrap()).unwrap();
+            run.advance_to(run.now() + 500_000, || true);
         }
-        let lag = session.focus().view().partitions.iter().map(|row| row.lag).sum();
-        let table = Table::of(&session, &session);
+        let lag = run.focus().view().partitions.iter().map(|row| row.lag).sum();
+        let table = Table::of(&run, &run);
         assert_eq!(find(&table, "lag").left.value, Some(lag));
     }
 

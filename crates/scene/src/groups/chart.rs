@@ -131,7 +131,7 @@ pub struct Label {
     pub is_left: bool,
     /// 0 is the row next to the lanes.
     pub row: u8,
-    /// `gen 3`, and with room `gen 3 · 2.9 s · 5 moved`.
+    /// `gen 3`, and with space `gen 3 · 2.9 s · 5 moved`.
     pub first: String,
     /// The reason.
     pub second: String,
@@ -184,7 +184,7 @@ pub fn bands(past: &Past, axis: &Axis) -> Vec<Band> {
     bands.into_iter().map(|(band, _)| band).collect()
 }
 
-/// The label, in the lowest row with room beside the labels that are there.
+/// The label, in the lowest row with space beside the labels that are there.
 fn label(band: &Band, told: &Told, past: &Past, axis: &Axis, taken: &mut [f64; ROWS as usize]) -> Option<Label> {
     let (short, long) = first_line(band, told, past);
     let wide = |text: &str| text.chars().count() as f64 * LETTER + AROUND;
@@ -192,7 +192,7 @@ fn label(band: &Band, told: &Told, past: &Past, axis: &Axis, taken: &mut [f64; R
     let why = told.why.as_str();
     let brief = wide(&short).max(wide(why));
     for (first, second, w) in [(&long, why, full), (&short, why, brief), (&short, "", wide(&short))] {
-        // Without room to the right of its band, it is left of the end of the band.
+        // Without space to the right of its band, it is left of the end of the band.
         let is_left = band.x + w > axis.x1;
         let x = if is_left { band.x + band.w - w } else { band.x };
         // It is left of all labels in its row and above, because their lines go down through its row. Its own line is

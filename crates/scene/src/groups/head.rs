@@ -1,11 +1,11 @@
-//! The figures at the head of the room.
+//! The figures at the head of the view.
 
 use crate::panel::result::Trial;
 use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::observe::GroupView;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::GroupHistory;
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::format::{counted, grouped, lasted};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -35,7 +35,7 @@ const UNKNOWN: &str = "–";
 pub fn figures(
     group: &GroupView,
     history: Option<&GroupHistory>,
-    session: &Session,
+    run: &Run,
     places: &[(PartitionId, String)],
     now: Micros,
 ) -> Vec<Figure> {
@@ -46,10 +46,10 @@ pub fn figures(
     standing.is_bad = !matches!(group.state, "Stable" | "");
     let assignor = if is_modern {
         Setting::find("group.remote.assignor")
-            .map(|setting| session.value(setting))
+            .map(|setting| run.value(setting))
             .unwrap_or_default()
     } else {
-        assignor_of(session)
+        assignor_of(run)
     };
     let protocol = if group.protocol.is_empty() {
         UNKNOWN
@@ -64,7 +64,7 @@ pub fn figures(
     let generation = figure("generation", epoch, group.generation.to_string(), of);
     let coordinator = group.coordinator.map_or_else(
         || "none".to_owned(),
-        |broker| format!("broker {}", session.world().setup().broker_ids.of(broker)),
+        |broker| format!("broker {}", run.world().setup().broker_ids.of(broker)),
     );
     let mut all = vec![
         standing,
@@ -164,21 +164,21 @@ const ALL: [(&str, &str); 5] = [
 ];
 const KIP_848: &str = "KIP-848";
 
-pub fn rivals(session: &Session) -> Vec<Rival> {
+pub fn rivals(run: &Run) -> Vec<Rival> {
     let (Some(protocol), Some(strategy)) = (Setting::find(PROTOCOL), Setting::find(STRATEGY)) else {
         return Vec::new();
     };
-    let now = if session.value(protocol) == "consumer" {
+    let now = if run.value(protocol) == "consumer" {
         KIP_848.to_owned()
     } else {
-        assignor_of(session)
+        assignor_of(run)
     };
     let rival = |(name, about): (&'static str, &'static str)| {
         let settings = match name {
-            KIP_848 => vec![(session.scoped(protocol), "consumer".to_owned())],
+            KIP_848 => vec![(run.scoped(protocol), "consumer".to_owned())],
             _ => vec![
-                (session.scoped(protocol), "classic".to_owned()),
-                (session.scoped(strategy), name.to_owned()),
+                (run.scoped(protocol), "classic".to_owned()),
+                (run.scoped(strategy), name.to_owned()),
             ],
         };
         Rival {
@@ -192,9 +192,9 @@ pub fn rivals(session: &Session) -> Vec<Rival> {
 }
 
 /// The first assignor in the list. All members have the same list.
-pub fn assignor_of(session: &Session) -> String {
+pub fn assignor_of(run: &Run) -> String {
     let listed = Setting::find(STRATEGY)
-        .map(|setting| session.value(setting))
+        .map(|setting| run.value(setting))
         .unwrap_or_default();
     listed.split(',').next().unwrap_or_default().to_owned()
 }
@@ -209,7 +209,7 @@ mod tests {
     #[test]
     fn range_is_the_default_and_each_other_assignor_is_a_trial() {
         let plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
-        let all = rivals(&Session::open(plan.clone()).unwrap());
+        let all = rivals(&Run::open(plan.clone()).unwrap());
         let now = |all: &[Rival]| -> Vec<&str> {
             let now = all.iter().filter(|rival| rival.is_now);
             now.map(|rival| rival.name).collect()
@@ -217,7 +217,7 @@ mod tests {
         assert_eq!((all.len(), now(&all).len()), (5, 1));
         for rival in &all {
             let other = rival.trial.plan(&plan).unwrap();
-            assert_eq!(now(&rivals(&Session::open(other.clone()).unwrap())), [rival.name]);
+            assert_eq!(now(&rivals(&Run::open(other.clone()).unwrap())), [rival.name]);
         }
     }
 }

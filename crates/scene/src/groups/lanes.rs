@@ -46,7 +46,7 @@ pub struct Bar {
     pub h: f64,
     /// Index of its colour.
     pub ink: u16,
-    /// `None` without room.
+    /// `None` without space.
     pub label: Option<String>,
     pub end: SpanEnd,
     /// Number of periods.
@@ -60,7 +60,7 @@ pub struct Gap {
     pub w: f64,
     pub y: f64,
     pub h: f64,
-    /// The duration; `None` without room.
+    /// The duration; `None` without space.
     pub label: Option<String>,
     pub title: String,
 }

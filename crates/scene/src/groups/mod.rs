@@ -1,7 +1,7 @@
-//! The room of the groups: who owns which partition over time, why each rebalance happened and what it cost, and the
+//! The view of the groups: who owns which partition over time, why each rebalance happened and what it cost, and the
 //! assignment as Kafka's own tools print it.
 //!
-//! [`Scene`] is the data of the room at one moment. [`chart`] turns the history into lanes, bars and bands; the views
+//! [`Scene`] is the data of the view at one moment. [`chart`] turns the history into lanes, bars and bands; the views
 //! show them.
 
 pub mod chart;

@@ -1,4 +1,4 @@
-//! The data of the room at one moment.
+//! The data of the view at one moment.
 
 use super::described::{self, Printed};
 use super::head::{self, Figure, Rival, rivals};
@@ -8,7 +8,7 @@ use crate::brokers::member::Member;
 use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::observe::{ConsumerView, GroupView, View};
 use partitura_engine::trace::{GroupHistory, MemberDoes, Rebalance, Span, SpanEnd, Spell, Style};
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::account::reason::Reasons;
 use partitura_run::view_id::{Reading, Window};
 use partitura_run::why::Words;
@@ -33,8 +33,8 @@ pub struct Scene {
 
 impl Scene {
     /// `view` is that of the shown group.
-    pub fn of(session: &Session, view: &View, reading: Reading, window: Window) -> Self {
-        let (world, group) = (session.focus(), &view.group);
+    pub fn of(run: &Run, view: &View, reading: Reading, window: Window) -> Self {
+        let (world, group) = (run.focus(), &view.group);
         let (topic, trace) = (&world.topic().name, world.trace());
         let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));
         let words = Words {
@@ -48,7 +48,7 @@ impl Scene {
             });
             let mut people: Vec<Person> = people.collect();
             people.sort_by_key(|person| person.consumer);
-            let reasons = &session.account().reasons;
+            let reasons = &run.account().reasons;
             Past::of(history, reasons, view.now_us, window, people, |place| {
                 words.partition(place)
             })
@@ -59,7 +59,7 @@ impl Scene {
         let is_of_topic = group.id == world.group().name();
         Self {
             groups: view.groups.iter().map(|one| (one.id.clone(), one.state)).collect(),
-            figures: head::figures(group, history, session, &past.places, view.now_us),
+            figures: head::figures(group, history, run, &past.places, view.now_us),
             reading,
             offsets: is_of_topic.then(|| described::offsets(group, topic)),
             lags: described::lags(group),
@@ -69,7 +69,7 @@ impl Scene {
                 members_elsewhere(group, &past, &words)
             },
             pointed: Vec::new(),
-            rivals: rivals(session),
+            rivals: rivals(run),
             group: group.id.clone(),
             past,
         }

@@ -12,5 +12,5 @@ pub mod steps;
 pub mod use_own;
 pub mod words;
 
-/// The room shows at most this many partitions. (A run can have 128; Kafka has no such limit.)
+/// The view shows at most this many partitions. (A run can have 128; Kafka has no such limit.)
 pub const MOST_PARTITIONS: u32 = 256;

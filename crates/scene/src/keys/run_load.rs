@@ -5,7 +5,7 @@ use crate::palette::Palette;
 use partitura_engine::base::KeyId;
 use partitura_engine::setup::Setting;
 use partitura_keys::{Keys, ONE, Weight};
-use partitura_run::Session;
+use partitura_run::Run;
 
 /// Everything that the load of a run depends on.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub struct RunLoad {
     pub tiles: Vec<Tile>,
     /// The setting `keys`.
     pub distribution: String,
-    /// A difference between this run and what the room shows.
+    /// A difference between this run and what the view shows.
     pub note: Option<String>,
 }
 
@@ -40,19 +40,19 @@ impl PartialEq for RunLoad {
     }
 }
 
-fn value(session: &Session, name: &str) -> String {
-    Setting::find(name).map_or_else(String::new, |setting| session.value(setting))
+fn value(run: &Run, name: &str) -> String {
+    Setting::find(name).map_or_else(String::new, |setting| run.value(setting))
 }
 
 impl MadeFor {
-    /// `run` is the number of the run on the desk.
-    pub fn of(session: &Session, run: u64, partitions: u32) -> Self {
-        let world = session.focus();
+    /// `run` is the number of the run on the screen.
+    pub fn of(run: &Run, run_number: u64, partitions: u32) -> Self {
+        let world = run.focus();
         Self {
-            run,
+            run: run_number,
             partitions,
             keys: world.keys().to_vec(),
-            settings: SETTINGS.iter().map(|name| value(session, name)).collect(),
+            settings: SETTINGS.iter().map(|name| value(run, name)).collect(),
             letters: world.known_keys().len(),
         }
     }
@@ -75,7 +75,7 @@ impl RunLoad {
     }
 }
 
-/// A difference between this run and what the room shows.
+/// A difference between this run and what the view shows.
 fn note(key: &str, partitioner: &str) -> Option<String> {
     if !matches!(partitioner, "" | "default") {
         return Some(format!(
@@ -151,11 +151,11 @@ mod tests {
     #[test]
     fn the_keys_of_a_run_have_the_same_letters_as_on_the_stage() {
         let scenario = Scenario::built_in(BUILT_IN[0].0).map(Rc::new).unwrap();
-        let session = Session::open(Plan::of(scenario)).unwrap();
-        let palette = Palette::new(session.world().dictionary(), session.focus().known_keys());
-        let load = RunLoad::of(&palette, MadeFor::of(&session, 0, 4));
-        let key = session.focus().keys()[0];
-        assert_eq!(load.keys.len(), session.focus().keys().len());
+        let run = Run::open(Plan::of(scenario)).unwrap();
+        let palette = Palette::new(run.world().dictionary(), run.focus().known_keys());
+        let load = RunLoad::of(&palette, MadeFor::of(&run, 0, 4));
+        let key = run.focus().keys()[0];
+        assert_eq!(load.keys.len(), run.focus().keys().len());
         assert_eq!(load.keys.key(0), palette.text(key));
         assert_eq!(load.tiles[0].letters, palette.label(key));
     }

@@ -1,4 +1,4 @@
-//! Numbers and sentences of the room.
+//! Numbers and sentences of the view.
 
 use partitura_keys::Hottest;
 use partitura_run::format::{counted, grouped};

@@ -12,9 +12,9 @@ pub struct Pointed {
     pub stage: Vec<Target>,
     /// Labels beside things on the stage.
     pub labels: Vec<(Tagged, String)>,
-    /// Labels in the room of the logs: partition, offset, and the text while it is shown.
+    /// Labels in the view of the logs: partition, offset, and the text while it is shown.
     pub offsets: Vec<(u16, u64, Option<String>)>,
-    /// The parts in the room of the system, each with its label while that is shown.
+    /// The parts in the view of the system, each with its label while that is shown.
     pub parts: Vec<(String, Option<String>)>,
     /// The reader's page.
     pub page: bool,
@@ -22,17 +22,17 @@ pub struct Pointed {
     pub timeline: bool,
     pub clock: bool,
     /// By its name in links.
-    pub room: Option<&'static str>,
-    /// The share groups in the room of the queue.
+    pub view_id: Option<&'static str>,
+    /// The share groups in the view of the queue.
     pub share_groups: bool,
-    /// The record that is followed in the room of the retries.
+    /// The record that is followed in the view of the retries.
     pub record: Option<RecordName>,
     /// By name.
     pub settings: Vec<&'static str>,
 }
 
 /// What a step points at while its question is open: nothing that gives the answer away. A question about a log needs its
-/// room, and the copies in it. A question about the system needs that room.
+/// view, and the copies in it. A question about the system needs that space.
 pub fn before_the_answer(pointers: &[Pointer]) -> Vec<Pointer> {
     let log = lesson::Target::Room("log");
     let is_about_a_log = pointers.iter().any(|pointer| pointer.target == log);
@@ -81,7 +81,7 @@ pub fn pointed(
             lesson::Target::Ledger => found.ledger = true,
             lesson::Target::Timeline => found.timeline = true,
             lesson::Target::Clock => found.clock = true,
-            lesson::Target::Room(name) => found.room = Some(name),
+            lesson::Target::Room(name) => found.view_id = Some(name),
             lesson::Target::ShareGroups => found.share_groups = true,
             lesson::Target::Setting(setting) => found.settings.push(setting.name),
             lesson::Target::Record(subject, sequence) => {

@@ -1,4 +1,4 @@
-//! The room *Log* shows the inside of partitions: segments, what retention and compaction do to them, transactions with
+//! The view *Log* shows the inside of partitions: segments, what retention and compaction do to them, transactions with
 //! their markers, and what each group gets to read.
 //!
 //! [`Scene`] holds the data of one moment. Its size is bounded, however long the logs are. The views render it.

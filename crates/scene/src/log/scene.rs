@@ -1,4 +1,4 @@
-//! The data of the room at one moment.
+//! The data of the view at one moment.
 
 use super::brackets::{self, Bracket, Outcome};
 use super::cleanup::{Cleanup, policy};
@@ -23,7 +23,7 @@ const READERS: usize = 3;
 /// The copy of a partition whose files are shown.
 pub type Opened = (PartitionId, BrokerId);
 
-/// The content of the room.
+/// The content of the view.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Scene {
     pub topics: Vec<Topic>,
@@ -42,7 +42,7 @@ pub struct Topic {
     /// Whether those are Kafka's defaults.
     pub is_usual: bool,
     pub copies: Vec<Copy>,
-    /// Number of partitions for which there is no room.
+    /// Number of partitions for which there is no space.
     pub hidden: usize,
     /// The applications that turn its records into those of another topic.
     pub applications: Vec<Writer>,

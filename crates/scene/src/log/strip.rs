@@ -45,7 +45,7 @@ pub enum Content {
     Gap,
     /// The records are before the log start offset.
     Deleted,
-    /// Offsets for which there is no room.
+    /// Offsets for which there is no space.
     More,
     Nothing,
 }
@@ -78,7 +78,7 @@ impl Strip {
         if first > 0 {
             groups.insert(0, 0..0);
         }
-        // The newest segments get the room first.
+        // The newest segments get the space first.
         let mut spare = COLUMNS - groups.len() * NARROWEST;
         let mut parts = Vec::new();
         for segments in groups.into_iter().rev() {

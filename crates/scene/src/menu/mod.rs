@@ -48,12 +48,12 @@ pub enum Does {
     Events(Target),
     /// Explains why the partition has its current leader.
     WhyLeader(u16),
-    /// Shows the files of a replica, in the room *Log*.
+    /// Shows the files of a replica, in the view *Log*.
     OpenLog(PartitionId, BrokerId),
     /// Opens a submenu in the same place.
     More(Sub),
     /// Presents, prints or exports the run.
-    Outlet(crate::menu::more::Outlet),
+    MoreEntry(crate::menu::more::MoreEntry),
     /// Shows a group beside the partitions.
     ShowGroup(String),
     /// Goes to the page with that fragment.
@@ -66,7 +66,7 @@ pub enum Does {
     Reopen(String),
     /// Calls that function of the editor for lessons.
     Editor(&'static str),
-    /// Shows the partition of a key, in the room *Keys*.
+    /// Shows the partition of a key, in the view *Keys*.
     Where(String),
 }
 
@@ -255,7 +255,7 @@ fn replica_menu(index: u16, broker: BrokerId, view: &View, world: Focus) -> Opti
     let open = Does::OpenLog(world.topic_id()?.partition_at(index), broker);
     let mut entries = vec![entry(
         "Open its log",
-        "Segments, indexes and transactions. Opens the Log tab.",
+        "Segments, indexes and transactions. Opens the view Log.",
         open,
     )];
     if partition.leader == Some(broker) {
@@ -294,7 +294,7 @@ fn partition_menu(index: u16, view: &View, world: Focus) -> Option<Menu> {
         let key = world.dictionary().key_text(*key);
         entries.push(entry(
             format!("Show where {} goes", shortened(key, 24)),
-            "The key with the most records here. Opens the Keys tab.",
+            "The key with the most records here. Opens the view Keys.",
             Does::Where(key.to_string()),
         ));
     }
@@ -337,7 +337,7 @@ fn moves(partition: &PartitionView, view: &View) -> Option<Entry> {
 
 /// The built-in scenarios. `open` is the id of the current one, or `None` if it came from a file.
 #[must_use]
-pub fn walkthroughs(open: Option<&str>) -> Menu {
+pub fn lessons(open: Option<&str>) -> Menu {
     let built_in = BUILT_IN.iter().filter_map(|(id, _)| Some((*id, question_of(id)?)));
     let mut entries: Vec<Entry> = built_in
         .map(|(id, question)| Entry {
@@ -439,8 +439,8 @@ mod tests {
     }
 
     #[test]
-    fn the_open_walkthrough_is_marked_and_a_file_can_always_be_opened() {
-        let menu = walkthroughs(Some("world-cup"));
+    fn the_open_lesson_is_marked_and_a_file_can_always_be_opened() {
+        let menu = lessons(Some("world-cup"));
         assert!(menu.entries[0].current && menu.entries[0].label.ends_with('?'));
         assert_eq!(menu.entries.last().unwrap().does, Does::File);
     }

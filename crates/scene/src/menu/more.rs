@@ -4,7 +4,7 @@ use super::{Does, Entry, Menu, entry};
 
 partitura_run::table! {
     /// An entry, with its label and its note.
-    pub enum Outlet: [&'static str; 2] {
+    pub enum MoreEntry: [&'static str; 2] {
         Console = ["Console", "Type kafka-topics, kafka-console-producer and Kafka's other tools against this cluster."],
         Present = ["Present (P)", "Large type for a projector. A remote control leads through the lesson."],
         Sizing = ["How big a cluster?", "A calculator for partitions, brokers, disks and cost, filled in from this run."],
@@ -20,19 +20,22 @@ partitura_run::table! {
     }
 }
 
-/// `has_picture` says whether the open room shows the run.
+/// `has_picture` says whether the open view shows the run.
 pub fn menu(has_picture: bool) -> Menu {
-    let one = |outlet: Outlet| {
-        let [label, note] = outlet.row();
-        let needs_picture = matches!(outlet, Outlet::Print | Outlet::CopyPicture | Outlet::Svg | Outlet::Png);
+    let one = |more_entry: MoreEntry| {
+        let [label, note] = more_entry.row();
+        let needs_picture = matches!(
+            more_entry,
+            MoreEntry::Print | MoreEntry::CopyPicture | MoreEntry::Svg | MoreEntry::Png
+        );
         let entry = Entry {
-            heading: (outlet == Outlet::Svg).then_some("Download"),
-            ..entry(label, note, Does::Outlet(outlet))
+            heading: (more_entry == MoreEntry::Svg).then_some("Download"),
+            ..entry(label, note, Does::MoreEntry(more_entry))
         };
-        entry.unless(needs_picture && !has_picture, "This tab has no picture of the run.")
+        entry.unless(needs_picture && !has_picture, "This view has no picture of the run.")
     };
     Menu {
         title: "More".to_owned(),
-        entries: Outlet::ALL.into_iter().map(one).collect(),
+        entries: MoreEntry::ALL.into_iter().map(one).collect(),
     }
 }

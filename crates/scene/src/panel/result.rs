@@ -7,7 +7,7 @@ use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::LedgerColumn;
 use partitura_lesson::{Span, Text};
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::plan::{Action, Plan};
 use std::rc::Rc;
 
@@ -107,8 +107,8 @@ const MERGED: usize = 5;
 
 /// The totals of the most frequent subjects. Empty while the records of each subject are in one partition and in order.
 #[must_use]
-pub fn merged(session: &Session, palette: &Palette) -> Rc<[MergedRow]> {
-    let subjects = session.focus().merged_subjects();
+pub fn merged(run: &Run, palette: &Palette) -> Rc<[MergedRow]> {
+    let subjects = run.focus().merged_subjects();
     if !subjects
         .iter()
         .any(|s| s.partials > 1 || s.partitions > 1 || s.out_of_order > 0)
@@ -131,8 +131,8 @@ pub fn merged(session: &Session, palette: &Palette) -> Rc<[MergedRow]> {
 
 /// The first records of a column, at most [`LISTED`].
 #[must_use]
-pub fn rows(session: &Session, column: LedgerColumn, palette: &Palette) -> Rc<[LedgerRow]> {
-    let world = session.focus();
+pub fn rows(run: &Run, column: LedgerColumn, palette: &Palette) -> Rc<[LedgerRow]> {
+    let world = run.focus();
     let texts = world.dictionary();
     let lines = world.ledger_lines(column, LISTED);
     let row = |line: &partitura_engine::trace::LedgerLine| {
@@ -169,11 +169,11 @@ pub struct Kept {
 impl Kept {
     /// The current ledger of a run.
     #[must_use]
-    pub fn of(session: &Session) -> Self {
+    pub fn of(run: &Run) -> Self {
         Self {
-            plan: session.plan().clone(),
-            at_us: session.now(),
-            figures: figures(session.focus()),
+            plan: run.plan().clone(),
+            at_us: run.now(),
+            figures: figures(run.focus()),
         }
     }
 }
@@ -242,7 +242,7 @@ const TRIED: [(&str, &[&str]); 4] = [
 
 /// The trials for a run: the variants of its scenario, then single settings of the topic that is shown.
 #[must_use]
-pub fn trials(first: &Plan, shown: &Session) -> Vec<Trial> {
+pub fn trials(first: &Plan, shown: &Run) -> Vec<Trial> {
     let Ok(setup) = first.setup() else {
         return Vec::new();
     };
@@ -282,9 +282,9 @@ mod tests {
     use super::*;
     use partitura_lesson::Scenario;
 
-    fn session() -> Session {
+    fn run() -> Run {
         let scenario = Rc::new(Scenario::built_in("world-cup").unwrap());
-        Session::open(Plan::of(scenario)).unwrap()
+        Run::open(Plan::of(scenario)).unwrap()
     }
 
     fn named(trials: &[Trial], title: &str) -> Trial {
@@ -297,25 +297,22 @@ mod tests {
 
     #[test]
     fn the_current_value_is_not_offered_as_a_trial() {
-        let trials = trials(session().plan(), &session());
+        let trials = trials(run().plan(), &run());
         let acks = named(&trials, "acks=1").before;
         assert!(trials.iter().all(|trial| trial.title != acks), "{trials:?}");
     }
 
     #[test]
     fn a_second_trial_is_compared_with_the_first_run() {
-        let mut session = session();
-        let first = Kept::of(&session);
-        let trials = trials(&first.plan, &session);
-        session
-            .play(named(&trials, "acks=1").plan(&first.plan).unwrap())
-            .unwrap();
-        session
-            .play(named(&trials, "min.insync.replicas=3").plan(&first.plan).unwrap())
+        let mut run = run();
+        let first = Kept::of(&run);
+        let trials = trials(&first.plan, &run);
+        run.play(named(&trials, "acks=1").plan(&first.plan).unwrap()).unwrap();
+        run.play(named(&trials, "min.insync.replicas=3").plan(&first.plan).unwrap())
             .unwrap();
         let acks = Setting::find("acks").unwrap();
         assert_eq!(
-            session.value(acks),
+            run.value(acks),
             acks.read(&first.plan.setup().unwrap()),
             "only one setting differs"
         );

@@ -1,7 +1,7 @@
-//! The order and grouping of settings in the panel. Settings of the current room come first.
+//! The order and grouping of settings in the panel. Settings of the current view come first.
 
 use partitura_engine::setup::{Area, Setting};
-use partitura_run::view_id::Room;
+use partitura_run::view_id::ViewId;
 
 /// Settings under one heading.
 #[derive(Debug)]
@@ -42,7 +42,7 @@ const fn section(title: &'static str, names: &'static [&'static str]) -> Section
     }
 }
 
-/// The most important settings, shown in every room.
+/// The most important settings, shown in every view.
 const ALWAYS: [Section; 8] = [
     Section {
         title: "Cluster and topic",
@@ -269,28 +269,28 @@ const AREAS: [(Area, &str); 13] = [
     (Area::Run, "Run"),
 ];
 
-/// The sections of a room: its own ones, then the common ones.
-pub fn of(room: Room) -> impl Iterator<Item = &'static Section> {
-    own(room).iter().chain(&ALWAYS)
+/// The sections of a view: its own ones, then the common ones.
+pub fn of(view_id: ViewId) -> impl Iterator<Item = &'static Section> {
+    own(view_id).iter().chain(&ALWAYS)
 }
 
-/// The settings of a section in a room. A setting appears only in the first section that lists it.
-pub fn rows(section: &'static Section, room: Room) -> impl Iterator<Item = &'static Setting> {
+/// The settings of a section in a view. A setting appears only in the first section that lists it.
+pub fn rows(section: &'static Section, view_id: ViewId) -> impl Iterator<Item = &'static Setting> {
     let names = section.names.iter().copied();
     names
         .filter(move |name| {
-            of(room)
+            of(view_id)
                 .find(|s| s.names.contains(name))
                 .is_some_and(|first| first.title == section.title)
         })
         .filter_map(Setting::find)
 }
 
-/// The settings that no section of the room lists, by area. Empty areas are left out.
-pub fn others(room: Room) -> impl Iterator<Item = (&'static str, Vec<&'static Setting>)> {
+/// The settings that no section of the view lists, by area. Empty areas are left out.
+pub fn others(view_id: ViewId) -> impl Iterator<Item = (&'static str, Vec<&'static Setting>)> {
     let is_left = move |setting: &&Setting| {
         let has_a_form = [OWN_KEYS, WEIGHTS].contains(&setting.name);
-        !has_a_form && of(room).all(|section| !section.names.contains(&setting.name))
+        !has_a_form && of(view_id).all(|section| !section.names.contains(&setting.name))
     };
     AREAS.iter().filter_map(move |(area, title)| {
         let rest: Vec<_> = Setting::all().filter(|s| s.area == *area).filter(is_left).collect();
@@ -298,14 +298,14 @@ pub fn others(room: Room) -> impl Iterator<Item = (&'static str, Vec<&'static Se
     })
 }
 
-fn own(room: Room) -> &'static [Section] {
-    match room {
-        Room::Score | Room::Keys => &[],
-        Room::System => &SYSTEM,
-        Room::Log => &LOG,
-        Room::Groups => &GROUPS,
-        Room::Retries => &RETRIES,
-        Room::Queue => &QUEUE,
+fn own(view_id: ViewId) -> &'static [Section] {
+    match view_id {
+        ViewId::Brokers | ViewId::Keys => &[],
+        ViewId::System => &SYSTEM,
+        ViewId::Log => &LOG,
+        ViewId::Groups => &GROUPS,
+        ViewId::Retries => &RETRIES,
+        ViewId::Queue => &QUEUE,
     }
 }
 
@@ -314,21 +314,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_setting_appears_exactly_once_in_every_room() {
-        for room in Room::ALL {
-            let mut names: Vec<&str> = of(room).flat_map(|s| rows(s, room)).map(|s| s.name).collect();
-            names.extend(others(room).flat_map(|(_, rest)| rest).map(|s| s.name));
+    fn every_setting_appears_exactly_once_in_every_view() {
+        for view_id in ViewId::ALL {
+            let mut names: Vec<&str> = of(view_id).flat_map(|s| rows(s, view_id)).map(|s| s.name).collect();
+            names.extend(others(view_id).flat_map(|(_, rest)| rest).map(|s| s.name));
             names.extend([OWN_KEYS, WEIGHTS]);
             names.sort_unstable();
             let mut all: Vec<&str> = Setting::all().map(|s| s.name).collect();
             all.sort_unstable();
-            assert_eq!(names, all, "{room:?}");
+            assert_eq!(names, all, "{view_id:?}");
         }
     }
 
     #[test]
     fn every_name_is_in_the_catalogue() {
-        for section in Room::ALL.into_iter().flat_map(of) {
+        for section in ViewId::ALL.into_iter().flat_map(of) {
             for name in section.names {
                 assert!(Setting::find(name).is_some(), "{name}");
             }
@@ -336,11 +336,11 @@ mod tests {
     }
 
     #[test]
-    fn the_settings_of_the_current_room_come_first() {
-        let first = |room| of(room).flat_map(move |s| rows(s, room)).next().map(|s| s.name);
-        assert_eq!(first(Room::Score), Some("brokers"));
-        assert_eq!(first(Room::Groups), Some("consumers"));
-        assert_eq!(first(Room::Retries), Some("poison"));
-        assert_eq!(first(Room::Queue), Some("queue.workers"));
+    fn the_settings_of_the_current_view_come_first() {
+        let first = |view_id| of(view_id).flat_map(move |s| rows(s, view_id)).next().map(|s| s.name);
+        assert_eq!(first(ViewId::Brokers), Some("brokers"));
+        assert_eq!(first(ViewId::Groups), Some("consumers"));
+        assert_eq!(first(ViewId::Retries), Some("poison"));
+        assert_eq!(first(ViewId::Queue), Some("queue.workers"));
     }
 }

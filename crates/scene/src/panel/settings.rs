@@ -2,7 +2,7 @@
 
 use partitura_engine::base::ShortMap;
 use partitura_engine::setup::{Scope, Setting, notes};
-use partitura_run::Session;
+use partitura_run::Run;
 
 /// The settings of a run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -28,20 +28,20 @@ pub struct Values {
 impl Values {
     /// The current values of a run.
     #[must_use]
-    pub fn of(session: &Session) -> Self {
+    pub fn of(run: &Run) -> Self {
         Self {
             now: Setting::all()
-                .map(|setting| (setting.name, session.value(setting)))
+                .map(|setting| (setting.name, run.value(setting)))
                 .collect(),
             original: Setting::all()
-                .map(|setting| (setting.name, session.original_value(setting)))
+                .map(|setting| (setting.name, run.original_value(setting)))
                 .collect(),
-            seed: session.plan().seed,
-            original_seed: session.scenario().setup.seed,
-            changes: session.plan().changes(),
-            topic: session.name_in_front(Scope::Topic).map(str::to_owned),
-            group: session.name_in_front(Scope::Group).map(str::to_owned),
-            notes: notes(session.world().setup()),
+            seed: run.plan().seed,
+            original_seed: run.scenario().setup.seed,
+            changes: run.plan().changes(),
+            topic: run.name_in_front(Scope::Topic).map(str::to_owned),
+            group: run.name_in_front(Scope::Group).map(str::to_owned),
+            notes: notes(run.world().setup()),
         }
     }
 }

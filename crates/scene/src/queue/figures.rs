@@ -6,7 +6,7 @@ use super::topic::TopicBand;
 use super::work::WorkBand;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::Readings;
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::format::{counted, grouped, seconds};
 
 /// A row of the comparison.
@@ -61,8 +61,8 @@ fn until(left_us: Micros, otherwise: String) -> String {
 
 /// The rows of the comparison.
 #[must_use]
-pub fn rows(session: &Session, work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> Vec<Row> {
-    let mut readings = Readings::of(session.focus());
+pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> Vec<Row> {
+    let mut readings = Readings::of(run.focus());
     let mut read = |name| readings.named(name, None);
     let row = |id, name, why, figures: [Figure; 3]| {
         let [queue, stream, share] = figures;
@@ -132,7 +132,7 @@ pub fn rows(session: &Session, work: Option<&WorkBand>, topic: &TopicBand, share
             "A dead worker hides one message until its visibility timeout. A dead consumer’s partitions wait until its \
              session times out. A dead share member’s records come back at once, or when their locks end. Records that only \
              it would read wait for its session timeout.",
-            held(session, work, (topic.held, read("unowned_ms")), shares),
+            held(run, work, (topic.held, read("unowned_ms")), shares),
         ),
         row(
             "replay",
@@ -175,9 +175,9 @@ fn who(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> [Fig
 
 /// Counts the records that wait because of a dead process. `topic` has the count for the shown group and the
 /// longest time without an owner.
-fn held(session: &Session, work: Option<&WorkBand>, topic: (u64, Micros), shares: &[ShareBand]) -> [Figure; 3] {
+fn held(run: &Run, work: Option<&WorkBand>, topic: (u64, Micros), shares: &[ShareBand]) -> [Figure; 3] {
     let at_most = |us: Micros| format!("at most {} each", seconds(us));
-    let sharing = &session.world().setup().broker.sharing;
+    let sharing = &run.world().setup().broker.sharing;
     let (messages, left_us) = work.map_or((0, 0), WorkBand::stuck);
     let unowned = match topic.1 {
         0 => "never without an owner".to_owned(),
@@ -208,7 +208,7 @@ impl Row {
     }
 }
 
-/// Summarises the room in one sentence.
+/// Summarises the view in one sentence.
 #[must_use]
 pub fn summary(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> String {
     let mut words = String::new();

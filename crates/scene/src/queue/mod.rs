@@ -1,4 +1,4 @@
-//! The room *Queue or stream* compares the same records in a plain work queue, in the topic with its groups, and
+//! The view *Queue or stream* compares the same records in a plain work queue, in the topic with its groups, and
 //! in share groups (KIP-932).
 //!
 //! [`Scene`] holds the data of one moment. Its size is bounded, however many records there are. The views render it.

@@ -1,4 +1,4 @@
-//! The data of the room at one moment.
+//! The data of the view at one moment.
 
 use super::figures::{Row, rows, summary};
 use super::sharing::{ShareBand, bands};
@@ -7,9 +7,9 @@ use super::work::WorkBand;
 use crate::palette::Palette;
 use partitura_engine::observe::View;
 use partitura_engine::setup::{Limits, Setup};
-use partitura_run::Session;
+use partitura_run::Run;
 
-/// The content of the room.
+/// The content of the view.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Scene {
     /// The plain work queue, if the run has one.
@@ -27,15 +27,15 @@ pub struct Scene {
 }
 
 impl Scene {
-    /// The current data of the room. `view` must be the view of the shown group.
+    /// The current data of the view. `view` must be the view of the shown group.
     #[must_use]
-    pub fn of(session: &Session, view: &View, palette: &Palette) -> Self {
-        let world = session.focus();
+    pub fn of(run: &Run, view: &View, palette: &Palette) -> Self {
+        let world = run.focus();
         let work = WorkBand::of(world, palette);
-        let topic = TopicBand::of(session, view, palette);
+        let topic = TopicBand::of(run, view, palette);
         let shares = bands(world, palette);
         Self {
-            rows: rows(session, work.as_ref(), &topic, &shares),
+            rows: rows(run, work.as_ref(), &topic, &shares),
             summary: summary(work.as_ref(), &topic, &shares),
             next_group: next_group(world.setup()),
             work,

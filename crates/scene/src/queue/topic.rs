@@ -6,7 +6,7 @@ use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::observe::{ConsumerView, GroupPartitionView, GroupView, PartitionView, View};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::Focus;
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::format::{counted, grouped};
 
 /// The topic at one moment.
@@ -72,8 +72,8 @@ pub const GROUPS: usize = 4;
 impl TopicBand {
     /// The current state of the topic. `view` must be the view of the shown group.
     #[must_use]
-    pub fn of(session: &Session, view: &View, palette: &Palette) -> Self {
-        let world = session.focus();
+    pub fn of(run: &Run, view: &View, palette: &Palette) -> Self {
+        let world = run.focus();
         let shown = &*world.group().consumer.group;
         let groups: Vec<&GroupView> = groups(view, world.setup());
         let consumers = || view.consumers.iter().filter(|consumer| *consumer.group == *shown);

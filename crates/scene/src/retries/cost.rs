@@ -6,7 +6,7 @@ use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::TopicId;
 use partitura_engine::observe::{Readings, RetriesView};
 use partitura_engine::setup::Setting;
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::format::{grouped, seconds};
 
 /// One figure.
@@ -24,8 +24,8 @@ pub struct Cost {
 
 /// The figures of that run so far.
 #[must_use]
-pub fn costs(session: &Session, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost> {
-    let (world, tally, failed) = (session.focus(), &session.account().retries, &retries.counters);
+pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost> {
+    let (world, tally, failed) = (run.focus(), &run.account().retries, &retries.counters);
     let mut readings = Readings::of(world);
     let [out_of_order, repeated, ignored, skipped] =
         ["out_of_order", "effects_repeated", "effects_ignored", "skipped"].map(|name| readings.named(name, None));
@@ -81,8 +81,8 @@ fn again_words(repeated: u64, ignored: u64) -> String {
 
 /// The same run with the other policies.
 #[must_use]
-pub fn trials(session: &Session) -> Vec<Trial> {
-    let application = &session.focus().group().consumer.application;
+pub fn trials(run: &Run) -> Vec<Trial> {
+    let application = &run.focus().group().consumer.application;
     let (Some(policy), Some(order)) = (Setting::find("failure.policy"), Setting::find("retry.keep.order")) else {
         return Vec::new();
     };
@@ -94,7 +94,7 @@ pub fn trials(session: &Session) -> Vec<Trial> {
         .iter()
         .filter(|(_, policy, _)| *policy != application.policy);
     let trial = |(name, ..): &(&str, FailurePolicy, &str)| {
-        Trial::of(name, before, vec![(session.scoped(policy), (*name).to_owned())])
+        Trial::of(name, before, vec![(run.scoped(policy), (*name).to_owned())])
     };
     let mut trials: Vec<Trial> = others.map(trial).collect();
     if application.policy == FailurePolicy::RetryTopics {
@@ -103,11 +103,7 @@ pub fn trials(session: &Session) -> Vec<Trial> {
         } else {
             ("order kept", "on")
         };
-        trials.push(Trial::of(
-            title,
-            before,
-            vec![(session.scoped(order), value.to_owned())],
-        ));
+        trials.push(Trial::of(title, before, vec![(run.scoped(order), value.to_owned())]));
     }
     trials
 }

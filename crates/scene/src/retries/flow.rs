@@ -5,7 +5,7 @@ use crate::palette::{Palette, Tile};
 use partitura_engine::base::{Micros, PartitionId, TopicId};
 use partitura_engine::client::consumer::Role;
 use partitura_engine::observe::{FailedView, RetriesView, View};
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::account::tally::{Tally, Ways};
 use partitura_run::format::{counted, delay, grouped, seconds};
 
@@ -69,17 +69,17 @@ pub struct End {
 pub const CELLS: usize = 20;
 
 struct Look<'a> {
-    session: &'a Session,
+    run: &'a Run,
     view: &'a View,
     palette: &'a Palette,
     retries: &'a RetriesView,
     tally: &'a Tally,
 }
 
-pub fn columns(session: &Session, view: &View, palette: &Palette, retries: &RetriesView) -> Vec<Column> {
-    let tally = &session.account().retries;
+pub fn columns(run: &Run, view: &View, palette: &Palette, retries: &RetriesView) -> Vec<Column> {
+    let tally = &run.account().retries;
     let look = Look {
-        session,
+        run,
         view,
         palette,
         retries,
@@ -89,29 +89,29 @@ pub fn columns(session: &Session, view: &View, palette: &Palette, retries: &Retr
     for place in 0..retries.tiers.len() {
         columns.push(look.tier(place));
     }
-    if session.focus().group().consumer.application.has_dead_letters() {
+    if run.focus().group().consumer.application.has_dead_letters() {
         columns.push(look.dead_letters());
     }
     columns
 }
 
-fn topic_named(session: &Session, name: &str) -> Option<TopicId> {
-    let topics = session.world().names().topics;
+fn topic_named(run: &Run, name: &str) -> Option<TopicId> {
+    let topics = run.world().names().topics;
     let place = topics.iter().position(|topic| **topic == *name)?;
     u16::try_from(place).ok().map(TopicId)
 }
 
 impl Look<'_> {
     fn now(&self) -> Micros {
-        self.session.now()
+        self.run.now()
     }
 
     fn ways(&self, topic: &str) -> Ways {
-        topic_named(self.session, topic).map_or_else(Ways::default, |topic| self.tally.ways(topic))
+        topic_named(self.run, topic).map_or_else(Ways::default, |topic| self.tally.ways(topic))
     }
 
     fn original_topic(&self) -> &str {
-        &self.session.focus().topic().name
+        &self.run.focus().topic().name
     }
 
     fn main(&self) -> Column {
@@ -129,7 +129,7 @@ impl Look<'_> {
     }
 
     fn main_facts(&self, ways: &Ways, waiting: u64) -> Vec<(String, String)> {
-        let group = &self.session.focus().group().consumer.group;
+        let group = &self.run.focus().group().consumer.group;
         let parts = self.view.groups.iter().find(|view| *view.id == **group);
         let parts = parts.iter().flat_map(|view| &view.partitions);
         let oldest = match parts.map(|part| part.lag_us).max().filter(|_| waiting > 0) {
@@ -182,7 +182,7 @@ impl Look<'_> {
     fn dead_letters(&self) -> Column {
         let columns = self.retries.tiers.iter().map(|tier| self.ways(&tier.topic).dead);
         let dead = self.ways(self.original_topic()).dead + columns.sum::<u64>();
-        let topic = self.session.focus().topic_for(Role::DeadLetter);
+        let topic = self.run.focus().topic_for(Role::DeadLetter);
         let back = self.ways(&topic).redriven;
         let letters: Vec<&FailedView> = self.retries.dead_letters.iter().collect();
         Column {
@@ -208,7 +208,7 @@ impl Look<'_> {
 
     /// The paused partitions of that topic. The first to resume is first.
     fn pauses(&self, topic: &str) -> Vec<(String, String)> {
-        let Some(topic) = topic_named(self.session, topic) else {
+        let Some(topic) = topic_named(self.run, topic) else {
             return Vec::new();
         };
         let indexes = self.view.partitions.iter().map(|partition| partition.index);

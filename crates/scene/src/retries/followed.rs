@@ -9,7 +9,7 @@ use partitura_engine::observe::{FailedView, RetriesView};
 use partitura_engine::trace::{JourneyStep, JourneyWhat, MarkKind};
 use partitura_run::format::{delay, moment, seconds};
 use partitura_run::history::Mark;
-use partitura_run::{RecordName, Session};
+use partitura_run::{RecordName, Run};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Followed {
@@ -47,25 +47,25 @@ pub struct Line {
 }
 
 /// The events of that record; `None` if the run does not know it.
-pub fn journey(session: &Session, name: &RecordName) -> Option<(KeyId, Vec<JourneyStep>)> {
-    let world = session.focus();
+pub fn journey(run: &Run, name: &RecordName) -> Option<(KeyId, Vec<JourneyStep>)> {
+    let world = run.focus();
     let subject = world.dictionary().find_key(&name.subject)?;
     let steps = world.reads().journey(subject, name.sequence);
     (!steps.is_empty()).then(|| (subject, steps.to_vec()))
 }
 
 /// `None` before the first failure, and if the record is forgotten.
-pub fn followed(session: &Session, palette: &Palette, retries: &RetriesView, name: &RecordName) -> Option<Followed> {
-    let (subject, steps) = journey(session, name)?;
+pub fn followed(run: &Run, palette: &Palette, retries: &RetriesView, name: &RecordName) -> Option<Followed> {
+    let (subject, steps) = journey(run, name)?;
     let here = |failed: &&FailedView| failed.subject == subject && failed.sequence == name.sequence;
     let mut waiting = retries.tiers.iter().flat_map(|tier| &tier.first).filter(here);
     let dead = retries.dead_letters.iter().find(here);
     let headers = dead.or_else(|| waiting.next()).map(|failed| &failed.headers);
-    let names = session.world().names();
+    let names = run.world().names();
     Some(Followed {
         tile: Tile::of(palette, subject, name.sequence),
-        state: state(session, &steps),
-        places: places(session, &steps),
+        state: state(run, &steps),
+        places: places(run, &steps),
         headers: headers.map_or_else(Vec::new, |headers| {
             table(headers, names.topic(headers.original_partition.topic))
         }),
@@ -75,8 +75,8 @@ pub fn followed(session: &Session, palette: &Palette, retries: &RetriesView, nam
     })
 }
 
-fn state(session: &Session, steps: &[JourneyStep]) -> String {
-    let names = session.world().names();
+fn state(run: &Run, steps: &[JourneyStep]) -> String {
+    let names = run.world().names();
     let Some(last) = steps.last() else {
         return String::new();
     };
@@ -93,10 +93,7 @@ fn state(session: &Session, steps: &[JourneyStep]) -> String {
         JourneyWhat::SentOn { .. } => "on its way".to_owned(),
         JourneyWhat::Stored => {
             let topic = names.topic(last.partition.topic);
-            match due
-                .map(|due| due.saturating_sub(session.now()))
-                .filter(|left| *left > 0)
-            {
+            match due.map(|due| due.saturating_sub(run.now())).filter(|left| *left > 0) {
                 Some(left) => format!("waits in {topic}, due in {}", seconds(left)),
                 None => format!("in {topic}"),
             }
@@ -105,8 +102,8 @@ fn state(session: &Session, steps: &[JourneyStep]) -> String {
 }
 
 /// Events at one place are together.
-fn places(session: &Session, steps: &[JourneyStep]) -> Vec<Place> {
-    let names = session.world().names();
+fn places(run: &Run, steps: &[JourneyStep]) -> Vec<Place> {
+    let names = run.world().names();
     let mut places: Vec<((PartitionId, Offset), Place)> = Vec::new();
     for step in steps {
         let spot = (step.partition, step.offset);
@@ -194,8 +191,8 @@ fn table(headers: &RetryHeaders, topic: &str) -> Vec<(&'static str, String)> {
 }
 
 /// A mark for each turn, in the order of time.
-pub fn marks(session: &Session, name: &RecordName) -> Vec<Mark> {
-    let Some((_, steps)) = journey(session, name) else {
+pub fn marks(run: &Run, name: &RecordName) -> Vec<Mark> {
+    let Some((_, steps)) = journey(run, name) else {
         return Vec::new();
     };
     let mark = |step: &JourneyStep| {
@@ -214,7 +211,7 @@ pub fn marks(session: &Session, name: &RecordName) -> Vec<Mark> {
             at_us: step.at_us,
             kind,
             label: format!("{}: {what}", name.words()),
-            event: session.world().trace().get(step.event).copied(),
+            event: run.world().trace().get(step.event).copied(),
         })
     };
     steps.iter().filter_map(mark).collect()

@@ -1,7 +1,7 @@
-//! The room of the records that cannot be processed: retry topics, dead letters, blocked partitions, the journey of one
+//! The view of the records that cannot be processed: retry topics, dead letters, blocked partitions, the journey of one
 //! record, and the cost of the policy.
 //!
-//! The session counts during a run. [`Scene`] is the data of the room at one moment, and the views show it.
+//! The run counts during a run. [`Scene`] is the data of the view at one moment, and the views show it.
 
 pub mod cost;
 pub mod flow;

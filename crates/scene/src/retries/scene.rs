@@ -1,4 +1,4 @@
-//! The data of the room at one moment.
+//! The data of the view at one moment.
 
 use super::cost::{Cost, costs, trials};
 use super::flow::{Column, columns};
@@ -8,7 +8,7 @@ use super::switches::Switches;
 use crate::palette::Palette;
 use crate::panel::result::Trial;
 use partitura_engine::observe::View;
-use partitura_run::{RecordName, Session};
+use partitura_run::{RecordName, Run};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Scene {
@@ -30,20 +30,20 @@ pub struct Scene {
 }
 
 impl Scene {
-    pub fn of(session: &Session, view: &View, palette: &Palette, chosen: Option<&RecordName>) -> Self {
-        let retries = session.focus().retries();
-        let stands = stands(session, view, palette);
-        let chosen = chosen.map(|name| (name.clone(), followed(session, palette, &retries, name)));
+    pub fn of(run: &Run, view: &View, palette: &Palette, chosen: Option<&RecordName>) -> Self {
+        let retries = run.focus().retries();
+        let stands = stands(run, view, palette);
+        let chosen = chosen.map(|name| (name.clone(), followed(run, palette, &retries, name)));
         Self {
-            switches: Switches::of(session, view),
+            switches: Switches::of(run, view),
             has_failed: retries.counters.failed_attempts > 0,
-            columns: columns(session, view, palette, &retries),
-            skipped: skipped(session, palette),
-            letters: letters(&retries, palette, session.now()),
+            columns: columns(run, view, palette, &retries),
+            skipped: skipped(run, palette),
+            letters: letters(&retries, palette, run.now()),
             dead: retries.dead,
             chosen,
-            costs: costs(session, &retries, &stands),
-            trials: trials(session),
+            costs: costs(run, &retries, &stands),
+            trials: trials(run),
             stands,
         }
     }

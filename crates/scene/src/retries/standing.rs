@@ -5,7 +5,7 @@ use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::observe::{ReplicaView, RetriesView, View};
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::account::tally::{BlockingRecord, PassedOver};
 use partitura_run::format::{counted, moment, seconds};
 use partitura_run::why::node;
@@ -48,14 +48,14 @@ pub(super) fn unread(view: &View, index: u16) -> u64 {
     high_watermark.saturating_sub(row.position.or(row.committed).unwrap_or(0))
 }
 
-pub fn stands(session: &Session, view: &View, palette: &Palette) -> Vec<StandRow> {
-    let application = &session.focus().group().consumer.application;
-    let now = session.now();
+pub fn stands(run: &Run, view: &View, palette: &Palette) -> Vec<StandRow> {
+    let application = &run.focus().group().consumer.application;
+    let now = run.now();
     let row = |stands: &BlockingRecord| {
         // After the partition has another owner, the record blocks nothing any more.
         let owner = view.consumers.iter().find(|consumer| {
             consumer.node == stands.node
-                && *consumer.group == *session.focus().group().consumer.group
+                && *consumer.group == *run.focus().group().consumer.group
                 && consumer
                     .owned
                     .iter()
@@ -95,18 +95,18 @@ pub fn stands(session: &Session, view: &View, palette: &Palette) -> Vec<StandRow
             behind: behind.saturating_sub(1),
         })
     };
-    session.account().retries.stands().iter().filter_map(row).collect()
+    run.account().retries.stands().iter().filter_map(row).collect()
 }
 
 /// The newest first.
-pub fn skipped(session: &Session, palette: &Palette) -> Vec<SkippedRow> {
-    let names = session.world().names();
+pub fn skipped(run: &Run, palette: &Palette) -> Vec<SkippedRow> {
+    let names = run.world().names();
     let row = |passed: &PassedOver| SkippedRow {
         tile: Tile::of(palette, passed.subject, passed.sequence),
         place: format!("{} @ {}", names.partition(passed.partition), passed.offset),
         at_us: passed.at_us,
     };
-    session.account().retries.skipped().rev().map(row).collect()
+    run.account().retries.skipped().rev().map(row).collect()
 }
 
 pub fn failure_words(why: FailureWhy) -> &'static str {

@@ -4,7 +4,7 @@ use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::observe::View;
 use partitura_engine::setup::Setting;
 use partitura_lesson::BUILT_IN;
-use partitura_run::Session;
+use partitura_run::Run;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Switches {
@@ -43,21 +43,21 @@ pub const POLICIES: [(&str, FailurePolicy, &str); 4] = [
     ),
 ];
 
-/// Lessons about this room.
-const WALKS: [(&str, &str); 3] = [
+/// Lessons about this space.
+const WAYS: [(&str, &str); 3] = [
     ("poison-record", "The poison record"),
     ("retry-topics", "Retry topics and the dead-letter queue"),
     ("retries-in-order", "Retries that keep order"),
 ];
 
 impl Switches {
-    pub fn of(session: &Session, view: &View) -> Self {
+    pub fn of(run: &Run, view: &View) -> Self {
         let value = |name: &str| {
             Setting::find(name)
-                .map(|setting| session.value(setting))
+                .map(|setting| run.value(setting))
                 .unwrap_or_default()
         };
-        let application = &session.focus().group().consumer.application;
+        let application = &run.focus().group().consumer.application;
         let policy = POLICIES.iter().find(|(_, policy, _)| *policy == application.policy);
         let poison = value("poison");
         Self {
@@ -67,7 +67,7 @@ impl Switches {
             percent: value("failure.percent").parse().unwrap_or(0),
             is_down: value("downstream") == "down",
             next_poison: next_poison(view),
-            walks: WALKS
+            walks: WAYS
                 .into_iter()
                 .filter(|(id, _)| BUILT_IN.iter().any(|(built_in, _)| built_in == id))
                 .collect(),

@@ -1,9 +1,9 @@
 //! A lesson with the two keys of a remote control. Each step asks, plays its clip, and makes its point.
 
 use partitura_engine::base::Micros;
-use partitura_run::desk::Desk;
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
 
 /// How far the open step has come.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -28,29 +28,29 @@ pub enum Move {
 
 impl Beat {
     /// The forward key. Outside of a lesson it plays and pauses.
-    pub fn forward(self, desk: &Desk) -> Move {
-        let Some(step) = desk.step().filter(|_| desk.is_lesson()) else {
+    pub fn forward(self, playback: &Playback) -> Move {
+        let Some(step) = playback.step().filter(|_| playback.is_lesson()) else {
             return Move::Do(Intent::TogglePlay);
         };
-        let scenario = desk.session().scenario();
+        let scenario = playback.run().scenario();
         match self {
-            _ if desk.is_asking() => Move::Do(Intent::Answer(Given::Pass)),
+            _ if playback.is_asking() => Move::Do(Intent::Answer(Given::Pass)),
             // The answer is counted from the start of the clip, so the run has to get there first.
-            Self::Watch if desk.seek().is_some_and(|seek| seek.to == step.at_us) => Move::Show(self),
-            Self::Watch if desk.session().now() < step.until_us() => Move::Finish(step.until_us()),
+            Self::Watch if playback.seek().is_some_and(|seek| seek.to == step.at_us) => Move::Show(self),
+            Self::Watch if playback.run().now() < step.until_us() => Move::Finish(step.until_us()),
             Self::Watch => Move::Show(Self::Point),
-            _ if desk.step_number() + 1 < scenario.steps.len() => Move::Do(Intent::NextStep),
+            _ if playback.step_number() + 1 < scenario.steps.len() => Move::Do(Intent::NextStep),
             Self::Point if !scenario.remember.is_empty() => Move::Show(Self::Remember),
             _ => Move::NextLesson,
         }
     }
 
     /// The back key. From the point of a step, it plays the clip again.
-    pub fn back(self, desk: &Desk) -> Move {
+    pub fn back(self, playback: &Playback) -> Move {
         match self {
-            _ if !desk.is_lesson() => Move::Do(Intent::Skip { forward: false }),
+            _ if !playback.is_lesson() => Move::Do(Intent::Skip { forward: false }),
             Self::Watch => Move::Do(Intent::PreviousStep),
-            Self::Point => Move::Do(Intent::GoToStep(desk.step_number())),
+            Self::Point => Move::Do(Intent::GoToStep(playback.step_number())),
             Self::Remember => Move::Show(Self::Point),
         }
     }

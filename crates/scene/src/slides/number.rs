@@ -1,7 +1,7 @@
 //! The one number of a slide.
 
 use partitura_engine::observe::Measure;
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::format::{grouped, with_unit};
 
 /// What a teacher can choose besides the lag: the name on the slide, and the measure.
@@ -13,11 +13,11 @@ const OTHERS: [(&str, &str); 4] = [
 ];
 
 /// Name and value of the number after `turns` presses of its button. The lag is first, and follows the last one again.
-pub fn chosen(session: &Session, turns: usize) -> (&'static str, String) {
+pub fn chosen(run: &Run, turns: usize) -> (&'static str, String) {
     let other = (turns % (OTHERS.len() + 1)).checked_sub(1).map(|place| OTHERS[place]);
     match other.and_then(|(name, measure)| Some((name, Measure::named(measure).ok()?))) {
-        Some((name, measure)) => (name, with_unit(measure.read(session.focus(), None, None), measure.unit)),
-        None => ("Lag", grouped(session.account().lag())),
+        Some((name, measure)) => (name, with_unit(measure.read(run.focus(), None, None), measure.unit)),
+        None => ("Lag", grouped(run.account().lag())),
     }
 }
 

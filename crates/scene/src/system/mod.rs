@@ -1,4 +1,4 @@
-//! The room *System* shows a run as a whole: who writes to which topic, who reads it, and the systems around Kafka.
+//! The view *System* shows a run as a whole: who writes to which topic, who reads it, and the systems around Kafka.
 //!
 //! [`Scene`] holds the data of one moment: trees of [cards](card::Card), each of which feeds its children. The view
 //! renders it.

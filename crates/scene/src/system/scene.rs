@@ -1,4 +1,4 @@
-//! The data of the room at one moment.
+//! The data of the view at one moment.
 
 use super::card::Card;
 use super::operations::{self, Lamp};

@@ -111,7 +111,7 @@ pub struct PlacedMark {
     pub x: f64,
     /// 0 is the upper row.
     pub row: usize,
-    /// Whether there is room for its label.
+    /// Whether there is space for its label.
     pub labelled: bool,
 }
 
@@ -120,7 +120,7 @@ const SIGN_PX: f64 = 22.0;
 const LETTER_PX: f64 = 6.4;
 pub const ROWS: usize = 2;
 
-/// Places the marks on an axis of `width` pixels: with labels if there is room, and else as signs. Marks that would
+/// Places the marks on an axis of `width` pixels: with labels if there is space, and else as signs. Marks that would
 /// overlap share a sign, but trouble and faults always have their own.
 pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> {
     let mut rows = Rows {
@@ -195,7 +195,7 @@ impl Rows {
         (0..ROWS).find(|row| self.free[*row] <= left)
     }
 
-    /// Makes room for trouble: another mark loses its label or its sign; beside other trouble, it moves to the right.
+    /// Makes space for trouble: another mark loses its label or its sign; beside other trouble, it moves to the right.
     /// Returns `None` if the same trouble is there already, or a fault of the same moment; that mark is then the last
     /// one placed.
     fn spot_for_trouble(&mut self, mark: &Mark, left: f64) -> Option<Spot> {

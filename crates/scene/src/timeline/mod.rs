@@ -1,4 +1,4 @@
-//! The run over virtual time: throughput and lag, what happened when, and where the walkthrough's steps are.
+//! The run over virtual time: throughput and lag, what happened when, and where the lesson's steps are.
 //!
 //! [`layout`] is pure, and `view` draws it.
 

@@ -1,5 +1,5 @@
 use super::*;
-use crate::Session;
+use crate::Run;
 use partitura_engine::observe::Readings;
 use partitura_engine::setup::parse_action;
 use partitura_lesson::BUILT_IN;
@@ -74,10 +74,10 @@ fn changes_behind_the_task_are_the_readers_and_can_be_handed_out_again() {
 #[test]
 fn the_faults_of_a_task_still_happen_after_the_reader_acts() {
     let link = handed_out(CHANGED);
-    let mut session = Session::open(link.plan(link.lesson())).unwrap();
-    session.act(parse_action("rate:10").unwrap()).unwrap();
-    session.run(9_000_000, || true);
-    assert_eq!(Readings::of(session.focus()).named("live_brokers", None), 2);
+    let mut run = Run::open(link.plan(link.lesson())).unwrap();
+    run.act(parse_action("rate:10").unwrap()).unwrap();
+    run.advance_to(9_000_000, || true);
+    assert_eq!(Readings::of(run.focus()).named("live_brokers", None), 2);
 }
 
 #[test]

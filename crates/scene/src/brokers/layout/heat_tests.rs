@@ -49,7 +49,7 @@ fn without_a_capacity_there_is_no_heat_anywhere() {
     assert!(layout.columns.iter().all(|column| column.heat.is_none()));
     let cold = |cell: &Cell| cell.warmth == Warmth::Cool && cell.sign.is_none();
     assert!(layout.cells.iter().all(cold));
-    assert!((layout.grid.header - 68.0).abs() < 1e-9, "and no room is kept for it");
+    assert!((layout.grid.header - 68.0).abs() < 1e-9, "and no space is kept for it");
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn a_consumer_shows_its_load_and_when_its_lag_is_gone() {
     let phone = beside(&Moment::heated(4).layout(PHONE));
     assert!(
         phone.contains(&"↑".to_owned()),
-        "where there is least room, a sign: {phone:?}"
+        "where there is least space, a sign: {phone:?}"
     );
     let title = &small.consumers[2].title;
     assert!(

@@ -91,7 +91,7 @@ const RULES: [fn(&Layout, &str); 6] = [
     words_stay_in_their_boxes_and_apart,
     it_scrolls_only_when_the_smallest_rows_do_not_fit,
     everything_that_is_there_can_be_pointed_at,
-    more_room_never_leaves_less_to_see,
+    more_space_never_leaves_less_to_see,
 ];
 
 /// Checks thousands of drawings, so each day is a test of its own.
@@ -200,7 +200,7 @@ fn words_stay_in_their_boxes_and_apart(layout: &Layout, case: &str) {
     let strip = &layout.strip;
     groups.push((strip.rect, strip.labels.iter().chain(&strip.computation).collect()));
     groups.extend(layout.rows.iter().map(|row| {
-        let room = if layout.grid.detail == Detail::Strip {
+        let space = if layout.grid.detail == Detail::Strip {
             row.rect.inset(-4.0)
         } else {
             row.rect
@@ -208,7 +208,7 @@ fn words_stay_in_their_boxes_and_apart(layout: &Layout, case: &str) {
         let badges = row.badges.iter().map(|badge| &badge.label);
         (
             // To the left there is a margin for a sign.
-            Rect::new(row.rect.x - 8.0, room.y, room.w + 18.0, room.h),
+            Rect::new(row.rect.x - 8.0, space.y, space.w + 18.0, space.h),
             row.labels
                 .iter()
                 .chain(&row.share)
@@ -225,9 +225,12 @@ fn words_stay_in_their_boxes_and_apart(layout: &Layout, case: &str) {
         above,
         seats.chain(&quorum.label).chain(&quorum.lost).chain(notes).collect(),
     ));
-    for (room, labels) in groups {
+    for (space, labels) in groups {
         for (i, label) in labels.iter().enumerate() {
-            assert!(room.contains(&label.bounds()), "{case}: {label:?} outside of {room:?}");
+            assert!(
+                space.contains(&label.bounds()),
+                "{case}: {label:?} outside of {space:?}"
+            );
             let other = labels[i + 1..]
                 .iter()
                 .find(|other| other.bounds().overlaps(&label.bounds()));
@@ -326,12 +329,12 @@ fn more_rows_show_less_of_each() {
 }
 
 fn it_scrolls_only_when_the_smallest_rows_do_not_fit(layout: &Layout, case: &str) {
-    let room = SIZES
+    let space = SIZES
         .iter()
         .find(|size| case.contains(&format!("{size:?}")))
         .expect("a size");
-    assert!((layout.size().0 - room.0).abs() < 1e-9, "{case}");
-    if layout.size().1 > room.1 + 1e-6 {
+    assert!((layout.size().0 - space.0).abs() < 1e-9, "{case}");
+    if layout.size().1 > space.1 + 1e-6 {
         assert!(
             (layout.grid.pitch - Grid::LEAST_PITCH).abs() < 1e-9,
             "{case}: rows could be smaller"
@@ -366,7 +369,7 @@ fn everything_that_is_there_can_be_pointed_at(layout: &Layout, case: &str) {
     assert_eq!(layout.highlight(Target::Partition(128)), None);
 }
 
-fn more_room_never_leaves_less_to_see(layout: &Layout, case: &str) {
+fn more_space_never_leaves_less_to_see(layout: &Layout, case: &str) {
     let plain = Grid::new(
         Counts {
             partitions: layout.rows.len(),
@@ -387,7 +390,7 @@ fn sixty_four_rows_fit() {
 }
 
 #[test]
-fn more_room_makes_larger_type() {
+fn more_space_makes_larger_type() {
     let scale = |partitions, size| layout(partitions, 3, 3, 3, size).scale;
     assert!((scale(4, (836.0, 700.0)) - 1.0).abs() < 1e-9);
     assert!(scale(4, (1316.0, 880.0)) > 1.1);

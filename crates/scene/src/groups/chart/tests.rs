@@ -7,7 +7,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_lesson::Scenario;
-use partitura_run::Session;
+use partitura_run::Run;
 use partitura_run::plan::{Action, Plan};
 use partitura_run::view_id::{Reading, Window};
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use std::rc::Rc;
 const SECOND: Micros = 1_000_000;
 
 /// Four partitions and two busy consumers; at 12 s a third one joins, and at 30 s consumer 1 is killed.
-fn run(settings: &[(&str, &str)], seconds: u64) -> Session {
+fn run(settings: &[(&str, &str)], seconds: u64) -> Run {
     let mut plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
     // Each protocol ignores the timeout of the other one.
     let fixed = [
@@ -32,17 +32,17 @@ fn run(settings: &[(&str, &str)], seconds: u64) -> Session {
         command: parse_action(text).unwrap(),
     };
     plan.actions = vec![act(12, "consumers:3"), act(30, "crash:c1")];
-    let mut session = Session::open(plan).unwrap();
-    session.run(seconds * SECOND, || true);
-    session
+    let mut run = Run::open(plan).unwrap();
+    run.advance_to(seconds * SECOND, || true);
+    run
 }
 
-fn scene(session: &Session, reading: Reading, window: Window) -> Scene {
-    Scene::of(session, &session.focus().view(), reading, window)
+fn scene(run: &Run, reading: Reading, window: Window) -> Scene {
+    Scene::of(run, &run.focus().view(), reading, window)
 }
 
-fn chart(session: &Session, reading: Reading, window: Window, width: f64) -> Chart {
-    Chart::of(&scene(session, reading, window).past, reading, width)
+fn chart(run: &Run, reading: Reading, window: Window, width: f64) -> Chart {
+    Chart::of(&scene(run, reading, window).past, reading, width)
 }
 
 fn lane<'c>(chart: &'c Chart, id: &str) -> &'c Lane {
@@ -97,8 +97,8 @@ fn check(chart: &Chart) {
 
 #[test]
 fn the_chart_shows_a_join_and_a_crash() {
-    let session = run(&[], 45);
-    let chart = chart(&session, Reading::Members, Window::Minute, 900.0);
+    let run = run(&[], 45);
+    let chart = chart(&run, Reading::Members, Window::Minute, 900.0);
     check(&chart);
     assert_eq!(chart.lanes.len(), 3);
     assert!(
@@ -111,7 +111,7 @@ fn the_chart_shows_a_join_and_a_crash() {
         "range is eager: it gives up everything"
     );
     assert_eq!(lane(&chart, "c1").does, Some(MemberDoes::Gone));
-    let past = scene(&session, Reading::Members, Window::All).past;
+    let past = scene(&run, Reading::Members, Window::All).past;
     let whys: Vec<String> = past.rebalances.into_iter().map(|told| told.why).collect();
     assert!(whys[0].ends_with("joined"), "{whys:?}");
     assert_eq!(&whys[1..], ["consumer 3 joined", "consumer 1 timed out"]);
@@ -140,8 +140,8 @@ fn a_rebalance_has_its_reason_in_every_protocol() {
 
 #[test]
 fn partitions_of_a_crashed_member_have_no_owner_until_its_session_expires() {
-    let session = run(&[], 45);
-    let chart = chart(&session, Reading::Partitions, Window::Minute, 900.0);
+    let run = run(&[], 45);
+    let chart = chart(&run, Reading::Partitions, Window::Minute, 900.0);
     check(&chart);
     assert_eq!(chart.lanes.len(), 4);
     let longest = |lane: &Lane| lane.gaps.iter().map(|gap| gap.w).fold(0.0, f64::max);
@@ -158,8 +158,8 @@ fn partitions_of_a_crashed_member_have_no_owner_until_its_session_expires() {
 #[test]
 fn an_eager_assignor_stops_all_members_and_the_others_stop_none() {
     let stopped = |settings: &[(&str, &str)]| {
-        let session = run(settings, 25);
-        let (trace, now) = (session.world().trace(), session.now());
+        let run = run(settings, 25);
+        let (trace, now) = (run.world().trace(), run.now());
         let history = trace.groups().all().first().unwrap();
         // The rebalances after the join: two with a cooperative assignor.
         let late = history.rebalances().filter(|one| one.from_us > 11 * SECOND);
@@ -185,11 +185,11 @@ fn the_chart_is_valid_in_every_width_and_protocol() {
         &[("partition.assignment.strategy", "sticky")],
     ] {
         for seconds in [0, 13, 31] {
-            let session = run(settings, seconds);
+            let run = run(settings, seconds);
             for reading in [Reading::Members, Reading::Partitions] {
                 for (window, _) in Window::ALL {
                     for width in [0.0, 320.0, 700.0, 1600.0] {
-                        check(&chart(&session, reading, window, width));
+                        check(&chart(&run, reading, window, width));
                     }
                 }
             }
@@ -199,8 +199,8 @@ fn the_chart_is_valid_in_every_width_and_protocol() {
 
 #[test]
 fn spans_narrower_than_a_pixel_are_joined() {
-    let session = run(&[], 13);
-    let mut past: Past = scene(&session, Reading::Members, Window::All).past;
+    let run = run(&[], 13);
+    let mut past: Past = scene(&run, Reading::Members, Window::All).past;
     let one = past.spans[0];
     // A thousand changes of owner in a second, of an axis of ten minutes.
     past.now_us = 600 * SECOND;

@@ -1,23 +1,23 @@
-//! The data of the room *Log* in runs of the built-in lessons.
+//! The data of the view *Log* in runs of the built-in lessons.
 
 use super::*;
 use crate::log::strip::{COLUMNS, Content};
 use partitura_engine::setup::Setting;
 use partitura_lesson::Scenario;
-use partitura_run::{Plan, Session};
+use partitura_run::{Plan, Run};
 use std::rc::Rc;
 
-fn session(id: &str, settings: &[(&str, &str)]) -> Session {
+fn run(id: &str, settings: &[(&str, &str)]) -> Run {
     let mut plan = Plan::of(Rc::new(Scenario::built_in(id).unwrap()));
     for (name, value) in settings {
         plan.set(Setting::named(name).unwrap(), value).unwrap();
     }
-    Session::open(plan).unwrap()
+    Run::open(plan).unwrap()
 }
 
-fn at(session: &mut Session, ms: u64, opened: Option<u8>) -> Scene {
-    session.run(ms * 1_000, || true);
-    let world = session.focus();
+fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> Scene {
+    run.advance_to(ms * 1_000, || true);
+    let world = run.focus();
     let opened = opened
         .zip(world.topic_id())
         .map(|(broker, topic)| (topic.partition_at(0), BrokerId(broker)));
@@ -57,7 +57,7 @@ fn drawn(copy: &Copy) -> String {
 
 #[test]
 fn a_segment_says_when_it_goes() {
-    let mut run = session("retention", &[]);
+    let mut run = run("retention", &[]);
     let scene = at(&mut run, 12_500, None);
     assert_eq!(
         scene.topics[0].policy,
@@ -79,7 +79,7 @@ fn a_segment_says_when_it_goes() {
 
 #[test]
 fn compaction_leaves_gaps_and_a_tombstone() {
-    let mut run = session("user-profiles", &[]);
+    let mut run = run("user-profiles", &[]);
     let copy = &at(&mut run, 18_000, None).topics[0].copies[0];
     assert_eq!(drawn(copy), "[dirty: ABACAB][active: C]");
     assert_eq!(copy.next, "100 % dirty: the cleaner starts in 2 s.");
@@ -91,7 +91,7 @@ fn compaction_leaves_gaps_and_a_tombstone() {
 
 #[test]
 fn an_opened_follower_is_shown_with_its_files() {
-    let scene = at(&mut session("tombstone-came-back", &[]), 17_000, Some(3));
+    let scene = at(&mut run("tombstone-came-back", &[]), 17_000, Some(3));
     let [down, leader] = &scene.topics[0].copies[..] else {
         panic!("two copies")
     };
@@ -105,7 +105,7 @@ fn an_opened_follower_is_shown_with_its_files() {
 
 #[test]
 fn the_two_isolation_levels_get_different_records() {
-    let scene = at(&mut session("topic-to-topic", &[]), 20_000, None);
+    let scene = at(&mut run("topic-to-topic", &[]), 20_000, None);
     let copy = &scene.topics[1].copies[0];
     assert_eq!(drawn(copy), "[active: A✓B✕B✓]");
     let brackets: Vec<_> = copy
@@ -134,7 +134,7 @@ fn the_two_isolation_levels_get_different_records() {
 
 #[test]
 fn an_open_transaction_lies_over_the_later_ones() {
-    let scene = at(&mut session("died-in-transaction", &[]), 12_000, None);
+    let scene = at(&mut run("died-in-transaction", &[]), 12_000, None);
     let copy = &scene.topics[1].copies[0];
     let brackets: Vec<_> = copy
         .brackets
@@ -152,7 +152,7 @@ fn an_open_transaction_lies_over_the_later_ones() {
 
 #[test]
 fn a_partition_without_its_marker_says_so() {
-    let scene = at(&mut session("half-committed", &[]), 13_000, None);
+    let scene = at(&mut run("half-committed", &[]), 13_000, None);
     let copies = scene.topics[0].copies.iter();
     let states: Vec<_> = copies
         .map(|copy| (copy.brackets[0].outcome.words(), copy.is_in_transaction))
@@ -173,7 +173,7 @@ fn a_long_log_fits_into_its_strip_and_no_offset_is_left_out() {
             ("transactional.id", "match"),
             ("transaction.abort.percent", "30"),
         ];
-        let mut run = session("broker-dies", &settings);
+        let mut run = run("broker-dies", &settings);
         for ms in (0..30_000).step_by(370) {
             for copy in at(&mut run, ms, Some(3)).topics.iter().flat_map(|topic| &topic.copies) {
                 let columns = &copy.strip.columns;
@@ -196,7 +196,7 @@ fn the_retention_of_a_topic_is_not_rounded() {
         ("176400000", "49 h"),
         ("604800000", "7 days"),
     ] {
-        let scene = at(&mut session("retention", &[("retention.ms", ms)]), 1_000, None);
+        let scene = at(&mut run("retention", &[("retention.ms", ms)]), 1_000, None);
         assert_eq!(
             scene.topics[0].policy,
             format!("A segment is deleted {words} after its last record.")

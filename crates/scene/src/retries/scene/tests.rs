@@ -1,4 +1,4 @@
-//! The room as it is in runs of the built-in match.
+//! The view as it is in runs of the built-in match.
 
 use super::*;
 use crate::retries::flow::{CELLS, Of};
@@ -10,20 +10,20 @@ use std::rc::Rc;
 
 const SECOND: u64 = 1_000_000;
 
-struct Run(Session);
+struct Played(Run);
 
-impl Run {
+impl Played {
     fn with(settings: &[(&str, &str)]) -> Self {
         let mut plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
         let common = [("partitions", "2"), ("rate", "60"), ("processing.ms", "1")];
         for (name, value) in common.iter().chain(settings) {
             plan.set(Setting::named(name).unwrap(), value).unwrap();
         }
-        Self(Session::open(plan).unwrap())
+        Self(Run::open(plan).unwrap())
     }
 
     fn at(&mut self, second: u64) -> Scene {
-        self.0.run(second * SECOND, || true);
+        self.0.advance_to(second * SECOND, || true);
         self.look(None)
     }
 
@@ -49,17 +49,17 @@ fn cost(scene: &Scene, id: &str) -> u64 {
 
 #[test]
 fn failed_records_wait_in_the_first_retry_topic_and_are_processed_there() {
-    let mut run = Run::with(&[("failure.policy", "retry-topics"), ("retry.delays.ms", "2000,5000")]);
-    let before = run.at(4);
+    let mut played = Played::with(&[("failure.policy", "retry-topics"), ("retry.delays.ms", "2000,5000")]);
+    let before = played.at(4);
     assert!(!before.has_failed && before.switches.is_calm());
     assert_eq!(
         before.columns.iter().map(|column| column.of).collect::<Vec<_>>(),
         [Of::Main, Of::Tier(1), Of::Tier(2), Of::DeadLetters]
     );
-    run.set("downstream", "down");
-    run.at(5);
-    run.set("downstream", "up");
-    let scene = run.look(None);
+    played.set("downstream", "down");
+    played.at(5);
+    played.set("downstream", "up");
+    let scene = played.look(None);
     let tier = &scene.columns[1];
     assert!(tier.waiting > 30 && tier.cells.len() == CELLS, "{tier:?}");
     assert!(tier.arrow.as_ref().unwrap().failed >= tier.waiting);
@@ -72,7 +72,7 @@ fn failed_records_wait_in_the_first_retry_topic_and_are_processed_there() {
         "{tier:?}"
     );
     assert!(tier.cells[0].words.contains("due in") && !tier.cells[0].is_due);
-    let later = run.at(12);
+    let later = played.at(12);
     assert_eq!(later.columns[1].waiting, 0);
     assert_eq!(
         count(&later, 1, "processed"),
@@ -84,15 +84,15 @@ fn failed_records_wait_in_the_first_retry_topic_and_are_processed_there() {
 
 #[test]
 fn a_poison_record_becomes_a_dead_letter_and_can_be_sent_back() {
-    let mut run = Run::with(&[
+    let mut played = Played::with(&[
         ("failure.policy", "retry-topics"),
         ("retry.delays.ms", "500,1000"),
         ("poison", "offset:1:20"),
     ]);
-    let scene = run.at(10);
+    let scene = played.at(10);
     let letter = scene.letters.first().expect("a dead letter").clone();
     assert_eq!((letter.error, letter.attempts, scene.dead), ("PoisonRecord", 3, 1));
-    let scene = run.look(Some(&letter.tile.name));
+    let scene = played.look(Some(&letter.tile.name));
     let (_, followed) = scene.chosen.unwrap();
     let followed = followed.expect("a journey");
     let topics: Vec<String> = followed.places.iter().map(|place| place.topic.clone()).collect();
@@ -109,20 +109,20 @@ fn a_poison_record_becomes_a_dead_letter_and_can_be_sent_back() {
     assert_eq!(followed.places[0].spot, "P1 @ 20");
     assert_eq!(followed.dead_letter, Some(letter.at));
     assert!(followed.headers.contains(&("retry-original-offset", "20".to_owned())));
-    let marks = crate::retries::followed::marks(&run.0, &letter.tile.name);
+    let marks = crate::retries::followed::marks(&played.0, &letter.tile.name);
     assert_eq!(marks.len(), 3, "{marks:?}");
-    run.set("poison", "none");
-    run.0.act(Command::Redrive(Some(letter.at))).unwrap();
-    let scene = run.at(13);
+    played.set("poison", "none");
+    played.0.act(Command::Redrive(Some(letter.at))).unwrap();
+    let scene = played.at(13);
     assert_eq!((scene.dead, count(&scene, 3, "redriven")), (0, 1));
-    let scene = run.look(Some(&letter.tile.name));
+    let scene = played.look(Some(&letter.tile.name));
     assert!(scene.chosen.unwrap().1.unwrap().state.starts_with("processed"));
 }
 
 #[test]
 fn the_stop_policy_blocks_only_the_partition_of_the_failed_record() {
-    let mut run = Run::with(&[("failure.policy", "stop"), ("poison", "offset:1:20")]);
-    let scene = run.at(10);
+    let mut played = Played::with(&[("failure.policy", "stop"), ("poison", "offset:1:20")]);
+    let scene = played.at(10);
     let [stands] = &scene.stands[..] else {
         panic!("one blocked record: {:?}", scene.stands)
     };
@@ -135,35 +135,35 @@ fn the_stop_policy_blocks_only_the_partition_of_the_failed_record() {
         "{stands:?}"
     );
     assert_eq!(cost(&scene, "waited"), stands.behind);
-    run.set("poison", "none");
-    let scene = run.at(50);
+    played.set("poison", "none");
+    let scene = played.at(50);
     assert!(scene.stands.is_empty());
     assert!(cost(&scene, "waited") > 50);
 }
 
 #[test]
 fn retries_in_place_block_all_partitions_of_the_consumer() {
-    let mut run = Run::with(&[
+    let mut played = Played::with(&[
         ("failure.policy", "in-place"),
         ("consumers", "1"),
         ("retry.delays.ms", "5000,5000"),
         ("poison", "offset:1:20"),
     ]);
-    let scene = run.at(6);
+    let scene = played.at(6);
     assert_eq!(scene.columns.len(), 2, "the topic and the dead letters");
     let [stands] = &scene.stands[..] else {
         panic!("one blocked record: {:?}", scene.stands)
     };
     assert!(stands.what.contains("2 partitions") && stands.behind > 50, "{stands:?}");
-    let scene = run.at(40);
+    let scene = played.at(40);
     assert!(scene.stands.is_empty() && scene.dead == 1);
     assert!(cost(&scene, "waited") > 100, "{:?}", scene.costs);
 }
 
 #[test]
 fn skipped_records_are_listed() {
-    let mut run = Run::with(&[("failure.policy", "skip"), ("poison", "offset:1:20")]);
-    let scene = run.at(10);
+    let mut played = Played::with(&[("failure.policy", "skip"), ("poison", "offset:1:20")]);
+    let scene = played.at(10);
     assert_eq!(scene.skipped.len(), 1);
     assert!(scene.skipped[0].place.ends_with("-1 @ 20"), "{:?}", scene.skipped);
     assert_eq!(count(&scene, 0, "skipped"), 1);
@@ -172,9 +172,9 @@ fn skipped_records_are_listed() {
 
 #[test]
 fn each_other_policy_is_a_trial() {
-    let run = Run::with(&[("failure.policy", "retry-topics")]);
-    for trial in trials(&run.0) {
-        assert!(trial.plan(run.0.plan()).unwrap().setup().is_ok(), "{}", trial.title);
+    let played = Played::with(&[("failure.policy", "retry-topics")]);
+    for trial in trials(&played.0) {
+        assert!(trial.plan(played.0.plan()).unwrap().setup().is_ok(), "{}", trial.title);
     }
-    assert_eq!(trials(&run.0).len(), 4);
+    assert_eq!(trials(&played.0).len(), 4);
 }

@@ -1,17 +1,17 @@
-//! The data of the room *System* in runs of the built-in lessons.
+//! The data of the view *System* in runs of the built-in lessons.
 
 use super::*;
 use partitura_lesson::{BUILT_IN, Scenario, Target};
-use partitura_run::{Plan, Session};
+use partitura_run::{Plan, Run};
 use std::rc::Rc;
 
-fn session(id: &str) -> Session {
-    Session::open(Plan::of(Rc::new(Scenario::built_in(id).unwrap()))).unwrap()
+fn run(id: &str) -> Run {
+    Run::open(Plan::of(Rc::new(Scenario::built_in(id).unwrap()))).unwrap()
 }
 
-fn at(session: &mut Session, us: u64) -> Scene {
-    session.run(us, || true);
-    let world = session.focus();
+fn at(run: &mut Run, us: u64) -> Scene {
+    run.advance_to(us, || true);
+    let world = run.focus();
     Scene::of(world, &Palette::new(world.dictionary(), world.known_keys()), Vec::new())
 }
 
@@ -22,7 +22,7 @@ fn cards(scene: &Scene) -> Vec<&Card> {
 
 /// The figure and the lines of a card, at a second of a lesson.
 fn said(lesson: &str, seconds: u64, part: &str) -> String {
-    let scene = at(&mut session(lesson), seconds * 1_000_000);
+    let scene = at(&mut run(lesson), seconds * 1_000_000);
     let card = cards(&scene).into_iter().find(|card| card.id == part).unwrap();
     let figure = card.figure.iter().map(|(number, what)| format!("{number} {what}"));
     let lines: Vec<String> = figure.chain(card.lines.iter().map(|(_, line)| line.clone())).collect();
@@ -43,7 +43,7 @@ fn every_part_that_a_step_points_at_has_a_card() {
             });
         let mut scene = None;
         for part in parts {
-            let scene = scene.get_or_insert_with(|| at(&mut session(id), 10_000_000));
+            let scene = scene.get_or_insert_with(|| at(&mut run(id), 10_000_000));
             assert!(cards(scene).iter().any(|card| *card.id == **part), "{id}: {part}");
             pointed += 1;
         }
@@ -70,7 +70,7 @@ fn cards_show_what_the_lessons_speak_of() {
 
 #[test]
 fn an_alert_has_the_event_that_fired_it() {
-    let scene = at(&mut session("alerts"), 10_000_000);
+    let scene = at(&mut run("alerts"), 10_000_000);
     let firing = scene.lamps.iter().filter(|lamp| lamp.fired.is_some());
     let firing: Vec<&str> = firing.map(|lamp| lamp.metric).collect();
     assert_eq!(firing, ["UnderReplicatedPartitions", "AtMinIsrPartitionCount"]);
@@ -78,7 +78,7 @@ fn an_alert_has_the_event_that_fired_it() {
 
 #[test]
 fn two_regions_have_a_band_each() {
-    let scene = at(&mut session("region-failover"), 10_000_000);
+    let scene = at(&mut run("region-failover"), 10_000_000);
     let bands: Vec<&str> = scene.bands.iter().map(|band| band.id).collect();
     assert_eq!(bands, ["east", "west"]);
 }
