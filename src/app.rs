@@ -41,11 +41,11 @@ use partitura_engine::observe::Drain;
 use partitura_engine::trace::LedgerColumn;
 use partitura_run::link::Origin;
 use partitura_run::playback::Playback;
-use partitura_run::turns::Due;
-use partitura_run::view_id::{Reading, ViewId, Window};
+use partitura_run::turns::DuePart;
+use partitura_run::view_id::{ChartLanes, ChartWindow, ViewId};
 use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
-use partitura_scene::panel::result::{self, Kept, LedgerRow, MergedRow, Trial};
+use partitura_scene::panel::result::{self, KeptResult, LedgerRow, MergedRow, Trial};
 use partitura_scene::panel::settings::Values;
 use shown::OnStage;
 use std::cell::RefCell;
@@ -110,7 +110,7 @@ struct App {
     /// The editor for lessons, while it is open.
     editor: Option<web_sys::Node>,
     /// The first ledger, and the trial that is compared with it.
-    kept: Option<(Rc<Kept>, Trial)>,
+    kept: Option<(Rc<KeptResult>, Trial)>,
     /// Writes the address bar.
     written: Option<Timeout>,
     /// Whether the person has changed anything since a link was opened. Before that, the address bar stays as it is.
@@ -149,11 +149,11 @@ struct Look {
     /// The setting that the panel was last opened at, and a count of these requests.
     sought: Option<(&'static str, u32)>,
     /// The chart in the view of the groups.
-    chart: (Reading, Window),
+    chart: (ChartLanes, ChartWindow),
     /// The record that is followed in the view of the retries.
     record: Option<RecordName>,
     /// The copy whose files the view of the logs shows.
-    opened_log: Option<partitura_scene::log::scene::Opened>,
+    opened_log: Option<partitura_scene::log::scene::OpenedCopy>,
 }
 
 /// What the panel shows. Only the open tab is kept up to date.
@@ -167,7 +167,7 @@ struct OnPanel {
     late: u64,
     events: Rc<[EventRow]>,
     asked: Option<Rc<Asked>>,
-    figures: result::Figures,
+    figures: result::ResultFigures,
     trials: Rc<[Trial]>,
     records: Rc<[LedgerRow]>,
     merged: Rc<[MergedRow]>,
@@ -258,7 +258,7 @@ impl Component for App {
         app.let_step_lead();
         app.choose_mode(place.is_moment);
         app.show_place();
-        app.refresh(Due::All);
+        app.refresh(DuePart::All);
         app.keep_progress();
         app
     }

@@ -7,18 +7,18 @@ use partitura_engine::trace::{Event, LedgerColumn};
 use partitura_keys::KeyEncoding;
 use partitura_run::intent::Intent;
 use partitura_run::link::Origin;
-use partitura_run::playback::{Playback, Way};
-use partitura_run::turns::Due;
-use partitura_run::view_id::{Reading, ViewId, Window};
+use partitura_run::playback::{Playback, UndoDirection};
+use partitura_run::turns::DuePart;
+use partitura_run::view_id::{ChartLanes, ChartWindow, ViewId};
 use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
-use partitura_scene::menu::{Does, Sub};
+use partitura_scene::menu::{MenuAction, Submenu};
 use partitura_scene::panel::result::Trial;
 use std::rc::Rc;
 
 pub enum Msg {
     /// A part of the page is due to be drawn again.
-    Due(Due),
+    Due(DuePart),
     Intent(Intent),
     /// Does that, and shows the cluster.
     OnStage(Intent),
@@ -41,7 +41,7 @@ pub enum Msg {
     ReadAbout(Option<KeyId>),
     /// Opens or closes a menu, at a place of the window.
     Menu(Option<(MenuOf, (f64, f64))>),
-    Does(Does),
+    Does(MenuAction),
     /// Shows the causes of an event.
     Why(Event),
     WhyOf(EventId),
@@ -78,7 +78,7 @@ pub enum Msg {
     Written,
     View(ViewId),
     /// Another chart in the view of the groups.
-    Chart(Reading, Window),
+    Chart(ChartLanes, ChartWindow),
     /// Follows a record in the view of the retries.
     Follow(Option<RecordName>),
     /// Shows the files of a copy in the view of the logs; `None` closes them.
@@ -119,7 +119,7 @@ pub enum Pane {
 pub enum MenuOf {
     Thing(Target),
     /// A menu that an entry of another one opens.
-    More(Sub),
+    More(Submenu),
     Lessons,
     MoreMenu,
 }
@@ -132,7 +132,7 @@ pub enum Key {
     StepBack,
     /// Five seconds forward, or back.
     Skip(bool),
-    Revert(Way),
+    Revert(UndoDirection),
     Next,
     Back,
     Faster,

@@ -7,7 +7,7 @@ use partitura_lesson::{BUILT_IN, Scenario, Speed};
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, LinkProblem};
 use partitura_run::playback::Playback;
-use partitura_run::view_id::Place;
+use partitura_run::view_id::PagePlace;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -20,7 +20,7 @@ pub(super) struct Opened {
     /// `None` if no run could be opened, and the one before stays.
     pub(super) playback: Option<Playback>,
     pub(super) problems: Option<Problems>,
-    pub(super) place: Place,
+    pub(super) place: PagePlace,
 }
 
 /// Whether the address names no run, so that the start page or the practice is shown.
@@ -69,7 +69,7 @@ pub(super) fn open(is_first: bool) -> Opened {
     let failed = |problems: Problems| Opened {
         playback: is_first.then(plain),
         problems: Some(problems),
-        place: Place::default(),
+        place: PagePlace::default(),
     };
     if !problems.is_empty() && !names_a_run && says_nothing() {
         return failed(told(&problems, &format!("It cannot be read: {otherwise}")));
@@ -78,7 +78,7 @@ pub(super) fn open(is_first: bool) -> Opened {
         Ok(playback) => Opened {
             playback: Some(playback),
             problems: (!problems.is_empty()).then(|| told(&problems, "The rest is open.")),
-            place: Place {
+            place: PagePlace {
                 view_id: link.view_id,
                 key: link.view_key,
                 encoding: link.view_as,
@@ -119,7 +119,7 @@ fn told(problems: &[LinkProblem], outcome: &str) -> Problems {
 }
 
 /// The link of this moment.
-pub(super) fn link(playback: &Playback, place: Place) -> Link {
+pub(super) fn link(playback: &Playback, place: PagePlace) -> Link {
     Link {
         origin: place.origin,
         view_id: place.view_id,
@@ -132,7 +132,7 @@ pub(super) fn link(playback: &Playback, place: Place) -> Link {
 
 /// Writes the link of this moment into the address bar. A run that fits in no link removes the old one, which would
 /// open another run. Returns why there is no link.
-pub(super) fn write(playback: &Playback, place: Place) -> Result<(), String> {
+pub(super) fn write(playback: &Playback, place: PagePlace) -> Result<(), String> {
     let fragment = link(playback, place)
         .to_fragment()
         .map_err(|problem| problem.to_string());

@@ -12,10 +12,10 @@ use partitura_engine::trace::Event;
 use partitura_run::intent::Intent;
 use partitura_run::link::Origin;
 use partitura_run::playback::Playback;
-use partitura_run::why::{Link, Why, chain};
+use partitura_run::why::{ChainLink, Why, chain};
 use partitura_run::{Run, Side};
 use partitura_scene::brokers::Target;
-use partitura_scene::panel::result::{self, Kept, Trial};
+use partitura_scene::panel::result::{self, KeptResult, Trial};
 use std::rc::Rc;
 use yew::Context;
 
@@ -27,8 +27,8 @@ fn asked(run: &Run, event: &Event) -> Asked {
         super::shown::is_yours(event, run)
     });
     let causes = why.links.iter().filter_map(|link| match link {
-        Link::Cause(cause) => Some(cause),
-        Link::Fold { .. } => None,
+        ChainLink::Cause(cause) => Some(cause),
+        ChainLink::Fold { .. } => None,
     });
     let settings = causes
         .flat_map(|cause| cause.settings)
@@ -102,7 +102,7 @@ impl App {
         }
         let kept = match &self.kept {
             Some((kept, _)) => kept.clone(),
-            None => Rc::new(Kept::of(self.playback.borrow().run())),
+            None => Rc::new(KeptResult::of(self.playback.borrow().run())),
         };
         match trial.plan(&kept.plan) {
             Ok(plan) => {

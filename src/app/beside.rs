@@ -10,7 +10,7 @@ use partitura_run::playback::Playback;
 use partitura_run::view_id::ViewId;
 use partitura_run::{On, Run, Side, Sides};
 use partitura_scene::compare::differs::{Difference, differences, titles};
-use partitura_scene::compare::table::Table;
+use partitura_scene::compare::table::Comparison;
 use partitura_scene::panel::result::Trial;
 use std::rc::Rc;
 use yew::{Context, Html, html};
@@ -24,7 +24,7 @@ pub(crate) struct Beside {
     pub(super) differences: Rc<[Difference]>,
     pub(super) titles: Sides<String>,
     digests: Sides<u64>,
-    table: Option<Rc<Table>>,
+    table: Option<Rc<Comparison>>,
 }
 
 /// In a narrower window, two stages need the space of the reader or of the panel.
@@ -109,14 +109,14 @@ impl App {
             } else {
                 differences.into()
             },
-            table: before.table.or_else(|| Some(Rc::new(Table::of(left, right)))),
+            table: before.table.or_else(|| Some(Rc::new(Comparison::of(left, right)))),
         });
     }
 
     pub(super) fn refresh_table(&mut self) {
         let playback = self.playback.borrow();
         if let (Some(beside), Some(right)) = (&mut self.beside, &playback.runs().right) {
-            let table = Table::of(playback.run(), right);
+            let table = Comparison::of(playback.run(), right);
             if beside.table.as_deref() != Some(&table) {
                 beside.table = Some(Rc::new(table));
             }

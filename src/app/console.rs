@@ -10,8 +10,8 @@ use partitura_lesson::Speed;
 use partitura_run::Plan;
 use partitura_run::intent::Intent;
 use partitura_run::playback::{Answer, Playback};
-use partitura_run::turns::Due;
-use partitura_run::view_id::Place;
+use partitura_run::turns::DuePart;
+use partitura_run::view_id::PagePlace;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
 use web_sys::js_sys::Array;
@@ -29,7 +29,7 @@ pub(super) struct Console {
 /// The left run of the playback, for one call of the terminal.
 struct OnPlayback<'d> {
     playback: &'d mut Playback,
-    place: Place,
+    place: PagePlace,
     has_acted: bool,
     wanted: Option<Selection>,
 }
@@ -180,7 +180,7 @@ impl App {
         if has_acted {
             self.open_lab();
             self.touched = true;
-            self.refresh(Due::All);
+            self.refresh(DuePart::All);
             self.write_soon(ctx);
         }
     }

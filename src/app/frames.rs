@@ -1,6 +1,6 @@
 //! The frame loop: advances the run, draws what moves, and reports a few times a second what else is due.
 //!
-//! Yew has no part in a frame. It draws one part of the page at a time, as [`Due`] says.
+//! Yew has no part in a frame. It draws one part of the page at a time, as [`DuePart`] says.
 
 use crate::browser::now_ms;
 use crate::timeline::move_playhead;
@@ -11,7 +11,7 @@ use partitura_engine::observe::Flight;
 use partitura_lesson::Speed;
 use partitura_run::format::clock;
 use partitura_run::playback::Playback;
-use partitura_run::turns::{Due, FrameTimes, Turns};
+use partitura_run::turns::{DuePart, FrameTimes, Turns};
 use std::cell::{Cell, RefCell};
 use std::fmt::Display;
 use std::rc::Rc;
@@ -48,7 +48,7 @@ pub(super) struct Frames {
 struct State {
     playback: Rc<RefCell<Playback>>,
     refs: Refs,
-    on_due: Callback<Due>,
+    on_due: Callback<DuePart>,
     next: RefCell<Option<AnimationFrame>>,
     drawn: RefCell<Drawn>,
     times: Rc<RefCell<FrameTimes>>,
@@ -68,7 +68,7 @@ struct Drawn {
 }
 
 impl Frames {
-    pub(super) fn start(playback: Rc<RefCell<Playback>>, refs: Refs, on_due: Callback<Due>) -> Self {
+    pub(super) fn start(playback: Rc<RefCell<Playback>>, refs: Refs, on_due: Callback<DuePart>) -> Self {
         let state = State {
             playback,
             refs,

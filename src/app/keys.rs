@@ -2,7 +2,7 @@
 
 use crate::msg::Key;
 use gloo::events::{EventListener, EventListenerOptions};
-use partitura_run::playback::Way;
+use partitura_run::playback::UndoDirection;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -55,9 +55,9 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
     }
     let is_command = event.ctrl_key() || event.meta_key();
     let key = match event.key().as_str() {
-        "z" | "Z" if is_command && !event.shift_key() => Key::Revert(Way::Undo),
-        "z" | "Z" if is_command => Key::Revert(Way::Redo),
-        "y" if event.ctrl_key() => Key::Revert(Way::Redo),
+        "z" | "Z" if is_command && !event.shift_key() => Key::Revert(UndoDirection::Undo),
+        "z" | "Z" if is_command => Key::Revert(UndoDirection::Redo),
+        "y" if event.ctrl_key() => Key::Revert(UndoDirection::Redo),
         _ if is_command => return None,
         " " => Key::TogglePlay,
         "." => Key::Step,

@@ -9,10 +9,10 @@ use partitura_lesson::Answers;
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_run::turns::Due;
+use partitura_run::turns::DuePart;
 use partitura_run::view_id::ViewId;
-use partitura_scene::lesson::live::Picture;
-use partitura_scene::menu::Does;
+use partitura_scene::lesson::live::LivePicture;
+use partitura_scene::menu::MenuAction;
 use yew::{Context, Html, create_portal};
 
 impl App {
@@ -41,7 +41,7 @@ impl App {
         if lab {
             self.open_lab();
             self.say(ctx, "Click a broker to crash it, or change a setting. Then press Play.");
-            self.refresh(Due::All);
+            self.refresh(DuePart::All);
             gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
             return;
         }
@@ -94,7 +94,7 @@ impl App {
             before_interview: self.look.before_interview,
             on_intent: link.callback(Msg::Intent),
             on_fold: link.callback(|_| Msg::FoldReader(true)),
-            on_open: link.callback(|id| Msg::Does(Does::Open(id))),
+            on_open: link.callback(|id| Msg::Does(MenuAction::Open(id))),
         })
     }
 
@@ -127,7 +127,7 @@ impl App {
         self.touched = false;
         self.problems = None;
         self.show_place();
-        self.refresh(Due::All);
+        self.refresh(DuePart::All);
     }
 
     /// Tells the styles whether a run is open. `static/boot.js` does so until the app is loaded.
@@ -166,7 +166,7 @@ impl App {
         };
         let _ = place.set_attribute("data-live", "");
         let playback = self.playback.borrow();
-        let picture = Picture::of(&self.on_stage.view, &self.on_stage.palette);
+        let picture = LivePicture::of(&self.on_stage.view, &self.on_stage.palette);
         let headline = playback.run().account().headline();
         let news = headline.filter(|news| news.at_us > 5_000_000);
         create_portal(live::view(&picture, news, playback.later()), place)

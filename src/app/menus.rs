@@ -6,7 +6,7 @@ use crate::msg::MenuOf;
 use gloo::timers::callback::Timeout;
 use partitura_lesson::BEFORE_AN_INTERVIEW;
 use partitura_run::intent::Intent;
-use partitura_scene::menu::{Does, Menu, lessons, menu_of, more};
+use partitura_scene::menu::{Menu, MenuAction, lessons, menu_of, more};
 use std::rc::Rc;
 use yew::{Context, Html, html};
 
@@ -33,7 +33,12 @@ impl App {
                 let side = self.look.side;
                 let mut menu = menu_of(target, &self.stage_of(side).view, self.looked(&playback).focus())?;
                 // A slide has no panel that could show these.
-                let needs_panel = |does: &Does| matches!(does, Does::Events(_) | Does::WhyLeader(_) | Does::Where(_));
+                let needs_panel = |does: &MenuAction| {
+                    matches!(
+                        does,
+                        MenuAction::Events(_) | MenuAction::WhyLeader(_) | MenuAction::Where(_)
+                    )
+                };
                 menu.entries
                     .retain(|entry| !self.slides.on || !needs_panel(&entry.does));
                 Some(menu)
@@ -82,40 +87,40 @@ impl App {
         }
     }
 
-    pub(super) fn does(&mut self, ctx: &Context<Self>, does: Does) {
+    pub(super) fn does(&mut self, ctx: &Context<Self>, does: MenuAction) {
         let at = self.menu.take().map(|menu| menu.at).unwrap_or_default();
         match does {
-            Does::More(sub) => {
+            MenuAction::More(sub) => {
                 // After the first menu is closed, and the focus is back.
                 let link = ctx.link().clone();
                 let open = move || link.send_message(Msg::Menu(Some((MenuOf::More(sub), at))));
                 Timeout::new(0, open).forget();
             }
-            Does::ShowGroup(group) => {
+            MenuAction::ShowGroup(group) => {
                 let selection = self.playback.borrow().run().with_group(group);
                 self.want(ctx, Intent::Show(selection));
             }
-            Does::MoreEntry(more_entry) => self.more_entry(ctx, more_entry),
-            Does::Act(command) => self.want(ctx, Intent::Act(command)),
-            Does::Events(target) => self.show_events_of(target),
-            Does::WhyLeader(partition) => self.why_leader(partition),
-            Does::Open(id) => {
+            MenuAction::MoreEntry(more_entry) => self.more_entry(ctx, more_entry),
+            MenuAction::Act(command) => self.want(ctx, Intent::Act(command)),
+            MenuAction::Events(target) => self.show_events_of(target),
+            MenuAction::WhyLeader(partition) => self.why_leader(partition),
+            MenuAction::Open(id) => {
                 let on_path = self.look.before_interview && BEFORE_AN_INTERVIEW.contains(&id);
                 if !address::go_to(id, on_path) {
                     self.open_address(ctx);
                 }
             }
-            Does::File => files::ask(&self.file_field),
-            Does::Visit(fragment) => {
+            MenuAction::File => files::ask(&self.file_field),
+            MenuAction::Visit(fragment) => {
                 let _ = gloo::utils::window().location().set_hash(fragment);
             }
-            Does::Reopen(name) => {
+            MenuAction::Reopen(name) => {
                 let text = shelf::text(&name).ok_or_else(|| "the browser no longer has it".to_owned());
                 self.open_file(ctx, &name, text);
             }
-            Does::Editor(function) => own::open_tool(ctx, "editor", function),
-            Does::OpenLog(partition, broker) => self.open_log(ctx, Some((partition, broker))),
-            Does::Where(key) => self.show_key(ctx, key),
+            MenuAction::Editor(function) => own::open_tool(ctx, "editor", function),
+            MenuAction::OpenLog(partition, broker) => self.open_log(ctx, Some((partition, broker))),
+            MenuAction::Where(key) => self.show_key(ctx, key),
         }
     }
 }

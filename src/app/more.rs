@@ -6,10 +6,10 @@ use crate::compare::table::TablePart;
 use crate::components::theme::Theme;
 use gloo::events::EventListener;
 use partitura_run::Side;
-use partitura_run::export::{Export, Format};
+use partitura_run::export::{Export, ExportFormat};
 use partitura_run::format::moment;
 use partitura_run::playback::Playback;
-use partitura_scene::compare::table::Table;
+use partitura_scene::compare::table::Comparison;
 use partitura_scene::menu::more::MoreEntry;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -66,8 +66,8 @@ impl App {
             MoreEntry::CopyPicture => call(ctx, "export/picture", "copy", Vec::new()),
             MoreEntry::Svg => save_made(ctx, "export/picture", "svg", format!("{id}.svg"), "image/svg+xml"),
             MoreEntry::Png => save_made(ctx, "export/picture", "png", format!("{id}.png"), "image/png"),
-            MoreEntry::Figures => outcome = self.export(ctx, Format::Figures, "csv"),
-            MoreEntry::Trace => outcome = self.export(ctx, Format::Trace, "jsonl"),
+            MoreEntry::Figures => outcome = self.export(ctx, ExportFormat::Figures, "csv"),
+            MoreEntry::Trace => outcome = self.export(ctx, ExportFormat::Trace, "jsonl"),
             MoreEntry::Page => save_made(
                 ctx,
                 "export/single-file",
@@ -114,7 +114,7 @@ impl App {
     }
 
     /// Saves a file for each run.
-    fn export(&self, ctx: &Context<Self>, format: Format, ending: &str) -> Result<(), String> {
+    fn export(&self, ctx: &Context<Self>, format: ExportFormat, ending: &str) -> Result<(), String> {
         let playback = self.playback.borrow();
         let mut files = Vec::new();
         for (side, run) in playback.runs().iter() {
@@ -146,7 +146,7 @@ impl App {
             return Html::default();
         }
         let (run, scenario) = (playback.run(), playback.run().scenario());
-        let table = Table::of(run, playback.runs().or_left(Side::Right));
+        let table = Comparison::of(run, playback.runs().or_left(Side::Right));
         html! {
             <div class={if playback.is_comparing() { "paper" } else { "paper of-one" }}>
                 <h1>

@@ -9,8 +9,8 @@ use crate::components::notices::Problems;
 use crate::msg::Own;
 use partitura_run::link::{Origin, Task};
 use partitura_run::playback::Playback;
-use partitura_run::turns::Due;
-use partitura_scene::menu::{Does, Entry, Menu, entry};
+use partitura_run::turns::DuePart;
+use partitura_scene::menu::{Entry, Menu, MenuAction, entry};
 use std::rc::Rc;
 use web_sys::{Node, Storage};
 use yew::platform::spawn_local;
@@ -93,7 +93,7 @@ impl App {
         self.choose_mode(false);
         self.show_place();
         self.problems = None;
-        self.refresh(Due::All);
+        self.refresh(DuePart::All);
         self.touched = true;
         let _ = address::write(&self.playback.borrow(), self.place());
         self.write_soon(ctx);
@@ -143,7 +143,7 @@ impl App {
             let file = Entry {
                 heading: (place == 0).then_some("Your files"),
                 current: open.is_some() && shelf::text(&name).as_deref() == open,
-                ..entry(name.clone(), "", Does::Reopen(name))
+                ..entry(name.clone(), "", MenuAction::Reopen(name))
             };
             menu.entries.insert(place, file);
         }
@@ -155,16 +155,18 @@ impl App {
         let Some(place) = gloo::utils::document().get_element_by_id("own-lessons") else {
             return Html::default();
         };
-        let does = |does: Does| ctx.link().callback(move |_| Msg::Does(does.clone()));
+        let does = |does: MenuAction| ctx.link().callback(move |_| Msg::Does(does.clone()));
         let file = |name: String| {
-            let open = button("", "").on(does(Does::Reopen(name.clone()))).text(name.clone());
+            let open = button("", "")
+                .on(does(MenuAction::Reopen(name.clone())))
+                .text(name.clone());
             let label = format!("Remove {name} from this list");
             let remove = button("", "").title(label.clone()).label(label);
             let remove = remove.on(ctx.link().callback(move |_| Msg::Own(Own::Remove(name.clone()))));
             html! { <li class="own-file">{ open }{ remove.icon(Icon::Close) }</li> }
         };
         let write = button("", "write")
-            .on(does(Does::Editor("open")))
+            .on(does(MenuAction::Editor("open")))
             .text("Write a lesson");
         create_portal(
             html! { <><li>{ write }</li>{ for shelf::names().into_iter().map(file) }</> },

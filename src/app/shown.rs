@@ -8,10 +8,10 @@ use partitura_engine::observe::View;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_lesson::Scenario;
-use partitura_run::account::reading::Reading;
+use partitura_run::account::reading::ProcessedRecords;
 use partitura_run::format::clock;
 use partitura_run::history::Mark;
-use partitura_run::playback::{Playback, Way};
+use partitura_run::playback::{Playback, UndoDirection};
 use partitura_run::why::{Words, sentence, subject};
 use partitura_run::{RecordName, Run, Side};
 use partitura_scene::brokers::aside::{Aside, spoken_of};
@@ -147,7 +147,7 @@ pub(super) fn timeline(playback: &Playback, followed: Option<&RecordName>) -> Sh
         beside,
         marks: marks.into(),
         lanes: playback.lanes().into(),
-        changes: [Way::Undo, Way::Redo].map(|way| playback.next_change(way).map(str::to_owned)),
+        changes: [UndoDirection::Undo, UndoDirection::Redo].map(|way| playback.next_change(way).map(str::to_owned)),
     }
 }
 
@@ -178,7 +178,7 @@ pub(super) fn read_rows(run: &Run, palette: &Palette, about: Option<KeyId>) -> R
 /// workload has other keys now.
 pub(super) fn subjects(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[(KeyId, String)]> {
     let keys = run.focus().keys();
-    let known = keys.iter().filter(|key| key.index() < Reading::SUBJECTS);
+    let known = keys.iter().filter(|key| key.index() < ProcessedRecords::SUBJECTS);
     let gone = about.iter().filter(|key| !keys.contains(key));
     known
         .chain(gone)

@@ -8,11 +8,11 @@ use crate::msg::Key;
 use crate::slides::parts;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_run::turns::Due;
+use partitura_run::turns::DuePart;
 use partitura_run::{Run, Side};
 use partitura_scene::brokers::aside::Aside;
 use partitura_scene::lesson::order::next_after;
-use partitura_scene::menu::Does;
+use partitura_scene::menu::MenuAction;
 use partitura_scene::slides::beat::{Beat, Move};
 use partitura_scene::slides::number;
 use yew::platform::spawn_local;
@@ -72,7 +72,7 @@ impl App {
             let _ = storage.set_item(STORED_AS, if self.slides.on { "on" } else { "off" });
         }
         self.slides.tell_tool(ctx);
-        self.refresh(Due::All);
+        self.refresh(DuePart::All);
     }
 
     /// A key of the remote control.
@@ -93,7 +93,7 @@ impl App {
             Move::NextLesson => {
                 let next = next_after(&self.playback.borrow().run().scenario().id, self.look.before_interview);
                 match next.filter(|_| !self.slides.is_embedded && self.origin.is_none()) {
-                    Some(next) => self.does(ctx, Does::Open(next.id)),
+                    Some(next) => self.does(ctx, MenuAction::Open(next.id)),
                     None => self.say(ctx, "This is the end of the lesson."),
                 }
             }

@@ -6,10 +6,10 @@ use crate::browser::announce;
 use crate::components::notices::Problems;
 use crate::msg::Key;
 use gloo::timers::callback::Timeout;
-use partitura_run::account::reading::Reading;
+use partitura_run::account::reading::ProcessedRecords;
 use partitura_run::intent::Intent;
 use partitura_run::playback::{Answer, Playback};
-use partitura_run::turns::Due;
+use partitura_run::turns::DuePart;
 use partitura_run::view_id::ViewId;
 use partitura_run::{Side, speed};
 use partitura_scene::brokers::Target;
@@ -35,7 +35,7 @@ impl App {
                 self.continue_console(ctx);
                 self.refresh(due);
                 self.write_soon(ctx);
-                if due == Due::All {
+                if due == DuePart::All {
                     self.at_rest(ctx);
                 }
             }
@@ -55,11 +55,11 @@ impl App {
                 self.look.theme = theme;
                 theme.store();
                 theme.apply();
-                self.refresh(Due::All);
+                self.refresh(DuePart::All);
             }
             Msg::SystemTheme => {
                 self.look.theme.apply();
-                self.refresh(Due::All);
+                self.refresh(DuePart::All);
             }
             Msg::FoldReader(folded) => self.look.reader_folded = folded,
             Msg::FoldPanel(folded) => {
@@ -234,7 +234,7 @@ impl App {
             self.follow_step();
             self.follow_to_view();
         }
-        self.refresh(Due::All);
+        self.refresh(DuePart::All);
         self.keep_progress();
         self.write_soon(ctx);
     }
@@ -250,7 +250,7 @@ impl App {
                 Target::Key(key) => Some(*key),
                 _ => None,
             });
-            self.look.read_about = key.filter(|key| key.index() < Reading::SUBJECTS);
+            self.look.read_about = key.filter(|key| key.index() < ProcessedRecords::SUBJECTS);
         } else if pointed.ledger {
             self.look.tab = tab::LEDGER;
         } else if !pointed.settings.is_empty() {
@@ -264,10 +264,10 @@ impl App {
         self.toast = Some((text.into(), over));
     }
 
-    pub(super) fn refresh(&mut self, due: Due) {
+    pub(super) fn refresh(&mut self, due: DuePart) {
         for side in Side::ALL
             .into_iter()
-            .filter(|side| [Due::All, Due::Stage(*side)].contains(&due))
+            .filter(|side| [DuePart::All, DuePart::Stage(*side)].contains(&due))
         {
             match side {
                 Side::Left => {
@@ -278,7 +278,7 @@ impl App {
             }
             self.refresh_scene(side);
         }
-        if matches!(due, Due::Stage(_)) {
+        if matches!(due, DuePart::Stage(_)) {
             return;
         }
         let followed = self
@@ -291,10 +291,10 @@ impl App {
         self.refresh_keys_view();
         self.on_panel.passed += 1;
         // The table and the panel take turns.
-        if due == Due::All || self.on_panel.passed == 1 {
+        if due == DuePart::All || self.on_panel.passed == 1 {
             self.refresh_table();
         }
-        if due == Due::All || self.on_panel.passed >= PANEL_EVERY {
+        if due == DuePart::All || self.on_panel.passed >= PANEL_EVERY {
             self.refresh_panel();
         }
     }
@@ -376,7 +376,7 @@ impl App {
         self.let_step_lead();
         self.choose_mode(is_moment);
         self.show_place();
-        self.refresh(Due::All);
+        self.refresh(DuePart::All);
         self.keep_progress();
         self.write_soon(ctx);
     }

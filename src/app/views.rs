@@ -2,8 +2,8 @@
 
 use super::{App, Msg};
 use partitura_run::intent::Intent;
-use partitura_run::turns::Due;
-use partitura_run::view_id::{Place, Reading, ViewId};
+use partitura_run::turns::DuePart;
+use partitura_run::view_id::{ChartLanes, PagePlace, ViewId};
 use partitura_run::{On, RecordName, Side};
 use partitura_scene::brokers::Target;
 use partitura_scene::{groups, log, queue, retries, system};
@@ -12,11 +12,11 @@ use yew::{Context, Html};
 
 /// What a view shows of one run. The cluster and the keys have states of their own.
 pub(super) enum Scene {
-    Groups(Rc<groups::Scene>),
-    System(system::Scene),
-    Log(log::Scene),
-    Retries(retries::Scene),
-    Queue(queue::Scene),
+    Groups(Rc<groups::GroupsScene>),
+    System(system::SystemScene),
+    Log(log::LogScene),
+    Retries(retries::RetriesScene),
+    Queue(queue::QueueScene),
 }
 
 impl App {
@@ -33,10 +33,14 @@ impl App {
             ViewId::Brokers | ViewId::Keys => None,
             ViewId::System => {
                 let pointed = stage.pointed.parts.clone();
-                Some(Scene::System(system::Scene::of(run.focus(), &stage.palette, pointed)))
+                Some(Scene::System(system::SystemScene::of(
+                    run.focus(),
+                    &stage.palette,
+                    pointed,
+                )))
             }
             ViewId::Log => {
-                let scene = log::Scene::of(run.focus(), &stage.palette, &stage.pointed, self.look.opened_log);
+                let scene = log::LogScene::of(run.focus(), &stage.palette, &stage.pointed, self.look.opened_log);
                 Some(Scene::Log(if playback.is_asking() {
                     scene.without_answers()
                 } else {
@@ -46,22 +50,31 @@ impl App {
             ViewId::Groups => {
                 let (reading, window) = self.look.chart;
                 // The lanes of the members are too high for a slide.
-                let reading = if self.slides.on { Reading::Partitions } else { reading };
+                let reading = if self.slides.on {
+                    ChartLanes::Partitions
+                } else {
+                    reading
+                };
                 let pointed = stage.pointed.stage.iter().filter_map(|target| match target {
                     Target::Consumer(number) => Some(*number),
                     _ => None,
                 });
                 let pointed = pointed.collect();
-                let scene = groups::Scene::of(run, &stage.view, reading, window);
-                Some(Scene::Groups(Rc::new(groups::Scene { pointed, ..scene })))
+                let scene = groups::GroupsScene::of(run, &stage.view, reading, window);
+                Some(Scene::Groups(Rc::new(groups::GroupsScene { pointed, ..scene })))
             }
             ViewId::Retries => {
                 let (view, record) = (own_view(run), self.look.record.as_ref());
-                Some(Scene::Retries(retries::Scene::of(run, &view, &stage.palette, record)))
+                Some(Scene::Retries(retries::RetriesScene::of(
+                    run,
+                    &view,
+                    &stage.palette,
+                    record,
+                )))
             }
             ViewId::Queue => {
                 let view = own_view(run);
-                Some(Scene::Queue(queue::Scene::of(run, &view, &stage.palette)))
+                Some(Scene::Queue(queue::QueueScene::of(run, &view, &stage.palette)))
             }
         });
         self.scenes[side as usize] = scene;
@@ -94,14 +107,14 @@ impl App {
     }
 
     /// What a link says about the open view.
-    pub(super) fn place(&self) -> Place {
+    pub(super) fn place(&self) -> PagePlace {
         let (view_id, (key, encoding)) = (self.look.view_id, self.on_keys.key());
         let key = match view_id {
             ViewId::Brokers | ViewId::System | ViewId::Log | ViewId::Queue | ViewId::Groups => String::new(),
             ViewId::Keys => key.to_owned(),
             ViewId::Retries => self.look.record.as_ref().map(RecordName::to_link).unwrap_or_default(),
         };
-        Place {
+        PagePlace {
             view_id,
             key,
             encoding,
@@ -112,7 +125,7 @@ impl App {
     }
 
     /// Opens the view of a link.
-    pub(super) fn go_to(&mut self, place: Place) {
+    pub(super) fn go_to(&mut self, place: PagePlace) {
         self.look.before_interview = place.before_interview;
         self.look.view_id = place.view_id;
         match place.view_id {
@@ -145,7 +158,7 @@ impl App {
     }
 
     /// Shows the files of a copy in the view of the logs, or closes them.
-    pub(super) fn open_log(&mut self, ctx: &Context<Self>, copy: Option<log::scene::Opened>) {
+    pub(super) fn open_log(&mut self, ctx: &Context<Self>, copy: Option<log::scene::OpenedCopy>) {
         self.look.opened_log = copy;
         self.enter(ctx, ViewId::Log);
     }
@@ -159,7 +172,7 @@ impl App {
     /// After a change of what is looked at: draws it, and writes the link.
     pub(super) fn arranged(&mut self, ctx: &Context<Self>) {
         self.touched = true;
-        self.refresh(Due::All);
+        self.refresh(DuePart::All);
         self.write_soon(ctx);
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::components::icon::{Icon, sign};
 use partitura_run::Side;
-use partitura_scene::compare::table::{Cell, Group, Row, Table};
+use partitura_scene::compare::table::{ComparedRow, ComparedSection, ComparedValue, Comparison};
 use std::rc::Rc;
 use yew::{Html, Properties, component, html};
 
@@ -10,7 +10,7 @@ use yew::{Html, Properties, component, html};
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The table's data.
-    pub table: Rc<Table>,
+    pub table: Rc<Comparison>,
 }
 
 /// Renders one row per measure with both values. A sign marks the better one.
@@ -23,7 +23,7 @@ pub fn TablePart(props: &Props) -> Html {
     }
 }
 
-fn group(group: &Group) -> Html {
+fn group(group: &ComparedSection) -> Html {
     html! {
         <table>
             <thead>
@@ -38,7 +38,7 @@ fn group(group: &Group) -> Html {
     }
 }
 
-fn row(row: &Row) -> Html {
+fn row(row: &ComparedRow) -> Html {
     html! {
         <tr>
             <th scope="row" title={row.about.clone()}>{ row.name }</th>
@@ -48,7 +48,7 @@ fn row(row: &Row) -> Html {
     }
 }
 
-fn cell(row: &Row, side: Side, cell: &Cell) -> Html {
+fn cell(row: &ComparedRow, side: Side, cell: &ComparedValue) -> Html {
     let better = row.better == Some(side);
     html! {
         <td

@@ -2,7 +2,7 @@
 //! focus then returns to its previous element.
 
 use gloo::utils::{document, window};
-use partitura_scene::menu::{Does, Entry, Menu};
+use partitura_scene::menu::{Entry, Menu, MenuAction};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -16,7 +16,7 @@ pub struct Props {
     /// The position in the window at which the menu opens.
     pub at: (f64, f64),
     /// Called with the chosen action.
-    pub on_choose: Callback<Does>,
+    pub on_choose: Callback<MenuAction>,
     /// Called when the menu should close.
     pub on_close: Callback<()>,
 }
@@ -90,7 +90,7 @@ impl Component for MenuPart {
     }
 }
 
-fn item(entry: &Entry, on_choose: &Callback<Does>) -> Html {
+fn item(entry: &Entry, on_choose: &Callback<MenuAction>) -> Html {
     let does = entry.does.clone();
     let refused = entry.refused;
     let on_click = on_choose.clone();

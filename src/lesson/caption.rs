@@ -4,7 +4,7 @@ use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use partitura_engine::base::Micros;
 use partitura_run::format::short_moment;
-use partitura_run::headline::{Headline, Tone};
+use partitura_run::headline::{Headline, HeadlineTone};
 use partitura_run::intent::Intent;
 use partitura_run::playback::{Later, Playback};
 use yew::{Callback, Html, html};
@@ -25,8 +25,8 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let headline = news(playback).filter(|_| !playback.is_asking());
     let (tone, text) = match headline {
         Some(headline) => (headline.tone, headline.text.clone()),
-        None if playback.is_asking() => (Tone::Plain, "What happens next?".to_owned()),
-        None => (Tone::Plain, "Producers write, consumers read".to_owned()),
+        None if playback.is_asking() => (HeadlineTone::Plain, "What happens next?".to_owned()),
+        None => (HeadlineTone::Plain, "Producers write, consumers read".to_owned()),
     };
     let ahead = playback.ahead().map(|ahead| {
         let seconds = (ahead.at_us.saturating_sub(now) + 500_000) / 1_000_000;

@@ -3,11 +3,11 @@
 
 use partitura_run::headline::Headline;
 use partitura_run::playback::Later;
-use partitura_scene::lesson::live::{Copy, Picture};
+use partitura_scene::lesson::live::{LiveCopy, LivePicture};
 use yew::{Html, classes, html};
 
 /// `later` is waiting that is skipped.
-pub fn view(picture: &Picture, headline: Option<&Headline>, later: Option<Later>) -> Html {
+pub fn view(picture: &LivePicture, headline: Option<&Headline>, later: Option<Later>) -> Html {
     let columns = format!("--brokers: {}", picture.brokers.len());
     let broker = |(number, lives): &(u8, bool)| {
         let name = format!("Broker {number}");
@@ -17,7 +17,7 @@ pub fn view(picture: &Picture, headline: Option<&Headline>, later: Option<Later>
             html! { <b class="dead">{ name }<small>{ " · crashed" }</small></b> }
         }
     };
-    let partition = |(index, copies): (usize, &Vec<Copy>)| {
+    let partition = |(index, copies): (usize, &Vec<LiveCopy>)| {
         html! {
             <>
                 <b class="live-partition">{ format!("P{index}") }</b>
@@ -42,7 +42,7 @@ pub fn view(picture: &Picture, headline: Option<&Headline>, later: Option<Later>
     }
 }
 
-fn copy(copy: &Copy) -> Html {
+fn copy(copy: &LiveCopy) -> Html {
     let class = classes!(
         "live-copy",
         copy.leads.then_some("leads"),

@@ -5,16 +5,16 @@ use partitura_engine::base::Micros;
 use partitura_run::format::moment;
 use partitura_run::history::Mark;
 use partitura_run::intent::Intent;
-use partitura_run::playback::Lane;
+use partitura_run::playback::BranchLane;
 use partitura_scene::timeline::layout::percent;
 use yew::{Callback, Html, html};
 
-pub(super) fn view(lanes: &[Lane], span: Micros, on_intent: &Callback<Intent>) -> Html {
+pub(super) fn view(lanes: &[BranchLane], span: Micros, on_intent: &Callback<Intent>) -> Html {
     let dot = |mark: &Mark| {
         let title = format!("{}: {}", moment(mark.at_us), mark.label);
         html! { <i class={super::look_of(mark.kind).2} style={format!("left: {:.3}%", percent(mark.at_us, span))} {title}></i> }
     };
-    let lane = |(number, lane): (usize, &Lane)| {
+    let lane = |(number, lane): (usize, &BranchLane)| {
         let (from, until) = (percent(lane.from_us, span), percent(lane.until_us, span));
         // The words stand on the side of the line that has more space.
         let class = if from > 100.0 - until { "branch late" } else { "branch" };

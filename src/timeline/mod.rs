@@ -14,7 +14,7 @@ use partitura_engine::trace::{Event, MarkKind};
 use partitura_run::format::{counted, grouped, moment, rate, short_moment};
 use partitura_run::history::Mark;
 use partitura_run::intent::Intent;
-use partitura_run::playback::Lane;
+use partitura_run::playback::BranchLane;
 use partitura_scene::timeline::layout::{Curves, PlacedMark, percent, place, place_marks, ticks};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -43,7 +43,7 @@ pub struct Shown {
     pub beside: Option<Rc<Curves>>,
     /// What happened, and the actions of the person that are still to come.
     pub marks: Rc<[Mark]>,
-    pub lanes: Rc<[Lane]>,
+    pub lanes: Rc<[BranchLane]>,
     /// The changes that would be undone and redone next.
     pub changes: [Option<String>; 2],
 }

@@ -5,14 +5,14 @@ use crate::components::icon::{Icon, sign};
 use partitura_run::format::capitalised;
 use partitura_run::intent::Intent;
 use partitura_run::landmark::Landmark;
-use partitura_run::playback::Way;
+use partitura_run::playback::UndoDirection;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, NodeRef, SubmitEvent, html};
 
-/// `changes` has the change that each [`Way`] would revert. `condition` gets the field for a condition.
+/// `changes` has the change that each [`UndoDirection`] would revert. `condition` gets the field for a condition.
 pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent: &Callback<Intent>) -> Html {
     let does = |intent: Intent| on_intent.reform(move |_| intent.clone());
-    let revert = |way: Way, name: &'static str, keys: &str, icon| {
+    let revert = |way: UndoDirection, name: &'static str, keys: &str, icon| {
         let change = changes[way as usize].as_deref();
         let title = format!(
             "{}{} ({keys})",
@@ -50,8 +50,8 @@ pub(super) fn view(changes: &[Option<String>; 2], condition: &NodeRef, on_intent
     });
     html! {
         <div class="time-tools">
-            { revert(Way::Undo, "undo", "Ctrl+Z", Icon::Undo) }
-            { revert(Way::Redo, "redo", "Ctrl+Shift+Z", Icon::Redo) }
+            { revert(UndoDirection::Undo, "undo", "Ctrl+Z", Icon::Undo) }
+            { revert(UndoDirection::Redo, "redo", "Ctrl+Shift+Z", Icon::Redo) }
             <button type="button" class="ghost" popovertarget="go-to" data-testid="go-to">
                 { "Go to" }{ sign(Icon::Chevron) }
             </button>

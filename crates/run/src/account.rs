@@ -17,7 +17,7 @@ use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, NodeId, Shor
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_lesson::ShownEvent;
-use reading::Reading;
+use reading::ProcessedRecords;
 use reason::Reasons;
 use spells::Spells;
 use tally::Tally;
@@ -26,7 +26,7 @@ use tally::Tally;
 #[derive(Debug, Clone, Default)]
 pub struct Account {
     pub history: History,
-    pub reading: Reading,
+    pub reading: ProcessedRecords,
     pub milestones: Milestones,
     pub retries: Tally,
     pub reasons: Reasons,

@@ -9,7 +9,7 @@ use partitura_engine::sim::{Selection, World};
 use partitura_engine::trace::event_json;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Format {
+pub enum ExportFormat {
     /// One event a line, as `partitura run --trace` writes them.
     Trace,
     /// A column for each measure. A line for each second, for the moment on the page, and for the end.
@@ -18,7 +18,7 @@ pub enum Format {
 
 /// A file in the making.
 pub struct Export {
-    format: Format,
+    format: ExportFormat,
     plan: Plan,
     selection: Selection,
     world: World,
@@ -39,7 +39,7 @@ const LINE_EVERY_US: Micros = 1_000_000;
 impl Export {
     /// From the start to the end of the scenario, or further if the person has played or acted beyond that.
     /// `Err` says why the run cannot be played.
-    pub fn of(run: &Run, furthest_us: Micros, format: Format) -> Result<Self, String> {
+    pub fn of(run: &Run, furthest_us: Micros, format: ExportFormat) -> Result<Self, String> {
         let plan = run.plan().clone();
         let acted_us = plan.actions.last().map_or(0, |action| action.at_us);
         Ok(Self {
@@ -76,7 +76,7 @@ impl Export {
             self.world.command(&action.command);
             self.done += 1;
         } else if is_there {
-            if self.format == Format::Figures {
+            if self.format == ExportFormat::Figures {
                 text = self.figures();
             }
             let goal_us = if line_us < self.shown_us {
@@ -86,7 +86,7 @@ impl Export {
             };
             self.line_us = (line_us < goal_us).then(|| (line_us + 1).next_multiple_of(LINE_EVERY_US).min(goal_us));
         }
-        if self.format == Format::Trace {
+        if self.format == ExportFormat::Trace {
             for event in self.world.trace().since(self.written) {
                 text += &event_json(event, &self.world.names());
                 text.push('\n');
@@ -125,7 +125,7 @@ mod tests {
         run
     }
 
-    fn file(run: &Run, format: Format) -> String {
+    fn file(run: &Run, format: ExportFormat) -> String {
         let mut export = Export::of(run, run.now(), format).unwrap();
         std::iter::from_fn(|| export.piece()).collect()
     }
@@ -135,7 +135,7 @@ mod tests {
         let run = changed_run(60_500_000);
         let (trace, names) = (run.world().trace(), run.world().names());
         assert!(trace.get(1).is_none());
-        let file = file(&run, Format::Trace);
+        let file = file(&run, ExportFormat::Trace);
         assert_eq!(file.lines().count() as u64, trace.count());
         for (line, event) in file.lines().rev().zip(trace.since(0).rev()) {
             assert_eq!(line, event_json(event, &names));
@@ -145,7 +145,7 @@ mod tests {
     #[test]
     fn the_figures_have_each_second_and_the_moment_on_the_page() {
         let run = changed_run(7_250_000);
-        let file = file(&run, Format::Figures);
+        let file = file(&run, ExportFormat::Figures);
         let mut reader = csv::Reader::from_reader(file.as_bytes());
         let lines: Vec<Vec<u64>> = reader.deserialize().map(Result::unwrap).collect();
         assert_eq!((lines.len(), lines[8][0], lines[41][0]), (42, 7_250_000, 40_000_000));

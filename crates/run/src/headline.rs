@@ -10,13 +10,13 @@ use partitura_engine::wire::QuorumRole;
 use partitura_lesson::ShownEvent;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Tone {
+pub enum HeadlineTone {
     Bad,
     Good,
     Plain,
 }
 
-impl Tone {
+impl HeadlineTone {
     /// Its CSS class.
     pub fn name(self) -> &'static str {
         match self {
@@ -31,7 +31,7 @@ impl Tone {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Headline {
     pub at_us: Micros,
-    pub tone: Tone,
+    pub tone: HeadlineTone,
     pub text: String,
     /// Of two events in the same microsecond, the higher rank is shown, and of equal ranks the last one.
     rank: u8,
@@ -54,7 +54,7 @@ impl Headline {
         let (rank, tone, text) = match (is_shown, told) {
             (None, told) => told?,
             (Some(shown), told) => {
-                let tone = told.as_ref().map_or(Tone::Plain, |(_, tone, _)| *tone);
+                let tone = told.as_ref().map_or(HeadlineTone::Plain, |(_, tone, _)| *tone);
                 let text = shown.caption.clone().or(told.map(|(_, _, text)| text));
                 // The effect of an action is an event of its own, such as the crash of a broker.
                 let is_action = matches!(event.fact, Fact::Commanded(_));
@@ -87,7 +87,7 @@ fn in_words(event: &Event, words: &Words) -> String {
 }
 
 /// Rank, tone and line of an event.
-fn told(event: &Event, words: &Words) -> Option<(u8, Tone, String)> {
+fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
     let fact = &event.fact;
     if fact
         .partition()
@@ -104,18 +104,26 @@ fn told(event: &Event, words: &Words) -> Option<(u8, Tone, String)> {
         6
     };
     Some(match *fact {
-        Fact::ProcessCrashed => (process, Tone::Bad, format!("{} crashed", who())),
-        Fact::ProcessStopped => (process, Tone::Plain, format!("{} stopped", who())),
-        Fact::ProcessPaused => (process, Tone::Bad, format!("{} is paused", who())),
-        Fact::ProcessResumed => (process, Tone::Good, format!("{} runs again", who())),
-        Fact::DiskLost => (7, Tone::Bad, format!("{} lost its disk", who())),
-        Fact::LogDirFailed => (7, Tone::Bad, format!("The disk of {} is full", words.node(event.node))),
-        Fact::BrokerStarted | Fact::ConsumerStarted => (process, Tone::Plain, format!("{} starts", who())),
-        Fact::ApplicationStalled => (6, Tone::Bad, format!("{} hangs", who())),
-        Fact::ApplicationCrashed { .. } => (6, Tone::Bad, format!("A record crashed {}", words.node(event.node))),
+        Fact::ProcessCrashed => (process, HeadlineTone::Bad, format!("{} crashed", who())),
+        Fact::ProcessStopped => (process, HeadlineTone::Plain, format!("{} stopped", who())),
+        Fact::ProcessPaused => (process, HeadlineTone::Bad, format!("{} is paused", who())),
+        Fact::ProcessResumed => (process, HeadlineTone::Good, format!("{} runs again", who())),
+        Fact::DiskLost => (7, HeadlineTone::Bad, format!("{} lost its disk", who())),
+        Fact::LogDirFailed => (
+            7,
+            HeadlineTone::Bad,
+            format!("The disk of {} is full", words.node(event.node)),
+        ),
+        Fact::BrokerStarted | Fact::ConsumerStarted => (process, HeadlineTone::Plain, format!("{} starts", who())),
+        Fact::ApplicationStalled => (6, HeadlineTone::Bad, format!("{} hangs", who())),
+        Fact::ApplicationCrashed { .. } => (
+            6,
+            HeadlineTone::Bad,
+            format!("A record crashed {}", words.node(event.node)),
+        ),
         Fact::BrokerFenced { broker, .. } => (
             7,
-            Tone::Bad,
+            HeadlineTone::Bad,
             format!("Broker {} is out of service", words.names.brokers.of(broker)),
         ),
         Fact::LeaderElected { epoch: 0, .. } => return None,
@@ -128,22 +136,22 @@ fn told(event: &Event, words: &Words) -> Option<(u8, Tone, String)> {
                 of(partition.index)
             );
             match how {
-                Election::Unclean => (8, Tone::Bad, text + ", without all records"),
-                _ => (8, Tone::Good, text),
+                Election::Unclean => (8, HeadlineTone::Bad, text + ", without all records"),
+                _ => (8, HeadlineTone::Good, text),
             }
         }
-        Fact::LeaderLost { partition, .. } => (9, Tone::Bad, format!("{} has no leader", of(partition.index))),
+        Fact::LeaderLost { partition, .. } => (9, HeadlineTone::Bad, format!("{} has no leader", of(partition.index))),
         Fact::Truncated { partition, records, .. } => {
             let records = counted(records.into(), "record");
             (
                 6,
-                Tone::Bad,
+                HeadlineTone::Bad,
                 format!("{} deletes {records} of {}", who(), of(partition.index)),
             )
         }
         Fact::RecordsFailed { records, .. } => {
             let records = counted(records.into(), "record");
-            (6, Tone::Bad, format!("{records} could not be sent"))
+            (6, HeadlineTone::Bad, format!("{records} could not be sent"))
         }
         Fact::SegmentsDeleted {
             partition,
@@ -154,7 +162,7 @@ fn told(event: &Event, words: &Words) -> Option<(u8, Tone, String)> {
             let records = counted(records.into(), "record");
             (
                 2,
-                Tone::Plain,
+                HeadlineTone::Plain,
                 format!("Retention deletes {records} of {}", of(partition.index)),
             )
         }
@@ -167,42 +175,52 @@ fn told(event: &Event, words: &Words) -> Option<(u8, Tone, String)> {
             let records = counted(records.into(), "record");
             (
                 2,
-                Tone::Plain,
+                HeadlineTone::Plain,
                 format!("The cleaner removes {records} of {}", of(partition.index)),
             )
         }
-        Fact::ProducerFenced { .. } => (6, Tone::Bad, "The coordinator aborts an open transaction".to_owned()),
-        Fact::CallThrew { call, .. } => (6, Tone::Bad, format!("{call}() throws an exception")),
+        Fact::ProducerFenced { .. } => (
+            6,
+            HeadlineTone::Bad,
+            "The coordinator aborts an open transaction".to_owned(),
+        ),
+        Fact::CallThrew { call, .. } => (6, HeadlineTone::Bad, format!("{call}() throws an exception")),
         Fact::GroupState {
             state: GroupStateName::PreparingRebalance,
             ..
         }
-        | Fact::GroupEpochBumped { .. } => (3, Tone::Plain, "The group shares out its partitions again".to_owned()),
+        | Fact::GroupEpochBumped { .. } => (
+            3,
+            HeadlineTone::Plain,
+            "The group shares out its partitions again".to_owned(),
+        ),
         Fact::GroupState {
             state: GroupStateName::Stable,
             members,
             ..
         } => (
             3,
-            Tone::Good,
+            HeadlineTone::Good,
             format!("The group is ready: {}", counted(members.into(), "consumer")),
         ),
         Fact::MemberRemoved { consumer } => {
             let who = capitalised(&node(consumer));
-            (6, Tone::Bad, format!("{who} is out of the group"))
+            (6, HeadlineTone::Bad, format!("{who} is out of the group"))
         }
         Fact::QuorumChanged {
             role: QuorumRole::Leader,
             epoch,
-        } if epoch > 1 => (5, Tone::Good, format!("{} is active now", who())),
-        Fact::PartitionsAdded { partitions, .. } => {
-            (6, Tone::Plain, format!("The topic has {partitions} partitions now"))
-        }
+        } if epoch > 1 => (5, HeadlineTone::Good, format!("{} is active now", who())),
+        Fact::PartitionsAdded { partitions, .. } => (
+            6,
+            HeadlineTone::Plain,
+            format!("The topic has {partitions} partitions now"),
+        ),
         // The change of the process is an event of its own.
         Fact::Commanded(CommandFact::Process { .. } | CommandFact::HoldScript | CommandFact::For { .. }) => {
             return None;
         }
-        Fact::Commanded(command) => (5, Tone::Plain, capitalised(&command_words_of(command, words))),
+        Fact::Commanded(command) => (5, HeadlineTone::Plain, capitalised(&command_words_of(command, words))),
         _ => return None,
     })
 }

@@ -2,7 +2,7 @@
 
 use crate::guess::Given;
 use crate::landmark::Landmark;
-use crate::playback::Way;
+use crate::playback::UndoDirection;
 use crate::{On, Plan, Side};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, Selection};
@@ -55,7 +55,7 @@ pub enum Intent {
     /// Goes to the branch with that number, from 0.
     Return(usize),
     /// Undoes the last change, or makes it again.
-    Revert(Way),
+    Revert(UndoDirection),
     /// Plays another run up to this moment. The text says what is different in it.
     Play(Box<Plan>, String),
     /// Puts another run beside this one: of that plan, or the same again.

@@ -238,10 +238,10 @@ impl Run {
 
     /// Changes a setting: in the running world if that is possible, and else by a restart. On an error, nothing has
     /// changed.
-    pub fn set(&mut self, setting: &'static Setting, value: &str) -> Result<Change, String> {
+    pub fn set(&mut self, setting: &'static Setting, value: &str) -> Result<RunChange, String> {
         if setting.is_live() {
             self.act(setting.command(value)?)?;
-            return Ok(Change::Live);
+            return Ok(RunChange::Live);
         }
         let mut plan = self.plan.clone();
         self.set_in(&mut plan, setting, value)?;
@@ -250,7 +250,7 @@ impl Run {
     }
 
     /// Restarts the run with another seed.
-    pub fn set_seed(&mut self, seed: &str) -> Result<Change, String> {
+    pub fn set_seed(&mut self, seed: &str) -> Result<RunChange, String> {
         let mut plan = self.plan.clone();
         plan.seed = seed
             .trim()
@@ -260,17 +260,17 @@ impl Run {
     }
 
     /// Plays another run of the same scenario from its start. On an error, nothing has changed.
-    pub fn play(&mut self, plan: Plan) -> Result<Change, String> {
+    pub fn play(&mut self, plan: Plan) -> Result<RunChange, String> {
         self.replace(plan)
     }
 
     /// Undoes all changes and actions, and restarts the run.
-    pub fn forget(&mut self) -> Result<Change, String> {
+    pub fn forget(&mut self) -> Result<RunChange, String> {
         self.replace(Plan::of(self.plan.scenario.clone()))
     }
 
     /// Lets the scenario continue beside the changes of the person.
-    pub fn release_script(&mut self) -> Result<Change, String> {
+    pub fn release_script(&mut self) -> Result<RunChange, String> {
         let mut plan = self.plan.clone();
         plan.actions.retain(|action| action.command != Command::HoldScript);
         self.replace(plan)
@@ -317,15 +317,15 @@ impl Run {
             .map_or(event, |action| Some(event.map_or(action, |event| event.min(action))))
     }
 
-    fn replace(&mut self, plan: Plan) -> Result<Change, String> {
+    fn replace(&mut self, plan: Plan) -> Result<RunChange, String> {
         let Some(parts_us) = plan.parts_from(&self.plan) else {
-            return Ok(Change::None);
+            return Ok(RunChange::None);
         };
         self.setup = Rc::new(plan.setup()?);
         self.travel.forget_from(parts_us);
         self.plan = plan;
         self.restart();
-        Ok(Change::Restarted)
+        Ok(RunChange::Restarted)
     }
 
     fn next_action(&self) -> Option<Micros> {
@@ -360,7 +360,7 @@ fn last_value(setting: &ScopedSetting, commands: &[(Micros, &Command)], setup: &
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Change {
+pub enum RunChange {
     /// The value was the same.
     None,
     Live,

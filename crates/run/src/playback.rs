@@ -8,9 +8,9 @@ mod time;
 mod topics;
 mod undo;
 
-pub use branch::Lane;
+pub use branch::BranchLane;
 pub use lesson::Later;
-pub use undo::Way;
+pub use undo::UndoDirection;
 
 use crate::guess::Guess;
 use crate::headline::Headline;
@@ -18,7 +18,7 @@ use crate::intent::Intent;
 use crate::link::Link;
 use crate::outlook::Outlook;
 use crate::player::Player;
-use crate::{Change, On, Run, Sides, pair};
+use crate::{On, Run, RunChange, Sides, pair};
 use partitura_engine::base::{Micros, ShortMap};
 use partitura_lesson::{Speed, Step};
 use std::rc::Rc;
@@ -56,7 +56,7 @@ pub struct Playback {
     seen: Option<Rc<time::Seen>>,
     /// The oldest first.
     branches: Vec<branch::Branch>,
-    /// By [`Way`]: the versions that it leads to, the next one last.
+    /// By [`UndoDirection`]: the versions that it leads to, the next one last.
     versions: [Vec<undo::Version>; 2],
     /// What `seek` looks for, if it does not know its moment.
     search: Option<search::Search>,
@@ -272,7 +272,7 @@ impl Playback {
             Intent::Act(command) => {
                 // Actions that the person has seen belong to the old future. Those that a link has planned stay.
                 let seen_us = self.furthest();
-                let act = |run: &mut Run| run.act_instead(command.clone(), seen_us).map(|()| Change::Live);
+                let act = |run: &mut Run| run.act_instead(command.clone(), seen_us).map(|()| RunChange::Live);
                 let answer = self.change(On::Both, act, "");
                 if !matches!(answer, Answer::Refused(_)) {
                     self.await_result(&command);

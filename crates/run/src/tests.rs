@@ -116,7 +116,7 @@ fn an_invalid_change_is_refused_and_changes_nothing() {
     let mut run = run();
     run_to(&mut run, 5 * SECOND);
     let before = digest(&run);
-    let refused = |result: Result<_, String>| result.map(|_: crate::Change| ()).unwrap_err();
+    let refused = |result: Result<_, String>| result.map(|_: crate::RunChange| ()).unwrap_err();
     let set = |run: &mut Run, name, value| run.set(Setting::find(name).unwrap(), value);
     assert_eq!(
         refused(set(&mut run, "partitions", "0")),

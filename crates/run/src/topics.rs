@@ -1,6 +1,6 @@
 //! The topic and the group that a run shows, and changes to the list of topics.
 
-use crate::{Change, Plan, Run};
+use crate::{Plan, Run, RunChange};
 use partitura_engine::setup::{Limits, Scope, ScopedSetting, Setting};
 use partitura_engine::sim::{Focus, Selection};
 
@@ -22,7 +22,7 @@ impl Run {
     }
 
     /// Shows another topic or group. The run restarts for that, because its account is that of one of each.
-    pub fn select(&mut self, selection: &Selection) -> Change {
+    pub fn select(&mut self, selection: &Selection) -> RunChange {
         let setup = self.world.setup();
         let is_same = selection.find(setup) == self.selection.find(setup);
         // A group that is created later is not found yet, but later keyframes have it.
@@ -31,10 +31,10 @@ impl Run {
         }
         self.selection.clone_from(selection);
         if is_same {
-            return Change::None;
+            return RunChange::None;
         }
         self.restart();
-        Change::Restarted
+        RunChange::Restarted
     }
 
     /// The selection of a group of the shown topic.
@@ -94,7 +94,7 @@ impl Run {
     }
 
     /// Adds a topic, with a group that reads it.
-    pub fn add_topic(&mut self, name: &str) -> Result<Change, String> {
+    pub fn add_topic(&mut self, name: &str) -> Result<RunChange, String> {
         let mut plan = self.plan.clone();
         edit_list(&mut plan, "more.topics", &|topics| topics.push(name.to_owned()))?;
         add_group(&mut plan, &self.setup.spare_group_name(name), 2, name)?;
@@ -107,7 +107,7 @@ impl Run {
     }
 
     /// Removes a topic, with the groups that read nothing else.
-    pub fn remove_topic(&mut self, name: &str) -> Result<Change, String> {
+    pub fn remove_topic(&mut self, name: &str) -> Result<RunChange, String> {
         let mut plan = self.plan.clone();
         for (index, group) in self.setup.groups.iter().enumerate() {
             let topics = &group.consumer.topics;

@@ -5,7 +5,7 @@ use crate::Side;
 
 /// A part of the page that Yew draws again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Due {
+pub enum DuePart {
     Stage(Side),
     /// Header, timeline and panels.
     Rest,
@@ -28,19 +28,19 @@ pub struct Turns {
 impl Turns {
     /// The part whose turn it is in this frame. It is the one that has waited longest, so that even a slow machine
     /// shows all parts.
-    pub fn next(&mut self, moving: bool, comparing: bool, wall_ms: f64) -> Option<Due> {
+    pub fn next(&mut self, moving: bool, comparing: bool, wall_ms: f64) -> Option<DuePart> {
         let came_to_rest = self.moving && !moving;
         self.moving = moving;
         if came_to_rest {
             (self.left_ms, self.right_ms, self.rest_ms) = (wall_ms, wall_ms, wall_ms);
-            return Some(Due::All);
+            return Some(DuePart::All);
         }
         let mut parts = vec![
-            (&mut self.left_ms, Due::Stage(Side::Left)),
-            (&mut self.rest_ms, Due::Rest),
+            (&mut self.left_ms, DuePart::Stage(Side::Left)),
+            (&mut self.rest_ms, DuePart::Rest),
         ];
         if comparing {
-            parts.insert(1, (&mut self.right_ms, Due::Stage(Side::Right)));
+            parts.insert(1, (&mut self.right_ms, DuePart::Stage(Side::Right)));
         }
         let apart_ms = EVERY_MS / (parts.len() + 1) as f64;
         let is_early = parts.iter().any(|(drawn_ms, _)| wall_ms - **drawn_ms < apart_ms);
@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     /// The parts that are drawn in these frames of a moving run.
-    fn drawn(comparing: bool, frames: u32, frame_ms: f64) -> Vec<Due> {
+    fn drawn(comparing: bool, frames: u32, frame_ms: f64) -> Vec<DuePart> {
         let mut turns = Turns::default();
         let walls = (0..frames).map(|frame| 1_000.0 + f64::from(frame) * frame_ms);
         walls
@@ -94,33 +94,33 @@ mod tests {
             .collect()
     }
 
-    fn count(all: &[Due], due: Due) -> usize {
+    fn count(all: &[DuePart], due: DuePart) -> usize {
         all.iter().filter(|one| **one == due).count()
     }
 
     #[test]
     fn each_part_is_drawn_about_ten_times_a_second() {
         let alone = drawn(false, 60, 16.7);
-        for due in [Due::Stage(Side::Left), Due::Rest] {
+        for due in [DuePart::Stage(Side::Left), DuePart::Rest] {
             assert!((8..=10).contains(&count(&alone, due)), "{due:?}: {alone:?}");
         }
         let compared = drawn(true, 60, 16.7);
-        for due in [Due::Stage(Side::Left), Due::Stage(Side::Right), Due::Rest] {
+        for due in [DuePart::Stage(Side::Left), DuePart::Stage(Side::Right), DuePart::Rest] {
             assert!((8..=10).contains(&count(&compared, due)), "{due:?}: {compared:?}");
         }
     }
 
     #[test]
     fn a_slow_machine_shows_every_part() {
-        assert_eq!(count(&drawn(false, 30, 150.0), Due::Rest), 15);
-        assert_eq!(count(&drawn(true, 30, 150.0), Due::Rest), 10);
+        assert_eq!(count(&drawn(false, 30, 150.0), DuePart::Rest), 15);
+        assert_eq!(count(&drawn(true, 30, 150.0), DuePart::Rest), 10);
     }
 
     #[test]
     fn everything_is_drawn_once_when_the_run_pauses() {
         let mut turns = Turns::default();
         turns.next(true, false, 1_000.0);
-        assert_eq!(turns.next(false, false, 1_001.0), Some(Due::All));
+        assert_eq!(turns.next(false, false, 1_001.0), Some(DuePart::All));
         assert_eq!(turns.next(false, false, 2_000.0), None);
     }
 

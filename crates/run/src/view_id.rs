@@ -29,7 +29,7 @@ table! {
 
 /// What a link says about the page.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Place {
+pub struct PagePlace {
     pub view_id: ViewId,
     /// The key, record or group that is shown; empty for none.
     pub key: String,
@@ -71,7 +71,7 @@ impl ViewId {
 
 /// What the lanes are in the chart of the groups.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Reading {
+pub enum ChartLanes {
     /// Members, and their partitions.
     #[default]
     Members,
@@ -81,7 +81,7 @@ pub enum Reading {
 
 /// How far back the chart of the groups goes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Window {
+pub enum ChartWindow {
     /// 20 seconds.
     Short,
     #[default]
@@ -90,17 +90,20 @@ pub enum Window {
     All,
 }
 
-impl Window {
-    pub const ALL: [(Window, &'static str); 3] =
-        [(Window::Short, "20 s"), (Window::Minute, "60 s"), (Window::All, "all")];
+impl ChartWindow {
+    pub const ALL: [(ChartWindow, &'static str); 3] = [
+        (ChartWindow::Short, "20 s"),
+        (ChartWindow::Minute, "60 s"),
+        (ChartWindow::All, "all"),
+    ];
 
     /// First and last moment of the chart. A young run leaves space at the right, so that not everything moves at its
     /// start; but never half of the chart for long.
     pub fn at(self, now: Micros) -> (Micros, Micros) {
         let long = match self {
-            Window::Short => 20_000_000,
-            Window::Minute => YOUNG.into_iter().find(|long| now < *long).unwrap_or(60_000_000),
-            Window::All => return (0, now.max(20_000_000)),
+            ChartWindow::Short => 20_000_000,
+            ChartWindow::Minute => YOUNG.into_iter().find(|long| now < *long).unwrap_or(60_000_000),
+            ChartWindow::All => return (0, now.max(20_000_000)),
         };
         let from = now.saturating_sub(long);
         (from, from + long)

@@ -161,13 +161,13 @@ pub fn said(records: &[RecordView], palette: &Palette) -> String {
 
 /// A record in a list, with letter and colour of its subject.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Tile {
+pub struct RecordMark {
     pub letter: String,
     pub colour: &'static str,
     pub name: RecordName,
 }
 
-impl Tile {
+impl RecordMark {
     pub fn of(palette: &Palette, subject: KeyId, sequence: u32) -> Self {
         Self {
             letter: palette.label(subject).to_owned(),

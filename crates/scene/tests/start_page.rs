@@ -3,7 +3,7 @@
 
 use partitura_engine::sim::World;
 use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, SUBJECTS, Scenario};
-use partitura_scene::lesson::live::{Copy, Picture};
+use partitura_scene::lesson::live::{LiveCopy, LivePicture};
 use partitura_scene::palette::Palette;
 use std::fmt::Write as _;
 use std::fs;
@@ -42,7 +42,7 @@ fn live() -> String {
     let mut world = World::new(&Scenario::built_in("broker-dies").unwrap().setup);
     world.run_until(14_650_000);
     let palette = Palette::new(world.dictionary(), world.first().known_keys());
-    let picture = Picture::of(&world.first().view(), &palette);
+    let picture = LivePicture::of(&world.first().view(), &palette);
     let mut html = format!(
         "          <div class=\"live-grid\" style=\"--brokers: {}\" role=\"img\" aria-label=\"Partitions by brokers: the outlined copy leads\">\n            <span></span>",
         picture.brokers.len()
@@ -62,7 +62,7 @@ fn live() -> String {
     html + "\n          </div>\n          <figcaption class=\"live-caption good\">Broker 1 now leads P0</figcaption>\n"
 }
 
-fn cell(copy: &Copy) -> String {
+fn cell(copy: &LiveCopy) -> String {
     let leads = if copy.leads { " leads" } else { "" };
     let dead = if copy.lives { "" } else { " dead" };
     let records: String = copy

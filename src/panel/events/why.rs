@@ -2,7 +2,7 @@
 
 use partitura_engine::base::Micros;
 use partitura_run::format::{clock, counted, moment};
-use partitura_run::why::{Cause, End, Link, Why};
+use partitura_run::why::{Cause, ChainEnd, ChainLink, Why};
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::{Callback, Html, KeyboardEvent, Properties, component, html, use_effect_with, use_node_ref};
@@ -34,8 +34,8 @@ pub struct Props {
 pub fn WhyPanel(props: &Props) -> Html {
     let why = &props.asked.why;
     let links = why.links.iter().enumerate().map(|(place, link)| match link {
-        Link::Cause(cause) => told(cause, place == 0, props),
-        Link::Fold { events, from_us, same } => {
+        ChainLink::Cause(cause) => told(cause, place == 0, props),
+        ChainLink::Fold { events, from_us, same } => {
             let what = if *same { "more of the same" } else { "more events" };
             html! {
                 <li class="folded">
@@ -45,9 +45,9 @@ pub fn WhyPanel(props: &Props) -> Html {
         }
     });
     let end = match why.end {
-        End::Done => None,
-        End::Itself => Some("The chain of causes begins here."),
-        End::Forgotten => Some("Older events are no longer kept."),
+        ChainEnd::Done => None,
+        ChainEnd::Itself => Some("The chain of causes begins here."),
+        ChainEnd::Forgotten => Some("Older events are no longer kept."),
     };
     // Moves the focus to the explanation, for keyboard users and small screens.
     let section = use_node_ref();

@@ -4,7 +4,9 @@ use crate::components::icon::{Icon, sign};
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::trace::LedgerColumn;
 use partitura_run::format::{counted, grouped, moment};
-use partitura_scene::panel::result::{Figures, Kept, LINES, LISTED, LedgerRow, Line, MergedRow, Trial};
+use partitura_scene::panel::result::{
+    KeptResult, LINES, LISTED, LedgerRow, MergedRow, ResultFigures, ResultLine, Trial,
+};
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
 use yew::{Callback, Html, Properties, TargetCast, classes, component, html, use_state};
@@ -15,9 +17,9 @@ pub struct Props {
     /// The current virtual time.
     pub now_us: Micros,
     /// The figures of this run.
-    pub figures: Figures,
+    pub figures: ResultFigures,
     /// The ledger of the previous run, and the trial that is running now.
-    pub kept: Option<(Rc<Kept>, Trial)>,
+    pub kept: Option<(Rc<KeptResult>, Trial)>,
     /// The trials on offer.
     pub trials: Rc<[Trial]>,
     /// The column whose records are listed.
@@ -88,7 +90,7 @@ fn head(props: &Props) -> Html {
     }
 }
 
-fn row(props: &Props, place: usize, line: &'static Line, now: u64) -> Html {
+fn row(props: &Props, place: usize, line: &'static ResultLine, now: u64) -> Html {
     let bad = (line.is_bad && now > 0).then_some("bad");
     let (id, value) = (["ledger-", line.id].concat(), now.to_string());
     let count = match line.column {

@@ -1,8 +1,8 @@
 //! The parts of a layout as SVG. However many records a cell has, they are one path for each colour and one text.
 
 use partitura_scene::brokers::aside::Aside;
-use partitura_scene::brokers::cells::{Cell, Role, Tile};
-use partitura_scene::brokers::columns::{BrokerHead, Seat};
+use partitura_scene::brokers::cells::{RecordTile, ReplicaCell, Role};
+use partitura_scene::brokers::columns::{BrokerHead, ControllerSeat};
 use partitura_scene::brokers::consumer_box::ConsumerBox;
 use partitura_scene::brokers::consumers::GroupHead;
 use partitura_scene::brokers::cursors::Flag;
@@ -12,7 +12,7 @@ use partitura_scene::brokers::grid::Detail;
 use partitura_scene::brokers::label::{Align, Badge, Label};
 use partitura_scene::brokers::layout::Layout;
 use partitura_scene::brokers::rows::RowHead;
-use partitura_scene::brokers::strip::Strip;
+use partitura_scene::brokers::strip::ProducerStrip;
 use partitura_scene::brokers::warmth::HeatBar;
 use partitura_scene::palette::Colour;
 use std::fmt::Write;
@@ -28,12 +28,12 @@ const CROWN_WIDTH: f64 = 16.0;
 #[derive(PartialEq)]
 enum Thing<'l> {
     Broker(&'l BrokerHead),
-    Controller(&'l Seat),
+    Controller(&'l ControllerSeat),
     Partition(&'l RowHead),
-    Replica(&'l Cell),
+    Replica(&'l ReplicaCell),
     Group(&'l GroupHead),
     Consumer(&'l ConsumerBox),
-    Producers(&'l Strip),
+    Producers(&'l ProducerStrip),
 }
 
 #[derive(Properties)]
@@ -194,7 +194,7 @@ fn consumer(consumer: &ConsumerBox) -> Html {
     }
 }
 
-fn strip(strip: &Strip) -> Html {
+fn strip(strip: &ProducerStrip) -> Html {
     html! {
         <>
             { outline("outline", &strip.rect, 10.0) }
@@ -235,7 +235,7 @@ fn heat_bar(bar: &HeatBar) -> Html {
     }
 }
 
-fn cell(cell: &Cell, is_strip: bool) -> Html {
+fn cell(cell: &ReplicaCell, is_strip: bool) -> Html {
     let corner = (cell.rect.h / 5.0).clamp(2.0, 9.0);
     let crown = cell.crown.map(|(at, width)| {
         let transform = format!("translate({} {}) scale({:.3})", px(at.x), px(at.y), width / CROWN_WIDTH);
@@ -256,7 +256,7 @@ fn cell(cell: &Cell, is_strip: bool) -> Html {
     }
 }
 
-fn records(cell: &Cell) -> Html {
+fn records(cell: &ReplicaCell) -> Html {
     let (mut dots, mut crosses) = (String::new(), String::new());
     for at in cell.tiles.iter().filter_map(|tile| tile.dot) {
         let _ = write!(dots, "M{} {}h.01", px(at.x), px(at.y));
@@ -290,7 +290,7 @@ fn cursor(Flag { x, pole, cloth, beyond }: Flag, class: &'static str) -> Html {
 }
 
 /// Truncated records fall out of the cell once. The jagged line where the log was cut stays for a while.
-fn fallen(cell: &Cell) -> Html {
+fn fallen(cell: &ReplicaCell) -> Html {
     let Some(truncated) = &cell.truncated else {
         return Html::default();
     };
@@ -313,11 +313,11 @@ fn fallen(cell: &Cell) -> Html {
 }
 
 /// The tiles below the high watermark are filled, those above it are outlines.
-fn tiles(all: &[Tile], letters: Option<f64>) -> Html {
+fn tiles(all: &[RecordTile], letters: Option<f64>) -> Html {
     html! { <>{ tiles_if(all, letters, true) }{ tiles_if(all, letters, false) }</> }
 }
 
-fn tiles_if(all: &[Tile], size: Option<f64>, committed: bool) -> Html {
+fn tiles_if(all: &[RecordTile], size: Option<f64>, committed: bool) -> Html {
     const INDEX_SIZE: f64 = 7.5;
     let open = (!committed).then_some("open");
     let tiles = || all.iter().filter(|tile| tile.committed == committed);
@@ -335,7 +335,7 @@ fn tiles_if(all: &[Tile], size: Option<f64>, committed: bool) -> Html {
         0.0
     };
     let letters = size.map(|size| {
-        let step = |tile: &Tile| size.min(tile.rect.w / (0.62 * tile.label.chars().count() as f64)) * 0.62;
+        let step = |tile: &RecordTile| size.min(tile.rect.w / (0.62 * tile.label.chars().count() as f64)) * 0.62;
         let mut words = tiles().map(|tile| (tile.label.as_str(), tile.rect.centre().x, step(tile)));
         let baseline = first.rect.centre().y - lift + size * 0.36;
         let mut indices = tiles().filter_map(|tile| {
@@ -369,7 +369,7 @@ fn spaced(class: Classes, words: &mut dyn Iterator<Item = (&str, f64, f64)>, bas
 }
 
 /// An outline is drawn within the edge of the tile.
-fn rounded(path: &mut String, tile: &Tile, filled: bool) {
+fn rounded(path: &mut String, tile: &RecordTile, filled: bool) {
     let inset = if filled { 0.0 } else { 0.5_f64.min(tile.rect.w / 4.0) };
     let rect = tile.rect.inset(inset);
     let r = (rect.w / 4.0).min(rect.h / 4.0).min(3.0);

@@ -6,7 +6,7 @@ use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
 use partitura_engine::observe::View;
 use partitura_scene::brokers::describe::describe;
-use partitura_scene::brokers::focus::{self, Step, Target};
+use partitura_scene::brokers::focus::{self, FocusStep, Target};
 use partitura_scene::brokers::geometry::Rect;
 use partitura_scene::brokers::grid::{Counts, Detail};
 use partitura_scene::brokers::layout::{Captions, Layout};
@@ -128,7 +128,7 @@ pub fn Stage(props: &StageProps) -> Html {
             }
             if matches!(event.key().as_str(), "Enter" | " ") {
                 chosen.emit(target, None, event.target());
-            } else if let Some(step) = Step::from_key(&event.key()) {
+            } else if let Some(step) = FocusStep::from_key(&event.key()) {
                 let next = focus::next(&view, target, step);
                 focused.set(Some(next));
                 move_focus(&host, next);

@@ -5,9 +5,9 @@ use crate::msg::{MenuOf, Msg};
 use crate::views::brokers::{px, use_size};
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_scene::brokers::Target;
-use partitura_scene::groups::chart::{Band, Chart, ROW};
-use partitura_scene::groups::lanes::{Bar, Gap, Lane, Piece, STRIP, ending, state};
-use partitura_scene::groups::scene::Scene;
+use partitura_scene::groups::chart::{Chart, ROW, RebalanceBand};
+use partitura_scene::groups::lanes::{Bar, ChartLane, Gap, Piece, STRIP, ending, state};
+use partitura_scene::groups::scene::GroupsScene;
 use partitura_scene::palette::Colour;
 use std::rc::Rc;
 use yew::html;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    pub(super) scene: Rc<Scene>,
+    pub(super) scene: Rc<GroupsScene>,
     pub(super) on: Callback<Msg>,
 }
 
@@ -43,7 +43,7 @@ fn drawn(chart: &Chart, props: &Props) -> Html {
             </>
         }
     };
-    let band = |band: &Band| {
+    let band = |band: &RebalanceBand| {
         let (reason, on) = (band.reason, &props.on);
         html! {
             <rect
@@ -87,7 +87,7 @@ fn summary(chart: &Chart) -> String {
 }
 
 /// The name of a lane. That of a member opens its menu.
-fn name(lane: &Lane, chart: &Chart, props: &Props) -> Html {
+fn name(lane: &ChartLane, chart: &Chart, props: &Props) -> Html {
     let (top, width, height) = (px(lane.y - 2.0), px(chart.axis.x0 - 8.0), px(lane.h + 4.0));
     let style = format!("top:{top}px;width:{width}px;min-height:{height}px");
     let id = format!("groups-lane-{}", lane.id);
@@ -118,7 +118,7 @@ fn name(lane: &Lane, chart: &Chart, props: &Props) -> Html {
     }
 }
 
-fn label(band: &Band, chart: &Chart, props: &Props) -> Html {
+fn label(band: &RebalanceBand, chart: &Chart, props: &Props) -> Html {
     let Some(label) = &band.label else {
         return Html::default();
     };
@@ -145,7 +145,7 @@ fn label(band: &Band, chart: &Chart, props: &Props) -> Html {
     }
 }
 
-fn in_lane(lane: &Lane, chart: &Chart) -> Html {
+fn in_lane(lane: &ChartLane, chart: &Chart) -> Html {
     let end = chart.axis.x1;
     html! {
         <g key={lane.id.clone()} data-lane={lane.id.clone()}>

@@ -7,17 +7,17 @@ use crate::components::button::{button, choice};
 use crate::components::icon::{Icon, sign};
 use crate::msg::{MenuOf, Msg};
 use chart::ChartPart;
-use partitura_run::view_id::{Reading, Window};
+use partitura_run::view_id::{ChartLanes, ChartWindow};
 use partitura_scene::brokers::Target;
 use partitura_scene::groups::described::{Printed, command};
-use partitura_scene::groups::head::{Figure, Rival};
+use partitura_scene::groups::head::{GroupFigure, Rival};
 use partitura_scene::groups::lanes::{ENDS, SPELLS, ending, state};
-use partitura_scene::groups::scene::Scene;
-use partitura_scene::menu::Does;
+use partitura_scene::groups::scene::GroupsScene;
+use partitura_scene::menu::MenuAction;
 use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, html};
 
-pub fn picture(scene: &Rc<Scene>, on: &Callback<Msg>) -> Html {
+pub fn picture(scene: &Rc<GroupsScene>, on: &Callback<Msg>) -> Html {
     html! {
         <section class="groups" role="group" aria-label="Consumer groups" data-testid="groups" tabindex="0">
             <header class="groups-head">
@@ -31,17 +31,17 @@ pub fn picture(scene: &Rc<Scene>, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn chart(scene: &Rc<Scene>, on: &Callback<Msg>) -> Html {
+fn chart(scene: &Rc<GroupsScene>, on: &Callback<Msg>) -> Html {
     let (shown, window) = (scene.reading, scene.past.window);
     let reading = |name, reading| {
         let choose = on.reform(move |_: MouseEvent| Msg::Chart(reading, window));
         (name, shown == reading, choose)
     };
     let readings = [
-        reading("by member", Reading::Members),
-        reading("by partition", Reading::Partitions),
+        reading("by member", ChartLanes::Members),
+        reading("by partition", ChartLanes::Partitions),
     ];
-    let windows = Window::ALL.map(|(one, name)| {
+    let windows = ChartWindow::ALL.map(|(one, name)| {
         let choose = on.reform(move |_: MouseEvent| Msg::Chart(shown, one));
         (name, one == window, choose)
     });
@@ -58,7 +58,7 @@ fn chart(scene: &Rc<Scene>, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn legend(reading: Reading) -> Html {
+fn legend(reading: ChartLanes) -> Html {
     let spell = |does| {
         html! {
             <li title={state(does).1}>
@@ -80,7 +80,7 @@ fn legend(reading: Reading) -> Html {
     };
     html! {
         <ul class="groups-legend" aria-label="Legend">
-            if reading == Reading::Members { { for SPELLS.into_iter().map(spell) } }
+            if reading == ChartLanes::Members { { for SPELLS.into_iter().map(spell) } }
             else { <li><i class="gap-key"></i>{ "no owner" }</li> }
             { for ENDS.into_iter().map(end) }
             <li><i class="band-key"></i>{ "rebalance" }</li>
@@ -89,7 +89,7 @@ fn legend(reading: Reading) -> Html {
 }
 
 /// The name of the group, which opens its menu, and the other groups.
-fn groups(scene: &Scene, on: &Callback<Msg>) -> Html {
+fn groups(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
     let menu = on.reform(|event: MouseEvent| Msg::Menu(Some((MenuOf::Thing(Target::Group), under(&event)))));
     let name = button("ghost", "groups-menu")
         .title("Actions for this group")
@@ -97,7 +97,7 @@ fn groups(scene: &Scene, on: &Callback<Msg>) -> Html {
         .on(menu);
     let group = |(name, state): &(String, &'static str)| {
         let shown = name.clone();
-        let show = on.reform(move |_| Msg::Does(Does::ShowGroup(shown.clone())));
+        let show = on.reform(move |_| Msg::Does(MenuAction::ShowGroup(shown.clone())));
         let choice = button("choice", format!("groups-show-{name}"))
             .pressed(*name == scene.group)
             .on(show);
@@ -113,8 +113,8 @@ fn groups(scene: &Scene, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn figures(figures: &[Figure]) -> Html {
-    let one = |figure: &Figure| {
+fn figures(figures: &[GroupFigure]) -> Html {
+    let one = |figure: &GroupFigure| {
         html! {
             <div data-testid={format!("groups-{}", figure.id)}>
                 <dt>{ figure.name }</dt>
@@ -145,7 +145,7 @@ fn rivals(all: &[Rival], on: &Callback<Msg>) -> Html {
     }
 }
 
-fn tables(scene: &Scene, on: &Callback<Msg>) -> Html {
+fn tables(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
     html! {
         <>
             if let Some(offsets) = &scene.offsets {

@@ -10,8 +10,8 @@ use feed::{Fed, Feed, How, Origin};
 use partitura_engine::sim::Command;
 use partitura_keys::{Guess, Import, KeyAt, KeyEncoding, Keys, Layout, placed};
 use partitura_run::intent::Intent;
-use partitura_scene::keys::change::{Change, change};
-use partitura_scene::keys::figures::{Figures, Tile, figures};
+use partitura_scene::keys::change::{PartitionCountChange, change};
+use partitura_scene::keys::figures::{KeyTile, LoadFigures, figures};
 use partitura_scene::keys::run_load::RunLoad;
 use partitura_scene::keys::{MOST_PARTITIONS, use_own};
 use std::rc::Rc;
@@ -89,8 +89,8 @@ pub struct KeysView {
     reading: Option<Feed>,
     progress: (u64, u64, u64),
     problem: Option<String>,
-    figures: Rc<Figures>,
-    change: Rc<Change>,
+    figures: Rc<LoadFigures>,
+    change: Rc<PartitionCountChange>,
     /// How much of the load two clients would put on different partitions.
     apart: Option<String>,
 }
@@ -129,7 +129,7 @@ impl KeysView {
         let is_own = self.is_own && self.own.is_some();
         let tile = |at: KeyAt, rank: usize| {
             let of_run = || props.run.tiles.get(at as usize).cloned();
-            if is_own { None } else { of_run() }.unwrap_or_else(|| Tile::of_rank(rank))
+            if is_own { None } else { of_run() }.unwrap_or_else(|| KeyTile::of_rank(rank))
         };
         let keys = self.keys(props);
         let (figures, change) = (figures(keys, n, &tile), change(keys, n, m, &tile));

@@ -133,7 +133,7 @@ impl KeysView {
 }
 
 fn table_of_steps(key: &[u8], n: u32) -> Html {
-    let line = |line: steps::Line| {
+    let line = |line: steps::HashStep| {
         html! {
             <>
                 if let Some(title) = line.title { <tr><th colspan="2" scope="colgroup">{ title }</th></tr> }

@@ -7,7 +7,7 @@ use partitura_engine::setup::{Kind, Setting};
 use partitura_run::format::{counted, grouped};
 use partitura_scene::keys::MOST_PARTITIONS;
 use partitura_scene::keys::change::{self, MoveRow};
-use partitura_scene::keys::figures::{Figures, Row, Tile, TopKey};
+use partitura_scene::keys::figures::{KeyTile, LoadFigures, PartitionLoad, TopKey};
 use partitura_scene::keys::words::both_ends;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Context, Html, InputEvent, TargetCast, classes, html};
@@ -91,16 +91,16 @@ pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, most: u32, 
     }
 }
 
-pub(super) fn tile(tile: &Tile, title: &str) -> Html {
+pub(super) fn tile(tile: &KeyTile, title: &str) -> Html {
     html! { <span class={classes!("tile", tile.class)} title={title.to_owned()}>{ &tile.letters }</span> }
 }
 
 /// `here` is the partition of the key. `before` is its partition in the run, with the number of partitions there.
-fn rows(figures: &Figures, key: &str, here: Option<u32>, before: Option<(u32, u32)>) -> Html {
+fn rows(figures: &LoadFigures, key: &str, here: Option<u32>, before: Option<(u32, u32)>) -> Html {
     let many = figures.rows.len() > SPACIOUS;
     let class = if many { "keys-rows many" } else { "keys-rows" };
     let style = format!("--here: {}; --fair: {}%", here.unwrap_or_default(), figures.fair_at);
-    let row = |(place, one): (usize, &Row)| {
+    let row = |(place, one): (usize, &PartitionLoad)| {
         let place = place as u32;
         let was = before
             .filter(|(was, _)| *was == place && Some(place) != here)
@@ -115,7 +115,7 @@ fn rows(figures: &Figures, key: &str, here: Option<u32>, before: Option<(u32, u3
     }
 }
 
-fn row(place: u32, row: &Row, key: &str, here: bool, was: Option<u32>, many: bool) -> Html {
+fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>, many: bool) -> Html {
     let word = match row.heat {
         partitura_scene::keys::figures::Heat::Fair => "",
         partitura_scene::keys::figures::Heat::Warm => "warm",

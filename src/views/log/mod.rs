@@ -6,13 +6,13 @@ use crate::components::button::button;
 use partitura_engine::base::NodeId;
 use partitura_run::format::counted;
 use partitura_run::intent::Intent;
-use partitura_scene::log::scene::{Opened, Scene, Topic};
-use partitura_scene::log::strip::Content;
+use partitura_scene::log::scene::{LogScene, OpenedCopy, Topic};
+use partitura_scene::log::strip::ColumnContent;
 use partitura_scene::log::writers::Writer;
 use strip::{copy, tag};
 use yew::{Callback, Html, html};
 
-pub fn picture(scene: &Scene, on: &Callback<Intent>, on_open: &Callback<Option<Opened>>) -> Html {
+pub fn picture(scene: &LogScene, on: &Callback<Intent>, on_open: &Callback<Option<OpenedCopy>>) -> Html {
     let topic = |topic: &Topic| {
         html! {
             <section class={if topic.is_shown { "q-band shown" } else { "q-band" }} role="group" aria-label={format!("Topic {}", topic.name)}>
@@ -42,7 +42,7 @@ pub fn picture(scene: &Scene, on: &Callback<Intent>, on_open: &Callback<Option<O
     }
 }
 
-fn writer(writer: &Writer, scene: &Scene, on: &Callback<Intent>) -> Html {
+fn writer(writer: &Writer, scene: &LogScene, on: &Callback<Intent>) -> Html {
     let is_own = |node: &Option<NodeId>| match node {
         None => matches!(writer.node, Some(NodeId::Producer(_))),
         node => *node == writer.node,
@@ -65,7 +65,7 @@ fn writer(writer: &Writer, scene: &Scene, on: &Callback<Intent>) -> Html {
 }
 
 /// Explains the signs that are on the screen.
-fn legend(scene: &Scene) -> Html {
+fn legend(scene: &LogScene) -> Html {
     let columns = || {
         scene
             .topics
@@ -73,22 +73,22 @@ fn legend(scene: &Scene) -> Html {
             .flat_map(|topic| &topic.copies)
             .flat_map(|copy| &copy.strip.columns)
     };
-    let has = |is_it: fn(&Content) -> bool| columns().any(|column| is_it(&column.content));
+    let has = |is_it: fn(&ColumnContent) -> bool| columns().any(|column| is_it(&column.content));
     let signs = [
         (
             true,
             "A frame is a segment, a tile is a record, and the number is its offset. A dot is a record that the group has got.",
         ),
         (
-            has(|content| matches!(content, Content::Marker { .. })),
+            has(|content| matches!(content, ColumnContent::Marker { .. })),
             " ✓ and ✕ are the markers of a commit and an abort.",
         ),
         (
-            has(|content| matches!(content, Content::Record { is_tombstone: true, .. })),
+            has(|content| matches!(content, ColumnContent::Record { is_tombstone: true, .. })),
             " A hollow tile with a slash is a tombstone.",
         ),
         (
-            has(|content| *content == Content::Gap),
+            has(|content| *content == ColumnContent::Gap),
             " A dashed tile was removed by the cleaner.",
         ),
     ];

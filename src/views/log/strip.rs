@@ -4,8 +4,8 @@ use crate::components::button::button;
 use partitura_run::format::grouped;
 use partitura_scene::log::files::HEADS;
 use partitura_scene::log::readers::Reader;
-use partitura_scene::log::scene::{Copy, Opened, Place};
-use partitura_scene::log::strip::{Column, Content};
+use partitura_scene::log::scene::{CopyPlace, LogCopy, OpenedCopy};
+use partitura_scene::log::strip::{ColumnContent, StripColumn};
 use std::ops::Range;
 use yew::{Callback, Html, classes, html};
 
@@ -22,7 +22,7 @@ pub(super) fn tag(label: &str) -> Html {
     html! { <b class="l-tag">{ label.to_owned() }</b> }
 }
 
-fn tags(copy: &Copy, wanted: Place) -> Html {
+fn tags(copy: &LogCopy, wanted: CopyPlace) -> Html {
     copy.tags
         .iter()
         .filter(|(place, _)| *place == wanted)
@@ -30,7 +30,7 @@ fn tags(copy: &Copy, wanted: Place) -> Html {
         .collect()
 }
 
-pub(super) fn copy(copy: &Copy, topic: &str, on_open: &Callback<Option<Opened>>) -> Html {
+pub(super) fn copy(copy: &LogCopy, topic: &str, on_open: &Callback<Option<OpenedCopy>>) -> Html {
     let (id, is_open) = (copy.id, !copy.files.is_empty());
     let name = format!("{topic}-{}-B{}", id.0.index, id.1.0);
     let files = button("ghost", format!("files-{name}")).pressed(is_open);
@@ -44,7 +44,7 @@ pub(super) fn copy(copy: &Copy, topic: &str, on_open: &Callback<Option<Opened>>)
         <div {class} data-testid={format!("log-{name}")}>
             <p class="l-head">
                 <b>{ "P" }{ id.0.index }</b><span>{ &copy.place }</span><span class="l-figures tabular">{ &copy.figures }</span>
-                <span class="l-batch tabular">{ &copy.last_batch }</span>{ tags(copy, Place::Copy) }<span class="l-next tabular">{ &copy.next }</span>{ files.text("Files") }
+                <span class="l-batch tabular">{ &copy.last_batch }</span>{ tags(copy, CopyPlace::Copy) }<span class="l-next tabular">{ &copy.next }</span>{ files.text("Files") }
             </p>
             { strip(copy) }
             if is_open {
@@ -57,7 +57,7 @@ pub(super) fn copy(copy: &Copy, topic: &str, on_open: &Callback<Option<Opened>>)
     }
 }
 
-fn strip(copy: &Copy) -> Html {
+fn strip(copy: &LogCopy) -> Html {
     let strip = &copy.strip;
     // A label in the right half is on the left of its line.
     let is_right = |place: usize| place * 2 > strip.columns.len().max(14);
@@ -85,7 +85,7 @@ fn strip(copy: &Copy) -> Html {
         html! { <span class={classes!("l-line", (place > 0).then_some("second"), is_right(*border).then_some("right"))} {style}><small>{ *name }</small></span> }
     });
     let pointers = copy.tags.iter().filter_map(|(place, label)| {
-        let Place::Column(place) = *place else { return None };
+        let CopyPlace::Column(place) = *place else { return None };
         let class = if is_right(place) {
             "l-pointer right"
         } else {
@@ -107,12 +107,12 @@ fn strip(copy: &Copy) -> Html {
     }
 }
 
-fn column(column: &Column, place: usize, copy: &Copy) -> Html {
+fn column(column: &StripColumn, place: usize, copy: &LogCopy) -> Html {
     let (first, last) = (column.offsets.start, column.offsets.end.saturating_sub(1));
     let outcome = copy.outcomes[place].map_or("", |outcome| outcome.class());
     let (class, sign, what) = match &column.content {
-        Content::Nothing => return Html::default(),
-        Content::Record {
+        ColumnContent::Nothing => return Html::default(),
+        ColumnContent::Record {
             letter,
             colour,
             text,
@@ -125,11 +125,11 @@ fn column(column: &Column, place: usize, copy: &Copy) -> Html {
                 format!("{text} {kind}"),
             )
         }
-        Content::Marker { commit: true } => ("l-tile commit".to_owned(), "✓", "commit marker".to_owned()),
-        Content::Marker { commit: false } => ("l-tile abort".to_owned(), "✕", "abort marker".to_owned()),
-        Content::Gap => ("l-tile gap".to_owned(), "", "removed by compaction".to_owned()),
-        Content::Deleted => ("l-tile gap".to_owned(), "", "deleted".to_owned()),
-        Content::More => ("l-tile more".to_owned(), "…", "not shown".to_owned()),
+        ColumnContent::Marker { commit: true } => ("l-tile commit".to_owned(), "✓", "commit marker".to_owned()),
+        ColumnContent::Marker { commit: false } => ("l-tile abort".to_owned(), "✕", "abort marker".to_owned()),
+        ColumnContent::Gap => ("l-tile gap".to_owned(), "", "removed by compaction".to_owned()),
+        ColumnContent::Deleted => ("l-tile gap".to_owned(), "", "deleted".to_owned()),
+        ColumnContent::More => ("l-tile more".to_owned(), "…", "not shown".to_owned()),
     };
     let (title, number) = match (first == last, last < 1_000) {
         (true, true) => (format!("Offset {first}, {what}"), first.to_string()),
@@ -139,7 +139,7 @@ fn column(column: &Column, place: usize, copy: &Copy) -> Html {
             format!("·{:02}", first % 100),
         ),
         (false, is_short) => {
-            let number = if is_short && column.content == Content::Deleted {
+            let number = if is_short && column.content == ColumnContent::Deleted {
                 format!("{first}–{last}")
             } else {
                 String::new()
@@ -158,7 +158,7 @@ fn column(column: &Column, place: usize, copy: &Copy) -> Html {
 }
 
 /// A line up to the group's position, with a dot for each record that it has got, and its words below.
-fn reader(reader: &Reader, place: usize, copy: &Copy) -> Html {
+fn reader(reader: &Reader, place: usize, copy: &LogCopy) -> Html {
     let row = SEGMENTS_ROW + 1 + 2 * place;
     let class = if reader.reach == 0 { "l-reach none" } else { "l-reach" };
     html! {
@@ -169,7 +169,7 @@ fn reader(reader: &Reader, place: usize, copy: &Copy) -> Html {
                 <b>{ &reader.group }</b>
                 if !reader.level.is_empty() { <code>{ reader.level }</code> }
                 <span>{ &reader.figures }{ if reader.owner.is_none() { " · no consumer" } else { "" } }</span>
-                <em>{ &reader.trouble }</em>{ tags(copy, Place::Reader(place)) }
+                <em>{ &reader.trouble }</em>{ tags(copy, CopyPlace::Reader(place)) }
             </p>
         </>
     }

@@ -7,7 +7,7 @@ use partitura_engine::trace::ProcessFault;
 use partitura_run::format::grouped;
 use partitura_run::intent::Intent;
 use partitura_run::why::node;
-use partitura_scene::palette::Tile;
+use partitura_scene::palette::RecordMark;
 use partitura_scene::queue::hand::{HANDS, Hand};
 use web_sys::Element;
 use yew::{Callback, Html, component, html, use_effect_with, use_node_ref};
@@ -43,7 +43,7 @@ pub(super) fn Here() -> Html {
 }
 
 /// A record as a cell, with the letter and colour of its key. `below` shows its state.
-pub(super) fn cell(tile: Option<&Tile>, class: &'static str, title: String, below: Html) -> Html {
+pub(super) fn cell(tile: Option<&RecordMark>, class: &'static str, title: String, below: Html) -> Html {
     let (colour, letter) = tile.map_or(("kn", String::new()), |tile| (tile.colour, tile.letter.clone()));
     html! { <span class={format!("q-cell {class}")} {title}><i class={colour}>{ letter }</i>{ below }</span> }
 }

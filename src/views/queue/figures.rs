@@ -1,10 +1,10 @@
 //! Renders the comparison.
 
-use partitura_scene::queue::figures::{Figure, Row};
+use partitura_scene::queue::figures::{QueueFigure, QueueFigureRow};
 use yew::{Html, html};
 
-pub(super) fn figures(rows: &[Row]) -> Html {
-    let columns = Row::columns();
+pub(super) fn figures(rows: &[QueueFigureRow]) -> Html {
+    let columns = QueueFigureRow::columns();
     html! {
         <section class="q-band q-compare" role="group" aria-label="Comparison" data-testid="queue-figures">
             <header><h3>{ "This run in figures" }</h3></header>
@@ -25,7 +25,7 @@ pub(super) fn figures(rows: &[Row]) -> Html {
     }
 }
 
-fn figure(figure: Option<&Figure>, column: &'static str) -> Html {
+fn figure(figure: Option<&QueueFigure>, column: &'static str) -> Html {
     match figure {
         None => html! { <td data-column={column}><span class="q-none">{ "not in this run" }</span></td> },
         Some(figure) => html! {

@@ -8,14 +8,14 @@ pub mod work;
 
 use figures::figures;
 use partitura_run::intent::Intent;
-use partitura_scene::queue::scene::Scene;
+use partitura_scene::queue::scene::QueueScene;
 use share::shares;
 use topic::topic;
 use work::work;
 use yew::{Callback, Html, html};
 
 /// Renders the view. `points` is `true` if the current step of the lesson points at the share groups.
-pub fn picture(scene: &Scene, points: bool, on: &Callback<Intent>) -> Html {
+pub fn picture(scene: &QueueScene, points: bool, on: &Callback<Intent>) -> Html {
     html! {
         <section class="queues" role="group" aria-label="Queue or stream" data-testid="queues" tabindex="0">
             <h2 class="visually-hidden">{ "Queue or stream: the same records three times" }</h2>

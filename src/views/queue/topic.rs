@@ -5,14 +5,14 @@ use crate::components::button::button;
 use partitura_engine::sim::Command;
 use partitura_run::format::grouped;
 use partitura_run::intent::Intent;
-use partitura_scene::queue::scene::Scene;
+use partitura_scene::queue::scene::QueueScene;
 use partitura_scene::queue::topic::{PartitionRow, Reach, TopicBand};
 use yew::{Callback, Html, html};
 
 /// Number of cells per partition in a narrow window. The style sheet has the same number.
 const NARROW: usize = 16;
 
-pub(super) fn topic(scene: &Scene, on: &Callback<Intent>) -> Html {
+pub(super) fn topic(scene: &QueueScene, on: &Callback<Intent>) -> Html {
     let topic = &scene.topic;
     let content = html! {
         <>
@@ -70,7 +70,7 @@ fn reach(reach: &Reach, group: &str, shown: usize) -> Html {
     }
 }
 
-fn groups(scene: &Scene, on: &Callback<Intent>) -> Html {
+fn groups(scene: &QueueScene, on: &Callback<Intent>) -> Html {
     let one = scene.topic.groups.len() < 2;
     let now = scene.next_group.map(|name| {
         let group = Command::Group {

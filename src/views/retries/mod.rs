@@ -8,18 +8,18 @@ use partitura_engine::sim::Command;
 use partitura_run::RecordName;
 use partitura_run::format::{counted, grouped, moment};
 use partitura_run::intent::Intent;
-use partitura_scene::menu::Does;
-use partitura_scene::palette::Tile;
+use partitura_scene::menu::MenuAction;
+use partitura_scene::palette::RecordMark;
 use partitura_scene::retries::cost::Cost;
-use partitura_scene::retries::flow::{Arrow, Column, End, Of, Waiting};
-use partitura_scene::retries::followed::{Followed, Line, Place};
-use partitura_scene::retries::scene::Scene;
+use partitura_scene::retries::flow::{Arrow, ColumnExit, ColumnKind, TopicColumn, Waiting};
+use partitura_scene::retries::followed::{Followed, RecordEvent, RecordPlace};
+use partitura_scene::retries::scene::RetriesScene;
 use partitura_scene::retries::standing::{LetterRow, SkippedRow, StandRow};
 use partitura_scene::retries::switches::{POLICIES, Switches};
 use yew::{Callback, Html, html};
 
 /// `is_one`: no other run is beside this one.
-pub fn picture(scene: &Scene, is_one: bool, on: &Callback<Msg>) -> Html {
+pub fn picture(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
     html! {
         <section class="retries" role="group" aria-label="Retries and dead letters" data-testid="retries" tabindex="0">
             { head(&scene.switches, is_one, on) }
@@ -127,7 +127,7 @@ fn invitation(switches: &Switches, on: &Callback<Msg>) -> Html {
                     { "Lessons: " }
                     { for switches.walks.iter().map(|(id, title)| {
                         let id = *id;
-                        button("link", "").on(on.reform(move |_| Msg::Does(Does::Open(id)))).text(*title)
+                        button("link", "").on(on.reform(move |_| Msg::Does(MenuAction::Open(id)))).text(*title)
                     }) }
                 </p>
             }
@@ -136,7 +136,7 @@ fn invitation(switches: &Switches, on: &Callback<Msg>) -> Html {
 }
 
 /// A record at the start of a row, which can be followed.
-fn record(tile: &Tile, scene: &Scene, on: &Callback<Msg>) -> Html {
+fn record(tile: &RecordMark, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     let record = follow(
         button("retries-record", "").title("Follow this record"),
         tile,
@@ -153,7 +153,7 @@ fn record(tile: &Tile, scene: &Scene, on: &Callback<Msg>) -> Html {
 }
 
 /// A button that follows that record, or stops following it.
-fn follow(button: Button, tile: &Tile, scene: &Scene, on: &Callback<Msg>) -> Button {
+fn follow(button: Button, tile: &RecordMark, scene: &RetriesScene, on: &Callback<Msg>) -> Button {
     let chosen = scene.chosen.as_ref().is_some_and(|(name, _)| *name == tile.name);
     let name = tile.name.clone();
     button
@@ -161,7 +161,7 @@ fn follow(button: Button, tile: &Tile, scene: &Scene, on: &Callback<Msg>) -> But
         .on(on.reform(move |_| Msg::Follow((!chosen).then(|| name.clone()))))
 }
 
-fn letters(scene: &Scene, on: &Callback<Msg>) -> Html {
+fn letters(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     if !scene.switches.has_dead_letters {
         return Html::default();
     }
@@ -194,7 +194,7 @@ fn letters(scene: &Scene, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn row(letter: &LetterRow, scene: &Scene, on: &Callback<Msg>) -> Html {
+fn row(letter: &LetterRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     let (partition, offset) = letter.at;
     let redrive = on.reform(move |_| Msg::Intent(Intent::Act(Command::Redrive(Some((partition, offset))))));
     let name = letter.tile.name.words();
@@ -218,7 +218,7 @@ fn row(letter: &LetterRow, scene: &Scene, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn stands(scene: &Scene, on: &Callback<Msg>) -> Html {
+fn stands(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     if scene.stands.is_empty() {
         return Html::default();
     }
@@ -230,7 +230,7 @@ fn stands(scene: &Scene, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn stand(stands: &StandRow, scene: &Scene, on: &Callback<Msg>) -> Html {
+fn stand(stands: &StandRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     html! {
         <li key={stands.place.clone()} aria-label={stands.words()} data-testid="stand">
             { record(&stands.tile, scene, on) }
@@ -252,7 +252,7 @@ fn stand(stands: &StandRow, scene: &Scene, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn skipped(scene: &Scene, on: &Callback<Msg>) -> Html {
+fn skipped(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     if scene.skipped.is_empty() {
         return Html::default();
     }
@@ -275,7 +275,7 @@ fn skipped(scene: &Scene, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn costs(scene: &Scene, is_one: bool, on: &Callback<Msg>) -> Html {
+fn costs(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
     let row = |cost: &Cost| {
         html! {
             <tr>
@@ -306,7 +306,7 @@ fn costs(scene: &Scene, is_one: bool, on: &Callback<Msg>) -> Html {
 }
 
 /// From left to right, or below each other in a narrow window.
-fn flow(scene: &Scene, on: &Callback<Msg>) -> Html {
+fn flow(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     html! {
         <ol class="flow" data-testid="flow" aria-label="Topics, from the first attempt to the dead letters">
             { for scene.columns.iter().map(|one| html! {
@@ -331,11 +331,11 @@ fn arrow_of(arrow: &Arrow) -> Html {
     }
 }
 
-fn column(one: &Column, scene: &Scene, on: &Callback<Msg>) -> Html {
+fn column(one: &TopicColumn, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     let (id, kind, waits) = match one.of {
-        Of::Main => ("flow-main".to_owned(), "main", "waiting"),
-        Of::Tier(tier) => (format!("flow-retry-{tier}"), "tier", "waiting"),
-        Of::DeadLetters => ("flow-dlq".to_owned(), "dead", "dead"),
+        ColumnKind::Main => ("flow-main".to_owned(), "main", "waiting"),
+        ColumnKind::Tier(tier) => (format!("flow-retry-{tier}"), "tier", "waiting"),
+        ColumnKind::DeadLetters => ("flow-dlq".to_owned(), "dead", "dead"),
     };
     let more = one.waiting.saturating_sub(one.cells.len() as u64);
     html! {
@@ -346,7 +346,7 @@ fn column(one: &Column, scene: &Scene, on: &Callback<Msg>) -> Html {
                 { number(&format!("{id}-waiting"), one.waiting) }
                 { " " }{ waits }
             </p>
-            if one.of != Of::Main {
+            if one.of != ColumnKind::Main {
                 <ul class="flow-cells" aria-label={format!("Records in {}, next due first", one.topic)}>
                     { for one.cells.iter().map(|waiting| cell(waiting, scene, on)) }
                     if more > 0 && !one.cells.is_empty() {
@@ -366,7 +366,7 @@ fn column(one: &Column, scene: &Scene, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn cell(waiting: &Waiting, scene: &Scene, on: &Callback<Msg>) -> Html {
+fn cell(waiting: &Waiting, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     let tile = &waiting.tile;
     let class = format!("flow-cell {}{}", tile.colour, if waiting.is_due { " due" } else { "" });
     let cell = button(class, "")
@@ -375,7 +375,7 @@ fn cell(waiting: &Waiting, scene: &Scene, on: &Callback<Msg>) -> Html {
     html! { <li>{ follow(cell, tile, scene, on).text(tile.letter.clone()) }</li> }
 }
 
-fn end(column: &str, end: &End) -> Html {
+fn end(column: &str, end: &ColumnExit) -> Html {
     let (class, icon) = if end.is_good {
         ("good", Icon::Check)
     } else {
@@ -392,16 +392,16 @@ fn end(column: &str, end: &End) -> Html {
 }
 
 /// Columns beside each other only have space for the ends of the names.
-fn shown_name(one: &Column) -> String {
+fn shown_name(one: &TopicColumn) -> String {
     let ending = match one.of {
-        Of::Main => return one.topic.clone(),
-        Of::Tier(_) => one.topic.rfind("-retry-"),
-        Of::DeadLetters => one.topic.rfind("-dlq"),
+        ColumnKind::Main => return one.topic.clone(),
+        ColumnKind::Tier(_) => one.topic.rfind("-retry-"),
+        ColumnKind::DeadLetters => one.topic.rfind("-dlq"),
     };
     format!("…{}", ending.map_or("", |place| &one.topic[place..]))
 }
 
-fn followed(scene: &Scene, on: &Callback<Msg>) -> Html {
+fn followed(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     let Some((name, followed)) = &scene.chosen else {
         if scene.has_failed {
             return html! {
@@ -447,7 +447,7 @@ fn title(name: &RecordName, followed: Option<&Followed>, on: &Callback<Msg>) -> 
     }
 }
 
-fn place(place: &Place, on: &Callback<Msg>) -> Html {
+fn place(place: &RecordPlace, on: &Callback<Msg>) -> Html {
     html! {
         <li data-testid="journey-place">
             <h4><span class="mono">{ place.topic.clone() }</span>{ " " }<small class="mono">{ place.spot.clone() }</small></h4>
@@ -456,7 +456,7 @@ fn place(place: &Place, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn line(line: &Line, on: &Callback<Msg>) -> Html {
+fn line(line: &RecordEvent, on: &Callback<Msg>) -> Html {
     let (at, event) = (line.at_us, line.event);
     let go = button("link mono", "").title("Go to this moment");
     let why = button("link", "journey-why").label(format!("Why: {}", line.what));

@@ -5,17 +5,17 @@ use crate::msg::Msg;
 use partitura_engine::sim::Command;
 use partitura_run::format::grouped;
 use partitura_run::intent::Intent;
-use partitura_scene::menu::Does;
+use partitura_scene::menu::MenuAction;
 use partitura_scene::menu::more::MoreEntry;
 use partitura_scene::system::card::Card;
 use partitura_scene::system::operations::Lamp;
-use partitura_scene::system::scene::{Band, Scene};
+use partitura_scene::system::scene::{CardTrees, SystemScene};
 use yew::{Callback, Html, classes, html};
 
-pub fn picture(scene: &Scene, on: &Callback<Msg>) -> Html {
+pub fn picture(scene: &SystemScene, on: &Callback<Msg>) -> Html {
     let rolls = [("Rolling restart", false), ("Upgrade", true)];
     let rolls = rolls.map(|(label, is_upgrade)| (label, Command::Roll { is_upgrade }));
-    let sizing = button("quiet", "sizing").on(on.reform(|_| Msg::Does(Does::MoreEntry(MoreEntry::Sizing))));
+    let sizing = button("quiet", "sizing").on(on.reform(|_| Msg::Does(MenuAction::MoreEntry(MoreEntry::Sizing))));
     html! {
         <section class="queues system" role="group" aria-label="System" data-testid="system" tabindex="0">
             <h2 class="visually-hidden">{ "The system as a whole. Each part feeds the parts in its list." }</h2>
@@ -51,7 +51,7 @@ fn lamp(lamp: &Lamp, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn band(band: &Band, scene: &Scene, on: &Callback<Msg>) -> Html {
+fn band(band: &CardTrees, scene: &SystemScene, on: &Callback<Msg>) -> Html {
     let pointer = pointer(band.id, scene);
     html! {
         <section class={classes!("s-band", (!band.title.is_empty()).then_some("s-region"), pointer.map(|_| "pointed"))} role="group" aria-label={if band.title.is_empty() { "Flow of records".to_owned() } else { band.title.clone() }} data-testid={format!("band-{}", band.id)}>
@@ -63,7 +63,7 @@ fn band(band: &Band, scene: &Scene, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn tree(root: &Card, scene: &Scene, on: &Callback<Msg>) -> Html {
+fn tree(root: &Card, scene: &SystemScene, on: &Callback<Msg>) -> Html {
     html! {
         <li class={if root.is_fed && !root.is_down { "s-tree fed" } else { "s-tree" }}>
             { card(root, scene, on) }
@@ -72,7 +72,7 @@ fn tree(root: &Card, scene: &Scene, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn pointer<'s>(id: &str, scene: &'s Scene) -> Option<&'s Option<String>> {
+fn pointer<'s>(id: &str, scene: &'s SystemScene) -> Option<&'s Option<String>> {
     scene
         .pointed
         .iter()
@@ -87,7 +87,7 @@ fn tag(pointer: Option<&Option<String>>) -> Html {
         .unwrap_or_default()
 }
 
-fn card(card: &Card, scene: &Scene, on: &Callback<Msg>) -> Html {
+fn card(card: &Card, scene: &SystemScene, on: &Callback<Msg>) -> Html {
     let pointer = pointer(&card.id, scene);
     let class = classes!(
         "s-card",

@@ -30,7 +30,7 @@ pub struct ReadRecord {
 
 /// The last processed records, and the number of late ones.
 #[derive(Debug, Clone, Default)]
-pub struct Reading {
+pub struct ProcessedRecords {
     last: VecDeque<ReadRecord>,
     /// The last records of each of the first `SUBJECTS` subjects.
     about: Vec<VecDeque<ReadRecord>>,
@@ -40,7 +40,7 @@ pub struct Reading {
     late: u64,
 }
 
-impl Reading {
+impl ProcessedRecords {
     /// Maximum number of records shown.
     pub const SHOWN: usize = 12;
     /// Number of subjects with their own list of last records.
@@ -108,7 +108,7 @@ impl Reading {
 }
 
 fn push(records: &mut VecDeque<ReadRecord>, record: ReadRecord) {
-    if records.len() == Reading::SHOWN {
+    if records.len() == ProcessedRecords::SHOWN {
         records.pop_front();
     }
     records.push_back(record);
@@ -144,7 +144,7 @@ mod tests {
     fn a_record_processed_after_a_later_one_is_late() {
         let mut dictionary = Dictionary::default();
         let (goal, card) = (dictionary.key("final").unwrap(), dictionary.key("other").unwrap());
-        let mut reading = Reading::default();
+        let mut reading = ProcessedRecords::default();
         for (id, (subject, sequence)) in [(goal, 1), (goal, 3), (card, 1), (goal, 2), (goal, 4)]
             .into_iter()
             .enumerate()
@@ -162,11 +162,11 @@ mod tests {
     fn only_the_last_records_are_kept() {
         let mut dictionary = Dictionary::default();
         let subject = dictionary.key("final").unwrap();
-        let mut reading = Reading::default();
+        let mut reading = ProcessedRecords::default();
         for id in 1..100 {
             reading.absorb(&processed(id, subject, id as u32));
         }
-        assert_eq!(reading.in_order(None).count(), Reading::SHOWN);
+        assert_eq!(reading.in_order(None).count(), ProcessedRecords::SHOWN);
         assert_eq!(reading.in_order(None).last().unwrap().sequence, 99);
     }
 }

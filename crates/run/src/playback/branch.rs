@@ -20,7 +20,7 @@ pub(super) struct Branch {
 
 /// A branch on the timeline.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Lane {
+pub struct BranchLane {
     /// Where it parts from the run on the screen.
     pub from_us: Micros,
     pub until_us: Micros,
@@ -32,7 +32,7 @@ pub struct Lane {
 
 impl Playback {
     /// The branches, the oldest first.
-    pub fn lanes(&self) -> Vec<Lane> {
+    pub fn lanes(&self) -> Vec<BranchLane> {
         let own = self.run().plan();
         let lane = |branch: &Branch| {
             let (other, until_us) = (&branch.plans.left, branch.seen.until_us);
@@ -49,7 +49,7 @@ impl Playback {
                 (false, ..) => "with other settings".to_owned(),
             };
             let marks = branch.seen.histories.left.marks().iter();
-            Lane {
+            BranchLane {
                 from_us,
                 until_us,
                 words,

@@ -2,7 +2,7 @@
 
 use super::{Answer, Playback};
 use crate::plan::SEED;
-use crate::{Change, On, Plan, Run, Side};
+use crate::{On, Plan, Run, RunChange, Side};
 use partitura_engine::setup::Setting;
 
 impl Playback {
@@ -31,7 +31,12 @@ impl Playback {
 
     /// Applies a change to the runs that are meant. If one of them restarts, both do, and go back to the same moment.
     /// If only one side refuses the change, the other has it, with a message.
-    pub(super) fn change(&mut self, on: On, change: impl Fn(&mut Run) -> Result<Change, String>, said: &str) -> Answer {
+    pub(super) fn change(
+        &mut self,
+        on: On,
+        change: impl Fn(&mut Run) -> Result<RunChange, String>,
+        said: &str,
+    ) -> Answer {
         let (now, playing) = (self.moment(), self.is_playing());
         let comparing = self.is_comparing();
         let (mut restarted, mut done) = (false, false);
@@ -40,7 +45,7 @@ impl Playback {
             match change(run) {
                 Ok(change) => {
                     done = true;
-                    restarted |= change == Change::Restarted;
+                    restarted |= change == RunChange::Restarted;
                 }
                 Err(problem) => refusal = Some((side, problem)),
             }

@@ -1,6 +1,6 @@
 //! Jumps, searches, branches and undo. Each result is compared with the same plan, played straight from its start.
 
-use super::{Answer, Playback, Way};
+use super::{Answer, Playback, UndoDirection};
 use crate::guess::Given;
 use crate::intent::Intent;
 use crate::keyframes::Keyframes;
@@ -329,20 +329,28 @@ fn each_kind_of_change_can_be_undone_and_redone() {
         does(&mut playback, Intent::Set("rate", "x".into())),
         Answer::Refused(_)
     ));
-    assert_eq!(playback.next_change(Way::Undo), Some("Reset all"));
+    assert_eq!(playback.next_change(UndoDirection::Undo), Some("Reset all"));
     for expected in versions.iter().rev().skip(1) {
-        does(&mut playback, Intent::Revert(Way::Undo));
-        assert!(all(&playback) == *expected, "{:?}", playback.next_change(Way::Redo));
+        does(&mut playback, Intent::Revert(UndoDirection::Undo));
+        assert!(
+            all(&playback) == *expected,
+            "{:?}",
+            playback.next_change(UndoDirection::Redo)
+        );
     }
-    let answer = does(&mut playback, Intent::Revert(Way::Undo));
+    let answer = does(&mut playback, Intent::Revert(UndoDirection::Undo));
     assert_eq!(answer, Answer::Said("There is nothing to undo.".into()));
     for expected in &versions[1..] {
-        does(&mut playback, Intent::Revert(Way::Redo));
-        assert!(all(&playback) == *expected, "{:?}", playback.next_change(Way::Undo));
+        does(&mut playback, Intent::Revert(UndoDirection::Redo));
+        assert!(
+            all(&playback) == *expected,
+            "{:?}",
+            playback.next_change(UndoDirection::Undo)
+        );
     }
-    does(&mut playback, Intent::Revert(Way::Undo));
+    does(&mut playback, Intent::Revert(UndoDirection::Undo));
     act(&mut playback, 5 * SECOND, "crash:b2");
-    assert_eq!(playback.next_change(Way::Redo), None);
+    assert_eq!(playback.next_change(UndoDirection::Redo), None);
 }
 
 #[test]
@@ -375,7 +383,7 @@ fn in_a_lesson_the_text_follows_the_timeline_and_an_answer_can_be_taken_back() {
     does(&mut playback, Intent::Scrub(0.25));
     assert_eq!(playback.figure().map(|(_, value)| value), figure);
 
-    does(&mut playback, Intent::Revert(Way::Undo));
+    does(&mut playback, Intent::Revert(UndoDirection::Undo));
     assert!(playback.is_asking() && playback.moment() == 6_250_000);
     let marks = playback.history(Side::Left).unwrap().marks();
     assert!(marks.iter().all(|mark| mark.at_us <= playback.moment()));

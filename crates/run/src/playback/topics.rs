@@ -2,7 +2,7 @@
 
 use super::{Answer, Playback};
 use crate::side::On;
-use crate::{Change, Plan, Run};
+use crate::{Plan, Run, RunChange};
 use partitura_engine::setup::Limits;
 use partitura_engine::sim::Selection;
 
@@ -12,7 +12,7 @@ impl Playback {
         let (now, playing) = (self.moment(), self.is_playing());
         let (mut restarted, seen) = (false, self.seen_so_far());
         for (_, run) in self.runs.iter_mut() {
-            restarted |= run.select(selection) == Change::Restarted;
+            restarted |= run.select(selection) == RunChange::Restarted;
         }
         if restarted {
             self.restart();

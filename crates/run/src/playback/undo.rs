@@ -26,14 +26,14 @@ pub(super) struct Version {
 
 /// One of the two lists of versions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Way {
+pub enum UndoDirection {
     Undo,
     Redo,
 }
 
 impl Playback {
     /// The change that would be undone or redone next, in words.
-    pub fn next_change(&self, way: Way) -> Option<&str> {
+    pub fn next_change(&self, way: UndoDirection) -> Option<&str> {
         self.versions[way as usize].last().map(|version| &*version.change)
     }
 
@@ -71,10 +71,10 @@ impl Playback {
     }
 
     /// Goes to the version before the last change, or back to the one after it.
-    pub(super) fn revert(&mut self, way: Way) -> Answer {
+    pub(super) fn revert(&mut self, way: UndoDirection) -> Answer {
         let (verb, done, other) = match way {
-            Way::Undo => ("undo", "Undone", Way::Redo),
-            Way::Redo => ("redo", "Redone", Way::Undo),
+            UndoDirection::Undo => ("undo", "Undone", UndoDirection::Redo),
+            UndoDirection::Redo => ("redo", "Redone", UndoDirection::Undo),
         };
         let Some(version) = self.versions[way as usize].pop() else {
             return Answer::Said(format!("There is nothing to {verb}."));

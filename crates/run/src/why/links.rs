@@ -10,14 +10,14 @@ use std::mem::{Discriminant, discriminant};
 #[derive(Debug, Clone, PartialEq)]
 pub struct Why {
     /// The event, its cause, the cause of that, and so on.
-    pub links: Vec<Link>,
+    pub links: Vec<ChainLink>,
     /// The reason why the chain ends.
-    pub end: End,
+    pub end: ChainEnd,
 }
 
 /// One link of the chain.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Link {
+pub enum ChainLink {
     /// An event.
     Cause(Cause),
     /// Folded events: a repetition of the links above, or the middle of a long chain.
@@ -46,7 +46,7 @@ pub struct Cause {
 
 /// The reason why a chain ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum End {
+pub enum ChainEnd {
     /// The first cause is a command of the user or the scenario.
     Done,
     /// The first cause has no cause itself, such as a start or a timer.
@@ -68,9 +68,9 @@ impl Why {
     #[must_use]
     pub fn new(chain: &[Event], words: &Words, is_yours: impl Fn(&Event) -> bool) -> Self {
         let end = match chain.last() {
-            Some(last) if last.cause != 0 => End::Forgotten,
-            Some(last) if matches!(last.fact, Fact::Commanded(_)) => End::Done,
-            _ => End::Itself,
+            Some(last) if last.cause != 0 => ChainEnd::Forgotten,
+            Some(last) if matches!(last.fact, Fact::Commanded(_)) => ChainEnd::Done,
+            _ => ChainEnd::Itself,
         };
         let told = |event: &Event| {
             let sentence = format!(
@@ -78,7 +78,7 @@ impl Why {
                 subject(event, is_yours(event), words),
                 sentence(&event.fact, words)
             );
-            Link::Cause(Cause {
+            ChainLink::Cause(Cause {
                 id: event.id,
                 at_us: event.at,
                 sentence: capitalised(&sentence),
@@ -103,8 +103,8 @@ impl Why {
     }
 }
 
-fn fold(events: &[Event], same: bool) -> Link {
-    Link::Fold {
+fn fold(events: &[Event], same: bool) -> ChainLink {
+    ChainLink::Fold {
         events: events.len(),
         from_us: events.last().map_or(0, |event| event.at),
         same,
@@ -133,24 +133,24 @@ fn repetition(chain: &[Event]) -> (usize, usize) {
 }
 
 /// Folds the middle of a chain that is still too long.
-fn shortened(mut links: Vec<Link>) -> Vec<Link> {
+fn shortened(mut links: Vec<ChainLink>) -> Vec<ChainLink> {
     if links.len() <= MOST {
         return links;
     }
     let (from, to) = (MOST - LAST, links.len() - LAST);
-    let middle: Vec<Link> = links.drain(from..to).collect();
+    let middle: Vec<ChainLink> = links.drain(from..to).collect();
     let (mut events, mut from_us) = (0, 0);
     for link in &middle {
         match link {
-            Link::Cause(cause) => (events, from_us) = (events + 1, cause.at_us),
-            Link::Fold {
+            ChainLink::Cause(cause) => (events, from_us) = (events + 1, cause.at_us),
+            ChainLink::Fold {
                 events: more,
                 from_us: at,
                 ..
             } => (events, from_us) = (events + more, *at),
         }
     }
-    let fold = Link::Fold {
+    let fold = ChainLink::Fold {
         events,
         from_us,
         same: false,

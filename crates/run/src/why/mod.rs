@@ -6,7 +6,7 @@ mod links;
 mod silence;
 mod words;
 
-pub use links::{Cause, End, Link, Why};
+pub use links::{Cause, ChainEnd, ChainLink, Why};
 pub use silence::chain;
 pub use words::{Words, node};
 

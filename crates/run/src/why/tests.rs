@@ -35,9 +35,9 @@ fn why(mut chain: Vec<Event>) -> Why {
 }
 
 fn sentences(why: &Why) -> Vec<String> {
-    let line = |link: &Link| match link {
-        Link::Cause(cause) => cause.sentence.clone(),
-        Link::Fold { events, same, .. } => format!("{events} more, {}", if *same { "the same" } else { "others" }),
+    let line = |link: &ChainLink| match link {
+        ChainLink::Cause(cause) => cause.sentence.clone(),
+        ChainLink::Fold { events, same, .. } => format!("{events} more, {}", if *same { "the same" } else { "others" }),
     };
     why.links.iter().map(line).collect()
 }
@@ -92,8 +92,8 @@ fn a_leader_change_is_traced_back_to_the_user_who_crashed_the_broker() {
             "You crashed broker 3",
         ]
     );
-    assert_eq!(why.end, End::Done);
-    let Link::Cause(fenced) = &why.links[1] else {
+    assert_eq!(why.end, ChainEnd::Done);
+    let ChainLink::Cause(fenced) = &why.links[1] else {
         panic!("a cause")
     };
     assert!(fenced.settings.contains(&"broker.session.timeout.ms"));
@@ -113,7 +113,7 @@ fn repeated_fetches_are_folded() {
             "Broker 2 started, and registers with the active controller",
         ]
     );
-    assert_eq!(why.end, End::Itself);
+    assert_eq!(why.end, ChainEnd::Itself);
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn a_long_chain_keeps_its_start_and_its_end() {
 fn a_chain_with_forgotten_causes_ends_as_forgotten() {
     let lost = event(900, NodeId::Broker(3), Fact::ProcessCrashed);
     let why = with_words(|words| Why::new(&[lost], words, |_| false));
-    assert_eq!((why.links.len(), why.end), (1, End::Forgotten));
+    assert_eq!((why.links.len(), why.end), (1, ChainEnd::Forgotten));
 }
 
 #[test]

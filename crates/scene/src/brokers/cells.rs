@@ -4,7 +4,7 @@ use super::cursors::{self, Cursors};
 use super::face::Face;
 use super::geometry::{Point, Rect};
 use super::grid::{Detail, Grid};
-use super::label::{Label, Tone};
+use super::label::{Label, LabelTone};
 use super::standing::Standing;
 use super::warmth::{Warmth, load};
 use crate::palette::{self, Colour, Palette};
@@ -37,32 +37,32 @@ impl Role {
     }
 
     /// CSS class, word in the cell with its colour, and words in the title.
-    pub fn look(self) -> (&'static str, &'static str, Tone, &'static str) {
+    pub fn look(self) -> (&'static str, &'static str, LabelTone, &'static str) {
         match self {
-            Role::Leader(_) => ("leader", "leader", Tone::Ink, "leader"),
-            Role::Absent(_) => ("absent", "offline", Tone::Bad, "leader, but it does not answer"),
+            Role::Leader(_) => ("leader", "leader", LabelTone::Ink, "leader"),
+            Role::Absent(_) => ("absent", "offline", LabelTone::Bad, "leader, but it does not answer"),
             Role::Deposed => (
                 "deposed",
                 "was leader",
-                Tone::Bad,
+                LabelTone::Bad,
                 "old leader, does not know the new one yet",
             ),
-            Role::InSync(_) => ("in-sync", "follower", Tone::Soft, "follower, in sync"),
+            Role::InSync(_) => ("in-sync", "follower", LabelTone::Soft, "follower, in sync"),
             Role::Eligible(_) => (
                 "eligible",
                 "eligible (ELR)",
-                Tone::Warn,
+                LabelTone::Warn,
                 "follower, out of sync, eligible to lead (ELR)",
             ),
-            Role::OutOfSync(_) => ("out-of-sync", "out of sync", Tone::Warn, "follower, out of sync"),
-            Role::Fenced(_) => ("fenced", "fenced", Tone::Warn, "fenced"),
-            Role::Offline(_) => ("offline", "offline", Tone::Soft, "offline"),
+            Role::OutOfSync(_) => ("out-of-sync", "out of sync", LabelTone::Warn, "follower, out of sync"),
+            Role::Fenced(_) => ("fenced", "fenced", LabelTone::Warn, "fenced"),
+            Role::Offline(_) => ("offline", "offline", LabelTone::Soft, "offline"),
         }
     }
 }
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Cell {
+pub struct ReplicaCell {
     pub partition: u16,
     pub broker: BrokerId,
     pub rect: Rect,
@@ -72,7 +72,7 @@ pub struct Cell {
     /// Role, epoch or lag, offsets, high watermark.
     pub labels: Vec<Label>,
     /// The last records, oldest first.
-    pub tiles: Vec<Tile>,
+    pub tiles: Vec<RecordTile>,
     /// Font size of the letters on the tiles; `None` without space for letters.
     pub letters: Option<f64>,
     /// The high watermark that this replica knows.
@@ -92,7 +92,7 @@ pub struct Cell {
 }
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Tile {
+pub struct RecordTile {
     pub rect: Rect,
     /// Subject of the record.
     pub key: KeyId,
@@ -116,7 +116,7 @@ pub struct Truncated {
     /// Time of the truncation, which also identifies it.
     pub at_us: Micros,
     /// The deleted records, where they were.
-    pub tiles: Vec<Tile>,
+    pub tiles: Vec<RecordTile>,
     /// Where the log was cut, if that place is visible.
     pub cut: Option<Watermark>,
 }
@@ -131,8 +131,8 @@ pub struct Watermark {
     pub counts: bool,
 }
 
-impl Cell {
-    pub fn new(view: &Seen, grid: &Grid, rect: Rect, palette: &Palette) -> Self {
+impl ReplicaCell {
+    pub fn new(view: &ReplicaInCluster, grid: &Grid, rect: Rect, palette: &Palette) -> Self {
         let role = view.role();
         let face = Face::new(grid, rect);
         let replica = view.replica;
@@ -140,7 +140,7 @@ impl Cell {
         let slot = face.slots.w / face.tiles as f64;
         let gap = if slot >= 8.0 { 2.0 } else { 1.0 };
         let spacious = slot - gap >= palette::LEAST_WIDTH && face.slots.h >= palette::LEAST_HEIGHT;
-        let tile = |(i, record): (usize, &RecordView)| Tile {
+        let tile = |(i, record): (usize, &RecordView)| RecordTile {
             rect: Rect::new(face.slots.x + slot * i as f64, face.slots.y, slot - gap, face.slots.h),
             key: record.subject,
             sequence: record.sequence,
@@ -155,7 +155,7 @@ impl Cell {
                 Point::new(middle, face.slots.bottom() + 3.5)
             }),
         };
-        let tiles: Vec<Tile> = shown.iter().enumerate().map(tile).collect();
+        let tiles: Vec<RecordTile> = shown.iter().enumerate().map(tile).collect();
         let letters =
             (face.slots.h >= 11.0 && slot >= 9.5).then(|| (slot * 0.62).min(face.slots.h * 0.5).clamp(8.0, 15.0));
         let reach = if grid.detail == Detail::Full { 5.0 } else { 2.0 };
@@ -218,7 +218,7 @@ fn sign(word: &str, warmth: Warmth, rect: Rect) -> (Rect, Label) {
 }
 
 /// A replica, with what the rest of the cluster knows about it.
-pub struct Seen<'v> {
+pub struct ReplicaInCluster<'v> {
     pub ids: &'v BrokerIds,
     pub replica: &'v ReplicaView,
     pub partition: &'v PartitionView,
@@ -232,7 +232,7 @@ pub struct Seen<'v> {
     pub now_us: Micros,
 }
 
-impl Seen<'_> {
+impl ReplicaInCluster<'_> {
     /// How long a truncation is shown, in virtual time.
     const FRESH_US: Micros = 5_000_000;
 

@@ -3,7 +3,7 @@
 use super::aside::Aside;
 use super::geometry::{Point, Rect};
 use super::grid::Grid;
-use super::label::{Badge, Kind, Label, Tone, seconds};
+use super::label::{Badge, Kind, Label, LabelTone, seconds};
 use super::standing::{Standing, controller_title, offices, place_badges};
 use super::warmth::{HeatBar, load};
 use partitura_engine::base::{BrokerId, Micros};
@@ -80,7 +80,7 @@ impl BrokerHead {
         let permille = broker.heat_permille.filter(|_| !self.standing.is_gone());
         let bar = HeatBar::new(Rect::new(left, bottom - 5.0, right - left, 4.0), permille);
         let size = if grid.spacious { 10.5 } else { 9.0 };
-        let characters = (right - left) / Label::new(0.0, 0.0, size, Tone::Soft, "0").mono().width();
+        let characters = (right - left) / Label::new(0.0, 0.0, size, LabelTone::Soft, "0").mono().width();
         let line = |x: f64, word: &str, figure: String| {
             let label = Label::new(x, bottom - 10.0, size, bar.warmth.tone(), format!("{word}{figure}")).mono();
             if bar.warmth.is_hot() { label.strong() } else { label }
@@ -98,11 +98,11 @@ impl BrokerHead {
         self.heat = Some(bar);
     }
 
-    fn tone(&self) -> Tone {
+    fn tone(&self) -> LabelTone {
         match self.standing {
-            Standing::Up => Tone::Ink,
-            Standing::ShuttingDown | Standing::CutOff | Standing::Paused => Tone::Warn,
-            _ => Tone::Bad,
+            Standing::Up => LabelTone::Ink,
+            Standing::ShuttingDown | Standing::CutOff | Standing::Paused => LabelTone::Warn,
+            _ => LabelTone::Bad,
         }
     }
 
@@ -119,17 +119,21 @@ impl BrokerHead {
         }
         self.badges = place_badges(&offices(broker, view), left, right, y + 58.0);
         let silent = silence.map(|us| (format!("no heartbeat {}", seconds(us)), seconds(us)));
-        let silent_tone = if broker.unfenced { Tone::Warn } else { Tone::Bad };
-        let line = |tone: Tone, text: String| Label::new(left, y + 41.0, 11.0, tone, text);
+        let silent_tone = if broker.unfenced {
+            LabelTone::Warn
+        } else {
+            LabelTone::Bad
+        };
+        let line = |tone: LabelTone, text: String| Label::new(left, y + 41.0, 11.0, tone, text);
         let second = match (self.standing.word(), &broker.rack) {
             (Some(word), _) => line(tone, self.said(word, broker))
                 .strong()
                 .or(line(tone, word.to_owned()).strong(), right - left),
-            (None, Some(rack)) if rack.starts_with("rack") => line(Tone::Soft, rack.clone()),
-            (None, Some(rack)) => line(Tone::Soft, format!("rack {rack}")),
-            (None, None) => line(Tone::Soft, format!("leads {}", broker.leads)),
+            (None, Some(rack)) if rack.starts_with("rack") => line(LabelTone::Soft, rack.clone()),
+            (None, Some(rack)) => line(LabelTone::Soft, format!("rack {rack}")),
+            (None, None) => line(LabelTone::Soft, format!("leads {}", broker.leads)),
         };
-        let below = |tone: Tone, text: String| Label::new(left, y + 58.0, 11.0, tone, text);
+        let below = |tone: LabelTone, text: String| Label::new(left, y + 58.0, 11.0, tone, text);
         match silent {
             Some((long, short)) if self.badges.is_empty() => {
                 let short = below(silent_tone, format!("silent {short}"));
@@ -144,7 +148,8 @@ impl BrokerHead {
             }
             None if self.standing.is_gone() && self.badges.is_empty() => {
                 let known = if broker.unfenced { "not noticed yet" } else { "fenced" };
-                self.labels.push(below(Tone::Soft, known.to_owned()).fit(right - left));
+                self.labels
+                    .push(below(LabelTone::Soft, known.to_owned()).fit(right - left));
             }
             None => {}
         }
@@ -172,7 +177,7 @@ impl BrokerHead {
         match (self.standing.word(), silence) {
             (Some(word), _) => self.labels.push(line.text(word).fit(right - left)),
             (None, Some(us)) if right - left >= 40.0 => {
-                self.labels.push(line.text(seconds(us)).tone(Tone::Warn).mono());
+                self.labels.push(line.text(seconds(us)).tone(LabelTone::Warn).mono());
             }
             _ => self.heartbeat(broker, view.now_us, Rect::new(left, y + 26.0, right - left, 8.0)),
         }
@@ -272,13 +277,13 @@ const LOST_SHORT: &str = "no active controller";
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Quorum {
     pub label: Option<Label>,
-    pub seats: Vec<Seat>,
+    pub seats: Vec<ControllerSeat>,
     /// The message that there is no active controller.
     pub lost: Option<Label>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Seat {
+pub struct ControllerSeat {
     pub number: u8,
     /// The title describes its role in the quorum.
     pub badge: Badge,
@@ -304,12 +309,12 @@ impl Quorum {
         } else {
             x
         };
-        let seats: Vec<Seat> = isolated()
+        let seats: Vec<ControllerSeat> = isolated()
             .enumerate()
             .map(|(place, controller)| seat(view, controller, left + SEAT * place as f64, y))
             .collect();
         let word = if count > 1.0 { "controllers" } else { "controller" };
-        let name = Label::new(left - 6.0, y, 11.0, Tone::Faint, word)
+        let name = Label::new(left - 6.0, y, 11.0, LabelTone::Faint, word)
             .end()
             .of(Aside::Offices);
         let labelled = grid.captions.is_some() && !seats.is_empty();
@@ -320,7 +325,7 @@ impl Quorum {
             left + SEAT * count
         };
         let lost = (view.active_controller.is_none() && !view.controllers.is_empty()).then(|| {
-            let long = Label::new(from, y, 11.0, Tone::Bad, LOST).strong();
+            let long = Label::new(from, y, 11.0, LabelTone::Bad, LOST).strong();
             let short = long.clone().text(LOST_SHORT);
             long.or(short, free - from)
         });
@@ -333,7 +338,7 @@ impl Quorum {
     }
 }
 
-fn seat(view: &View, controller: &ControllerView, x: f64, y: f64) -> Seat {
+fn seat(view: &View, controller: &ControllerView, x: f64, y: f64) -> ControllerSeat {
     let number = controller.number;
     let down = !matches!(controller.process, ProcessState::Running | ProcessState::ShuttingDown);
     let kind = match (down, view.active_controller == Some(number)) {
@@ -344,7 +349,7 @@ fn seat(view: &View, controller: &ControllerView, x: f64, y: f64) -> Seat {
     let mut badge = Badge::new(x, y, kind, &number.to_string(), controller_title(view, number));
     badge.rect = Rect::new(x, badge.rect.y, SEAT - 4.0, Badge::HEIGHT);
     badge.label.at.x = badge.rect.centre().x;
-    Seat { number, badge, down }
+    ControllerSeat { number, badge, down }
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use super::aside::Aside;
 use super::drains;
 use super::geometry::Rect;
-use super::label::{Label, Tone, brief, grouped};
+use super::label::{Label, LabelTone, brief, grouped};
 use super::layout::Captions;
 use super::member::Member;
 use super::warmth::{Warmth, load};
@@ -48,7 +48,7 @@ impl ConsumerBox {
         let pad = if rect.w >= 90.0 { 12.0 } else { 6.0 };
         let (left, right, space) = (rect.x + pad, rect.right() - pad, rect.w - 2.0 * pad);
         let name = |y: f64, size: f64, space: f64| {
-            let ink = if gone { Tone::Soft } else { Tone::Ink };
+            let ink = if gone { LabelTone::Soft } else { LabelTone::Ink };
             let long = Label::new(left, rect.y + y, size, ink, format!("consumer {number}")).strong();
             // In a narrow column, all consumers have their short names.
             let long = if long.width() <= space {
@@ -60,7 +60,7 @@ impl ConsumerBox {
             if is_long { long } else { long.text(format!("c{number}")) }
         };
         let lag = |y: f64, size: f64| {
-            let tone = if behind { Tone::Warn } else { Tone::Ok };
+            let tone = if behind { LabelTone::Warn } else { LabelTone::Ok };
             let long = Label::new(left, rect.y + y, size, tone, format!("lag {}", grouped(view.lag)));
             let long = long.mono().strong().of(Aside::Lag);
             let short = long
@@ -71,7 +71,7 @@ impl ConsumerBox {
             let small = short.clone().size(10.0);
             long.or(short.or(small, space), space)
         };
-        let soft = |y: f64, text: &str| Label::new(left, rect.y + y, 11.0, Tone::Soft, text);
+        let soft = |y: f64, text: &str| Label::new(left, rect.y + y, 11.0, LabelTone::Soft, text);
         let owns = owns(view);
         let partitions = owns.replace("owns ", "");
         let owned = |y: f64| soft(y, &owns).or(soft(y, &partitions), space);
@@ -103,7 +103,7 @@ impl ConsumerBox {
                 labels.push(name(lines[0], if h >= 70.0 { 12.5 } else { 11.5 }, space));
                 labels.extend(notice(lines[1]));
                 if h >= 50.0 {
-                    let again = |text| soft(lines[2], text).tone(Tone::Focus);
+                    let again = |text| soft(lines[2], text).tone(LabelTone::Focus);
                     labels.push(again("start again…").or(again("again…"), space));
                 }
                 // Its partitions have no other owner while it stands beside them.
@@ -119,7 +119,7 @@ impl ConsumerBox {
                 let told = notice(0.0);
                 let state = told.clone().or(state.filter(|state| wide || state.width() <= space));
                 let drain = drains::line(when).filter(|_| wide);
-                let drain = drain.map(|text| soft(0.0, &text).tone(Tone::Warn).of(Aside::Lag));
+                let drain = drain.map(|text| soft(0.0, &text).tone(LabelTone::Warn).of(Aside::Lag));
                 // The drain comes and goes, so it is last: then nothing moves. Without a line of its own, it is beside the lag.
                 let (below, has_line) = match (h, asked) {
                     (124.0.., asked @ Some(_)) => ([state, asked, drain], wide),
@@ -198,7 +198,7 @@ fn beside(labels: &mut Vec<Label>, when: Drains, right: f64) {
     for line in lines.into_iter().flatten() {
         for text in words.iter().flatten() {
             let size = line.size.min(11.0);
-            let drain = Label::new(right, line.at.y, size, Tone::Warn, text.as_str())
+            let drain = Label::new(right, line.at.y, size, LabelTone::Warn, text.as_str())
                 .end()
                 .of(Aside::Lag);
             if line.bounds().right() + 6.0 <= drain.bounds().x {

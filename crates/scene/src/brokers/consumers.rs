@@ -4,7 +4,7 @@ use super::aside::Aside;
 use super::consumer_box::{ConsumerBox, number, own_rows};
 use super::geometry::Rect;
 use super::grid::Grid;
-use super::label::{Label, Tone, brief};
+use super::label::{Label, LabelTone, brief};
 use super::layout::Captions;
 use super::member::Member;
 use partitura_engine::observe::{ConsumerView, View};
@@ -21,7 +21,10 @@ pub struct GroupHead {
 pub fn place(view: &View, captions: &Captions, grid: &Grid) -> (GroupHead, Vec<ConsumerBox>) {
     let owned = rows_of(view);
     let seats = seats(grid.rows, &owned);
-    let benched = seats.iter().filter(|seat| matches!(seat, Seat::Bench(_))).count();
+    let benched = seats
+        .iter()
+        .filter(|seat| matches!(seat, ConsumerSeat::Bench(_)))
+        .count();
     let boxes = view
         .consumers
         .iter()
@@ -29,16 +32,16 @@ pub fn place(view: &View, captions: &Captions, grid: &Grid) -> (GroupHead, Vec<C
         .zip(seats)
         .map(|((consumer, own), seat)| {
             let rect = match &seat {
-                Seat::Rows(rows) => along(grid, rows),
-                Seat::Bench(place) => bench(grid, *place, benched),
+                ConsumerSeat::Rows(rows) => along(grid, rows),
+                ConsumerSeat::Bench(place) => bench(grid, *place, benched),
             };
             let also = match &seat {
-                Seat::Rows(rows) => own
+                ConsumerSeat::Rows(rows) => own
                     .iter()
                     .filter(|row| !rows.contains(row))
                     .map(|row| stub(grid, *row))
                     .collect(),
-                Seat::Bench(_) => own.iter().map(|row| stub(grid, *row)).collect(),
+                ConsumerSeat::Bench(_) => own.iter().map(|row| stub(grid, *row)).collect(),
             };
             ConsumerBox::new(consumer, captions, &view.group, rect, also)
         })
@@ -117,12 +120,12 @@ impl GroupHead {
         };
         let calm = matches!(group.state, "" | "Stable");
         let (told, tone) = match group.state {
-            "" | "Stable" => (captions.assignor.as_str(), Tone::Soft),
-            "Empty" | "Dead" => (group.state, Tone::Soft),
-            state => (state, Tone::Warn),
+            "" | "Stable" => (captions.assignor.as_str(), LabelTone::Soft),
+            "Empty" | "Dead" => (group.state, LabelTone::Soft),
+            state => (state, LabelTone::Warn),
         };
         let small = if grid.spacious { 11.0 } else { 10.0 };
-        let line = |text: &str, tone: Tone| Label::new(rect.x, top + second, small, tone, text);
+        let line = |text: &str, tone: LabelTone| Label::new(rect.x, top + second, small, tone, text);
         let both = match (told, generation.as_str()) {
             (told, "") => line(told, tone),
             ("", generation) => line(generation, tone),
@@ -134,13 +137,13 @@ impl GroupHead {
             line(told, tone)
         };
         let how = if both.width() <= rect.w { both } else { short };
-        let mut name = Label::new(rect.x, top + first, size, Tone::Ink, name).strong();
+        let mut name = Label::new(rect.x, top + first, size, LabelTone::Ink, name).strong();
         if name.width() > rect.w {
             name.size = (rect.w * 0.99 / name.width() * size).max(9.5);
         }
         let mut labels = vec![name.fit(rect.w), how.fit(rect.w).of(Aside::Group)];
         if grid.spacious {
-            let third = |text: &str| Label::new(rect.x, top + 59.0, 10.5, Tone::Faint, text);
+            let third = |text: &str| Label::new(rect.x, top + 59.0, 10.5, LabelTone::Faint, text);
             let legend = third("◂ committed  ▹ position").of(Aside::Commits);
             let legend = legend.size(9.5);
             labels.extend(match others(view) {
@@ -195,7 +198,7 @@ fn title(view: &View, captions: &Captions) -> String {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Seat {
+pub enum ConsumerSeat {
     /// Beside these rows; it may own others as well.
     Rows(Range<usize>),
     /// On the bench, at that place.
@@ -205,9 +208,9 @@ pub enum Seat {
 /// Places the consumers, given the rows that each one owns, ascending. An owner stands beside its longest run of rows.
 /// The others share the free rows as the range assignor would, so that nothing moves while a rebalance revokes
 /// everything. Consumers that still have no row wait on the bench.
-pub fn seats(rows: usize, owned: &[Vec<usize>]) -> Vec<Seat> {
+pub fn seats(rows: usize, owned: &[Vec<usize>]) -> Vec<ConsumerSeat> {
     let mut taken = vec![false; rows];
-    let mut seats: Vec<Option<Seat>> = vec![None; owned.len()];
+    let mut seats: Vec<Option<ConsumerSeat>> = vec![None; owned.len()];
     for (seat, own) in seats.iter_mut().zip(owned) {
         let own: Vec<usize> = own.iter().copied().filter(|row| *row < rows && !taken[*row]).collect();
         let longest = own
@@ -216,7 +219,7 @@ pub fn seats(rows: usize, owned: &[Vec<usize>]) -> Vec<Seat> {
         if let Some([first, rest @ ..]) = longest {
             let end = first + rest.len() + 1;
             taken[*first..end].fill(true);
-            *seat = Some(Seat::Rows(*first..end));
+            *seat = Some(ConsumerSeat::Rows(*first..end));
         }
     }
     for row in owned.iter().flatten() {
@@ -236,10 +239,10 @@ pub fn seats(rows: usize, owned: &[Vec<usize>]) -> Vec<Seat> {
             .chunk_by(|a, b| a + 1 == *b)
             .max_by_key(|run| (run.len(), rows - run[0]));
         seats[consumer] = Some(match run {
-            Some(run) => Seat::Rows(run[0]..run[0] + run.len()),
+            Some(run) => ConsumerSeat::Rows(run[0]..run[0] + run.len()),
             None => {
                 benched += 1;
-                Seat::Bench(benched - 1)
+                ConsumerSeat::Bench(benched - 1)
             }
         });
     }
@@ -283,7 +286,11 @@ mod tests {
     fn owners_stand_beside_their_rows() {
         assert_eq!(
             seats(4, &[vec![0, 1], vec![2], vec![3]]),
-            [Seat::Rows(0..2), Seat::Rows(2..3), Seat::Rows(3..4)]
+            [
+                ConsumerSeat::Rows(0..2),
+                ConsumerSeat::Rows(2..3),
+                ConsumerSeat::Rows(3..4)
+            ]
         );
     }
 
@@ -298,22 +305,25 @@ mod tests {
     fn a_consumer_without_a_row_waits_on_the_bench() {
         assert_eq!(
             seats(1, &[vec![], vec![0], vec![]]),
-            [Seat::Bench(0), Seat::Rows(0..1), Seat::Bench(1)]
+            [ConsumerSeat::Bench(0), ConsumerSeat::Rows(0..1), ConsumerSeat::Bench(1)]
         );
-        assert_eq!(seats(0, &[vec![]]), [Seat::Bench(0)]);
+        assert_eq!(seats(0, &[vec![]]), [ConsumerSeat::Bench(0)]);
     }
 
     #[test]
     fn an_owner_stands_beside_its_longest_run_of_rows() {
         assert_eq!(
             seats(6, &[vec![0, 3, 4], vec![1, 2, 5]]),
-            [Seat::Rows(3..5), Seat::Rows(1..3)]
+            [ConsumerSeat::Rows(3..5), ConsumerSeat::Rows(1..3)]
         );
     }
 
     #[test]
     fn two_owners_of_one_row_do_not_overlap() {
-        assert_eq!(seats(2, &[vec![0, 1], vec![1]]), [Seat::Rows(0..2), Seat::Bench(0)]);
+        assert_eq!(
+            seats(2, &[vec![0, 1], vec![1]]),
+            [ConsumerSeat::Rows(0..2), ConsumerSeat::Bench(0)]
+        );
     }
 
     #[test]

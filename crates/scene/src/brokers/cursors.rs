@@ -88,7 +88,7 @@ pub(super) fn said(partition: &PartitionView) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::super::cells::Cell;
+    use super::super::cells::ReplicaCell;
     use super::super::geometry::Rect;
     use super::super::grid::Detail;
     use super::super::layout::Layout;
@@ -111,7 +111,7 @@ mod tests {
     }
 
     /// A cell with 38 records; both offsets count from the end of the log.
-    fn at(committed: u64, position: Option<u64>) -> Cell {
+    fn at(committed: u64, position: Option<u64>) -> ReplicaCell {
         let layout = layout(2, SIZES[0], |view| {
             view.partitions[0].committed = Some(38 - committed);
             view.partitions[0].position = position.map(|position| 38 - position);
@@ -120,7 +120,7 @@ mod tests {
         layout.leader(0).expect("a leader").clone()
     }
 
-    fn texts(cell: &Cell) -> Vec<&str> {
+    fn texts(cell: &ReplicaCell) -> Vec<&str> {
         cell.labels.iter().map(|label| label.text.as_str()).collect()
     }
 

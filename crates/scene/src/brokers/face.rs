@@ -1,10 +1,10 @@
 //! The places of the parts of a cell, and its texts. A small cell shows less.
 
 use super::aside::Aside;
-use super::cells::{Role, Seen, Tile, Watermark};
+use super::cells::{RecordTile, ReplicaInCluster, Role, Watermark};
 use super::geometry::{Point, Rect};
 use super::grid::{Detail, Grid};
-use super::label::{Label, Tone, brief};
+use super::label::{Label, LabelTone, brief};
 use partitura_engine::observe::ReplicaView;
 
 /// Fewer records than this are always on their way to a follower in sync, so they are not shown as lag.
@@ -88,9 +88,9 @@ impl Face {
     /// `beyond` says how far the cursors of the group are behind the tiles.
     pub(super) fn labels(
         &self,
-        view: &Seen,
+        view: &ReplicaInCluster,
         role: Role,
-        tiles: &[Tile],
+        tiles: &[RecordTile],
         watermark: Option<Watermark>,
         beyond: [Option<u64>; 2],
     ) -> Vec<Label> {
@@ -106,30 +106,34 @@ impl Face {
     }
 
     /// `♛ leader  epoch 2`, `follower  in sync`; less in a narrow cell.
-    fn header(&self, view: &Seen, role: Role, labels: &mut Vec<Label>) {
+    fn header(&self, view: &ReplicaInCluster, role: Role, labels: &mut Vec<Label>) {
         let (size, y) = if self.detail == Detail::Full {
             (11.0, self.rect.y + 18.0)
         } else {
             (10.5, self.rect.y + 14.0)
         };
         let (_, words, tone, _) = role.look();
-        let behind = |n: u64, tone: Tone| (format!("−{}", brief(n)), format!("−{}", brief(n)), tone);
-        let still = |word: &str, short: &str| (word.to_owned(), short.to_owned(), Tone::Faint);
+        let behind = |n: u64, tone: LabelTone| (format!("−{}", brief(n)), format!("−{}", brief(n)), tone);
+        let still = |word: &str, short: &str| (word.to_owned(), short.to_owned(), LabelTone::Faint);
         let state = match role {
             Role::Leader(epoch) | Role::Absent(epoch) => {
-                Some((format!("epoch {epoch}"), format!("e{epoch}"), Tone::Soft))
+                Some((format!("epoch {epoch}"), format!("e{epoch}"), LabelTone::Soft))
             }
             // A few records are always on their way: it is in sync all the same.
             Role::InSync(n) if n < BEHIND_TO_SHOW => Some(still("in sync", "✓")),
-            Role::InSync(n) => Some((format!("in sync −{}", brief(n)), format!("✓−{}", brief(n)), Tone::Soft)),
+            Role::InSync(n) => Some((
+                format!("in sync −{}", brief(n)),
+                format!("✓−{}", brief(n)),
+                LabelTone::Soft,
+            )),
             // It has all records, but the controller does not know it yet.
             Role::OutOfSync(0) | Role::Eligible(0) => Some(still("caught up", "")),
-            Role::OutOfSync(n) | Role::Eligible(n) => Some(behind(n, Tone::Warn)),
+            Role::OutOfSync(n) | Role::Eligible(n) => Some(behind(n, LabelTone::Warn)),
             // As the controller sees it.
             Role::Offline(_) | Role::Fenced(_) if view.replica.in_sync => Some(still("in sync", "✓")),
             Role::Offline(_) | Role::Fenced(_) if view.is_eligible() => Some(still("ELR", "ELR")),
             Role::Offline(0) | Role::Fenced(0) | Role::Deposed => None,
-            Role::Offline(n) | Role::Fenced(n) => Some(behind(n, Tone::Faint)),
+            Role::Offline(n) | Role::Fenced(n) => Some(behind(n, LabelTone::Faint)),
         };
         let leads = role.has_crown();
         let left = self.slots.x + 2.0 + if leads { 17.0 } else { 0.0 };
@@ -161,8 +165,8 @@ impl Face {
     /// tiles, its distance replaces the first offset.
     fn offsets(
         &self,
-        view: &Seen,
-        tiles: &[Tile],
+        view: &ReplicaInCluster,
+        tiles: &[RecordTile],
         watermark: Option<Watermark>,
         beyond: [Option<u64>; 2],
         labels: &mut Vec<Label>,
@@ -171,21 +175,21 @@ impl Face {
         let y = self.slots.bottom() + if self.detail == Detail::Full { 15.0 } else { 14.0 };
         let (Some(last), Some(tile)) = (replica.last.last(), tiles.last()) else {
             let middle = self.slots.centre().y + 4.0;
-            labels.push(Label::new(self.slots.x + 2.0, middle, 11.0, Tone::Faint, "empty"));
+            labels.push(Label::new(self.slots.x + 2.0, middle, 11.0, LabelTone::Faint, "empty"));
             return;
         };
         let first = last.offset + 1 - tiles.len() as u64;
-        let first = Label::new(self.slots.x, y, 9.5, Tone::Faint, first.to_string())
+        let first = Label::new(self.slots.x, y, 9.5, LabelTone::Faint, first.to_string())
             .mono()
             .of(Aside::Offsets);
-        let last = Label::new(tile.rect.right(), y, 9.5, Tone::Faint, last.offset.to_string())
+        let last = Label::new(tile.rect.right(), y, 9.5, LabelTone::Faint, last.offset.to_string())
             .mono()
             .end()
             .of(Aside::Offsets);
         let (from, to) = (first.bounds().right() + 6.0, last.bounds().x);
         if let Some(truncation) = view.truncated() {
             let middle = self.slots.centre().x;
-            let label = |text| Label::new(middle, y, 9.5, Tone::Bad, text).strong().middle();
+            let label = |text| Label::new(middle, y, 9.5, LabelTone::Bad, text).strong().middle();
             let long = label(format!("truncated {}", brief(truncation.records)));
             let between = long.bounds().x >= from && long.bounds().right() + 6.0 <= to;
             if between {
@@ -203,7 +207,11 @@ impl Face {
         labels.push(last);
         let line = y + 14.0;
         if let Some(watermark) = watermark.filter(|_| line + 4.0 <= self.rect.bottom()) {
-            let tone = if watermark.counts { Tone::Ok } else { Tone::Faint };
+            let tone = if watermark.counts {
+                LabelTone::Ok
+            } else {
+                LabelTone::Faint
+            };
             let label = Label::new(watermark.x, line, 9.5, tone, format!("HW {}", replica.high_watermark))
                 .mono()
                 .middle()
@@ -221,7 +229,7 @@ impl Face {
 /// visible, or without space.
 fn behind(first: &Label, beyond: [Option<u64>; 2], right: f64) -> Option<Label> {
     let said = |number: u64| format!("−{}", brief(number));
-    let label = |text: String| first.clone().text(text).tone(Tone::Soft).of(Aside::Commits);
+    let label = |text: String| first.clone().text(text).tone(LabelTone::Soft).of(Aside::Commits);
     let both = match beyond {
         [Some(committed), Some(position)] if committed != position => {
             Some(label(format!("{}/{}", said(committed), said(position))))

@@ -5,7 +5,7 @@ use partitura_engine::base::{BrokerId, KeyId};
 use partitura_engine::observe::{ConsumerView, View};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Step {
+pub enum FocusStep {
     Up,
     Down,
     Left,
@@ -16,16 +16,16 @@ pub enum Step {
     Last,
 }
 
-impl Step {
+impl FocusStep {
     /// The step for a `KeyboardEvent.key`.
-    pub fn from_key(key: &str) -> Option<Step> {
+    pub fn from_key(key: &str) -> Option<FocusStep> {
         Some(match key {
-            "ArrowUp" => Step::Up,
-            "ArrowDown" => Step::Down,
-            "ArrowLeft" => Step::Left,
-            "ArrowRight" => Step::Right,
-            "Home" => Step::First,
-            "End" => Step::Last,
+            "ArrowUp" => FocusStep::Up,
+            "ArrowDown" => FocusStep::Down,
+            "ArrowLeft" => FocusStep::Left,
+            "ArrowRight" => FocusStep::Right,
+            "Home" => FocusStep::First,
+            "End" => FocusStep::Last,
             _ => return None,
         })
     }
@@ -78,20 +78,20 @@ pub fn is_there(view: &View, target: Target) -> bool {
 }
 
 /// The thing that gets the focus after a step. At an edge, the focus stays.
-pub fn next(view: &View, from: Target, step: Step) -> Target {
+pub fn next(view: &View, from: Target, step: FocusStep) -> Target {
     let things = things(view);
     let place = things.iter().find(|(_, thing)| *thing == from).map(|(place, _)| *place);
     let (row, column) = place.unwrap_or_default();
     let is_ahead = |((r, c), thing): &&((i64, i64), Target)| match step {
-        Step::Up => *c == column && *r < row && *thing != from,
-        Step::Down => *c == column && *r > row && *thing != from,
-        Step::Left => *r == row && *c < column && *thing != from,
-        Step::Right => *r == row && *c > column && *thing != from,
-        Step::First | Step::Last => *r == row,
+        FocusStep::Up => *c == column && *r < row && *thing != from,
+        FocusStep::Down => *c == column && *r > row && *thing != from,
+        FocusStep::Left => *r == row && *c < column && *thing != from,
+        FocusStep::Right => *r == row && *c > column && *thing != from,
+        FocusStep::First | FocusStep::Last => *r == row,
     };
     let distance = |((r, c), _): &&((i64, i64), Target)| match step {
-        Step::First => *c,
-        Step::Last => -c,
+        FocusStep::First => *c,
+        FocusStep::Last => -c,
         _ => (r - row).abs() + (c - column).abs(),
     };
     let nearest = things.iter().filter(is_ahead).min_by_key(distance);
@@ -170,7 +170,7 @@ mod tests {
     use super::*;
     use partitura_engine::base::BrokerId;
 
-    fn walk(view: &View, from: Target, steps: &[Step]) -> Target {
+    fn walk(view: &View, from: Target, steps: &[FocusStep]) -> Target {
         steps.iter().fold(from, |at, step| next(view, at, *step))
     }
 
@@ -179,23 +179,29 @@ mod tests {
         let view = sample::view(4, 3, 3, 3);
         let start = first(&view);
         assert_eq!(start, Target::Partition(0));
-        assert_eq!(next(&view, start, Step::Right), Target::Replica(0, BrokerId(1)));
+        assert_eq!(next(&view, start, FocusStep::Right), Target::Replica(0, BrokerId(1)));
         assert_eq!(
-            walk(&view, start, &[Step::Right, Step::Up]),
+            walk(&view, start, &[FocusStep::Right, FocusStep::Up]),
             Target::Broker(BrokerId(1))
         );
-        assert_eq!(next(&view, start, Step::Last), Target::Consumer(1));
-        assert_eq!(walk(&view, start, &[Step::Last, Step::Up]), Target::Group);
+        assert_eq!(next(&view, start, FocusStep::Last), Target::Consumer(1));
+        assert_eq!(walk(&view, start, &[FocusStep::Last, FocusStep::Up]), Target::Group);
         assert_eq!(
             walk(
                 &view,
                 start,
-                &[Step::Right, Step::Down, Step::Down, Step::Down, Step::Down]
+                &[
+                    FocusStep::Right,
+                    FocusStep::Down,
+                    FocusStep::Down,
+                    FocusStep::Down,
+                    FocusStep::Down
+                ]
             ),
             Target::Producers
         );
         assert_eq!(
-            next(&view, start, Step::Up),
+            next(&view, start, FocusStep::Up),
             start,
             "above the first row's name is nothing"
         );
@@ -205,11 +211,11 @@ mod tests {
     fn a_place_without_a_replica_is_skipped() {
         let view = sample::view(4, 4, 2, 1);
         assert_eq!(
-            next(&view, Target::Partition(2), Step::Right),
+            next(&view, Target::Partition(2), FocusStep::Right),
             Target::Replica(2, BrokerId(3))
         );
         assert_eq!(
-            next(&view, Target::Replica(2, BrokerId(3)), Step::Right),
+            next(&view, Target::Replica(2, BrokerId(3)), FocusStep::Right),
             Target::Consumer(2)
         );
     }
@@ -220,7 +226,7 @@ mod tests {
         let mut reached = vec![first(&view)];
         let mut i = 0;
         while let Some(at) = reached.get(i).copied() {
-            for step in [Step::Up, Step::Down, Step::Left, Step::Right] {
+            for step in [FocusStep::Up, FocusStep::Down, FocusStep::Left, FocusStep::Right] {
                 let next = next(&view, at, step);
                 if !reached.contains(&next) {
                     assert!(is_there(&view, next), "{next:?}");

@@ -258,7 +258,7 @@ impl Crowns {
 
 /// A quadratic curve from one cell to another; `pull` is its control point.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Way {
+pub struct FlightCurve {
     pub from: Point,
     pub pull: Point,
     pub to: Point,
@@ -266,12 +266,12 @@ pub struct Way {
 
 impl CrownFlight {
     /// The path in that layout; `None` if one of the cells is gone.
-    pub fn way(&self, layout: &Layout) -> Option<Way> {
+    pub fn way(&self, layout: &Layout) -> Option<FlightCurve> {
         let place = |broker| layout.cell(self.partition, broker).map(|cell| cell.rect.centre());
         let (from, to) = (place(self.from)?, place(self.to)?);
         let sag = (from.distance(to) * 0.22).clamp(16.0, 70.0).min(layout.grid.pitch);
         let pull = Point::new((from.x + to.x) / 2.0, (from.y + to.y) / 2.0 + 2.0 * sag);
-        Some(Way { from, pull, to })
+        Some(FlightCurve { from, pull, to })
     }
 
     /// Progress from 0 to 1, and opacity from 1 to 0.
@@ -283,7 +283,7 @@ impl CrownFlight {
     }
 }
 
-impl Way {
+impl FlightCurve {
     /// The point at `t`, from 0 to 1.
     pub fn at(&self, t: f64) -> Point {
         let mix = |from: f64, pull: f64, to: f64| {

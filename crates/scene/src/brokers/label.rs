@@ -6,7 +6,7 @@ use partitura_engine::setup::decimal::thousands;
 
 /// The colour of a text. The words say the same.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Tone {
+pub enum LabelTone {
     Ink,
     Soft,
     Faint,
@@ -16,7 +16,7 @@ pub enum Tone {
     Focus,
 }
 
-impl Tone {
+impl LabelTone {
     pub fn class(self) -> &'static str {
         ["ink", "soft", "faint", "ok", "warn", "bad", "focus"][self as usize]
     }
@@ -38,7 +38,7 @@ pub struct Label {
     pub at: Point,
     pub text: String,
     pub size: f64,
-    pub tone: Tone,
+    pub tone: LabelTone,
     pub align: Align,
     pub strong: bool,
     /// In the fixed-width font, for figures and settings.
@@ -58,7 +58,7 @@ macro_rules! setters {
 }
 
 impl Label {
-    pub fn new(x: f64, y: f64, size: f64, tone: Tone, text: impl Into<String>) -> Self {
+    pub fn new(x: f64, y: f64, size: f64, tone: LabelTone, text: impl Into<String>) -> Self {
         Self {
             at: Point::new(x, y),
             text: text.into(),
@@ -74,7 +74,7 @@ impl Label {
     setters! {
         text(text: impl Into<String>) => text = text.into();
         size(size: f64) => size = size;
-        tone(tone: Tone) => tone = tone;
+        tone(tone: LabelTone) => tone = tone;
         strong() => strong = true;
         strong_if(strong: bool) => strong = strong;
         mono() => mono = true;
@@ -149,16 +149,16 @@ pub struct Badge {
 
 partitura_run::table! {
     /// What a badge reports, as a CSS class and a colour.
-    pub enum Kind: (&'static str, Tone) {
+    pub enum Kind: (&'static str, LabelTone) {
         /// The active controller.
-        Active = ("active", Tone::Focus),
+        Active = ("active", LabelTone::Focus),
         /// A controller that is not active.
-        Standby = ("standby", Tone::Focus),
+        Standby = ("standby", LabelTone::Focus),
         /// The group coordinator.
-        Office = ("office", Tone::Focus),
-        Bad = ("wrong", Tone::Bad),
-        Warn = ("warned", Tone::Warn),
-        Quiet = ("quiet", Tone::Soft),
+        Office = ("office", LabelTone::Focus),
+        Bad = ("wrong", LabelTone::Bad),
+        Warn = ("warned", LabelTone::Warn),
+        Quiet = ("quiet", LabelTone::Soft),
     }
 }
 
@@ -183,7 +183,7 @@ impl Badge {
 
     /// Width of the frame around that word.
     pub fn width(word: &str) -> f64 {
-        Label::new(0.0, 0.0, Self::SIZE, Tone::Ink, word).width() + 2.0 * Self::PAD
+        Label::new(0.0, 0.0, Self::SIZE, LabelTone::Ink, word).width() + 2.0 * Self::PAD
     }
 }
 
@@ -213,7 +213,7 @@ mod tests {
 
     #[test]
     fn a_text_that_does_not_fit_ends_in_an_ellipsis() {
-        let label = |text: &str| Label::new(0.0, 0.0, 10.0, Tone::Ink, text).mono();
+        let label = |text: &str| Label::new(0.0, 0.0, 10.0, LabelTone::Ink, text).mono();
         assert_eq!(label("coordinator").fit(100.0).text, "coordinator");
         assert_eq!(label("coordinator").fit(31.0).text, "coor…");
         assert_eq!(label("coordinator").fit(2.0).text, "");

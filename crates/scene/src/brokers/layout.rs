@@ -1,16 +1,16 @@
 //! Turns a view into rectangles, lines and labels. It is pure, so tests can ask for places without a browser.
 
-use super::cells::{Cell, Seen};
+use super::cells::{ReplicaCell, ReplicaInCluster};
 use super::columns::{BrokerHead, Quorum};
 use super::consumer_box::ConsumerBox;
 use super::consumers::{self, GroupHead};
 use super::focus::Target;
 use super::geometry::{Point, Rect};
 use super::grid::{Counts, Detail, Grid};
-use super::label::{Label, Tone};
-use super::rows::{Row, RowHead};
+use super::label::{Label, LabelTone};
+use super::rows::{RowFacts, RowHead};
 use super::standing::Standing;
-use super::strip::Strip;
+use super::strip::ProducerStrip;
 use crate::palette::Palette;
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{Drain, ReplicaView, View};
@@ -43,13 +43,13 @@ pub struct Layout {
     pub quorum: Quorum,
     pub rows: Vec<RowHead>,
     pub columns: Vec<BrokerHead>,
-    pub cells: Vec<Cell>,
+    pub cells: Vec<ReplicaCell>,
     /// Centres of places without a replica.
     pub blanks: Vec<Point>,
     pub group: GroupHead,
     pub consumers: Vec<ConsumerBox>,
-    pub strip: Strip,
-    pub lanes: Vec<Lane>,
+    pub strip: ProducerStrip,
+    pub lanes: Vec<FlightLane>,
 }
 
 impl Captions {
@@ -79,7 +79,7 @@ impl Layout {
         let rows = view.partitions.iter().enumerate();
         let rows = rows
             .map(|(row, partition)| {
-                let seen = Row {
+                let seen = RowFacts {
                     ids: &view.broker_ids,
                     partition,
                     drain: captions.drain(partition.index),
@@ -96,7 +96,7 @@ impl Layout {
             .map(|(broker, rect)| BrokerHead::new(broker, view, &grid, *rect))
             .collect();
         let cell = |replica| cell(view, replica, &grid, palette);
-        let cells: Vec<Cell> = view.replicas.iter().filter_map(cell).collect();
+        let cells: Vec<ReplicaCell> = view.replicas.iter().filter_map(cell).collect();
         let (group, consumers) = consumers::place(view, captions, &grid);
         Self {
             notes: notes(view, &grid),
@@ -107,7 +107,7 @@ impl Layout {
             cells,
             group,
             consumers,
-            strip: Strip::new(view, captions, &grid),
+            strip: ProducerStrip::new(view, captions, &grid),
             lanes: lanes(&grid),
             grid,
             scale,
@@ -162,14 +162,14 @@ impl Layout {
         self.find(target).map(|(_, title)| title)
     }
 
-    pub fn cell(&self, partition: u16, broker: BrokerId) -> Option<&Cell> {
+    pub fn cell(&self, partition: u16, broker: BrokerId) -> Option<&ReplicaCell> {
         self.cells
             .iter()
             .find(|cell| cell.partition == partition && cell.broker == broker)
     }
 
     /// The cell with the crown.
-    pub fn leader(&self, partition: u16) -> Option<&Cell> {
+    pub fn leader(&self, partition: u16) -> Option<&ReplicaCell> {
         self.cells
             .iter()
             .find(|cell| cell.partition == partition && cell.role.has_crown())
@@ -199,12 +199,12 @@ fn zoomed(counts: Counts, space: (f64, f64)) -> (Grid, f64) {
     (plain, 1.0)
 }
 
-fn cell(view: &View, replica: &ReplicaView, grid: &Grid, palette: &Palette) -> Option<Cell> {
+fn cell(view: &View, replica: &ReplicaView, grid: &Grid, palette: &Palette) -> Option<ReplicaCell> {
     let row = view.partitions.iter().position(|row| row.index == replica.partition)?;
     let column = view.brokers.iter().position(|broker| broker.id == replica.broker)?;
     let partition = &view.partitions[row];
     let leads = |other: &&ReplicaView| other.partition == replica.partition && Some(other.broker) == partition.leader;
-    let seen = Seen {
+    let seen = ReplicaInCluster {
         ids: &view.broker_ids,
         replica,
         partition,
@@ -214,10 +214,10 @@ fn cell(view: &View, replica: &ReplicaView, grid: &Grid, palette: &Palette) -> O
         limited: grid.limited,
         now_us: view.now_us,
     };
-    Some(Cell::new(&seen, grid, grid.cell(row, column), palette))
+    Some(ReplicaCell::new(&seen, grid, grid.cell(row, column), palette))
 }
 
-fn high_watermark(cell: &Cell, detail: Detail) -> Rect {
+fn high_watermark(cell: &ReplicaCell, detail: Detail) -> Rect {
     let Some(line) = cell.watermark else { return cell.rect };
     let bottom = if detail == Detail::Full {
         cell.rect.bottom() - 4.0
@@ -230,7 +230,7 @@ fn high_watermark(cell: &Cell, detail: Detail) -> Rect {
 
 /// A line along which records travel.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Lane {
+pub struct FlightLane {
     /// Left end.
     pub from: Point,
     pub length: f64,
@@ -256,7 +256,7 @@ pub(super) fn blanks(view: &View, grid: &Grid) -> Vec<Point> {
     blanks
 }
 
-pub(super) fn lanes(grid: &Grid) -> Vec<Lane> {
+pub(super) fn lanes(grid: &Grid) -> Vec<FlightLane> {
     let mut lanes = Vec::with_capacity(2 * grid.rows);
     let (Some(first), Some(last)) = (grid.columns.first(), grid.columns.last()) else {
         return lanes;
@@ -267,7 +267,7 @@ pub(super) fn lanes(grid: &Grid) -> Vec<Lane> {
         let (left, right) = (grid.trunk() + if row == 0 { 8.0 } else { 0.0 }, grid.descent());
         let middle = grid.row_top(row) + (grid.cell_height() / 2.0).round();
         let bend = (grid.detail >= Detail::Medium).then_some(Point::new(grid.group.x, middle));
-        lanes.push(Lane {
+        lanes.push(FlightLane {
             from: Point::new(left, outer),
             length: right - left,
             inner: false,
@@ -275,7 +275,7 @@ pub(super) fn lanes(grid: &Grid) -> Vec<Lane> {
         });
         if grid.detail >= Detail::Medium && grid.columns.len() > 1 {
             let (left, right) = (first.centre().x, last.centre().x);
-            lanes.push(Lane {
+            lanes.push(FlightLane {
                 from: Point::new(left, inner),
                 length: right - left,
                 inner: true,
@@ -294,11 +294,11 @@ pub(super) fn notes(view: &View, grid: &Grid) -> Vec<Label> {
         // Without an active controller, this place has the message about that.
         if view.active_controller.is_some() || view.controllers.is_empty() {
             let text = "brokers hold the copies";
-            notes.push(Label::new(left, columns, 11.0, Tone::Faint, text));
+            notes.push(Label::new(left, columns, 11.0, LabelTone::Faint, text));
         }
         let width = left - grid.heads.0 - 8.0;
-        notes.push(Label::new(grid.heads.0, rows, 11.0, Tone::Faint, "partitions keep").fit(width));
-        notes.push(Label::new(grid.heads.0, rows + 16.0, 11.0, Tone::Faint, "records in order").fit(width));
+        notes.push(Label::new(grid.heads.0, rows, 11.0, LabelTone::Faint, "partitions keep").fit(width));
+        notes.push(Label::new(grid.heads.0, rows + 16.0, 11.0, LabelTone::Faint, "records in order").fit(width));
     }
     if grid.columns.is_empty() || view.partitions.is_empty() {
         let text = if grid.columns.is_empty() {
@@ -310,7 +310,7 @@ pub(super) fn notes(view: &View, grid: &Grid) -> Vec<Label> {
             left + 8.0,
             grid.top + grid.pitch / 2.0,
             13.0,
-            Tone::Soft,
+            LabelTone::Soft,
             text,
         ));
     }

@@ -1,6 +1,6 @@
 //! The state of a consumer, in words and signs.
 
-use super::label::Tone;
+use super::label::LabelTone;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::ConsumerView;
 use partitura_engine::sim::ProcessState;
@@ -107,11 +107,11 @@ impl Member {
         self.look().3
     }
 
-    pub fn tone(self) -> Tone {
+    pub fn tone(self) -> LabelTone {
         match self {
-            Member::Crashed => Tone::Bad,
-            Member::Closed | Member::Well => Tone::Soft,
-            _ => Tone::Warn,
+            Member::Crashed => LabelTone::Bad,
+            Member::Closed | Member::Well => LabelTone::Soft,
+            _ => LabelTone::Warn,
         }
     }
 

@@ -4,7 +4,7 @@ use super::aside::Aside;
 use super::drains;
 use super::geometry::{Point, Rect};
 use super::grid::{Detail, Grid};
-use super::label::{Badge, Kind, Label, Tone, grouped, seconds};
+use super::label::{Badge, Kind, Label, LabelTone, grouped, seconds};
 use super::metrics::{Metric, metrics};
 use super::warmth::{HeatBar, Warmth, load};
 use crate::palette::{Colour, Palette};
@@ -43,7 +43,7 @@ pub struct RowHeat {
 }
 
 /// What the head of a row is made from.
-pub struct Row<'v> {
+pub struct RowFacts<'v> {
     pub ids: &'v BrokerIds,
     pub partition: &'v PartitionView,
     /// When its lag is gone.
@@ -56,7 +56,7 @@ pub struct Row<'v> {
     pub now_us: Micros,
 }
 
-impl Row<'_> {
+impl RowFacts<'_> {
     /// Whether its load has a place. A row without a leader keeps the place, so that nothing moves.
     fn has_heat(&self) -> bool {
         self.limited && (self.partition.heat_permille.is_some() || self.partition.leader.is_none())
@@ -70,7 +70,7 @@ const WIDE_ENOUGH_FOR_WORD: f64 = 104.0;
 
 impl RowHead {
     /// The bar compares with the share of the busiest row, or with the capacity of the leader.
-    pub fn new(seen: &Row, row: usize, grid: &Grid, palette: &Palette) -> Self {
+    pub fn new(seen: &RowFacts, row: usize, grid: &Grid, palette: &Palette) -> Self {
         let view = seen.partition;
         let (x, w) = grid.heads;
         let rect = Rect::new(x, grid.row_top(row), w, grid.cell_height());
@@ -94,11 +94,11 @@ impl RowHead {
 
     fn name(&self, y: f64, size: f64) -> Label {
         let text = format!("P{}", self.partition);
-        Label::new(self.rect.x, self.rect.y + y, size, Tone::Ink, text).strong()
+        Label::new(self.rect.x, self.rect.y + y, size, LabelTone::Ink, text).strong()
     }
 
     /// Draws the bar of the share or of the load.
-    fn draw_bar(&mut self, seen: &Row, x: f64, y: f64, w: f64, h: f64) {
+    fn draw_bar(&mut self, seen: &RowFacts, x: f64, y: f64, w: f64, h: f64) {
         let track = Rect::new(x, self.rect.y + y, w, h);
         if seen.has_heat() {
             let (bar, label) = (HeatBar::new(track, seen.partition.heat_permille), None);
@@ -110,7 +110,7 @@ impl RowHead {
     }
 
     /// Adds the figure beside the bar: the share, or the load with its word if there is space.
-    fn figure(&mut self, seen: &Row, label: Label, with_word: bool) {
+    fn figure(&mut self, seen: &RowFacts, label: Label, with_word: bool) {
         if let Some(heat) = &mut self.heat {
             let (asked, warmth) = (load(seen.partition.heat_permille), heat.bar.warmth);
             let text = if with_word { format!("load {asked}") } else { asked };
@@ -121,19 +121,19 @@ impl RowHead {
         }
     }
 
-    fn share(&self, seen: &Row, label: Label) -> Label {
+    fn share(&self, seen: &RowFacts, label: Label) -> Label {
         let is_warned = self.hot && !seen.has_heat();
-        let tone = if is_warned { Tone::Warn } else { Tone::Soft };
+        let tone = if is_warned { LabelTone::Warn } else { LabelTone::Soft };
         let text = percent(seen.share_permille);
         label.mono().text(text).tone(tone).strong_if(is_warned)
     }
 
     fn at(&self, x: f64, y: f64, size: f64) -> Label {
-        Label::new(x, self.rect.y + y, size, Tone::Soft, String::new())
+        Label::new(x, self.rect.y + y, size, LabelTone::Soft, String::new())
     }
 
     /// Name; share or load with its bar; keys; what is unusual.
-    fn full(&mut self, seen: &Row, palette: &Palette) {
+    fn full(&mut self, seen: &RowFacts, palette: &Palette) {
         let view = seen.partition;
         let (x, w, rect) = (self.rect.x, self.rect.w, self.rect);
         let (name, narrow) = (self.name(20.0, 17.0), w < 80.0);
@@ -163,22 +163,23 @@ impl RowHead {
         }
         self.labels.push(name);
         self.chips = chips(view, palette, Point::new(x + 8.0, rect.y + 70.0), 8.0, w);
-        let below = |tone: Tone, text: String| {
+        let below = |tone: LabelTone, text: String| {
             let label = Label::new(x, rect.y + (rect.h - 3.0).min(93.0), 11.0, tone, text);
             label.clone().strong().or(label.size(10.0), w + 8.0)
         };
         let unavailable = view.unavailable_since_us.map(|since| seen.now_us.saturating_sub(since));
         if let Some(us) = unavailable.filter(|us| *us >= 100_000 && rect.h >= 90.0 && !taken) {
-            self.labels.push(below(Tone::Bad, format!("no writes {}", seconds(us))));
+            self.labels
+                .push(below(LabelTone::Bad, format!("no writes {}", seconds(us))));
         } else if self.hot && rect.h >= 96.0 && !taken {
-            self.labels.push(below(Tone::Warn, why_hot(view)).of(Aside::Load));
+            self.labels.push(below(LabelTone::Warn, why_hot(view)).of(Aside::Load));
         } else if self.hot && !seen.has_heat() && rect.h < 96.0 && self.badges.is_empty() {
             self.labels.push(word_hot(x + w, rect.y + 20.0).end());
         }
     }
 
     /// Name and figure over the bar; keys and a badge beneath it.
-    fn medium(&mut self, seen: &Row, palette: &Palette) {
+    fn medium(&mut self, seen: &RowFacts, palette: &Palette) {
         let view = seen.partition;
         let (x, w, rect) = (self.rect.x, self.rect.w, self.rect);
         let (name, aside) = (self.name(14.0, 14.0), w >= 80.0);
@@ -212,7 +213,7 @@ impl RowHead {
     }
 
     /// Name, bar and figure in one line.
-    fn line(&mut self, seen: &Row) {
+    fn line(&mut self, seen: &RowFacts) {
         let (x, w, rect) = (self.rect.x, self.rect.w, self.rect);
         let middle = rect.h / 2.0;
         let baseline = middle + 4.0;
@@ -238,13 +239,13 @@ impl RowHead {
     }
 
     /// A bar, and a name where there is space for one.
-    fn strip(&mut self, seen: &Row, row: usize, pitch: f64) {
+    fn strip(&mut self, seen: &RowFacts, row: usize, pitch: f64) {
         let (x, w, rect) = (self.rect.x, self.rect.w, self.rect);
         self.warn(&metrics(seen.partition), rect.y + rect.h / 2.0 + 2.8, 8.0);
         let every = (11.0 / pitch).ceil() as usize;
         if row.is_multiple_of(every) {
             let name = self.name(rect.h / 2.0 + 3.4, 9.5);
-            self.labels.push(name.tone(Tone::Soft).strong_if(false));
+            self.labels.push(name.tone(LabelTone::Soft).strong_if(false));
         }
         let height = (rect.h - 2.0).clamp(2.0, 3.0);
         self.draw_bar(seen, x + 28.0, (rect.h - height) / 2.0, w - 28.0, height);
@@ -260,8 +261,8 @@ impl RowHead {
     /// Where no badge fits: a sign in the margin.
     fn warn(&mut self, counting: &[Metric], y: f64, size: f64) {
         let tone = match counting.first().map(|worst| worst.kind()) {
-            Some(Kind::Bad) => Tone::Bad,
-            Some(Kind::Warn) => Tone::Warn,
+            Some(Kind::Bad) => LabelTone::Bad,
+            Some(Kind::Warn) => LabelTone::Warn,
             _ => return,
         };
         let sign = Label::new(self.rect.x - 8.0, y, size, tone, "!");
@@ -270,7 +271,7 @@ impl RowHead {
 }
 
 fn word_hot(x: f64, y: f64) -> Label {
-    Label::new(x, y, 10.5, Tone::Warn, "hot").strong().of(Aside::Load)
+    Label::new(x, y, 10.5, LabelTone::Warn, "hot").strong().of(Aside::Load)
 }
 
 /// A subject as a dot with its letter. A subject with salted or compound keys is still one dot.
@@ -343,7 +344,7 @@ pub(super) fn why_hot(view: &PartitionView) -> String {
     }
 }
 
-pub(super) fn title(seen: &Row, hot: bool, palette: &Palette) -> String {
+pub(super) fn title(seen: &RowFacts, hot: bool, palette: &Palette) -> String {
     let view = seen.partition;
     let keys: Vec<&str> = view.top.iter().take(4).map(|(key, _)| palette.text(*key)).collect();
     let leader = view.leader.map_or_else(

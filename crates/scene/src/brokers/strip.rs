@@ -2,12 +2,12 @@
 
 use super::geometry::Rect;
 use super::grid::Grid;
-use super::label::{Label, Tone, grouped, seconds};
+use super::label::{Label, LabelTone, grouped, seconds};
 use super::layout::Captions;
 use partitura_engine::observe::View;
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Strip {
+pub struct ProducerStrip {
     pub rect: Rect,
     /// Its name, and who the producers are or what holds them up.
     pub labels: Vec<Label>,
@@ -66,7 +66,7 @@ fn filled(view: &View, captions: &Captions) -> Option<u64> {
     Some((most.saturating_mul(1000) / whole).min(1000))
 }
 
-impl Strip {
+impl ProducerStrip {
     pub fn new(view: &View, captions: &Captions, grid: &Grid) -> Self {
         let rect = grid.strip;
         let in_one = rect.w >= Grid::STRIP_IN_ONE;
@@ -80,7 +80,7 @@ impl Strip {
             return Self::line(rect, captions, &troubles, filled, shown);
         }
         let name_y = rect.y + if in_one { 22.0 } else { 20.0 };
-        let name = Label::new(left, name_y, 12.5, Tone::Ink, "Producers").strong();
+        let name = Label::new(left, name_y, 12.5, LabelTone::Ink, "Producers").strong();
         let mut labels = Vec::with_capacity(2);
         let about_space = (space * 0.42).min(230.0);
         let (x, width, first, step) = if in_one {
@@ -117,7 +117,7 @@ impl Strip {
     /// One line, without the computation. `shown` is how full the buffer is, if that matters.
     fn line(rect: Rect, captions: &Captions, troubles: &[String], filled: Option<u64>, shown: Option<u64>) -> Self {
         let (y, right) = (rect.y + 16.0, rect.right() - 10.0);
-        let name = Label::new(rect.x + 10.0, y, 11.0, Tone::Ink, "Producers").strong();
+        let name = Label::new(rect.x + 10.0, y, 11.0, LabelTone::Ink, "Producers").strong();
         let left = name.bounds().right() + 8.0;
         let end = right - shown.map_or(0.0, |_| rect.w * 0.3);
         Self {
@@ -144,7 +144,11 @@ impl Buffer {
 
     /// The last line of a narrow strip: the bar, with its figure to the right.
     fn beneath(filled: u64, left: f64, right: f64, middle: f64) -> Self {
-        let tone = if filled >= NEARLY_FULL { Tone::Bad } else { Tone::Soft };
+        let tone = if filled >= NEARLY_FULL {
+            LabelTone::Bad
+        } else {
+            LabelTone::Soft
+        };
         let label = Label::new(right, middle + 3.0, 9.0, tone, format!("buffer {}\u{a0}%", filled / 10));
         let longest = 12.0 * 9.0 * 0.58;
         let track = Rect::new(left, middle - 1.5, right - left - longest - 6.0, 3.0);
@@ -153,7 +157,11 @@ impl Buffer {
 
     /// Between the name and the computation: the bar, with its figure to the right.
     fn beside(filled: u64, left: f64, right: f64, baseline: f64) -> Self {
-        let tone = if filled >= NEARLY_FULL { Tone::Bad } else { Tone::Soft };
+        let tone = if filled >= NEARLY_FULL {
+            LabelTone::Bad
+        } else {
+            LabelTone::Soft
+        };
         let label = |text: String| Label::new(right, baseline, 10.5, tone, text).mono().end();
         let figure = format!("{}\u{a0}%", filled / 10);
         let long = label(format!("buffer {figure}"));
@@ -175,9 +183,9 @@ impl Buffer {
 /// Who the producers are, or what holds them up. A long text gets a slightly smaller font, and then loses whole parts.
 fn about(troubles: &[String], captions: &Captions, size: f64, space: f64) -> Label {
     let (text, tone) = if troubles.is_empty() {
-        (captions.producers.clone(), Tone::Soft)
+        (captions.producers.clone(), LabelTone::Soft)
     } else {
-        (troubles.join(" · "), Tone::Warn)
+        (troubles.join(" · "), LabelTone::Warn)
     };
     let mut label = Label::new(0.0, 0.0, size, tone, text);
     label.size = (0.999 * space / label.width() * size).clamp(size - 1.0, size);
@@ -203,7 +211,7 @@ fn computation(captions: &Captions, x: f64, y: f64, width: f64, step: f64) -> Ve
     // A little less than fits, or rounding cuts the last letter.
     let size = (0.999 * space / longest as f64).clamp(SMALLEST, 11.5);
     let label = |(i, line): (usize, &String)| {
-        let tone = if i == last { Tone::Ink } else { Tone::Soft };
+        let tone = if i == last { LabelTone::Ink } else { LabelTone::Soft };
         let label = Label::new(x, y + step * i as f64, size, tone, line.as_str()).mono();
         label.fit(width).strong_if(i == last)
     };

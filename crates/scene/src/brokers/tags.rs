@@ -2,7 +2,7 @@
 
 use super::focus::Target;
 use super::geometry::Rect;
-use super::label::{Label, Tone};
+use super::label::{Label, LabelTone};
 use super::layout::Layout;
 use partitura_engine::base::KeyId;
 
@@ -85,7 +85,7 @@ impl Layout {
 
     /// A label without a ring, centred at `x` as far as there is space.
     fn tag(&self, x: f64, y: f64, text: &str) -> Tag {
-        let label = Label::new(0.0, 0.0, SIZE, Tone::Ink, text).strong().middle();
+        let label = Label::new(0.0, 0.0, SIZE, LabelTone::Ink, text).strong().middle();
         let width = label.width() + 14.0;
         let most = (self.grid.size.0 - width - 2.0).max(2.0);
         let frame = Rect::new((x - width / 2.0).clamp(2.0, most), y.max(2.0), width, HEIGHT);

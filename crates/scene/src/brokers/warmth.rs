@@ -1,22 +1,22 @@
 //! Load in proportion to capacity: in steps, in figures and as a bar. The thresholds are only here.
 
 use super::geometry::Rect;
-use super::label::Tone;
+use super::label::LabelTone;
 use partitura_engine::observe::View;
 
 partitura_run::table! {
     /// Load in proportion to the capacity, as a word, a CSS class and a colour.
     #[derive(PartialOrd, Ord, Default)]
-    pub enum Warmth: (Option<&'static str>, Option<&'static str>, Tone) {
+    pub enum Warmth: (Option<&'static str>, Option<&'static str>, LabelTone) {
         /// There is capacity left, or no limit.
         #[default]
-        Cool = (None, None, Tone::Soft),
+        Cool = (None, None, LabelTone::Soft),
         /// From 60 %: a peak can fill it.
-        Warm = (Some("warm"), Some("is-warm"), Tone::Warn),
+        Warm = (Some("warm"), Some("is-warm"), LabelTone::Warn),
         /// From 80 %: work waits now and then.
-        Hot = (Some("hot"), Some("is-hot"), Tone::Warn),
+        Hot = (Some("hot"), Some("is-hot"), LabelTone::Warn),
         /// Above 100 %: work waits longer and longer.
-        Over = (Some("over"), Some("is-over"), Tone::Bad),
+        Over = (Some("over"), Some("is-over"), LabelTone::Bad),
     }
 }
 
@@ -43,7 +43,7 @@ impl Warmth {
         self.row().1
     }
 
-    pub fn tone(self) -> Tone {
+    pub fn tone(self) -> LabelTone {
         self.row().2
     }
 }

@@ -10,23 +10,23 @@ use partitura_engine::sim::Focus;
 
 /// The comparison in sections.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Table {
+pub struct Comparison {
     /// The sections.
-    pub groups: Vec<Group>,
+    pub groups: Vec<ComparedSection>,
 }
 
 /// A section of the table.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Group {
+pub struct ComparedSection {
     /// The text of the heading.
     pub title: &'static str,
     /// The rows.
-    pub rows: Vec<Row>,
+    pub rows: Vec<ComparedRow>,
 }
 
 /// One compared measure.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Row {
+pub struct ComparedRow {
     /// The measure's id.
     pub id: &'static str,
     /// The label of the row.
@@ -34,16 +34,16 @@ pub struct Row {
     /// An explanation of the measure and how it is counted.
     pub about: String,
     /// The value on the left.
-    pub left: Cell,
+    pub left: ComparedValue,
     /// The value on the right.
-    pub right: Cell,
+    pub right: ComparedValue,
     /// The side with the better value, if the difference is clear.
     pub better: Option<Side>,
 }
 
 /// The value of one side.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Cell {
+pub struct ComparedValue {
     /// The number. `None` if the measure has no value in this run.
     pub value: Option<u64>,
     /// The formatted number.
@@ -52,13 +52,13 @@ pub struct Cell {
     pub of: Option<String>,
 }
 
-impl Table {
+impl Comparison {
     /// Compares the current figures of two runs.
     #[must_use]
     pub fn of(left: &Run, right: &Run) -> Self {
         let worlds = [left.focus(), right.focus()];
         let mut readings = worlds.map(Readings::of);
-        let mut groups: Vec<Group> = Vec::new();
+        let mut groups: Vec<ComparedSection> = Vec::new();
         for (measure, compared) in Measure::all().filter_map(|measure| Some((measure, measure.compared?))) {
             let cells = readings
                 .each_mut()
@@ -67,7 +67,7 @@ impl Table {
             let row = row(measure.name, compared.label, &about, compared.better, cells);
             match groups.last_mut().filter(|group| group.title == compared.section) {
                 Some(group) => group.rows.push(row),
-                None => groups.push(Group {
+                None => groups.push(ComparedSection {
                     title: compared.section,
                     rows: vec![row],
                 }),
@@ -82,8 +82,14 @@ impl Table {
     }
 }
 
-fn row(id: &'static str, name: &'static str, about: &str, better: Better, [left, right]: [Cell; 2]) -> Row {
-    Row {
+fn row(
+    id: &'static str,
+    name: &'static str,
+    about: &str,
+    better: Better,
+    [left, right]: [ComparedValue; 2],
+) -> ComparedRow {
+    ComparedRow {
         id,
         name,
         about: about.to_owned(),
@@ -93,8 +99,8 @@ fn row(id: &'static str, name: &'static str, about: &str, better: Better, [left,
     }
 }
 
-fn cell(value: Option<u64>, unit: Unit) -> Cell {
-    Cell {
+fn cell(value: Option<u64>, unit: Unit) -> ComparedValue {
+    ComparedValue {
         value,
         text: value.map_or_else(|| "–".to_owned(), |n| with_unit(n, unit)),
         of: None,
@@ -102,10 +108,10 @@ fn cell(value: Option<u64>, unit: Unit) -> Cell {
 }
 
 /// The key with the most records out of order in each run.
-fn worst(worlds: [Focus; 2]) -> Row {
+fn worst(worlds: [Focus; 2]) -> ComparedRow {
     let cells = worlds.map(|world| {
         let worst = most(world, |world, key| world.reads().about(key).out_of_order);
-        Cell {
+        ComparedValue {
             of: worst.map(|(key, _)| world.dictionary().key_text(key).to_string()),
             ..cell(Some(worst.map_or(0, |(_, count)| count)), Unit::Count)
         }
@@ -115,7 +121,7 @@ fn worst(worlds: [Focus; 2]) -> Row {
 }
 
 /// Number of partitions that a total for the left run's busiest key must read.
-fn reads(worlds: [Focus; 2]) -> Row {
+fn reads(worlds: [Focus; 2]) -> ComparedRow {
     const ABOUT: &str = "Partitions with records about the busiest key. To add them up, all of these must be read.";
     let busiest = most(worlds[0], |world, key| world.writes().about(key).sent);
     let key = busiest.map(|(key, _)| &**worlds[0].dictionary().key_text(key));
@@ -130,7 +136,7 @@ fn reads(worlds: [Focus; 2]) -> Row {
 }
 
 /// The keys and records whose partition differs from the left run.
-fn moves(moved: Moved) -> [Row; 2] {
+fn moves(moved: Moved) -> [ComparedRow; 2] {
     let count = |id, name, about, n| {
         let cells = [None, Some(n)].map(|n| cell(n, Unit::Count));
         row(id, name, about, Better::Neither, cells)
@@ -185,7 +191,7 @@ mod tests {
         run
     }
 
-    fn find<'a>(table: &'a Table, id: &str) -> &'a Row {
+    fn find<'a>(table: &'a Comparison, id: &str) -> &'a ComparedRow {
         let mut rows = table.groups.iter().flat_map(|group| &group.rows);
         rows.find(|row| row.id == id).unwrap_or_else(|| panic!("no row {id}"))
     }
@@ -198,7 +204,7 @@ mod tests {
             ("rate", "400"),
             ("processing.ms", "1"),
         ];
-        let table = Table::of(
+        let table = Comparison::of(
             &run(&[&keys[..], &[("key", "subject")]].concat()),
             &run(&[&keys[..], &[("key", "none"), ("linger.ms", "5")]].concat()),
         );
@@ -215,7 +221,7 @@ mod tests {
     #[test]
     fn a_run_compared_with_itself_has_no_better_side() {
         let (left, right) = (run(&[]), run(&[]));
-        let table = Table::of(&left, &right);
+        let table = Comparison::of(&left, &right);
         let rows: Vec<_> = table.groups.iter().flat_map(|group| &group.rows).collect();
         assert_eq!(rows.len(), 32);
         assert!(rows.iter().all(|row| row.better.is_none()));
@@ -229,7 +235,7 @@ mod tests {
         let (left, mut right) = (run(&settings), run(&settings));
         right.act(Command::AddPartitions(8)).unwrap();
         right.advance_to(6_500_000, || true);
-        let table = Table::of(&left, &right);
+        let table = Comparison::of(&left, &right);
         let skew = find(&table, "skew");
         assert!(skew.right.value > skew.left.value.map(|left| left * 3 / 2), "{skew:?}");
     }
@@ -242,7 +248,7 @@ mod tests {
             run.advance_to(run.now() + 500_000, || true);
         }
         let lag = run.focus().view().partitions.iter().map(|row| row.lag).sum();
-        let table = Table::of(&run, &run);
+        let table = Comparison::of(&run, &run);
         assert_eq!(find(&table, "lag").left.value, Some(lag));
     }
 

@@ -1,10 +1,10 @@
 //! The chart: lanes over time, bands for rebalances, and the axis.
 
-use super::lanes::{Lane, of_members, of_partitions};
-use super::scene::{Past, Told};
+use super::lanes::{ChartLane, of_members, of_partitions};
+use super::scene::{ExplainedRebalance, Past};
 use partitura_engine::base::{EventId, Micros};
 use partitura_run::format::{lasted, short_moment};
-use partitura_run::view_id::Reading;
+use partitura_run::view_id::ChartLanes;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Chart {
@@ -17,9 +17,9 @@ pub struct Chart {
     pub axis: Axis,
     /// Places and texts of the time axis.
     pub ticks: Vec<(f64, String)>,
-    pub lanes: Vec<Lane>,
+    pub lanes: Vec<ChartLane>,
     /// The oldest first.
-    pub bands: Vec<Band>,
+    pub bands: Vec<RebalanceBand>,
 }
 
 /// Width of the lane names, in a wide and in a narrow chart.
@@ -32,7 +32,7 @@ const EDGE: f64 = 18.0;
 const FOOT: f64 = 20.0;
 
 impl Chart {
-    pub fn of(past: &Past, reading: Reading, width: f64) -> Self {
+    pub fn of(past: &Past, reading: ChartLanes, width: f64) -> Self {
         let names = if width < NARROW { NAMES.1 } else { NAMES.0 };
         let (from_us, until_us) = past.window.at(past.now_us);
         let axis = Axis {
@@ -44,8 +44,8 @@ impl Chart {
         };
         let top = f64::from(ROWS) * ROW + 6.0;
         let lanes = match reading {
-            Reading::Members => of_members(past, &axis, top),
-            Reading::Partitions => of_partitions(past, &axis, top),
+            ChartLanes::Members => of_members(past, &axis, top),
+            ChartLanes::Partitions => of_partitions(past, &axis, top),
         };
         let bottom = lanes.last().map_or(top + 40.0, |lane| lane.y + lane.h + 6.0);
         Self {
@@ -106,7 +106,7 @@ impl Axis {
 
 /// A rebalance, or several that are too short to show apart.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Band {
+pub struct RebalanceBand {
     pub x: f64,
     /// At least [`NARROWEST`].
     pub w: f64,
@@ -118,13 +118,13 @@ pub struct Band {
     pub is_open: bool,
     /// Number of rebalances.
     pub count: u32,
-    pub label: Option<Label>,
+    pub label: Option<RebalanceLabel>,
     pub title: String,
 }
 
 /// Two lines above a band.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Label {
+pub struct RebalanceLabel {
     pub x: f64,
     pub w: f64,
     /// Whether the band is at its right end.
@@ -147,8 +147,8 @@ const LETTER: f64 = 5.9;
 const AROUND: f64 = 12.0;
 
 /// The visible bands, the oldest first. The newest ones get their labels first.
-pub fn bands(past: &Past, axis: &Axis) -> Vec<Band> {
-    let mut bands: Vec<(Band, &Told)> = Vec::new();
+pub fn bands(past: &Past, axis: &Axis) -> Vec<RebalanceBand> {
+    let mut bands: Vec<(RebalanceBand, &ExplainedRebalance)> = Vec::new();
     for told in &past.rebalances {
         let one = &told.rebalance;
         let until = one.until_us.unwrap_or(past.now_us);
@@ -164,7 +164,7 @@ pub fn bands(past: &Past, axis: &Axis) -> Vec<Band> {
             *of = told;
             continue;
         }
-        let band = Band {
+        let band = RebalanceBand {
             x: from,
             w,
             reason: one.reason,
@@ -185,7 +185,13 @@ pub fn bands(past: &Past, axis: &Axis) -> Vec<Band> {
 }
 
 /// The label, in the lowest row with space beside the labels that are there.
-fn label(band: &Band, told: &Told, past: &Past, axis: &Axis, taken: &mut [f64; ROWS as usize]) -> Option<Label> {
+fn label(
+    band: &RebalanceBand,
+    told: &ExplainedRebalance,
+    past: &Past,
+    axis: &Axis,
+    taken: &mut [f64; ROWS as usize],
+) -> Option<RebalanceLabel> {
     let (short, long) = first_line(band, told, past);
     let wide = |text: &str| text.chars().count() as f64 * LETTER + AROUND;
     let full = wide(&long).max(wide(&told.why));
@@ -205,7 +211,7 @@ fn label(band: &Band, told: &Told, past: &Past, axis: &Axis, taken: &mut [f64; R
         let row = (0..taken.len()).find(free);
         if let (Some(row), true) = (row, x >= axis.x0) {
             taken[row] = x;
-            return Some(Label {
+            return Some(RebalanceLabel {
                 x,
                 w,
                 is_left,
@@ -219,7 +225,7 @@ fn label(band: &Band, told: &Told, past: &Past, axis: &Axis, taken: &mut [f64; R
 }
 
 /// The short form, and the one with all figures.
-fn first_line(band: &Band, told: &Told, past: &Past) -> (String, String) {
+fn first_line(band: &RebalanceBand, told: &ExplainedRebalance, past: &Past) -> (String, String) {
     let one = &told.rebalance;
     // The classic protocol knows the new generation only when all members have joined.
     let short = match one.until_us {
@@ -235,7 +241,7 @@ fn first_line(band: &Band, told: &Told, past: &Past) -> (String, String) {
     (short, long)
 }
 
-fn title(band: &Band, told: &Told, past: &Past) -> String {
+fn title(band: &RebalanceBand, told: &ExplainedRebalance, past: &Past) -> String {
     format!("{} · {}. Why?", first_line(band, told, past).1, told.why)
 }
 

@@ -9,7 +9,7 @@ use partitura_run::Run;
 use partitura_run::format::{counted, grouped, lasted};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Figure {
+pub struct GroupFigure {
     /// For tests.
     pub id: &'static str,
     pub name: &'static str,
@@ -19,8 +19,8 @@ pub struct Figure {
     pub is_bad: bool,
 }
 
-fn figure(id: &'static str, name: &'static str, value: impl Into<String>, note: impl Into<String>) -> Figure {
-    Figure {
+fn figure(id: &'static str, name: &'static str, value: impl Into<String>, note: impl Into<String>) -> GroupFigure {
+    GroupFigure {
         id,
         name,
         value: value.into(),
@@ -38,7 +38,7 @@ pub fn figures(
     run: &Run,
     places: &[(PartitionId, String)],
     now: Micros,
-) -> Vec<Figure> {
+) -> Vec<GroupFigure> {
     let is_modern = group.protocol == "consumer";
     let state = if group.state.is_empty() { UNKNOWN } else { group.state };
     let members = counted(group.members.into(), "member");
@@ -79,7 +79,7 @@ pub fn figures(
 }
 
 /// The cost of the rebalances.
-fn costs(history: &GroupHistory, places: &[(PartitionId, String)], now: Micros) -> [Figure; 3] {
+fn costs(history: &GroupHistory, places: &[(PartitionId, String)], now: Micros) -> [GroupFigure; 3] {
     let mut going_us = history.rebalancing_us;
     if let Some(last) = history.rebalances().next_back().filter(|last| last.until_us.is_none()) {
         going_us += now - last.from_us;
@@ -105,7 +105,7 @@ fn none_or(us: Micros) -> String {
 }
 
 /// With an eager assignor, all members stop; with a cooperative one, hardly any.
-fn stopped(history: &GroupHistory, now: Micros) -> Figure {
+fn stopped(history: &GroupHistory, now: Micros) -> GroupFigure {
     const NAME: &str = "Last rebalance";
     let Some(last) = history.rebalances().next_back() else {
         return figure("stopped", NAME, UNKNOWN, "");
@@ -119,7 +119,7 @@ fn stopped(history: &GroupHistory, now: Micros) -> Figure {
         0 => "no waiting".to_owned(),
         us => format!("for up to {}", lasted(us)),
     };
-    Figure {
+    GroupFigure {
         is_bad: stops.stopped > 0,
         ..figure("stopped", NAME, value, note)
     }

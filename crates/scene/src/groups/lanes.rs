@@ -7,7 +7,7 @@ use partitura_engine::trace::{MemberDoes, Span, SpanEnd};
 use partitura_run::format::lasted;
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Lane {
+pub struct ChartLane {
     /// For tests: `c4`, `P2`.
     pub id: String,
     pub consumer: Option<u8>,
@@ -91,7 +91,7 @@ fn fits(text: &str, width: f64, height: f64) -> bool {
 }
 
 /// `top` is the upper edge of the first lane.
-pub fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<Lane> {
+pub fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
     let height = bar_height(past.rows.len());
     let mut y = top;
     let lane = |person: &Person| {
@@ -112,7 +112,7 @@ pub fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<Lane> {
         notes.extend(person.instance.clone());
         notes.push(person.state.clone());
         let h = (ABOVE_BARS + f64::from(rows) * (height + 2.0)).max(NAME + 12.0 * (notes.len() as f64 - 1.0));
-        let lane = Lane {
+        let lane = ChartLane {
             id: format!("c{}", person.consumer),
             consumer: Some(person.consumer),
             title: format!("consumer {}", person.consumer),
@@ -132,7 +132,7 @@ pub fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<Lane> {
 }
 
 /// `top` is the upper edge of the first lane.
-pub fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<Lane> {
+pub fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
     let height = bar_height(past.places.len()).max(10.0);
     let mut y = top;
     let lane = |(partition, name): &(PartitionId, String)| {
@@ -154,7 +154,7 @@ pub fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<Lane> {
             row(&mut bars, spans.iter().copied(), axis, (at, height), ink);
         }
         let h = rows.len().max(1) as f64 * (height + 2.0) - 2.0;
-        let lane = Lane {
+        let lane = ChartLane {
             id: name.clone(),
             consumer: None,
             title: name.clone(),

@@ -1,7 +1,7 @@
 //! The view of the groups: who owns which partition over time, why each rebalance happened and what it cost, and the
 //! assignment as Kafka's own tools print it.
 //!
-//! [`Scene`] is the data of the view at one moment. [`chart`] turns the history into lanes, bars and bands; the views
+//! [`GroupsScene`] is the data of the view at one moment. [`chart`] turns the history into lanes, bars and bands; the views
 //! show them.
 
 pub mod chart;
@@ -10,4 +10,4 @@ pub mod head;
 pub mod lanes;
 pub mod scene;
 
-pub use scene::Scene;
+pub use scene::GroupsScene;

@@ -1,7 +1,7 @@
 //! The data of the view at one moment.
 
 use super::described::{self, Printed};
-use super::head::{self, Figure, Rival, rivals};
+use super::head::{self, GroupFigure, Rival, rivals};
 use super::lanes::state;
 use crate::brokers::consumer_box::number;
 use crate::brokers::member::Member;
@@ -10,16 +10,16 @@ use partitura_engine::observe::{ConsumerView, GroupView, View};
 use partitura_engine::trace::{GroupHistory, MemberDoes, Rebalance, Span, SpanEnd, Spell, Style};
 use partitura_run::Run;
 use partitura_run::account::reason::Reasons;
-use partitura_run::view_id::{Reading, Window};
+use partitura_run::view_id::{ChartLanes, ChartWindow};
 use partitura_run::why::Words;
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Scene {
+pub struct GroupsScene {
     pub group: String,
     /// Names and states.
     pub groups: Vec<(String, &'static str)>,
-    pub figures: Vec<Figure>,
-    pub reading: Reading,
+    pub figures: Vec<GroupFigure>,
+    pub reading: ChartLanes,
     pub past: Past,
     /// `None` for a group that reads another topic.
     pub offsets: Option<Printed>,
@@ -31,9 +31,9 @@ pub struct Scene {
     pub rivals: Vec<Rival>,
 }
 
-impl Scene {
+impl GroupsScene {
     /// `view` is that of the shown group.
-    pub fn of(run: &Run, view: &View, reading: Reading, window: Window) -> Self {
+    pub fn of(run: &Run, view: &View, reading: ChartLanes, window: ChartWindow) -> Self {
         let (world, group) = (run.focus(), &view.group);
         let (topic, trace) = (&world.topic().name, world.trace());
         let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));
@@ -126,7 +126,7 @@ pub struct Person {
 
 /// A rebalance with its reason.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Told {
+pub struct ExplainedRebalance {
     pub rebalance: Rebalance,
     pub why: String,
 }
@@ -135,7 +135,7 @@ pub struct Told {
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Past {
     pub now_us: Micros,
-    pub window: Window,
+    pub window: ChartWindow,
     /// Whether generations are epochs (KIP-848).
     pub is_modern: bool,
     /// By number.
@@ -149,7 +149,7 @@ pub struct Past {
     /// The states of each member in order, including times without a process.
     pub spells: Vec<Spell>,
     /// The oldest first.
-    pub rebalances: Vec<Told>,
+    pub rebalances: Vec<ExplainedRebalance>,
 }
 
 impl Past {
@@ -158,7 +158,7 @@ impl Past {
         history: &GroupHistory,
         reasons: &Reasons,
         now_us: Micros,
-        window: Window,
+        window: ChartWindow,
         people: Vec<Person>,
         called: impl Fn(PartitionId) -> String,
     ) -> Self {
@@ -194,7 +194,7 @@ impl Past {
             spans,
             spells: spells(history, now_us, from_us),
             rebalances: seen
-                .map(|one| Told {
+                .map(|one| ExplainedRebalance {
                     rebalance: *one,
                     why: reasons.words(one.reason),
                 })

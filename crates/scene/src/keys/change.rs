@@ -1,6 +1,6 @@
 //! Another number of partitions: which keys move, and what that breaks.
 
-use super::figures::Tile;
+use super::figures::KeyTile;
 use super::words::{part, percent};
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_keys::{KeyAt, Keys, moved};
@@ -8,7 +8,7 @@ use partitura_run::format::{counted, grouped};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct MoveRow {
-    pub tile: Tile,
+    pub tile: KeyTile,
     pub text: String,
     pub share: String,
     /// From and to.
@@ -17,7 +17,7 @@ pub struct MoveRow {
 
 /// The effect of another number of partitions.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Change {
+pub struct PartitionCountChange {
     /// `3 of 12 keys`
     pub keys: String,
     pub keys_part: String,
@@ -34,7 +34,7 @@ const LISTED: usize = 8;
 const LOOKED_AT: usize = 400;
 
 /// What happens to the keys when a topic with `from` partitions gets `to`.
-pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyAt, usize) -> Tile) -> Change {
+pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyAt, usize) -> KeyTile) -> PartitionCountChange {
     let moved = moved(keys, from, to);
     let all = keys.len() as u64;
     let total = keys.total().weight.max(1);
@@ -53,7 +53,7 @@ pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyAt, usize) -> Ti
     let keys_permille = (u128::from(moved.keys) * 1000)
         .checked_div(u128::from(all))
         .unwrap_or(0) as u32;
-    Change {
+    PartitionCountChange {
         keys: format!("{} of {}", grouped(moved.keys), counted(all, "key")),
         keys_part: part(keys_permille, moved.keys > 0),
         load_part: part(moved.weight_permille, moved.tally.weight > 0),
@@ -107,8 +107,8 @@ mod tests {
         Keys::weighted(names.iter().map(|name| (name.as_str(), ONE)))
     }
 
-    fn of(from: u32, to: u32) -> Change {
-        change(&users(1000), from, to, &|_, rank| Tile::of_rank(rank))
+    fn of(from: u32, to: u32) -> PartitionCountChange {
+        change(&users(1000), from, to, &|_, rank| KeyTile::of_rank(rank))
     }
 
     #[test]

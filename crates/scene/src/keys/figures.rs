@@ -8,13 +8,13 @@ use partitura_run::format::counted;
 
 /// Letters and colour of a key.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Tile {
+pub struct KeyTile {
     pub letters: String,
     /// The CSS class of its colour.
     pub class: &'static str,
 }
 
-impl Tile {
+impl KeyTile {
     /// Of a key of the run.
     pub fn of(palette: &Palette, key: KeyId) -> Self {
         Self {
@@ -63,7 +63,7 @@ impl Heat {
 }
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Row {
+pub struct PartitionLoad {
     /// Of the load.
     pub share: String,
     /// Its share over a fair one: `×1.73`.
@@ -73,12 +73,12 @@ pub struct Row {
     pub bar: u64,
     pub keys: u64,
     /// The heaviest keys.
-    pub tiles: Vec<(Tile, String)>,
+    pub tiles: Vec<(KeyTile, String)>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct TopKey {
-    pub tile: Tile,
+    pub tile: KeyTile,
     pub text: String,
     pub share: String,
     /// Length of its bar in percent.
@@ -88,8 +88,8 @@ pub struct TopKey {
 
 /// A load on a number of partitions.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Figures {
-    pub rows: Vec<Row>,
+pub struct LoadFigures {
+    pub rows: Vec<PartitionLoad>,
     /// Place of a fair share on the bars, in percent.
     pub fair_at: u64,
     pub fair: String,
@@ -113,7 +113,7 @@ const PLACED: usize = 400;
 const NAMED: usize = 6;
 
 /// `tile` is the sign of a key, given its place and its rank.
-pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> Tile) -> Figures {
+pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> KeyTile) -> LoadFigures {
     let shares = shares(keys, partitions);
     let Skew {
         max_over_mean_permille,
@@ -125,7 +125,7 @@ pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> Tile
     // The longest bar is that of the busiest partition, or of twice a fair share if that is more.
     let count = u128::from(partitions.max(1));
     let full = most.max(2 * total / count).max(1);
-    let mut rows: Vec<Row> = partitions_of.map(|share| row(share, total, count, full)).collect();
+    let mut rows: Vec<PartitionLoad> = partitions_of.map(|share| row(share, total, count, full)).collect();
     let top = keys.top(PLACED);
     for (rank, at) in top.iter().enumerate() {
         let place = keys.partition(*at, partitions) as usize;
@@ -145,7 +145,7 @@ pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> Tile
         }
     };
     let busiest = shares.busiest().filter(|(_, share)| share.tally.weight > 0);
-    Figures {
+    LoadFigures {
         rows,
         fair_at: (total * 100 / count / full) as u64,
         fair: percent((1000 / count) as u64),
@@ -167,12 +167,12 @@ pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> Tile
     }
 }
 
-fn row(share: &partitura_keys::PartitionShare, total: u128, count: u128, full: u128) -> Row {
+fn row(share: &partitura_keys::PartitionShare, total: u128, count: u128, full: u128) -> PartitionLoad {
     let weight = share.tally.weight;
     let over = (weight * 1000 * count / total) as u64;
     let mut over_text = String::from("×");
     over_text.push_str(&ratio(over));
-    Row {
+    PartitionLoad {
         share: words::part(share.permille, weight > 0),
         over: over_text,
         heat: Heat::of(over),
@@ -187,9 +187,9 @@ mod tests {
     use super::*;
     use partitura_keys::ONE;
 
-    fn of(list: &[(&str, u128)], partitions: u32) -> Figures {
+    fn of(list: &[(&str, u128)], partitions: u32) -> LoadFigures {
         let keys = Keys::weighted(list.iter().map(|(key, weight)| (*key, weight * ONE)));
-        figures(&keys, partitions, &|_, rank| Tile::of_rank(rank))
+        figures(&keys, partitions, &|_, rank| KeyTile::of_rank(rank))
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The load of the open run: its keys with their weights.
 
-use super::figures::Tile;
+use super::figures::KeyTile;
 use crate::palette::Palette;
 use partitura_engine::base::KeyId;
 use partitura_engine::setup::Setting;
@@ -27,7 +27,7 @@ pub struct RunLoad {
     pub partitions: u32,
     pub keys: Keys,
     /// Colour and letter of each key.
-    pub tiles: Vec<Tile>,
+    pub tiles: Vec<KeyTile>,
     /// The setting `keys`.
     pub distribution: String,
     /// A difference between this run and what the view shows.
@@ -66,7 +66,7 @@ impl RunLoad {
         let texts = made_for.keys.iter().map(|key| palette.text(*key));
         Self {
             keys: Keys::weighted(texts.zip(weights)),
-            tiles: made_for.keys.iter().map(|key| Tile::of(palette, *key)).collect(),
+            tiles: made_for.keys.iter().map(|key| KeyTile::of(palette, *key)).collect(),
             partitions: made_for.partitions,
             note: note(&key, &partitioner),
             distribution,

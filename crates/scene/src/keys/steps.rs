@@ -6,7 +6,7 @@ use partitura_run::format::grouped;
 
 /// A step of the computation.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Line {
+pub struct HashStep {
     pub what: String,
     pub value: String,
     /// The title of the part that begins here.
@@ -17,12 +17,12 @@ pub struct Line {
 const MOST_WORDS: usize = 16;
 
 /// All steps for that key and number of partitions.
-pub fn lines(key: &[u8], partitions: u32) -> Vec<Line> {
+pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
     let steps = Murmur2Steps::of(key, partitions);
     let mut lines = Vec::new();
     let mut part = |title: &str, of: &[(&str, String)]| {
         for (place, (what, value)) in of.iter().enumerate() {
-            lines.push(Line {
+            lines.push(HashStep {
                 what: (*what).to_owned(),
                 value: value.clone(),
                 title: (place == 0).then(|| title.to_owned()),

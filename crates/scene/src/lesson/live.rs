@@ -6,16 +6,16 @@ use partitura_engine::sim::ProcessState;
 
 /// The picture of one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Picture {
+pub struct LivePicture {
     /// Number of each broker, and whether it runs.
     pub brokers: Vec<(u8, bool)>,
     /// For each partition, its copies in the order of the brokers.
-    pub partitions: Vec<Vec<Copy>>,
+    pub partitions: Vec<Vec<LiveCopy>>,
 }
 
 /// One copy of a partition.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Copy {
+pub struct LiveCopy {
     /// Whether it leads, and its broker runs.
     pub leads: bool,
     /// Whether its broker runs.
@@ -27,7 +27,7 @@ pub struct Copy {
 /// Most records of a copy.
 const RECORDS: usize = 6;
 
-impl Picture {
+impl LivePicture {
     /// The picture of that view.
     pub fn of(view: &View, palette: &Palette) -> Self {
         let runs = |id, broker: &BrokerView| broker.id == id && broker.process == ProcessState::Running;
@@ -35,11 +35,13 @@ impl Picture {
         let copy = |partition: u16, broker| {
             let is_here = |replica: &&ReplicaView| (replica.partition, replica.broker) == (partition, broker);
             let replica = view.replicas.iter().find(is_here);
-            let Some(replica) = replica else { return Copy::default() };
+            let Some(replica) = replica else {
+                return LiveCopy::default();
+            };
             let last = &replica.last[replica.last.len().saturating_sub(RECORDS)..];
             let row = view.partitions.iter().find(|row| row.index == partition);
             let leader = row.and_then(|row| row.leader);
-            Copy {
+            LiveCopy {
                 leads: leader == Some(broker) && lives(broker),
                 lives: lives(broker),
                 records: last
@@ -71,7 +73,7 @@ mod tests {
         let mut leaders = |at_us| {
             world.run_until(at_us);
             let palette = Palette::new(world.dictionary(), world.first().known_keys());
-            let picture = Picture::of(&world.first().view(), &palette);
+            let picture = LivePicture::of(&world.first().view(), &palette);
             picture
                 .partitions
                 .iter()

@@ -3,14 +3,14 @@
 use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, question_of};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Next {
+pub struct NextLesson {
     pub id: &'static str,
     pub question: &'static str,
 }
 
 /// The lesson after that one; `None` after the last one and after a file. Before an interview, only the most frequent
 /// questions follow each other.
-pub fn next_after(id: &str, before_interview: bool) -> Option<Next> {
+pub fn next_after(id: &str, before_interview: bool) -> Option<NextLesson> {
     let all: Vec<&'static str> = if before_interview && BEFORE_AN_INTERVIEW.contains(&id) {
         BEFORE_AN_INTERVIEW.into()
     } else {
@@ -18,7 +18,7 @@ pub fn next_after(id: &str, before_interview: bool) -> Option<Next> {
     };
     let place = all.iter().position(|known| *known == id)?;
     let id = *all.get(place + 1)?;
-    question_of(id).map(|question| Next { id, question })
+    question_of(id).map(|question| NextLesson { id, question })
 }
 
 /// The place among the questions before an interview: the second of nine.

@@ -1,6 +1,6 @@
 //! The transactions in a strip: a bracket from the first record of each to its marker.
 
-use super::strip::{Content, Strip};
+use super::strip::{ColumnContent, LogStrip};
 use partitura_engine::base::{Offset, ProducerId};
 use partitura_engine::log::Log;
 use std::ops::Range;
@@ -50,7 +50,7 @@ pub struct Bracket {
 }
 
 /// The brackets, by their first columns. `decided` has the producers whose coordinators are sending markers.
-pub fn of(strip: &Strip, log: &Log, decided: &[ProducerId]) -> Vec<Bracket> {
+pub fn of(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> Vec<Bracket> {
     let (mut brackets, mut unended): (Vec<Bracket>, Vec<usize>) = Default::default();
     for (place, column) in strip.columns.iter().enumerate() {
         let Some(producer) = column.transaction else { continue };
@@ -73,7 +73,7 @@ pub fn of(strip: &Strip, log: &Log, decided: &[ProducerId]) -> Vec<Bracket> {
             brackets.len() - 1
         });
         brackets[own].columns.end = place + 1;
-        if let Content::Marker { commit } = column.content {
+        if let ColumnContent::Marker { commit } = column.content {
             brackets[own].outcome = if commit { Outcome::Committed } else { Outcome::Aborted };
             unended.retain(|other| *other != own);
         }

@@ -1,6 +1,6 @@
 //! What retention and the cleaner will do to a log, in words.
 
-use super::strip::Frame;
+use super::strip::SegmentFrame;
 use partitura_engine::base::Micros;
 use partitura_engine::log::{Breach, Cleanable, LogConfig};
 use partitura_engine::observe::Unit;
@@ -78,7 +78,7 @@ impl<'a> Cleanup<'a> {
     }
 
     /// The CSS class of a frame, and its state in a few words.
-    pub fn state(&self, frame: &Frame) -> (&'static str, String) {
+    pub fn state(&self, frame: &SegmentFrame) -> (&'static str, String) {
         let log = self.replica.log();
         let (place, compacts) = (frame.segments.start, log.config().cleanup.compact);
         let segment = &log.segments()[place];

@@ -1,6 +1,6 @@
 //! The files of a log: its segments with their two indexes.
 
-use super::strip::Strip;
+use super::strip::LogStrip;
 use partitura_engine::log::Log;
 use partitura_engine::observe::Unit;
 use partitura_run::format::{grouped, moment, with_unit};
@@ -16,7 +16,7 @@ pub const HEADS: [&str; 4] = [
 ];
 
 /// A line below [`HEADS`] for each segment with a frame of its own.
-pub fn of(log: &Log, strip: &Strip) -> Vec<[String; 4]> {
+pub fn of(log: &Log, strip: &LogStrip) -> Vec<[String; 4]> {
     let single = strip.frames.iter().filter(|frame| frame.segments.len() == 1);
     let line = |place: usize| {
         let (segment, indexes) = (&log.segments()[place], log.indexes(place));

@@ -1,7 +1,7 @@
 //! The view *Log* shows the inside of partitions: segments, what retention and compaction do to them, transactions with
 //! their markers, and what each group gets to read.
 //!
-//! [`Scene`] holds the data of one moment. Its size is bounded, however long the logs are. The views render it.
+//! [`LogScene`] holds the data of one moment. Its size is bounded, however long the logs are. The views render it.
 
 pub mod brackets;
 pub mod cleanup;
@@ -11,4 +11,4 @@ pub mod scene;
 pub mod strip;
 pub mod writers;
 
-pub use scene::Scene;
+pub use scene::LogScene;

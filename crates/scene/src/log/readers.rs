@@ -1,7 +1,7 @@
 //! What a group has got of a partition.
 
 use super::brackets::Outcome;
-use super::strip::{Content, Strip};
+use super::strip::{ColumnContent, LogStrip};
 use partitura_engine::base::PartitionId;
 use partitura_engine::log::Log;
 use partitura_engine::observe::View;
@@ -29,7 +29,7 @@ pub struct Reader {
 
 impl Reader {
     /// `None` for a group that has no consumers and has never committed.
-    pub fn of(focus: Focus, view: &View, id: PartitionId, (strip, log): (&Strip, &Log)) -> Option<Self> {
+    pub fn of(focus: Focus, view: &View, id: PartitionId, (strip, log): (&LogStrip, &Log)) -> Option<Self> {
         let group = view.groups.iter().find(|group| group.id == focus.group().name())?;
         let own = group.partitions.iter().find(|own| own.partition == id.index)?;
         let mut members = view
@@ -49,7 +49,7 @@ impl Reader {
             let column = &strip.columns[*place];
             let offset = column.offsets.start;
             let is_aborted = |producer| Outcome::at(log, producer, offset) == Outcome::Aborted;
-            matches!(column.content, Content::Record { .. })
+            matches!(column.content, ColumnContent::Record { .. })
                 && focus.has_handled(id, offset)
                 && !(hides && column.transaction.is_some_and(is_aborted))
         };

@@ -3,7 +3,7 @@
 use super::brackets::{self, Bracket, Outcome};
 use super::cleanup::{Cleanup, policy};
 use super::readers::Reader;
-use super::strip::{COLUMNS, Strip, describe};
+use super::strip::{COLUMNS, LogStrip, describe};
 use super::writers::{self, Writer};
 use crate::brokers::{Tagged, Target};
 use crate::lesson::points::Pointed;
@@ -21,11 +21,11 @@ const PARTITIONS: usize = 8;
 const READERS: usize = 3;
 
 /// The copy of a partition whose files are shown.
-pub type Opened = (PartitionId, BrokerId);
+pub type OpenedCopy = (PartitionId, BrokerId);
 
 /// The content of the view.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Scene {
+pub struct LogScene {
     pub topics: Vec<Topic>,
     pub transactions: Vec<Writer>,
     /// The label of the open step for a writer, or for all producers.
@@ -41,7 +41,7 @@ pub struct Topic {
     pub policy: String,
     /// Whether those are Kafka's defaults.
     pub is_usual: bool,
-    pub copies: Vec<Copy>,
+    pub copies: Vec<LogCopy>,
     /// Number of partitions for which there is no space.
     pub hidden: usize,
     /// The applications that turn its records into those of another topic.
@@ -50,12 +50,12 @@ pub struct Topic {
 
 /// One replica's log.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Copy {
-    pub id: Opened,
+pub struct LogCopy {
+    pub id: OpenedCopy,
     /// Its broker and its role.
     pub place: String,
     pub is_down: bool,
-    pub strip: Strip,
+    pub strip: LogStrip,
     /// For each frame of the strip: its CSS class, and its state in words.
     pub states: Vec<(&'static str, String)>,
     /// For each column: the outcome of its transaction.
@@ -77,20 +77,20 @@ pub struct Copy {
     /// Empty unless it is opened.
     pub files: Vec<[String; 4]>,
     /// The labels of the open step: for a column, for a group, or for the whole copy.
-    pub tags: Vec<(Place, String)>,
+    pub tags: Vec<(CopyPlace, String)>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Place {
+pub enum CopyPlace {
     Copy,
     Column(usize),
-    /// By its place in [`Copy::readers`].
+    /// By its place in [`LogCopy::readers`].
     Reader(usize),
 }
 
-impl Scene {
+impl LogScene {
     /// The open step of a lesson points at parts of the topic in `shown`.
-    pub fn of(shown: Focus, palette: &Palette, pointed: &Pointed, opened: Option<Opened>) -> Self {
+    pub fn of(shown: Focus, palette: &Palette, pointed: &Pointed, opened: Option<OpenedCopy>) -> Self {
         let all: usize = shown.topics().map(|topic| usize::from(topic.partition_count())).sum();
         let is_shown = |topic: &Focus| topic.topic().name == shown.topic().name;
         let topics: Vec<Focus> = shown
@@ -149,7 +149,7 @@ struct Reading<'a> {
     view: &'a View,
     palette: &'a Palette,
     pointed: &'a Pointed,
-    opened: Option<Opened>,
+    opened: Option<OpenedCopy>,
 }
 
 impl Reading<'_> {
@@ -196,10 +196,10 @@ impl Reading<'_> {
         }
     }
 
-    fn copy(&self, (id, broker): Opened, is_read: bool) -> Option<Copy> {
+    fn copy(&self, (id, broker): OpenedCopy, is_read: bool) -> Option<LogCopy> {
         let (world, replica) = (self.world, self.world.replica_at(broker, id)?);
         let (log, committed, tasks) = (replica.log(), replica.high_watermark(), world.next_log_tasks(broker));
-        let strip = Strip::of(log, &|record| {
+        let strip = LogStrip::of(log, &|record| {
             describe(
                 record,
                 self.palette,
@@ -231,7 +231,7 @@ impl Reading<'_> {
             Some(_) if replica.is_leader() => "leader",
             Some(_) => "follower",
         };
-        Some(Copy {
+        Some(LogCopy {
             id: (id, broker),
             place: format!("broker {} · {role}", self.view.broker_ids.of(broker)),
             is_down: tasks.is_none(),
@@ -274,14 +274,20 @@ impl Reading<'_> {
         })
     }
 
-    fn tags(&self, (id, broker): Opened, is_read: bool, strip: &Strip, readers: &[Reader]) -> Vec<(Place, String)> {
+    fn tags(
+        &self,
+        (id, broker): OpenedCopy,
+        is_read: bool,
+        strip: &LogStrip,
+        readers: &[Reader],
+    ) -> Vec<(CopyPlace, String)> {
         let things = self.pointed.labels.iter().filter_map(|(tagged, label)| {
             let place = match *tagged {
-                Tagged::Thing(Target::Replica(index, of)) if (index, of) == (id.index, broker) => Place::Copy,
+                Tagged::Thing(Target::Replica(index, of)) if (index, of) == (id.index, broker) => CopyPlace::Copy,
                 Tagged::Thing(Target::Partition(index) | Target::Leader(index)) if index == id.index && is_read => {
-                    Place::Copy
+                    CopyPlace::Copy
                 }
-                Tagged::Thing(Target::Group) if id.index == 0 => Place::Reader(
+                Tagged::Thing(Target::Group) if id.index == 0 => CopyPlace::Reader(
                     readers
                         .iter()
                         .position(|reader| reader.group == self.world.group().name())?,
@@ -295,8 +301,8 @@ impl Reading<'_> {
             .offsets
             .iter()
             .filter(|(index, ..)| *index == id.index && is_read);
-        let offsets =
-            offsets.filter_map(|(_, offset, label)| Some((Place::Column(strip.place_of(*offset)?), label.clone()?)));
+        let offsets = offsets
+            .filter_map(|(_, offset, label)| Some((CopyPlace::Column(strip.place_of(*offset)?), label.clone()?)));
         things.chain(offsets).collect()
     }
 }

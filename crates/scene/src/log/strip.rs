@@ -18,10 +18,10 @@ const SEARCHED: u64 = 256;
 
 /// One column.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Column {
+pub struct StripColumn {
     /// Empty for a column that only fills its frame.
     pub offsets: Range<Offset>,
-    pub content: Content,
+    pub content: ColumnContent,
     /// The producer whose transaction it belongs to.
     pub transaction: Option<ProducerId>,
     /// The first offset of its batch.
@@ -30,7 +30,7 @@ pub struct Column {
 
 /// What a column shows.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Content {
+pub enum ColumnContent {
     /// `text` has the key and the value.
     Record {
         letter: String,
@@ -52,22 +52,22 @@ pub enum Content {
 
 /// The columns of one or more segments. Without segments, it stands for those that are deleted.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Frame {
+pub struct SegmentFrame {
     /// Places in [`Log::segments`].
     pub segments: Range<usize>,
     pub columns: Range<usize>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Strip {
-    pub columns: Vec<Column>,
-    pub frames: Vec<Frame>,
+pub struct LogStrip {
+    pub columns: Vec<StripColumn>,
+    pub frames: Vec<SegmentFrame>,
 }
 
 /// Turns a record into the content of its column.
-pub type Describe<'a> = &'a dyn Fn(&partitura_engine::log::Record) -> Content;
+pub type Describe<'a> = &'a dyn Fn(&partitura_engine::log::Record) -> ColumnContent;
 
-impl Strip {
+impl LogStrip {
     pub fn of(log: &Log, describe: Describe) -> Self {
         let count = log.segments().len();
         let mut groups: Vec<Range<usize>> = (0..count).map(|place| place..place + 1).collect();
@@ -83,15 +83,15 @@ impl Strip {
         let mut parts = Vec::new();
         for segments in groups.into_iter().rev() {
             let mut columns = match segments.len() {
-                0 => vec![column(0..first, Content::Deleted)],
+                0 => vec![column(0..first, ColumnContent::Deleted)],
                 1 => last_columns(log, segments.start, NARROWEST + spare, describe),
                 _ => vec![column(
                     log.segments()[segments.start].base..log.segment_end(segments.end - 1),
-                    Content::More,
+                    ColumnContent::More,
                 )],
             };
             let end = columns.last().map_or(log.end(), |last| last.offsets.end);
-            columns.resize(columns.len().max(NARROWEST), column(end..end, Content::Nothing));
+            columns.resize(columns.len().max(NARROWEST), column(end..end, ColumnContent::Nothing));
             spare -= columns.len() - NARROWEST;
             parts.push((segments, columns));
         }
@@ -99,7 +99,7 @@ impl Strip {
         for (segments, columns) in parts.into_iter().rev() {
             let from = strip.columns.len();
             strip.columns.extend(columns);
-            strip.frames.push(Frame {
+            strip.frames.push(SegmentFrame {
                 segments,
                 columns: from..strip.columns.len(),
             });
@@ -109,7 +109,7 @@ impl Strip {
 
     /// The number of columns that end at or before an offset, which is the place of a line in front of that offset.
     pub fn border(&self, offset: Offset) -> usize {
-        let is_before = |column: &Column| !column.offsets.is_empty() && column.offsets.end <= offset;
+        let is_before = |column: &StripColumn| !column.offsets.is_empty() && column.offsets.end <= offset;
         self.columns.iter().rposition(is_before).map_or(0, |place| place + 1)
     }
 
@@ -130,9 +130,9 @@ impl Strip {
 }
 
 /// The content of a record's column.
-pub fn describe(record: &partitura_engine::log::Record, palette: &Palette, value: Option<&str>) -> Content {
+pub fn describe(record: &partitura_engine::log::Record, palette: &Palette, value: Option<&str>) -> ColumnContent {
     let value = value.map_or_else(|| format!("update {}", record.sequence), str::to_owned);
-    Content::Record {
+    ColumnContent::Record {
         letter: palette.label(record.subject).to_owned(),
         colour: palette.colour(record.subject).class(),
         text: format!("{}: {value}", palette.text(record.subject)),
@@ -140,8 +140,8 @@ pub fn describe(record: &partitura_engine::log::Record, palette: &Palette, value
     }
 }
 
-fn column(offsets: Range<Offset>, content: Content) -> Column {
-    Column {
+fn column(offsets: Range<Offset>, content: ColumnContent) -> StripColumn {
+    StripColumn {
         offsets,
         content,
         transaction: None,
@@ -150,7 +150,7 @@ fn column(offsets: Range<Offset>, content: Content) -> Column {
 }
 
 /// The last columns of a segment, at most `most`. The first one stands for all offsets that do not fit.
-fn last_columns(log: &Log, place: usize, most: usize, describe: Describe) -> Vec<Column> {
+fn last_columns(log: &Log, place: usize, most: usize, describe: Describe) -> Vec<StripColumn> {
     let (base, end) = (log.segments()[place].base, log.segment_end(place));
     let from = base.max(end.saturating_sub(SEARCHED));
     let (mut columns, mut next) = (Vec::new(), from);
@@ -158,11 +158,11 @@ fn last_columns(log: &Log, place: usize, most: usize, describe: Describe) -> Vec
         for (offset, content) in contents(entry, from, describe) {
             add_gap(&mut columns, next..offset);
             let content = if offset < log.start() {
-                Content::Deleted
+                ColumnContent::Deleted
             } else {
                 content
             };
-            columns.push(Column {
+            columns.push(StripColumn {
                 offsets: offset..offset + 1,
                 content,
                 transaction: entry.batch.transaction(),
@@ -174,27 +174,31 @@ fn last_columns(log: &Log, place: usize, most: usize, describe: Describe) -> Vec
     add_gap(&mut columns, next..end);
     if from > base || columns.len() > most {
         columns.drain(..columns.len().saturating_sub(most - 1));
-        columns.insert(0, column(base..columns[0].offsets.start, Content::More));
+        columns.insert(0, column(base..columns[0].offsets.start, ColumnContent::More));
     }
     columns
 }
 
 /// The records of a batch from an offset on, or its marker.
-fn contents<'a>(entry: &'a LogEntry, from: Offset, describe: Describe<'a>) -> impl Iterator<Item = (Offset, Content)> {
+fn contents<'a>(
+    entry: &'a LogEntry,
+    from: Offset,
+    describe: Describe<'a>,
+) -> impl Iterator<Item = (Offset, ColumnContent)> {
     let marker = entry
         .batch
         .marker()
-        .map(|marker| (entry.base_offset, Content::Marker { commit: marker.commit }));
+        .map(|marker| (entry.base_offset, ColumnContent::Marker { commit: marker.commit }));
     let records = entry.records().skip(entry.place_of(from));
     records
         .map(move |(offset, record)| (offset, describe(record)))
         .chain(marker)
 }
 
-fn add_gap(columns: &mut Vec<Column>, offsets: Range<Offset>) {
+fn add_gap(columns: &mut Vec<StripColumn>, offsets: Range<Offset>) {
     if offsets.end - offsets.start > SINGLE_GAPS {
-        columns.push(column(offsets, Content::Gap));
+        columns.push(column(offsets, ColumnContent::Gap));
     } else {
-        columns.extend(offsets.map(|offset| column(offset..offset + 1, Content::Gap)));
+        columns.extend(offsets.map(|offset| column(offset..offset + 1, ColumnContent::Gap)));
     }
 }

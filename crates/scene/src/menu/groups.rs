@@ -1,6 +1,6 @@
 //! Menus of consumers and groups: process faults, calls by the application, and administrative commands.
 
-use super::{Does, Entry, Menu, Sub, act, entry};
+use super::{Entry, Menu, MenuAction, Submenu, act, entry};
 use crate::brokers::Target;
 use crate::brokers::consumer_box::number;
 use crate::brokers::label::{brief, grouped};
@@ -32,7 +32,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &View, world: Focus) -> Option<Men
             Some(id) => format!("It keeps group.instance.id {id}. Within session.timeout.ms it is the same member."),
             None => "It joins as a new member, and the group rebalances.".to_owned(),
         };
-        entry("Start again", note, Does::Act(fault(ProcessFault::Start)))
+        entry("Start again", note, MenuAction::Act(fault(ProcessFault::Start)))
     } else {
         act(fault(ProcessFault::Crash)).also("Other consumers read again what it has not committed.")
     };
@@ -45,12 +45,20 @@ pub(super) fn consumer_menu(wanted: u8, view: &View, world: Focus) -> Option<Men
         act(fault(ProcessFault::Resume))
     } else {
         let note = "The whole process stops. After session.timeout.ms the group removes it.";
-        entry("Pause (no heartbeats)", note, Does::Act(fault(ProcessFault::Pause)))
+        entry(
+            "Pause (no heartbeats)",
+            note,
+            MenuAction::Act(fault(ProcessFault::Pause)),
+        )
     };
     let unable = |entry: Entry| entry.unless(paused, PAUSED).unless(gone, NOT_RUNNING);
     let mut entries = vec![
         first,
-        unable(entry("Leave cleanly", leave, Does::Act(fault(ProcessFault::Stop)))),
+        unable(entry(
+            "Leave cleanly",
+            leave,
+            MenuAction::Act(fault(ProcessFault::Stop)),
+        )),
         pause.unless(gone, NOT_RUNNING),
         unable(act(Command::Stall {
             consumer: wanted,
@@ -60,9 +68,11 @@ pub(super) fn consumer_menu(wanted: u8, view: &View, world: Focus) -> Option<Men
     ];
     let note = "seek(): it continues at another offset. Its next commit stores that.";
     let nothing = consumer.owned.is_empty();
-    entries
-        .push(unable(entry("Seek…", note, Does::More(Sub::Seek(wanted)))).unless(nothing && !gone, "No partitions."));
-    let events = Does::Events(Target::Consumer(wanted));
+    entries.push(
+        unable(entry("Seek…", note, MenuAction::More(Submenu::Seek(wanted))))
+            .unless(nothing && !gone, "No partitions."),
+    );
+    let events = MenuAction::Events(Target::Consumer(wanted));
     entries.push(entry("Show events", "What happened at this consumer.", events));
     Some(Menu {
         title: format!("Consumer {wanted}"),
@@ -100,7 +110,7 @@ pub(super) fn seek_menu(consumer: u8, view: &View) -> Option<Menu> {
         entries.push(entry(
             format!("Ten records back in P{partition}"),
             format!("seek(P{partition}, {}): it processes them again.", grouped(offset)),
-            Does::Act(seek(SeekTo::Offset { partition, offset })),
+            MenuAction::Act(seek(SeekTo::Offset { partition, offset })),
         ));
     }
     Some(Menu {
@@ -123,12 +133,12 @@ pub(super) fn group_menu(view: &View, world: Focus) -> Menu {
         entry(
             format!("Show {}", other.id),
             standing(other),
-            Does::ShowGroup(other.id.clone()),
+            MenuAction::ShowGroup(other.id.clone()),
         )
     }));
     let members = |consumers| match *group.id == *world.group().consumer.group {
-        true => Does::Act(Command::Consumers(consumers)),
-        false => Does::Act(Command::Group {
+        true => MenuAction::Act(Command::Consumers(consumers)),
+        false => MenuAction::Act(Command::Group {
             group: group.id.clone(),
             consumers,
         }),
@@ -159,7 +169,7 @@ pub(super) fn group_menu(view: &View, world: Focus) -> Menu {
         entry(
             "Reset offsets…",
             "kafka-consumer-groups --reset-offsets: earliest, latest, a time or an offset.",
-            Does::More(Sub::Reset),
+            MenuAction::More(Submenu::Reset),
         ),
         act(Command::DeleteGroup {
             group: group.id.clone(),
@@ -168,7 +178,7 @@ pub(super) fn group_menu(view: &View, world: Focus) -> Menu {
         entry(
             "Show events",
             "What happened in the group.",
-            Does::Events(Target::Group),
+            MenuAction::Events(Target::Group),
         ),
     ]);
     Menu {
@@ -193,7 +203,7 @@ fn new_group(setup: &Setup) -> Entry {
     const NAMES: [&str; 6] = ["billing", "audit", "search", "alerts", "reports", "archive"];
     let free = NAMES.into_iter().find(|name| !setup.has_group_called(name));
     let name = free.map_or_else(|| setup.spare_group_name("more"), str::to_owned);
-    let act = Does::Act(Command::Group {
+    let act = MenuAction::Act(Command::Group {
         group: name.clone(),
         consumers: 1,
     });
@@ -238,7 +248,7 @@ fn skip(row: &PartitionView, view: &View) -> Option<Entry> {
 
 fn reset(view: &View, title: &str, note: String, to: ResetTo) -> Entry {
     let group = view.group.id.clone();
-    let act = Does::Act(Command::ResetOffsets { group, to });
+    let act = MenuAction::Act(Command::ResetOffsets { group, to });
     entry(title, note, act).unless(view.group.members > 0, HAS_MEMBERS_TOO)
 }
 
@@ -300,13 +310,13 @@ mod tests {
     fn offsets_can_be_reset_only_while_the_group_is_empty() {
         let world = world();
         let mut view = world.first().view();
-        let menu = more(Sub::Reset, &view).expect("a menu");
+        let menu = more(Submenu::Reset, &view).expect("a menu");
         assert_eq!(menu.entries[0].refused, Some(HAS_MEMBERS));
         assert!(menu.entries.iter().all(|entry| entry.refused.is_some()));
         view.group.members = 0;
-        let menu = more(Sub::Reset, &view).expect("a menu");
+        let menu = more(Submenu::Reset, &view).expect("a menu");
         assert_eq!(labels(&menu)[..2], [("To earliest", true), ("To latest", true)]);
-        let Does::Act(Command::ResetOffsets { group, to }) = &menu.entries[2].does else {
+        let MenuAction::Act(Command::ResetOffsets { group, to }) = &menu.entries[2].does else {
             panic!("a reset")
         };
         assert_eq!(
@@ -320,10 +330,10 @@ mod tests {
         let world = world();
         let view = world.first().view();
         let menu = menu_of(Target::Group, &view, world.first()).expect("a menu");
-        let acts: Vec<&Does> = menu.entries.iter().map(|entry| &entry.does).collect();
-        assert_eq!(*acts[0], Does::Act(Command::Consumers(4)));
-        assert_eq!(*acts[1], Does::Act(Command::Consumers(2)));
-        assert_eq!(*acts[2], Does::Act(Command::Consumers(0)));
+        let acts: Vec<&MenuAction> = menu.entries.iter().map(|entry| &entry.does).collect();
+        assert_eq!(*acts[0], MenuAction::Act(Command::Consumers(4)));
+        assert_eq!(*acts[1], MenuAction::Act(Command::Consumers(2)));
+        assert_eq!(*acts[2], MenuAction::Act(Command::Consumers(0)));
         assert_eq!(menu.entries[3].label, "Add group billing");
     }
 }

@@ -36,12 +36,12 @@ pub struct Entry {
     /// The heading above the entry, if it starts a section.
     pub heading: Option<&'static str>,
     /// The action that the page carries out.
-    pub does: Does,
+    pub does: MenuAction,
 }
 
 /// The action of an entry.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Does {
+pub enum MenuAction {
     /// Applies a command to the run.
     Act(Command),
     /// Shows the events that concern an element.
@@ -51,7 +51,7 @@ pub enum Does {
     /// Shows the files of a replica, in the view *Log*.
     OpenLog(PartitionId, BrokerId),
     /// Opens a submenu in the same place.
-    More(Sub),
+    More(Submenu),
     /// Presents, prints or exports the run.
     MoreEntry(crate::menu::more::MoreEntry),
     /// Shows a group beside the partitions.
@@ -72,14 +72,14 @@ pub enum Does {
 
 /// A submenu.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Sub {
+pub enum Submenu {
     /// The positions to which a consumer can seek.
     Seek(u8),
     /// The offsets to which the selected group can be reset.
     Reset,
 }
 
-pub fn entry(label: impl Into<String>, note: impl Into<String>, does: Does) -> Entry {
+pub fn entry(label: impl Into<String>, note: impl Into<String>, does: MenuAction) -> Entry {
     Entry {
         label: label.into(),
         note: note.into(),
@@ -93,7 +93,7 @@ pub fn entry(label: impl Into<String>, note: impl Into<String>, does: Does) -> E
 /// An entry that applies a command, with the command's label and hint.
 pub(super) fn act(command: Command) -> Entry {
     let (label, hint) = command.button();
-    entry(label, hint, Does::Act(command))
+    entry(label, hint, MenuAction::Act(command))
 }
 
 impl Entry {
@@ -128,10 +128,10 @@ pub fn menu_of(target: Target, view: &View, world: Focus) -> Option<Menu> {
 
 /// The menu for `sub`.
 #[must_use]
-pub fn more(sub: Sub, view: &View) -> Option<Menu> {
+pub fn more(sub: Submenu, view: &View) -> Option<Menu> {
     match sub {
-        Sub::Seek(consumer) => groups::seek_menu(consumer, view),
-        Sub::Reset => Some(groups::reset_menu(view)),
+        Submenu::Seek(consumer) => groups::seek_menu(consumer, view),
+        Submenu::Reset => Some(groups::reset_menu(view)),
     }
 }
 
@@ -205,7 +205,7 @@ fn broker_menu(id: BrokerId, view: &View, slow: u64) -> Option<Menu> {
                 "To {} bytes/s: a quarter of what arrives.",
                 partitura_run::format::grouped(slow)
             ),
-            Does::Act(disk(Some(slow))),
+            MenuAction::Act(disk(Some(slow))),
         ),
     });
     let destroy = act(Command::Process {
@@ -216,7 +216,7 @@ fn broker_menu(id: BrokerId, view: &View, slow: u64) -> Option<Menu> {
     entries.push(entry(
         "Show events",
         "What happened at this broker.",
-        Does::Events(Target::Broker(id)),
+        MenuAction::Events(Target::Broker(id)),
     ));
     Some(Menu {
         title: format!("Broker {}", view.broker_ids.of(id)),
@@ -242,7 +242,7 @@ fn controller_menu(number: u8, view: &View) -> Option<Menu> {
         .iter()
         .any(|cut| cut.from == NodeSet::only(node) || cut.to == NodeSet::only(node));
     entries.push(cut_entry(node, is_cut));
-    let events = Does::Events(Target::Controller(number));
+    let events = MenuAction::Events(Target::Controller(number));
     entries.push(entry("Show events", "What happened at this controller.", events));
     Some(Menu {
         title: format!("Controller {number}"),
@@ -252,7 +252,7 @@ fn controller_menu(number: u8, view: &View) -> Option<Menu> {
 
 fn replica_menu(index: u16, broker: BrokerId, view: &View, world: Focus) -> Option<Menu> {
     let (partition, id) = (view.partitions.get(usize::from(index))?, view.broker_ids.of(broker));
-    let open = Does::OpenLog(world.topic_id()?.partition_at(index), broker);
+    let open = MenuAction::OpenLog(world.topic_id()?.partition_at(index), broker);
     let mut entries = vec![entry(
         "Open its log",
         "Segments, indexes and transactions. Opens the view Log.",
@@ -262,10 +262,10 @@ fn replica_menu(index: u16, broker: BrokerId, view: &View, world: Focus) -> Opti
         entries.push(entry(
             "Why does it lead?",
             "Shows the chain of causes.",
-            Does::WhyLeader(index),
+            MenuAction::WhyLeader(index),
         ));
     }
-    let events = Does::Events(Target::Replica(index, broker));
+    let events = MenuAction::Events(Target::Replica(index, broker));
     entries.push(entry("Show events", "What happened to this copy.", events));
     Some(Menu {
         title: format!("P{index} on broker {id}"),
@@ -284,7 +284,7 @@ fn partition_menu(index: u16, view: &View, world: Focus) -> Option<Menu> {
                 None => "Why does it have no leader?".to_owned(),
             },
             "Shows the chain of causes.",
-            Does::WhyLeader(index),
+            MenuAction::WhyLeader(index),
         ),
         act(Command::ElectLeaders { unclean: false }).unless(preferred, "They lead already."),
         act(Command::ElectLeaders { unclean: true }).unless(!offline, "All partitions have a leader."),
@@ -295,10 +295,10 @@ fn partition_menu(index: u16, view: &View, world: Focus) -> Option<Menu> {
         entries.push(entry(
             format!("Show where {} goes", shortened(key, 24)),
             "The key with the most records here. Opens the view Keys.",
-            Does::Where(key.to_string()),
+            MenuAction::Where(key.to_string()),
         ));
     }
-    let events = Does::Events(Target::Partition(index));
+    let events = MenuAction::Events(Target::Partition(index));
     entries.push(entry("Show events", "What happened to this partition.", events));
     Some(Menu {
         title: format!("P{index}"),
@@ -326,7 +326,7 @@ fn moves(partition: &PartitionView, view: &View) -> Option<Entry> {
                 view.broker_ids.of(to)
             ),
             "Reassignment: the new copy catches up first.",
-            Does::Act(Command::Reassign {
+            MenuAction::Act(Command::Reassign {
                 partition: partition.index,
                 replicas,
             }),
@@ -346,22 +346,22 @@ pub fn lessons(open: Option<&str>) -> Menu {
                 .iter()
                 .find(|(_, first)| *first == id)
                 .map(|(heading, _)| *heading),
-            ..entry(question, "", Does::Open(id))
+            ..entry(question, "", MenuAction::Open(id))
         })
         .collect();
     entries.push(Entry {
         heading: Some("On your own"),
-        ..entry("Practise for an interview", "", Does::Visit("#practice"))
+        ..entry("Practise for an interview", "", MenuAction::Visit("#practice"))
     });
-    entries.push(entry("Cheat sheet", "", Does::Visit("#cheat-sheet")));
+    entries.push(entry("Cheat sheet", "", MenuAction::Visit("#cheat-sheet")));
     entries.push(entry(
         "Write a lesson",
         "Start one, or continue your draft.",
-        Does::Editor("open"),
+        MenuAction::Editor("open"),
     ));
-    entries.push(entry("Edit a copy of this lesson", "", Does::Editor("copy")));
+    entries.push(entry("Edit a copy of this lesson", "", MenuAction::Editor("copy")));
     let note = "A scenario of your own. You can also drop it on the page.";
-    entries.push(entry("Open a file…", note, Does::File));
+    entries.push(entry("Open a file…", note, MenuAction::File));
     Menu {
         title: "Lessons".to_owned(),
         entries,
@@ -415,7 +415,7 @@ mod tests {
         );
         view.brokers[2].process = ProcessState::Paused;
         assert_eq!(labels(&menu(&view))[2], ("Resume", true));
-        let Does::Act(Command::Cut { from, to, .. }) = &menu(&view).entries[3].does else {
+        let MenuAction::Act(Command::Cut { from, to, .. }) = &menu(&view).entries[3].does else {
             panic!("a cut")
         };
         view.cuts = vec![CutView { from: *from, to: *to }];
@@ -430,7 +430,7 @@ mod tests {
         view.brokers[usize::from(dead.0) - 1].process = ProcessState::Crashed;
         let menu = menu_of(Target::Partition(0), &view, world.first()).unwrap();
         let moved = menu.entries.iter().find_map(|entry| match &entry.does {
-            Does::Act(Command::Reassign { replicas, .. }) => Some(replicas.clone()),
+            MenuAction::Act(Command::Reassign { replicas, .. }) => Some(replicas.clone()),
             _ => None,
         });
         let moved = moved.expect("broker 4 has none");
@@ -442,6 +442,6 @@ mod tests {
     fn the_open_lesson_is_marked_and_a_file_can_always_be_opened() {
         let menu = lessons(Some("world-cup"));
         assert!(menu.entries[0].current && menu.entries[0].label.ends_with('?'));
-        assert_eq!(menu.entries.last().unwrap().does, Does::File);
+        assert_eq!(menu.entries.last().unwrap().does, MenuAction::File);
     }
 }

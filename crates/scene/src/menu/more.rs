@@ -1,6 +1,6 @@
 //! The menu *More*: the ways to a projector, to slides, to paper and into files.
 
-use super::{Does, Entry, Menu, entry};
+use super::{Entry, Menu, MenuAction, entry};
 
 partitura_run::table! {
     /// An entry, with its label and its note.
@@ -30,7 +30,7 @@ pub fn menu(has_picture: bool) -> Menu {
         );
         let entry = Entry {
             heading: (more_entry == MoreEntry::Svg).then_some("Download"),
-            ..entry(label, note, Does::MoreEntry(more_entry))
+            ..entry(label, note, MenuAction::MoreEntry(more_entry))
         };
         entry.unless(needs_picture && !has_picture, "This view has no picture of the run.")
     };

@@ -12,7 +12,7 @@ use partitura_run::plan::{Action, Plan};
 use std::rc::Rc;
 
 /// A line of the ledger: a measure and its texts in this panel.
-pub struct Line {
+pub struct ResultLine {
     /// The measure's id.
     pub id: &'static str,
     /// The label of the line.
@@ -29,7 +29,7 @@ macro_rules! lines {
     ($($id:ident $name:literal $about:literal $column:expr, $is_bad:literal;)*) => {
         /// The lines in display order: the outcome of the records, then records that the shown group
         /// processed twice or never.
-        pub const LINES: &[Line] = &[$(Line {
+        pub const LINES: &[ResultLine] = &[$(ResultLine {
             id: stringify!($id),
             name: $name,
             about: $about,
@@ -54,11 +54,11 @@ lines! {
 }
 
 /// The values of all [`LINES`].
-pub type Figures = [u64; LINES.len()];
+pub type ResultFigures = [u64; LINES.len()];
 
 /// The current ledger of a run.
 #[must_use]
-pub fn figures(world: Focus) -> Figures {
+pub fn figures(world: Focus) -> ResultFigures {
     let mut readings = Readings::of(world);
     std::array::from_fn(|place| readings.named(LINES[place].id, None))
 }
@@ -157,16 +157,16 @@ pub fn rows(run: &Run, column: LedgerColumn, palette: &Palette) -> Rc<[LedgerRow
 
 /// The ledger of the first run, kept for comparison while the same run is played with other settings.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Kept {
+pub struct KeptResult {
     /// The plan of that run.
     pub plan: Plan,
     /// The virtual time at which the figures were read.
     pub at_us: Micros,
     /// The figures.
-    pub figures: Figures,
+    pub figures: ResultFigures,
 }
 
-impl Kept {
+impl KeptResult {
     /// The current ledger of a run.
     #[must_use]
     pub fn of(run: &Run) -> Self {
@@ -305,7 +305,7 @@ mod tests {
     #[test]
     fn a_second_trial_is_compared_with_the_first_run() {
         let mut run = run();
-        let first = Kept::of(&run);
+        let first = KeptResult::of(&run);
         let trials = trials(&first.plan, &run);
         run.play(named(&trials, "acks=1").plan(&first.plan).unwrap()).unwrap();
         run.play(named(&trials, "min.insync.replicas=3").plan(&first.plan).unwrap())

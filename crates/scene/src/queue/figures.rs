@@ -11,7 +11,7 @@ use partitura_run::format::{counted, grouped, seconds};
 
 /// A row of the comparison.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Row {
+pub struct QueueFigureRow {
     /// A short id for tests.
     pub id: &'static str,
     /// The label of the row.
@@ -20,12 +20,12 @@ pub struct Row {
     pub why: &'static str,
     /// The figures of the work queue, the topic with its group, and the share groups. `None` for each one
     /// that the run does not have.
-    pub figures: [Option<Figure>; 3],
+    pub figures: [Option<QueueFigure>; 3],
 }
 
 /// One figure of a row.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Figure {
+pub struct QueueFigure {
     /// The formatted value.
     pub text: String,
     /// The text below the value.
@@ -35,16 +35,16 @@ pub struct Figure {
 }
 
 /// A count that is a warning if it is above zero.
-fn bad(count: u64, note: String) -> Figure {
-    Figure {
+fn bad(count: u64, note: String) -> QueueFigure {
+    QueueFigure {
         text: grouped(count),
         note,
         warns: count > 0,
     }
 }
 
-fn plain(text: &str, note: &str) -> Figure {
-    Figure {
+fn plain(text: &str, note: &str) -> QueueFigure {
+    QueueFigure {
         text: text.to_owned(),
         note: note.to_owned(),
         warns: false,
@@ -61,12 +61,12 @@ fn until(left_us: Micros, otherwise: String) -> String {
 
 /// The rows of the comparison.
 #[must_use]
-pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> Vec<Row> {
+pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> Vec<QueueFigureRow> {
     let mut readings = Readings::of(run.focus());
     let mut read = |name| readings.named(name, None);
-    let row = |id, name, why, figures: [Figure; 3]| {
+    let row = |id, name, why, figures: [QueueFigure; 3]| {
         let [queue, stream, share] = figures;
-        Row {
+        QueueFigureRow {
             id,
             name,
             why,
@@ -157,7 +157,7 @@ pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[Sha
     ]
 }
 
-fn who(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> [Figure; 3] {
+fn who(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> [QueueFigure; 3] {
     let workers = work.map_or((0, 0), |band| running(&band.hands));
     let hands = shares.iter().map(|band| running(&band.hands));
     let members = hands.fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
@@ -175,7 +175,7 @@ fn who(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> [Fig
 
 /// Counts the records that wait because of a dead process. `topic` has the count for the shown group and the
 /// longest time without an owner.
-fn held(run: &Run, work: Option<&WorkBand>, topic: (u64, Micros), shares: &[ShareBand]) -> [Figure; 3] {
+fn held(run: &Run, work: Option<&WorkBand>, topic: (u64, Micros), shares: &[ShareBand]) -> [QueueFigure; 3] {
     let at_most = |us: Micros| format!("at most {} each", seconds(us));
     let sharing = &run.world().setup().broker.sharing;
     let (messages, left_us) = work.map_or((0, 0), WorkBand::stuck);
@@ -200,7 +200,7 @@ fn held(run: &Run, work: Option<&WorkBand>, topic: (u64, Micros), shares: &[Shar
     ]
 }
 
-impl Row {
+impl QueueFigureRow {
     /// The column titles. Screen readers announce one with each figure.
     #[must_use]
     pub fn columns() -> [&'static str; 3] {

@@ -1,6 +1,6 @@
 //! A worker of the queue, a consumer of the group, or a member of a share group.
 
-use crate::palette::Tile;
+use crate::palette::RecordMark;
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::ProcessState;
 use partitura_engine::trace::ProcessFault;
@@ -18,7 +18,7 @@ pub struct Hand {
     /// A short text about its records or partitions.
     pub note: String,
     /// The current message and its delivery count, if known.
-    pub has: Option<(Tile, u32)>,
+    pub has: Option<(RecordMark, u32)>,
 }
 
 /// The state of a worker, consumer or member.

@@ -1,7 +1,7 @@
 //! The view *Queue or stream* compares the same records in a plain work queue, in the topic with its groups, and
 //! in share groups (KIP-932).
 //!
-//! [`Scene`] holds the data of one moment. Its size is bounded, however many records there are. The views render it.
+//! [`QueueScene`] holds the data of one moment. Its size is bounded, however many records there are. The views render it.
 
 pub mod figures;
 pub mod hand;
@@ -10,4 +10,4 @@ pub mod sharing;
 pub mod topic;
 pub mod work;
 
-pub use scene::Scene;
+pub use scene::QueueScene;

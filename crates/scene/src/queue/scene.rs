@@ -1,6 +1,6 @@
 //! The data of the view at one moment.
 
-use super::figures::{Row, rows, summary};
+use super::figures::{QueueFigureRow, rows, summary};
 use super::sharing::{ShareBand, bands};
 use super::topic::TopicBand;
 use super::work::WorkBand;
@@ -11,7 +11,7 @@ use partitura_run::Run;
 
 /// The content of the view.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Scene {
+pub struct QueueScene {
     /// The plain work queue, if the run has one.
     pub work: Option<WorkBand>,
     /// The topic and its groups.
@@ -19,14 +19,14 @@ pub struct Scene {
     /// The share groups.
     pub shares: Vec<ShareBand>,
     /// The comparison of all three by their figures.
-    pub rows: Vec<Row>,
+    pub rows: Vec<QueueFigureRow>,
     /// A summary in a few sentences.
     pub summary: String,
     /// A free name for another group. `None` if no further group can be added.
     pub next_group: Option<&'static str>,
 }
 
-impl Scene {
+impl QueueScene {
     /// The current data of the view. `view` must be the view of the shown group.
     #[must_use]
     pub fn of(run: &Run, view: &View, palette: &Palette) -> Self {

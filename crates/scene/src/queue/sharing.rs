@@ -2,7 +2,7 @@
 
 use super::hand::{Hand, Stands};
 use super::work::delivered;
-use crate::palette::{Palette, Tile};
+use crate::palette::{Palette, RecordMark};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::observe::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
 use partitura_engine::server::share::RecordState;
@@ -47,7 +47,7 @@ pub struct ShareRow {
 #[derive(Debug, Clone, PartialEq)]
 pub struct ShareCell {
     /// The letter and colour of its key.
-    pub tile: Tile,
+    pub tile: RecordMark,
     /// The record's offset.
     pub offset: Offset,
     /// The state of the record in the group.
@@ -145,7 +145,7 @@ fn row(world: Focus, palette: &Palette, shared: &SharePartitionView) -> ShareRow
             None => ShareDoes::Available,
         };
         Some(ShareCell {
-            tile: Tile::of(palette, record.subject, record.sequence),
+            tile: RecordMark::of(palette, record.subject, record.sequence),
             offset,
             does,
             delivered: known.map_or(0, |known| known.delivery_count),

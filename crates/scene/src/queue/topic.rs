@@ -1,7 +1,7 @@
 //! The band of the topic: the last records of each partition and the progress of each group.
 
 use super::hand::{Hand, Stands};
-use crate::palette::{Palette, Tile};
+use crate::palette::{Palette, RecordMark};
 use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::observe::{ConsumerView, GroupPartitionView, GroupView, PartitionView, View};
 use partitura_engine::setup::Setup;
@@ -42,7 +42,7 @@ pub struct PartitionRow {
     /// The log end offset.
     pub end: Offset,
     /// The last records, at most [`CELLS`].
-    pub cells: Vec<Option<Tile>>,
+    pub cells: Vec<Option<RecordMark>>,
     /// The progress of each group, in the order of [`TopicBand::groups`].
     pub reaches: Vec<Reach>,
 }
@@ -128,7 +128,7 @@ fn row(
     let from = end.saturating_sub(CELLS as u64).max(start);
     let cell = |offset| {
         let record = world.record_at(index, offset)?;
-        Some(Tile::of(palette, record.subject, record.sequence))
+        Some(RecordMark::of(palette, record.subject, record.sequence))
     };
     let reach = |group: &&GroupView| reach(group, view, index, (from, end));
     PartitionRow {

@@ -1,7 +1,7 @@
 //! The band of the plain work queue.
 
 use super::hand::{Hand, Stands};
-use crate::palette::{Palette, Tile};
+use crate::palette::{Palette, RecordMark};
 use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Focus, QueueView, QueuedView};
@@ -41,7 +41,7 @@ pub struct WorkBand {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Queued {
     /// The name, letter and colour of the record.
-    pub tile: Tile,
+    pub tile: RecordMark,
     /// The delivery count.
     pub receives: u32,
 }
@@ -112,8 +112,8 @@ impl WorkBand {
     }
 }
 
-fn tile(palette: &Palette, item: &WorkItem) -> Tile {
-    Tile::of(palette, item.subject, item.sequence)
+fn tile(palette: &Palette, item: &WorkItem) -> RecordMark {
+    RecordMark::of(palette, item.subject, item.sequence)
 }
 
 /// Returns whether the worker no longer has the message. A worker processes only the message that it received last.

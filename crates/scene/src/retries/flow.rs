@@ -1,7 +1,7 @@
 //! The flow of records: a column for each topic, and arrows between them.
 
 use super::standing::unread;
-use crate::palette::{Palette, Tile};
+use crate::palette::{Palette, RecordMark};
 use partitura_engine::base::{Micros, PartitionId, TopicId};
 use partitura_engine::client::consumer::Role;
 use partitura_engine::observe::{FailedView, RetriesView, View};
@@ -10,7 +10,7 @@ use partitura_run::account::tally::{Tally, Ways};
 use partitura_run::format::{counted, delay, grouped, seconds};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Of {
+pub enum ColumnKind {
     #[default]
     Main,
     /// By its number, from 1.
@@ -20,8 +20,8 @@ pub enum Of {
 
 /// A topic.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Column {
-    pub of: Of,
+pub struct TopicColumn {
+    pub of: ColumnKind,
     pub topic: String,
     /// What happens there.
     pub about: String,
@@ -34,7 +34,7 @@ pub struct Column {
     /// The next due record, the age of the oldest failure, and paused partitions.
     pub facts: Vec<(String, String)>,
     /// What happened to the other records.
-    pub ends: Vec<End>,
+    pub ends: Vec<ColumnExit>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -49,7 +49,7 @@ pub struct Arrow {
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Waiting {
-    pub tile: Tile,
+    pub tile: RecordMark,
     /// Its place, and when it is due.
     pub words: String,
     pub is_due: bool,
@@ -57,7 +57,7 @@ pub struct Waiting {
 
 /// A way out of a column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct End {
+pub struct ColumnExit {
     /// For tests.
     pub id: &'static str,
     pub words: &'static str,
@@ -76,7 +76,7 @@ struct Look<'a> {
     tally: &'a Tally,
 }
 
-pub fn columns(run: &Run, view: &View, palette: &Palette, retries: &RetriesView) -> Vec<Column> {
+pub fn columns(run: &Run, view: &View, palette: &Palette, retries: &RetriesView) -> Vec<TopicColumn> {
     let tally = &run.account().retries;
     let look = Look {
         run,
@@ -114,17 +114,17 @@ impl Look<'_> {
         &self.run.focus().topic().name
     }
 
-    fn main(&self) -> Column {
+    fn main(&self) -> TopicColumn {
         let ways = self.ways(self.original_topic());
         let partitions = self.view.partitions.iter();
         let lag = partitions.map(|partition| unread(self.view, partition.index)).sum();
-        Column {
+        TopicColumn {
             topic: self.original_topic().to_owned(),
             about: "the first attempt".to_owned(),
             waiting: lag,
             facts: self.main_facts(&ways, lag),
             ends: ends(&ways),
-            ..Column::default()
+            ..TopicColumn::default()
         }
     }
 
@@ -148,7 +148,7 @@ impl Look<'_> {
         Some(("oldest".to_owned(), seconds(self.now().saturating_sub(first_us))))
     }
 
-    fn tier(&self, place: usize) -> Column {
+    fn tier(&self, place: usize) -> TopicColumn {
         let tier = &self.retries.tiers[place];
         let before = match place.checked_sub(1) {
             None => self.ways(self.original_topic()),
@@ -167,8 +167,8 @@ impl Look<'_> {
         }
         facts.extend(self.oldest(&waiting));
         facts.extend(self.pauses(&tier.topic));
-        Column {
-            of: Of::Tier(tier.tier),
+        TopicColumn {
+            of: ColumnKind::Tier(tier.tier),
             topic: tier.topic.clone(),
             about: format!("attempt {}, after {}", u32::from(tier.tier) + 1, delay(tier.delay_us)),
             arrow: Some(arrow),
@@ -179,14 +179,14 @@ impl Look<'_> {
         }
     }
 
-    fn dead_letters(&self) -> Column {
+    fn dead_letters(&self) -> TopicColumn {
         let columns = self.retries.tiers.iter().map(|tier| self.ways(&tier.topic).dead);
         let dead = self.ways(self.original_topic()).dead + columns.sum::<u64>();
         let topic = self.run.focus().topic_for(Role::DeadLetter);
         let back = self.ways(&topic).redriven;
         let letters: Vec<&FailedView> = self.retries.dead_letters.iter().collect();
-        Column {
-            of: Of::DeadLetters,
+        TopicColumn {
+            of: ColumnKind::DeadLetters,
             topic,
             about: "to check by hand".to_owned(),
             arrow: Some(Arrow {
@@ -197,7 +197,7 @@ impl Look<'_> {
             waiting: self.retries.dead,
             cells: letters.iter().take(CELLS).map(|failed| self.cell(failed)).collect(),
             facts: self.oldest(&letters).into_iter().collect(),
-            ends: vec![End {
+            ends: vec![ColumnExit {
                 id: "redriven",
                 words: "sent back",
                 count: back,
@@ -237,7 +237,7 @@ impl Look<'_> {
     }
 
     fn cell(&self, failed: &FailedView) -> Waiting {
-        let tile = Tile::of(self.palette, failed.subject, failed.sequence);
+        let tile = RecordMark::of(self.palette, failed.subject, failed.sequence);
         let mut letters = self.retries.dead_letters.iter();
         let is_dead = letters.any(|letter| std::ptr::eq(letter, failed));
         let state = if failed.is_leaving {
@@ -260,8 +260,8 @@ impl Look<'_> {
     }
 }
 
-fn ends(ways: &Ways) -> Vec<End> {
-    let end = |id, words, count, is_good| End {
+fn ends(ways: &Ways) -> Vec<ColumnExit> {
+    let end = |id, words, count, is_good| ColumnExit {
         id,
         words,
         count,

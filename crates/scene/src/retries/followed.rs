@@ -1,7 +1,7 @@
 //! One record through all its topics.
 
 use super::standing::failure_words;
-use crate::palette::{Palette, Tile};
+use crate::palette::{Palette, RecordMark};
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::log::RetryHeaders;
@@ -13,9 +13,9 @@ use partitura_run::{RecordName, Run};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Followed {
-    pub tile: Tile,
+    pub tile: RecordMark,
     pub state: String,
-    pub places: Vec<Place>,
+    pub places: Vec<RecordPlace>,
     /// The headers that it has now.
     pub headers: Vec<(&'static str, String)>,
     /// Partition and offset of the dead letter, unless it is on its way back.
@@ -24,17 +24,17 @@ pub struct Followed {
 
 /// A place of the record.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Place {
+pub struct RecordPlace {
     /// `orders-retry-1`.
     pub topic: String,
     /// `P1 @ 7`.
     pub spot: String,
-    pub lines: Vec<Line>,
+    pub lines: Vec<RecordEvent>,
 }
 
 /// An event at that place.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Line {
+pub struct RecordEvent {
     pub at_us: Micros,
     pub what: String,
     /// An explanation.
@@ -63,7 +63,7 @@ pub fn followed(run: &Run, palette: &Palette, retries: &RetriesView, name: &Reco
     let headers = dead.or_else(|| waiting.next()).map(|failed| &failed.headers);
     let names = run.world().names();
     Some(Followed {
-        tile: Tile::of(palette, subject, name.sequence),
+        tile: RecordMark::of(palette, subject, name.sequence),
         state: state(run, &steps),
         places: places(run, &steps),
         headers: headers.map_or_else(Vec::new, |headers| {
@@ -102,14 +102,14 @@ fn state(run: &Run, steps: &[JourneyStep]) -> String {
 }
 
 /// Events at one place are together.
-fn places(run: &Run, steps: &[JourneyStep]) -> Vec<Place> {
+fn places(run: &Run, steps: &[JourneyStep]) -> Vec<RecordPlace> {
     let names = run.world().names();
-    let mut places: Vec<((PartitionId, Offset), Place)> = Vec::new();
+    let mut places: Vec<((PartitionId, Offset), RecordPlace)> = Vec::new();
     for step in steps {
         let spot = (step.partition, step.offset);
         let known = places.iter().position(|(known, _)| *known == spot);
         let place = known.unwrap_or_else(|| {
-            let place = Place {
+            let place = RecordPlace {
                 topic: names.topic(step.partition.topic).to_owned(),
                 spot: format!("P{} @ {}", step.partition.index, step.offset),
                 lines: Vec::new(),
@@ -129,7 +129,7 @@ fn places(run: &Run, steps: &[JourneyStep]) -> Vec<Place> {
     places.into_iter().map(|(_, place)| place).collect()
 }
 
-fn line(step: &JourneyStep) -> Line {
+fn line(step: &JourneyStep) -> RecordEvent {
     let mut about = "";
     let (mut what, error, tone) = match step.what {
         JourneyWhat::Failed { attempt, why } => {
@@ -157,7 +157,7 @@ fn line(step: &JourneyStep) -> Line {
     if matches!(step.node, NodeId::Consumer(_)) {
         what = format!("{}: {what}", step.node);
     }
-    Line {
+    RecordEvent {
         at_us: step.at_us,
         what,
         about,

@@ -1,7 +1,7 @@
 //! The view of the records that cannot be processed: retry topics, dead letters, blocked partitions, the journey of one
 //! record, and the cost of the policy.
 //!
-//! The run counts during a run. [`Scene`] is the data of the view at one moment, and the views show it.
+//! The run counts during a run. [`RetriesScene`] is the data of the view at one moment, and the views show it.
 
 pub mod cost;
 pub mod flow;
@@ -10,4 +10,4 @@ pub mod scene;
 pub mod standing;
 pub mod switches;
 
-pub use scene::Scene;
+pub use scene::RetriesScene;

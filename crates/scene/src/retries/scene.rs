@@ -1,7 +1,7 @@
 //! The data of the view at one moment.
 
 use super::cost::{Cost, costs, trials};
-use super::flow::{Column, columns};
+use super::flow::{TopicColumn, columns};
 use super::followed::{Followed, followed};
 use super::standing::{LetterRow, SkippedRow, StandRow, letters, skipped, stands};
 use super::switches::Switches;
@@ -11,12 +11,12 @@ use partitura_engine::observe::View;
 use partitura_run::{RecordName, Run};
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Scene {
+pub struct RetriesScene {
     /// The causes of failures, and the policy.
     pub switches: Switches,
     pub has_failed: bool,
     /// From left to right.
-    pub columns: Vec<Column>,
+    pub columns: Vec<TopicColumn>,
     pub stands: Vec<StandRow>,
     pub skipped: Vec<SkippedRow>,
     /// The first ones.
@@ -29,7 +29,7 @@ pub struct Scene {
     pub trials: Vec<Trial>,
 }
 
-impl Scene {
+impl RetriesScene {
     pub fn of(run: &Run, view: &View, palette: &Palette, chosen: Option<&RecordName>) -> Self {
         let retries = run.focus().retries();
         let stands = stands(run, view, palette);

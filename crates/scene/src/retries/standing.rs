@@ -1,6 +1,6 @@
 //! Blocked partitions and skipped records, which are the result of policies without retry topics.
 
-use crate::palette::{Palette, Tile};
+use crate::palette::{Palette, RecordMark};
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::log::FailureWhy;
@@ -13,7 +13,7 @@ use partitura_run::why::node;
 /// A record that blocks the ones behind it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct StandRow {
-    pub tile: Tile,
+    pub tile: RecordMark,
     /// `P1 @ 50`
     pub place: String,
     /// The partition, or all partitions of the consumer.
@@ -31,7 +31,7 @@ pub struct StandRow {
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct SkippedRow {
-    pub tile: Tile,
+    pub tile: RecordMark,
     /// `P1 @ 50`
     pub place: String,
     pub at_us: Micros,
@@ -80,7 +80,7 @@ pub fn stands(run: &Run, view: &View, palette: &Palette) -> Vec<StandRow> {
         let in_place = wait_us.map(|wait_us| stands.tried_us + wait_us);
         let next_us = stands.paused_until_us.or(in_place);
         Some(StandRow {
-            tile: Tile::of(palette, stands.subject, stands.sequence),
+            tile: RecordMark::of(palette, stands.subject, stands.sequence),
             place: format!("P{} @ {}", stands.partition.index, stands.offset),
             what,
             since_us: stands.since_us,
@@ -102,7 +102,7 @@ pub fn stands(run: &Run, view: &View, palette: &Palette) -> Vec<StandRow> {
 pub fn skipped(run: &Run, palette: &Palette) -> Vec<SkippedRow> {
     let names = run.world().names();
     let row = |passed: &PassedOver| SkippedRow {
-        tile: Tile::of(palette, passed.subject, passed.sequence),
+        tile: RecordMark::of(palette, passed.subject, passed.sequence),
         place: format!("{} @ {}", names.partition(passed.partition), passed.offset),
         at_us: passed.at_us,
     };
@@ -133,7 +133,7 @@ impl StandRow {
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct LetterRow {
-    pub tile: Tile,
+    pub tile: RecordMark,
     /// Its partition and offset in the dead-letter topic, which a redrive needs.
     pub at: (u16, Offset),
     pub error: &'static str,
@@ -149,7 +149,7 @@ pub struct LetterRow {
 /// The dead letters that are kept in the view; there may be more.
 pub fn letters(retries: &RetriesView, palette: &Palette, now: Micros) -> Vec<LetterRow> {
     let row = |letter: &partitura_engine::observe::FailedView| LetterRow {
-        tile: Tile::of(palette, letter.subject, letter.sequence),
+        tile: RecordMark::of(palette, letter.subject, letter.sequence),
         at: (letter.partition, letter.offset),
         error: letter.headers.error.name(),
         attempts: letter.headers.attempt,

@@ -1,6 +1,6 @@
 //! A card: one part of the system, with its figures and with the parts that it feeds.
 
-use crate::palette::{Palette, Tile};
+use crate::palette::{Palette, RecordMark};
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_engine::trace::ProcessFault;
@@ -11,7 +11,7 @@ pub const TILES: usize = 7;
 
 /// How a part is doing. The page adds words to the colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Tone {
+pub enum CardTone {
     #[default]
     Plain,
     Good,
@@ -19,7 +19,7 @@ pub enum Tone {
     Bad,
 }
 
-impl Tone {
+impl CardTone {
     pub fn class(self) -> &'static str {
         ["", "good", "warn", "bad"][self as usize]
     }
@@ -34,8 +34,8 @@ pub struct Card {
     pub title: String,
     /// Its main number, and what that counts.
     pub figure: Option<(String, &'static str)>,
-    pub lines: Vec<(Tone, String)>,
-    pub tiles: Vec<Tile>,
+    pub lines: Vec<(CardTone, String)>,
+    pub tiles: Vec<RecordMark>,
     /// How much of something is done or used, in percent.
     pub bar: Option<u64>,
     pub is_down: bool,
@@ -59,12 +59,12 @@ impl Card {
         self.figure = Some((grouped(number), what));
     }
 
-    pub fn say(&mut self, tone: Tone, text: &str) {
+    pub fn say(&mut self, tone: CardTone, text: &str) {
         self.lines.push((tone, text.to_owned()));
     }
 
     /// Adds a line such as `3 lost`, unless the number is 0.
-    pub fn count(&mut self, tone: Tone, number: u64, what: &str) {
+    pub fn count(&mut self, tone: CardTone, number: u64, what: &str) {
         if number > 0 {
             self.lines.push((tone, format!("{} {what}", grouped(number))));
         }
@@ -74,7 +74,7 @@ impl Card {
     pub fn hold(&mut self, records: &mut dyn Iterator<Item = (KeyId, u32)>, palette: &Palette) {
         let tiles = records
             .take(TILES)
-            .map(|(subject, sequence)| Tile::of(palette, subject, sequence));
+            .map(|(subject, sequence)| RecordMark::of(palette, subject, sequence));
         self.tiles = tiles.collect();
     }
 
@@ -87,7 +87,7 @@ impl Card {
         };
         self.is_down = !words.is_empty();
         if self.is_down {
-            self.say(Tone::Bad, words);
+            self.say(CardTone::Bad, words);
         }
         self.actions.push((label, Command::Process { node, fault }));
     }

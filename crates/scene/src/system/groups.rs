@@ -1,6 +1,6 @@
 //! The cards of the groups that read a topic, and of what their applications do.
 
-use super::card::{Card, Tone};
+use super::card::{Card, CardTone};
 use super::topics;
 use crate::palette::Palette;
 use partitura_engine::apps::application::{Operation, Side};
@@ -33,11 +33,11 @@ pub(super) fn of(topic: Focus, palette: &Palette) -> Vec<Card> {
         let counts = &topic.writes().share;
         card.show(group.partitions.iter().map(|partition| partition.lag).sum(), "waiting");
         card.say(
-            Tone::Plain,
+            CardTone::Plain,
             &format!("{} processed", grouped(counts.processed - counts.processed_again)),
         );
-        card.count(Tone::Warn, counts.out_of_order, "out of order");
-        card.count(Tone::Warn, counts.processed_again, "processed again");
+        card.count(CardTone::Warn, counts.out_of_order, "out of order");
+        card.count(CardTone::Warn, counts.processed_again, "processed again");
         card.is_fed = topic.rate() > 0;
         cards.push(card);
     }
@@ -59,7 +59,11 @@ fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
     if running == 0 {
         card.is_down = true;
         card.say(
-            if consumers.is_empty() { Tone::Plain } else { Tone::Bad },
+            if consumers.is_empty() {
+                CardTone::Plain
+            } else {
+                CardTone::Bad
+            },
             "no consumer runs",
         );
     }
@@ -77,15 +81,15 @@ fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
             } else {
                 "processed"
             };
-            card.say(Tone::Plain, &format!("{} {verb}", grouped(effects.applied)));
-            card.count(Tone::Warn, effects.repeated, "processed again");
+            card.say(CardTone::Plain, &format!("{} {verb}", grouped(effects.applied)));
+            card.count(CardTone::Warn, effects.repeated, "processed again");
             // Without keys no order is promised, and a replay goes back on purpose.
             if effects.repeated == 0 && group.topic().workload.key != KeyRule::None {
-                card.count(Tone::Warn, group.reads().out_of_order, "out of order");
+                card.count(CardTone::Warn, group.reads().out_of_order, "out of order");
             }
         }
     }
-    card.count(Tone::Bad, effects.lost, "never read");
+    card.count(CardTone::Bad, effects.lost, "never read");
     troubles(&mut card, group);
     if let Some((migration, _)) = group
         .migration()
@@ -93,7 +97,7 @@ fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
     {
         let is_in_charge = migration.step().in_charge() == Side::Kafka;
         card.say(
-            if is_in_charge { Tone::Good } else { Tone::Plain },
+            if is_in_charge { CardTone::Good } else { CardTone::Plain },
             if is_in_charge {
                 "has the effects"
             } else {
@@ -115,22 +119,22 @@ fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
 
 fn troubles(card: &mut Card, group: Focus) {
     if group.is_sink_down() {
-        card.say(Tone::Bad, "its sink is down");
+        card.say(CardTone::Bad, "its sink is down");
     } else if group.reads().retries.failed_attempts > 0 {
-        card.count(Tone::Bad, group.reads().retries.failed_attempts, "failed attempts");
+        card.count(CardTone::Bad, group.reads().retries.failed_attempts, "failed attempts");
     }
     for (_, consumer) in group.own_consumers() {
         if consumer.waits_for_schema() {
-            card.say(Tone::Bad, "waits for the registry");
+            card.say(CardTone::Bad, "waits for the registry");
         }
         if let Some((read, all)) = consumer.restore_progress() {
             card.bar = Some(read * 100 / all.max(1));
-            card.say(Tone::Warn, "rebuilds its state");
+            card.say(CardTone::Warn, "rebuilds its state");
         }
     }
     let stream = group.stream();
     if stream.is_refused {
-        card.say(Tone::Bad, "its topics are not co-partitioned");
+        card.say(CardTone::Bad, "its topics are not co-partitioned");
     }
     if stream.restored > 0 && card.bar.is_none() {
         let text = format!(
@@ -138,7 +142,7 @@ fn troubles(card: &mut Card, group: Focus) {
             counted(stream.restored, "record"),
             lasted(stream.restore_us)
         );
-        card.say(Tone::Good, &text);
+        card.say(CardTone::Good, &text);
     }
 }
 
@@ -171,16 +175,20 @@ fn count(card: &mut Card, group: Focus) {
             let is_closed = (from + config.window_us + config.grace_us).cast_signed() <= time;
             let (from, to) = (short_moment(from), short_moment(from + config.window_us));
             card.say(
-                Tone::Plain,
+                CardTone::Plain,
                 &format!("{from} to {to}: {sum}, {}", if is_closed { "final" } else { "open" }),
             );
         }
-        return card.count(Tone::Bad, group.stream().late, "too late, not counted");
+        return card.count(CardTone::Bad, group.stream().late, "too late, not counted");
     }
     for (index, counts) in counts.iter().take(COUNTS) {
         let key = group.dictionary().key_at(*index as usize);
         let parts: Vec<String> = counts.iter().copied().map(grouped).collect();
-        let tone = if parts.len() > 1 { Tone::Warn } else { Tone::Plain };
+        let tone = if parts.len() > 1 {
+            CardTone::Warn
+        } else {
+            CardTone::Plain
+        };
         card.say(
             tone,
             &format!(
@@ -192,8 +200,12 @@ fn count(card: &mut Card, group: Focus) {
     }
     if stores().next().is_some() && stores().all(|store| store.is_restored) {
         let (counted, processed) = (group.counts(None).sum::<u64>(), group.effects().applied);
-        card.count(Tone::Bad, counted.saturating_sub(processed), "counted twice");
-        card.count(Tone::Bad, processed.saturating_sub(counted), "missing in the counts");
+        card.count(CardTone::Bad, counted.saturating_sub(processed), "counted twice");
+        card.count(
+            CardTone::Bad,
+            processed.saturating_sub(counted),
+            "missing in the counts",
+        );
     }
 }
 
@@ -204,12 +216,12 @@ fn join(card: &mut Card, group: Focus) {
         for (number, consumer) in group.own_consumers().take(COUNTS) {
             let rows: u64 = consumer.stores().iter().map(|store| store.total(None)).sum();
             card.say(
-                Tone::Plain,
+                CardTone::Plain,
                 &format!("consumer {number} knows {}", counted(rows, "row")),
             );
         }
     } else if !stream.is_refused {
-        card.say(Tone::Plain, &format!("{} joined", grouped(stream.joined)));
-        card.count(Tone::Bad, stream.unjoined, "without their row");
+        card.say(CardTone::Plain, &format!("{} joined", grouped(stream.joined)));
+        card.count(CardTone::Bad, stream.unjoined, "without their row");
     }
 }

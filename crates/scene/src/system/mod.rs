@@ -1,6 +1,6 @@
 //! The view *System* shows a run as a whole: who writes to which topic, who reads it, and the systems around Kafka.
 //!
-//! [`Scene`] holds the data of one moment: trees of [cards](card::Card), each of which feeds its children. The view
+//! [`SystemScene`] holds the data of one moment: trees of [cards](card::Card), each of which feeds its children. The view
 //! renders it.
 
 pub mod card;
@@ -12,4 +12,4 @@ pub mod scene;
 mod service;
 mod topics;
 
-pub use scene::Scene;
+pub use scene::SystemScene;

@@ -1,6 +1,6 @@
 //! The brokers as an operator sees them, and the alerts.
 
-use super::card::{Card, Tone};
+use super::card::{Card, CardTone};
 use partitura_engine::base::EventId;
 use partitura_engine::sim::{Command, Focus, Metric, ProcessState, Rolled};
 use partitura_run::format::counted;
@@ -61,10 +61,10 @@ pub(super) fn brokers(world: Focus) -> Vec<Card> {
             .filter(|partition| partition.replicas.contains(&broker.id));
         let behind = own.filter(|partition| !partition.isr.contains(&broker.id)).count();
         match broker.process {
-            ProcessState::ShuttingDown => card.say(Tone::Warn, "hands over its partitions"),
-            ProcessState::Running if behind > 0 || !broker.unfenced => card.say(Tone::Warn, "not in sync yet"),
+            ProcessState::ShuttingDown => card.say(CardTone::Warn, "hands over its partitions"),
+            ProcessState::Running if behind > 0 || !broker.unfenced => card.say(CardTone::Warn, "not in sync yet"),
             ProcessState::Running => card.say(
-                Tone::Plain,
+                CardTone::Plain,
                 &format!("leads {}", counted(broker.leads.into(), "partition")),
             ),
             _ => {}
@@ -73,15 +73,15 @@ pub(super) fn brokers(world: Focus) -> Vec<Card> {
             .rolling()
             .map(|rolling| (rolling.brokers.get(place), rolling.is_upgrade))
         {
-            Some((Some(Rolled::Started), true)) => card.say(Tone::Good, "new version"),
-            Some((Some(Rolled::Started), false)) => card.say(Tone::Good, "restarted"),
-            Some((_, true)) => card.say(Tone::Plain, "old version"),
+            Some((Some(Rolled::Started), true)) => card.say(CardTone::Good, "new version"),
+            Some((Some(Rolled::Started), false)) => card.say(CardTone::Good, "restarted"),
+            Some((_, true)) => card.say(CardTone::Plain, "old version"),
             _ => {}
         }
         card.bar = world.disk_percent(broker.id);
         if let Some(percent) = card.bar {
             card.say(
-                if percent >= 80 { Tone::Bad } else { Tone::Plain },
+                if percent >= 80 { CardTone::Bad } else { CardTone::Plain },
                 &format!("disk: {percent} % used"),
             );
         }

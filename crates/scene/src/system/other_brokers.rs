@@ -1,6 +1,6 @@
 //! The cards of RabbitMQ, SQS and Pulsar, and of their consumers.
 
-use super::card::{Card, Tone};
+use super::card::{Card, CardTone};
 use crate::palette::Palette;
 use partitura_engine::apps::application::{MigrationStep, Side};
 use partitura_engine::apps::systems::{OtherBroker, SqsQueue, Subscription};
@@ -44,13 +44,13 @@ fn broker(product: System, model: &OtherBroker, world: &World, palette: &Palette
     card.is_fed = world.beside_other_brokers().rate() > 0 && step.is_none_or(|step| step.writes_to(Side::Queue));
     card.show(model.waiting(), "waiting");
     card.hold(&mut model.queued().map(|item| (item.subject, item.sequence)), palette);
-    card.say(Tone::Plain, cannot);
-    card.count(Tone::Bad, figures.dropped, "not taken");
-    card.count(Tone::Warn, figures.dead, "in dead letters");
+    card.say(CardTone::Plain, cannot);
+    card.count(CardTone::Bad, figures.dropped, "not taken");
+    card.count(CardTone::Warn, figures.dead, "in dead letters");
     if let Some(until_us) = model.down_until_us() {
         card.is_down = true;
         card.say(
-            Tone::Bad,
+            CardTone::Bad,
             &format!(
                 "another broker takes over in {}",
                 lasted(until_us - world.now().min(until_us))
@@ -75,14 +75,14 @@ fn broker(product: System, model: &OtherBroker, world: &World, palette: &Palette
     let held: Vec<String> = held.collect();
     let longest = lasted(figures.longest_us(None));
     if model.consumers().iter().any(|one| !one.is_up || one.held().len() > 1) {
-        consumers.say(Tone::Plain, &format!("each holds: {}", held.join(" | ")));
+        consumers.say(CardTone::Plain, &format!("each holds: {}", held.join(" | ")));
     }
-    consumers.say(Tone::Plain, &format!("longest wait: {longest}"));
-    consumers.count(Tone::Warn, figures.out_of_order, "out of order");
-    consumers.count(Tone::Warn, figures.repeated(), "processed again");
+    consumers.say(CardTone::Plain, &format!("longest wait: {longest}"));
+    consumers.count(CardTone::Warn, figures.out_of_order, "out of order");
+    consumers.count(CardTone::Warn, figures.repeated(), "processed again");
     match step.map(MigrationStep::in_charge) {
-        Some(Side::Queue) => consumers.say(Tone::Good, "have the effects"),
-        Some(Side::Kafka) => consumers.say(Tone::Plain, "in the shadow"),
+        Some(Side::Queue) => consumers.say(CardTone::Good, "have the effects"),
+        Some(Side::Kafka) => consumers.say(CardTone::Plain, "in the shadow"),
         None => {}
     }
     card.next.push(consumers);
@@ -94,9 +94,9 @@ pub(super) fn migration(world: &World) -> Option<Card> {
     let (migration, pending) = world.migration()?;
     let mut card = Card::new("effects", "of both sides", "Effects");
     card.show(migration.effects().applied, "done");
-    card.count(Tone::Warn, pending, "without an effect so far");
-    card.count(Tone::Bad, migration.effects().repeated, "done twice");
-    card.count(Tone::Plain, migration.differences(), "seen by only one side so far");
+    card.count(CardTone::Warn, pending, "without an effect so far");
+    card.count(CardTone::Bad, migration.effects().repeated, "done twice");
+    card.count(CardTone::Plain, migration.differences(), "seen by only one side so far");
     let steps = [
         ("Only the queue", MigrationStep::Queue),
         ("Write to both", MigrationStep::Shadow),

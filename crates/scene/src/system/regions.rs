@@ -1,7 +1,7 @@
 //! The bands of two regions.
 
-use super::card::{Card, Tone};
-use super::scene::Band;
+use super::card::{Card, CardTone};
+use super::scene::CardTrees;
 use super::{service, topics};
 use crate::palette::Palette;
 use partitura_engine::base::{NodeId, System};
@@ -10,7 +10,7 @@ use partitura_engine::trace::Region;
 use partitura_run::format::capitalised;
 
 /// A region: its own topic, and the copy of the other one's. `east` is the world of the run.
-pub(super) fn band(region: Region, east: &World, palette: &Palette) -> Option<Band> {
+pub(super) fn band(region: Region, east: &World, palette: &Palette) -> Option<CardTrees> {
     let world = east.region(region)?;
     let (own, figures) = (world.mirrored()?, east.mirrored_from(region)?);
     let is_up = (1..=world.setup().brokers).any(|number| world.is_there(NodeId::Broker(number)));
@@ -20,7 +20,11 @@ pub(super) fn band(region: Region, east: &World, palette: &Palette) -> Option<Ba
         topic.is_down = !is_up;
         topic.lines.clear();
         let other = format!("not in {}", region.other().name());
-        topic.count(if is_up { Tone::Plain } else { Tone::Bad }, figures.not_copied, &other);
+        topic.count(
+            if is_up { CardTone::Plain } else { CardTone::Bad },
+            figures.not_copied,
+            &other,
+        );
         if region == Region::West {
             set_apart(&mut topic);
         }
@@ -29,7 +33,7 @@ pub(super) fn band(region: Region, east: &World, palette: &Palette) -> Option<Ba
     }
     if world.mirror().is_some() {
         let mut mirror = service::card(System::Mirror, "MirrorMaker", world);
-        mirror.say(Tone::Plain, &format!("fetches from {}", region.other().name()));
+        mirror.say(CardTone::Plain, &format!("fetches from {}", region.other().name()));
         let (mut copy, from) = (
             topics::with_readers(world.mirror_copy()?, palette),
             east.mirrored_from(region.other())?,
@@ -39,7 +43,7 @@ pub(super) fn band(region: Region, east: &World, palette: &Palette) -> Option<Ba
         for group in copy.next.iter_mut().take(1) {
             // What it skips here, it has read in the other region.
             group.lines.retain(|(_, text)| !text.ends_with("never read"));
-            group.count(Tone::Warn, from.processed_twice, "processed in both regions");
+            group.count(CardTone::Warn, from.processed_twice, "processed in both regions");
         }
         if region == Region::East {
             set_apart(&mut copy);
@@ -52,7 +56,7 @@ pub(super) fn band(region: Region, east: &World, palette: &Palette) -> Option<Ba
         if is_up { "Lose the region" } else { "Bring it back" },
         Command::Region { region, is_up: !is_up },
     );
-    Some(Band {
+    Some(CardTrees {
         id: region.name(),
         title: format!("Region {}", capitalised(region.name())),
         note: if is_up { "" } else { "down" },

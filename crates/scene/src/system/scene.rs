@@ -8,8 +8,8 @@ use partitura_engine::sim::{Command, Focus};
 use partitura_engine::trace::Region;
 
 #[derive(Debug, Clone, PartialEq)]
-pub struct Scene {
-    pub bands: Vec<Band>,
+pub struct SystemScene {
+    pub bands: Vec<CardTrees>,
     pub lamps: Vec<Lamp>,
     pub brokers: Vec<Card>,
     /// Whether a lesson needs the brokers.
@@ -20,7 +20,7 @@ pub struct Scene {
 
 /// Trees of cards that belong together: a region, or all of a run with one region.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Band {
+pub struct CardTrees {
     pub id: &'static str,
     /// Empty for a run with one region.
     pub title: String,
@@ -29,7 +29,7 @@ pub struct Band {
     pub trees: Vec<Card>,
 }
 
-impl Scene {
+impl SystemScene {
     pub fn of(shown: Focus, palette: &Palette, pointed: Vec<(String, Option<String>)>) -> Self {
         let world = shown.world();
         let mut trees: Vec<Card> = world.topics().filter_map(|topic| tree(topic, palette)).collect();
@@ -38,14 +38,14 @@ impl Scene {
                 .into_iter()
                 .chain(other_brokers::migration(world)),
         );
-        let mut bands: Vec<Band> = Region::ALL
+        let mut bands: Vec<CardTrees> = Region::ALL
             .into_iter()
             .filter_map(|region| regions::band(region, world, palette))
             .collect();
         if !trees.is_empty() {
-            bands.push(Band {
+            bands.push(CardTrees {
                 trees,
-                ..Band::default()
+                ..CardTrees::default()
             });
         }
         Self {

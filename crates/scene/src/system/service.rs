@@ -1,6 +1,6 @@
 //! The cards of the service, its database, Kafka Connect and the schema registry.
 
-use super::card::{Card, TILES, Tone};
+use super::card::{Card, CardTone, TILES};
 use super::topics;
 use crate::palette::Palette;
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, SCHEMAS_TOPIC, ServiceWrites};
@@ -31,16 +31,16 @@ pub(super) fn service(topic: Focus, palette: &Palette) -> Option<Card> {
         ServiceWrites::KafkaOnly => "writes an event for each",
     };
     match node.schema() {
-        (schema, Some(id)) => service.say(Tone::Plain, &format!("schema {}, id {id}", schema.name())),
+        (schema, Some(id)) => service.say(CardTone::Plain, &format!("schema {}, id {id}", schema.name())),
         (schema, None) if topic.registry().is_some() => {
-            service.say(Tone::Warn, &format!("schema {}, no id", schema.name()));
+            service.say(CardTone::Warn, &format!("schema {}, no id", schema.name()));
         }
-        _ => service.say(Tone::Plain, about),
+        _ => service.say(CardTone::Plain, about),
     }
-    service.count(Tone::Bad, node.failed(), "events not sent");
+    service.count(CardTone::Bad, node.failed(), "events not sent");
     let mut events = topics::with_readers(topic, palette);
-    events.count(Tone::Bad, both.only_in_kafka, "without a row");
-    events.count(Tone::Warn, both.repeated, "stored twice");
+    events.count(CardTone::Bad, both.only_in_kafka, "without a row");
+    events.count(CardTone::Warn, both.repeated, "stored twice");
     let Some(node) = topic.database() else {
         service.next.push(events);
         return Some(service);
@@ -52,14 +52,14 @@ pub(super) fn service(topic: Focus, palette: &Palette) -> Option<Card> {
     let last = node.rows().iter().skip(node.rows().len().saturating_sub(TILES));
     database.hold(&mut last.map(|row| (row.subject, row.sequence)), palette);
     if let Some(worker) = topic.connect() {
-        database.count(Tone::Warn, both.only_in_database, "not in Kafka yet");
-        database.count(Tone::Plain, node.kept_for_connect(), "log entries kept for Connect");
+        database.count(CardTone::Warn, both.only_in_database, "not in Kafka yet");
+        database.count(CardTone::Plain, node.kept_for_connect(), "log entries kept for Connect");
         let mut connect = card(System::Connect, "Kafka Connect", &topic);
         connect.is_fed = is_active && !connect.is_down;
         if let Some((next, stored)) = worker.positions() {
             connect.show(next.into(), "read");
             connect.say(
-                Tone::Plain,
+                CardTone::Plain,
                 &format!("{} stored in {CONNECT_OFFSETS_TOPIC}", grouped(stored.into())),
             );
         }
@@ -67,7 +67,7 @@ pub(super) fn service(topic: Focus, palette: &Palette) -> Option<Card> {
         database.next.push(connect);
         service.next.push(database);
     } else {
-        database.count(Tone::Bad, both.only_in_database, "without an event");
+        database.count(CardTone::Bad, both.only_in_database, "without an event");
         service.next = vec![database, events];
     }
     Some(service)
@@ -78,15 +78,15 @@ pub(super) fn registry(world: &World) -> Option<Card> {
     let schemas = world.registry()?.schemas();
     let mut registry = card(System::Registry, "Schema registry", world);
     registry.say(
-        Tone::Plain,
+        CardTone::Plain,
         &format!("accepts {}", world.setup().systems.compatibility.name()),
     );
     let mut topic = Card::new(SCHEMAS_TOPIC, "topic", SCHEMAS_TOPIC);
     for (id, schema) in (1..).zip(schemas) {
-        topic.say(Tone::Plain, &format!("id {id}: {}", schema.name()));
+        topic.say(CardTone::Plain, &format!("id {id}: {}", schema.name()));
     }
     if schemas.is_empty() {
-        topic.say(Tone::Plain, "keeps the schemas");
+        topic.say(CardTone::Plain, "keeps the schemas");
     }
     registry.next.push(topic);
     Some(registry)

@@ -1,6 +1,6 @@
 //! The cards of a topic and of its producers.
 
-use super::card::{Card, TILES, Tone};
+use super::card::{Card, CardTone, TILES};
 use super::groups;
 use crate::palette::Palette;
 use partitura_engine::base::ErrorCode;
@@ -28,10 +28,10 @@ pub(super) fn producers(topic: Focus) -> Card {
     } else {
         "no traffic".to_owned()
     };
-    card.say(Tone::Plain, &about);
-    card.count(Tone::Bad, writes.too_large, "× RecordTooLargeException");
+    card.say(CardTone::Plain, &about);
+    card.count(CardTone::Bad, writes.too_large, "× RecordTooLargeException");
     card.count(
-        Tone::Bad,
+        CardTone::Bad,
         writes.send_timed_out,
         if writes.acknowledged == 0 {
             "× TimeoutException: Topic not present in metadata"
@@ -40,7 +40,7 @@ pub(super) fn producers(topic: Focus) -> Card {
         },
     );
     card.count(
-        Tone::Bad,
+        CardTone::Bad,
         writes.unauthenticated,
         &format!("× {}", credentials.exception()),
     );
@@ -50,7 +50,7 @@ pub(super) fn producers(topic: Focus) -> Card {
             ErrorCode::TopicAuthorizationFailed => "TopicAuthorizationException: Not authorized to access topics",
             error => error.name(),
         };
-        card.count(Tone::Bad, *records, &format!("× {exception}"));
+        card.count(CardTone::Bad, *records, &format!("× {exception}"));
     }
     card
 }
@@ -83,10 +83,10 @@ pub(super) fn alone(topic: Focus, palette: &Palette) -> Card {
         ""
     };
     card.say(
-        Tone::Plain,
+        CardTone::Plain,
         &(counted(health.partitions.into(), "partition") + compacted),
     );
-    card.count(Tone::Bad, health.unwritable.into(), "cannot be written");
+    card.count(CardTone::Bad, health.unwritable.into(), "cannot be written");
     card
 }
 

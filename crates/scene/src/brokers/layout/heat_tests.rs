@@ -47,7 +47,7 @@ fn without_a_capacity_there_is_no_heat_anywhere() {
     let layout = moment.layout(WIDE);
     assert!(layout.rows.iter().all(|row| row.heat.is_none() && row.bar.is_some()));
     assert!(layout.columns.iter().all(|column| column.heat.is_none()));
-    let cold = |cell: &Cell| cell.warmth == Warmth::Cool && cell.sign.is_none();
+    let cold = |cell: &ReplicaCell| cell.warmth == Warmth::Cool && cell.sign.is_none();
     assert!(layout.cells.iter().all(cold));
     assert!((layout.grid.header - 68.0).abs() < 1e-9, "and no space is kept for it");
 }

@@ -1,15 +1,15 @@
 //! Charts of real runs, and of an extreme one.
 
 use super::*;
-use crate::groups::lanes::{Bar, Lane};
-use crate::groups::scene::{Past, Scene};
+use crate::groups::lanes::{Bar, ChartLane};
+use crate::groups::scene::{GroupsScene, Past};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_lesson::Scenario;
 use partitura_run::Run;
 use partitura_run::plan::{Action, Plan};
-use partitura_run::view_id::{Reading, Window};
+use partitura_run::view_id::{ChartLanes, ChartWindow};
 use std::rc::Rc;
 
 const SECOND: Micros = 1_000_000;
@@ -37,20 +37,20 @@ fn run(settings: &[(&str, &str)], seconds: u64) -> Run {
     run
 }
 
-fn scene(run: &Run, reading: Reading, window: Window) -> Scene {
-    Scene::of(run, &run.focus().view(), reading, window)
+fn scene(run: &Run, reading: ChartLanes, window: ChartWindow) -> GroupsScene {
+    GroupsScene::of(run, &run.focus().view(), reading, window)
 }
 
-fn chart(run: &Run, reading: Reading, window: Window, width: f64) -> Chart {
+fn chart(run: &Run, reading: ChartLanes, window: ChartWindow, width: f64) -> Chart {
     Chart::of(&scene(run, reading, window).past, reading, width)
 }
 
-fn lane<'c>(chart: &'c Chart, id: &str) -> &'c Lane {
+fn lane<'c>(chart: &'c Chart, id: &str) -> &'c ChartLane {
     let found = chart.lanes.iter().find(|lane| lane.id == id);
     found.unwrap_or_else(|| panic!("no lane {id}"))
 }
 
-fn ends(lane: &Lane) -> Vec<SpanEnd> {
+fn ends(lane: &ChartLane) -> Vec<SpanEnd> {
     lane.bars.iter().map(|bar: &Bar| bar.end).collect()
 }
 
@@ -98,7 +98,7 @@ fn check(chart: &Chart) {
 #[test]
 fn the_chart_shows_a_join_and_a_crash() {
     let run = run(&[], 45);
-    let chart = chart(&run, Reading::Members, Window::Minute, 900.0);
+    let chart = chart(&run, ChartLanes::Members, ChartWindow::Minute, 900.0);
     check(&chart);
     assert_eq!(chart.lanes.len(), 3);
     assert!(
@@ -111,7 +111,7 @@ fn the_chart_shows_a_join_and_a_crash() {
         "range is eager: it gives up everything"
     );
     assert_eq!(lane(&chart, "c1").does, Some(MemberDoes::Gone));
-    let past = scene(&run, Reading::Members, Window::All).past;
+    let past = scene(&run, ChartLanes::Members, ChartWindow::All).past;
     let whys: Vec<String> = past.rebalances.into_iter().map(|told| told.why).collect();
     assert!(whys[0].ends_with("joined"), "{whys:?}");
     assert_eq!(&whys[1..], ["consumer 3 joined", "consumer 1 timed out"]);
@@ -126,7 +126,7 @@ fn the_chart_shows_a_join_and_a_crash() {
 #[test]
 fn a_rebalance_has_its_reason_in_every_protocol() {
     let whys = |settings: &[(&str, &str)]| -> Vec<String> {
-        let past = scene(&run(settings, 25), Reading::Members, Window::All).past;
+        let past = scene(&run(settings, 25), ChartLanes::Members, ChartWindow::All).past;
         past.rebalances.into_iter().skip(1).map(|told| told.why).collect()
     };
     assert_eq!(whys(&[("group.protocol", "consumer")]), ["consumer 3 joined"]);
@@ -141,10 +141,10 @@ fn a_rebalance_has_its_reason_in_every_protocol() {
 #[test]
 fn partitions_of_a_crashed_member_have_no_owner_until_its_session_expires() {
     let run = run(&[], 45);
-    let chart = chart(&run, Reading::Partitions, Window::Minute, 900.0);
+    let chart = chart(&run, ChartLanes::Partitions, ChartWindow::Minute, 900.0);
     check(&chart);
     assert_eq!(chart.lanes.len(), 4);
-    let longest = |lane: &Lane| lane.gaps.iter().map(|gap| gap.w).fold(0.0, f64::max);
+    let longest = |lane: &ChartLane| lane.gaps.iter().map(|gap| gap.w).fold(0.0, f64::max);
     let ten_seconds = chart.axis.x(40 * SECOND) - chart.axis.x(30 * SECOND);
     let gap = chart.lanes.iter().map(longest).fold(0.0, f64::max);
     assert!(
@@ -186,8 +186,8 @@ fn the_chart_is_valid_in_every_width_and_protocol() {
     ] {
         for seconds in [0, 13, 31] {
             let run = run(settings, seconds);
-            for reading in [Reading::Members, Reading::Partitions] {
-                for (window, _) in Window::ALL {
+            for reading in [ChartLanes::Members, ChartLanes::Partitions] {
+                for (window, _) in ChartWindow::ALL {
                     for width in [0.0, 320.0, 700.0, 1600.0] {
                         check(&chart(&run, reading, window, width));
                     }
@@ -200,7 +200,7 @@ fn the_chart_is_valid_in_every_width_and_protocol() {
 #[test]
 fn spans_narrower_than_a_pixel_are_joined() {
     let run = run(&[], 13);
-    let mut past: Past = scene(&run, Reading::Members, Window::All).past;
+    let mut past: Past = scene(&run, ChartLanes::Members, ChartWindow::All).past;
     let one = past.spans[0];
     // A thousand changes of owner in a second, of an axis of ten minutes.
     past.now_us = 600 * SECOND;
@@ -212,7 +212,7 @@ fn spans_narrower_than_a_pixel_are_joined() {
             ..one
         })
         .collect();
-    for reading in [Reading::Members, Reading::Partitions] {
+    for reading in [ChartLanes::Members, ChartLanes::Partitions] {
         let chart = Chart::of(&past, reading, 700.0);
         check(&chart);
         let bars: usize = chart.lanes.iter().map(|lane| lane.bars.len()).sum();
@@ -220,7 +220,7 @@ fn spans_narrower_than_a_pixel_are_joined() {
     }
 }
 
-fn axis(window: Window, now_us: Micros, width: f64) -> Axis {
+fn axis(window: ChartWindow, now_us: Micros, width: f64) -> Axis {
     let (from_us, until_us) = window.at(now_us);
     Axis {
         from_us,
@@ -233,13 +233,13 @@ fn axis(window: Window, now_us: Micros, width: f64) -> Axis {
 
 #[test]
 fn the_axis_ends_now_unless_the_run_is_young() {
-    assert_eq!(Window::Short.at(5_000_000), (0, 20_000_000));
-    assert_eq!(Window::Short.at(50_000_000), (30_000_000, 50_000_000));
-    assert_eq!(Window::Minute.at(24_000_000), (0, 30_000_000));
-    assert_eq!(Window::Minute.at(50_000_000), (0, 60_000_000));
-    assert_eq!(Window::Minute.at(70_000_000), (10_000_000, 70_000_000));
-    assert_eq!(Window::All.at(50_000_000), (0, 50_000_000));
-    let axis = axis(Window::Short, 50_000_000, 400.0);
+    assert_eq!(ChartWindow::Short.at(5_000_000), (0, 20_000_000));
+    assert_eq!(ChartWindow::Short.at(50_000_000), (30_000_000, 50_000_000));
+    assert_eq!(ChartWindow::Minute.at(24_000_000), (0, 30_000_000));
+    assert_eq!(ChartWindow::Minute.at(50_000_000), (0, 60_000_000));
+    assert_eq!(ChartWindow::Minute.at(70_000_000), (10_000_000, 70_000_000));
+    assert_eq!(ChartWindow::All.at(50_000_000), (0, 50_000_000));
+    let axis = axis(ChartWindow::Short, 50_000_000, 400.0);
     assert_eq!(
         (axis.x(0), axis.x(40_000_000), axis.x(60_000_000)),
         (100.0, 300.0, 500.0)
@@ -251,14 +251,14 @@ fn the_axis_ends_now_unless_the_run_is_young() {
 #[test]
 fn ticks_are_at_round_moments_and_apart() {
     for (window, now, width) in [
-        (Window::Short, 33_100_000, 900.0),
-        (Window::Minute, 3_000_000_000, 250.0),
-        (Window::All, 86_400_000_000, 600.0),
-        (Window::All, 0, 10.0),
+        (ChartWindow::Short, 33_100_000, 900.0),
+        (ChartWindow::Minute, 3_000_000_000, 250.0),
+        (ChartWindow::All, 86_400_000_000, 600.0),
+        (ChartWindow::All, 0, 10.0),
     ] {
         let ticks = axis(window, now, width).ticks();
         let near = ticks.windows(2).any(|pair| pair[1].0 - pair[0].0 < APART - 1.0);
         assert!(!near && !ticks.is_empty(), "{window:?} {now} {width}: {ticks:?}");
     }
-    assert_eq!(axis(Window::Short, 33_100_000, 900.0).ticks()[0].1, "00:14");
+    assert_eq!(axis(ChartWindow::Short, 33_100_000, 900.0).ticks()[0].1, "00:14");
 }

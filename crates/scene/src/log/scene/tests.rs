@@ -1,7 +1,7 @@
 //! The data of the view *Log* in runs of the built-in lessons.
 
 use super::*;
-use crate::log::strip::{COLUMNS, Content};
+use crate::log::strip::{COLUMNS, ColumnContent};
 use partitura_engine::setup::Setting;
 use partitura_lesson::Scenario;
 use partitura_run::{Plan, Run};
@@ -15,13 +15,13 @@ fn run(id: &str, settings: &[(&str, &str)]) -> Run {
     Run::open(plan).unwrap()
 }
 
-fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> Scene {
+fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> LogScene {
     run.advance_to(ms * 1_000, || true);
     let world = run.focus();
     let opened = opened
         .zip(world.topic_id())
         .map(|(broker, topic)| (topic.partition_at(0), BrokerId(broker)));
-    Scene::of(
+    LogScene::of(
         world,
         &Palette::new(world.dictionary(), world.known_keys()),
         &Pointed::default(),
@@ -30,18 +30,18 @@ fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> Scene {
 }
 
 /// A strip as text: each frame with its state and its columns.
-fn drawn(copy: &Copy) -> String {
-    let sign = |column: &crate::log::strip::Column| match &column.content {
-        Content::Record {
+fn drawn(copy: &LogCopy) -> String {
+    let sign = |column: &crate::log::strip::StripColumn| match &column.content {
+        ColumnContent::Record {
             letter,
             is_tombstone: true,
             ..
         } => letter.to_lowercase(),
-        Content::Record { letter, .. } => letter.clone(),
-        Content::Marker { commit } => if *commit { "✓" } else { "✕" }.to_owned(),
-        Content::Gap | Content::Deleted => "_".to_owned(),
-        Content::More => "…".to_owned(),
-        Content::Nothing => String::new(),
+        ColumnContent::Record { letter, .. } => letter.clone(),
+        ColumnContent::Marker { commit } => if *commit { "✓" } else { "✕" }.to_owned(),
+        ColumnContent::Gap | ColumnContent::Deleted => "_".to_owned(),
+        ColumnContent::More => "…".to_owned(),
+        ColumnContent::Nothing => String::new(),
     };
     let frames = copy.strip.frames.iter().zip(&copy.states).map(|(frame, (_, state))| {
         format!(

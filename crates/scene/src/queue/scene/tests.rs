@@ -30,11 +30,11 @@ impl Played {
         Self(Run::open(plan).unwrap())
     }
 
-    fn at_ms(&mut self, ms: u64) -> Scene {
+    fn at_ms(&mut self, ms: u64) -> QueueScene {
         self.0.advance_to(ms * SECOND / 1_000, || true);
         let world = self.0.focus();
         let palette = Palette::new(world.dictionary(), world.known_keys());
-        Scene::of(&self.0, &world.view(), &palette)
+        QueueScene::of(&self.0, &world.view(), &palette)
     }
 
     fn act(&mut self, command: Command) {
@@ -46,7 +46,7 @@ impl Played {
     }
 }
 
-fn figure(scene: &Scene, id: &str, column: usize) -> String {
+fn figure(scene: &QueueScene, id: &str, column: usize) -> String {
     let row = scene.rows.iter().find(|row| row.id == id).expect("a row");
     row.figures[column]
         .as_ref()

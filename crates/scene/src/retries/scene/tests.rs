@@ -1,7 +1,7 @@
 //! The view as it is in runs of the built-in match.
 
 use super::*;
-use crate::retries::flow::{CELLS, Of};
+use crate::retries::flow::{CELLS, ColumnKind};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_lesson::Scenario;
@@ -22,15 +22,15 @@ impl Played {
         Self(Run::open(plan).unwrap())
     }
 
-    fn at(&mut self, second: u64) -> Scene {
+    fn at(&mut self, second: u64) -> RetriesScene {
         self.0.advance_to(second * SECOND, || true);
         self.look(None)
     }
 
-    fn look(&self, chosen: Option<&RecordName>) -> Scene {
+    fn look(&self, chosen: Option<&RecordName>) -> RetriesScene {
         let world = self.0.focus();
         let palette = Palette::new(world.dictionary(), world.known_keys());
-        Scene::of(&self.0, &world.view(), &palette, chosen)
+        RetriesScene::of(&self.0, &world.view(), &palette, chosen)
     }
 
     fn set(&mut self, name: &str, value: &str) {
@@ -38,12 +38,12 @@ impl Played {
     }
 }
 
-fn count(scene: &Scene, column: usize, id: &str) -> u64 {
+fn count(scene: &RetriesScene, column: usize, id: &str) -> u64 {
     let end = scene.columns[column].ends.iter().find(|end| end.id == id);
     end.map_or(0, |end| end.count)
 }
 
-fn cost(scene: &Scene, id: &str) -> u64 {
+fn cost(scene: &RetriesScene, id: &str) -> u64 {
     scene.costs.iter().find(|cost| cost.id == id).expect("a figure").count
 }
 
@@ -54,7 +54,12 @@ fn failed_records_wait_in_the_first_retry_topic_and_are_processed_there() {
     assert!(!before.has_failed && before.switches.is_calm());
     assert_eq!(
         before.columns.iter().map(|column| column.of).collect::<Vec<_>>(),
-        [Of::Main, Of::Tier(1), Of::Tier(2), Of::DeadLetters]
+        [
+            ColumnKind::Main,
+            ColumnKind::Tier(1),
+            ColumnKind::Tier(2),
+            ColumnKind::DeadLetters
+        ]
     );
     played.set("downstream", "down");
     played.at(5);

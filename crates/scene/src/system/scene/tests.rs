@@ -9,13 +9,13 @@ fn run(id: &str) -> Run {
     Run::open(Plan::of(Rc::new(Scenario::built_in(id).unwrap()))).unwrap()
 }
 
-fn at(run: &mut Run, us: u64) -> Scene {
+fn at(run: &mut Run, us: u64) -> SystemScene {
     run.advance_to(us, || true);
     let world = run.focus();
-    Scene::of(world, &Palette::new(world.dictionary(), world.known_keys()), Vec::new())
+    SystemScene::of(world, &Palette::new(world.dictionary(), world.known_keys()), Vec::new())
 }
 
-fn cards(scene: &Scene) -> Vec<&Card> {
+fn cards(scene: &SystemScene) -> Vec<&Card> {
     let trees = scene.bands.iter().flat_map(|band| &band.trees);
     trees.flat_map(Card::all).collect()
 }
