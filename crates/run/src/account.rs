@@ -25,11 +25,17 @@ use tally::Tally;
 /// Everything in it is bounded.
 #[derive(Debug, Clone, Default)]
 pub struct Account {
+    /// Throughput, lag and marks, for the timeline.
     pub history: History,
+    /// What the shown group has processed, for the panel *Read*.
     pub reading: ProcessedRecords,
+    /// The moments that the panel *Result* reports.
     pub milestones: Milestones,
+    /// What happened to the failed records of the shown group, for the view *Retries*.
     pub retries: Tally,
+    /// Why each rebalance began, for the view *Groups*.
     pub reasons: Reasons,
+    /// The moments that *Previous* jumps back to.
     pub landmarks: Landmarks,
     /// The last election of each partition, because the trace forgets old events.
     elections: ShortMap<u16, Event>,
@@ -46,6 +52,7 @@ pub struct Account {
 }
 
 impl Account {
+    /// The lag of the shown group, in records, over all partitions of the shown topic.
     pub fn lag(&self) -> u64 {
         self.lag.total()
     }
@@ -132,6 +139,7 @@ impl Account {
         self.absorbed = world.trace().count();
     }
 
+    /// The last `LeaderElected` or `LeaderLost` event of that partition of the shown topic; `None` before the first.
     pub fn election(&self, partition: u16) -> Option<&Event> {
         self.elections.get(&partition)
     }

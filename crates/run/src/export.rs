@@ -8,6 +8,7 @@ use partitura_engine::observe::{Measure, Of};
 use partitura_engine::sim::{Selection, World};
 use partitura_engine::trace::event_json;
 
+/// What the file of an export holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ExportFormat {
     /// One event a line, as `partitura run --trace` writes them.

@@ -3,6 +3,7 @@
 use partitura_engine::sim::World;
 use partitura_lesson::{Answers, Ask, Solution, Text};
 
+/// What the user has answered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Given {
     /// By its number, from 0.
@@ -13,10 +14,12 @@ pub enum Given {
     Pass,
 }
 
+/// The answer to the question of one step, and its solution once the clip has played.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Guess {
     /// From 0.
     pub step: usize,
+    /// It cannot be changed, except by *Undo*.
     pub given: Given,
     /// The observed counts at the start of the clip; `None` before that.
     before: Option<Vec<u64>>,
@@ -29,12 +32,16 @@ pub struct Guess {
 pub struct Verdict {
     /// `None` if nothing was answered, or if no answer is right in this run.
     pub right: Option<bool>,
+    /// The answer in words; `None` if the user asked to be shown.
     pub given: Option<String>,
+    /// The lesson's explanation of a wrong choice; `None` for a right choice and for a number.
     pub why_not: Option<Text>,
+    /// The right answer in words, and its explanation; `None` if no choice is right in this run.
     pub solution: Option<(String, Text)>,
 }
 
 impl Guess {
+    /// An answer whose clip has not begun. `step` counts from 0.
     pub fn new(step: usize, given: Given) -> Self {
         Self {
             step,
@@ -44,6 +51,7 @@ impl Guess {
         }
     }
 
+    /// Notes the counts at the start of the clip. The solution is what is added to them.
     pub fn begin(&mut self, ask: &Ask, world: &World) {
         self.before = Some(ask.counts(world));
     }

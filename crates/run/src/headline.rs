@@ -9,10 +9,14 @@ use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName
 use partitura_engine::wire::QuorumRole;
 use partitura_lesson::ShownEvent;
 
+/// The colour of a headline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HeadlineTone {
+    /// Something has failed, or is lost.
     Bad,
+    /// Something works again.
     Good,
+    /// Neither good nor bad news.
     Plain,
 }
 
@@ -30,8 +34,11 @@ impl HeadlineTone {
 /// The last event worth a line.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Headline {
+    /// The virtual time of the event.
     pub at_us: Micros,
+    /// Whether it is good or bad news.
     pub tone: HeadlineTone,
+    /// One short sentence without a full stop: `Broker 3 crashed`.
     pub text: String,
     /// Of two events in the same microsecond, the higher rank is shown, and of equal ranks the last one.
     rank: u8,
@@ -75,6 +82,7 @@ impl Headline {
         self.rank >= 6
     }
 
+    /// Whether it takes the place of the line that is shown: it is later, or at least as important.
     pub fn replaces(&self, before: Option<&Self>) -> bool {
         before.is_none_or(|before| self.at_us > before.at_us || self.rank >= before.rank)
     }

@@ -5,6 +5,7 @@
 use partitura_engine::base::Micros;
 use partitura_engine::trace::{Event, MarkKind};
 
+/// A span of [`History::width_us`] on the timeline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Bucket {
     /// Acknowledged records.
@@ -13,10 +14,14 @@ pub struct Bucket {
     pub lag: u64,
 }
 
+/// A sign on the timeline, for an event or an action.
 #[derive(Debug, Clone)]
 pub struct Mark {
+    /// Its place, in virtual time.
     pub at_us: Micros,
+    /// Decides its symbol and its colour.
     pub kind: MarkKind,
+    /// A few words beside the symbol: `broker 3 is back`.
     pub label: String,
     /// `None` for an action that is still to come.
     pub event: Option<Event>,
@@ -30,6 +35,7 @@ impl PartialEq for Mark {
     }
 }
 
+/// The curves and marks of one run, from its start.
 #[derive(Debug, Clone, Default)]
 pub struct History {
     /// How often two buckets became one.
@@ -40,12 +46,14 @@ pub struct History {
 }
 
 impl History {
+    /// The most buckets that are kept.
     pub const BUCKETS: usize = 1024;
     /// The width of a bucket at first.
     pub const FIRST_WIDTH_US: Micros = 10_000;
     /// Later marks are dropped, except trouble, which replaces another mark.
     pub const MARKS: usize = 200;
 
+    /// The virtual time that one bucket covers. It doubles whenever the buckets are full.
     pub fn width_us(&self) -> Micros {
         Self::FIRST_WIDTH_US << self.halved
     }
@@ -64,10 +72,12 @@ impl History {
         }
     }
 
+    /// In the order of time; at most [`History::MARKS`].
     pub fn marks(&self) -> &[Mark] {
         &self.marks
     }
 
+    /// Adds records that a producer got acknowledged at that moment to the throughput.
     pub fn acknowledged(&mut self, at_us: Micros, records: u32) {
         self.bucket(at_us).records += u64::from(records);
     }
@@ -98,6 +108,7 @@ impl History {
         self.marks.insert(place, mark);
     }
 
+    /// The throughput in that bucket, in records per second of virtual time.
     pub fn per_second(&self, bucket: &Bucket) -> u64 {
         bucket.records.saturating_mul(1_000_000) / self.width_us()
     }

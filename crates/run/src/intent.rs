@@ -11,6 +11,7 @@ use partitura_lesson::Speed;
 /// An action on the run. Clicks and keys create it, and the playback carries it out or says why not.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Intent {
+    /// Plays or pauses. In a lesson, it repeats a clip that is over.
     TogglePlay,
     /// Pauses, and goes on to the next event.
     StepEvent,
@@ -18,11 +19,15 @@ pub enum Intent {
     StepBack,
     /// Back to the start. The actions of the person are repeated.
     Restart,
+    /// Sets how fast virtual time passes. The run itself does not change.
     Speed(Speed),
+    /// Opens the next step of the lesson, and plays its clip. Does nothing after the last step.
     NextStep,
+    /// Opens the step before. At the first step, it plays that clip again.
     PreviousStep,
     /// From 0. Plays the clip again if the step is open.
     GoToStep(usize),
+    /// Answers the question of the open step, and plays its clip. Does nothing if no question is open.
     Answer(Given),
     /// Undoes all changes, and continues the lesson at the open step.
     BackToLesson,
@@ -30,7 +35,9 @@ pub enum Intent {
     ReleaseScript,
     /// Goes to the result of the last change.
     GoToOutlook,
+    /// Changes a setting, given its name and its value as text. The run restarts unless the setting is live.
     Set(&'static str, String),
+    /// Executes a command now, in both runs if two are compared.
     Act(Command),
     /// Shows another topic or group.
     Show(Selection),
@@ -46,9 +53,12 @@ pub enum Intent {
     Scrub(f64),
     /// Pauses five seconds later, or earlier.
     Skip {
+        /// `false` goes back.
         forward: bool,
     },
+    /// Runs to the next event of that kind.
     Next(Landmark),
+    /// Goes back to the last event of that kind.
     Previous(Landmark),
     /// Runs to the first moment at which a condition holds: `lag > 100`.
     RunUntil(String),
@@ -70,5 +80,6 @@ pub enum Intent {
     Settle,
     /// Undoes all changes and actions.
     Forget,
+    /// Ends a fast run or a search, and pauses at the moment that it has reached.
     StopSeeking,
 }

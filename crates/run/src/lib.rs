@@ -359,11 +359,14 @@ fn last_value(setting: &ScopedSetting, commands: &[(Micros, &Command)], setup: &
     commanded.unwrap_or_else(|| setting.read(setup))
 }
 
+/// What a change has done to a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RunChange {
     /// The value was the same.
     None,
+    /// The running world has taken it, at this moment.
     Live,
+    /// The run is at its start again, with the new plan.
     Restarted,
 }
 

@@ -13,14 +13,18 @@ pub const SEED: &str = "seed";
 /// An action of the person.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Action {
+    /// Its virtual time. It comes after all else in that microsecond.
     pub at_us: Micros,
+    /// It names its topic or group, unless that is the first one.
     pub command: Command,
 }
 
 /// A scenario, and the differences from it.
 #[derive(Debug, Clone)]
 pub struct Plan {
+    /// The lesson or file that the run starts from. Plans compare it by value.
     pub scenario: Rc<Scenario>,
+    /// All randomness of the run follows from it. It is the scenario's own seed, unless the user has changed it.
     pub seed: u64,
     /// Settings with another value than in the scenario, in the order of the catalogue.
     pub settings: Vec<(ScopedSetting, String)>,

@@ -25,6 +25,7 @@ use std::rc::Rc;
 
 const SKIP_US: Micros = 5_000_000;
 
+/// One run, or two that are compared, with speed, lesson step, branches and undo.
 pub struct Playback {
     /// With a right one while two runs are compared. Both are always at the same moment.
     runs: Sides<Run>,
@@ -71,7 +72,9 @@ pub struct Playback {
 /// A fast run to a moment, in slices.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Seek {
+    /// The virtual time at which it began, for a progress bar.
     pub from: Micros,
+    /// The virtual time at which it ends. For a search, this is the limit.
     pub to: Micros,
     /// Whether the run is played afterwards.
     pub play: bool,
@@ -146,10 +149,12 @@ impl Playback {
         &self.runs.left
     }
 
+    /// Both runs. The right one is there only during a comparison.
     pub fn runs(&self) -> &Sides<Run> {
         &self.runs
     }
 
+    /// Whether a second run is beside the first.
     pub fn is_comparing(&self) -> bool {
         self.runs.right.is_some()
     }
@@ -159,6 +164,7 @@ impl Playback {
         if self.is_comparing() { self.on } else { On::Left }
     }
 
+    /// The chosen speed. A pause and a seek do not change it.
     pub fn speed(&self) -> Speed {
         self.player.speed()
     }
@@ -168,6 +174,7 @@ impl Playback {
         self.seek.map_or(self.player.is_playing(), |seek| seek.play)
     }
 
+    /// The fast run that is under way; `None` while the run plays at its speed, or pauses.
     pub fn seek(&self) -> Option<Seek> {
         self.seek
     }
@@ -177,10 +184,12 @@ impl Playback {
         self.step
     }
 
+    /// The open step of the lesson; `None` for a scenario without steps.
     pub fn step(&self) -> Option<&Step> {
         self.run().scenario().steps.get(self.step)
     }
 
+    /// Why the last value of a setting was refused, by the setting's name.
     pub fn problems(&self) -> &ShortMap<&'static str, String> {
         &self.problems
     }

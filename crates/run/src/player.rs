@@ -5,6 +5,7 @@
 use partitura_engine::base::Micros;
 use partitura_lesson::Speed;
 
+/// The speed, and whether the run plays. It holds no run.
 #[derive(Debug, Clone)]
 pub struct Player {
     speed: Speed,
@@ -20,6 +21,7 @@ impl Player {
     /// At full speed, a frame gets this far at most, so that a run without events does not jump to the end of time.
     pub const LONGEST_LEAP_US: Micros = 10_000_000;
 
+    /// A player that is paused.
     pub fn new(speed: Speed) -> Self {
         Self {
             speed,
@@ -29,19 +31,23 @@ impl Player {
         }
     }
 
+    /// Virtual time in proportion to wall-clock time.
     pub fn speed(&self) -> Speed {
         self.speed
     }
 
+    /// `false` during a pause.
     pub fn is_playing(&self) -> bool {
         self.playing
     }
 
+    /// Applies from the next frame.
     pub fn set_speed(&mut self, speed: Speed) {
         self.speed = speed;
         self.rest = 0;
     }
 
+    /// Plays or pauses. The wall-clock time of a pause is not made up for.
     pub fn set_playing(&mut self, playing: bool) {
         self.playing = playing;
         self.last_frame_us = None;

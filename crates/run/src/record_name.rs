@@ -3,6 +3,7 @@
 /// The identity of a record, which it keeps through all topics.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct RecordName {
+    /// What the record is about, as text: `match-7`.
     pub subject: String,
     /// Number within the subject, from 1.
     pub sequence: u32,

@@ -6,6 +6,7 @@ use partitura_lesson::Speed;
 const STOPS: [u32; 13] = [
     10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000,
 ];
+/// The last stop of the slider, which is full speed. Stops count from 0.
 pub const LAST: usize = STOPS.len();
 
 /// The nearest stop on the logarithmic axis.
@@ -19,14 +20,17 @@ pub fn notch(speed: Speed) -> usize {
     nearest.unwrap_or(0)
 }
 
+/// The speed at a stop of the slider. From [`LAST`] on, it is full speed.
 pub fn at_notch(notch: usize) -> Speed {
     STOPS.get(notch).map_or(Speed::Max, |stop| Speed::Permille(*stop))
 }
 
+/// One stop faster; full speed stays.
 pub fn faster(speed: Speed) -> Speed {
     at_notch(notch(speed) + 1)
 }
 
+/// One stop slower; the slowest stays.
 pub fn slower(speed: Speed) -> Speed {
     at_notch(notch(speed).saturating_sub(1))
 }

@@ -12,8 +12,10 @@ macro_rules! table {
 
         #[allow(dead_code)] // Not every table is listed.
         impl $name {
+            /// All variants, in the order of their declaration.
             pub const ALL: [Self; [$(stringify!($variant)),*].len()] = [$(Self::$variant),*];
 
+            /// The data that is declared with this variant.
             pub fn row(self) -> $row {
                 match self {
                     $(Self::$variant => $data,)*

@@ -6,6 +6,7 @@ use crate::Side;
 /// A part of the page that Yew draws again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DuePart {
+    /// The picture of the left or the right run.
     Stage(Side),
     /// Header, timeline and panels.
     Rest,
@@ -64,6 +65,7 @@ impl FrameTimes {
     /// Ten seconds.
     pub const KEPT: usize = 600;
 
+    /// Adds a frame. Beyond [`FrameTimes::KEPT`] frames, it replaces the oldest.
     pub fn add(&mut self, milliseconds: f32) {
         if self.ring.len() < Self::KEPT {
             self.ring.push(milliseconds);

@@ -30,6 +30,7 @@ table! {
 /// What a link says about the page.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct PagePlace {
+    /// The open view.
     pub view_id: ViewId,
     /// The key, record or group that is shown; empty for none.
     pub key: String,
@@ -44,10 +45,12 @@ pub struct PagePlace {
 }
 
 impl ViewId {
+    /// Its name in links, in lower case: `brokers`.
     pub fn name(self) -> &'static str {
         self.row()[0]
     }
 
+    /// Its name in the header: `Brokers`.
     pub fn title(self) -> &'static str {
         self.row()[1]
     }
@@ -84,6 +87,7 @@ pub enum ChartLanes {
 pub enum ChartWindow {
     /// 20 seconds.
     Short,
+    /// 60 seconds, or less while the run is young.
     #[default]
     Minute,
     /// From the start of the run.
@@ -91,6 +95,7 @@ pub enum ChartWindow {
 }
 
 impl ChartWindow {
+    /// Each window with the text of its button, the shortest first.
     pub const ALL: [(ChartWindow, &'static str); 3] = [
         (ChartWindow::Short, "20 s"),
         (ChartWindow::Minute, "60 s"),

@@ -23,10 +23,12 @@ impl Colour {
         Self((rank % Self::COUNT) as u8)
     }
 
+    /// Its place in [`Colour::all`], from 0 to [`Colour::COUNT`].
     pub fn index(self) -> usize {
         self.0 as usize
     }
 
+    /// Its CSS class: `k0` to `k7`, or `kn` for the neutral one.
     pub fn class(self) -> &'static str {
         ["k0", "k1", "k2", "k3", "k4", "k5", "k6", "k7", "kn"][self.index()]
     }
@@ -123,6 +125,7 @@ fn first_letters(text: &str) -> &str {
 
 /// A smaller tile has space for its letter only.
 pub const LEAST_WIDTH: f64 = 13.0;
+/// A lower tile has space for its letter only.
 pub const LEAST_HEIGHT: f64 = 22.0;
 /// Most characters of an index on a tile.
 const MOST: usize = 3;
@@ -162,12 +165,16 @@ pub fn said(records: &[RecordView], palette: &Palette) -> String {
 /// A record in a list, with letter and colour of its subject.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RecordMark {
+    /// `A` to `Z`, then `AA`.
     pub letter: String,
+    /// The CSS class of the colour: see [`Colour::class`].
     pub colour: &'static str,
+    /// Identifies the record, in all topics.
     pub name: RecordName,
 }
 
 impl RecordMark {
+    /// `sequence` is its number within the subject, from 1.
     pub fn of(palette: &Palette, subject: KeyId, sequence: u32) -> Self {
         Self {
             letter: palette.label(subject).to_owned(),

@@ -11,30 +11,40 @@ use std::collections::VecDeque;
 /// What has happened to the records of a topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Ways {
+    /// Failed attempts. A record counts once for each attempt.
     pub failed: u64,
+    /// Processed without an error, at any attempt.
     pub processed: u64,
     /// Sent to a retry topic after a failure.
     pub sent_on: u64,
+    /// Forwarded to a retry topic without a failure, to keep the order of their key.
     pub followed: u64,
     /// Sent to the dead-letter topic.
     pub dead: u64,
     /// Sent back to the main topic.
     pub redriven: u64,
+    /// Given up after a failure, and never processed.
     pub skipped: u64,
 }
 
 /// A failed record that blocks the records behind it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BlockingRecord {
+    /// The partition that it blocks, of the main topic or of a retry topic.
     pub partition: PartitionId,
+    /// Its offset in that partition.
     pub offset: Offset,
+    /// What the record is about. This is its key, unless keys are salted or left out.
     pub subject: KeyId,
     /// Number within the subject, from 1.
     pub sequence: u32,
     /// The first failure.
     pub since_us: Micros,
+    /// The last failure.
     pub tried_us: Micros,
+    /// Failed attempts so far, from 1.
     pub attempts: u32,
+    /// The cause of the last failure.
     pub why: FailureWhy,
     /// The consumer.
     pub node: NodeId,
@@ -49,16 +59,22 @@ struct Ended {
     to_us: Micros,
 }
 
+/// A failed record that the application has skipped.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PassedOver {
+    /// The partition that still holds it.
     pub partition: PartitionId,
+    /// Its offset in that partition.
     pub offset: Offset,
+    /// What the record is about. This is its key, unless keys are salted or left out.
     pub subject: KeyId,
     /// Number within the subject, from 1.
     pub sequence: u32,
+    /// When it was skipped, in virtual time.
     pub at_us: Micros,
 }
 
+/// The failures of one group: counts for each topic, the records that block, and the last skipped ones.
 #[derive(Debug, Clone, Default)]
 pub struct Tally {
     /// By the number of the topic.
@@ -77,6 +93,7 @@ impl Tally {
     /// Most skipped records that are kept.
     pub const SKIPPED: usize = 20;
 
+    /// The counts of a topic. All are 0 if the group has not read it.
     pub fn ways(&self, topic: TopicId) -> Ways {
         self.ways.get(usize::from(topic.0)).copied().unwrap_or_default()
     }
@@ -86,6 +103,7 @@ impl Tally {
         self.pauses.get(&partition).copied().filter(|until| *until > now)
     }
 
+    /// The records that block now: at most one for each partition and consumer.
     pub fn stands(&self) -> &[BlockingRecord] {
         &self.stands
     }

@@ -23,6 +23,7 @@ pub(super) struct Branch {
 pub struct BranchLane {
     /// Where it parts from the run on the screen.
     pub from_us: Micros,
+    /// The furthest moment that the user reached in it.
     pub until_us: Micros,
     /// Its first difference: `without "crash broker 3"`.
     pub words: String,

@@ -14,6 +14,7 @@ use std::ops::Range;
 /// Waiting that is skipped: `8 seconds later`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Later {
+    /// Its length, in virtual time.
     pub us: Micros,
     /// Since when it is reported, on the wall clock.
     since_us: Option<u64>,
@@ -46,6 +47,7 @@ impl Playback {
         self.is_lesson
     }
 
+    /// Chooses between the lesson, where each step plays its clip and stops, and free play.
     pub fn set_lesson(&mut self, is_lesson: bool) {
         self.is_lesson = is_lesson;
     }

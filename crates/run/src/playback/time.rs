@@ -10,6 +10,7 @@ use std::rc::Rc;
 /// The furthest moment that the person has reached, with the timeline up to there. What only a scout has played is not
 /// shown, because it would give answers away.
 pub(crate) struct Seen {
+    /// In virtual time.
     pub until_us: Micros,
     pub(super) histories: Sides<History>,
     /// The topic and the group that the histories are about.

@@ -27,7 +27,9 @@ pub(super) struct Version {
 /// One of the two lists of versions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum UndoDirection {
+    /// To the version before the last change.
     Undo,
+    /// To the version that was undone last.
     Redo,
 }
 

@@ -20,9 +20,11 @@ pub enum Role {
     Absent(LeaderEpoch),
     /// Acts as leader, but the controller has elected another one.
     Deposed,
+    /// A follower in the ISR.
     InSync(u64),
     /// Outside of the ISR, but may lead (ELR, KIP-966).
     Eligible(u64),
+    /// A follower outside of both the ISR and the ELR.
     OutOfSync(u64),
     /// Its broker runs, but is fenced.
     Fenced(u64),
@@ -61,11 +63,16 @@ impl Role {
     }
 }
 
+/// One replica, where the row of its partition meets the column of its broker.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ReplicaCell {
+    /// The index of its partition in the shown topic.
     pub partition: u16,
+    /// The broker that holds it.
     pub broker: BrokerId,
+    /// Its frame.
     pub rect: Rect,
+    /// Decides the style of the frame, and the first word in it.
     pub role: Role,
     /// Centre and width of the leader's crown.
     pub crown: Option<(Point, f64)>,
@@ -91,14 +98,18 @@ pub struct ReplicaCell {
     pub title: String,
 }
 
+/// One record in a cell.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RecordTile {
+    /// All tiles of a cell have the same size.
     pub rect: Rect,
     /// Subject of the record.
     pub key: KeyId,
     /// Number within the subject, from 1.
     pub sequence: u32,
+    /// The colour of its subject.
     pub colour: Colour,
+    /// The letters of its subject: `A`.
     pub label: String,
     /// What a salted or compound key has beyond its subject: `3` of `ad-1#3`. `None` without space.
     pub shard: Option<String>,
@@ -106,11 +117,13 @@ pub struct RecordTile {
     pub committed: bool,
     /// The leader does not have it, so it will be truncated.
     pub missing: bool,
+    /// It was sent without a key. It still has the letter of its subject.
     pub keyless: bool,
     /// Place of the dot beneath a record that is not acknowledged yet.
     pub dot: Option<Point>,
 }
 
+/// Records that a replica has deleted lately, because its leader does not have them.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Truncated {
     /// Time of the truncation, which also identifies it.
@@ -124,14 +137,18 @@ pub struct Truncated {
 /// Separates the records that consumers may read from those that they may not.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Watermark {
+    /// Between two tiles, or at an end of them.
     pub x: f64,
+    /// The upper end of the line.
     pub top: f64,
+    /// The lower end of the line.
     pub bottom: f64,
     /// Whether it is the leader's, which is authoritative.
     pub counts: bool,
 }
 
 impl ReplicaCell {
+    /// Lays out a replica in `rect`. The grid's [`Detail`] decides what is left out.
     pub fn new(view: &ReplicaInCluster, grid: &Grid, rect: Rect, palette: &Palette) -> Self {
         let role = view.role();
         let face = Face::new(grid, rect);
@@ -219,16 +236,21 @@ fn sign(word: &str, warmth: Warmth, rect: Rect) -> (Rect, Label) {
 
 /// A replica, with what the rest of the cluster knows about it.
 pub struct ReplicaInCluster<'v> {
+    /// Translates brokers to the numbers that the user sees.
     pub ids: &'v BrokerIds,
+    /// Its log, as its own broker knows it.
     pub replica: &'v ReplicaView,
+    /// Leader, ISR and ELR, as the controller has them.
     pub partition: &'v PartitionView,
     /// Log end of the leader.
     pub leader_end: Option<u64>,
+    /// The state of its broker.
     pub standing: Standing,
     /// Whether its broker is registered and unfenced.
     pub unfenced: bool,
     /// Whether brokers have a capacity, so that load is shown.
     pub limited: bool,
+    /// The virtual time of the picture.
     pub now_us: Micros,
 }
 

@@ -14,8 +14,11 @@ use partitura_run::format::counted;
 /// The column of a broker, with its head.
 #[derive(Debug, Clone, PartialEq)]
 pub struct BrokerHead {
+    /// The engine's id, which can differ from the number in its name.
     pub broker: BrokerId,
+    /// The whole column, from the head to below the last row.
     pub rect: Rect,
+    /// Decides the style of the column.
     pub standing: Standing,
     /// Name, state, rack, silence.
     pub labels: Vec<Label>,
@@ -27,6 +30,7 @@ pub struct BrokerHead {
     pub beat_line: Option<Rect>,
     /// Load; `None` without a capacity.
     pub heat: Option<HeatBar>,
+    /// Text for the tooltip and for screen readers.
     pub title: String,
 }
 
@@ -42,6 +46,7 @@ const QUEUE_TO_SAY_US: Micros = 50_000;
 const FIRST_PAUSE_US: Micros = 2_000_000;
 
 impl BrokerHead {
+    /// Lays out the head at the top of `rect`: in three lines if the grid is spacious, and else in two.
     pub fn new(broker: &BrokerView, view: &View, grid: &Grid, rect: Rect) -> Self {
         let standing = Standing::of(broker, view);
         let silence = silence(broker, view.now_us);
@@ -274,16 +279,21 @@ fn title(broker: &BrokerView, view: &View, standing: Standing, silence: Option<M
 const LOST: &str = "no active controller: no new leaders";
 const LOST_SHORT: &str = "no active controller";
 
+/// The line above the brokers, with the controllers that have a process of their own.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Quorum {
+    /// The word `controllers`; `None` without seats or without space.
     pub label: Option<Label>,
+    /// From left to right.
     pub seats: Vec<ControllerSeat>,
     /// The message that there is no active controller.
     pub lost: Option<Label>,
 }
 
+/// A controller in the line of the quorum.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ControllerSeat {
+    /// The number in its badge and in its `NodeId`.
     pub number: u8,
     /// The title describes its role in the quorum.
     pub badge: Badge,

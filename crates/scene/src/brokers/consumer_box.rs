@@ -13,8 +13,10 @@ use partitura_engine::observe::{ConsumerView, Drain, Drains, GroupView};
 /// A consumer with at least this lag is marked.
 pub const LAG_TO_WATCH: u64 = 100;
 
+/// A consumer of the shown group, in the column right of the brokers.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ConsumerBox {
+    /// The number in its name and in its `NodeId`.
     pub number: u8,
     /// Beside its rows, or on the bench.
     pub rect: Rect,
@@ -24,12 +26,15 @@ pub struct ConsumerBox {
     pub labels: Vec<Label>,
     /// Centre of the light that is on while it processes a record.
     pub light: Option<(f64, f64)>,
+    /// It processes a record now, so its light is on.
     pub busy: bool,
     /// Its lag is at least [`LAG_TO_WATCH`].
     pub behind: bool,
     /// Owns no partition.
     pub idle: bool,
+    /// Decides the style of the box.
     pub member: Member,
+    /// Text for the tooltip and for screen readers.
     pub title: String,
 }
 
@@ -232,6 +237,7 @@ fn title(view: &ConsumerView, drains: &[Drain]) -> String {
     title
 }
 
+/// The number in a consumer's `NodeId`; 0 for any other kind of node.
 pub fn number(view: &ConsumerView) -> u8 {
     match view.node {
         NodeId::Consumer(number) => number,

@@ -10,14 +10,18 @@ use super::member::Member;
 use partitura_engine::observe::{ConsumerView, View};
 use std::ops::Range;
 
+/// The head above the column of the consumers.
 #[derive(Debug, Clone, PartialEq)]
 pub struct GroupHead {
+    /// As high as the heads of the brokers.
     pub rect: Rect,
     /// Name, assignor, generation, other groups.
     pub labels: Vec<Label>,
+    /// Text for the tooltip and for screen readers.
     pub title: String,
 }
 
+/// Lays out the head of the shown group, and a box for each of its consumers, in the order of the view.
 pub fn place(view: &View, captions: &Captions, grid: &Grid) -> (GroupHead, Vec<ConsumerBox>) {
     let owned = rows_of(view);
     let seats = seats(grid.rows, &owned);
@@ -197,6 +201,7 @@ fn title(view: &View, captions: &Captions) -> String {
     title
 }
 
+/// Where the box of a consumer stands.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ConsumerSeat {
     /// Beside these rows; it may own others as well.

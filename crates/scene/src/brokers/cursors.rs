@@ -9,6 +9,7 @@ use partitura_engine::base::Offset;
 use partitura_engine::observe::{PartitionView, RecordView};
 use std::fmt::Write;
 
+/// The flags of one cell. Each is `None` if its offset is not known, or if the cell has no records.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Cursors {
     /// The next record after a restart.
@@ -17,9 +18,12 @@ pub struct Cursors {
     pub position: Option<Flag>,
 }
 
+/// A pole at the edge of a record, with a small triangle.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Flag {
+    /// The place of the pole.
     pub x: f64,
+    /// The upper and the lower end of the pole.
     pub pole: (f64, f64),
     /// Width and height of the flag. A negative width points to the left.
     pub cloth: (f64, f64),

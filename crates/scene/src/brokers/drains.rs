@@ -51,6 +51,7 @@ fn never(why: NeverWhy) -> [&'static str; 4] {
     }
 }
 
+/// The end of a sentence that begins with `never catches up:`.
 pub fn reason(why: NeverWhy) -> &'static str {
     never(why)[3]
 }

@@ -4,11 +4,16 @@ use super::consumer_box::number;
 use partitura_engine::base::{BrokerId, KeyId};
 use partitura_engine::observe::{ConsumerView, View};
 
+/// A move of the focus, by one key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FocusStep {
+    /// To the nearest thing above, in the same column.
     Up,
+    /// To the nearest thing below, in the same column.
     Down,
+    /// To the nearest thing on the left, in the same row.
     Left,
+    /// To the nearest thing on the right, in the same row.
     Right,
     /// To the beginning of the row.
     First,
@@ -73,6 +78,7 @@ fn things(view: &View) -> Vec<((i64, i64), Target)> {
     things
 }
 
+/// Whether the keyboard can reach that thing. A thing that has vanished must give up the focus.
 pub fn is_there(view: &View, target: Target) -> bool {
     things(view).iter().any(|(_, thing)| *thing == target)
 }
@@ -98,21 +104,28 @@ pub fn next(view: &View, from: Target, step: FocusStep) -> Target {
     nearest.map_or(from, |(_, thing)| *thing)
 }
 
+/// A thing in the picture that can be clicked, focused or pointed at. Partitions are given by their index.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Target {
+    /// The whole row of a partition.
     Partition(u16),
+    /// The whole column of a broker.
     Broker(BrokerId),
+    /// The cell of that partition on that broker.
     Replica(u16, BrokerId),
     /// The replica that leads this partition.
     Leader(u16),
     /// The high watermark of the leader.
     HighWatermark(u16),
+    /// The strip below the brokers.
     Producers,
     /// How the last key found its partition.
     Computation,
     /// A controller with a process of its own.
     Controller(u8),
+    /// The box of the consumer with that number.
     Consumer(u8),
+    /// The head and the column of the shown group.
     Group,
     /// A key in a row head.
     Key(KeyId),

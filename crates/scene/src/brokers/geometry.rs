@@ -3,41 +3,54 @@
 /// A place on the stage, in units of the drawing.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Point {
+    /// From the left edge of the drawing.
     pub x: f64,
+    /// From the upper edge of the drawing, downwards.
     pub y: f64,
 }
 
 impl Point {
+    /// Both are in units of the drawing.
     pub const fn new(x: f64, y: f64) -> Self {
         Self { x, y }
     }
 
+    /// The length of the straight line to the other point.
     pub fn distance(self, other: Point) -> f64 {
         (self.x - other.x).hypot(self.y - other.y)
     }
 }
 
+/// A rectangle along the axes, in units of the drawing. One unit is a CSS pixel, unless the picture is enlarged.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Rect {
+    /// The left edge.
     pub x: f64,
+    /// The upper edge; y grows downwards.
     pub y: f64,
+    /// The width.
     pub w: f64,
+    /// The height.
     pub h: f64,
 }
 
 impl Rect {
+    /// From its upper left corner and its size.
     pub const fn new(x: f64, y: f64, w: f64, h: f64) -> Self {
         Self { x, y, w, h }
     }
 
+    /// The x of the right edge.
     pub fn right(&self) -> f64 {
         self.x + self.w
     }
 
+    /// The y of the lower edge.
     pub fn bottom(&self) -> f64 {
         self.y + self.h
     }
 
+    /// The point where its diagonals cross.
     pub fn centre(&self) -> Point {
         Point::new(self.x + self.w / 2.0, self.y + self.h / 2.0)
     }

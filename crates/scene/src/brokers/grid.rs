@@ -20,8 +20,11 @@ pub enum Detail {
 /// What the grid depends on.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Counts {
+    /// Of the shown topic. Each has a row.
     pub partitions: usize,
+    /// Running or not. Each has a column.
     pub brokers: usize,
+    /// Of the shown group. Those beyond the number of partitions need space on the bench.
     pub consumers: usize,
     /// Controllers that have a process of their own.
     pub controllers: usize,
@@ -32,6 +35,7 @@ pub struct Counts {
 }
 
 impl Counts {
+    /// The counts of one picture, with space for the computation.
     pub fn of(view: &View) -> Self {
         Self {
             partitions: view.partitions.len(),
@@ -56,10 +60,12 @@ impl Counts {
     }
 }
 
+/// The frame of the picture: where its rows, columns and strips are, in units of the drawing.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Grid {
     /// Size of the drawing. It can be higher than the space, but never wider.
     pub size: (f64, f64),
+    /// Follows from [`Grid::pitch`].
     pub detail: Detail,
     /// Whether the heads have space for whole words.
     pub spacious: bool,
@@ -83,6 +89,7 @@ pub struct Grid {
     pub top: f64,
     /// Distance between two rows.
     pub pitch: f64,
+    /// Number of rows: one for each partition.
     pub rows: usize,
     /// The strip of the producers.
     pub strip: Rect,
@@ -103,6 +110,7 @@ const BELOW_STRIP: f64 = 14.0;
 impl Grid {
     /// Width and height of a consumer without a partition, and the gap between two.
     pub const CHIP: (f64, f64, f64) = (42.0, 22.0, 4.0);
+    /// The least distance between two rows. If they do not fit even then, the picture scrolls.
     pub const LEAST_PITCH: f64 = 7.0;
     const MOST_PITCH: f64 = 160.0;
     const WIDEST_COLUMN: f64 = 280.0;
@@ -111,6 +119,7 @@ impl Grid {
     /// Height of a strip with one line of text.
     pub const STRIP_LINE: f64 = 24.0;
 
+    /// Shares out `space`, which is a width and a height.
     pub fn new(counts: Counts, space: (f64, f64)) -> Self {
         let (width, space_height) = (space.0.max(LEAST.0), space.1.max(LEAST.1));
         let wide = width >= 640.0;
@@ -204,6 +213,7 @@ impl Grid {
         self.group.h = self.pitch * self.rows.max(1) as f64;
     }
 
+    /// The upper edge of the cells in that row, from 0.
     pub fn row_top(&self, row: usize) -> f64 {
         self.top + self.pitch * row as f64
     }
@@ -222,6 +232,7 @@ impl Grid {
             }
     }
 
+    /// The frame of a replica. Both count from 0. Panics if there is no such column.
     pub fn cell(&self, row: usize, column: usize) -> Rect {
         let column = self.columns[column];
         let pad = match column.w {

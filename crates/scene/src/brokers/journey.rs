@@ -25,10 +25,12 @@ impl Journey {
         Self { points, count, length }
     }
 
+    /// The corners, from the start to the end: one to six.
     pub fn points(&self) -> &[Point] {
         &self.points[..self.count]
     }
 
+    /// In units of the drawing.
     pub fn length(&self) -> f64 {
         self.length
     }
@@ -119,9 +121,13 @@ impl Layout {
 /// Traffic of one partition between two nodes.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Traffic {
+    /// The index of the partition in the shown topic.
     pub partition: u16,
+    /// The node that sends the records.
     pub from: NodeId,
+    /// The node that receives them.
     pub to: NodeId,
+    /// Whether they are produced, replicated or consumed.
     pub kind: FlightKind,
     /// Records per second of virtual time, smoothed.
     pub per_s: f64,
@@ -130,6 +136,7 @@ pub struct Traffic {
     seen_per_s: f64,
 }
 
+/// The traffic of each lane, smoothed over frames. At high speed it is drawn instead of single records.
 #[derive(Debug, Clone, Default)]
 pub struct Rates {
     lanes: Vec<Traffic>,
@@ -170,6 +177,7 @@ impl Rates {
         &self.lanes
     }
 
+    /// The rate of the busiest lane, in records per second of virtual time; 0 without traffic.
     pub fn most_per_s(&self) -> f64 {
         self.lanes.iter().map(|lane| lane.per_s).fold(0.0, f64::max)
     }
@@ -214,8 +222,10 @@ pub struct Crowns {
     seen_us: f64,
 }
 
+/// A crown on its way from the old leader to the new one.
 #[derive(Debug, Clone, PartialEq)]
 pub struct CrownFlight {
+    /// The index of the partition whose leader has changed.
     pub partition: u16,
     from: BrokerId,
     to: BrokerId,
@@ -259,8 +269,11 @@ impl Crowns {
 /// A quadratic curve from one cell to another; `pull` is its control point.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct FlightCurve {
+    /// The centre of the old leader's cell.
     pub from: Point,
+    /// Below the middle of both ends, so that the curve sags.
     pub pull: Point,
+    /// The centre of the new leader's cell.
     pub to: Point,
 }
 

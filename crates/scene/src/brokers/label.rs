@@ -7,16 +7,24 @@ use partitura_engine::setup::decimal::thousands;
 /// The colour of a text. The words say the same.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LabelTone {
+    /// The full colour of text, for names.
     Ink,
+    /// Paler, for details.
     Soft,
+    /// The palest, for captions.
     Faint,
+    /// All is well.
     Ok,
+    /// It needs attention.
     Warn,
+    /// It has failed.
     Bad,
+    /// The accent colour, for offices and for what can be clicked.
     Focus,
 }
 
 impl LabelTone {
+    /// Its CSS class in `brokers.css`.
     pub fn class(self) -> &'static str {
         ["ink", "soft", "faint", "ok", "warn", "bad", "focus"][self as usize]
     }
@@ -25,8 +33,11 @@ impl LabelTone {
 /// Which end of a text stands at its place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Align {
+    /// The text runs to the right of its place.
     Start,
+    /// The text is centred on its place.
     Middle,
+    /// The text ends at its place.
     End,
 }
 
@@ -36,10 +47,15 @@ pub enum Align {
 pub struct Label {
     /// On the baseline.
     pub at: Point,
+    /// SVG does not wrap it: see [`Label::fit`].
     pub text: String,
+    /// The font size, in units of the drawing.
     pub size: f64,
+    /// Its colour.
     pub tone: LabelTone,
+    /// Which end of it is at [`Label::at`].
     pub align: Align,
+    /// In bold, which is wider.
     pub strong: bool,
     /// In the fixed-width font, for figures and settings.
     pub mono: bool,
@@ -58,6 +74,7 @@ macro_rules! setters {
 }
 
 impl Label {
+    /// A plain text that begins at `x`, on the baseline `y`.
     pub fn new(x: f64, y: f64, size: f64, tone: LabelTone, text: impl Into<String>) -> Self {
         Self {
             at: Point::new(x, y),
@@ -84,6 +101,7 @@ impl Label {
         end() => align = Align::End;
     }
 
+    /// Moves it. `y` is the baseline.
     pub fn at(mut self, x: f64, y: f64) -> Self {
         self.at = Point::new(x, y);
         self
@@ -140,8 +158,11 @@ impl Label {
 /// A word in a frame.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Badge {
+    /// The frame, [`Badge::HEIGHT`] high.
     pub rect: Rect,
+    /// The word, centred in the frame.
     pub label: Label,
+    /// Decides the colours of frame and word.
     pub kind: Kind,
     /// The explanation of the word.
     pub title: String,
@@ -167,6 +188,7 @@ impl Badge {
     pub const GAP: f64 = 4.0;
     const SIZE: f64 = 10.0;
     const PAD: f64 = 5.0;
+    /// The height of every frame, in units of the drawing.
     pub const HEIGHT: f64 = 16.0;
 
     /// The frame begins at `x`.

@@ -26,6 +26,7 @@ pub struct Captions {
     pub no_computation: bool,
     /// The assignor of the group: `range`.
     pub assignor: String,
+    /// When the lag of each partition is gone, as far as that is known.
     pub drains: Vec<Drain>,
     /// `buffer.memory` of each producer, in bytes.
     pub buffer_memory: u64,
@@ -34,6 +35,7 @@ pub struct Captions {
 /// The drawing of one moment.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Layout {
+    /// The places of rows and columns.
     pub grid: Grid,
     /// CSS pixels for each unit of the drawing: 1, or more in a large window.
     pub scale: f64,
@@ -41,24 +43,33 @@ pub struct Layout {
     pub notes: Vec<Label>,
     /// Controllers with a process of their own.
     pub quorum: Quorum,
+    /// One for each partition, by ascending index.
     pub rows: Vec<RowHead>,
+    /// One for each broker, by ascending id.
     pub columns: Vec<BrokerHead>,
+    /// One for each replica of the shown topic.
     pub cells: Vec<ReplicaCell>,
     /// Centres of places without a replica.
     pub blanks: Vec<Point>,
+    /// The head above the consumers.
     pub group: GroupHead,
+    /// The consumers of the shown group.
     pub consumers: Vec<ConsumerBox>,
+    /// The producers, below the brokers.
     pub strip: ProducerStrip,
+    /// One or two lines below each row.
     pub lanes: Vec<FlightLane>,
 }
 
 impl Captions {
+    /// The forecast for the partition with that index; `None` if there is none yet.
     pub fn drain(&self, partition: u16) -> Option<&Drain> {
         self.drains.iter().find(|drain| drain.partition == partition)
     }
 }
 
 impl Layout {
+    /// The layout of a picture that has none beside it.
     #[cfg(test)]
     pub fn of(view: &View, palette: &Palette, captions: &Captions, space: (f64, f64)) -> Self {
         Self::beside(view, palette, captions, space, Counts::of(view))
@@ -151,6 +162,7 @@ impl Layout {
         })
     }
 
+    /// The rectangle around a thing; `None` if it is not in the picture. For a key, it is the first of its places.
     pub fn highlight(&self, target: Target) -> Option<Rect> {
         match target {
             Target::Key(key) => self.places_of(key).next(),
@@ -158,10 +170,12 @@ impl Layout {
         }
     }
 
+    /// The tooltip of a thing; `None` for a key, and for a thing that is not in the picture.
     pub fn title(&self, target: Target) -> Option<&str> {
         self.find(target).map(|(_, title)| title)
     }
 
+    /// `None` if that broker has no replica of the partition.
     pub fn cell(&self, partition: u16, broker: BrokerId) -> Option<&ReplicaCell> {
         self.cells
             .iter()
@@ -175,10 +189,12 @@ impl Layout {
             .find(|cell| cell.partition == partition && cell.role.has_crown())
     }
 
+    /// The index of a broker in [`Layout::columns`].
     pub fn column(&self, broker: BrokerId) -> Option<usize> {
         self.columns.binary_search_by_key(&broker, |column| column.broker).ok()
     }
 
+    /// The index of a partition in [`Layout::rows`].
     pub fn row(&self, partition: u16) -> Option<usize> {
         self.rows.binary_search_by_key(&partition, |row| row.partition).ok()
     }
@@ -233,6 +249,7 @@ fn high_watermark(cell: &ReplicaCell, detail: Detail) -> Rect {
 pub struct FlightLane {
     /// Left end.
     pub from: Point,
+    /// To the right, in units of the drawing.
     pub length: f64,
     /// Whether it carries replication, and not the records of producers and consumers.
     pub inner: bool,

@@ -22,10 +22,12 @@ pub enum Member {
     Waiting(&'static str),
     /// The user has slowed it down to this time per record.
     Slow(Micros),
+    /// It runs, and its membership is stable.
     Well,
 }
 
 impl Member {
+    /// The most important thing to report about a consumer.
     pub fn of(consumer: &ConsumerView) -> Self {
         match consumer.process {
             ProcessState::Crashed | ProcessState::DiskLost => Member::Crashed,
@@ -98,6 +100,7 @@ impl Member {
         }
     }
 
+    /// One character for a box without space for a word; `None` if it works.
     pub fn sign(self) -> Option<&'static str> {
         self.look().1
     }
@@ -107,6 +110,7 @@ impl Member {
         self.look().3
     }
 
+    /// The colour of its words.
     pub fn tone(self) -> LabelTone {
         match self {
             Member::Crashed => LabelTone::Bad,
@@ -115,6 +119,7 @@ impl Member {
         }
     }
 
+    /// The CSS classes of its box; `None` if it works.
     pub fn class(self) -> Option<&'static str> {
         self.look().2
     }

@@ -11,10 +11,14 @@ use crate::palette::{Colour, Palette};
 use partitura_engine::base::{BrokerIds, KeyId, Micros};
 use partitura_engine::observe::{Drain, PartitionView, View};
 
+/// The head of a partition's row, left of the brokers.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct RowHead {
+    /// The index of the partition in the shown topic.
     pub partition: u16,
+    /// The head alone.
     pub rect: Rect,
+    /// The whole row, up to the right edge of the group.
     pub band: Rect,
     /// Name, and what is unusual.
     pub labels: Vec<Label>,
@@ -31,12 +35,14 @@ pub struct RowHead {
     pub badges: Vec<Badge>,
     /// Gets much more than its fair share.
     pub hot: bool,
+    /// Text for the tooltip and for screen readers.
     pub title: String,
 }
 
 /// The load of a partition, where brokers have a capacity.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RowHeat {
+    /// In the place of the bar of the share.
     pub bar: HeatBar,
     /// `load 140 %`
     pub label: Option<Label>,
@@ -44,15 +50,19 @@ pub struct RowHeat {
 
 /// What the head of a row is made from.
 pub struct RowFacts<'v> {
+    /// Translates brokers to the numbers that the user sees.
     pub ids: &'v BrokerIds,
+    /// Its leader, replicas and traffic.
     pub partition: &'v PartitionView,
     /// When its lag is gone.
     pub drain: Option<&'v Drain>,
+    /// Its share of the topic's records, from 0 to 1000: see [`share_of`].
     pub share_permille: u32,
     /// The share of the busiest row, which has a full bar.
     pub busiest_permille: u32,
     /// Whether brokers have a capacity, so that load has a place.
     pub limited: bool,
+    /// The virtual time of the picture.
     pub now_us: Micros,
 }
 
@@ -277,14 +287,20 @@ fn word_hot(x: f64, y: f64) -> Label {
 /// A subject as a dot with its letter. A subject with salted or compound keys is still one dot.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Chip {
+    /// The subject. A lesson can point at it.
     pub key: KeyId,
+    /// In the head of the row.
     pub centre: Point,
+    /// In units of the drawing.
     pub radius: f64,
+    /// The same as on the subject's records.
     pub colour: Colour,
+    /// The letters of the subject: `A`.
     pub label: String,
 }
 
 impl Chip {
+    /// The square around the dot.
     pub fn rect(&self) -> Rect {
         Rect::new(self.centre.x, self.centre.y, 0.0, 0.0).inset(-self.radius)
     }

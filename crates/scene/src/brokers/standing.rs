@@ -25,6 +25,7 @@ partitura_run::table! {
 }
 
 impl Standing {
+    /// The most important thing to report about a broker. `view` has the cuts of the network.
     pub fn of(broker: &BrokerView, view: &View) -> Self {
         match broker.process {
             ProcessState::Crashed => Standing::Crashed,
@@ -38,6 +39,7 @@ impl Standing {
         }
     }
 
+    /// Whether it has no process. A paused broker still has one.
     pub fn is_gone(self) -> bool {
         matches!(self, Standing::Stopped | Standing::Crashed | Standing::DiskLost)
     }
@@ -47,6 +49,7 @@ impl Standing {
         self.row().map(|(word, _)| word)
     }
 
+    /// The CSS class of its column; `None` for a broker that is up.
     pub fn class(self) -> Option<&'static str> {
         self.row().map(|(_, class)| class)
     }

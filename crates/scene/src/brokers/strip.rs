@@ -6,22 +6,29 @@ use super::label::{Label, LabelTone, grouped, seconds};
 use super::layout::Captions;
 use partitura_engine::observe::View;
 
+/// The strip below the brokers. It stands for all producers of the shown topic.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ProducerStrip {
+    /// Its frame.
     pub rect: Rect,
     /// Its name, and who the producers are or what holds them up.
     pub labels: Vec<Label>,
     /// How full `buffer.memory` is; `None` while that does not matter.
     pub buffer: Option<Buffer>,
+    /// At most two lines on how the last key found its partition. The last one is the result.
     pub computation: Vec<Label>,
+    /// The place of those lines, for a ring. It is the whole strip if they have no space.
     pub computation_rect: Rect,
+    /// Text for the tooltip and for screen readers.
     pub title: String,
 }
 
 /// How full the fullest `buffer.memory` is.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Buffer {
+    /// The whole bar, which stands for all of `buffer.memory`.
     pub track: Rect,
+    /// The used part, from the left.
     pub part: Rect,
     /// `buffer 87 %`.
     pub label: Option<Label>,
@@ -67,6 +74,7 @@ fn filled(view: &View, captions: &Captions) -> Option<u64> {
 }
 
 impl ProducerStrip {
+    /// Lays out [`Grid::strip`]. Its size decides whether the texts are beside or below each other.
     pub fn new(view: &View, captions: &Captions, grid: &Grid) -> Self {
         let rect = grid.strip;
         let in_one = rect.w >= Grid::STRIP_IN_ONE;

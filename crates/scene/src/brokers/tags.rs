@@ -9,8 +9,11 @@ use partitura_engine::base::KeyId;
 /// What a label names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Tagged {
+    /// A part of the cluster.
     Thing(Target),
+    /// One record, wherever it is stored.
     Record {
+        /// What the record is about.
         subject: KeyId,
         /// Number within the subject, from 1.
         sequence: u32,
@@ -19,9 +22,12 @@ pub enum Tagged {
     },
 }
 
+/// A label of a lesson, placed so that it covers no other one.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Tag {
+    /// The background of the text.
     pub frame: Rect,
+    /// The text, centred in the frame.
     pub label: Label,
     /// The outline of a record, which has none of its own.
     pub ring: Option<Rect>,

@@ -31,18 +31,22 @@ impl Warmth {
         step.map_or(Warmth::Cool, |(_, warmth)| *warmth)
     }
 
+    /// Whether the load is at least 80 % of the capacity.
     pub fn is_hot(self) -> bool {
         self >= Warmth::Hot
     }
 
+    /// The word on the edge of a cell; `None` while it is cool.
     pub fn word(self) -> Option<&'static str> {
         self.row().0
     }
 
+    /// The CSS class of a bar or cell; `None` while it is cool.
     pub fn class(self) -> Option<&'static str> {
         self.row().1
     }
 
+    /// The colour of the figure.
     pub fn tone(self) -> LabelTone {
         self.row().2
     }
@@ -66,6 +70,7 @@ pub fn load(permille: Option<u32>) -> String {
 /// A bar with a mark for the capacity.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct HeatBar {
+    /// The whole bar, which stands for 150 % of the capacity.
     pub track: Rect,
     /// The load up to the capacity.
     pub within: Rect,
@@ -73,6 +78,7 @@ pub struct HeatBar {
     pub above: Option<Rect>,
     /// The mark of the capacity.
     pub capacity: Rect,
+    /// Decides its colour.
     pub warmth: Warmth,
 }
 
@@ -80,6 +86,7 @@ impl HeatBar {
     /// Where the mark is on the bar; the rest is for load beyond it.
     const CAPACITY: f64 = 2.0 / 3.0;
 
+    /// `permille` is the load in thousandths of the capacity. With `None`, the bar is empty.
     pub fn new(track: Rect, permille: Option<u32>) -> Self {
         let full = track.w * Self::CAPACITY;
         let asked = (f64::from(permille.unwrap_or(0)) / 1000.0 * full).min(track.w);

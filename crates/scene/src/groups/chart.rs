@@ -6,17 +6,22 @@ use partitura_engine::base::{EventId, Micros};
 use partitura_run::format::{lasted, short_moment};
 use partitura_run::view_id::ChartLanes;
 
+/// The chart of one group, in CSS pixels from its upper left corner.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Chart {
+    /// As given by the page.
     pub width: f64,
+    /// Follows from the lanes. It includes the labels above them and the times below.
     pub height: f64,
     /// Upper edge of the lanes.
     pub top: f64,
     /// Lower edge of the lanes.
     pub bottom: f64,
+    /// Time runs from left to right.
     pub axis: Axis,
     /// Places and texts of the time axis.
     pub ticks: Vec<(f64, String)>,
+    /// From top to bottom.
     pub lanes: Vec<ChartLane>,
     /// The oldest first.
     pub bands: Vec<RebalanceBand>,
@@ -32,6 +37,7 @@ const EDGE: f64 = 18.0;
 const FOOT: f64 = 20.0;
 
 impl Chart {
+    /// Lays out the history in a chart that is `width` pixels wide.
     pub fn of(past: &Past, reading: ChartLanes, width: f64) -> Self {
         let names = if width < NARROW { NAMES.1 } else { NAMES.0 };
         let (from_us, until_us) = past.window.at(past.now_us);
@@ -64,7 +70,9 @@ impl Chart {
 /// Converts moments to places.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Axis {
+    /// The virtual time at the left end.
     pub from_us: Micros,
+    /// The virtual time at the right end. In a young run it lies in the future.
     pub until_us: Micros,
     /// Nothing is drawn beyond it.
     pub now_us: Micros,
@@ -107,6 +115,7 @@ impl Axis {
 /// A rebalance, or several that are too short to show apart.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RebalanceBand {
+    /// Its left edge, in pixels.
     pub x: f64,
     /// At least [`NARROWEST`].
     pub w: f64,
@@ -118,14 +127,18 @@ pub struct RebalanceBand {
     pub is_open: bool,
     /// Number of rebalances.
     pub count: u32,
+    /// `None` if newer rebalances have taken the space.
     pub label: Option<RebalanceLabel>,
+    /// Text for the tooltip and for screen readers.
     pub title: String,
 }
 
 /// Two lines above a band.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RebalanceLabel {
+    /// Its left edge, in pixels.
     pub x: f64,
+    /// Its estimated width, in pixels.
     pub w: f64,
     /// Whether the band is at its right end.
     pub is_left: bool,

@@ -8,14 +8,18 @@ use partitura_engine::trace::GroupHistory;
 use partitura_run::Run;
 use partitura_run::format::{counted, grouped, lasted};
 
+/// One figure above the chart.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GroupFigure {
     /// For tests.
     pub id: &'static str,
+    /// The caption above the value: `Rebalances`.
     pub name: &'static str,
+    /// Formatted; `–` while it is not known.
     pub value: String,
     /// More about it.
     pub note: String,
+    /// Whether the value is a cost or a warning.
     pub is_bad: bool,
 }
 
@@ -131,11 +135,13 @@ const STRATEGY: &str = "partition.assignment.strategy";
 /// An assignor, or the protocol of KIP-848.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Rival {
+    /// Its value in `partition.assignment.strategy`, or `KIP-848`.
     pub name: &'static str,
     /// What it does.
     pub about: &'static str,
     /// Whether the run uses it.
     pub is_now: bool,
+    /// The settings that play the run with it.
     pub trial: Trial,
 }
 
@@ -164,6 +170,7 @@ const ALL: [(&str, &str); 5] = [
 ];
 const KIP_848: &str = "KIP-848";
 
+/// The four classic assignors and KIP-848, in a fixed order. The run uses one of them.
 pub fn rivals(run: &Run) -> Vec<Rival> {
     let (Some(protocol), Some(strategy)) = (Setting::find(PROTOCOL), Setting::find(STRATEGY)) else {
         return Vec::new();

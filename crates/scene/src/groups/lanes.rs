@@ -6,11 +6,14 @@ use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::trace::{MemberDoes, Span, SpanEnd};
 use partitura_run::format::lasted;
 
+/// A horizontal lane of the chart, for one member or one partition.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ChartLane {
     /// For tests: `c4`, `P2`.
     pub id: String,
+    /// The number of the member; `None` in the lane of a partition.
     pub consumer: Option<u8>,
+    /// Its name on the left: `consumer 4`, `P2`.
     pub title: String,
     /// `worker-1`, `working`
     pub notes: Vec<String>,
@@ -18,10 +21,13 @@ pub struct ChartLane {
     pub does: Option<MemberDoes>,
     /// Whether the process of the member was killed.
     pub is_crashed: bool,
+    /// Its upper edge, in pixels.
     pub y: f64,
+    /// Its height, in pixels.
     pub h: f64,
     /// The past states of a member.
     pub strip: Vec<Piece>,
+    /// Who owned what, and when. Bars of the same time are below each other.
     pub bars: Vec<Bar>,
     /// Times without an owner.
     pub gaps: Vec<Gap>,
@@ -30,8 +36,11 @@ pub struct ChartLane {
 /// A state of a member.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Piece {
+    /// Its left edge, in pixels.
     pub x: f64,
+    /// Its width, in pixels.
     pub w: f64,
+    /// Decides its colour: see [`state`].
     pub does: MemberDoes,
     /// Duration.
     pub long_us: Micros,
@@ -40,33 +49,46 @@ pub struct Piece {
 /// A period of ownership, or several that are too short to show apart.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Bar {
+    /// Its left edge, in pixels.
     pub x: f64,
+    /// Its width, in pixels. It can be less than one.
     pub w: f64,
+    /// Its upper edge, in pixels.
     pub y: f64,
+    /// Its height, in pixels. The more rows a chart has, the lower they are.
     pub h: f64,
     /// Index of its colour.
     pub ink: u16,
     /// `None` without space.
     pub label: Option<String>,
+    /// How the ownership ended, which the sign at its right end shows.
     pub end: SpanEnd,
     /// Number of periods.
     pub count: u32,
+    /// Text for the tooltip.
     pub title: String,
 }
 
+/// A time in which a partition had no owner. It is at least one pixel wide.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Gap {
+    /// Its left edge, in pixels.
     pub x: f64,
+    /// Its width, in pixels.
     pub w: f64,
+    /// Its upper edge, in pixels.
     pub y: f64,
+    /// Its height, in pixels.
     pub h: f64,
     /// The duration; `None` without space.
     pub label: Option<String>,
+    /// Text for the tooltip.
     pub title: String,
 }
 
 /// Gap between two lanes.
 const BETWEEN: f64 = 8.0;
+/// The height of the strip of a member's states, in pixels.
 pub const STRIP: f64 = 7.0;
 /// Distance of the bars from the upper edge of a member's lane.
 const ABOVE_BARS: f64 = STRIP + 4.0;

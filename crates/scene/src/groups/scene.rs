@@ -13,21 +13,28 @@ use partitura_run::account::reason::Reasons;
 use partitura_run::view_id::{ChartLanes, ChartWindow};
 use partitura_run::why::Words;
 
+/// The content of the view *Groups*, for one group.
 #[derive(Debug, Clone, PartialEq)]
 pub struct GroupsScene {
+    /// The `group.id` of the shown group.
     pub group: String,
     /// Names and states.
     pub groups: Vec<(String, &'static str)>,
+    /// The figures above the chart, from left to right.
     pub figures: Vec<GroupFigure>,
+    /// Whether the lanes are members or partitions.
     pub reading: ChartLanes,
+    /// What the chart shows. The page lays it out, because only it knows the width.
     pub past: Past,
     /// `None` for a group that reads another topic.
     pub offsets: Option<Printed>,
     /// The lag in time, for each row of `offsets`.
     pub lags: Vec<String>,
+    /// The members, as `kafka-consumer-groups.sh` prints them.
     pub members: Printed,
     /// The members that the open step points at.
     pub pointed: Vec<u8>,
+    /// The assignors that the user can try.
     pub rivals: Vec<Rival>,
 }
 
@@ -113,6 +120,7 @@ fn person(consumer: u8, does: MemberDoes, view: Option<&ConsumerView>, group: &G
 /// A present or former member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Person {
+    /// The number in its name and in its `NodeId`.
     pub consumer: u8,
     /// `group.instance.id` of a static member.
     pub instance: Option<String>,
@@ -127,14 +135,18 @@ pub struct Person {
 /// A rebalance with its reason.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExplainedRebalance {
+    /// Its times, its generation, and the number of moved partitions.
     pub rebalance: Rebalance,
+    /// What began it, in a few words.
     pub why: String,
 }
 
 /// Everything that has not ended yet ends now.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Past {
+    /// The virtual time of the picture.
     pub now_us: Micros,
+    /// How far back the chart goes. Most of what is older is left out.
     pub window: ChartWindow,
     /// Whether generations are epochs (KIP-848).
     pub is_modern: bool,

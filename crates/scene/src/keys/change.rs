@@ -6,10 +6,14 @@ use partitura_engine::base::murmur2::partition_for_key;
 use partitura_keys::{KeyAt, Keys, moved};
 use partitura_run::format::{counted, grouped};
 
+/// A key that gets another partition.
 #[derive(Debug, Clone, PartialEq)]
 pub struct MoveRow {
+    /// Its letters and colour.
     pub tile: KeyTile,
+    /// The whole key.
     pub text: String,
+    /// Its share of the load, formatted in percent.
     pub share: String,
     /// From and to.
     pub way: (u32, u32),
@@ -20,11 +24,15 @@ pub struct MoveRow {
 pub struct PartitionCountChange {
     /// `3 of 12 keys`
     pub keys: String,
+    /// The share of all keys that move, formatted in percent.
     pub keys_part: String,
+    /// The share of the load that moves, formatted in percent.
     pub load_part: String,
     /// The heaviest of them.
     pub rows: Vec<MoveRow>,
+    /// Number of keys that move and are not in `rows`.
     pub more: u64,
+    /// What the change does to order, joins and state stores, in sentences.
     pub breaks: String,
     /// Why that many keys move.
     pub why: Option<String>,

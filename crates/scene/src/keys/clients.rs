@@ -9,18 +9,24 @@ use partitura_run::format::grouped;
 pub struct PlaceRow {
     /// `P3`, or `any`.
     pub place: String,
+    /// Whether the Java client chooses this partition.
     pub is_javas: bool,
     /// The first ones by name.
     pub who: String,
+    /// All of them that match the search.
     pub clients: Vec<ClientRow>,
 }
 
 /// A client with one of its settings.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ClientRow {
+    /// The name of the library.
     pub name: &'static str,
+    /// Its language and the version whose rule is used.
     pub version: String,
+    /// The setting that chooses the partitioner, as the library writes it.
     pub setting: &'static str,
+    /// Whether the library behaves like this without any setting.
     pub is_default: bool,
     /// How it chooses the partition.
     pub how: String,

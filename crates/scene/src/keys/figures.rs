@@ -9,6 +9,7 @@ use partitura_run::format::counted;
 /// Letters and colour of a key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct KeyTile {
+    /// `A` to `Z`, then `AA`.
     pub letters: String,
     /// The CSS class of its colour.
     pub class: &'static str,
@@ -41,6 +42,7 @@ pub enum Heat {
     Fair,
     /// Up to twice a fair share.
     Warm,
+    /// More than twice a fair share.
     Hot,
 }
 
@@ -53,6 +55,7 @@ impl Heat {
         }
     }
 
+    /// The CSS class of a bar in `keys.css`.
     pub fn class(self) -> &'static str {
         match self {
             Heat::Fair => "fair",
@@ -62,41 +65,54 @@ impl Heat {
     }
 }
 
+/// The row of one partition.
 #[derive(Debug, Clone, PartialEq)]
 pub struct PartitionLoad {
     /// Of the load.
     pub share: String,
     /// Its share over a fair one: `×1.73`.
     pub over: String,
+    /// Decides the colour of its bar.
     pub heat: Heat,
     /// Length of its bar in percent.
     pub bar: u64,
+    /// Number of different keys in it.
     pub keys: u64,
     /// The heaviest keys.
     pub tiles: Vec<(KeyTile, String)>,
 }
 
+/// One of the heaviest keys.
 #[derive(Debug, Clone, PartialEq)]
 pub struct TopKey {
+    /// Its letters and colour.
     pub tile: KeyTile,
+    /// The whole key.
     pub text: String,
+    /// Its share of the load, formatted in percent.
     pub share: String,
     /// Length of its bar in percent.
     pub bar: u64,
+    /// The index of its partition, by the Java client's hash.
     pub partition: u32,
 }
 
 /// A load on a number of partitions.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct LoadFigures {
+    /// One for each partition, by index.
     pub rows: Vec<PartitionLoad>,
     /// Place of a fair share on the bars, in percent.
     pub fair_at: u64,
+    /// A fair share, formatted in percent.
     pub fair: String,
+    /// The heaviest keys, the heaviest first; at most 12.
     pub top: Vec<TopKey>,
+    /// Number of different keys.
     pub keys: u64,
     /// The largest share over the mean one.
     pub skew: String,
+    /// The Gini coefficient of the partitions' shares, formatted: 0 is even, and near 1 one partition has all.
     pub gini: String,
     /// Of the busiest partition.
     pub heat: Heat,

@@ -21,10 +21,14 @@ pub struct MadeFor {
 /// Besides the keys.
 const SETTINGS: [&str; 4] = ["keys", "key", "own.weights", "partitioner.class"];
 
+/// The keys of a run, weighted as its workload chooses them.
 #[derive(Debug, Clone)]
 pub struct RunLoad {
+    /// While this is the same, the load need not be computed again.
     pub made_for: MadeFor,
+    /// Number of partitions of the shown topic.
     pub partitions: u32,
+    /// Weighted by the setting `keys`, and not by the records that were sent so far.
     pub keys: Keys,
     /// Colour and letter of each key.
     pub tiles: Vec<KeyTile>,

@@ -7,7 +7,9 @@ use partitura_run::format::grouped;
 /// A step of the computation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HashStep {
+    /// The operation: `h = h × m`.
     pub what: String,
+    /// Its result, mostly as 32 bits in hexadecimal.
     pub value: String,
     /// The title of the part that begins here.
     pub title: Option<String>,
@@ -83,6 +85,7 @@ fn shown(bytes: &[u8]) -> String {
     bytes.join(" ")
 }
 
+/// One character of a key, with its bytes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Glyph {
     /// Itself, or a sign for an invisible character.

@@ -9,6 +9,7 @@ use partitura_run::RecordName;
 /// What a step points at.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Pointed {
+    /// The things that get a ring in the view *Brokers*.
     pub stage: Vec<Target>,
     /// Labels beside things on the stage.
     pub labels: Vec<(Tagged, String)>,
@@ -18,8 +19,11 @@ pub struct Pointed {
     pub parts: Vec<(String, Option<String>)>,
     /// The reader's page.
     pub page: bool,
+    /// The panel *Result*.
     pub ledger: bool,
+    /// The whole timeline, below the picture.
     pub timeline: bool,
+    /// The clock of virtual time.
     pub clock: bool,
     /// By its name in links.
     pub view_id: Option<&'static str>,

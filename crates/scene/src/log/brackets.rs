@@ -20,10 +20,12 @@ partitura_run::table! {
 }
 
 impl Outcome {
+    /// The CSS class of a bracket and of the records below it.
     pub fn class(self) -> &'static str {
         self.row()[0]
     }
 
+    /// The text on a bracket.
     pub fn words(self) -> &'static str {
         self.row()[1]
     }
@@ -41,11 +43,16 @@ impl Outcome {
     }
 }
 
+/// The line above the records of one transaction in one partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Bracket {
+    /// The producer whose transaction it is.
     pub producer: ProducerId,
+    /// Indexes in [`LogStrip::columns`]. An open transaction reaches to the end of the log.
     pub columns: Range<usize>,
+    /// Its row, from 0 to 2. Brackets that overlap have different ones.
     pub level: usize,
+    /// Decides its colour and its text.
     pub outcome: Outcome,
 }
 

@@ -8,6 +8,7 @@ use partitura_run::format::{grouped, moment, with_unit};
 /// The most entries that are listed of each index.
 const ENTRIES: usize = 3;
 
+/// The titles of the columns in the table of files.
 pub const HEADS: [&str; 4] = [
     "Segment",
     "Size",

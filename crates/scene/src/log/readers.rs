@@ -12,6 +12,7 @@ use partitura_run::format::grouped;
 /// A group below a strip.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Reader {
+    /// Its `group.id`.
     pub group: String,
     /// `isolation.level`, if the run has transactions.
     pub level: &'static str,

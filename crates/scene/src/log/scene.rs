@@ -26,14 +26,18 @@ pub type OpenedCopy = (PartitionId, BrokerId);
 /// The content of the view.
 #[derive(Debug, Clone, PartialEq)]
 pub struct LogScene {
+    /// All topics if they have at most eight partitions together, and else the shown one.
     pub topics: Vec<Topic>,
+    /// The transactional ids; at most six.
     pub transactions: Vec<Writer>,
     /// The label of the open step for a writer, or for all producers.
     pub tags: Vec<(Option<NodeId>, String)>,
 }
 
+/// A topic with the logs of its partitions.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Topic {
+    /// As Kafka knows it: `orders`.
     pub name: String,
     /// Whether it is the topic that the page shows.
     pub is_shown: bool,
@@ -41,6 +45,7 @@ pub struct Topic {
     pub policy: String,
     /// Whether those are Kafka's defaults.
     pub is_usual: bool,
+    /// The leader of each partition, and the followers that are opened or pointed at.
     pub copies: Vec<LogCopy>,
     /// Number of partitions for which there is no space.
     pub hidden: usize,
@@ -51,20 +56,25 @@ pub struct Topic {
 /// One replica's log.
 #[derive(Debug, Clone, PartialEq)]
 pub struct LogCopy {
+    /// Its partition and its broker.
     pub id: OpenedCopy,
     /// Its broker and its role.
     pub place: String,
+    /// Its broker does not run. The log is shown as it lies on the disk.
     pub is_down: bool,
+    /// Its records and segments.
     pub strip: LogStrip,
     /// For each frame of the strip: its CSS class, and its state in words.
     pub states: Vec<(&'static str, String)>,
     /// For each column: the outcome of its transaction.
     pub outcomes: Vec<Option<Outcome>>,
+    /// Its transactions, as far as they are in the strip.
     pub brackets: Vec<Bracket>,
     /// Whether a transaction that has not ended has this partition.
     pub is_in_transaction: bool,
     /// The last stable offset and the high watermark, where they are not the end of the log: border and name.
     pub lines: Vec<(usize, &'static str)>,
+    /// At most three groups. Only the copy that consumers read has any.
     pub readers: Vec<Reader>,
     /// Its offsets and its size, in words.
     pub figures: String,
@@ -80,9 +90,12 @@ pub struct LogCopy {
     pub tags: Vec<(CopyPlace, String)>,
 }
 
+/// Where the label of a lesson stands in a [`LogCopy`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CopyPlace {
+    /// Beside its name.
     Copy,
+    /// Above the column with that index in [`LogStrip::columns`].
     Column(usize),
     /// By its place in [`LogCopy::readers`].
     Reader(usize),

@@ -21,6 +21,7 @@ const SEARCHED: u64 = 256;
 pub struct StripColumn {
     /// Empty for a column that only fills its frame.
     pub offsets: Range<Offset>,
+    /// A record, a marker, or what stands for offsets without one.
     pub content: ColumnContent,
     /// The producer whose transaction it belongs to.
     pub transaction: Option<ProducerId>,
@@ -33,12 +34,18 @@ pub struct StripColumn {
 pub enum ColumnContent {
     /// `text` has the key and the value.
     Record {
+        /// The letters of its subject: `A`.
         letter: String,
+        /// The CSS class of its subject's colour.
         colour: &'static str,
+        /// For the tooltip: `match-7: update 12`.
         text: String,
+        /// Its value is null, so compaction deletes its key.
         is_tombstone: bool,
     },
+    /// The control record that ends a transaction.
     Marker {
+        /// `false` for an abort.
         commit: bool,
     },
     /// Compaction has removed the records.
@@ -47,6 +54,7 @@ pub enum ColumnContent {
     Deleted,
     /// Offsets for which there is no space.
     More,
+    /// Fills a frame that would be too narrow for its words.
     Nothing,
 }
 
@@ -55,12 +63,16 @@ pub enum ColumnContent {
 pub struct SegmentFrame {
     /// Places in [`Log::segments`].
     pub segments: Range<usize>,
+    /// Indexes in [`LogStrip::columns`]; at least three.
     pub columns: Range<usize>,
 }
 
+/// One replica's log in at most [`COLUMNS`] columns.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct LogStrip {
+    /// By ascending offset.
     pub columns: Vec<StripColumn>,
+    /// From left to right. Each column is in exactly one.
     pub frames: Vec<SegmentFrame>,
 }
 
@@ -68,6 +80,7 @@ pub struct LogStrip {
 pub type Describe<'a> = &'a dyn Fn(&partitura_engine::log::Record) -> ColumnContent;
 
 impl LogStrip {
+    /// The newest segments get the most columns.
     pub fn of(log: &Log, describe: Describe) -> Self {
         let count = log.segments().len();
         let mut groups: Vec<Range<usize>> = (0..count).map(|place| place..place + 1).collect();

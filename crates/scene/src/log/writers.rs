@@ -16,6 +16,7 @@ const LISTED: usize = 6;
 /// One line.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Writer {
+    /// The transactional id, or `Consumer 2`.
     pub name: String,
     /// Its process; `None` for a transactional id that is not used any more.
     pub node: Option<NodeId>,

@@ -79,6 +79,7 @@ pub enum Submenu {
     Reset,
 }
 
+/// An entry that is enabled, and has no heading.
 pub fn entry(label: impl Into<String>, note: impl Into<String>, does: MenuAction) -> Entry {
     Entry {
         label: label.into(),

@@ -9,19 +9,24 @@ use partitura_run::Run;
 use partitura_run::account::tally::{Tally, Ways};
 use partitura_run::format::{counted, delay, grouped, seconds};
 
+/// Which of the topics a column stands for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum ColumnKind {
+    /// The topic that the producers write to.
     #[default]
     Main,
     /// By its number, from 1.
     Tier(u8),
+    /// The topic of the records that are given up.
     DeadLetters,
 }
 
 /// A topic.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct TopicColumn {
+    /// Decides its style and its place.
     pub of: ColumnKind,
+    /// The name of the topic: `orders-retry-1`.
     pub topic: String,
     /// What happens there.
     pub about: String,
@@ -37,6 +42,7 @@ pub struct TopicColumn {
     pub ends: Vec<ColumnExit>,
 }
 
+/// The records that have gone from one column to the next, since the start of the run.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Arrow {
     /// Sent on after a failure.
@@ -47,11 +53,14 @@ pub struct Arrow {
     pub followed: u64,
 }
 
+/// A record in a retry topic or among the dead letters.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Waiting {
+    /// Its letter, colour and name.
     pub tile: RecordMark,
     /// Its place, and when it is due.
     pub words: String,
+    /// Its delay is over, or it is on its way back to the main topic.
     pub is_due: bool,
 }
 
@@ -60,8 +69,11 @@ pub struct Waiting {
 pub struct ColumnExit {
     /// For tests.
     pub id: &'static str,
+    /// What happened to them: `processed`, `sent back`.
     pub words: &'static str,
+    /// Number of records since the start of the run.
     pub count: u64,
+    /// `false` if the records are lost.
     pub is_good: bool,
 }
 
@@ -76,6 +88,7 @@ struct Look<'a> {
     tally: &'a Tally,
 }
 
+/// From left to right: the main topic, each retry topic, and the dead-letter topic if the application has one.
 pub fn columns(run: &Run, view: &View, palette: &Palette, retries: &RetriesView) -> Vec<TopicColumn> {
     let tally = &run.account().retries;
     let look = Look {

@@ -11,10 +11,14 @@ use partitura_run::format::{delay, moment, seconds};
 use partitura_run::history::Mark;
 use partitura_run::{RecordName, Run};
 
+/// The way of the chosen record.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Followed {
+    /// Its letter, colour and name.
     pub tile: RecordMark,
+    /// Where it is now, or how it ended: `on its way`.
     pub state: String,
+    /// Each offset that it has had, the first one first.
     pub places: Vec<RecordPlace>,
     /// The headers that it has now.
     pub headers: Vec<(&'static str, String)>,
@@ -29,16 +33,20 @@ pub struct RecordPlace {
     pub topic: String,
     /// `P1 @ 7`.
     pub spot: String,
+    /// What happened to it there, beginning with its arrival.
     pub lines: Vec<RecordEvent>,
 }
 
 /// An event at that place.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RecordEvent {
+    /// In virtual time.
     pub at_us: Micros,
+    /// The event in a few words, with the consumer in front.
     pub what: String,
     /// An explanation.
     pub about: &'static str,
+    /// The name of the error, for a failed attempt.
     pub error: Option<&'static str>,
     /// CSS class.
     pub tone: &'static str,

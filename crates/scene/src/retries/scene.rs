@@ -10,14 +10,18 @@ use crate::panel::result::Trial;
 use partitura_engine::observe::View;
 use partitura_run::{RecordName, Run};
 
+/// The content of the view *Retries*, for the shown group.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RetriesScene {
     /// The causes of failures, and the policy.
     pub switches: Switches,
+    /// Whether any attempt has failed so far.
     pub has_failed: bool,
     /// From left to right.
     pub columns: Vec<TopicColumn>,
+    /// The records that block a partition now.
     pub stands: Vec<StandRow>,
+    /// The last skipped records, the newest first.
     pub skipped: Vec<SkippedRow>,
     /// The first ones.
     pub letters: Vec<LetterRow>,
@@ -25,11 +29,14 @@ pub struct RetriesScene {
     pub dead: u64,
     /// The chosen record, and what the run knows about it.
     pub chosen: Option<(RecordName, Option<Followed>)>,
+    /// What the policy has cost so far.
     pub costs: Vec<Cost>,
+    /// The other policies that the run can be compared with.
     pub trials: Vec<Trial>,
 }
 
 impl RetriesScene {
+    /// `view` must be that of the shown group. `chosen` is the record that the user follows.
     pub fn of(run: &Run, view: &View, palette: &Palette, chosen: Option<&RecordName>) -> Self {
         let retries = run.focus().retries();
         let stands = stands(run, view, palette);

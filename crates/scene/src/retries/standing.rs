@@ -13,27 +13,34 @@ use partitura_run::why::node;
 /// A record that blocks the ones behind it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct StandRow {
+    /// Its letter, colour and name.
     pub tile: RecordMark,
     /// `P1 @ 50`
     pub place: String,
     /// The partition, or all partitions of the consumer.
     pub what: String,
+    /// The virtual time of its first failure.
     pub since_us: Micros,
     /// How long ago that was.
     pub stood: String,
+    /// Failed attempts so far, from 1.
     pub attempts: u32,
     /// Of the last failure.
     pub error: &'static str,
     /// When it is tried again.
     pub next: String,
+    /// Number of records that wait because of it.
     pub behind: u64,
 }
 
+/// A failed record that was never processed.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SkippedRow {
+    /// Its letter, colour and name.
     pub tile: RecordMark,
     /// `P1 @ 50`
     pub place: String,
+    /// When it was skipped, in virtual time.
     pub at_us: Micros,
 }
 
@@ -48,6 +55,7 @@ pub(super) fn unread(view: &View, index: u16) -> u64 {
     high_watermark.saturating_sub(row.position.or(row.committed).unwrap_or(0))
 }
 
+/// The records that block now. One whose consumer has lost the partition is left out.
 pub fn stands(run: &Run, view: &View, palette: &Palette) -> Vec<StandRow> {
     let application = &run.focus().group().consumer.application;
     let now = run.now();
@@ -109,6 +117,7 @@ pub fn skipped(run: &Run, palette: &Palette) -> Vec<SkippedRow> {
     run.account().retries.skipped().rev().map(row).collect()
 }
 
+/// What a kind of failure means for the record, as a part of a sentence.
 pub fn failure_words(why: FailureWhy) -> &'static str {
     match why {
         FailureWhy::Poison => "it fails at every attempt",
@@ -131,18 +140,24 @@ impl StandRow {
     }
 }
 
+/// A record in the dead-letter topic.
 #[derive(Debug, Clone, PartialEq)]
 pub struct LetterRow {
+    /// Its letter, colour and name.
     pub tile: RecordMark,
     /// Its partition and offset in the dead-letter topic, which a redrive needs.
     pub at: (u16, Offset),
+    /// The name of its last error.
     pub error: &'static str,
+    /// Failed attempts, as its header `retry-attempt` counts them.
     pub attempts: u32,
+    /// In virtual time.
     pub first_failed_us: Micros,
     /// How long ago that was.
     pub age: String,
     /// How often it was sent back.
     pub redrives: u32,
+    /// It is being sent back to the main topic.
     pub is_leaving: bool,
 }
 

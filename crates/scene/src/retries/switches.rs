@@ -6,10 +6,12 @@ use partitura_engine::setup::Setting;
 use partitura_lesson::BUILT_IN;
 use partitura_run::Run;
 
+/// The state of the controls above the flow.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Switches {
     /// `failure.policy`.
     pub policy: &'static str,
+    /// Whether the policy ends in a dead-letter topic.
     pub has_dead_letters: bool,
     /// Records that always fail, as the setting is written; `None` for none.
     pub poison: Option<String>,
@@ -51,6 +53,7 @@ const WAYS: [(&str, &str); 3] = [
 ];
 
 impl Switches {
+    /// Reads the settings as they are at this moment of the run.
     pub fn of(run: &Run, view: &View) -> Self {
         let value = |name: &str| {
             Setting::find(name)
@@ -74,6 +77,7 @@ impl Switches {
         }
     }
 
+    /// Whether nothing makes records fail.
     pub fn is_calm(&self) -> bool {
         self.poison.is_none() && self.percent == 0 && !self.is_down
     }

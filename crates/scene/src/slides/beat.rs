@@ -19,10 +19,13 @@ pub enum Beat {
 
 /// What a key leads to.
 pub enum Move {
+    /// The playback carries this out.
     Do(Intent),
+    /// The slide shows that beat. The run stays where it is.
     Show(Beat),
     /// Skips the rest of the clip, which ends at that moment, and shows the point.
     Finish(Micros),
+    /// The lesson is over, and the next one opens.
     NextLesson,
 }
 

@@ -12,40 +12,53 @@ pub const TILES: usize = 7;
 /// How a part is doing. The page adds words to the colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum CardTone {
+    /// A fact that is neither good nor bad.
     #[default]
     Plain,
+    /// Something has succeeded.
     Good,
+    /// Something waits, or is done twice.
     Warn,
+    /// Something is down or lost.
     Bad,
 }
 
 impl CardTone {
+    /// The CSS class of a line; empty for a plain one.
     pub fn class(self) -> &'static str {
         ["", "good", "warn", "bad"][self as usize]
     }
 }
 
+/// A box in the view *System*: a process, a topic or a group.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Card {
     /// Its name in a lesson's `part`.
     pub id: String,
     /// What it is, such as `topic`.
     pub kind: &'static str,
+    /// Its heading: `Database`, or the name of a topic or group.
     pub title: String,
     /// Its main number, and what that counts.
     pub figure: Option<(String, &'static str)>,
+    /// Short facts below the figure, from top to bottom.
     pub lines: Vec<(CardTone, String)>,
+    /// Some of the records that it holds; at most [`TILES`].
     pub tiles: Vec<RecordMark>,
     /// How much of something is done or used, in percent.
     pub bar: Option<u64>,
+    /// Its process is down or paused. For a group, none of its consumers runs.
     pub is_down: bool,
     /// Whether records flow into it.
     pub is_fed: bool,
+    /// Its buttons: the text, and the command of a click.
     pub actions: Vec<(&'static str, Command)>,
+    /// The cards that it feeds.
     pub next: Vec<Card>,
 }
 
 impl Card {
+    /// A card without figures, lines and buttons.
     pub fn new(id: &str, kind: &'static str, title: &str) -> Self {
         Self {
             id: id.to_owned(),
@@ -55,10 +68,12 @@ impl Card {
         }
     }
 
+    /// Sets the main number. `what` is the word behind it: `rows`.
     pub fn show(&mut self, number: u64, what: &'static str) {
         self.figure = Some((grouped(number), what));
     }
 
+    /// Adds a line below the others.
     pub fn say(&mut self, tone: CardTone, text: &str) {
         self.lines.push((tone, text.to_owned()));
     }

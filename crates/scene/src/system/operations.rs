@@ -8,8 +8,11 @@ use partitura_run::format::counted;
 /// An alert, whether it fires or not.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Lamp {
+    /// The name of the metric that it watches.
     pub metric: &'static str,
+    /// The words behind the value: `without a leader`.
     pub meaning: &'static str,
+    /// The value of the alert; 0 unless it fires.
     pub value: u64,
     /// The event with which it fired, while it does.
     pub fired: Option<EventId>,

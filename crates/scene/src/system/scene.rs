@@ -7,10 +7,14 @@ use crate::palette::Palette;
 use partitura_engine::sim::{Command, Focus};
 use partitura_engine::trace::Region;
 
+/// The content of the view *System*.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SystemScene {
+    /// From top to bottom: the regions, and then all else.
     pub bands: Vec<CardTrees>,
+    /// Empty for a run without alerts.
     pub lamps: Vec<Lamp>,
+    /// One card for each broker.
     pub brokers: Vec<Card>,
     /// Whether a lesson needs the brokers.
     pub brokers_matter: bool,
@@ -21,15 +25,20 @@ pub struct SystemScene {
 /// Trees of cards that belong together: a region, or all of a run with one region.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct CardTrees {
+    /// The name of its region; empty for a run with one region.
     pub id: &'static str,
     /// Empty for a run with one region.
     pub title: String,
+    /// The line beside the title; may be empty.
     pub note: &'static str,
+    /// The buttons beside the title: the text, and the command of a click.
     pub actions: Vec<(&'static str, Command)>,
+    /// The first card of each tree, where its records come from.
     pub trees: Vec<Card>,
 }
 
 impl SystemScene {
+    /// `pointed` has the ids of the cards that the open step points at, each with its label.
     pub fn of(shown: Focus, palette: &Palette, pointed: Vec<(String, Option<String>)>) -> Self {
         let world = shown.world();
         let mut trees: Vec<Card> = world.topics().filter_map(|topic| tree(topic, palette)).collect();

@@ -34,6 +34,7 @@ pub fn percent(at: Micros, span: Micros) -> f64 {
 pub struct Curves {
     /// Records per second.
     pub throughput: Vec<(f64, f64)>,
+    /// The highest lag of the shown group in each bucket.
     pub lag: Vec<(f64, f64)>,
     /// Top of the throughput scale.
     pub most_per_second: u64,
@@ -101,6 +102,7 @@ fn nice(n: u64) -> u64 {
     round.find(|k| *k >= n).unwrap_or(n)
 }
 
+/// A mark with its place on the timeline.
 #[derive(Debug, Clone, PartialEq)]
 pub struct PlacedMark {
     /// Of several marks in one place, the first one, or the trouble.
@@ -118,6 +120,7 @@ pub struct PlacedMark {
 /// Width of a sign, and of a letter of a label.
 const SIGN_PX: f64 = 22.0;
 const LETTER_PX: f64 = 6.4;
+/// Number of rows of marks.
 pub const ROWS: usize = 2;
 
 /// Places the marks on an axis of `width` pixels: with labels if there is space, and else as signs. Marks that would
