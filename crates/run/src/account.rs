@@ -1,4 +1,4 @@
-//! What is kept of a run for the timeline, the panel and the spaces.
+//! What is kept of a run for the timeline, the panel and the views.
 
 pub mod milestones;
 pub mod reading;
@@ -29,7 +29,7 @@ pub struct Account {
     pub history: History,
     /// What the shown group has processed, for the panel *Read*.
     pub reading: ProcessedRecords,
-    /// The moments that the panel *Result* reports.
+    /// The last important events, for the panel *Events*.
     pub milestones: Milestones,
     /// What happened to the failed records of the shown group, for the view *Retries*.
     pub retries: Tally,

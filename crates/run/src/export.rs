@@ -1,6 +1,7 @@
 //! A whole run as a file: its events as JSON Lines, or its figures as CSV.
 //!
-//! The run on the page keeps only its latest events. So an export plays the run again, and gives out the file in pieces.
+//! The run on the page keeps only its latest events. So an export plays the run again, and gives out the file in
+//! pieces.
 
 use crate::{Plan, Run};
 use partitura_engine::base::{EventId, Micros};

@@ -13,7 +13,7 @@ use partitura_lesson::Speed;
 pub enum Intent {
     /// Plays or pauses. In a lesson, it repeats a clip that is over.
     TogglePlay,
-    /// Pauses, and goes on to the next event.
+    /// Pauses, and advances to the next event.
     StepEvent,
     /// Pauses, and goes back one event.
     StepBack,

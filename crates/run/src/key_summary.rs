@@ -23,7 +23,7 @@ pub struct KeySummary {
 }
 
 impl KeySummary {
-    /// Reads any of the formats that the tab *Keys* reads, with the layout that it would guess.
+    /// Reads any of the formats that the view *Keys* reads, with the layout that it would guess.
     pub fn of(file: &[u8]) -> Self {
         let guess = detect(&file[..file.len().min(START_BYTES)]);
         let mut importer = Importer::new(guess.layout);

@@ -8,6 +8,7 @@ table! {
     pub enum Landmark: &'static str {
         /// A partition gets another leader.
         Election = "election",
+        /// The shown group shares out its partitions again.
         Rebalance = "rebalance",
         /// The coordinator stores an offset of the group.
         Commit = "commit",

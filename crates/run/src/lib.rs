@@ -1,7 +1,12 @@
-//! One run on the screen: a scenario, a seed, changed settings, the actions of the person, and the resulting world.
+//! A run: a scenario, a seed, changed settings, the actions of the user, and the world that results from them. The page
+//! and the command line both use this crate.
 //!
-//! **Invariant:** nothing here depends on pixels or on the wall clock. The same scenario, seed, settings and actions
-//! give the same run.
+//! - A [`Plan`] is what a run is made from, and a [`link`] is a plan as text.
+//! - A [`Run`] plays a plan. Its [`account`] keeps what the trace forgets.
+//! - A [`playback`] holds one run or two, with speed, lesson step and undo. It carries out each [`intent`] of the user.
+//! - [`why`] finds the causes of an event, [`export`] writes a run as a file, and [`mod@format`] writes numbers and times.
+//!
+//! **Invariant:** nothing here knows a browser or reads the wall clock. The same plan gives the same run.
 
 #[macro_use]
 mod table;

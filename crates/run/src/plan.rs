@@ -133,8 +133,8 @@ impl Plan {
         Ok(())
     }
 
-    /// Whether the scenario has more commands or bursts after that moment. Only a lesson holds them back: without steps, they
-    /// are the run that the person works on.
+    /// Whether the scenario has more commands or bursts after that moment. Only a lesson holds them back: without
+    /// steps, they are the run that the person works on.
     pub fn has_more_script(&self, now: Micros) -> bool {
         let setup = &self.scenario.setup;
         let is_held = self.actions.iter().any(|action| action.command == Command::HoldScript);

@@ -11,8 +11,8 @@ use partitura_lesson::Scenario;
 const AFTERMATH_US: Micros = 15_000_000;
 
 impl Plan {
-    /// The scenario that plays this run without any change. It has no steps and no variants, because their texts describe
-    /// another run. Fails with a message if the run cannot be played.
+    /// The scenario that plays this run without any change. It has no steps and no variants, because their texts
+    /// describe another run. Fails with a message if the run cannot be played.
     ///
     /// A script acts first in its microsecond, and a person last. So the digest can differ from that of the plan.
     pub fn scripted(&self) -> Result<Scenario, String> {

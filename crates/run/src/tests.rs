@@ -56,7 +56,7 @@ fn watch(playback: &mut Playback) {
             return;
         }
     }
-    panic!("the desk did not stop");
+    panic!("the playback did not stop");
 }
 
 #[test]

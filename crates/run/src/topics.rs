@@ -50,8 +50,8 @@ impl Run {
         }
     }
 
-    /// The name that a change needs, so that it is only for what is shown. Among several topics, the first needs one, too:
-    /// a setting without a name is for all of them.
+    /// The name that a change needs, so that it is only for what is shown. Among several topics, the first needs one,
+    /// too: a setting without a name is for all of them.
     pub fn name_in_front(&self, scope: Scope) -> Option<&str> {
         let focus = self.focus();
         match scope {

@@ -5,8 +5,8 @@ use crate::link::Link;
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_engine::observe::Measure;
 
-/// Plays a link to its moment, and returns these measures of its first topic and group, in their units. In a browser, its
-/// scenario must have arrived (`Scenario::take_in`).
+/// Plays a link to its moment, and returns these measures of its first topic and group, in their units. In a browser,
+/// its scenario must have arrived (`Scenario::take_in`).
 ///
 /// # Errors
 /// The first part of the link that is wrong, or an unknown measure.

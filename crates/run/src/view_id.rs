@@ -66,7 +66,7 @@ impl ViewId {
         })
     }
 
-    /// Whether the reader, the panel and the timeline are around it, and two runs can be shown.
+    /// Whether the lesson's text, the panel and the timeline are around it, and two runs can be shown.
     pub fn is_of_the_run(self) -> bool {
         self != ViewId::Keys
     }

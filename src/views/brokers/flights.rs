@@ -1,4 +1,4 @@
-//! Records in flight, on one canvas above the score, once a frame.
+//! Records in flight, on one canvas above the picture, once a frame.
 
 use crate::browser::{clear, context_of, now_ms, theme_values};
 use gloo::utils::window;
@@ -15,7 +15,7 @@ use wasm_bindgen::JsValue;
 use web_sys::js_sys::Array;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-/// The canvas of a stage, for the frame loop. Clones draw on the same stage.
+/// The canvas of a picture, for the frame loop. Clones draw on the same picture.
 #[derive(Clone, Default)]
 pub struct FlightHandle(Rc<RefCell<FlightCanvas>>);
 
@@ -27,7 +27,7 @@ impl PartialEq for FlightHandle {
 
 impl FlightHandle {
     /// Draws one frame at that virtual time. `flow` 0 shows records, 1 shows rates, and values between fade over. Does
-    /// nothing while no stage is on the page.
+    /// nothing while no picture is on the page.
     pub fn draw(&self, flights: &[Flight], now_us: f64, flow: f32) {
         self.with(|canvas| canvas.draw(flights, now_us, f64::from(flow)));
     }
@@ -330,7 +330,7 @@ impl Pen {
         let pattern = |line: f64, gap: f64| Array::of2(&line.into(), &gap.into()).into();
         Rc::new(Self {
             context,
-            inks: Inks::read(),
+            inks: Inks::from_theme(),
             dashes: pattern(9.0, 15.0),
             dots: pattern(2.0, 4.0),
             solid: Array::new().into(),
@@ -437,7 +437,7 @@ struct Inks {
 }
 
 impl Inks {
-    fn read() -> Self {
+    fn from_theme() -> Self {
         let read = theme_values();
         Self {
             keys: Colour::all().map(|colour| read(&colour.token(), "#999")),

@@ -445,7 +445,7 @@ pub(super) fn backdrop(layout: &Layout) -> Html {
             { for layout.rows.iter().filter(|row| row.hot).map(|row| rect("hot-band", &row.band, 10.0)) }
             <path class={classes!("lane", thin.then_some("thin"))} d={outer} />
             <path class="lane inner" d={inner} />
-            <path class="lane" d={trunk(layout)} />
+            <path class="lane" d={producer_line(layout)} />
             <path class="blank" d={blanks} />
             { for layout.notes.iter().chain(&layout.quorum.label).map(text) }
             if let Some(lost) = &layout.quorum.lost { <g data-testid="quorum-lost">{ text(lost) }</g> }
@@ -454,11 +454,11 @@ pub(super) fn backdrop(layout: &Layout) -> Html {
 }
 
 /// From the producers up to the first row.
-fn trunk(layout: &Layout) -> String {
+fn producer_line(layout: &Layout) -> String {
     let Some(top) = layout.lanes.first() else {
         return String::new();
     };
-    let (strip, x) = (layout.strip.rect, layout.grid.trunk());
+    let (strip, x) = (layout.strip.rect, layout.grid.producer_line_x());
     let top = top.from.y;
     if strip.x > x {
         let y = strip.centre().y;

@@ -1,4 +1,4 @@
-//! The stage as SVG, with the canvas of the flights above it.
+//! The picture as SVG, with the canvas of the flights above it.
 
 use super::flights::FlightHandle;
 use super::parts::{Part, backdrop, heat, px, rect, text};
@@ -38,9 +38,9 @@ pub struct StageProps {
     pub on_menu: Callback<(Target, f64, f64)>,
     /// The canvas of the frame loop.
     pub flights: FlightHandle,
-    /// The counts of the other stage, if there are two: both are drawn to one scale.
+    /// The counts of the other picture, if there are two: both are drawn to one scale.
     pub beside: Option<Counts>,
-    /// The id of the description, which differs between two stages.
+    /// The id of the description, which differs between two pictures.
     pub summary: &'static str,
 }
 
@@ -162,7 +162,7 @@ pub fn Stage(props: &StageProps) -> Html {
                         {onfocusout}
                         {onkeydown}
                     >
-                        { score(layout, props, current) }
+                        { drawing(layout, props, current) }
                     </svg>
                     <canvas ref={canvas} class="flights" aria-hidden="true" data-testid="flights" />
                     if let Some(target) = *hovered {
@@ -174,7 +174,7 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-fn score(layout: &Rc<Layout>, props: &StageProps, current: Target) -> Html {
+fn drawing(layout: &Rc<Layout>, props: &StageProps, current: Target) -> Html {
     let part = |(index, target): (usize, Target)| {
         let selected = props.selected == Some(target) && !matches!(target, Target::Controller(_));
         html! { <Part key={target.hook()} layout={layout.clone()} {target} {index} {selected} tab={current == target} /> }
@@ -253,7 +253,7 @@ fn tip(layout: &Layout, target: Target) -> Html {
     html! { <div {class} {style} aria-hidden="true">{ text.to_owned() }</div> }
 }
 
-/// The stage in words. It changes seldom, because it is read aloud.
+/// The picture in words. It changes seldom, because it is read aloud.
 #[hook]
 fn use_description(view: &Rc<View>, captions: &Rc<Captions>) -> AttrValue {
     let summary = use_state_eq(|| AttrValue::from(describe(view, captions)));

@@ -137,7 +137,7 @@ impl KeysView {
         (self.figures, self.change) = (Rc::new(figures), Rc::new(change));
     }
 
-    fn read(&mut self, ctx: &Context<Self>, how: How) {
+    fn read_keys(&mut self, ctx: &Context<Self>, how: How) {
         let Some((origin, _)) = &self.origin else { return };
         (self.problem, self.progress, self.is_own) = (None, (0, 0, 0), true);
         let on_fed = ctx.link().callback(Msg::Fed);
@@ -242,15 +242,15 @@ impl Component for KeysView {
             Msg::Text(text) => {
                 self.origin = Some((Origin::Text(text.into()), "the pasted text".to_owned()));
                 self.guess = None;
-                self.read(ctx, How::Guess);
+                self.read_keys(ctx, How::Guess);
             }
             Msg::File(file) => {
                 let name = file.name();
                 self.origin = Some((Origin::File(file), name));
                 self.guess = None;
-                self.read(ctx, How::Guess);
+                self.read_keys(ctx, How::Guess);
             }
-            Msg::Read(how) => self.read(ctx, how),
+            Msg::Read(how) => self.read_keys(ctx, how),
             Msg::Fed(fed @ Fed::Progress(..)) => {
                 self.fed(fed);
                 return props.open;

@@ -21,7 +21,7 @@ impl KeysView {
         self.encoding.bytes(&self.key)
     }
 
-    /// The left part of the space.
+    /// The left part of the view.
     pub(super) fn one(&self, ctx: &Context<Self>) -> Html {
         let n = self.n(ctx.props());
         let typed = |event: InputEvent| Msg::Key(event.target_unchecked_into::<HtmlInputElement>().value());
@@ -46,7 +46,7 @@ impl KeysView {
                     { match self.bytes() {
                         Ok(key) => html! {
                             <>
-                                { self.computed(&key, n) }
+                                { self.hash_steps(&key, n) }
                                 <details class="keys-steps">
                                     <summary data-testid="keys-steps">{ sign(Icon::Chevron) }{ "Step by step" }</summary>
                                     { table_of_steps(&key, n) }
@@ -79,7 +79,7 @@ impl KeysView {
     }
 
     /// Bytes, hash, positive, partition.
-    fn computed(&self, key: &[u8], n: u32) -> Html {
+    fn hash_steps(&self, key: &[u8], n: u32) -> Html {
         let hash = murmur2(key);
         let positive = to_positive(hash);
         let is_text = self.encoding == KeyEncoding::Text;

@@ -1,4 +1,4 @@
-//! Renders the view *Queue or stream*, about ten times per second, together with the stage.
+//! Renders the view *Queue or stream*, about ten times per second.
 
 pub mod band;
 pub mod figures;

@@ -122,10 +122,10 @@ fn invitation(switches: &Switches, on: &Callback<Msg>) -> Html {
                     }
                 </div>
             }
-            if !switches.walks.is_empty() {
+            if !switches.lessons.is_empty() {
                 <p class="retries-ways">
                     { "Lessons: " }
-                    { for switches.walks.iter().map(|(id, title)| {
+                    { for switches.lessons.iter().map(|(id, title)| {
                         let id = *id;
                         button("link", "").on(on.reform(move |_| Msg::Does(MenuAction::Open(id)))).text(*title)
                     }) }

@@ -1,4 +1,5 @@
-//! Undo and redo. A run follows from its plan, so a version of the playback is little more than its plans and its moment.
+//! Undo and redo. A run follows from its plan, so a version of the playback is little more than its plans and its
+//! moment.
 
 use super::branch::Branch;
 use super::{Answer, Playback};

@@ -8,7 +8,7 @@ use partitura_engine::trace::{Names, Reason, Style};
 pub struct Words<'a> {
     /// The names of topics and keys by id.
     pub names: Names<'a>,
-    /// The topic on the stage. Its partitions have short names such as `P2`.
+    /// The topic in the picture. Its partitions have short names such as `P2`.
     pub topic: Option<TopicId>,
 }
 

@@ -3,8 +3,8 @@
 use partitura_lesson::{Answers, Step};
 
 partitura_run::table! {
-    /// Something that an expert looks for and that confuses a newcomer: the CSS class that hides it (`static/css/brokers.css`),
-    /// and the words, in small letters, by which a text speaks of it.
+    /// Something that an expert looks for and that confuses a newcomer: the CSS class that hides it
+    /// (`static/css/brokers.css`), and the words, in small letters, by which a text speaks of it.
     pub enum Aside: [&'static str; 2] {
         Offsets = ["of-offsets", "offset"],
         Lag = ["of-lag", "lag|behind|too slow|keep up"],

@@ -125,7 +125,8 @@ impl ConsumerBox {
                 let state = told.clone().or(state.filter(|state| wide || state.width() <= space));
                 let drain = drains::line(when).filter(|_| wide);
                 let drain = drain.map(|text| soft(0.0, &text).tone(LabelTone::Warn).of(Aside::Lag));
-                // The drain comes and goes, so it is last: then nothing moves. Without a line of its own, it is beside the lag.
+                // The drain comes and goes, so it is last: then nothing moves. Without a line of its own, it is beside
+                // the lag.
                 let (below, has_line) = match (h, asked) {
                     (124.0.., asked @ Some(_)) => ([state, asked, drain], wide),
                     (106.0.., None) => ([state, drain, None], wide),
@@ -196,7 +197,8 @@ impl ConsumerBox {
     }
 }
 
-/// Adds when the lag is gone, in the longest words that fit: beside the lag, which is the last label, or beside the name.
+/// Adds when the lag is gone, in the longest words that fit: beside the lag, which is the last label, or beside the
+/// name.
 fn beside(labels: &mut Vec<Label>, when: Drains, right: f64) {
     let words = [drains::line(when), drains::brief(when), drains::short(when)];
     let lines = [labels.last().cloned(), labels.first().cloned()];

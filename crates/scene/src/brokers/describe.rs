@@ -1,4 +1,4 @@
-//! The stage in words, for screen readers.
+//! The picture in words, for screen readers.
 
 use super::label::{grouped, seconds};
 use super::layout::Captions;

@@ -1,4 +1,4 @@
-//! The keyboard on the stage: one thing has the focus, and arrow keys move it along the grid.
+//! The keyboard in the picture: one thing has the focus, and arrow keys move it along the grid.
 
 use super::consumer_box::number;
 use partitura_engine::base::{BrokerId, KeyId};
@@ -43,8 +43,8 @@ pub fn first(view: &View) -> Target {
         .map_or(Target::Producers, |partition| Target::Partition(partition.index))
 }
 
-/// All things in a grid of rows and columns. Above the rows are the brokers and the controllers, below them the producers;
-/// left of the cells are the partitions, right of them the consumers.
+/// All things in a grid of rows and columns. Above the rows are the brokers and the controllers, below them the
+/// producers; left of the cells are the partitions, right of them the consumers.
 fn things(view: &View) -> Vec<((i64, i64), Target)> {
     let (rows, columns) = (view.partitions.len() as i64, view.brokers.len() as i64);
     let mut things = vec![((-1, columns), Target::Group)];
@@ -183,7 +183,7 @@ mod tests {
     use super::*;
     use partitura_engine::base::BrokerId;
 
-    fn walk(view: &View, from: Target, steps: &[FocusStep]) -> Target {
+    fn after_steps(view: &View, from: Target, steps: &[FocusStep]) -> Target {
         steps.iter().fold(from, |at, step| next(view, at, *step))
     }
 
@@ -194,13 +194,16 @@ mod tests {
         assert_eq!(start, Target::Partition(0));
         assert_eq!(next(&view, start, FocusStep::Right), Target::Replica(0, BrokerId(1)));
         assert_eq!(
-            walk(&view, start, &[FocusStep::Right, FocusStep::Up]),
+            after_steps(&view, start, &[FocusStep::Right, FocusStep::Up]),
             Target::Broker(BrokerId(1))
         );
         assert_eq!(next(&view, start, FocusStep::Last), Target::Consumer(1));
-        assert_eq!(walk(&view, start, &[FocusStep::Last, FocusStep::Up]), Target::Group);
         assert_eq!(
-            walk(
+            after_steps(&view, start, &[FocusStep::Last, FocusStep::Up]),
+            Target::Group
+        );
+        assert_eq!(
+            after_steps(
                 &view,
                 start,
                 &[

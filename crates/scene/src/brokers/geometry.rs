@@ -1,6 +1,6 @@
 //! Points and rectangles.
 
-/// A place on the stage, in units of the drawing.
+/// A place in the picture, in units of the drawing.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Point {
     /// From the left edge of the drawing.

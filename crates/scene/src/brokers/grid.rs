@@ -47,7 +47,7 @@ impl Counts {
         }
     }
 
-    /// The larger of both: two stages side by side are drawn to one scale.
+    /// The larger of both: two pictures side by side are drawn to one scale.
     pub fn most(self, other: Self) -> Self {
         Self {
             partitions: self.partitions.max(other.partitions),
@@ -279,13 +279,13 @@ impl Grid {
     }
 
     /// Where records go up from the producers to their rows.
-    pub fn trunk(&self) -> f64 {
+    pub fn producer_line_x(&self) -> f64 {
         let right = self.columns.first().map_or(self.group.x, |column| column.x);
         (self.heads.0 + self.heads.1 + right) / 2.0
     }
 
     /// Where records leave the rows for their consumer.
-    pub fn descent(&self) -> f64 {
+    pub fn consumer_line_x(&self) -> f64 {
         let left = self.columns.last().map_or(self.heads.0 + self.heads.1, Rect::right);
         (left + self.group.x) / 2.0
     }

@@ -71,7 +71,7 @@ pub fn in_line(progress: f64, length: f64, gap: f64, count: usize) -> impl Itera
 }
 
 impl Layout {
-    /// The path of that partition's records between two nodes; `None` if one of them is not on the stage.
+    /// The path of that partition's records between two nodes; `None` if one of them is not in the picture.
     pub fn journey(&self, kind: FlightKind, from: NodeId, to: NodeId, partition: u16) -> Option<Journey> {
         let row = self.row(partition)?;
         let (outer, inner) = self.grid.lanes(row);
@@ -82,11 +82,11 @@ impl Layout {
         };
         match kind {
             FlightKind::Produce => {
-                let (strip, trunk, into) = (self.grid.strip, self.grid.trunk(), port(to, 0.25)?);
-                let start = if strip.x > trunk { strip.x } else { trunk };
-                let height = if strip.x > trunk { strip.centre().y } else { strip.y };
-                let (start, corner) = (Point::new(start, height), Point::new(trunk, height));
-                let lane = [Point::new(trunk, outer), Point::new(into.x, outer)];
+                let (strip, line_x, into) = (self.grid.strip, self.grid.producer_line_x(), port(to, 0.25)?);
+                let start = if strip.x > line_x { strip.x } else { line_x };
+                let height = if strip.x > line_x { strip.centre().y } else { strip.y };
+                let (start, corner) = (Point::new(start, height), Point::new(line_x, height));
+                let lane = [Point::new(line_x, outer), Point::new(into.x, outer)];
                 Some(Journey::through(&[start, corner, lane[0], lane[1], into]))
             }
             FlightKind::Replicate => {
@@ -100,7 +100,7 @@ impl Layout {
             }
             FlightKind::Consume => {
                 let NodeId::Consumer(number) = to else { return None };
-                let (out, descent) = (port(from, 0.75)?, self.grid.descent());
+                let (out, descent) = (port(from, 0.75)?, self.grid.consumer_line_x());
                 let rect = self.consumers.iter().find(|consumer| consumer.number == number)?.rect;
                 let edge = (rect.h / 2.0).min(10.0);
                 let middle = self.grid.row_top(row) + (self.grid.cell_height() / 2.0).round();
@@ -357,7 +357,7 @@ mod tests {
         let ends = |kind, from, to, partition| {
             let way = layout
                 .journey(kind, from, to, partition)
-                .expect("both are on the stage");
+                .expect("both are in the picture");
             (way.points()[0], *way.points().last().expect("a way has ends"))
         };
         let within = |rect: Rect, at: Point| rect.inset(-0.5).contains(&Rect::new(at.x, at.y, 0.0, 0.0));

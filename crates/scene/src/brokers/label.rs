@@ -1,4 +1,5 @@
-//! Words on the stage: lines of text, and badges. Their widths are estimates, because the fonts of the browser are not known.
+//! Words in the picture: lines of text, and badges. Their widths are estimates, because the fonts of the browser are
+//! not known.
 
 use super::aside::Aside;
 use super::geometry::{Point, Rect};
@@ -66,7 +67,7 @@ pub struct Label {
 /// Methods that change one field and can be chained.
 macro_rules! setters {
     ($($name:ident($($value:ident: $type:ty)?) => $field:ident = $new:expr;)*) => {
-        $(pub fn $name(mut self $(, $value: $type)?) -> Self {
+        $(pub(crate) fn $name(mut self $(, $value: $type)?) -> Self {
             self.$field = $new;
             self
         })*
@@ -177,8 +178,11 @@ partitura_run::table! {
         Standby = ("standby", LabelTone::Focus),
         /// The group coordinator.
         Office = ("office", LabelTone::Focus),
+        /// Something has failed.
         Bad = ("wrong", LabelTone::Bad),
+        /// Something needs attention.
         Warn = ("warned", LabelTone::Warn),
+        /// A fact that needs no attention.
         Quiet = ("quiet", LabelTone::Soft),
     }
 }

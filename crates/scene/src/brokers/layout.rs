@@ -75,8 +75,8 @@ impl Layout {
         Self::beside(view, palette, captions, space, Counts::of(view))
     }
 
-    /// Draws a view to the same scale as another one, of which `other` has the counts. The drawing may be higher than the
-    /// space, but never wider.
+    /// Draws a view to the same scale as another one, of which `other` has the counts. The drawing may be higher than
+    /// the space, but never wider.
     pub fn beside(view: &View, palette: &Palette, captions: &Captions, space: (f64, f64), other: Counts) -> Self {
         let computes = |counts: Counts| Counts {
             computes: !captions.no_computation && other.computes,
@@ -280,8 +280,11 @@ pub(super) fn lanes(grid: &Grid) -> Vec<FlightLane> {
     };
     for row in 0..grid.rows {
         let (outer, inner) = grid.lanes(row);
-        // The trunk bends into the first lane.
-        let (left, right) = (grid.trunk() + if row == 0 { 8.0 } else { 0.0 }, grid.descent());
+        // The line from the producers bends into the first lane.
+        let (left, right) = (
+            grid.producer_line_x() + if row == 0 { 8.0 } else { 0.0 },
+            grid.consumer_line_x(),
+        );
         let middle = grid.row_top(row) + (grid.cell_height() / 2.0).round();
         let bend = (grid.detail >= Detail::Medium).then_some(Point::new(grid.group.x, middle));
         lanes.push(FlightLane {

@@ -1,14 +1,10 @@
-//! The picture of the cluster: partitions as rows, brokers as columns, replicas as cells, records in flight above them.
+//! The view *Brokers*: partitions as rows, brokers as columns, replicas as cells, and records in flight above them.
 //!
-//! [`layout`] turns the engine's [`View`](partitura_engine::observe::View) into rectangles, lines and labels. It is pure and
-//! tested natively. `view` turns these into SVG. `flights` draws what moves in each frame on a canvas above the SVG, along
-//! the paths of [`journey`].
+//! [`layout`] turns the engine's [`View`](partitura_engine::observe::View) into rectangles, lines and labels.
+//! `src/views/brokers` turns these into SVG. It draws what moves in each frame on a canvas above the SVG, along the
+//! paths of [`journey`].
 //!
 //! **Invariant:** nothing here decides anything about Kafka, and nothing here reads a clock of the run.
-//!
-//! The stage fills its box, which needs a definite size, and scrolls if even compact rows do not fit. It observes its size, the
-//! theme, the pixel ratio and `prefers-reduced-motion` by itself. `FlightHandle::draw` is called once in each frame.
-//! `static/css/brokers.css` belongs to the stage.
 
 pub mod aside;
 pub mod captions;

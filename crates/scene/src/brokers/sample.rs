@@ -352,7 +352,7 @@ pub(super) fn drains(view: &View) -> Vec<Drain> {
     view.partitions.iter().enumerate().map(drain).collect()
 }
 
-/// The view on a stage of that size, without captions.
+/// The view in a picture of that size, without captions.
 pub(super) fn drawn(view: &View, size: (f64, f64)) -> Layout {
     let (dictionary, keys) = keys();
     Layout::of(view, &Palette::new(&dictionary, &keys), &Captions::default(), size)

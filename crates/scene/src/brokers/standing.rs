@@ -16,8 +16,11 @@ partitura_run::table! {
         CutOff = Some(("cut off", "cut")),
         /// Runs, but the controller has fenced it.
         Fenced = Some(("fenced", "fenced")),
+        /// Its process is frozen.
         Paused = Some(("paused", "paused")),
+        /// Its process has ended after a controlled shutdown.
         Stopped = Some(("stopped", "gone")),
+        /// Killed. Its logs are still on its disk.
         Crashed = Some(("crashed", "gone")),
         /// Killed, and its log directories are lost.
         DiskLost = Some(("disk lost", "gone")),

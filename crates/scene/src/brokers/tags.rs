@@ -1,4 +1,4 @@
-//! Labels and rings on the stage: what a lesson names (`leads P0`, `the goal`), and what it points at.
+//! Labels and rings in the picture: what a lesson names (`leads P0`, `the goal`), and what it points at.
 
 use super::focus::Target;
 use super::geometry::Rect;

@@ -52,7 +52,7 @@ impl Warmth {
     }
 }
 
-/// Whether all brokers have a capacity, so that load has a place on the stage. A slow disk on one of them is not
+/// Whether all brokers have a capacity, so that load has a place in the picture. A slow disk on one of them is not
 /// enough: it would move everything.
 pub fn is_limited(view: &View) -> bool {
     !view.brokers.is_empty() && view.brokers.iter().all(|broker| broker.heat_permille.is_some())

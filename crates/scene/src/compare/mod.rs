@@ -3,7 +3,7 @@
 //! Both runs are always at the same virtual time. The user's actions apply to both, so that all differences come
 //! from the changes on one side.
 //!
-//! **Invariant:** this module has no knowledge of pixels, and changes a run only through its run.
+//! **Invariant:** nothing here changes a run.
 
 pub mod differs;
 pub mod moved;

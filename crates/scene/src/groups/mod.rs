@@ -1,8 +1,8 @@
-//! The view of the groups: who owns which partition over time, why each rebalance happened and what it cost, and the
+//! The view *Groups*: who owns which partition over time, why each rebalance happened and what it cost, and the
 //! assignment as Kafka's own tools print it.
 //!
-//! [`GroupsScene`] is the data of the view at one moment. [`chart`] turns the history into lanes, bars and bands; the views
-//! show them.
+//! [`GroupsScene`] is the data of one moment. [`chart`] turns the history into lanes, bars and bands.
+//! `src/views/groups` draws them.
 
 pub mod chart;
 pub mod described;

@@ -1,5 +1,6 @@
-//! *Where does my key go, and what makes a partition hot?* The path of one key to its partition, the load of each
-//! partition (of the run, or of the person's own file), and the keys that another number of partitions would move.
+//! The view *Keys*: where a key goes, and what makes a partition hot. It has the path of one key to its partition, the
+//! load of each partition (of the run, or of the person's own file), and the keys that another number of partitions
+//! would move.
 //!
 //! All figures come from `partitura-keys` and from the hashes of the engine. **Invariant:** nothing here sends a
 //! request over the network.

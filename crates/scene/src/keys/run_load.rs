@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn the_keys_of_a_run_have_the_same_letters_as_on_the_stage() {
+    fn the_keys_of_a_run_have_the_same_letters_as_in_the_view_brokers() {
         let scenario = Scenario::built_in(BUILT_IN[0].0).map(Rc::new).unwrap();
         let run = Run::open(Plan::of(scenario)).unwrap();
         let palette = Palette::new(run.world().dictionary(), run.focus().known_keys());

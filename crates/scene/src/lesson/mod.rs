@@ -1,7 +1,7 @@
-//! Lessons: steps with a question, a clip of the run and a text, and what they point at.
+//! What the page shows of a lesson, besides its text.
 //!
-//! [`points`] finds on the page what a step points at, and [`lessons`] has the order of the lessons. `reader` shows
-//! questions and texts, and `caption_view` the line above the picture. [`live`] is the picture on the start page.
+//! [`points`] finds on the page what a step points at, and [`order`] has the order of the lessons. [`live`] is the
+//! picture on the start page.
 
 pub mod live;
 pub mod order;

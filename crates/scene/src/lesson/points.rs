@@ -11,13 +11,13 @@ use partitura_run::RecordName;
 pub struct Pointed {
     /// The things that get a ring in the view *Brokers*.
     pub stage: Vec<Target>,
-    /// Labels beside things on the stage.
+    /// Labels beside things in the picture.
     pub labels: Vec<(Tagged, String)>,
     /// Labels in the view of the logs: partition, offset, and the text while it is shown.
     pub offsets: Vec<(u16, u64, Option<String>)>,
     /// The parts in the view of the system, each with its label while that is shown.
     pub parts: Vec<(String, Option<String>)>,
-    /// The reader's page.
+    /// The panel *Read*.
     pub page: bool,
     /// The panel *Result*.
     pub ledger: bool,
@@ -35,8 +35,8 @@ pub struct Pointed {
     pub settings: Vec<&'static str>,
 }
 
-/// What a step points at while its question is open: nothing that gives the answer away. A question about a log needs its
-/// view, and the copies in it. A question about the system needs that space.
+/// What a step points at while its question is open: nothing that gives the answer away. A question about a log needs
+/// its view, and the copies in it. A question about the system needs that view.
 pub fn before_the_answer(pointers: &[Pointer]) -> Vec<Pointer> {
     let log = lesson::Target::Room("log");
     let is_about_a_log = pointers.iter().any(|pointer| pointer.target == log);

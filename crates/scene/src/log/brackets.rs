@@ -11,10 +11,13 @@ const LEVELS: usize = 3;
 partitura_run::table! {
     /// The state of a transaction in one partition, with its CSS class and its word.
     pub enum Outcome: [&'static str; 2] {
+        /// Its producer can still add records.
         Open = ["open", "open"],
         /// The coordinator has decided, but the marker is not here yet.
         Decided = ["open", "waits for its marker"],
+        /// Every consumer gets its records.
         Committed = ["committed", "committed"],
+        /// A consumer with `read_committed` skips its records.
         Aborted = ["aborted", "aborted"],
     }
 }

@@ -1,7 +1,7 @@
 //! The view *Log* shows the inside of partitions: segments, what retention and compaction do to them, transactions with
 //! their markers, and what each group gets to read.
 //!
-//! [`LogScene`] holds the data of one moment. Its size is bounded, however long the logs are. The views render it.
+//! [`LogScene`] holds the data of one moment. Its size is bounded, however long the logs are. `src/views/log` draws it.
 
 pub mod brackets;
 pub mod cleanup;

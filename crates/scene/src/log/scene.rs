@@ -119,7 +119,7 @@ impl LogScene {
             } else {
                 (*topic, &nothing)
             };
-            Reading {
+            TopicFacts {
                 world,
                 view,
                 palette,
@@ -157,7 +157,7 @@ impl LogScene {
 }
 
 /// What the part of one topic is made from.
-struct Reading<'a> {
+struct TopicFacts<'a> {
     world: Focus<'a>,
     view: &'a View,
     palette: &'a Palette,
@@ -165,7 +165,7 @@ struct Reading<'a> {
     opened: Option<OpenedCopy>,
 }
 
-impl Reading<'_> {
+impl TopicFacts<'_> {
     /// The leaders, and the other copies that are opened or pointed at. An opened partition is never left out.
     fn topic(&self, is_shown: bool) -> Topic {
         let (mut copies, mut hidden) = (Vec::new(), 0);

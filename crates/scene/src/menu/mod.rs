@@ -1,5 +1,5 @@
-//! Menus of the stage: broker and controller faults, elections and reassignments, and the list of scenarios.
-//! `groups` has the menus of consumers and groups.
+//! The entries of menus: faults of brokers and controllers, elections, reassignments, and the list of lessons.
+//! `groups` has the menus of consumers and groups, and [`more`](mod@more) the menu *More*.
 
 mod groups;
 pub mod more;
@@ -113,7 +113,7 @@ impl Entry {
     }
 }
 
-/// The menu of an element of the stage. `None` if it has no actions.
+/// The menu of an element of the picture. `None` if it has no actions.
 #[must_use]
 pub fn menu_of(target: Target, view: &View, world: Focus) -> Option<Menu> {
     match target {

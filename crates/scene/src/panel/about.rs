@@ -1,4 +1,4 @@
-//! Finds the events that concern an element of the stage.
+//! Finds the events that concern an element of the picture.
 
 use crate::brokers::Target;
 use partitura_engine::base::{BrokerIds, NodeId, TopicId};

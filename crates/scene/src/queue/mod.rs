@@ -1,7 +1,8 @@
-//! The view *Queue or stream* compares the same records in a plain work queue, in the topic with its groups, and
-//! in share groups (KIP-932).
+//! The view *Queue* compares the same records in a plain work queue, in the topic with its groups, and in share groups
+//! (KIP-932).
 //!
-//! [`QueueScene`] holds the data of one moment. Its size is bounded, however many records there are. The views render it.
+//! [`QueueScene`] holds the data of one moment. Its size is bounded, however many records there are. `src/views/queue`
+//! draws it.
 
 pub mod figures;
 pub mod hand;

@@ -45,11 +45,11 @@ pub struct TopicColumn {
 /// The records that have gone from one column to the next, since the start of the run.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Arrow {
-    /// Sent on after a failure.
+    /// Forwarded after a failure.
     pub failed: u64,
     /// The word for that.
     pub words: &'static str,
-    /// Sent on because an earlier record of their key was.
+    /// Forwarded to keep the order of their key.
     pub followed: u64,
 }
 
@@ -80,7 +80,7 @@ pub struct ColumnExit {
 /// Most cells of a column.
 pub const CELLS: usize = 20;
 
-struct Look<'a> {
+struct FlowFacts<'a> {
     run: &'a Run,
     view: &'a View,
     palette: &'a Palette,
@@ -91,19 +91,19 @@ struct Look<'a> {
 /// From left to right: the main topic, each retry topic, and the dead-letter topic if the application has one.
 pub fn columns(run: &Run, view: &View, palette: &Palette, retries: &RetriesView) -> Vec<TopicColumn> {
     let tally = &run.account().retries;
-    let look = Look {
+    let facts = FlowFacts {
         run,
         view,
         palette,
         retries,
         tally,
     };
-    let mut columns = vec![look.main()];
+    let mut columns = vec![facts.main()];
     for place in 0..retries.tiers.len() {
-        columns.push(look.tier(place));
+        columns.push(facts.tier(place));
     }
     if run.focus().group().consumer.application.has_dead_letters() {
-        columns.push(look.dead_letters());
+        columns.push(facts.dead_letters());
     }
     columns
 }
@@ -114,7 +114,7 @@ fn topic_named(run: &Run, name: &str) -> Option<TopicId> {
     u16::try_from(place).ok().map(TopicId)
 }
 
-impl Look<'_> {
+impl FlowFacts<'_> {
     fn now(&self) -> Micros {
         self.run.now()
     }

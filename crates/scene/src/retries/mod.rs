@@ -1,7 +1,8 @@
-//! The view of the records that cannot be processed: retry topics, dead letters, blocked partitions, the journey of one
-//! record, and the cost of the policy.
+//! The view *Retries* shows the records that cannot be processed: retry topics, dead letters, blocked partitions, the
+//! journey of one record, and the cost of the policy.
 //!
-//! The run counts during a run. [`RetriesScene`] is the data of the view at one moment, and the views show it.
+//! The counts come from the run's [`Tally`](partitura_run::account::tally::Tally). [`RetriesScene`] is the data of one
+//! moment, and `src/views/retries` draws it.
 
 pub mod cost;
 pub mod flow;

@@ -17,12 +17,12 @@ pub struct Switches {
     pub poison: Option<String>,
     /// Percentage of attempts that fail at random.
     pub percent: u32,
-    /// The service that processing calls is down.
+    /// The downstream service is down.
     pub is_down: bool,
     /// A value of `poison` for a record that is still to come.
     pub next_poison: Option<String>,
     /// Ids and titles of the lessons about failures.
-    pub walks: Vec<(&'static str, &'static str)>,
+    pub lessons: Vec<(&'static str, &'static str)>,
 }
 
 /// Name, policy, and what happens to a failed record.
@@ -45,8 +45,8 @@ pub const POLICIES: [(&str, FailurePolicy, &str); 4] = [
     ),
 ];
 
-/// Lessons about this space.
-const WAYS: [(&str, &str); 3] = [
+/// Lessons about this view.
+const LESSONS: [(&str, &str); 3] = [
     ("poison-record", "The poison record"),
     ("retry-topics", "Retry topics and the dead-letter queue"),
     ("retries-in-order", "Retries that keep order"),
@@ -70,7 +70,7 @@ impl Switches {
             percent: value("failure.percent").parse().unwrap_or(0),
             is_down: value("downstream") == "down",
             next_poison: next_poison(view),
-            walks: WAYS
+            lessons: LESSONS
                 .into_iter()
                 .filter(|(id, _)| BUILT_IN.iter().any(|(built_in, _)| built_in == id))
                 .collect(),

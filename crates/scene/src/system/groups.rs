@@ -67,7 +67,7 @@ fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
             "no consumer runs",
         );
     }
-    // An idle group in the other region has no lag that anybody waits for.
+    // An idle group in the other region has no lag that matters.
     if !consumers.is_empty() {
         card.show(lag, "lag");
     }
@@ -162,7 +162,7 @@ fn count(card: &mut Card, group: Focus) {
         } else {
             subject.index() as i64
         };
-        counts.or_default(place).push((*count).into());
+        counts.entry(place).or_default().push((*count).into());
     }
     if config.window_us > 0 {
         let time = stores().map(|store| store.stream_time).min().unwrap_or(0);

@@ -1,7 +1,7 @@
 //! The view *System* shows a run as a whole: who writes to which topic, who reads it, and the systems around Kafka.
 //!
-//! [`SystemScene`] holds the data of one moment: trees of [cards](card::Card), each of which feeds its children. The view
-//! renders it.
+//! [`SystemScene`] holds the data of one moment: trees of [cards](card::Card), each of which feeds its children.
+//! `src/views/system` draws it.
 
 pub mod card;
 mod groups;

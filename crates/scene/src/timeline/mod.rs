@@ -1,5 +1,5 @@
 //! The run over virtual time: throughput and lag, what happened when, and where the lesson's steps are.
 //!
-//! [`layout`] is pure, and `view` draws it.
+//! [`layout`] places curves and marks, and `src/timeline` draws them.
 
 pub mod layout;

@@ -1,4 +1,4 @@
-//! The load of brokers, partitions and clients. The stage shows it only if brokers have a capacity.
+//! The load of brokers, partitions and clients. The picture shows it only if brokers have a capacity.
 
 use super::*;
 use crate::brokers::cells::Role;

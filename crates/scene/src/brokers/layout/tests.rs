@@ -61,7 +61,7 @@ fn on(day: Day, partitions: u16, brokers: u8, consumers: u8, factor: u8, size: (
 }
 
 #[test]
-fn two_stages_side_by_side_have_one_scale() {
+fn two_pictures_side_by_side_have_one_scale() {
     let (dictionary, keys) = sample::keys();
     let palette = Palette::new(&dictionary, &keys);
     for size in SIZES {
