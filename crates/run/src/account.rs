@@ -13,13 +13,14 @@ use crate::lag::Lag;
 use crate::landmark::{Landmark, Landmarks};
 use crate::why::Words;
 use milestones::{Milestones, mark_of};
-use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, NodeId, ShortMap};
+use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, NodeId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_lesson::ShownEvent;
 use reading::ProcessedRecords;
 use reason::Reasons;
 use spells::Spells;
+use std::collections::BTreeMap;
 use tally::Tally;
 
 /// Everything in it is bounded.
@@ -38,7 +39,7 @@ pub struct Account {
     /// The moments that *Previous* jumps back to.
     pub landmarks: Landmarks,
     /// The last election of each partition, because the trace forgets old events.
-    elections: ShortMap<u16, Event>,
+    elections: BTreeMap<u16, Event>,
     fenced: Vec<BrokerId>,
     /// Records that were acknowledged and then lost.
     lost: u64,

@@ -15,7 +15,7 @@ pub struct Bucket {
 }
 
 /// A sign on the timeline, for an event or an action.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq)]
 pub struct Mark {
     /// Its place, in virtual time.
     pub at_us: Micros,
@@ -25,14 +25,6 @@ pub struct Mark {
     pub label: String,
     /// `None` for an action that is still to come.
     pub event: Option<Event>,
-}
-
-/// Compares events by their ids, because the code to compare all kinds of facts is large.
-impl PartialEq for Mark {
-    fn eq(&self, other: &Self) -> bool {
-        let key = |mark: &Self| (mark.at_us, mark.kind, mark.event.map(|event| event.id));
-        key(self) == key(other) && self.label == other.label
-    }
 }
 
 /// The curves and marks of one run, from its start.

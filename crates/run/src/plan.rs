@@ -162,10 +162,9 @@ impl Plan {
         self.insert(done, action)
     }
 
-    /// Whether both plans have the same seed and settings, and share their scenario. To compare two scenarios would add
-    /// much code to the download.
+    /// Whether both plans have the same scenario, seed and settings. Their actions may differ.
     pub fn starts_like(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.scenario, &other.scenario) && self.seed == other.seed && self.settings == other.settings
+        self.seed == other.seed && self.settings == other.settings && self.scenario == other.scenario
     }
 
     /// The first moment at which the runs of two plans differ. `None` if they are the same.

@@ -19,8 +19,9 @@ use crate::link::Link;
 use crate::outlook::Outlook;
 use crate::player::Player;
 use crate::{On, Run, RunChange, Sides, pair};
-use partitura_engine::base::{Micros, ShortMap};
+use partitura_engine::base::Micros;
 use partitura_lesson::{Speed, Step};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const SKIP_US: Micros = 5_000_000;
@@ -49,7 +50,7 @@ pub struct Playback {
     /// That result.
     ahead: Option<Headline>,
     /// Why settings could not be changed, by name.
-    problems: ShortMap<&'static str, String>,
+    problems: BTreeMap<&'static str, String>,
     /// Counts the runs. Nothing that was drawn of one holds for the next.
     run_number: u64,
     jumps: u64,
@@ -125,7 +126,7 @@ impl Playback {
             later: None,
             outlook: None,
             ahead: None,
-            problems: ShortMap::new(),
+            problems: BTreeMap::new(),
             run_number: 0,
             jumps: 0,
             seen: None,
@@ -190,7 +191,7 @@ impl Playback {
     }
 
     /// Why the last value of a setting was refused, by the setting's name.
-    pub fn problems(&self) -> &ShortMap<&'static str, String> {
+    pub fn problems(&self) -> &BTreeMap<&'static str, String> {
         &self.problems
     }
 

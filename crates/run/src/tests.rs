@@ -333,3 +333,12 @@ fn a_playback_that_replaces_another_one_has_another_run() {
     let before = Playback::new(run());
     assert!(Playback::new(run()).after(&before).run_number() > before.run_number());
 }
+
+#[test]
+fn plans_are_compared_by_value() {
+    let plan = Plan::of(Rc::new(partitura_lesson::built_in("world-cup").unwrap()));
+    let mut copy = Plan::of(Rc::new(Scenario::clone(&plan.scenario)));
+    assert_eq!(copy.parts_from(&plan), None);
+    Rc::make_mut(&mut copy.scenario).until_us += 1;
+    assert_eq!(copy.parts_from(&plan), Some(0));
+}

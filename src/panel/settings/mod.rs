@@ -7,7 +7,6 @@ pub mod send;
 use crate::components::icon::{Icon, sign};
 use crate::components::topics;
 use own_keys::OwnKeys;
-use partitura_engine::base::ShortMap;
 use partitura_engine::setup::Setting;
 use partitura_run::intent::Intent;
 use partitura_run::plan::SEED;
@@ -17,6 +16,7 @@ use partitura_scene::panel::setting_sections::{self as sections, Below, OWN_KEYS
 use partitura_scene::panel::settings::Values;
 use row::{SettingRow, sides};
 use send::SendForm;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, HtmlInputElement};
@@ -30,7 +30,7 @@ pub struct Props {
     /// The values of all settings.
     pub values: Rc<Values>,
     /// The reasons why changes were rejected, by setting name.
-    pub problems: Rc<ShortMap<&'static str, String>>,
+    pub problems: Rc<BTreeMap<&'static str, String>>,
     /// The settings at which the current step points.
     pub pointed: Vec<&'static str>,
     /// The setting to scroll to, and a counter that makes repeated requests different.
@@ -74,7 +74,7 @@ pub fn SettingsPanel(props: &Props) -> Html {
     let on_set = props.on_intent.reform(|(name, value)| Intent::Set(name, value));
     let on_alike = props.on_intent.reform(|(name, side)| Intent::Alike(name, side));
     let row = |setting: &'static Setting| {
-        let value = |values: &ShortMap<&'static str, String>| values.get(setting.name).cloned().unwrap_or_default();
+        let value = |values: &BTreeMap<&'static str, String>| values.get(setting.name).cloned().unwrap_or_default();
         html! {
             <SettingRow
                 key={setting.name}

@@ -3,9 +3,10 @@
 //! It is taken from the trace as it grows, and bounded.
 
 use partitura_engine::apps::application::Destination;
-use partitura_engine::base::{KeyId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
+use partitura_engine::base::{KeyId, Micros, NodeId, Offset, PartitionId, TopicId};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::trace::{Event, Fact, PauseWhy};
+use std::collections::BTreeMap;
 use std::collections::VecDeque;
 
 /// What has happened to the records of a topic.
@@ -80,10 +81,10 @@ pub struct Tally {
     /// By the number of the topic.
     ways: Vec<Ways>,
     /// The next record of these partitions is not due before then.
-    pauses: ShortMap<PartitionId, Micros>,
+    pauses: BTreeMap<PartitionId, Micros>,
     stands: Vec<BlockingRecord>,
     /// By consumer, and by partition if only that was blocked.
-    ended: ShortMap<(NodeId, Option<PartitionId>), Ended>,
+    ended: BTreeMap<(NodeId, Option<PartitionId>), Ended>,
     skipped: VecDeque<PassedOver>,
     waited: u64,
     longest_wait_us: Micros,

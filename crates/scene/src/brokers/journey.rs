@@ -2,8 +2,9 @@
 
 use super::geometry::Point;
 use super::layout::Layout;
-use partitura_engine::base::{BrokerId, NodeId, ShortMap};
+use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::{Flight, FlightKind};
+use std::collections::BTreeMap;
 
 /// A path of straight lines. It allocates nothing, because each flight makes one in each frame.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -216,7 +217,7 @@ impl Rates {
 #[derive(Debug, Default)]
 pub struct Crowns {
     /// The last leader of each partition, also while there is none.
-    leaders: ShortMap<u16, BrokerId>,
+    leaders: BTreeMap<u16, BrokerId>,
     flights: Vec<CrownFlight>,
     /// The last moment of the run that was looked at.
     seen_us: f64,

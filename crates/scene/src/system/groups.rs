@@ -5,10 +5,11 @@ use super::topics;
 use crate::palette::Palette;
 use partitura_engine::apps::application::{Operation, Side};
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::base::{NodeId, ShortMap};
+use partitura_engine::base::NodeId;
 use partitura_engine::observe::GroupView;
 use partitura_engine::sim::Focus;
 use partitura_run::format::{counted, grouped, lasted, short_moment};
+use std::collections::BTreeMap;
 
 /// The most counts on a card, and the most windows.
 const COUNTS: usize = 4;
@@ -155,7 +156,7 @@ fn count(card: &mut Card, group: Focus) {
     };
     let stores = || running().flat_map(|(_, consumer)| consumer.stores());
     let config = &group.group().consumer.application.stream;
-    let mut counts: ShortMap<i64, Vec<u64>> = ShortMap::new();
+    let mut counts: BTreeMap<i64, Vec<u64>> = BTreeMap::new();
     for ((start, subject), count) in stores().flat_map(|store| store.counts.iter()) {
         let place = if config.window_us > 0 {
             *start
