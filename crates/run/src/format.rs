@@ -130,6 +130,18 @@ pub fn seconds(us: Micros) -> String {
     }
 }
 
+/// A time that is still to pass, in its largest unit and rounded up: `99 s`, `2 min`, `2 h`, `7 days`. The space does
+/// not break.
+pub fn time_left(us: Micros) -> String {
+    let (count, unit) = match us.div_ceil(1_000_000) {
+        seconds @ 0..=99 => (seconds, "s"),
+        seconds @ 100..=5_940 => (seconds.div_ceil(60), "min"),
+        seconds @ 5_941..172_800 => (seconds.div_ceil(3_600), "h"),
+        seconds => (seconds.div_ceil(86_400), "days"),
+    };
+    format!("{}\u{a0}{unit}", grouped(count))
+}
+
 /// A configured delay: `2 s`, `1.5 s`, `250 ms`.
 pub fn delay(us: Micros) -> String {
     if us.is_multiple_of(1_000_000) {
@@ -144,6 +156,14 @@ pub fn delay(us: Micros) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_time_left_is_rounded_up() {
+        let short = [0, 1, 1_000_000, 1_000_001].map(time_left);
+        assert_eq!(short, ["0\u{a0}s", "1\u{a0}s", "1\u{a0}s", "2\u{a0}s"]);
+        let long = [99, 100, 5_940, 7_200, 604_800].map(|s| time_left(s * 1_000_000).replace('\u{a0}', " "));
+        assert_eq!(long, ["99 s", "2 min", "99 min", "2 h", "7 days"]);
+    }
 
     #[test]
     fn numbers_are_grouped_by_thousands() {

@@ -10,6 +10,7 @@ use super::warmth::{Warmth, load};
 use super::{consumer_box as consumers, drains};
 use partitura_engine::observe::{BrokerView, Drains, PartitionView, View};
 use partitura_run::format::counted;
+use partitura_run::format::time_left;
 
 /// Up to this many rows, all are described; beyond, only the unusual ones.
 const ROWS_IN_WORDS: usize = 8;
@@ -54,7 +55,7 @@ pub fn describe(view: &View, captions: &Captions) -> String {
             .iter()
             .filter_map(|owned| captions.drain(owned.partition));
         let gone = match drains::last(owned.map(|drain| drain.when)) {
-            Drains::In(us) => format!(", catches up in {}", drains::span(us)),
+            Drains::In(us) => format!(", catches up in {}", time_left(us)),
             _ => String::new(),
         };
         let warmth = Warmth::of(consumer.heat_permille);

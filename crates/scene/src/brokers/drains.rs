@@ -2,6 +2,7 @@
 
 use super::label::grouped;
 use partitura_engine::observe::{Drain, Drains, NeverWhy};
+use partitura_run::format::time_left;
 
 /// For a narrow place: `3 s`, `4 min`, `↑`; nothing without a lag.
 pub fn short(when: Drains) -> Option<String> {
@@ -21,7 +22,7 @@ pub fn line(when: Drains) -> Option<String> {
 fn words(when: Drains, before: &str, length: usize) -> Option<String> {
     match when {
         Drains::Empty => None,
-        Drains::In(us) => Some(format!("{before}{}", span(us))),
+        Drains::In(us) => Some(format!("{before}{}", time_left(us))),
         Drains::Never(why) => Some(never(why)[length].to_owned()),
     }
 }
@@ -31,7 +32,7 @@ pub fn said(drain: &Drain) -> String {
     let lag = grouped(drain.lag);
     match drain.when {
         Drains::Empty => format!("lag {lag}"),
-        Drains::In(us) => format!("lag {lag}, catches up in {}", span(us)),
+        Drains::In(us) => format!("lag {lag}, catches up in {}", time_left(us)),
         Drains::Never(why) => format!("lag {lag}, never catches up: {}", reason(why)),
     }
 }
@@ -65,30 +66,11 @@ pub fn last(drains: impl Iterator<Item = Drains>) -> Drains {
     })
 }
 
-/// A span in its largest unit, rounded up: `1 s`, `90 s`, `3 min`, `2 h`.
-pub fn span(us: u64) -> String {
-    let seconds = us.div_ceil(1_000_000);
-    match seconds {
-        0..=99 => format!("{seconds}\u{a0}s"),
-        100..=5_940 => format!("{}\u{a0}min", seconds.div_ceil(60)),
-        _ => format!("{}\u{a0}h", grouped(seconds.div_ceil(3_600))),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     const NEVER: Drains = Drains::Never(NeverWhy::NotFaster);
-
-    #[test]
-    fn a_span_is_rounded_up() {
-        let spans = [0, 1, 1_000_000, 1_000_001, 99_000_000, 100_000_000, 7_200_000_000].map(span);
-        assert_eq!(
-            spans.map(|s| s.replace('\u{a0}', " ")),
-            ["0 s", "1 s", "1 s", "2 s", "99 s", "2 min", "2 h"]
-        );
-    }
 
     #[test]
     fn the_slowest_drain_decides_and_never_is_the_slowest() {

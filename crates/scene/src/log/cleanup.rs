@@ -5,7 +5,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::log::{Breach, Cleanable, LogConfig};
 use partitura_engine::observe::Unit;
 use partitura_engine::server::broker::Replica;
-use partitura_run::format::{counted, grouped, in_words, with_unit};
+use partitura_run::format::{counted, grouped, in_words, time_left, with_unit};
 
 /// The future of one replica's log.
 pub struct Cleanup<'a> {
@@ -16,16 +16,6 @@ pub struct Cleanup<'a> {
     cleanable: Cleanable,
     /// Number of segments that the next check deletes.
     due: usize,
-}
-
-/// A span of time in its largest unit, rounded up: `4 s`, `7 days`.
-pub fn span(us: Micros) -> String {
-    match us.div_ceil(1_000_000) {
-        seconds @ 0..120 => format!("{seconds} s"),
-        seconds @ 120..7_200 => format!("{} min", seconds.div_ceil(60)),
-        seconds @ 7_200..172_800 => format!("{} h", seconds.div_ceil(3_600)),
-        seconds => format!("{} days", seconds.div_ceil(86_400)),
-    }
 }
 
 /// A setting's time in the largest unit that divides it.
@@ -96,7 +86,7 @@ impl<'a> Cleanup<'a> {
             _ if compacts => ("dirty", "dirty".to_owned()),
             _ => (
                 "closed",
-                left.map_or("closed".to_owned(), |us| format!("{} left", span(us))),
+                left.map_or("closed".to_owned(), |us| format!("{} left", time_left(us))),
             ),
         }
     }
@@ -104,7 +94,7 @@ impl<'a> Cleanup<'a> {
     /// What happens to the log next; empty if nothing does soon.
     pub fn next(&self) -> String {
         let (log, cleanable) = (self.replica.log(), &self.cleanable);
-        let [check, round] = self.tasks.map(|at| at.map(|at| span(at.saturating_sub(self.now))));
+        let [check, round] = self.tasks.map(|at| at.map(|at| time_left(at.saturating_sub(self.now))));
         let dirty = in_words(cleanable.dirty_permille(), Unit::Permille);
         match (check, round) {
             (Some(check), _) if self.due > 0 => {

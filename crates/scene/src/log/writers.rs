@@ -1,13 +1,12 @@
 //! The writers that matter in a log: transactional ids, and applications that write results.
 
-use super::cleanup::span;
 use partitura_engine::apps::application::{CallName, Guarantee};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::{TransactionMetadata, TransactionState};
 use partitura_engine::observe::View;
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
-use partitura_run::format::{capitalised, counted};
+use partitura_run::format::{capitalised, counted, time_left};
 use partitura_run::why::node;
 
 /// The most writers of a kind that are listed.
@@ -87,7 +86,7 @@ fn words(state: &TransactionMetadata, world: Focus) -> (&'static str, String) {
     match state.state {
         TransactionState::Empty => ("", "No transaction yet.".to_owned()),
         TransactionState::Ongoing => {
-            let left = span((state.started_us + state.timeout_us).saturating_sub(world.now()));
+            let left = time_left((state.started_us + state.timeout_us).saturating_sub(world.now()));
             ("open", format!("Open in {partitions}. It times out in {left}."))
         }
         TransactionState::PrepareCommit => (

@@ -2,7 +2,7 @@
 
 use crate::brokers::drains;
 use partitura_engine::observe::{Drain, Drains, NeverWhy};
-use partitura_run::format::{grouped, rate};
+use partitura_run::format::{grouped, rate, time_left};
 
 /// A row of the lag table.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,7 +30,7 @@ impl LagRow {
             out_per_s: rate(out_per_s),
             gone: match when {
                 Drains::Empty => "–".to_owned(),
-                Drains::In(us) => drains::span(us),
+                Drains::In(us) => time_left(us),
                 Drains::Never(_) => "never".to_owned(),
             },
             reason: match when {

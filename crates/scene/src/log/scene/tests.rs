@@ -65,13 +65,13 @@ fn a_segment_says_when_it_goes() {
     );
     assert_eq!(
         drawn(&scene.topics[0].copies[0]),
-        "[4 s left: ABAC][8 s left: BAAA][active: BA]"
+        "[4\u{a0}s left: ABAC][8\u{a0}s left: BAAA][active: BA]"
     );
     let copy = &at(&mut run, 16_500, None).topics[0].copies[0];
-    assert_eq!(copy.next, "In 1 s, retention deletes everything before offset 4.");
+    assert_eq!(copy.next, "In 1\u{a0}s, retention deletes everything before offset 4.");
     let copy = &at(&mut run, 17_500, None).topics[0].copies[0];
     assert!(
-        drawn(copy).starts_with("[deleted: _][3 s left: BAAA]"),
+        drawn(copy).starts_with("[deleted: _][3\u{a0}s left: BAAA]"),
         "{}",
         drawn(copy)
     );
@@ -82,7 +82,7 @@ fn compaction_leaves_gaps_and_a_tombstone() {
     let mut run = run("user-profiles", &[]);
     let copy = &at(&mut run, 18_000, None).topics[0].copies[0];
     assert_eq!(drawn(copy), "[dirty: ABACAB][active: C]");
-    assert_eq!(copy.next, "100 % dirty: the cleaner starts in 2 s.");
+    assert_eq!(copy.next, "100 % dirty: the cleaner starts in 2\u{a0}s.");
     assert_eq!(
         drawn(&at(&mut run, 33_000, None).topics[0].copies[0]),
         "[clean: ____A_Cb][active: A]"
@@ -146,7 +146,7 @@ fn an_open_transaction_lies_over_the_later_ones() {
     let open = scene.transactions.iter().find(|one| one.name == "billing-c1").unwrap();
     assert_eq!(
         open.sentence,
-        "Open in invoices-0. It times out in 54 s. Its producer is gone."
+        "Open in invoices-0. It times out in 54\u{a0}s. Its producer is gone."
     );
 }
 
