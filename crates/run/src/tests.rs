@@ -336,7 +336,7 @@ fn a_playback_that_replaces_another_one_has_another_run() {
 
 #[test]
 fn plans_are_compared_by_value() {
-    let plan = Plan::of(Rc::new(partitura_lesson::built_in("world-cup").unwrap()));
+    let plan = Plan::of(scenario());
     let mut copy = Plan::of(Rc::new(Scenario::clone(&plan.scenario)));
     assert_eq!(copy.parts_from(&plan), None);
     Rc::make_mut(&mut copy.scenario).until_us += 1;

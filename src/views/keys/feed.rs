@@ -15,13 +15,14 @@ use yew::platform::time::sleep;
 
 /// The source of the rows. It is read again for another layout.
 #[derive(Clone, PartialEq)]
-pub enum Origin {
+pub enum RowSource {
     Text(Rc<str>),
     /// A local file.
     File(web_sys::File),
 }
 
-pub enum How {
+/// How the format and the fields of the rows are chosen.
+pub enum LayoutChoice {
     /// As its first bytes suggest.
     Guess,
     As(Format),
@@ -33,22 +34,22 @@ pub enum How {
     By(Layout),
 }
 
-impl How {
+impl LayoutChoice {
     /// The layout, with a guess unless the layout was given.
     fn layout(self, start: &[u8]) -> (Layout, Option<Guess>) {
         let guess = match self {
-            How::By(layout) => return (layout, None),
-            How::Guess => detect(start),
-            How::As(format) => detect_as(start, format),
-            How::Header(format, has_header) => detect_with_header(start, format, has_header),
-            How::Fields(layout) => detect_written(start, layout),
+            LayoutChoice::By(layout) => return (layout, None),
+            LayoutChoice::Guess => detect(start),
+            LayoutChoice::As(format) => detect_as(start, format),
+            LayoutChoice::Header(format, has_header) => detect_with_header(start, format, has_header),
+            LayoutChoice::Fields(layout) => detect_written(start, layout),
         };
         (guess.layout.clone(), Some(guess))
     }
 }
 
-/// News of a reading.
-pub enum Fed {
+/// The progress or the result of reading the rows.
+pub enum FeedUpdate {
     /// Bytes read, all bytes, and rows.
     Progress(u64, u64, u64),
     /// The guess is `None` if the layout was given.
@@ -80,11 +81,11 @@ impl Drop for Feed {
     }
 }
 
-impl Origin {
+impl RowSource {
     fn len(&self) -> u64 {
         match self {
-            Origin::Text(text) => text.len() as u64,
-            Origin::File(file) => file.size() as u64,
+            RowSource::Text(text) => text.len() as u64,
+            RowSource::File(file) => file.size() as u64,
         }
     }
 
@@ -92,8 +93,8 @@ impl Origin {
     async fn chunk(&self, from: u64) -> Result<Vec<u8>, String> {
         let to = (from + CHUNK_BYTES).min(self.len());
         match self {
-            Origin::Text(text) => Ok(text.as_bytes()[from as usize..to as usize].to_vec()),
-            Origin::File(file) => {
+            RowSource::Text(text) => Ok(text.as_bytes()[from as usize..to as usize].to_vec()),
+            RowSource::File(file) => {
                 let gone = || "The file cannot be read. Has it been moved or changed?".to_owned();
                 let part = file
                     .slice_with_f64_and_f64(from as f64, to as f64)
@@ -106,20 +107,25 @@ impl Origin {
 }
 
 impl Feed {
-    pub(super) fn start(origin: Origin, how: How, on_fed: Callback<Fed>) -> Self {
+    pub(super) fn start(origin: RowSource, how: LayoutChoice, on_fed: Callback<FeedUpdate>) -> Self {
         let wanted = Rc::new(Cell::new(true));
         let still = wanted.clone();
         spawn_local(async move {
-            let fed = read(&origin, how, &still, &on_fed).await;
+            let fed = import_rows(&origin, how, &still, &on_fed).await;
             if still.get() {
-                on_fed.emit(fed.unwrap_or_else(Fed::Failed));
+                on_fed.emit(fed.unwrap_or_else(FeedUpdate::Failed));
             }
         });
         Self { wanted }
     }
 }
 
-async fn read(origin: &Origin, how: How, still: &Cell<bool>, on_fed: &Callback<Fed>) -> Result<Fed, String> {
+async fn import_rows(
+    origin: &RowSource,
+    how: LayoutChoice,
+    still: &Cell<bool>,
+    on_fed: &Callback<FeedUpdate>,
+) -> Result<FeedUpdate, String> {
     let whole = origin.len();
     if whole > MOST_BYTES {
         return Err("The file is larger than 1 GB, which is the limit.".to_owned());
@@ -139,7 +145,7 @@ async fn read(origin: &Origin, how: How, still: &Cell<bool>, on_fed: &Callback<F
             if now() - since > SLICE_MS {
                 if now() - told > TOLD_EVERY_MS {
                     told = now();
-                    on_fed.emit(Fed::Progress(progress.bytes, whole, progress.rows));
+                    on_fed.emit(FeedUpdate::Progress(progress.bytes, whole, progress.rows));
                 }
                 // Lets the browser handle frames and keys.
                 sleep(Duration::ZERO).await;
@@ -156,5 +162,5 @@ async fn read(origin: &Origin, how: How, still: &Cell<bool>, on_fed: &Callback<F
         chunk = origin.chunk(from).await?;
         since = now();
     }
-    Ok(Fed::Done(Box::new((importer.finish(), layout, guess))))
+    Ok(FeedUpdate::Done(Box::new((importer.finish(), layout, guess))))
 }

@@ -6,7 +6,7 @@ pub mod one_key;
 pub mod own_keys;
 pub mod rows;
 
-use feed::{Fed, Feed, How, Origin};
+use feed::{Feed, FeedUpdate, LayoutChoice, RowSource};
 use partitura_engine::sim::Command;
 use partitura_keys::{Guess, Import, KeyAt, KeyEncoding, Keys, Layout, placed};
 use partitura_run::intent::Intent;
@@ -48,8 +48,8 @@ pub enum Msg {
     /// Dropped or chosen.
     File(web_sys::File),
     /// Reads the file again in another way.
-    Read(How),
-    Fed(Fed),
+    Read(LayoutChoice),
+    FeedUpdate(FeedUpdate),
     /// A message about wrong input.
     Problem(String),
     /// Stops reading.
@@ -83,7 +83,7 @@ pub struct KeysView {
     to: Option<u32>,
     /// Whether the person's own data are shown.
     is_own: bool,
-    origin: Option<(Origin, String)>,
+    origin: Option<(RowSource, String)>,
     guess: Option<Guess>,
     own: Option<Own>,
     reading: Option<Feed>,
@@ -137,21 +137,21 @@ impl KeysView {
         (self.figures, self.change) = (Rc::new(figures), Rc::new(change));
     }
 
-    fn read_keys(&mut self, ctx: &Context<Self>, how: How) {
+    fn read_keys(&mut self, ctx: &Context<Self>, how: LayoutChoice) {
         let Some((origin, _)) = &self.origin else { return };
         (self.problem, self.progress, self.is_own) = (None, (0, 0, 0), true);
-        let on_fed = ctx.link().callback(Msg::Fed);
+        let on_fed = ctx.link().callback(Msg::FeedUpdate);
         self.reading = Some(Feed::start(origin.clone(), how, on_fed));
     }
 
-    fn fed(&mut self, fed: Fed) {
+    fn fed(&mut self, fed: FeedUpdate) {
         match fed {
-            Fed::Progress(done, whole, rows) => self.progress = (done, whole, rows),
-            Fed::Failed(problem) => {
+            FeedUpdate::Progress(done, whole, rows) => self.progress = (done, whole, rows),
+            FeedUpdate::Failed(problem) => {
                 (self.reading, self.own, self.guess) = (None, None, None);
                 self.problem = Some(problem);
             }
-            Fed::Done(done) => {
+            FeedUpdate::Done(done) => {
                 let (import, layout, guess) = *done;
                 self.reading = None;
                 self.guess = guess.or(self.guess.take());
@@ -240,22 +240,22 @@ impl Component for KeysView {
                 return false;
             }
             Msg::Text(text) => {
-                self.origin = Some((Origin::Text(text.into()), "the pasted text".to_owned()));
+                self.origin = Some((RowSource::Text(text.into()), "the pasted text".to_owned()));
                 self.guess = None;
-                self.read_keys(ctx, How::Guess);
+                self.read_keys(ctx, LayoutChoice::Guess);
             }
             Msg::File(file) => {
                 let name = file.name();
-                self.origin = Some((Origin::File(file), name));
+                self.origin = Some((RowSource::File(file), name));
                 self.guess = None;
-                self.read_keys(ctx, How::Guess);
+                self.read_keys(ctx, LayoutChoice::Guess);
             }
             Msg::Read(how) => self.read_keys(ctx, how),
-            Msg::Fed(fed @ Fed::Progress(..)) => {
+            Msg::FeedUpdate(fed @ FeedUpdate::Progress(..)) => {
                 self.fed(fed);
                 return props.open;
             }
-            Msg::Fed(fed) => self.fed(fed),
+            Msg::FeedUpdate(fed) => self.fed(fed),
             Msg::Problem(problem) => self.problem = Some(problem),
             Msg::Stop => self.reading = None,
             Msg::Clear => {

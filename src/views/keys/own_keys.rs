@@ -1,6 +1,6 @@
 //! The person's own data: how they come in, how they are read, and what is wrong with them.
 
-use super::feed::{How, Origin};
+use super::feed::{LayoutChoice, RowSource};
 use super::rows::megabytes;
 use super::{KeysView, Msg, Own};
 use crate::components::button::button;
@@ -37,7 +37,7 @@ impl KeysView {
 
     fn asking(&self, ctx: &Context<Self>) -> Html {
         let (name, text) = match &self.origin {
-            Some((Origin::Text(text), _)) if text.len() <= LONG => (None, &**text),
+            Some((RowSource::Text(text), _)) if text.len() <= LONG => (None, &**text),
             Some((_, name)) => (Some(name.clone()), ""),
             None => (None, ""),
         };
@@ -98,11 +98,11 @@ impl KeysView {
             let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let chosen = FORMATS.get(place.max(0) as usize).map(|(format, _)| format.clone());
             let by_pattern = || Pattern::parse("%k\\t%s").map_or(Format::List, Format::Pattern);
-            Msg::Read(How::As(chosen.unwrap_or_else(by_pattern)))
+            Msg::Read(LayoutChoice::As(chosen.unwrap_or_else(by_pattern)))
         });
         let on_pattern = ctx.link().callback(|event: Event| {
             match Pattern::parse(&event.target_unchecked_into::<HtmlInputElement>().value()) {
-                Ok(pattern) => Msg::Read(How::As(Format::Pattern(pattern))),
+                Ok(pattern) => Msg::Read(LayoutChoice::As(Format::Pattern(pattern))),
                 Err(problem) => Msg::Problem(format!("Wrong pattern: {problem}.")),
             }
         });
@@ -112,7 +112,7 @@ impl KeysView {
             let encoding = KeyEncoding::ALL.get(place.max(0) as usize).copied().unwrap_or_default();
             let mut layout = written.clone();
             layout.key_form.encoding = encoding;
-            Msg::Read(How::By(layout))
+            Msg::Read(LayoutChoice::By(layout))
         });
         let with = |to: fn(&mut Layout, Option<Field>)| {
             let (layout, fields) = (layout.clone(), fields.to_vec());
@@ -121,13 +121,13 @@ impl KeysView {
                 let field = value.parse::<usize>().ok().and_then(|place| fields.get(place));
                 let mut layout = layout.clone();
                 to(&mut layout, field.map(|field| field.field.clone()));
-                Msg::Read(How::Fields(layout))
+                Msg::Read(LayoutChoice::Fields(layout))
             })
         };
         let (of, has_header) = (layout.format.clone(), layout.has_header);
         let header = ctx
             .link()
-            .callback(move |_: Event| Msg::Read(How::Header(of.clone(), !has_header)));
+            .callback(move |_: Event| Msg::Read(LayoutChoice::Header(of.clone(), !has_header)));
         let picker = |label: &'static str, id: &'static str, now: Option<&Field>, none: bool, to| {
             html! { <label>{ label }{ select(id, fields, now, none, with(to)) }</label> }
         };
@@ -185,7 +185,9 @@ impl KeysView {
             return Html::default();
         };
         let layout = assumption.layout;
-        let other = ctx.link().callback(move |_| Msg::Read(How::By(layout.clone())));
+        let other = ctx
+            .link()
+            .callback(move |_| Msg::Read(LayoutChoice::By(layout.clone())));
         html! {
             <p class="keys-said" data-testid="keys-assumed">
                 { assumption.text }{ " " }

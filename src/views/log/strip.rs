@@ -66,8 +66,8 @@ fn strip(copy: &LogCopy) -> Html {
     });
     let brackets = copy.brackets.iter().map(|bracket| {
         let (outcome, style) = (bracket.outcome, at(SEGMENTS_ROW - 1 - bracket.level, &bracket.columns));
-        let has_view = bracket.columns.len() > 1 || outcome.class() == "open";
-        let words = if has_view { outcome.words() } else { "" };
+        let has_space = bracket.columns.len() > 1 || outcome.class() == "open";
+        let words = if has_space { outcome.words() } else { "" };
         let title = format!("A transaction of producer id {}: {}", bracket.producer, outcome.words());
         html! { <span class={format!("l-bracket {}", outcome.class())} {style} {title}>{ words }</span> }
     });
