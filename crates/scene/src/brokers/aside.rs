@@ -6,9 +6,13 @@ partitura_run::table! {
     /// Something that an expert looks for and that confuses a newcomer: the CSS class that hides it
     /// (`static/css/brokers.css`), and the words, in small letters, by which a text speaks of it.
     pub enum Aside: [&'static str; 2] {
+        /// The offsets of the first and the last record in a cell.
         Offsets = ["of-offsets", "offset"],
+        /// The lag of each consumer, and when it is gone.
         Lag = ["of-lag", "lag|behind|too slow|keep up"],
+        /// The name and the offset of the high watermark.
         Watermark = ["of-watermark", "high watermark"],
+        /// The leader epoch in a cell.
         Epoch = ["of-epoch", "epoch"],
         /// Whether a follower is in sync, and Kafka's metrics about that.
         Sync = ["of-sync", "in sync|out of sync|isr|catches up|caught up|underreplicated"],
@@ -20,6 +24,7 @@ partitura_run::table! {
         Group = ["of-group", "rebalance|generation|assignor|shares out"],
         /// Controller and coordinator.
         Offices = ["of-offices", "controller|coordinator"],
+        /// The heartbeats of a broker, and the length of its silence.
         Heartbeats = ["of-heartbeats", "heartbeat|fence"],
         /// Records without an acknowledgement.
         Acks = ["of-acks", "acknowledg|acks|sent again|sends again"],

@@ -5,17 +5,29 @@ use super::{Entry, Menu, MenuAction, entry};
 partitura_run::table! {
     /// An entry, with its label and its note.
     pub enum MoreEntry: [&'static str; 2] {
+        /// Opens the terminal with Kafka's command-line tools.
         Console = ["Console", "Type kafka-topics, kafka-console-producer and Kafka's other tools against this cluster."],
+        /// Shows the run as slides.
         Present = ["Present (P)", "Large type for a projector. A remote control leads through the lesson."],
+        /// Opens the calculator.
         Sizing = ["How big a cluster?", "A calculator for partitions, brokers, disks and cost, filled in from this run."],
+        /// Opens the dialog that checks a pasted cluster.
         Cluster = ["Your cluster", "Paste what Kafka's tools print, and see what fails with each broker."],
+        /// Opens the browser's print dialog.
         Print = ["Print", "Picture, step and figures on one page."],
+        /// Puts an `<iframe>` of this run on the clipboard.
         Embed = ["Copy the embed code", "An iframe for slides or a web page."],
+        /// Puts a PNG of the open view on the clipboard.
         CopyPicture = ["Copy the picture", ""],
+        /// Downloads the open view as shapes and text.
         Svg = ["Picture as SVG", ""],
+        /// Downloads the open view as pixels.
         Png = ["Picture as PNG", ""],
+        /// Plays the whole run again, and downloads its measures.
         Figures = ["Figures as CSV", "One line for each second of the run."],
+        /// Plays the whole run again, and downloads its events.
         Trace = ["Trace as JSON Lines", "Every event of the run, with its cause."],
+        /// Downloads the app as one HTML file.
         Page = ["Save the page as one file", "It opens without a network."],
     }
 }
