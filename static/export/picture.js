@@ -38,7 +38,7 @@ export function svg() {
   const scrolled = views.map((view) => view.scrollTop);
   for (const view of views) view.scrollTop = 0;
   const { x, y, width } = boxOf(place);
-  const height = Math.max(...rooms.map((view) => boxOf(view).y + view.scrollHeight)) - y;
+  const height = Math.max(...views.map((view) => boxOf(view).y + view.scrollHeight)) - y;
   const file = add(null, "svg", { width, height, viewBox: `${x} ${y} ${width} ${height}` });
   add(file, "rect", { x, y, width, height, fill: getComputedStyle(document.body).backgroundColor });
   drawElement(file, place);
