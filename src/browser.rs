@@ -28,6 +28,24 @@ pub fn media(query: &str) -> Option<MediaQueryList> {
     window().match_media(query).ok().flatten()
 }
 
+/// Whether the window is narrower than that, but has more than one column.
+pub fn is_narrower(than_px: f64) -> bool {
+    (761.0..than_px).contains(&window_size().0)
+}
+
+/// Width and height, in CSS pixels.
+pub fn window_size() -> (f64, f64) {
+    let pixels = |length: Result<JsValue, _>| length.ok().and_then(|length| length.as_f64()).unwrap_or(0.0);
+    (pixels(window().inner_width()), pixels(window().inner_height()))
+}
+
+/// Puts a text on the clipboard. Returns whether the browser allowed it.
+pub async fn copy_text(text: &str) -> bool {
+    let clipboard = window().navigator().clipboard();
+    // Pages without https have none.
+    !clipboard.is_undefined() && JsFuture::from(clipboard.write_text(text)).await.is_ok()
+}
+
 /// Sends an event of that name to the page's own script (`static/boot.js`).
 pub fn announce(name: &str) {
     if let Ok(event) = web_sys::Event::new(name) {

@@ -62,7 +62,7 @@ const partitura = (window.partitura = {
   call: async (path, exported, values) => (await partitura.module(path))[exported](...values),
 });
 
-// The start page can be read before the app is there. From then on the app says what is open (`src/app/lesson.rs`).
+// The start page can be read before the app is there. From then on the app says what is open (`src/app/mod.rs`).
 function showPlace() {
   root.dataset.place = location.hash.length > 1 && !isPractice() ? "run" : "start";
   markProgress();
@@ -204,29 +204,11 @@ async function showPractice() {
   }
 }
 
-/** Of all marks, the legend explains those that are in the picture. */
-function openLegend() {
-  const legend = document.getElementById("legend");
-  const picture = document.querySelector(".picture");
-  for (const row of legend.querySelectorAll("[data-mark]")) {
-    const marks = picture?.querySelectorAll(row.dataset.mark) ?? [];
-    row.hidden = picture && ![...marks].some((mark) => mark.getClientRects().length);
-  }
-  legend.showModal();
-}
-
 showPlace();
 showPractice();
 addEventListener("hashchange", showPractice);
-addEventListener("legend", openLegend);
-addEventListener("picture", () => document.querySelector('.stage-frame [tabindex="0"]')?.focus());
-// The backdrop belongs to the dialog itself; what is in it are its children.
-document.getElementById("legend").addEventListener("click", ({ target, currentTarget }) => {
-  if (target === currentTarget || target.closest("button")) currentTarget.close();
-});
 addEventListener("lesson-missing", () => explain(new Error("The lesson did not arrive. Check the connection, then try again.")));
 addEventListener("hashchange", () => (document.getElementById("loading") ? showPlace() : markProgress()));
-document.getElementById("open-file")?.addEventListener("click", () => document.querySelector("input[data-testid=file]")?.click());
 document.getElementById("your-cluster")?.addEventListener("click", () => partitura.call("tools/cluster", "open", []).catch(({ message }) => alert(message)));
 // A file that is no scenario is about a person's cluster. Dialogs, the console and the tab Keys take their own files.
 const takesFiles = ({ target }) => target.closest?.("dialog, .console, .keys-view");
@@ -251,7 +233,7 @@ document.getElementById("to-console")?.addEventListener("click", () => {
   });
   watch.observe(document.getElementById("app"), { childList: true, subtree: true });
 });
-/** The functions that the app exports (`src/app/trials.rs`), once it has started. */
+/** The functions that the app exports (`src/dialogs/your_cluster.rs`), once it has started. */
 if (location.protocol === "file:" && !window.packedFiles) {
   root.dataset.place = "run";
   document.getElementById("loading").replaceChildren(document.getElementById("from-disk").content);

@@ -1,22 +1,24 @@
 //! The frame loop: advances the run, draws what moves, and reports a few times a second what else is due.
 //!
-//! Yew has no part in a frame. It draws one part of the page at a time, as [`DuePart`] says.
+//! Yew has no part in a frame. It draws one part of the page at a time, as [`Turns`] decides.
 
 use crate::browser::now_ms;
-use crate::timeline::move_playhead;
-use crate::views::brokers::FlightHandle;
+use crate::components::transport::ClockNodes;
+use crate::context::RunContext;
+use crate::timeline::Playhead;
+use crate::views::brokers::FlightCanvases;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::Flight;
 use partitura_lesson::Speed;
 use partitura_run::format::clock;
 use partitura_run::playback::Playback;
-use partitura_run::turns::{DuePart, FrameTimes, Turns};
-use std::cell::{Cell, RefCell};
+use partitura_run::turns::{FrameTimes, Turns};
+use std::cell::RefCell;
 use std::fmt::Display;
 use std::rc::Rc;
+use yew::NodeRef;
 use yew::platform::spawn_local;
-use yew::{Callback, NodeRef};
 
 /// Time that the run may take in each frame, in milliseconds.
 const BUDGET_MS: f64 = 6.0;
@@ -29,15 +31,10 @@ const SEEN_MS: f64 = 160.0;
 const UNSEEN_MS: f64 = 50.0;
 
 /// What the frame loop writes to.
-#[derive(Clone, Default)]
-pub(crate) struct Refs {
-    /// Records in flight, on the left and the right stage.
-    pub(super) flights: [FlightHandle; 2],
-    /// The virtual time: up to milliseconds, and the microseconds.
-    pub(super) clock: (NodeRef, NodeRef),
-    pub(super) playhead: NodeRef,
-    /// Length of the timeline.
-    pub(super) span: Rc<Cell<Micros>>,
+struct Targets {
+    flights: Rc<FlightCanvases>,
+    clock: Rc<ClockNodes>,
+    playhead: Rc<Playhead>,
 }
 
 /// The loop ends when this is dropped.
@@ -46,9 +43,8 @@ pub(super) struct Frames {
 }
 
 struct State {
-    playback: Rc<RefCell<Playback>>,
-    refs: Refs,
-    on_due: Callback<DuePart>,
+    context: RunContext,
+    targets: Targets,
     next: RefCell<Option<AnimationFrame>>,
     drawn: RefCell<Drawn>,
     times: Rc<RefCell<FrameTimes>>,
@@ -68,11 +64,14 @@ struct Drawn {
 }
 
 impl Frames {
-    pub(super) fn start(playback: Rc<RefCell<Playback>>, refs: Refs, on_due: Callback<DuePart>) -> Self {
+    pub(super) fn start(context: &RunContext) -> Self {
         let state = State {
-            playback,
-            refs,
-            on_due,
+            context: context.clone(),
+            targets: Targets {
+                flights: context.dispatch().get(),
+                clock: context.dispatch().get(),
+                playhead: context.dispatch().get(),
+            },
             next: RefCell::default(),
             drawn: RefCell::default(),
             times: Rc::default(),
@@ -102,27 +101,29 @@ fn ask(state: &Rc<State>) {
 
 fn frame(state: &Rc<State>, wall_ms: f64) {
     let started = now_ms();
-    let refs = &state.refs;
-    let Ok(mut playback) = state.playback.try_borrow_mut() else {
-        return;
-    };
-    let leaps = playback.seek().is_some();
-    let budget_ms = if leaps { SEEKING_BUDGET_MS } else { BUDGET_MS };
-    let moving = playback.frame((wall_ms * 1000.0) as u64, || now_ms() - started < budget_ms);
     let mut drawn = state.drawn.borrow_mut();
-    if leaps {
-        // Flights of another moment say nothing about this one.
-        refs.flights.iter().for_each(FlightHandle::clear);
-    }
-    draw(refs, &playback, &mut drawn);
-    let due = drawn.turns.next(moving, playback.is_comparing(), wall_ms);
     let sum_up = wall_ms - drawn.summed_ms >= SUMMED_EVERY_MS;
-    if sum_up {
-        drawn.summed_ms = wall_ms;
-        publish("data-keyframe-bytes", playback.run().keyframe_bytes());
-        publish("data-scouting", playback.run().has_to_scout(playback.span()));
-    }
-    drop((playback, drawn));
+    let due = state.context.advance(|page| {
+        let playback = &mut page.playback;
+        let leaps = playback.seek().is_some();
+        let budget_ms = if leaps { SEEKING_BUDGET_MS } else { BUDGET_MS };
+        let moving = playback.frame((wall_ms * 1000.0) as u64, || now_ms() - started < budget_ms);
+        if leaps {
+            // Flights of another moment say nothing about this one.
+            state.targets.flights.clear();
+        }
+        draw(&state.targets, playback, &mut drawn);
+        if sum_up {
+            drawn.summed_ms = wall_ms;
+            publish("data-keyframe-bytes", playback.run().keyframe_bytes());
+            publish("data-scouting", playback.run().has_to_scout(playback.span()));
+        }
+        let due = drawn.turns.next(moving, playback.is_comparing(), wall_ms);
+        if let Some(news) = playback.take_news() {
+            page.say(news);
+        }
+        (due, due)
+    });
 
     let times = state.times.clone();
     let took = move || {
@@ -133,40 +134,37 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
     };
     match due {
         None => took(),
-        Some(due) => {
-            state.on_due.emit(due);
-            // Yew draws after this call, and before the browser. What is spawned now runs after that.
-            spawn_local(async move { took() });
-        }
+        // Yew draws after this call, and before the browser. What is spawned now runs after that.
+        Some(_) => spawn_local(async move { took() }),
     }
 }
 
 /// Draws what moves in every frame.
-fn draw(refs: &Refs, playback: &Playback, drawn: &mut Drawn) {
+fn draw(targets: &Targets, playback: &Playback, drawn: &mut Drawn) {
     let world = playback.run().focus();
     let now = world.now();
     if drawn.run_number != (playback.run_number(), playback.jumps()) {
         drawn.run_number = (playback.run_number(), playback.jumps());
-        refs.flights.iter().for_each(FlightHandle::clear);
+        targets.flights.clear();
     }
     let latency_us = world.setup().network.client.latency_us;
     let wanted = wanted_flow(playback.speed(), latency_us);
     drawn.flow += (wanted - drawn.flow).clamp(-0.06, 0.06);
-    for ((_, run), flights) in playback.runs().iter().zip(&refs.flights) {
+    for ((_, run), flights) in playback.runs().iter().zip(&targets.flights.0) {
         run.focus().flights(&mut drawn.flights);
         flights.draw(&drawn.flights, now as f64, drawn.flow);
     }
     // Clock and playhead come and go with the lab and with slides, also while the run stands still.
-    let places = [&refs.clock.0, &refs.playhead].map(NodeRef::get);
+    let places = [&targets.clock.moment, &targets.playhead.node].map(NodeRef::get);
     if drawn.now != Some(now) || drawn.places != places {
         (drawn.now, drawn.places) = (Some(now), places);
         let (moment, micros) = clock(now);
-        for (place, text) in [(&refs.clock.0, &moment), (&refs.clock.1, &micros)] {
+        for (place, text) in [(&targets.clock.moment, &moment), (&targets.clock.micros, &micros)] {
             if let Some(node) = place.get() {
                 node.set_text_content(Some(text));
             }
         }
-        move_playhead(&refs.playhead, now, refs.span.get());
+        targets.playhead.move_to(now);
     }
 }
 

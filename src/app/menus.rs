@@ -1,126 +1,107 @@
-//! The menus of things on the stage, and of the lessons.
+//! The menus of things in the picture, of the lessons, and *More*.
 
-use super::{App, Msg, address, files, own, shelf};
+use super::more;
 use crate::components::menu::MenuPart;
-use crate::msg::MenuOf;
+use crate::context::{MenuOf, Pace, RunContext, files, shelf, use_run};
+use crate::lesson::editor;
+use crate::panel::events;
+use crate::views::log;
 use gloo::timers::callback::Timeout;
-use partitura_lesson::BEFORE_AN_INTERVIEW;
+use partitura_run::Side;
 use partitura_run::intent::Intent;
-use partitura_scene::menu::{Menu, MenuAction, lessons, menu_of, more};
+use partitura_scene::menu::{self, Entry, Menu, MenuAction, entry};
 use std::rc::Rc;
-use yew::{Context, Html, html};
+use yew::prelude::*;
 
-pub(super) struct OpenMenu {
-    of: MenuOf,
-    /// In the window.
-    at: (f64, f64),
-    shown: Rc<Menu>,
+/// The open menu. One that is about the run follows it while it plays.
+#[component]
+pub(super) fn Menus() -> Html {
+    let open = use_run(Pace::Still).read().layout.menu;
+    let moves = matches!(open, Some((MenuOf::Thing(_) | MenuOf::Submenu(_), _)));
+    let context = use_run(if moves { Pace::Picture(Side::Left) } else { Pace::Still });
+    let menu = open.and_then(|(of, at)| Some((entries(&context, of)?, at)));
+    let on_close = context.on_change(|page, ()| page.layout.menu = None);
+    // The thing may be gone.
+    use_effect_with(open.is_some() && menu.is_none(), {
+        let on_close = on_close.clone();
+        move |is_gone| {
+            if *is_gone {
+                on_close.emit(());
+            }
+        }
+    });
+    html! {
+        if let Some((menu, at)) = menu {
+            <MenuPart menu={Rc::new(menu)} {at} on_choose={context.callback(choose)} {on_close} />
+        }
+    }
 }
 
-impl App {
-    pub(super) fn open_menu(&mut self, of: MenuOf, at: (f64, f64)) {
-        self.menu = self.made(of).map(|menu| OpenMenu {
-            of,
-            at,
-            shown: Rc::new(menu),
-        });
-    }
-
-    fn made(&self, of: MenuOf) -> Option<Menu> {
-        let playback = self.playback.borrow();
-        match of {
-            MenuOf::Thing(target) => {
-                let side = self.look.side;
-                let mut menu = menu_of(target, &self.stage_of(side).view, self.looked(&playback).focus())?;
-                // A slide has no panel that could show these.
-                let needs_panel = |does: &MenuAction| {
-                    matches!(
-                        does,
-                        MenuAction::Events(_) | MenuAction::WhyLeader(_) | MenuAction::Where(_)
-                    )
-                };
-                menu.entries
-                    .retain(|entry| !self.slides.on || !needs_panel(&entry.does));
-                Some(menu)
-            }
-            MenuOf::MoreMenu => Some(more::menu(self.look.view_id.is_of_the_run())),
-            MenuOf::More(sub) => more(sub, &self.stage_of(self.look.side).view),
-            MenuOf::Lessons => {
-                let id = playback.run().scenario().id.as_str();
-                Some(self.with_files(lessons(Some(id).filter(|_| self.origin.is_none()))))
-            }
+fn entries(context: &RunContext, of: MenuOf) -> Option<Menu> {
+    let page = context.read();
+    let shown = context.shown(page.layout.side);
+    match of {
+        MenuOf::Thing(target) => {
+            let mut menu = menu::menu_of(target, &shown.view, page.panel_run().focus())?;
+            // A slide has no panel that could show these.
+            let needs_panel = |entry: &Entry| {
+                matches!(
+                    entry.does,
+                    MenuAction::Events(_) | MenuAction::WhyLeader(_) | MenuAction::Where(_)
+                )
+            };
+            menu.entries
+                .retain(|entry| !page.layout.is_presenting || !needs_panel(entry));
+            Some(menu)
+        }
+        MenuOf::Submenu(submenu) => menu::more(submenu, &shown.view),
+        MenuOf::More => Some(menu::more::menu(page.layout.view.is_of_the_run())),
+        MenuOf::Lessons => {
+            let id = page.playback.run().scenario().id.as_str();
+            let mut menu = menu::lessons(Some(id).filter(|_| page.origin.is_none()));
+            // The person's files come first, because the menu is long.
+            let open_file = page.origin.as_ref().and_then(|origin| origin.file.as_deref());
+            menu.entries.splice(0..0, file_entries(open_file));
+            Some(menu)
         }
     }
+}
 
-    /// Keeps an open menu up to date with the run.
-    pub(super) fn refresh_menu(&mut self) {
-        let Some(OpenMenu {
-            of: of @ (MenuOf::Thing(_) | MenuOf::More(_)),
-            ..
-        }) = self.menu
-        else {
-            return;
-        };
-        let made = self.made(of);
-        match (&mut self.menu, made) {
-            (Some(menu), Some(made)) if *menu.shown != made => menu.shown = Rc::new(made),
-            (_, None) => self.menu = None,
-            _ => {}
+fn file_entries(open_file: Option<&str>) -> impl Iterator<Item = Entry> {
+    shelf::names().into_iter().enumerate().map(move |(place, name)| Entry {
+        heading: (place == 0).then_some("Your files"),
+        current: open_file.is_some() && shelf::text(&name).as_deref() == open_file,
+        ..entry(name.clone(), "", MenuAction::Reopen(name))
+    })
+}
+
+fn choose(context: &RunContext, action: MenuAction) {
+    let (_, at) = context.change(|page| page.layout.menu.take()).unzip();
+    match action {
+        MenuAction::More(submenu) => {
+            // After the first menu is closed, and the focus is back.
+            let open = context.on_change(move |page, at| page.layout.menu = Some((MenuOf::Submenu(submenu), at)));
+            Timeout::new(0, move || open.emit(at.unwrap_or_default())).forget();
         }
-    }
-
-    pub(super) fn lessons_open(&self) -> bool {
-        self.menu.as_ref().is_some_and(|menu| menu.of == MenuOf::Lessons)
-    }
-
-    pub(super) fn menu_part(&self, ctx: &Context<Self>) -> Html {
-        let Some(menu) = &self.menu else {
-            return Html::default();
-        };
-        html! {
-            <MenuPart
-                menu={menu.shown.clone()}
-                at={menu.at}
-                on_choose={ctx.link().callback(Msg::Does)}
-                on_close={ctx.link().callback(|()| Msg::Menu(None))}
-            />
+        MenuAction::ShowGroup(group) => {
+            context.change(|page| page.execute(Intent::Show(page.playback.run().with_group(group))));
         }
-    }
-
-    pub(super) fn does(&mut self, ctx: &Context<Self>, does: MenuAction) {
-        let at = self.menu.take().map(|menu| menu.at).unwrap_or_default();
-        match does {
-            MenuAction::More(sub) => {
-                // After the first menu is closed, and the focus is back.
-                let link = ctx.link().clone();
-                let open = move || link.send_message(Msg::Menu(Some((MenuOf::More(sub), at))));
-                Timeout::new(0, open).forget();
+        MenuAction::MoreEntry(entry) => more::choose(context, entry),
+        MenuAction::Act(command) => context.execute(Intent::Act(command)),
+        MenuAction::Events(target) => events::show_events_of(context, target),
+        MenuAction::WhyLeader(partition) => {
+            let election = context.read().panel_run().account().election(partition).copied();
+            if let Some(event) = election {
+                events::show_causes(context, &event);
             }
-            MenuAction::ShowGroup(group) => {
-                let selection = self.playback.borrow().run().with_group(group);
-                self.want(ctx, Intent::Show(selection));
-            }
-            MenuAction::MoreEntry(more_entry) => self.more_entry(ctx, more_entry),
-            MenuAction::Act(command) => self.want(ctx, Intent::Act(command)),
-            MenuAction::Events(target) => self.show_events_of(target),
-            MenuAction::WhyLeader(partition) => self.why_leader(partition),
-            MenuAction::Open(id) => {
-                let on_path = self.look.before_interview && BEFORE_AN_INTERVIEW.contains(&id);
-                if !address::go_to(id, on_path) {
-                    self.open_address(ctx);
-                }
-            }
-            MenuAction::File => files::ask(&self.file_field),
-            MenuAction::Visit(fragment) => {
-                let _ = gloo::utils::window().location().set_hash(fragment);
-            }
-            MenuAction::Reopen(name) => {
-                let text = shelf::text(&name).ok_or_else(|| "the browser no longer has it".to_owned());
-                self.open_file(ctx, &name, text);
-            }
-            MenuAction::Editor(function) => own::open_tool(ctx, "editor", function),
-            MenuAction::OpenLog(partition, broker) => self.open_log(ctx, Some((partition, broker))),
-            MenuAction::Where(key) => self.show_key(ctx, key),
         }
+        MenuAction::Open(id) => context.open_lesson(id),
+        MenuAction::File => files::ask(),
+        MenuAction::Visit(fragment) => _ = gloo::utils::window().location().set_hash(fragment),
+        MenuAction::Reopen(name) => context.reopen_file(&name),
+        MenuAction::WriteLesson => editor::open(context),
+        MenuAction::EditCopy => editor::open_copy(context),
+        MenuAction::OpenLog(partition, broker) => log::show_files(context, (partition, broker)),
+        MenuAction::Where(key) => context.change(|page| page.show_key(key)),
     }
 }

@@ -1,3 +1,7 @@
-//! Two runs side by side.
+//! Two runs side by side, and the table of their figures.
 
-pub mod table;
+mod pair;
+mod table;
+
+pub use pair::Pair;
+pub use table::ComparisonTable;

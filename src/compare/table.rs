@@ -1,24 +1,20 @@
 //! Renders the comparison table.
 
 use crate::components::icon::{Icon, sign};
+use crate::context::{Pace, use_run};
 use partitura_run::Side;
 use partitura_scene::compare::table::{ComparedRow, ComparedSection, ComparedValue, Comparison};
-use std::rc::Rc;
-use yew::{Html, Properties, component, html};
+use yew::{Html, component, html};
 
-/// Properties of the table.
-#[derive(PartialEq, Properties)]
-pub struct Props {
-    /// The table's data.
-    pub table: Rc<Comparison>,
-}
-
-/// Renders one row per measure with both values. A sign marks the better one.
+/// One row for each measure, with the values of both runs. A sign marks the better one.
 #[component]
-pub fn TablePart(props: &Props) -> Html {
+pub fn ComparisonTable() -> Html {
+    let context = use_run(Pace::Table);
+    let page = context.read();
+    let table = Comparison::of(page.run(Side::Left), page.run(Side::Right));
     html! {
         <section class="compared" aria-label="Comparison" data-testid="compared" tabindex="0">
-            { for props.table.groups.iter().map(group) }
+            { for table.groups.iter().map(group) }
         </section>
     }
 }

@@ -1,10 +1,12 @@
 //! The theme: dark, light, or that of the system.
 
-use super::icon::Icon;
+use super::icon::{Icon, sign};
 use crate::browser::{media, storage};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::MediaQueryList;
+use yew::prelude::*;
+use yewdux::{Store, use_store};
 
 const STORED_AS: &str = "partitura.theme";
 
@@ -16,6 +18,49 @@ partitura_run::table! {
         System = ("system", Icon::System),
         Dark = ("dark", Icon::Moon),
         Light = ("light", Icon::Sun),
+    }
+}
+
+impl Store for Theme {
+    fn new(_: &yewdux::Context) -> Self {
+        Self::stored()
+    }
+
+    fn should_notify(&self, old: &Self) -> bool {
+        self != old
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ThemeButtonProps {
+    pub class: &'static str,
+    /// Called when the page has the new theme.
+    pub on_change: Callback<()>,
+}
+
+/// Switches to the next theme.
+#[component]
+pub fn ThemeButton(props: &ThemeButtonProps) -> Html {
+    let (theme, dispatch) = use_store::<Theme>();
+    let next = theme.next();
+    let label = format!("Theme: {}. Switch to {}", theme.name(), next.name());
+    let onclick = props.on_change.reform(move |_| {
+        next.store();
+        next.apply();
+        dispatch.set(next);
+    });
+    html! {
+        <button
+            type="button"
+            class={props.class}
+            data-testid="theme"
+            data-theme-choice={theme.name()}
+            title={label.clone()}
+            aria-label={label}
+            {onclick}
+        >
+            { sign(theme.row().1) }
+        </button>
     }
 }
 

@@ -9,8 +9,15 @@ use partitura_run::speed;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, NodeRef, TargetCast, html};
 
-/// The frame loop writes the virtual time into the two nodes of `clock`.
-pub fn view(playback: &Playback, clock: &(NodeRef, NodeRef), on_intent: &Callback<Intent>) -> Html {
+/// The frame loop writes the virtual time into these nodes.
+#[derive(Default, Clone, PartialEq, yewdux::Store)]
+pub struct ClockNodes {
+    /// Up to the milliseconds.
+    pub moment: NodeRef,
+    pub micros: NodeRef,
+}
+
+pub fn view(playback: &Playback, clock: &ClockNodes, on_intent: &Callback<Intent>) -> Html {
     let restart = button("ghost square", "restart")
         .title("Back to 00:00")
         .label("Restart: back to 00:00");
@@ -29,7 +36,8 @@ pub fn view(playback: &Playback, clock: &(NodeRef, NodeRef), on_intent: &Callbac
             { step.on(on_intent.reform(|_| Intent::StepEvent)).icon(Icon::Step) }
             { speed_slider(playback.speed(), on_intent) }
             <p class="clock mono" role="timer" aria-label="Virtual time" title="Virtual time of the run">
-                <span data-testid="clock" ref={clock.0.clone()}></span><small ref={clock.1.clone()} aria-hidden="true"></small>
+                <span data-testid="clock" ref={clock.moment.clone()}></span>
+                <small ref={clock.micros.clone()} aria-hidden="true"></small>
             </p>
         </div>
     }

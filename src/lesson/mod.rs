@@ -1,5 +1,67 @@
-//! A lesson on the page: its questions and texts, and the line above the picture.
+//! A lesson on the page: its questions and texts, the line above the picture, and the editor.
 
 pub mod caption;
+pub mod editor;
 pub mod progress;
 pub mod text;
+
+pub use text::LessonText;
+
+use crate::components::button::button;
+use crate::components::icon::{Icon, sign};
+use crate::context::{Pace, use_run};
+use editor::Editor;
+use yew::prelude::*;
+
+/// What there is to read, left of the picture.
+#[component]
+pub fn TextPanel() -> Html {
+    let context = use_run(Pace::Controls);
+    let page = context.read();
+    let is_folded = page.layout.is_text_folded;
+    let text = (page.playback.step_number(), page.playback.is_asking());
+    use_effect_with(Some(text).filter(|_| !is_folded), |text| {
+        if text.is_some() {
+            scroll_to_top();
+        }
+    });
+    if is_folded {
+        let unfold = button("ghost", "fold-reader").title("Open the text").folded();
+        let unfold = unfold.on(context.on_change(|page, _| page.layout.is_text_folded = false));
+        return html! {
+            <aside class="panel left rail" aria-label="Lesson, closed">
+                if page.has_text() { { unfold.html(html! { <>{ sign(Icon::FoldRight) }<span>{ "Lesson" }</span></> }) } }
+            </aside>
+        };
+    }
+    html! {
+        <aside class="panel left" aria-label="The lesson">
+            if page.layout.is_editing { <Editor /> } else { <Task /> }
+            <LessonText />
+        </aside>
+    }
+}
+
+/// On a phone, the page itself scrolls.
+fn scroll_to_top() {
+    if let Ok(Some(body)) = gloo::utils::document().query_selector(".lesson-body") {
+        body.set_scroll_top(0);
+    }
+    gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+}
+
+/// The task that a link has handed out, if there is one.
+#[component]
+pub fn Task() -> Html {
+    let context = use_run(Pace::Still);
+    let page = context.read();
+    html! {
+        if let Some(task) = page.task() {
+            <section class="task" aria-label="Your task" tabindex="0" data-testid="task">
+                <p class="eyebrow">{ "Your task" }</p>
+                <h2>{ &page.playback.run().scenario().title }</h2>
+                <p>{ &task.text }</p>
+            </section>
+        }
+    }
+}

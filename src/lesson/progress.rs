@@ -2,13 +2,38 @@
 //! because the start page is shown before the app is loaded.
 
 use crate::browser::storage;
+use crate::context::{Pace, is_proof, use_run};
+use yew::prelude::*;
 
 /// The ids of the lessons that are done, separated by spaces.
 const DONE: &str = "partitura.done";
 /// Link and question of the open lesson, separated by a space.
 const OPEN: &str = "partitura.open";
 
-pub fn finish(id: &str) {
+/// Remembers each step of a built-in lesson that the page shows.
+#[hook]
+pub fn use_progress() {
+    let context = use_run(Pace::Still);
+    let page = context.read();
+    let (playback, layout) = (&page.playback, &page.layout);
+    let is_own = page.origin.is_some() || layout.is_at_start || layout.is_embedded || is_proof();
+    let step = playback
+        .step()
+        .filter(|_| !is_own)
+        .map(|_| (playback.step_number(), playback.is_asking()));
+    let scenario = playback.run().scenario().clone();
+    use_effect_with((page.counts.subjects, step), move |(_, step)| match *step {
+        Some((step, false)) if step + 1 == scenario.steps.len() => finish(&scenario.id),
+        Some((step, _)) => open(
+            &scenario.id,
+            step,
+            scenario.question.as_ref().unwrap_or(&scenario.title),
+        ),
+        None => {}
+    });
+}
+
+fn finish(id: &str) {
     let Some(storage) = storage() else { return };
     let done = storage.get_item(DONE).ok().flatten().unwrap_or_default();
     if !done.split(' ').any(|known| known == id) {
@@ -18,7 +43,7 @@ pub fn finish(id: &str) {
 }
 
 /// `step` counts from 0.
-pub fn open(id: &str, step: usize, question: &str) {
+fn open(id: &str, step: usize, question: &str) {
     if let Some(storage) = storage() {
         let _ = storage.set_item(OPEN, &format!("#v1;scenario={id};step={} {question}", step + 1));
     }

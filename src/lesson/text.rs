@@ -3,6 +3,7 @@
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::term::Term;
+use crate::context::{Pace, RunContext, use_run};
 use partitura_lesson::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
 use partitura_run::guess::{Given, Verdict};
 use partitura_run::intent::Intent;
@@ -10,27 +11,42 @@ use partitura_run::playback::Playback;
 use partitura_scene::lesson::order::{next_after, place_before_interview};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, SubmitEvent};
-use yew::{Callback, Html, MouseEvent, TargetCast, html};
+use yew::{Callback, Html, MouseEvent, TargetCast, component, html};
 
-pub struct Props<'a> {
-    pub playback: &'a Playback,
+/// What the text is made from, and its callbacks.
+struct Shown<'a> {
+    playback: &'a Playback,
     /// Whether the lesson is from a file, so that no other one follows.
-    pub is_file: bool,
-    pub before_interview: bool,
-    pub on_intent: Callback<Intent>,
+    is_file: bool,
+    before_interview: bool,
+    on_intent: Callback<Intent>,
     /// Folds the text away.
-    pub on_fold: Callback<MouseEvent>,
+    on_fold: Callback<MouseEvent>,
     /// Opens the lesson with that id.
-    pub on_open: Callback<&'static str>,
+    on_open: Callback<&'static str>,
 }
 
-pub fn view(props: &Props) -> Html {
-    let (playback, scenario) = (props.playback, props.playback.run().scenario());
+#[component]
+pub fn LessonText() -> Html {
+    let context = use_run(Pace::Controls);
+    let page = context.read();
+    view(&Shown {
+        playback: &page.playback,
+        is_file: page.origin.is_some(),
+        before_interview: page.layout.before_interview,
+        on_intent: context.on_intent(),
+        on_fold: context.on_change(|page, _| page.layout.is_text_folded = true),
+        on_open: context.callback(RunContext::open_lesson),
+    })
+}
+
+fn view(shown: &Shown) -> Html {
+    let (playback, scenario) = (shown.playback, shown.playback.run().scenario());
     let (count, number) = (scenario.steps.len(), playback.step_number());
     let Some(step) = playback.step() else {
         return Html::default();
     };
-    let place = place_before_interview(&scenario.id).filter(|_| props.before_interview);
+    let place = place_before_interview(&scenario.id).filter(|_| shown.before_interview);
     let beat = |beat: usize| match beat.cmp(&number) {
         std::cmp::Ordering::Less => "done",
         std::cmp::Ordering::Equal => "on",
@@ -47,17 +63,17 @@ pub fn view(props: &Props) -> Html {
                     { format!("Step {} of {count}", number + 1) }
                 </p>
                 <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
-                { fold.on(props.on_fold.clone()).icon(Icon::FoldLeft) }
+                { fold.on(shown.on_fold.clone()).icon(Icon::FoldLeft) }
             </div>
             <div class="lesson-body" key={number} tabindex="-1" aria-live="polite">
-                if playback.is_off_the_story() { { changed(props) } }
+                if playback.is_off_the_story() { { changed(shown) } }
                 if let Some(ask) = step.ask.as_ref().filter(|_| playback.is_asking()) {
-                    { question(ask, &scenario.glossary, &props.on_intent.reform(Intent::Answer)) }
+                    { question(ask, &scenario.glossary, &shown.on_intent.reform(Intent::Answer)) }
                 } else {
                     { told(step, playback) }
                 }
             </div>
-            { way_on(props, number + 1 == count) }
+            { way_on(shown, number + 1 == count) }
         </>
     }
 }
@@ -103,46 +119,46 @@ fn told(step: &Step, playback: &Playback) -> Html {
     }
 }
 
-fn changed(props: &Props) -> Html {
-    let back = button("quiet", "back-to-lesson").on(props.on_intent.reform(|_| Intent::BackToLesson));
-    let release = button("ghost", "release").on(props.on_intent.reform(|_| Intent::ReleaseScript));
+fn changed(shown: &Shown) -> Html {
+    let back = button("quiet", "back-to-lesson").on(shown.on_intent.reform(|_| Intent::BackToLesson));
+    let release = button("ghost", "release").on(shown.on_intent.reform(|_| Intent::ReleaseScript));
     html! {
         <section class="changed" data-testid="changed">
             <p>
                 <strong>{ "You changed the run." }</strong>
                 { " The text describes it without your change." }
-                if props.playback.is_script_held() { { " Later events of the lesson are held back." } }
+                if shown.playback.is_script_held() { { " Later events of the lesson are held back." } }
             </p>
             { back.text("Back to the lesson") }
-            if props.playback.is_script_held() { { release.text("Play them anyway") } }
+            if shown.playback.is_script_held() { { release.text("Play them anyway") } }
         </section>
     }
 }
 
-fn way_on(props: &Props, is_last: bool) -> Html {
+fn way_on(shown: &Shown, is_last: bool) -> Html {
     let next =
-        next_after(&props.playback.run().scenario().id, props.before_interview).filter(|_| is_last && !props.is_file);
+        next_after(&shown.playback.run().scenario().id, shown.before_interview).filter(|_| is_last && !shown.is_file);
     let back = button("quiet", "back")
-        .disabled(props.playback.step_number() == 0)
-        .on(props.on_intent.reform(|_| Intent::PreviousStep));
-    let on = if props.playback.is_asking() {
-        let show = props.on_intent.reform(|_| Intent::Answer(Given::Pass));
+        .disabled(shown.playback.step_number() == 0)
+        .on(shown.on_intent.reform(|_| Intent::PreviousStep));
+    let on = if shown.playback.is_asking() {
+        let show = shown.on_intent.reform(|_| Intent::Answer(Given::Pass));
         button("strong", "show-me").on(show).text("Show me")
     } else if let Some(id) = next.as_ref().map(|next| next.id) {
         button("strong", "next-lesson")
-            .on(props.on_open.reform(move |_| id))
+            .on(shown.on_open.reform(move |_| id))
             .text("Next question")
     } else if is_last {
         html! { <a class="strong" href="#" data-testid="all-questions">{ "All questions" }</a> }
     } else {
         button("strong", "next")
-            .on(props.on_intent.reform(|_| Intent::NextStep))
+            .on(shown.on_intent.reform(|_| Intent::NextStep))
             .text("Next")
     };
     html! {
         <div class="lesson-foot">
             <div class="lesson-nav">{ back.text("Back") }{ on }</div>
-            if let Some(next) = next.filter(|_| !props.playback.is_asking()) { <p class="lesson-next">{ next.question }</p> }
+            if let Some(next) = next.filter(|_| !shown.playback.is_asking()) { <p class="lesson-next">{ next.question }</p> }
         </div>
     }
 }

@@ -1,3 +1,99 @@
 //! The page as a slide: *Present*, and `?embed`.
 
-pub mod parts;
+mod parts;
+mod slide;
+mod window;
+
+pub use slide::Slide;
+pub use window::SlideWindow;
+
+use crate::context::{Notices, PageState, RunContext};
+use partitura_run::intent::Intent;
+use partitura_scene::lesson::order::next_after;
+use partitura_scene::slides::beat::{Beat, Move};
+use yewdux::Store;
+
+#[derive(Default, Clone, PartialEq, Store)]
+struct SlidesState {
+    /// How far the open step has come, and the count of intents at that time. The next intent starts the step again.
+    beat: (Beat, u64),
+    /// How often another number was asked for.
+    turns: usize,
+}
+
+impl SlidesState {
+    fn beat(&self, page: &PageState) -> Beat {
+        let (beat, intents) = self.beat;
+        if intents == page.counts.intents {
+            beat
+        } else {
+            Beat::Watch
+        }
+    }
+}
+
+#[derive(Clone)]
+enum Msg {
+    Intent(Intent),
+    /// A key of the remote control.
+    Turn {
+        is_forward: bool,
+    },
+    NextNumber,
+    BackToLesson,
+    FullScreen,
+    Leave,
+}
+
+fn update(context: &RunContext, msg: Msg) {
+    match msg {
+        Msg::Intent(intent) => context.execute(intent),
+        Msg::Turn { is_forward } => turn(context, is_forward),
+        Msg::NextNumber => context
+            .dispatch()
+            .reduce_mut(|state: &mut SlidesState| state.turns += 1),
+        Msg::BackToLesson => context.change(PageState::back_to_lesson),
+        Msg::FullScreen => window::toggle_full_screen(),
+        Msg::Leave => toggle(context),
+    }
+}
+
+/// Starts or ends *Present*.
+pub fn toggle(context: &RunContext) {
+    context
+        .dispatch()
+        .reduce_mut(|notices: &mut Notices| notices.toast = None);
+    context.change(|page| page.set_presenting(!page.layout.is_presenting));
+}
+
+/// Leads through the lesson with the two keys of a remote control.
+pub fn turn(context: &RunContext, is_forward: bool) {
+    let dispatch = context.dispatch::<SlidesState>();
+    let show = |beat| dispatch.reduce_mut(|state| state.beat = (beat, context.read().counts.intents));
+    let turn = if is_forward { Beat::forward } else { Beat::back };
+    let next = turn(dispatch.get().beat(&context.read()), &context.read().playback);
+    match next {
+        Move::Do(intent) => context.execute(intent),
+        Move::Show(beat) => show(beat),
+        Move::Finish(end_us) => {
+            context.change(|page| {
+                // Only a clip that plays into its end gives the answer.
+                page.play();
+                page.playback.go_to(end_us, true);
+            });
+            show(Beat::Point);
+        }
+        Move::NextLesson => {
+            let next = next_lesson(&context.read());
+            match next {
+                Some(id) => context.open_lesson(id),
+                None => context.say("This is the end of the lesson."),
+            }
+        }
+    }
+}
+
+fn next_lesson(page: &PageState) -> Option<&'static str> {
+    let next = next_after(&page.playback.run().scenario().id, page.layout.before_interview)?;
+    (!page.layout.is_embedded && page.origin.is_none()).then_some(next.id)
+}

@@ -1,10 +1,10 @@
 //! The parts of a slide around its picture.
 
+use super::Msg;
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::transport;
 use crate::lesson::{caption, text};
-use crate::msg::{Key, Msg};
 use partitura_lesson::{Ask, Text};
 use partitura_run::format::short_moment;
 use partitura_run::intent::Intent;
@@ -13,13 +13,13 @@ use partitura_scene::slides::beat::Beat;
 use yew::{Callback, Html, html};
 
 /// The question that waits for an answer.
-pub fn open_question(playback: &Playback) -> Option<&Ask> {
+pub(super) fn open_question(playback: &Playback) -> Option<&Ask> {
     let ask = playback.step()?.ask.as_ref();
     ask.filter(|_| playback.is_lesson() && playback.is_asking())
 }
 
 /// What has just happened, or else what the step or the run is about.
-pub fn caption(playback: &Playback) -> Html {
+pub(super) fn caption(playback: &Playback) -> Html {
     let (tone, text) = match (caption::news(playback), playback.step()) {
         (Some(news), _) => (news.tone.name(), &news.text),
         (None, Some(step)) if playback.is_lesson() => ("plain", &step.title),
@@ -33,14 +33,14 @@ pub fn caption(playback: &Playback) -> Html {
 }
 
 /// The number. A click shows another one, unless the step has chosen it.
-pub fn number((name, value): (&str, String), is_fixed: bool, on: &Callback<Msg>) -> Html {
+pub(super) fn number((name, value): (&str, String), is_fixed: bool, on: &Callback<Msg>) -> Html {
     let figure = button("figure", "figure").disabled(is_fixed);
     let figure = figure.on(on.reform(|_| Msg::NextNumber));
     figure.html(html! { <>{ name.to_owned() }<b>{ value }</b></> })
 }
 
 /// The words of a lesson: its question, the point of its step, or its summary. Nothing while a clip is watched.
-pub fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html {
+pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html {
     let Some(step) = playback.step().filter(|_| playback.is_lesson()) else {
         return Html::default();
     };
@@ -68,10 +68,10 @@ pub fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html {
 }
 
 /// The controls, and where the run is. `way_out` leads to the whole page.
-pub fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Html {
+pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Html {
     let scenario = playback.run().scenario();
-    let key = |id: &'static str, label: &'static str, key: Key, icon: Icon| {
-        let press = on.reform(move |_| Msg::Key(key));
+    let key = |id: &'static str, label: &'static str, msg: Msg, icon: Icon| {
+        let press = on.reform(move |_| msg.clone());
         button(format!("ghost square {id}"), id)
             .label(label)
             .on(press)
@@ -91,19 +91,19 @@ pub fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Html {
     };
     html! {
         <footer class="slide-foot">
-            { key("back", "Back", Key::Back, Icon::Chevron) }
+            { key("back", "Back", Msg::Turn { is_forward: false }, Icon::Chevron) }
             { transport::play(playback.is_playing(), &on.reform(Msg::Intent)) }
             if playback.is_lesson() {
-                { key("next", "Next", Key::Next, Icon::Chevron) }
+                { key("next", "Next", Msg::Turn { is_forward: true }, Icon::Chevron) }
             } else {
-                { key("step", "Next event", Key::Step, Icon::Step) }
+                { key("step", "Next event", Msg::Intent(Intent::StepEvent), Icon::Step) }
             }
             <p data-testid="slide-place">{ place }</p>
             if playback.ahead().is_some() {
                 { button("ghost", "go-there").on(on.reform(|_| Msg::Intent(Intent::GoToOutlook))).text("Go to the result") }
             }
             if !playback.is_lesson() && playback.step().is_some() {
-                { button("ghost", "lesson").on(on.reform(|_| Msg::Lab(false))).text("Back to the lesson") }
+                { button("ghost", "lesson").on(on.reform(|_| Msg::BackToLesson)).text("Back to the lesson") }
             }
             { way_out }
         </footer>

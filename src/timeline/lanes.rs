@@ -12,7 +12,7 @@ use yew::{Callback, Html, html};
 pub(super) fn view(lanes: &[BranchLane], span: Micros, on_intent: &Callback<Intent>) -> Html {
     let dot = |mark: &Mark| {
         let title = format!("{}: {}", moment(mark.at_us), mark.label);
-        html! { <i class={super::look_of(mark.kind).2} style={format!("left: {:.3}%", percent(mark.at_us, span))} {title}></i> }
+        html! { <i class={super::axis::look_of(mark.kind).2} style={format!("left: {:.3}%", percent(mark.at_us, span))} {title}></i> }
     };
     let lane = |(number, lane): (usize, &BranchLane)| {
         let (from, until) = (percent(lane.from_us, span), percent(lane.until_us, span));

@@ -1,399 +1,64 @@
-//! The timeline on the page.
+//! The run over virtual time: throughput and lag, what happened when, and where the steps of the lesson are.
 
-pub mod lanes;
-pub mod tools;
+mod axis;
+mod lanes;
+mod tools;
 
-use crate::browser::{clear, context_of, theme_values};
-use crate::components::button::button;
-use crate::components::icon::{Icon, sign};
-use crate::components::transport::play;
-use gloo::events::EventListener;
-use gloo::timers::callback::Timeout;
+use crate::context::{Pace, use_run};
+use crate::panel::events::show_causes;
+use axis::Axis;
 use partitura_engine::base::Micros;
-use partitura_engine::trace::{Event, MarkKind};
-use partitura_run::format::{counted, grouped, moment, rate, short_moment};
-use partitura_run::history::Mark;
-use partitura_run::intent::Intent;
-use partitura_run::playback::BranchLane;
-use partitura_scene::timeline::layout::{Curves, PlacedMark, percent, place, place_marks, ticks};
+use partitura_run::view_id::ViewId;
+use partitura_scene::timeline::layout::place;
+use partitura_scene::timeline::scene::TimelineScene;
+use std::cell::Cell;
 use std::rc::Rc;
-use wasm_bindgen::JsValue;
-use web_sys::js_sys::Array;
-use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement, HtmlInputElement};
-use yew::{Callback, Component, Context, Html, InputEvent, MouseEvent, NodeRef, Properties, TargetCast, html};
+use web_sys::HtmlElement;
+use yew::prelude::*;
+use yewdux::{Store, use_store_value};
 
-/// What the timeline shows of the run.
-#[derive(Clone, PartialEq, Default)]
-pub struct Shown {
-    pub seed: u64,
-    /// Number of events.
-    pub events: u64,
-    pub digest: u64,
-    /// Records per second, lately.
-    pub per_second: u64,
-    /// Of the shown group.
-    pub lag: u64,
-    /// In words.
-    pub last_event: String,
-    pub now_us: Micros,
-    /// Length of the axis.
-    pub span_us: Micros,
-    pub curves: Rc<Curves>,
-    /// The curves of the right run, to the same scale, while two are compared.
-    pub beside: Option<Rc<Curves>>,
-    /// What happened, and the actions of the person that are still to come.
-    pub marks: Rc<[Mark]>,
-    pub lanes: Rc<[BranchLane]>,
-    /// The changes that would be undone and redone next.
-    pub changes: [Option<String>; 2],
-}
-
-#[derive(PartialEq, Properties)]
-pub struct Props {
-    pub shown: Shown,
-    /// The moments of the lesson's steps, with titles that give no answer away.
-    pub steps: Rc<[(Micros, Option<String>)]>,
-    pub step: usize,
-    /// With another theme, the curves are drawn again.
-    pub theme: &'static str,
-    /// Moved by the frame loop with [`move_playhead`].
-    pub playhead: NodeRef,
-    /// Shows the causes of an event.
-    pub on_why: Callback<Event>,
-    /// Below a lesson: without figures, and with a play button.
-    pub plain: bool,
-    pub playing: bool,
-    pub on_intent: Callback<Intent>,
-}
-
-pub fn move_playhead(playhead: &NodeRef, now: Micros, span: Micros) {
-    if let Some(playhead) = playhead.cast::<HtmlElement>() {
-        // In whole thousandths, because formatting a float in every frame would be slow.
-        let thousandths = (place(now, span) * 100_000.0) as u32;
-        let percent = format!("translateX({}.{:03}%)", thousandths / 1000, thousandths % 1000);
-        let _ = playhead.style().set_property("transform", &percent);
-    }
-}
-
-pub struct Timeline {
-    box_ref: NodeRef,
-    canvas: NodeRef,
-    condition: NodeRef,
-    width: f64,
-    /// Whether `width` was measured below a lesson, where the axis is shorter.
-    was_plain: Option<bool>,
-    inks: Inks,
-    _on_resize: EventListener,
-}
-
-/// The window has another size.
-pub struct Resized;
-
-impl Component for Timeline {
-    type Message = Resized;
-    type Properties = Props;
-
-    fn create(ctx: &Context<Self>) -> Self {
-        let on_resize = ctx.link().callback(|()| Resized);
-        let listener = EventListener::new(&gloo::utils::window(), "resize", move |_| on_resize.emit(()));
-        Self {
-            box_ref: NodeRef::default(),
-            canvas: NodeRef::default(),
-            condition: NodeRef::default(),
-            width: 0.0,
-            was_plain: None,
-            inks: Inks::default(),
-            _on_resize: listener,
-        }
-    }
-
-    fn update(&mut self, _ctx: &Context<Self>, _msg: Resized) -> bool {
-        self.measure();
-        true
-    }
-
-    fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
-        let plain = ctx.props().plain;
-        if self.was_plain.replace(plain) != Some(plain) {
-            self.measure();
-            // After the space of the keys, the page gets its columns later.
-            let link = ctx.link().clone();
-            Timeout::new(0, move || link.send_message(Resized)).forget();
-        }
-        if let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() {
-            draw(
-                &canvas,
-                &mut self.inks,
-                self.width,
-                &ctx.props().shown.curves,
-                ctx.props().shown.beside.as_deref(),
-            );
-        }
-        let Props { playhead, shown, .. } = ctx.props();
-        move_playhead(playhead, shown.now_us, shown.span_us);
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let (props, shown) = (ctx.props(), &ctx.props().shown);
-        // Marks before the start of a lesson do not belong to it.
-        let first = props.steps.first().filter(|_| props.plain);
-        let first = first.map_or(0, |(at_us, _)| at_us.saturating_sub(500_000));
-        let marks: Vec<Mark> = shown.marks.iter().filter(|mark| mark.at_us >= first).cloned().collect();
-        let placed = place_marks(&marks, shown.span_us, self.width);
-        html! {
-            <section class={if props.plain { "timeline plain" } else { "timeline" }} aria-label="Timeline">
-                if props.plain {
-                    { play(props.playing, &props.on_intent) }
-                } else {
-                    { head(shown, tools::view(&shown.changes, &self.condition, &props.on_intent)) }
-                }
-                <div class="timeline-box" ref={self.box_ref.clone()}>
-                    <canvas class="timeline-curves" ref={self.canvas.clone()} aria-hidden="true"></canvas>
-                    { self.axis(shown.span_us) }
-                    { scrubber(props) }
-                    <ol class="marks" aria-label="Events">
-                        { for placed.iter().map(|placed| mark(placed, props)) }
-                    </ol>
-                    <div class="playhead" ref={props.playhead.clone()} aria-hidden="true"><i></i></div>
-                    { self.steps(props) }
-                </div>
-                if !props.plain { { lanes::view(&shown.lanes, shown.span_us, &props.on_intent) } }
-            </section>
-        }
-    }
-}
-
-impl Timeline {
-    fn measure(&mut self) {
-        if let Some(element) = self.box_ref.cast::<Element>() {
-            self.width = f64::from(element.client_width());
-        }
-    }
-
-    fn axis(&self, span: Micros) -> Html {
-        const TICK_PX: f64 = 74.0;
-        let tick = |at: Micros| {
-            let place = format!("left: {:.3}%", percent(at, span));
-            html! { <li key={at} style={place}>{ short_moment(at) }</li> }
-        };
-        let ticks = ticks(span, (self.width / TICK_PX) as u64);
-        html! { <ol class="ticks" aria-hidden="true">{ for ticks.into_iter().map(tick) }</ol> }
-    }
-
-    /// The steps as stations on the axis. Stations that would overlap move to the right.
-    fn steps(&self, props: &Props) -> Html {
-        const STATION_PX: f64 = 20.0;
-        if props.steps.is_empty() || self.width <= 0.0 {
-            return Html::default();
-        }
-        let mut free = f64::NEG_INFINITY;
-        let station = |(index, (at, title)): (usize, &(Micros, Option<String>))| {
-            let x = (place(*at, props.shown.span_us) * self.width).max(free);
-            free = x + STATION_PX;
-            let open = index == props.step;
-            let title = title.as_deref().unwrap_or("a question");
-            let label = format!("Step {}: {title}, at {}", index + 1, moment(*at));
-            let station = button(if open { "station on" } else { "station" }, "")
-                .title(label.clone())
-                .label(label)
-                .current(open.then_some("step"))
-                .on(props.on_intent.reform(move |_| Intent::GoToStep(index)));
-            html! { <li key={index} style={format!("left: {x:.1}px")}>{ station.text((index + 1).to_string()) }</li> }
-        };
-        html! {
-            <ol class="stations" aria-label="Steps of the lesson">
-                { for props.steps.iter().enumerate().map(station) }
-            </ol>
-        }
-    }
-}
-
-/// An invisible slider over the axis. The browser makes it follow a mouse, a finger and the arrow keys.
-fn scrubber(props: &Props) -> Html {
-    let on_input = props.on_intent.reform(|event: InputEvent| {
-        Intent::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() / 100.0)
-    });
+#[component]
+pub fn Timeline() -> Html {
+    let context = use_run(Pace::Controls);
+    let playhead = use_store_value::<Playhead>();
+    let page = context.read();
+    let playback = &page.playback;
+    let followed = page
+        .layout
+        .record
+        .as_ref()
+        .filter(|_| page.layout.view == ViewId::Retries);
+    let steps = playback.run().scenario().steps.iter().enumerate();
+    let steps = steps.map(|(index, step)| (step.at_us, Some(step.title.clone()).filter(|_| playback.is_told(index))));
     html! {
-        <input
-            class="scrubber"
-            type="range"
-            step="any"
-            value={percent(props.shown.now_us, props.shown.span_us).to_string()}
-            aria-label="Moment of the run"
-            aria-valuetext={moment(props.shown.now_us)}
-            data-testid="scrubber"
-            oninput={on_input}
+        <Axis
+            shown={TimelineScene::from_playback(playback, followed)}
+            steps={steps.collect::<Rc<[_]>>()}
+            step={playback.step_number()}
+            plain={!page.layout.is_lab}
+            playing={playback.is_playing()}
+            {playhead}
+            on_intent={context.on_intent()}
+            on_why={context.callback(|context, event| show_causes(context, &event))}
         />
     }
 }
 
-fn head(figures: &Shown, tools: Html) -> Html {
-    let curve = |class: &'static str, name: &'static str, value: String| {
-        html! { <><span {class} aria-hidden="true"></span>{ name }<span class="mono figure">{ value }</span></> }
-    };
-    html! {
-        <div class="timeline-head">
-            <h2>{ "Timeline" }</h2>
-            { tools }
-            <p class="ticker mono" title={figures.last_event.clone()}>{ figures.last_event.clone() }</p>
-            <p class="legend">
-                { curve("key area", "throughput ", rate(figures.per_second) + "/s") }
-                { curve("key line", "lag ", grouped(figures.lag)) }
-                if figures.beside.is_some() { <span class="key broken" aria-hidden="true"></span><span>{ "right" }</span> }
-            </p>
-            <p class="identity mono">
-                <span>{ "seed " }<b data-testid="seed">{ figures.seed }</b></span>
-                <span>
-                    <b class="count" data-testid="events" data-value={figures.events.to_string()}>
-                        { grouped(figures.events) }
-                    </b>{ " events" }
-                </span>
-                <b
-                    data-testid="digest"
-                    title="Digest of all events: the same number means the same run"
-                >
-                    { format!("{:016x}", figures.digest) }
-                </b>
-            </p>
-        </div>
-    }
+/// The frame loop moves it, without Yew.
+#[derive(Default, Clone, PartialEq, Store)]
+pub struct Playhead {
+    pub node: NodeRef,
+    /// The length of the axis as it is drawn.
+    span_us: Cell<Micros>,
 }
 
-/// The icon, the word and the class of a kind of mark.
-fn look_of(kind: MarkKind) -> (Icon, &'static str, &'static str) {
-    match kind {
-        MarkKind::You => (Icon::Hand, "you", "you"),
-        MarkKind::Scenario => (Icon::Logo, "scenario", "scenario"),
-        MarkKind::Fault => (Icon::Close, "fault", "fault"),
-        MarkKind::Fenced => (Icon::Fence, "controller", "fenced"),
-        MarkKind::Truncated => (Icon::Scissors, "log", "truncated"),
-        MarkKind::Retry => (Icon::Replay, "producer", "retry"),
-        MarkKind::Leader => (Icon::Crown, "leader", "leader"),
-        MarkKind::Rebalance => (Icon::Swap, "group", "rebalance"),
-        MarkKind::Stable => (Icon::Check, "group", "stable"),
-        MarkKind::Trouble => (Icon::Alert, "problem", "trouble"),
-    }
-}
-
-fn mark(placed: &PlacedMark, props: &Props) -> Html {
-    let mark = &placed.mark;
-    let (icon, word, class) = look_of(mark.kind);
-    let more = if placed.more > 0 {
-        format!(", and {} more", placed.more)
-    } else {
-        String::new()
-    };
-    let title = format!("{}: {}{more} ({word})", moment(mark.at_us), mark.label);
-    // What has not happened yet has no causes, so a click goes there.
-    let (planned, at_us) = (mark.at_us > props.shown.now_us, mark.at_us);
-    let onclick = match mark.event {
-        _ if planned => Some(props.on_intent.reform(move |_: MouseEvent| Intent::GoToMark(at_us))),
-        event => event.map(|event| props.on_why.reform(move |_| event)),
-    };
-    let planned = if planned { "planned" } else { "" };
-    html! {
-        <li
-            class={format!("mark {class} row-{} {planned}", placed.row)}
-            style={format!("left: {:.3}%", placed.x * 100.0)}
-        >
-            <button type="button" {title} disabled={onclick.is_none()} {onclick}>
-                <i>{ sign(icon) }</i>
-                <span class={(!placed.labelled).then_some("visually-hidden")}>{ &mark.label }</span>
-            </button>
-            if placed.more > 0 {
-                <b class="mono" title={counted(placed.more as u64, "more event")}>{ format!("+{}", placed.more) }</b>
-            }
-        </li>
-    }
-}
-
-/// Height of the canvas, as in `timeline.css`. Its lower edge is the axis.
-const HEIGHT: f64 = 44.0;
-
-/// The colours of the theme. Reading them makes the browser compute styles, so they are read once for each theme.
-#[derive(Default)]
-struct Inks {
-    theme: Option<String>,
-    area: String,
-    lag: String,
-}
-
-impl Inks {
-    fn follow_theme(&mut self) {
-        let root = gloo::utils::document().document_element();
-        let theme = root.and_then(|root| root.get_attribute("data-theme"));
-        if self.theme != theme || self.theme.is_none() {
-            let read = theme_values();
-            let (area, lag) = (read("--focus", ""), read("--warn", ""));
-            *self = Self { theme, area, lag };
-        }
-    }
-}
-
-/// The curves of a compared run are broken lines over the others.
-fn draw(canvas: &HtmlCanvasElement, inks: &mut Inks, width: f64, curves: &Curves, beside: Option<&Curves>) {
-    let Some(context) = context_of(canvas).filter(|_| width > 0.0) else {
-        return;
-    };
-    inks.follow_theme();
-    clear(&context, (width, HEIGHT), 1.0);
-    let pen = Pen { context, inks, width };
-    pen.area(&curves.throughput);
-    pen.line(&curves.lag, &pen.inks.lag, 1.5);
-    if let Some(beside) = beside {
-        let dashes = Array::of2(&JsValue::from_f64(4.0), &JsValue::from_f64(3.0));
-        let _ = pen.context.set_line_dash(&dashes);
-        pen.line(&beside.throughput, &pen.inks.area, 1.0);
-        pen.line(&beside.lag, &pen.inks.lag, 1.5);
-        let _ = pen.context.set_line_dash(&Array::new());
-    }
-}
-
-struct Pen<'a> {
-    context: CanvasRenderingContext2d,
-    inks: &'a Inks,
-    width: f64,
-}
-
-impl Pen<'_> {
-    fn area(&self, points: &[(f64, f64)]) {
-        let Some(last) = points.last() else { return };
-        let c = &self.context;
-        c.begin_path();
-        c.move_to(0.0, HEIGHT);
-        self.through(points);
-        c.line_to(last.0 * self.width, HEIGHT);
-        c.set_fill_style_str(&self.inks.area);
-        c.set_global_alpha(0.22);
-        c.fill();
-        c.begin_path();
-        self.through(points);
-        c.set_stroke_style_str(&self.inks.area);
-        c.set_global_alpha(0.55);
-        c.set_line_width(1.0);
-        c.stroke();
-        c.set_global_alpha(1.0);
-    }
-
-    fn line(&self, points: &[(f64, f64)], ink: &str, width: f64) {
-        let c = &self.context;
-        c.begin_path();
-        self.through(points);
-        c.set_stroke_style_str(ink);
-        c.set_line_width(width);
-        c.set_line_join("round");
-        c.stroke();
-    }
-
-    /// At most one point for each pixel.
-    fn through(&self, points: &[(f64, f64)]) {
-        let mut last_x = f64::NEG_INFINITY;
-        for (index, (x, y)) in points.iter().enumerate() {
-            let x = x * self.width;
-            if x - last_x >= 1.0 || index + 1 == points.len() {
-                self.context.line_to(x, HEIGHT - 1.0 - y * (HEIGHT - 2.0));
-                last_x = x;
-            }
+impl Playhead {
+    pub fn move_to(&self, now: Micros) {
+        if let Some(playhead) = self.node.cast::<HtmlElement>() {
+            // In whole thousandths, because formatting a float in every frame would be slow.
+            let thousandths = (place(now, self.span_us.get()) * 100_000.0) as u32;
+            let percent = format!("translateX({}.{:03}%)", thousandths / 1000, thousandths % 1000);
+            let _ = playhead.style().set_property("transform", &percent);
         }
     }
 }

@@ -1,9 +1,38 @@
-//! The views of a run. Each has a folder with its name on the screen.
+//! The views of a run. Each has a folder with its name on the screen, and keeps its own state there.
 
 pub mod brokers;
-pub mod groups;
-pub mod keys;
+mod groups;
+mod keys;
 pub mod log;
-pub mod queue;
-pub mod retries;
-pub mod system;
+mod queue;
+mod retries;
+mod system;
+
+pub use keys::KeysView;
+
+use crate::context::{Pace, use_run};
+use partitura_run::Side;
+use partitura_run::view_id::ViewId;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct ViewProps {
+    /// The run to draw. While two are compared, the page has the view twice.
+    pub side: Side,
+}
+
+/// The open view of one run.
+#[component]
+pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
+    let view = use_run(Pace::Still).read().layout.view;
+    let picture = match view {
+        // *Keys* takes the whole page. A slide shows the brokers instead.
+        ViewId::Brokers | ViewId::Keys => html! { <brokers::BrokersView {side} /> },
+        ViewId::System => html! { <system::SystemView {side} /> },
+        ViewId::Log => html! { <log::LogView {side} /> },
+        ViewId::Groups => html! { <groups::GroupsView {side} /> },
+        ViewId::Retries => html! { <retries::RetriesView {side} /> },
+        ViewId::Queue => html! { <queue::QueueView {side} /> },
+    };
+    html! { <div class="stage-frame">{ picture }</div> }
+}

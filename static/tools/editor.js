@@ -1,5 +1,5 @@
 // The editor for lessons. While it is open, the page plays the run of a draft without its steps. Each change of that
-// run and each typed letter goes into the draft at once. `page` is the `Author` of `src/app/author.rs`.
+// run and each typed letter goes into the draft at once. `page` is the `Author` of `src/lesson/editor/author.rs`.
 
 const [{ button, element, note, row }, view, lessons, drafts] = await Promise.all(
   ["form", "editor-view", "lesson", "drafts"].map((name) => partitura.tool(name)),

@@ -1,4 +1,4 @@
-// The browser's part of the menu More (`src/app/outlets.rs`). A sentence that is returned or thrown is shown on the page.
+// The browser's part of the menu More (`src/app/more.rs`). A sentence that is returned or thrown is shown on the page.
 
 const TYPES = { csv: "text/csv", jsonl: "application/jsonl" };
 /** A browser may fail with a larger file. */

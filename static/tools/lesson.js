@@ -1,5 +1,5 @@
 // A lesson as the fields of its file (`scenarios/README.md`). Fields that no form shows are kept as they are.
-// `page` is the `Author` of `src/app/author.rs`.
+// `page` is the `Author` of `src/lesson/editor/author.rs`.
 
 const [{ write }, { save }] = await Promise.all(["toml", "save"].map((name) => partitura.tool(name)));
 

@@ -1,5 +1,5 @@
 // The Share dialog: the link to the open run, a title and a task for it, its QR code, and the same as a file.
-// `page` is the `Author` of `src/app/author.rs`.
+// `page` is the `Author` of `src/lesson/editor/author.rs`.
 
 const [{ button, checkbox, dialog, element, field, fill, labelled, note, row }, qr, lessons] = await Promise.all(
   ["form", "qr", "lesson"].map((name) => partitura.tool(name)),

@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { expect, open, test } from "./support.mjs";
 
-const links = JSON.parse(readFileSync(new URL("../links.json", import.meta.url), "utf8"));
+const links = JSON.parse(readFileSync(new URL("../../crates/run/tests/links.json", import.meta.url), "utf8"));
 
 for (const { about, link, digest } of links) {
   test(`same digest as natively: ${about}`, async ({ page }) => {

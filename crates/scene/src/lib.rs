@@ -14,6 +14,7 @@ pub mod palette;
 pub mod panel;
 pub mod queue;
 pub mod retries;
+pub mod shown;
 pub mod slides;
 pub mod system;
 pub mod timeline;

@@ -1,104 +1,108 @@
-//! Lists the events, newest first. Each has a button that explains its causes.
+//! The panel *Events*: what happened, and why.
 
-pub mod why;
+mod list;
+mod why;
 
-use crate::components::icon::{Icon, sign};
+use super::settings::show_setting;
+use super::tabs;
+use crate::browser::focus;
+use crate::context::{Pace, PanelTab, RunContext, use_run};
+use list::EventList;
 use partitura_engine::base::EventId;
+use partitura_engine::trace::Event;
+use partitura_run::intent::Intent;
+use partitura_scene::brokers::Target;
+use partitura_scene::panel::about::words;
+use partitura_scene::panel::events::{Explanation, Listed, event_rows, explain, find};
 use std::rc::Rc;
-use yew::{Callback, Html, html};
+use why::WhyPanel;
+use yew::{Html, component, html};
+use yewdux::{Store, use_store};
 
-/// An event as text.
-#[derive(Debug, Clone, PartialEq)]
-pub struct EventRow {
-    /// The event's id.
-    pub id: EventId,
-    /// The time of the event, to the microsecond.
-    pub moment: String,
-    /// The node, such as `broker 1`.
-    pub who: String,
-    /// The sentence about the event.
-    pub what: String,
+#[derive(Default, Clone, PartialEq, Store)]
+struct EventsState {
+    listed: Listed,
+    /// The causes that are shown in place of the list, with the subject that they are for.
+    explained: Option<(u64, Rc<Explanation>)>,
 }
 
-/// The filter of the list.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Listed {
-    /// Only the important events.
-    #[default]
-    Milestones,
-    /// All events that the trace still holds.
-    Everything,
+/// Opens the panel with the causes of an event.
+pub fn show_causes(context: &RunContext, event: &Event) {
+    let explained = context.change(|page| {
+        page.open_tab(PanelTab::Events);
+        (page.counts.subjects, Rc::new(explain(page.panel_run(), event)))
+    });
+    context
+        .dispatch()
+        .reduce_mut(|state: &mut EventsState| state.explained = Some(explained));
 }
 
-/// Properties of the event list.
-#[derive(Debug, PartialEq)]
-pub struct Props {
-    /// The events, the newest first.
-    pub rows: Rc<[EventRow]>,
-    /// The current filter.
-    pub listed: Listed,
-    /// The only element whose events are listed, as text. `None` if the list covers the whole cluster.
-    pub about: Option<String>,
-    /// Called when the user changes the filter.
-    pub on_listed: Callback<Listed>,
-    /// Called when the user returns to the events of the whole cluster.
-    pub on_all: Callback<()>,
-    /// Called when the user asks for the causes of an event.
-    pub on_why: Callback<EventId>,
-}
-
-/// Renders the event list.
-pub fn view(props: &Props) -> Html {
-    let choice = |listed: Listed, title: &'static str| {
-        html! {
-            <button
-                type="button"
-                class="choice"
-                aria-pressed={(props.listed == listed).to_string()}
-                onclick={props.on_listed.reform(move |_| listed)}
-            >{ title }</button>
-        }
-    };
-    html! {
-        <div key="events" class="panel-body events" data-testid="events-panel">
-            <div class="choices" role="group" aria-label="Which events">
-                { choice(Listed::Milestones, "Important") }
-                { choice(Listed::Everything, "All") }
-            </div>
-            if let Some(about) = &props.about {
-                <p class="about">
-                    <span>{ "Events of " }<strong>{ about.clone() }</strong></span>
-                    <button
-                        type="button"
-                        class="ghost square"
-                        aria-label="Show all events"
-                        title="Show all events"
-                        onclick={props.on_all.reform(|_| ())}
-                    >
-                        { sign(Icon::Close) }
-                    </button>
-                </p>
-            }
-            if props.rows.is_empty() {
-                <p class="empty">{ "No events yet. Press Play." }</p>
-            }
-            <ol class="event-rows" tabindex="0" aria-label="Events, the newest first">
-                { for props.rows.iter().map(|row| event(row, &props.on_why)) }
-            </ol>
-            <p class="hint">{ "Pick an event to see why it happened." }</p>
-        </div>
+/// The same for the id of an event.
+pub fn show_causes_by_id(context: &RunContext, id: EventId) {
+    let event = find(context.read().panel_run(), id);
+    match event {
+        Some(event) => show_causes(context, &event),
+        None => context.say("This event is gone. A long run forgets its oldest events."),
     }
 }
 
-fn event(row: &EventRow, on_why: &Callback<EventId>) -> Html {
-    let id = row.id;
+/// Opens the panel with all events of a thing in the picture.
+pub fn show_events_of(context: &RunContext, target: Target) {
+    context.dispatch().set(EventsState {
+        listed: Listed::Everything,
+        explained: None,
+    });
+    context.change(|page| {
+        page.layout.selected = Some(target);
+        page.open_tab(PanelTab::Events);
+    });
+}
+
+/// The same, but a second click on the thing returns to the events of the whole cluster.
+pub fn toggle_events_of(context: &RunContext, target: Target) {
+    if context.read().layout.selected == Some(target) {
+        show_all(context);
+    } else {
+        show_events_of(context, target);
+    }
+}
+
+fn show_all(context: &RunContext) {
+    context
+        .dispatch()
+        .reduce_mut(|state: &mut EventsState| state.explained = None);
+    context.change(|page| page.layout.selected = None);
+}
+
+#[component]
+pub(super) fn EventsPanel() -> Html {
+    let context = use_run(Pace::Panel);
+    let (state, dispatch) = use_store::<EventsState>();
+    let page = context.read();
+    let explained = state.explained.clone();
+    if let Some((_, explanation)) = explained.filter(|(subject, _)| *subject == page.counts.subjects) {
+        let on_close = dispatch.reduce_mut_callback(|state| {
+            state.explained = None;
+            focus(&tabs::id(PanelTab::Events));
+        });
+        return html! {
+            <WhyPanel
+                {explanation}
+                {on_close}
+                on_go={context.on_intent().reform(Intent::GoTo)}
+                on_setting={context.callback(show_setting)}
+            />
+        };
+    }
+    let (selected, shown) = (page.layout.selected, context.shown(page.layout.side));
     html! {
-        <li key={id}>
-            <button type="button" class="event" title="Why?" onclick={on_why.reform(move |_| id)}>
-                <span class="event-time mono">{ row.moment.clone() }</span>
-                <span class="event-who">{ row.who.clone() }</span>
-                <span class="event-what">{ row.what.clone() }</span>
-            </button>
-        </li>
+        <EventList
+            rows={event_rows(page.panel_run(), state.listed, selected)}
+            listed={state.listed}
+            about={selected.map(|target| words(target, &shown.view.broker_ids))}
+            on_listed={dispatch.reduce_mut_callback_with(|state, listed| state.listed = listed)}
+            on_all={context.callback(|context, ()| show_all(context))}
+            on_why={context.callback(show_causes_by_id)}
+        />
     }
 }

@@ -2,25 +2,17 @@
 
 use partitura_engine::base::Micros;
 use partitura_run::format::{clock, counted, moment};
-use partitura_run::why::{Cause, ChainEnd, ChainLink, Why};
+use partitura_run::why::{Cause, ChainEnd, ChainLink};
+use partitura_scene::panel::events::Explanation;
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::{Callback, Html, KeyboardEvent, Properties, component, html, use_effect_with, use_node_ref};
-
-/// A chain of causes with the values of the settings in it.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Asked {
-    /// The chain.
-    pub why: Why,
-    /// Names and values of the settings in the chain.
-    pub values: Vec<(&'static str, String)>,
-}
 
 /// Properties of the panel.
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The explanation on display.
-    pub asked: Rc<Asked>,
+    pub explanation: Rc<Explanation>,
     /// Called when the user closes the explanation.
     pub on_close: Callback<()>,
     /// Called with a virtual time to which the user wants to go.
@@ -32,7 +24,7 @@ pub struct Props {
 /// The chain of causes.
 #[component]
 pub fn WhyPanel(props: &Props) -> Html {
-    let why = &props.asked.why;
+    let why = &props.explanation.why;
     let links = why.links.iter().enumerate().map(|(place, link)| match link {
         ChainLink::Cause(cause) => told(cause, place == 0, props),
         ChainLink::Fold { events, from_us, same } => {
@@ -51,7 +43,7 @@ pub fn WhyPanel(props: &Props) -> Html {
     };
     // Moves the focus to the explanation, for keyboard users and small screens.
     let section = use_node_ref();
-    use_effect_with((props.asked.clone(), section.clone()), |(_, section)| {
+    use_effect_with((props.explanation.clone(), section.clone()), |(_, section)| {
         if let Some(section) = section.cast::<HtmlElement>() {
             let _ = section.focus();
         }
@@ -97,7 +89,7 @@ fn told(cause: &Cause, first: bool, props: &Props) -> Html {
     let at = cause.at_us;
     let (to_the_milli, micros) = clock(at);
     let settings = cause.settings.iter().filter_map(|name| {
-        let (_, value) = props.asked.values.iter().find(|(of, _)| of == name)?;
+        let (_, value) = props.explanation.values.iter().find(|(of, _)| of == name)?;
         let name = *name;
         Some(html! {
             <button

@@ -1,106 +1,114 @@
-//! The tab *Read*: the records that the consumers have processed.
+//! The panel *Read*: the records that the consumers have processed.
 
-pub mod lag;
+mod lag;
 
+use crate::context::{Pace, use_run};
 use lag::lag_table;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::Drain;
 use partitura_run::format::grouped;
+use partitura_scene::panel::read::{ReadRow, read_rows, subjects};
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
-use yew::{Callback, Html, TargetCast, classes, html};
+use yew::{Callback, Html, TargetCast, classes, component, html};
+use yewdux::{Store, use_store};
 
-/// A processed record as text.
-#[derive(Debug, Clone, PartialEq)]
-pub struct ReadRow {
-    /// The id of the `RecordProcessed` event.
-    pub id: u64,
-    /// The letter of its subject.
-    pub letter: String,
-    /// The CSS class for the colour of its subject.
-    pub colour: &'static str,
-    /// The name of its subject.
-    pub subject: String,
-    /// The text of the record.
-    pub text: String,
-    /// Whether the text was written by the user or the scenario. Generated records contain only their number.
-    pub written: bool,
-    /// Partition and consumer, such as `P2 · c1`.
-    pub source: String,
-    /// The sequence number of the later record that was processed earlier, if this one is late.
-    pub after: Option<u32>,
-    /// The record's sequence number within its subject.
-    pub sequence: u32,
+#[derive(Default, Clone, PartialEq, Store)]
+struct ReadState {
+    /// The subject that the person has chosen, and the wish of the lesson that this replaces.
+    chosen: Option<(Option<KeyId>, u64)>,
 }
 
-/// Properties of the panel.
-#[derive(Debug, PartialEq)]
-pub struct Props {
+#[component]
+pub(super) fn ReadPanel() -> Html {
+    let context = use_run(Pace::Panel);
+    let (state, dispatch) = use_store::<ReadState>();
+    let page = context.read();
+    let (run, shown) = (page.panel_run(), context.shown(page.layout.side));
+    let (_, wish) = page.layout.read_key;
+    let (about, _) = state
+        .chosen
+        .filter(|(_, replaces)| *replaces == wish)
+        .unwrap_or(page.layout.read_key);
+    view(&Shown {
+        rows: read_rows(run, &shown.palette, about),
+        drains: shown.captions.drains.iter().copied().collect(),
+        processed: run.account().reading.processed(),
+        late: run.account().reading.late(),
+        subjects: subjects(run, &shown.palette, about),
+        about,
+        on_about: dispatch.reduce_mut_callback_with(move |state, about| state.chosen = Some((about, wish))),
+        on_where: context.on_change(|page, key| page.show_key(key)),
+    })
+}
+
+/// What the panel shows, and its callbacks.
+struct Shown {
     /// The last records in processing order.
-    pub rows: Rc<[ReadRow]>,
+    rows: Rc<[ReadRow]>,
     /// The lag of each partition and its trend.
-    pub drains: Rc<[Drain]>,
+    drains: Rc<[Drain]>,
     /// Total number of processed records.
-    pub processed: u64,
+    processed: u64,
     /// Number of late records among them.
-    pub late: u64,
+    late: u64,
     /// The subjects in the filter.
-    pub subjects: Rc<[(KeyId, String)]>,
+    subjects: Rc<[(KeyId, String)]>,
     /// The subject selected in the filter; `None` for all.
-    pub about: Option<KeyId>,
+    about: Option<KeyId>,
     /// Called when the user changes the filter.
-    pub on_about: Callback<Option<KeyId>>,
+    on_about: Callback<Option<KeyId>>,
     /// Called when the user asks for the partition of a key.
-    pub on_where: Callback<String>,
+    on_where: Callback<String>,
 }
 
 /// Renders the last processed records.
-pub fn view(props: &Props) -> Html {
+fn view(shown: &Shown) -> Html {
     html! {
-        <div key="reading" class="panel-body reading" data-testid="reading" role="group" aria-label="Records read">
+        <div class="panel-body reading" data-testid="reading" role="group" aria-label="Records read">
             <p class="panel-lead">{ "The records that the consumers have read, newest last." }</p>
             <dl class="totals">
                 <div>
-                    <dt>{ "Read" }</dt><dd class="mono" data-testid="read-count">{ grouped(props.processed) }</dd>
+                    <dt>{ "Read" }</dt><dd class="mono" data-testid="read-count">{ grouped(shown.processed) }</dd>
                 </div>
-                <div class={if props.late > 0 { "bad" } else { "" }}>
-                    <dt>{ "Out of order" }</dt><dd class="mono" data-testid="late-count">{ grouped(props.late) }</dd>
+                <div class={if shown.late > 0 { "bad" } else { "" }}>
+                    <dt>{ "Out of order" }</dt><dd class="mono" data-testid="late-count">{ grouped(shown.late) }</dd>
                 </div>
             </dl>
-            { lag_table(&props.drains) }
-            { narrow(props) }
-            if props.rows.is_empty() {
+            { lag_table(&shown.drains) }
+            { narrow(shown) }
+            if shown.rows.is_empty() {
                 <p class="empty">{ "No records read yet. Press Play." }</p>
             } else {
                 <div class="read-box" role="group" tabindex="0" aria-label="The last records, newest last">
-                    <ol class="read-rows">{ for props.rows.iter().map(|read| row(read, props)) }</ol>
+                    <ol class="read-rows">{ for shown.rows.iter().map(|read| row(read, shown)) }</ol>
                 </div>
             }
         </div>
     }
 }
 
-fn narrow(props: &Props) -> Html {
-    let subjects = props.subjects.clone();
-    let on_change = props.on_about.reform(move |event: Event| {
+fn narrow(shown: &Shown) -> Html {
+    let subjects = shown.subjects.clone();
+    let on_change = shown.on_about.reform(move |event: Event| {
         let place: Option<usize> = event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok();
         place.and_then(|place| subjects.get(place)).map(|(key, _)| *key)
     });
     let option = |(place, (key, text)): (usize, &(KeyId, String))| {
-        html! { <option value={place.to_string()} selected={props.about == Some(*key)}>{ text.clone() }</option> }
+        html! { <option value={place.to_string()} selected={shown.about == Some(*key)}>{ text.clone() }</option> }
     };
     html! {
         <select class="field narrow" aria-label="Records shown" data-testid="read-about" onchange={on_change}>
-            <option value="" selected={props.about.is_none()}>{ "all records" }</option>
-            { for props.subjects.iter().enumerate().map(option) }
+            <option value="" selected={shown.about.is_none()}>{ "all records" }</option>
+            { for shown.subjects.iter().enumerate().map(option) }
         </select>
     }
 }
 
-fn row(row: &ReadRow, props: &Props) -> Html {
-    let with_subject = props.about.is_none();
+fn row(row: &ReadRow, shown: &Shown) -> Html {
+    let with_subject = shown.about.is_none();
     let key = row.subject.clone();
-    let on_where = props.on_where.reform(move |_| key.clone());
+    let on_where = shown.on_where.reform(move |_| key.clone());
     html! {
         <li key={row.id} class={classes!("read-row", row.after.map(|_| "late"), row.written.then_some("written"))}>
             <button

@@ -1,51 +1,117 @@
-//! Renders the ledger: counts, the records behind them, and trials with one changed setting.
+//! The panel *Result*: counts, the records behind them, and trials with one changed setting.
 
+use super::events::show_causes_by_id;
 use crate::components::icon::{Icon, sign};
+use crate::context::{Pace, PageState, RunContext, use_run};
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::trace::LedgerColumn;
 use partitura_run::format::{counted, grouped, moment};
+use partitura_run::intent::Intent;
+use partitura_scene::panel::result as scene;
 use partitura_scene::panel::result::{
     KeptResult, LINES, LISTED, LedgerRow, MergedRow, ResultFigures, ResultLine, Trial,
 };
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
 use yew::{Callback, Html, Properties, TargetCast, classes, component, html, use_state};
+use yewdux::{Store, use_store};
 
-/// Properties of the ledger panel.
-#[derive(Debug, PartialEq)]
-pub struct Props {
-    /// The current virtual time.
-    pub now_us: Micros,
-    /// The figures of this run.
-    pub figures: ResultFigures,
-    /// The ledger of the previous run, and the trial that is running now.
-    pub kept: Option<(Rc<KeptResult>, Trial)>,
-    /// The trials on offer.
-    pub trials: Rc<[Trial]>,
+#[derive(Default, Clone, PartialEq, Store)]
+struct ResultState {
     /// The column whose records are listed.
-    pub open: Option<LedgerColumn>,
+    column: Option<LedgerColumn>,
+    /// The first result and the trial that is compared with it, with the version of the run that they are for.
+    tried: Option<(u64, Rc<KeptResult>, Trial)>,
+}
+
+impl ResultState {
+    fn tried(&self, page: &PageState) -> Option<(Rc<KeptResult>, Trial)> {
+        let (version, kept, trial) = self.tried.clone()?;
+        (version == page.counts.versions).then_some((kept, trial))
+    }
+}
+
+#[component]
+pub(super) fn ResultPanel() -> Html {
+    let context = use_run(Pace::Panel);
+    let (state, dispatch) = use_store::<ResultState>();
+    let page = context.read();
+    let (run, palette) = (page.panel_run(), context.shown(page.layout.side).palette.clone());
+    let kept = state.tried(&page);
+    view(&Shown {
+        now_us: run.now(),
+        figures: scene::figures(run.focus()),
+        trials: scene::trials(kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan), run).into(),
+        kept,
+        open: state.column,
+        rows: state
+            .column
+            .map(|column| scene::rows(run, column, &palette))
+            .unwrap_or_default(),
+        merged: scene::merged(run, &palette),
+        on_open: dispatch.reduce_mut_callback_with(|state, column| state.column = column),
+        on_why: context.callback(show_causes_by_id),
+        on_try: context.callback(try_with),
+        on_beside: context.callback(|context, trial| context.compare(&trial)),
+        on_close: dispatch.reduce_mut_callback(|state| state.tried = None),
+    })
+}
+
+/// Plays the run again with other settings, and keeps the first result beside the new one.
+fn try_with(context: &RunContext, trial: Trial) {
+    if context.read().playback.is_comparing() {
+        return context.compare(&trial);
+    }
+    let dispatch = context.dispatch::<ResultState>();
+    context.change(|page| {
+        let kept = dispatch.get().tried(page).map(|(kept, _)| kept);
+        let kept = kept.unwrap_or_else(|| Rc::new(KeptResult::of(page.playback.run())));
+        let plan = match trial.plan(&kept.plan) {
+            Ok(plan) => plan,
+            Err(problem) => return page.say(problem),
+        };
+        let before = page.playback.run_number();
+        page.execute(Intent::Play(Box::new(plan), trial.title.clone()));
+        if page.playback.run_number() != before {
+            dispatch.reduce_mut(|state| state.tried = Some((page.counts.versions, kept, trial)));
+        }
+    });
+}
+
+/// What the panel shows, and its callbacks.
+struct Shown {
+    /// The current virtual time.
+    now_us: Micros,
+    /// The figures of this run.
+    figures: ResultFigures,
+    /// The ledger of the previous run, and the trial that is running now.
+    kept: Option<(Rc<KeptResult>, Trial)>,
+    /// The trials on offer.
+    trials: Rc<[Trial]>,
+    /// The column whose records are listed.
+    open: Option<LedgerColumn>,
     /// The first records of that column.
-    pub rows: Rc<[LedgerRow]>,
+    rows: Rc<[LedgerRow]>,
     /// The totals of the most frequent subjects.
-    pub merged: Rc<[MergedRow]>,
+    merged: Rc<[MergedRow]>,
     /// Called when the user opens or closes the list of a column.
-    pub on_open: Callback<Option<LedgerColumn>>,
+    on_open: Callback<Option<LedgerColumn>>,
     /// Called when the user asks why a record is in its column.
-    pub on_why: Callback<EventId>,
+    on_why: Callback<EventId>,
     /// Called when the user restarts the run with a trial's settings.
-    pub on_try: Callback<Trial>,
+    on_try: Callback<Trial>,
     /// Called when the user starts a trial beside this run.
-    pub on_beside: Callback<Trial>,
+    on_beside: Callback<Trial>,
     /// Called when the user closes the comparison with the previous run.
-    pub on_close: Callback<()>,
+    on_close: Callback<()>,
 }
 
 /// Renders the ledger.
-pub fn view(props: &Props) -> Html {
+fn view(props: &Shown) -> Html {
     let lines = || LINES.iter().zip(props.figures);
     let opened = lines().find(|(line, _)| line.column.is_some() && line.column == props.open);
     html! {
-        <div key="ledger" class="panel-body ledger" data-testid="ledger">
+        <div class="panel-body ledger" data-testid="ledger">
             <table class={if props.kept.is_some() { "figures two" } else { "figures" }}>
                 { head(props) }
                 <tbody>
@@ -63,7 +129,7 @@ pub fn view(props: &Props) -> Html {
     }
 }
 
-fn head(props: &Props) -> Html {
+fn head(props: &Shown) -> Html {
     let Some((kept, trial)) = &props.kept else {
         return html! { <thead><tr><th scope="col">{ "Records" }</th><th scope="col">{ "so far" }</th></tr></thead> };
     };
@@ -90,7 +156,7 @@ fn head(props: &Props) -> Html {
     }
 }
 
-fn row(props: &Props, place: usize, line: &'static ResultLine, now: u64) -> Html {
+fn row(props: &Shown, place: usize, line: &'static ResultLine, now: u64) -> Html {
     let bad = (line.is_bad && now > 0).then_some("bad");
     let (id, value) = (["ledger-", line.id].concat(), now.to_string());
     let count = match line.column {
@@ -227,7 +293,7 @@ fn Trials(props: &TrialProps) -> Html {
     }
 }
 
-fn list(props: &Props, name: &'static str, all: u64) -> Html {
+fn list(props: &Shown, name: &'static str, all: u64) -> Html {
     let more = all.saturating_sub(props.rows.len() as u64);
     html! {
         <section class="ledger-rows" aria-label={format!("Records {name}")} data-testid="ledger-rows">

@@ -1,13 +1,15 @@
-//! The tab *Settings*: the most important settings first, all others below.
+//! The panel *Settings*: the most important settings first, all others below.
 
-pub mod own_keys;
-pub mod row;
-pub mod send;
+mod own_keys;
+mod row;
+mod send;
 
 use crate::components::icon::{Icon, sign};
 use crate::components::topics;
+use crate::context::{Pace, PanelTab, RunContext, use_run};
 use own_keys::OwnKeys;
 use partitura_engine::setup::Setting;
+use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::plan::SEED;
 use partitura_run::view_id::ViewId;
@@ -20,11 +22,48 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, HtmlInputElement};
-use yew::{Callback, Html, Properties, TargetCast, component, html, use_effect_with, use_state};
+use yew::{
+    Callback, Html, Properties, TargetCast, component, html, use_callback, use_effect_with, use_memo, use_state,
+};
+use yewdux::{Store, use_store_value};
 
-/// Properties of the settings panel.
+#[derive(Default, Clone, PartialEq, Store)]
+struct SettingsState {
+    /// The setting that was asked for last, and a count of these requests.
+    sought: Option<(&'static str, u32)>,
+}
+
+/// Opens the panel at that setting.
+pub(super) fn show_setting(context: &RunContext, name: &'static str) {
+    context.dispatch().reduce_mut(|state: &mut SettingsState| {
+        state.sought = Some((name, state.sought.map_or(0, |(_, times)| times + 1)));
+    });
+    context.change(|page| page.open_tab(PanelTab::Settings));
+}
+
+#[component]
+pub(super) fn SettingsPanel() -> Html {
+    let context = use_run(Pace::Panel);
+    let state = use_store_value::<SettingsState>();
+    let page = context.read();
+    // With the same values and the same callback, the long list is not drawn again.
+    let values = use_memo(Values::of(page.run(page.playback.on().shown())), Values::clone);
+    let on_intent = use_callback(context.clone(), |intent, context| context.execute(intent));
+    html! {
+        <SettingsList
+            view_id={page.layout.view}
+            {values}
+            problems={Rc::new(page.playback.problems().clone())}
+            pointed={context.shown(Side::Left).pointed.settings.clone()}
+            sought={state.sought}
+            differences={context.contrast().map(|contrast| contrast.differences)}
+            {on_intent}
+        />
+    }
+}
+
 #[derive(PartialEq, Properties)]
-pub struct Props {
+struct Props {
     /// The view on the screen. Its settings come first.
     pub view_id: ViewId,
     /// The values of all settings.
@@ -45,7 +84,7 @@ pub struct Props {
 
 /// The panel with all settings.
 #[component]
-pub fn SettingsPanel(props: &Props) -> Html {
+fn SettingsList(props: &Props) -> Html {
     let everything = use_state(|| false);
     let on_toggle = {
         let everything = everything.clone();

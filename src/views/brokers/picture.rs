@@ -23,7 +23,7 @@ use yew::html;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct StageProps {
+pub struct PictureProps {
     pub view: Rc<View>,
     pub palette: Rc<Palette>,
     pub captions: Rc<Captions>,
@@ -48,7 +48,7 @@ pub struct StageProps {
 const DESCRIBED_EVERY_MS: u32 = 2_000;
 
 #[component]
-pub fn Stage(props: &StageProps) -> Html {
+pub fn BrokersPicture(props: &PictureProps) -> Html {
     let (host, canvas) = (use_node_ref(), use_node_ref());
     let size = use_size(host.clone());
     use_surroundings(&props.flights);
@@ -174,7 +174,7 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-fn drawing(layout: &Rc<Layout>, props: &StageProps, current: Target) -> Html {
+fn drawing(layout: &Rc<Layout>, props: &PictureProps, current: Target) -> Html {
     let part = |(index, target): (usize, Target)| {
         let selected = props.selected == Some(target) && !matches!(target, Target::Controller(_));
         html! { <Part key={target.hook()} layout={layout.clone()} {target} {index} {selected} tab={current == target} /> }

@@ -1,7 +1,7 @@
 //! The chart on the page: SVG for everything with a place in time, buttons for everything that can be clicked.
 
+use super::Msg;
 use crate::browser::under;
-use crate::msg::{MenuOf, Msg};
 use crate::views::brokers::{px, use_size};
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_scene::brokers::Target;
@@ -96,7 +96,7 @@ fn name(lane: &ChartLane, chart: &Chart, props: &Props) -> Html {
     };
     let menu = props
         .on
-        .reform(move |event: MouseEvent| Msg::Menu(Some((MenuOf::Thing(Target::Consumer(consumer)), under(&event)))));
+        .reform(move |event: MouseEvent| Msg::Menu(Target::Consumer(consumer), under(&event)));
     html! {
         <button
             type="button"

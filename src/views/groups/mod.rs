@@ -1,23 +1,80 @@
-//! The view on the page. Its size is bounded by the pixels of the chart.
+//! The view *Groups*: who owns which partition over time. Its size is bounded by the pixels of the chart.
 
-pub mod chart;
+mod chart;
 
+use super::ViewProps;
 use crate::browser::under;
 use crate::components::button::{button, choice};
 use crate::components::icon::{Icon, sign};
-use crate::msg::{MenuOf, Msg};
+use crate::context::{MenuOf, Pace, RunContext, use_run};
+use crate::panel::events::show_causes_by_id;
 use chart::ChartPart;
+use partitura_engine::base::EventId;
+use partitura_run::intent::Intent;
 use partitura_run::view_id::{ChartLanes, ChartWindow};
 use partitura_scene::brokers::Target;
 use partitura_scene::groups::described::{Printed, command};
 use partitura_scene::groups::head::{GroupFigure, Rival};
 use partitura_scene::groups::lanes::{ENDS, SPELLS, ending, state};
 use partitura_scene::groups::scene::GroupsScene;
-use partitura_scene::menu::MenuAction;
+use partitura_scene::panel::result::Trial;
 use std::rc::Rc;
-use yew::{Callback, Html, MouseEvent, html};
+use yew::{Callback, Html, MouseEvent, component, html};
+use yewdux::{Store, use_store_value};
 
-pub fn picture(scene: &Rc<GroupsScene>, on: &Callback<Msg>) -> Html {
+/// The chart that the person has chosen. Two compared runs have the same one.
+#[derive(Default, Clone, PartialEq, Store)]
+struct GroupsState {
+    lanes: ChartLanes,
+    window: ChartWindow,
+}
+
+enum Msg {
+    Chart(ChartLanes, ChartWindow),
+    ShowGroup(String),
+    /// Opens the menu of a thing, at a place of the window.
+    Menu(Target, (f64, f64)),
+    WhyOf(EventId),
+    Compare(Trial),
+    Copy(String),
+}
+
+fn update(context: &RunContext, msg: Msg) {
+    match msg {
+        Msg::Chart(lanes, window) => context.dispatch().set(GroupsState { lanes, window }),
+        Msg::ShowGroup(group) => {
+            context.change(|page| page.execute(Intent::Show(page.playback.run().with_group(group))))
+        }
+        Msg::Menu(target, at) => context.change(|page| page.layout.menu = Some((MenuOf::Thing(target), at))),
+        Msg::WhyOf(event) => show_causes_by_id(context, event),
+        Msg::Compare(trial) => context.compare(&trial),
+        Msg::Copy(text) => context.copy(text),
+    }
+}
+
+#[component]
+pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
+    let context = use_run(Pace::Picture(side));
+    let state = use_store_value::<GroupsState>();
+    let (page, shown) = (context.read(), context.shown(side));
+    // The lanes of the members are too high for a slide.
+    let lanes = if page.layout.is_presenting {
+        ChartLanes::Partitions
+    } else {
+        state.lanes
+    };
+    let pointed = shown.pointed.stage.iter().filter_map(|target| match target {
+        Target::Consumer(number) => Some(*number),
+        _ => None,
+    });
+    let scene = GroupsScene {
+        pointed: pointed.collect(),
+        ..GroupsScene::of(page.run(side), &shown.view, lanes, state.window)
+    };
+    picture(&Rc::new(scene), &context.callback_of(side, update))
+}
+
+fn picture(scene: &Rc<GroupsScene>, on: &Callback<Msg>) -> Html {
     html! {
         <section class="groups" role="group" aria-label="Consumer groups" data-testid="groups" tabindex="0">
             <header class="groups-head">
@@ -62,7 +119,7 @@ fn legend(reading: ChartLanes) -> Html {
     let spell = |does| {
         html! {
             <li title={state(does).1}>
-                <svg width="22" height="8" aria-hidden="true"><g class={state(does).0}>{ super::groups::chart::piece(0.0, 0.5, 22.0, does) }</g></svg>
+                <svg width="22" height="8" aria-hidden="true"><g class={state(does).0}>{ chart::piece(0.0, 0.5, 22.0, does) }</g></svg>
                 { state(does).0 }
             </li>
         }
@@ -72,7 +129,7 @@ fn legend(reading: ChartLanes) -> Html {
             <li title={ending(end).1}>
                 <svg width="22" height="12" aria-hidden="true">
                     <rect class="owned" x="0" y="1" width="15" height="10" />
-                    { super::groups::chart::cap(15.0, 1.0, 10.0, end) }
+                    { chart::cap(15.0, 1.0, 10.0, end) }
                 </svg>
                 { ending(end).0 }
             </li>
@@ -90,14 +147,14 @@ fn legend(reading: ChartLanes) -> Html {
 
 /// The name of the group, which opens its menu, and the other groups.
 fn groups(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
-    let menu = on.reform(|event: MouseEvent| Msg::Menu(Some((MenuOf::Thing(Target::Group), under(&event)))));
+    let menu = on.reform(|event: MouseEvent| Msg::Menu(Target::Group, under(&event)));
     let name = button("ghost", "groups-menu")
         .title("Actions for this group")
         .menu(None)
         .on(menu);
     let group = |(name, state): &(String, &'static str)| {
         let shown = name.clone();
-        let show = on.reform(move |_| Msg::Does(MenuAction::ShowGroup(shown.clone())));
+        let show = on.reform(move |_| Msg::ShowGroup(shown.clone()));
         let choice = button("choice", format!("groups-show-{name}"))
             .pressed(*name == scene.group)
             .on(show);
@@ -134,7 +191,7 @@ fn rivals(all: &[Rival], on: &Callback<Msg>) -> Html {
             .title(rival.about)
             .disabled(rival.is_now)
             .current(rival.is_now.then_some("true"))
-            .on(on.reform(move |_| Msg::Compare(Some(trial.clone()))))
+            .on(on.reform(move |_| Msg::Compare(trial.clone())))
             .text(rival.name)
     };
     html! {

@@ -1,6 +1,6 @@
 //! The partition of a key in every client, folded into a few lines, and what makes the clients agree.
 
-use super::{KeysView, Msg};
+use super::explorer::{Explorer, Msg};
 use crate::components::icon::{Icon, sign};
 use partitura_keys::consumer_groups::{self, by_assignor};
 use partitura_keys::{OneTopic, about_sometimes, by_language, one_topic};
@@ -8,7 +8,7 @@ use partitura_scene::keys::clients::{self, ClientRow, PlaceRow};
 use web_sys::HtmlInputElement;
 use yew::{Context, Html, InputEvent, TargetCast, html};
 
-impl KeysView {
+impl Explorer {
     pub(super) fn clients(&self, ctx: &Context<Self>, key: &[u8], n: u32) -> Html {
         let (warns, verdict) = clients::verdict(key, n);
         let find = |event: InputEvent| Msg::FindClient(event.target_unchecked_into::<HtmlInputElement>().value());

@@ -1,294 +1,92 @@
-//! The state of the view: the typed key, the person's own data, and the figures.
+//! The view *Keys*: the way of one key to its partition, and the load of the run or of the person's own keys.
 
-pub mod clients;
-pub mod feed;
-pub mod one_key;
-pub mod own_keys;
-pub mod rows;
+mod clients;
+mod explorer;
+mod feed;
+mod one_key;
+mod own_keys;
+mod rows;
 
-use feed::{Feed, FeedUpdate, LayoutChoice, RowSource};
-use partitura_engine::sim::Command;
-use partitura_keys::{Guess, Import, KeyAt, KeyEncoding, Keys, Layout, placed};
+use crate::context::{Pace, PageState, use_run};
+use explorer::Explorer;
+use partitura_engine::setup::Setting;
+use partitura_keys::KeyEncoding;
 use partitura_run::intent::Intent;
-use partitura_scene::keys::change::{PartitionCountChange, change};
-use partitura_scene::keys::figures::{KeyTile, LoadFigures, figures};
-use partitura_scene::keys::run_load::RunLoad;
-use partitura_scene::keys::{MOST_PARTITIONS, use_own};
+use partitura_run::view_id::ViewId;
+use partitura_run::{Plan, Run, Side};
+use partitura_scene::keys::run_load::{MadeFor, RunLoad};
 use std::rc::Rc;
-use yew::{Callback, Component, Context, DragEvent, Html, Properties, html};
+use yew::prelude::*;
 
-#[derive(PartialEq, Properties)]
-pub struct Props {
-    /// The view keeps its data while it is closed.
-    pub open: bool,
-    pub run: Rc<RunLoad>,
-    /// The key that was requested last, its encoding, and the number of requests.
-    pub asked: (String, KeyEncoding, u32),
-    /// Reports another typed key, for the link.
-    pub on_key: Callback<(String, KeyEncoding)>,
-    /// Carries out an intent, and shows the cluster.
-    pub on_play: Callback<Intent>,
-    /// Plays the run from its start with these settings.
-    pub on_use: Callback<Vec<(&'static str, String)>>,
-}
-
-pub enum Msg {
-    Key(String),
-    WrittenAs(KeyEncoding),
-    FindClient(String),
-    Partitions(u32),
-    /// As many partitions as in the run.
-    AsInRun,
-    /// The number of partitions after the change.
-    To(u32),
-    /// Whether the person's own data are shown, and not the load of the run.
-    Own(bool),
-    /// Pasted or typed.
-    Text(String),
-    /// Dropped or chosen.
-    File(web_sys::File),
-    /// Reads the file again in another way.
-    Read(LayoutChoice),
-    FeedUpdate(FeedUpdate),
-    /// A message about wrong input.
-    Problem(String),
-    /// Stops reading.
-    Stop,
-    /// Removes the data.
-    Clear,
-    /// Uses the own keys as the workload of the run.
-    Use,
-    /// Adds the partitions to the run.
-    Play,
-}
-
-struct Own {
-    import: Import,
-    layout: Layout,
-    /// The effects on a run, in sentences.
-    told: Vec<String>,
-    /// Who wrote the data.
-    writers: Vec<String>,
-    /// Number of partitions of the topic, according to the data.
-    partitions: Option<u32>,
-}
-
-#[derive(Default)]
-pub struct KeysView {
-    key: String,
-    encoding: KeyEncoding,
-    wanted_client: String,
-    /// `None`: as many as the data say, or as the run has.
-    partitions: Option<u32>,
-    to: Option<u32>,
-    /// Whether the person's own data are shown.
-    is_own: bool,
-    origin: Option<(RowSource, String)>,
-    guess: Option<Guess>,
-    own: Option<Own>,
-    reading: Option<Feed>,
-    progress: (u64, u64, u64),
-    problem: Option<String>,
-    figures: Rc<LoadFigures>,
-    change: Rc<PartitionCountChange>,
-    /// How much of the load two clients would put on different partitions.
-    apart: Option<String>,
-}
-
-impl KeysView {
-    fn n(&self, props: &Props) -> u32 {
-        self.partitions
-            .unwrap_or_else(|| self.given(props))
-            .clamp(1, MOST_PARTITIONS)
-    }
-
-    /// The number of partitions of the shown data, if they say so, and else of the run.
-    fn given(&self, props: &Props) -> u32 {
-        let of_file = self.own.as_ref().filter(|_| self.is_own).and_then(|own| own.partitions);
-        of_file.unwrap_or(props.run.partitions)
-    }
-
-    /// The number of partitions after the change; by default, twice as many.
-    fn m(&self, props: &Props) -> u32 {
-        self.to.unwrap_or(self.n(props) * 2).clamp(1, 2 * MOST_PARTITIONS)
-    }
-
-    /// The person's own keys, if they are chosen and there.
-    fn keys<'a>(&'a self, props: &'a Props) -> &'a Keys {
-        match &self.own {
-            Some(own) if self.is_own => &own.import.keys,
-            _ => &props.run.keys,
+/// Draws nothing while another view is open.
+#[component]
+pub fn KeysView() -> Html {
+    let is_open = use_run(Pace::Still).read().layout.view == ViewId::Keys;
+    let context = use_run(if is_open { Pace::Controls } else { Pace::Still });
+    let kept = use_mut_ref(|| None::<Rc<RunLoad>>);
+    let (page, mut kept) = (context.read(), kept.borrow_mut());
+    if is_open {
+        let shown = context.shown(Side::Left);
+        let partitions = shown.view.partitions.len() as u32;
+        let made_for = MadeFor::of(page.playback.run(), page.playback.run_number(), partitions);
+        if kept.as_ref().is_none_or(|load| load.made_for != made_for) {
+            *kept = Some(Rc::new(RunLoad::of(&shown.palette, made_for)));
         }
     }
-
-    fn refresh(&mut self, props: &Props) {
-        if !props.open {
-            return;
-        }
-        let (n, m) = (self.n(props), self.m(props));
-        let is_own = self.is_own && self.own.is_some();
-        let tile = |at: KeyAt, rank: usize| {
-            let of_run = || props.run.tiles.get(at as usize).cloned();
-            if is_own { None } else { of_run() }.unwrap_or_else(|| KeyTile::of_rank(rank))
-        };
-        let keys = self.keys(props);
-        let (figures, change) = (figures(keys, n, &tile), change(keys, n, m, &tile));
-        self.apart = partitura_scene::keys::clients::apart(keys, n);
-        (self.figures, self.change) = (Rc::new(figures), Rc::new(change));
-    }
-
-    fn read_keys(&mut self, ctx: &Context<Self>, how: LayoutChoice) {
-        let Some((origin, _)) = &self.origin else { return };
-        (self.problem, self.progress, self.is_own) = (None, (0, 0, 0), true);
-        let on_fed = ctx.link().callback(Msg::FeedUpdate);
-        self.reading = Some(Feed::start(origin.clone(), how, on_fed));
-    }
-
-    fn fed(&mut self, fed: FeedUpdate) {
-        match fed {
-            FeedUpdate::Progress(done, whole, rows) => self.progress = (done, whole, rows),
-            FeedUpdate::Failed(problem) => {
-                (self.reading, self.own, self.guess) = (None, None, None);
-                self.problem = Some(problem);
-            }
-            FeedUpdate::Done(done) => {
-                let (import, layout, guess) = *done;
-                self.reading = None;
-                self.guess = guess.or(self.guess.take());
-                self.problem = use_own::problem(&import, &layout);
-                let placed = placed(&import.keys, &import.places, None);
-                self.own = Some(Own {
-                    told: use_own::told(&import),
-                    writers: use_own::writers(&import, placed.as_ref()),
-                    partitions: placed.map(|placed| placed.partitions),
-                    import,
-                    layout,
-                });
-            }
-        }
-    }
-}
-
-/// A file or a text. The page handles scenario files.
-fn dropped(event: &DragEvent) -> Option<Msg> {
-    let data = event.data_transfer()?;
-    let file = data.files().and_then(|files| files.get(0));
-    let msg = match file {
-        Some(file) if file.name().ends_with(".toml") => return None,
-        Some(file) => Msg::File(file),
-        None => Msg::Text(data.get_data("text/plain").ok()?),
+    let Some(load) = kept.clone() else {
+        return Html::default();
     };
-    event.prevent_default();
-    event.stop_propagation();
-    Some(msg)
+    let on_play = context.on_change(|page, intent| {
+        page.layout.view = ViewId::Brokers;
+        page.execute(intent);
+        page.play();
+    });
+    html! {
+        <Explorer
+            open={is_open}
+            typed={page.layout.key.clone().unwrap_or_else(|| (hottest(&load), KeyEncoding::Text))}
+            run={load}
+            on_key={context.on_change(|page, key| (page.layout.key, page.is_touched) = (Some(key), true))}
+            {on_play}
+            on_use={context.on_change(|page, settings: Vec<_>| play_load(page, &settings))}
+        />
+    }
 }
 
-impl Component for KeysView {
-    type Message = Msg;
-    type Properties = Props;
+/// Empty without keys.
+fn hottest(load: &RunLoad) -> String {
+    let top = load.keys.top(1);
+    top.first().map_or_else(String::new, |at| load.keys.key(*at).to_owned())
+}
 
-    fn create(ctx: &Context<Self>) -> Self {
-        let mut view_id = Self {
-            key: ctx.props().asked.0.clone(),
-            encoding: ctx.props().asked.1,
-            ..Self::default()
-        };
-        view_id.refresh(ctx.props());
-        view_id
+/// Plays the run from its start with the person's own keys; also the run beside it.
+fn play_load(page: &mut PageState, settings: &[(&'static str, String)]) {
+    let plans = page.playback.runs().iter().map(|(_, run)| with_load(run, settings));
+    let mut plans = match plans.collect::<Result<Vec<Plan>, String>>() {
+        Ok(plans) => plans.into_iter().map(Box::new),
+        Err(problem) => return page.say(problem),
+    };
+    let before = page.playback.run_number();
+    if let Some(left) = plans.next() {
+        page.execute(Intent::Play(left, "your keys".to_owned()));
     }
+    if let Some(right) = plans.next() {
+        page.execute(Intent::Compare(Some(right)));
+    }
+    if page.playback.run_number() != before {
+        page.layout.view = ViewId::Brokers;
+    }
+}
 
-    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
-        let props = ctx.props();
-        let asked = props.asked.2 != old.asked.2;
-        if asked {
-            self.key.clone_from(&props.asked.0);
-            self.encoding = props.asked.1;
-        }
-        let other = props.run != old.run || props.open != old.open;
-        if other {
-            self.refresh(props);
-        }
-        // The callbacks are new after each refresh of the page, but their effect is the same.
-        asked || other
+/// The plan with other settings, and without the actions that would change them again. Returns which value is refused.
+fn with_load(run: &Run, settings: &[(&'static str, String)]) -> Result<Plan, String> {
+    let mut plan = run.plan().clone();
+    for (name, value) in settings {
+        let setting = run.scoped(Setting::named(name)?);
+        plan.actions
+            .retain(|action| setting.value_of(&action.command, run.world().setup()).is_none());
+        let set = plan.set(setting, value);
+        set.map_err(|problem| format!("{name}: {problem}."))?;
     }
-
-    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let props = ctx.props();
-        match msg {
-            Msg::Key(key) => {
-                props.on_key.emit((key.clone(), self.encoding));
-                self.key = key;
-                return true;
-            }
-            Msg::WrittenAs(encoding) => {
-                props.on_key.emit((self.key.clone(), encoding));
-                self.encoding = encoding;
-                return true;
-            }
-            Msg::FindClient(text) => {
-                self.wanted_client = text;
-                return true;
-            }
-            Msg::Partitions(n) => {
-                self.partitions = Some(n.clamp(1, MOST_PARTITIONS)).filter(|n| *n != self.given(props));
-            }
-            Msg::AsInRun => self.partitions = Some(props.run.partitions).filter(|n| *n != self.given(props)),
-            Msg::To(m) => self.to = Some(m.clamp(1, 2 * MOST_PARTITIONS)),
-            Msg::Own(is_own) => self.is_own = is_own,
-            Msg::Text(text) if text.trim().is_empty() => {
-                ctx.link().send_message(Msg::Clear);
-                return false;
-            }
-            Msg::Text(text) => {
-                self.origin = Some((RowSource::Text(text.into()), "the pasted text".to_owned()));
-                self.guess = None;
-                self.read_keys(ctx, LayoutChoice::Guess);
-            }
-            Msg::File(file) => {
-                let name = file.name();
-                self.origin = Some((RowSource::File(file), name));
-                self.guess = None;
-                self.read_keys(ctx, LayoutChoice::Guess);
-            }
-            Msg::Read(how) => self.read_keys(ctx, how),
-            Msg::FeedUpdate(fed @ FeedUpdate::Progress(..)) => {
-                self.fed(fed);
-                return props.open;
-            }
-            Msg::FeedUpdate(fed) => self.fed(fed),
-            Msg::Problem(problem) => self.problem = Some(problem),
-            Msg::Stop => self.reading = None,
-            Msg::Clear => {
-                (self.reading, self.own, self.guess, self.origin, self.problem) = (None, None, None, None, None);
-            }
-            Msg::Use => {
-                if let Some(own) = &self.own {
-                    let partitions = self.partitions.or(own.partitions);
-                    props.on_use.emit(use_own::settings(&own.import, partitions));
-                }
-                return false;
-            }
-            Msg::Play => {
-                let to = self.m(props) as u16;
-                props.on_play.emit(Intent::Act(Command::AddPartitions(to)));
-                return false;
-            }
-        }
-        self.refresh(props);
-        props.open
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        if !ctx.props().open {
-            return Html::default();
-        }
-        let over = Callback::from(|event: DragEvent| event.prevent_default());
-        html! {
-            <div class="keys-view" data-testid="keys-view" ondragover={over} ondrop={ctx.link().batch_callback(|event: DragEvent| dropped(&event))}>
-                { self.one(ctx) }
-                { self.middle(ctx) }
-                { self.load(ctx) }
-            </div>
-        }
-    }
+    Ok(plan)
 }

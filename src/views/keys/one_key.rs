@@ -1,7 +1,7 @@
 //! The path of a key to its partition.
 
+use super::explorer::{Explorer, Msg};
 use super::own_keys::encoding_names;
-use super::{KeysView, Msg};
 use crate::components::icon::{Icon, sign};
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_keys::{KeyEncoding, about_schema_id, schema_id};
@@ -15,7 +15,7 @@ use yew::{Context, Event, Html, InputEvent, TargetCast, html};
 /// Most characters or bytes that are shown.
 const SHOWN: usize = 48;
 
-impl KeysView {
+impl Explorer {
     /// The bytes of the typed key, or why the text is no key of the chosen type.
     pub(super) fn bytes(&self) -> Result<Cow<'_, [u8]>, String> {
         self.encoding.bytes(&self.key)

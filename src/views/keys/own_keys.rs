@@ -1,8 +1,8 @@
 //! The person's own data: how they come in, how they are read, and what is wrong with them.
 
+use super::explorer::{Explorer, Msg, Own};
 use super::feed::{LayoutChoice, RowSource};
 use super::rows::megabytes;
-use super::{KeysView, Msg, Own};
 use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use partitura_keys::{Field, FieldGuess, Format, KeyEncoding, Layout, Pattern};
@@ -15,7 +15,7 @@ use yew::{Context, Html, InputEvent, TargetCast, html};
 /// A longer pasted text is not put into the field, which would be slow.
 const LONG: usize = 100_000;
 
-impl KeysView {
+impl Explorer {
     /// Above the figures.
     pub(super) fn own_part(&self, ctx: &Context<Self>) -> Html {
         html! {
@@ -210,7 +210,7 @@ impl KeysView {
     }
 }
 
-fn pasting(ctx: &Context<KeysView>, text: &str) -> Html {
+fn pasting(ctx: &Context<Explorer>, text: &str) -> Html {
     let typed = |event: InputEvent| Msg::Text(event.target_unchecked_into::<HtmlTextAreaElement>().value());
     let pasted = ctx.link().batch_callback(|event: Event| {
         let event = event.dyn_into::<ClipboardEvent>().ok()?;

@@ -1,6 +1,6 @@
 //! The partitions as rows: the load of each one, and the place of the key.
 
-use super::{KeysView, Msg};
+use super::explorer::{Explorer, Msg};
 use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use partitura_engine::setup::{Kind, Setting};
@@ -15,7 +15,7 @@ use yew::{Callback, Context, Html, InputEvent, TargetCast, classes, html};
 /// With more partitions, rows have no space for the names of their keys.
 const SPACIOUS: usize = 16;
 
-impl KeysView {
+impl Explorer {
     /// The middle part of the view: the partitions, and the effect of another number of them.
     pub(super) fn middle(&self, ctx: &Context<Self>) -> Html {
         let (props, n) = (ctx.props(), self.n(ctx.props()));
@@ -145,7 +145,7 @@ fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>,
     }
 }
 
-impl KeysView {
+impl Explorer {
     /// The right part of the view.
     pub(super) fn load(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
@@ -202,7 +202,7 @@ impl KeysView {
     }
 }
 
-fn top_key(ctx: &Context<KeysView>, key: &TopKey) -> Html {
+fn top_key(ctx: &Context<Explorer>, key: &TopKey) -> Html {
     let text = key.text.clone();
     let asked = ctx.link().callback(move |_| Msg::Key(text.clone()));
     let name = if key.text.is_empty() {
@@ -222,7 +222,7 @@ fn top_key(ctx: &Context<KeysView>, key: &TopKey) -> Html {
     }
 }
 
-fn of_run(ctx: &Context<KeysView>) -> Html {
+fn of_run(ctx: &Context<Explorer>) -> Html {
     let run = &ctx.props().run;
     html! {
         <div class="keys-source">
@@ -240,7 +240,7 @@ pub(super) fn megabytes(bytes: u64) -> String {
     format!("{}.{} MB", grouped(tenths / 10), tenths % 10)
 }
 
-impl KeysView {
+impl Explorer {
     pub(super) fn changing(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let (n, m, change) = (self.n(props), self.m(props), &self.change);

@@ -1,18 +1,54 @@
-//! Renders the view *Log*, about ten times per second.
+//! The view *Log*: the segments of each partition, what retention and compaction remove, and transactions.
 
-pub mod strip;
+mod strip;
 
+use super::ViewProps;
 use crate::components::button::button;
+use crate::context::{Pace, RunContext, use_run};
 use partitura_engine::base::NodeId;
 use partitura_run::format::counted;
 use partitura_run::intent::Intent;
+use partitura_run::view_id::ViewId;
 use partitura_scene::log::scene::{LogScene, OpenedCopy, Topic};
 use partitura_scene::log::strip::ColumnContent;
 use partitura_scene::log::writers::Writer;
 use strip::{copy, tag};
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, component, html};
+use yewdux::{Store, use_store_value};
 
-pub fn picture(scene: &LogScene, on: &Callback<Intent>, on_open: &Callback<Option<OpenedCopy>>) -> Html {
+#[derive(Default, Clone, PartialEq, Store)]
+struct LogState {
+    /// The copy whose files are shown.
+    opened: Option<OpenedCopy>,
+}
+
+/// Opens the view with the files of a copy.
+pub fn show_files(context: &RunContext, copy: OpenedCopy) {
+    open(context, Some(copy));
+}
+
+fn open(context: &RunContext, opened: Option<OpenedCopy>) {
+    context.dispatch().set(LogState { opened });
+    context.change(|page| page.open_view(ViewId::Log));
+}
+
+#[component]
+pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
+    let context = use_run(Pace::Picture(side));
+    let state = use_store_value::<LogState>();
+    let (page, shown) = (context.read(), context.shown(side));
+    let mut scene = LogScene::of(page.run(side).focus(), &shown.palette, &shown.pointed, state.opened);
+    if page.playback.is_asking() {
+        scene = scene.without_answers();
+    }
+    picture(
+        &scene,
+        &context.callback_of(side, RunContext::execute),
+        &context.callback_of(side, open),
+    )
+}
+
+fn picture(scene: &LogScene, on: &Callback<Intent>, on_open: &Callback<Option<OpenedCopy>>) -> Html {
     let topic = |topic: &Topic| {
         html! {
             <section class={if topic.is_shown { "q-band shown" } else { "q-band" }} role="group" aria-label={format!("Topic {}", topic.name)}>

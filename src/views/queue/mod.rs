@@ -1,21 +1,40 @@
-//! Renders the view *Queue or stream*, about ten times per second.
+//! The view *Queue*: the same records in a work queue, in the topic, and in share groups.
 
-pub mod band;
-pub mod figures;
-pub mod share;
-pub mod topic;
-pub mod work;
+mod band;
+mod figures;
+mod share;
+mod topic;
+mod work;
 
+use super::ViewProps;
+use crate::context::{Pace, use_run};
 use figures::figures;
+use partitura_run::On;
 use partitura_run::intent::Intent;
 use partitura_scene::queue::scene::QueueScene;
 use share::shares;
 use topic::topic;
 use work::work;
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, component, html};
+
+#[component]
+pub fn QueueView(&ViewProps { side }: &ViewProps) -> Html {
+    let context = use_run(Pace::Picture(side));
+    let (page, shown) = (context.read(), context.shown(side));
+    let run = page.run(side);
+    let on_intent = context.callback_of(side, move |context, intent| {
+        // Of two runs, a setting changes the one whose picture was clicked.
+        if matches!(intent, Intent::Set(..)) && context.read().playback.is_comparing() {
+            context.execute(Intent::On(On::from(side)));
+        }
+        context.execute(intent);
+    });
+    let scene = QueueScene::of(run, &shown.own_view(run), &shown.palette);
+    picture(&scene, shown.pointed.share_groups, &on_intent)
+}
 
 /// Renders the view. `points` is `true` if the current step of the lesson points at the share groups.
-pub fn picture(scene: &QueueScene, points: bool, on: &Callback<Intent>) -> Html {
+fn picture(scene: &QueueScene, points: bool, on: &Callback<Intent>) -> Html {
     html! {
         <section class="queues" role="group" aria-label="Queue or stream" data-testid="queues" tabindex="0">
             <h2 class="visually-hidden">{ "Queue or stream: the same records three times" }</h2>

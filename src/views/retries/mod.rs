@@ -1,25 +1,61 @@
-//! The view on the page. Its size is bounded, because records in flight have no elements.
+//! The view *Retries*: retry topics, dead letters and blocked partitions. Records in flight have no elements, so its
+//! size is bounded.
 
+use super::ViewProps;
 use crate::components::button::{Button, button, choice};
 use crate::components::icon::{Icon, sign};
 use crate::components::number::number;
-use crate::msg::Msg;
+use crate::context::{Pace, RunContext, use_run};
+use crate::panel::events::show_causes_by_id;
+use partitura_engine::base::EventId;
 use partitura_engine::sim::Command;
 use partitura_run::RecordName;
 use partitura_run::format::{counted, grouped, moment};
 use partitura_run::intent::Intent;
-use partitura_scene::menu::MenuAction;
 use partitura_scene::palette::RecordMark;
+use partitura_scene::panel::result::Trial;
 use partitura_scene::retries::cost::Cost;
 use partitura_scene::retries::flow::{Arrow, ColumnExit, ColumnKind, TopicColumn, Waiting};
 use partitura_scene::retries::followed::{Followed, RecordEvent, RecordPlace};
 use partitura_scene::retries::scene::RetriesScene;
 use partitura_scene::retries::standing::{LetterRow, SkippedRow, StandRow};
 use partitura_scene::retries::switches::{POLICIES, Switches};
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, component, html};
+
+enum Msg {
+    Intent(Intent),
+    /// Follows a record. The link names it.
+    Follow(Option<RecordName>),
+    WhyOf(EventId),
+    Compare(Trial),
+    OpenLesson(&'static str),
+}
+
+fn update(context: &RunContext, msg: Msg) {
+    match msg {
+        Msg::Intent(intent) => context.execute(intent),
+        Msg::Follow(record) => context.change(|page| (page.layout.record, page.is_touched) = (record, true)),
+        Msg::WhyOf(event) => show_causes_by_id(context, event),
+        Msg::Compare(trial) => context.compare(&trial),
+        Msg::OpenLesson(id) => context.open_lesson(id),
+    }
+}
+
+#[component]
+pub fn RetriesView(&ViewProps { side }: &ViewProps) -> Html {
+    let context = use_run(Pace::Picture(side));
+    let (page, shown) = (context.read(), context.shown(side));
+    let run = page.run(side);
+    let scene = RetriesScene::of(run, &shown.own_view(run), &shown.palette, page.layout.record.as_ref());
+    picture(
+        &scene,
+        !page.playback.is_comparing(),
+        &context.callback_of(side, update),
+    )
+}
 
 /// `is_one`: no other run is beside this one.
-pub fn picture(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
+fn picture(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
     html! {
         <section class="retries" role="group" aria-label="Retries and dead letters" data-testid="retries" tabindex="0">
             { head(&scene.switches, is_one, on) }
@@ -127,7 +163,7 @@ fn invitation(switches: &Switches, on: &Callback<Msg>) -> Html {
                     { "Lessons: " }
                     { for switches.lessons.iter().map(|(id, title)| {
                         let id = *id;
-                        button("link", "").on(on.reform(move |_| Msg::Does(MenuAction::Open(id)))).text(*title)
+                        button("link", "").on(on.reform(move |_| Msg::OpenLesson(id))).text(*title)
                     }) }
                 </p>
             }
@@ -297,7 +333,7 @@ fn costs(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
                     <span>{ "Compare with" }</span>
                     { for scene.trials.iter().map(|trial| {
                         let (id, wanted) = (format!("compare-{}", trial.title.replace(' ', "-")), trial.clone());
-                        button("quiet", id).on(on.reform(move |_| Msg::Compare(Some(wanted.clone())))).text(trial.title.clone())
+                        button("quiet", id).on(on.reform(move |_| Msg::Compare(wanted.clone()))).text(trial.title.clone())
                     }) }
                 </p>
             }

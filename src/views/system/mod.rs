@@ -1,21 +1,46 @@
-//! Renders the view *System*, about ten times per second.
+//! The view *System*: Kafka with all that stands around it.
 
+use super::ViewProps;
 use crate::components::button::button;
-use crate::msg::Msg;
+use crate::context::{Pace, RunContext, use_run};
+use crate::dialogs::sizing;
+use crate::panel::events::show_causes_by_id;
+use partitura_engine::base::EventId;
 use partitura_engine::sim::Command;
 use partitura_run::format::grouped;
 use partitura_run::intent::Intent;
-use partitura_scene::menu::MenuAction;
-use partitura_scene::menu::more::MoreEntry;
 use partitura_scene::system::card::Card;
 use partitura_scene::system::operations::Lamp;
 use partitura_scene::system::scene::{CardTrees, SystemScene};
-use yew::{Callback, Html, classes, html};
+use yew::{Callback, Html, classes, component, html};
 
-pub fn picture(scene: &SystemScene, on: &Callback<Msg>) -> Html {
+enum Msg {
+    Act(Command),
+    WhyOf(EventId),
+    /// Opens the calculator.
+    Sizing,
+}
+
+fn update(context: &RunContext, msg: Msg) {
+    match msg {
+        Msg::Act(command) => context.execute(Intent::Act(command)),
+        Msg::WhyOf(event) => show_causes_by_id(context, event),
+        Msg::Sizing => sizing::open(context),
+    }
+}
+
+#[component]
+pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
+    let context = use_run(Pace::Picture(side));
+    let (page, shown) = (context.read(), context.shown(side));
+    let scene = SystemScene::of(page.run(side).focus(), &shown.palette, shown.pointed.parts.clone());
+    picture(&scene, &context.callback_of(side, update))
+}
+
+fn picture(scene: &SystemScene, on: &Callback<Msg>) -> Html {
     let rolls = [("Rolling restart", false), ("Upgrade", true)];
     let rolls = rolls.map(|(label, is_upgrade)| (label, Command::Roll { is_upgrade }));
-    let sizing = button("quiet", "sizing").on(on.reform(|_| Msg::Does(MenuAction::MoreEntry(MoreEntry::Sizing))));
+    let sizing = button("quiet", "sizing").on(on.reform(|_| Msg::Sizing));
     html! {
         <section class="queues system" role="group" aria-label="System" data-testid="system" tabindex="0">
             <h2 class="visually-hidden">{ "The system as a whole. Each part feeds the parts in its list." }</h2>
@@ -115,7 +140,7 @@ fn card(card: &Card, scene: &SystemScene, on: &Callback<Msg>) -> Html {
 fn actions(of: &str, actions: &[(&'static str, Command)], on: &Callback<Msg>) -> Html {
     let one = |(label, command): &(&'static str, Command)| {
         let command = command.clone();
-        let act = on.reform(move |_| Msg::Intent(Intent::Act(command.clone())));
+        let act = on.reform(move |_| Msg::Act(command.clone()));
         button("quiet", "").label(format!("{label}: {of}")).on(act).text(*label)
     };
     html! { if !actions.is_empty() { <p class="s-actions">{ for actions.iter().map(one) }</p> } }

@@ -64,8 +64,10 @@ pub enum MenuAction {
     File,
     /// Opens a file that was opened before, by its name.
     Reopen(String),
-    /// Calls that function of the editor for lessons.
-    Editor(&'static str),
+    /// Opens the editor with a lesson of one's own.
+    WriteLesson,
+    /// Opens the editor with a copy of the open lesson.
+    EditCopy,
     /// Shows the partition of a key, in the view *Keys*.
     Where(String),
 }
@@ -358,9 +360,9 @@ pub fn lessons(open: Option<&str>) -> Menu {
     entries.push(entry(
         "Write a lesson",
         "Start one, or continue your draft.",
-        MenuAction::Editor("open"),
+        MenuAction::WriteLesson,
     ));
-    entries.push(entry("Edit a copy of this lesson", "", MenuAction::Editor("copy")));
+    entries.push(entry("Edit a copy of this lesson", "", MenuAction::EditCopy));
     let note = "A scenario of your own. You can also drop it on the page.";
     entries.push(entry("Open a file…", note, MenuAction::File));
     Menu {

@@ -1,7 +1,9 @@
 //! What the panel shows: the settings, the lag, and the result of a run.
 
 pub mod about;
+pub mod events;
 pub mod lag;
+pub mod read;
 pub mod result;
 pub mod scale;
 pub mod setting_forms;

@@ -3,3 +3,4 @@
 //! [`layout`] places curves and marks, and `src/timeline` draws them.
 
 pub mod layout;
+pub mod scene;

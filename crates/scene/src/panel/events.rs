@@ -1,0 +1,117 @@
+//! The rows of the panel *Events*, and the causes of one event.
+
+use super::about::concerns;
+use crate::brokers::Target;
+use partitura_engine::base::{EventId, NodeId};
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::{Event, Fact};
+use partitura_run::Run;
+use partitura_run::format::clock;
+use partitura_run::why::{ChainLink, Why, Words, chain, sentence, subject};
+use std::rc::Rc;
+
+/// An event as text.
+#[derive(Debug, Clone, PartialEq)]
+pub struct EventRow {
+    /// The event's id.
+    pub id: EventId,
+    /// The time of the event, to the microsecond.
+    pub moment: String,
+    /// The node, such as `broker 1`.
+    pub who: String,
+    /// The sentence about the event.
+    pub what: String,
+}
+
+/// The filter of the list.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Listed {
+    /// Only the important events.
+    #[default]
+    Milestones,
+    /// All events that the trace still holds.
+    Everything,
+}
+
+/// A chain of causes with the values of the settings in it.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Explanation {
+    /// The chain.
+    pub why: Why,
+    /// Names and values of the settings in the chain.
+    pub values: Vec<(&'static str, String)>,
+}
+
+/// The causes of an event, as far as the trace still has them.
+pub fn explain(run: &Run, event: &Event) -> Explanation {
+    let world = run.focus();
+    let words = words(world);
+    let why = Why::new(&chain(world.trace(), event), &words, |event| is_yours(event, run));
+    let causes = why.links.iter().filter_map(|link| match link {
+        ChainLink::Cause(cause) => Some(cause),
+        ChainLink::Fold { .. } => None,
+    });
+    let settings = causes
+        .flat_map(|cause| cause.settings)
+        .filter_map(|name| Setting::find(name));
+    let values = settings.map(|setting| (setting.name, run.value(setting))).collect();
+    Explanation { why, values }
+}
+
+/// The event with that id, unless the run has forgotten it.
+pub fn find(run: &Run, id: EventId) -> Option<Event> {
+    let kept = || run.account().milestones.newest_first().find(|event| event.id == id);
+    run.world().trace().get(id).or_else(kept).copied()
+}
+
+/// Most events in the list.
+const LISTED: usize = 40;
+/// Most events that are searched for those about one thing.
+const SEARCHED: usize = 20_000;
+
+/// The last events, the newest first. `about` narrows them to one thing in the picture.
+pub fn event_rows(run: &Run, listed: Listed, about: Option<Target>) -> Rc<[EventRow]> {
+    let focus = run.focus();
+    let topic = focus.topic_id();
+    let wanted = |event: &&Event| focus.concerns(event) && about.is_none_or(|target| concerns(event, target, topic));
+    let row = |event: &Event| row(event, run);
+    match listed {
+        Listed::Milestones => {
+            let newest = run.account().milestones.newest_first();
+            newest.filter(wanted).take(LISTED).map(row).collect()
+        }
+        Listed::Everything => {
+            let newest = run.world().trace().since(0).rev().take(SEARCHED);
+            newest.filter(wanted).take(LISTED).map(row).collect()
+        }
+    }
+}
+
+/// Whether the person did that, and not the scenario.
+fn is_yours(event: &Event, run: &Run) -> bool {
+    let acted = run.plan().actions.iter().any(|action| action.at_us == event.at);
+    acted && matches!((event.node, event.fact), (NodeId::User, Fact::Commanded(_)))
+}
+
+fn row(event: &Event, run: &Run) -> EventRow {
+    let (moment, micros) = clock(event.at);
+    EventRow {
+        id: event.id,
+        moment: format!("{moment}{micros}"),
+        who: subject(event, is_yours(event, run), &words(run.focus())),
+        what: sentence(&event.fact, &words(run.focus())),
+    }
+}
+
+pub(crate) fn said(event: &Event, run: &Run) -> String {
+    let row = row(event, run);
+    format!("{} {}", row.who, row.what)
+}
+
+fn words(world: Focus<'_>) -> Words<'_> {
+    Words {
+        names: world.world().names(),
+        topic: world.topic_id(),
+    }
+}

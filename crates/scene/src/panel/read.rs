@@ -1,0 +1,65 @@
+//! The rows of the panel *Read*.
+
+use crate::palette::Palette;
+use partitura_engine::base::KeyId;
+use partitura_run::Run;
+use partitura_run::account::reading::{ProcessedRecords, ReadRecord};
+use std::rc::Rc;
+
+/// A processed record as text.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ReadRow {
+    /// The id of the `RecordProcessed` event.
+    pub id: u64,
+    /// The letter of its subject.
+    pub letter: String,
+    /// The CSS class for the colour of its subject.
+    pub colour: &'static str,
+    /// The name of its subject.
+    pub subject: String,
+    /// The text of the record.
+    pub text: String,
+    /// Whether the text was written by the user or the scenario. Generated records contain only their number.
+    pub written: bool,
+    /// Partition and consumer, such as `P2 · c1`.
+    pub source: String,
+    /// The sequence number of the later record that was processed earlier, if this one is late.
+    pub after: Option<u32>,
+    /// The record's sequence number within its subject.
+    pub sequence: u32,
+}
+
+/// The last processed records, in the order of reading. `about` narrows them to one subject.
+pub fn read_rows(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[ReadRow]> {
+    let (world, texts) = (run.focus(), run.world().dictionary());
+    let row = |read: &ReadRecord| {
+        let record = world.record_at(read.partition, read.offset);
+        let value = record
+            .and_then(|record| record.value)
+            .map(|value| texts.value_text(value).to_string());
+        ReadRow {
+            id: read.event,
+            letter: palette.label(read.subject).to_owned(),
+            colour: palette.colour(read.subject).class(),
+            subject: texts.key_text(read.subject).to_string(),
+            written: value.is_some(),
+            text: value.unwrap_or_else(|| format!("update {}", read.sequence)),
+            source: format!("P{} · {}", read.partition, read.consumer),
+            after: read.after,
+            sequence: read.sequence,
+        }
+    };
+    run.account().reading.in_order(about).map(row).collect()
+}
+
+/// Subjects to which the rows can be narrowed: the first keys of the workload, and the chosen one even if the
+/// workload has other keys now.
+pub fn subjects(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[(KeyId, String)]> {
+    let keys = run.focus().keys();
+    let known = keys.iter().filter(|key| key.index() < ProcessedRecords::SUBJECTS);
+    let gone = about.iter().filter(|key| !keys.contains(key));
+    known
+        .chain(gone)
+        .map(|key| (*key, format!("{}  {}", palette.label(*key), palette.text(*key))))
+        .collect()
+}

@@ -1,0 +1,108 @@
+//! One run at one moment, as all views and panels start from it.
+
+use crate::brokers::aside::{Aside, spoken_of};
+use crate::brokers::captions::captions;
+use crate::brokers::consumers::show_group;
+use crate::brokers::{Captions, Tagged, Target};
+use crate::lesson::points::{Pointed, before_the_answer, pointed};
+use crate::palette::Palette;
+use partitura_engine::base::KeyId;
+use partitura_engine::observe::View;
+use partitura_lesson::Scenario;
+use partitura_run::playback::Playback;
+use partitura_run::{Run, Side};
+use std::borrow::Cow;
+use std::rc::Rc;
+
+/// One run at one moment. A part that has not changed keeps its pointer, so that it is not drawn again.
+#[derive(Clone, Default)]
+pub struct ShownRun {
+    /// The brokers, with the topic and the group that are shown.
+    pub view: Rc<View>,
+    /// The letter and the colour of each key.
+    pub palette: Rc<Palette>,
+    /// Texts and figures that `view` does not hold.
+    pub captions: Rc<Captions>,
+    /// What the open step points at.
+    pub pointed: Rc<Pointed>,
+    /// The names of the [`Aside`]s that the open step speaks of, with spaces between them.
+    pub spoken_of: Option<Rc<str>>,
+    /// What the palette was made for: the run, the number of its texts, and the keys.
+    made_for: (u64, usize, Vec<KeyId>),
+    /// The step that `spoken_of` was made for.
+    step: Option<(Rc<Scenario>, usize)>,
+}
+
+impl ShownRun {
+    /// That side now, with the parts of `before` that still hold. Without `may_point`, the open step points at nothing.
+    pub fn from_playback(playback: &Playback, side: Side, may_point: bool, before: &Self) -> Self {
+        let world = playback.runs().or_left(side).focus();
+        let mut view = world.view();
+        let selection = playback.run().selection();
+        show_group(&mut view, selection.group.as_deref().unwrap_or_default());
+        let step = playback.step().filter(|_| may_point && !playback.is_off_the_story());
+        // What a step points at is in its own topic.
+        let step = step.filter(|step| world.focus(&step.selection).topic().name == world.topic().name);
+        let targets = step.map_or(&[][..], |step| &step.highlight);
+        let targets = &*if playback.is_asking() {
+            before_the_answer(targets).into()
+        } else {
+            Cow::from(targets)
+        };
+        let partition_of = |subject, sequence| world.partition_of_record(subject, sequence);
+        let pointed = pointed(targets, &view, world.dictionary(), partition_of);
+        let about = pointed.labels.iter().find_map(|(tagged, _)| match tagged {
+            Tagged::Record { subject, .. } | Tagged::Thing(Target::Key(subject)) => Some(*subject),
+            Tagged::Thing(_) => None,
+        });
+        let open = playback
+            .step()
+            .map(|_| (playback.run().scenario().clone(), playback.step_number()));
+        let is_same = match (&open, &before.step) {
+            (Some((scenario, step)), Some((old, old_step))) => Rc::ptr_eq(scenario, old) && step == old_step,
+            _ => false,
+        };
+        let spoken_of = if is_same {
+            before.spoken_of.clone()
+        } else {
+            playback.step().map(|step| spoken_of(step).into())
+        };
+        let speaks_of_keys = spoken_of.iter().any(|names| names.contains(Aside::Hash.name()));
+        let captions = Captions {
+            no_computation: playback.is_lesson() && !speaks_of_keys,
+            ..captions(world, &view, about)
+        };
+        let made_for = (
+            playback.run_number(),
+            world.dictionary().key_count(),
+            world.known_keys().to_vec(),
+        );
+        let palette = if made_for == before.made_for {
+            before.palette.clone()
+        } else {
+            Rc::new(Palette::new(world.dictionary(), world.known_keys()))
+        };
+        Self {
+            palette,
+            made_for,
+            captions: kept_or_new(&before.captions, captions),
+            pointed: kept_or_new(&before.pointed, pointed),
+            view: Rc::new(view),
+            spoken_of,
+            step: open,
+        }
+    }
+
+    /// `view` with the group of the run. The picture of the brokers may show the group of a retry topic instead.
+    pub fn own_view(&self, run: &Run) -> Rc<View> {
+        if self.view.group.id == run.focus().group().name() {
+            self.view.clone()
+        } else {
+            Rc::new(run.focus().view())
+        }
+    }
+}
+
+fn kept_or_new<T: PartialEq>(before: &Rc<T>, now: T) -> Rc<T> {
+    if **before == now { before.clone() } else { Rc::new(now) }
+}

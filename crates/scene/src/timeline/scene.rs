@@ -1,0 +1,86 @@
+//! What the timeline shows at one moment.
+
+use super::layout::{self, Curves};
+use crate::panel::events::said;
+use crate::retries;
+use partitura_engine::base::Micros;
+use partitura_engine::trace::MarkKind;
+use partitura_run::history::Mark;
+use partitura_run::playback::{BranchLane, Playback, UndoDirection};
+use partitura_run::{RecordName, Side};
+use std::rc::Rc;
+
+/// What the timeline shows of the run.
+#[derive(Clone, PartialEq, Default)]
+pub struct TimelineScene {
+    /// The seed of the run.
+    pub seed: u64,
+    /// Number of events.
+    pub events: u64,
+    /// Of all events so far.
+    pub digest: u64,
+    /// Records per second, lately.
+    pub per_second: u64,
+    /// Of the shown group.
+    pub lag: u64,
+    /// In words.
+    pub last_event: String,
+    /// Where the playhead is.
+    pub now_us: Micros,
+    /// Length of the axis.
+    pub span_us: Micros,
+    /// Throughput and lag of the left run.
+    pub curves: Rc<Curves>,
+    /// The curves of the right run, to the same scale, while two are compared.
+    pub beside: Option<Rc<Curves>>,
+    /// What happened, and the actions of the person that are still to come.
+    pub marks: Rc<[Mark]>,
+    /// The futures that the person has left.
+    pub lanes: Rc<[BranchLane]>,
+    /// The changes that would be undone and redone next.
+    pub changes: [Option<String>; 2],
+}
+
+impl TimelineScene {
+    /// What the timeline shows, with the journey of a record.
+    pub fn from_playback(playback: &Playback, followed: Option<&RecordName>) -> Self {
+        let run = playback.run();
+        let (world, now, span_us) = (run.focus(), run.now(), playback.span());
+        let history = playback.history(Side::Left).unwrap_or(&run.account().history);
+        let furthest = playback.furthest();
+        let last_event = world.trace().get(world.trace().count());
+        let to_come = run.plan().actions.iter().filter(|action| action.at_us > furthest);
+        let to_come = to_come.map(|action| Mark {
+            at_us: action.at_us,
+            kind: MarkKind::You,
+            label: run.words_for(&action.command),
+            event: None,
+        });
+        let mut marks: Vec<Mark> = history.marks().iter().cloned().chain(to_come).collect();
+        if let Some(name) = followed {
+            marks.extend(retries::followed::marks(run, name));
+            marks.sort_by_key(|mark| mark.at_us);
+        }
+        let mut curves = layout::curves(history, furthest, span_us);
+        let beside = playback.history(Side::Right).map(|right| {
+            let mut beside = layout::curves(right, furthest, span_us);
+            layout::to_one_scale(&mut curves, &mut beside);
+            Rc::new(beside)
+        });
+        Self {
+            seed: run.plan().seed,
+            events: world.trace().count(),
+            digest: world.trace().digest(),
+            per_second: run.account().history.recent_per_second(now),
+            lag: run.account().lag(),
+            last_event: last_event.map(|event| said(event, run)).unwrap_or_default(),
+            now_us: now,
+            span_us,
+            curves: Rc::new(curves),
+            beside,
+            marks: marks.into(),
+            lanes: playback.lanes().into(),
+            changes: [UndoDirection::Undo, UndoDirection::Redo].map(|way| playback.next_change(way).map(str::to_owned)),
+        }
+    }
+}

@@ -1,0 +1,39 @@
+//! Keeps the address bar and the run in step.
+
+use crate::context::{Pace, use_run};
+use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
+use yew::prelude::*;
+
+/// How often the address bar follows a run that is played.
+const WRITTEN_EVERY_MS: u32 = 1_500;
+
+/// Draws nothing. The address bar follows each action at once, and a run that is played or dragged now and then:
+/// browsers refuse many changes in a short time. It stays as it is until the person does something.
+#[component]
+pub(super) fn AddressBar() -> Html {
+    let context = use_run(Pace::Controls);
+    use_effect_with(context.clone(), |context| {
+        let context = context.clone();
+        let listener = EventListener::new(&gloo::utils::window(), "hashchange", move |_| context.open_address());
+        move || drop(listener)
+    });
+    let timer = use_mut_ref(|| None);
+    use_effect(move || {
+        let page = context.read();
+        if !page.is_touched || page.layout.is_at_start {
+            timer.take();
+        } else if !page.playback.is_playing() && !page.is_dragged {
+            timer.take();
+            context.write_address();
+        } else if timer.borrow().is_none() {
+            let (context, ended) = (context.clone(), timer.clone());
+            let write = move || {
+                ended.take();
+                context.write_address();
+            };
+            timer.replace(Some(Timeout::new(WRITTEN_EVERY_MS, write)));
+        }
+    });
+    Html::default()
+}

@@ -1,0 +1,20 @@
+//! The hidden field behind *Open a file*.
+
+use crate::context::{Pace, files, use_run};
+use yew::prelude::*;
+
+#[component]
+pub(super) fn FileField() -> Html {
+    let onchange = use_run(Pace::Still).callback(|context, event: Event| files::read(context, files::chosen(&event)));
+    html! {
+        <input
+            id={files::FIELD}
+            type="file"
+            accept=".toml"
+            hidden=true
+            aria-label="A scenario file"
+            data-testid="file"
+            {onchange}
+        />
+    }
+}

@@ -1,0 +1,90 @@
+//! The root of the page: it provides the run, starts the frame loop, and puts the parts in their places.
+
+mod address_bar;
+mod file_field;
+mod frames;
+mod header;
+mod menus;
+mod more;
+mod notices;
+mod page;
+mod paper;
+mod shortcuts;
+
+use crate::browser::announce;
+use crate::components::theme::{SystemWatch, Theme};
+use crate::console::Console;
+use crate::context::{Pace, RunProvider, address, use_run};
+use crate::dialogs::legend::Legend;
+use crate::lesson::editor::use_editor;
+use crate::lesson::progress::use_progress;
+use crate::slides::SlideWindow;
+use crate::start::StartPage;
+use address_bar::AddressBar;
+use file_field::FileField;
+use frames::Frames;
+use menus::Menus;
+use notices::{Banner, Toast};
+use page::Page;
+use paper::Paper;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+use yewdux::YewduxRoot;
+
+/// Replaces the loading page by the app.
+pub fn mount() {
+    Theme::stored().apply();
+    spawn_local(async {
+        // The start page works meanwhile, so the address may need another lesson when the first one has arrived.
+        while !address::has_lesson(address::scenario()) {
+            if !address::load_lesson(address::scenario()).await {
+                // There is nothing to show yet, so `static/boot.js` reports it.
+                announce("lesson-missing");
+                return;
+            }
+        }
+        match gloo::utils::document().get_element_by_id("app") {
+            Some(root) => yew::Renderer::<Root>::with_root(root).render(),
+            None => yew::Renderer::<Root>::new().render(),
+        };
+    });
+}
+
+#[component]
+fn Root() -> Html {
+    html! { <YewduxRoot><RunProvider><App /></RunProvider></YewduxRoot> }
+}
+
+#[component]
+fn App() -> Html {
+    let context = use_run(Pace::Still);
+    use_effect_with(context.clone(), |context| {
+        let on_system_theme = context.callback(|context, ()| {
+            context.dispatch::<Theme>().get().apply();
+            context.redraw();
+        });
+        let watch = SystemWatch::new(move || on_system_theme.emit(()));
+        let kept = (Frames::start(context), shortcuts::listen(context), watch);
+        move || drop(kept)
+    });
+    use_progress();
+    use_editor();
+    let layout = &context.read().layout;
+    // `static/boot.js` tells the styles the same until the app is loaded.
+    use_effect_with(layout.is_at_start, |is_at_start| {
+        let place = if *is_at_start { "start" } else { "run" };
+        let _ = gloo::utils::document_element().set_attribute("data-place", place);
+    });
+    html! {
+        <>
+            if layout.is_at_start { <StartPage /> } else { <Page /><Paper /><Menus /> }
+            <FileField />
+            <Banner />
+            <Toast />
+            <Legend />
+            <Console />
+            <AddressBar />
+            if layout.is_presenting { <SlideWindow /> }
+        </>
+    }
+}

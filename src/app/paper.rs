@@ -1,0 +1,44 @@
+//! The parts that only paper has.
+
+use crate::compare::ComparisonTable;
+use crate::components::theme::Theme;
+use crate::context::{Pace, use_run};
+use crate::lesson::{LessonText, Task};
+use gloo::events::EventListener;
+use partitura_run::format::moment;
+use yew::prelude::*;
+use yewdux::use_dispatch;
+
+/// Title, step and figures while the browser prints. `static/css/print.css` puts them around the picture.
+#[component]
+pub(super) fn Paper() -> Html {
+    let is_printing = use_state_eq(|| false);
+    let context = use_run(if *is_printing { Pace::Controls } else { Pace::Still });
+    let (theme, setter) = (use_dispatch::<Theme>(), is_printing.setter());
+    use_effect_with((), move |()| {
+        let listeners = [("beforeprint", true), ("afterprint", false)].map(|(event, is_printing)| {
+            let (theme, setter) = (theme.clone(), setter.clone());
+            EventListener::new(&gloo::utils::window(), event, move |_| {
+                // Paper is white, whatever the theme is.
+                if is_printing { Theme::Light } else { *theme.get() }.apply();
+                setter.set(is_printing);
+            })
+        });
+        move || drop(listeners)
+    });
+    let page = context.read();
+    if !*is_printing || !page.layout.view.is_of_the_run() {
+        return Html::default();
+    }
+    let (run, scenario) = (page.playback.run(), page.playback.run().scenario());
+    html! {
+        <div class={if page.playback.is_comparing() { "paper" } else { "paper of-one" }}>
+            <h1>
+                { scenario.question.as_ref().unwrap_or(&scenario.title) }
+                <small>{ "Partitura · " }{ moment(run.now()) }</small>
+            </h1>
+            <div class="paper-step"><Task /><LessonText /></div>
+            <ComparisonTable />
+        </div>
+    }
+}

@@ -1,0 +1,174 @@
+//! Keyboard shortcuts of the page. They do not apply where the focused element uses the key itself.
+
+use crate::context::{PageState, RunContext};
+use crate::dialogs::legend;
+use crate::slides;
+use gloo::events::{EventListener, EventListenerOptions};
+use partitura_lesson::Answers;
+use partitura_run::guess::Given;
+use partitura_run::intent::Intent;
+use partitura_run::playback::UndoDirection;
+use partitura_run::speed;
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event, HtmlButtonElement, KeyboardEvent, SvgElement};
+
+/// A key with a shortcut.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Key {
+    TogglePlay,
+    Step,
+    StepBack,
+    /// Five seconds forward, or back.
+    Skip(bool),
+    Revert(UndoDirection),
+    Next,
+    Back,
+    Faster,
+    Slower,
+    /// The answer with that number, from 1.
+    Choice(usize),
+    Help,
+    Present,
+    /// Moves the keyboard focus into the picture.
+    Picture,
+}
+
+/// The shortcuts work until this is dropped.
+pub(super) struct Keyboard {
+    _keys: EventListener,
+    _pointer: EventListener,
+}
+
+pub(super) fn listen(context: &RunContext) -> Keyboard {
+    let context = context.clone();
+    // Whether the focused element was clicked. After a click on a button, Space pauses the run; after Tab, it presses
+    // the button.
+    let is_clicked = Rc::new(Cell::new(false));
+    let clicked = is_clicked.clone();
+    let options = EventListenerOptions::enable_prevent_default();
+    let window = gloo::utils::window();
+    Keyboard {
+        _pointer: EventListener::new(&window, "pointerdown", move |_| clicked.set(true)),
+        _keys: EventListener::new_with_options(&window, "keydown", options, move |event: &Event| {
+            let Some(event) = event.dyn_ref::<KeyboardEvent>() else {
+                return;
+            };
+            if event.key() == "Tab" {
+                is_clicked.set(false);
+            }
+            if let Some(key) = key_of(event, is_clicked.get()) {
+                event.prevent_default();
+                if key == Key::TogglePlay {
+                    leave_button();
+                }
+                press(&context, key);
+            }
+        }),
+    }
+}
+
+fn press(context: &RunContext, key: Key) {
+    let page = context.read();
+    let (speed, has_slide) = (
+        page.playback.speed(),
+        page.layout.is_presenting && !page.layout.is_at_start,
+    );
+    let is_choice = matches!(key, Key::Choice(number) if number <= choices(&page));
+    drop(page);
+    context.execute(match key {
+        Key::TogglePlay => Intent::TogglePlay,
+        Key::Step => Intent::StepEvent,
+        Key::StepBack => Intent::StepBack,
+        Key::Skip(forward) => Intent::Skip { forward },
+        Key::Revert(direction) => Intent::Revert(direction),
+        Key::Next | Key::Back if has_slide => return slides::turn(context, key == Key::Next),
+        Key::Next => Intent::NextStep,
+        Key::Back => Intent::PreviousStep,
+        Key::Faster => Intent::Speed(speed::faster(speed)),
+        Key::Slower => Intent::Speed(speed::slower(speed)),
+        Key::Choice(number) if is_choice => Intent::Answer(Given::Choice(number - 1)),
+        Key::Choice(_) => return,
+        Key::Present => return slides::toggle(context),
+        Key::Picture => return focus_picture(),
+        Key::Help => return legend::open(context),
+    });
+}
+
+/// The number of answers of the open question.
+fn choices(page: &PageState) -> usize {
+    let step = page.playback.step().filter(|_| page.playback.is_asking());
+    match step.and_then(|step| step.ask.as_ref()).map(|ask| &ask.answers) {
+        Some(Answers::Choices(choices)) => choices.len(),
+        _ => 0,
+    }
+}
+
+fn focus_picture() {
+    if let Ok(Some(element)) = gloo::utils::document().query_selector(r#".stage-frame [tabindex="0"]"#) {
+        // HTML and SVG elements have the same method.
+        let _ = element.unchecked_into::<SvgElement>().focus();
+    }
+}
+
+/// A focused button is pressed when Space is released, whatever was prevented before.
+fn leave_button() {
+    let focused = gloo::utils::document().active_element();
+    if let Some(button) = focused.and_then(|element| element.dyn_into::<HtmlButtonElement>().ok()) {
+        let _ = button.blur();
+    }
+}
+
+fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
+    if event.alt_key() || event.default_prevented() {
+        return None;
+    }
+    let is_command = event.ctrl_key() || event.meta_key();
+    let key = match event.key().as_str() {
+        "z" | "Z" if is_command && !event.shift_key() => Key::Revert(UndoDirection::Undo),
+        "z" | "Z" if is_command => Key::Revert(UndoDirection::Redo),
+        "y" if event.ctrl_key() => Key::Revert(UndoDirection::Redo),
+        _ if is_command => return None,
+        " " => Key::TogglePlay,
+        "." => Key::Step,
+        "," => Key::StepBack,
+        arrow @ ("ArrowRight" | "ArrowLeft") if event.shift_key() => Key::Skip(arrow == "ArrowRight"),
+        // Remote controls for presentations send Page Down and Page Up.
+        "ArrowRight" | "PageDown" => Key::Next,
+        "ArrowLeft" | "PageUp" => Key::Back,
+        "ArrowUp" => Key::Faster,
+        "ArrowDown" => Key::Slower,
+        "?" => Key::Help,
+        "p" | "P" => Key::Present,
+        "g" | "G" => Key::Picture,
+        digit @ ("1" | "2" | "3" | "4" | "5") => Key::Choice(digit.parse().unwrap_or(0)),
+        _ => return None,
+    };
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let within = |selector: &str| {
+        target
+            .as_ref()
+            .is_some_and(|t| t.closest(selector).ok().flatten().is_some())
+    };
+    let taken = match key {
+        // A remote control works while the field for a guess has the focus.
+        Key::Next | Key::Back if event.key().starts_with("Page") && within(".slide") => false,
+        // The slider of the timeline keeps its keys only for a person who has come to it by keyboard.
+        _ if within(".scrubber") => !is_clicked && matches!(key, Key::Next | Key::Back | Key::Faster | Key::Slower),
+        // Only a text has an undo of its own.
+        Key::Revert(_) if within("select, [type=range], [type=checkbox]") && !within("dialog") => false,
+        _ if within("input, textarea, select, dialog, [contenteditable]") => true,
+        Key::TogglePlay => !is_clicked && within("button, summary, [role=button], a"),
+        // These keys scroll there.
+        Key::Faster | Key::Slower => within(".panel-body, .lesson-body"),
+        _ => false,
+    };
+    // A key that is held down repeats steps, but not play and pause.
+    let repeated = event.repeat()
+        && !matches!(
+            key,
+            Key::Step | Key::StepBack | Key::Skip(_) | Key::Faster | Key::Slower
+        );
+    (!taken && !repeated).then_some(key)
+}

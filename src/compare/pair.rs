@@ -1,0 +1,59 @@
+//! The pictures of two runs, each with its title.
+
+use super::ComparisonTable;
+use crate::components::button::{button, choice};
+use crate::context::{Pace, Pane, use_run};
+use crate::views::{Picture, ViewProps};
+use partitura_run::Side;
+use partitura_run::intent::Intent;
+use yew::prelude::*;
+
+#[component]
+pub fn Pair() -> Html {
+    let context = use_run(Pace::Still);
+    let shown = context.read().layout.pane;
+    let panes = Pane::ALL.map(|pane| {
+        let show = context.on_change(move |page, _| page.layout.pane = pane);
+        (pane.row(), pane == shown, show)
+    });
+    html! {
+        <div class="pair" data-pane={shown.row()} data-testid="pair">
+            <div class="panes">{ choice("View", "pane", &panes) }</div>
+            <OneSide side={Side::Left} />
+            <OneSide side={Side::Right} />
+            <details class="fold-figures" open=true><summary data-testid="fold-figures">{ "Figures" }</summary></details>
+            <ComparisonTable />
+        </div>
+    }
+}
+
+#[component]
+fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
+    let context = use_run(Pace::Picture(Side::Right));
+    let page = context.read();
+    let title = context
+        .contrast()
+        .map(|contrast| contrast.titles.or_left(side).clone())
+        .unwrap_or_default();
+    let keep = format!("Stop comparing, and keep the {} run", side.word());
+    let keep = button("ghost", format!("keep-{}", side.word()))
+        .title(keep.clone())
+        .label(keep)
+        .on(context.on_intent().reform(move |_| Intent::Keep(side)));
+    html! {
+        <section
+            class="side"
+            data-side={side.word()}
+            data-testid={format!("side-{}", side.word())}
+            data-digest={format!("{:016x}", page.run(side).world().trace().digest())}
+            aria-label={format!("{}: {title}", side.name())}
+        >
+            <header class="side-title">
+                <span class="eyebrow">{ side.name() }</span>
+                <h2 class="mono" title={title.clone()} data-testid={format!("title-{}", side.word())}>{ title }</h2>
+                { keep.text("Keep") }
+            </header>
+            <Picture {side} />
+        </section>
+    }
+}

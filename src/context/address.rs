@@ -1,0 +1,178 @@
+//! The address bar: its fragment holds the run.
+
+use super::Problems;
+use crate::browser::file_text;
+use partitura_engine::sim::Selection;
+use partitura_lesson::{BUILT_IN, Scenario, Speed};
+use partitura_run::intent::Intent;
+use partitura_run::link::{Link, LinkProblem};
+use partitura_run::playback::Playback;
+use partitura_run::view_id::PagePlace;
+use partitura_run::{Plan, Run};
+use std::rc::Rc;
+use wasm_bindgen::JsValue;
+
+#[derive(Default)]
+pub(super) struct Opened {
+    /// `None` if no run could be opened, and the one before stays.
+    pub(super) playback: Option<Playback>,
+    pub(super) problems: Option<Problems>,
+    pub(super) place: PagePlace,
+}
+
+/// Whether the address names no run, so that the start page or the practice is shown.
+pub(super) fn is_start() -> bool {
+    fragment().len() <= 1 || super::proof::is_practice_open()
+}
+
+/// The scenario that the address needs. Its file has to be loaded ([`load_lesson`]) before anything else here
+/// is called.
+pub fn scenario() -> &'static str {
+    /// Played on the start page: a leader dies, and another one takes over.
+    const LIVE: &str = "broker-dies";
+    if is_start() {
+        LIVE
+    } else {
+        Link::scenario_of(&fragment())
+    }
+}
+
+/// The run on the start page.
+pub(super) fn live() -> Playback {
+    let mut playback = plain().without_scouts();
+    playback.set_lesson(true);
+    playback
+}
+
+/// The scenario of the address, unchanged.
+fn plain() -> Playback {
+    let scenario = Scenario::built_in(scenario()).map(Rc::new);
+    let plan = Plan::of(scenario.expect("invariant scenario-is-valid: the scenario of the address is there"));
+    Playback::new(Run::open(plan).expect("invariant scenario-is-valid: a built-in scenario can be played"))
+}
+
+/// Opens the link in the address bar. If it cannot be played, the open run stays; `is_first` means that there is none,
+/// and the plain scenario is shown.
+pub(super) fn open(is_first: bool) -> Opened {
+    let otherwise = if is_first {
+        "the lesson is shown as it comes."
+    } else {
+        "the run that was open stays."
+    };
+    let fragment = fragment();
+    let (link, problems) = Link::parse(&fragment);
+    let names_a_run = fragment.split([';', '#']).any(|part| part.starts_with("scenario="));
+    let says_nothing = || link.scenario == BUILT_IN[0].0 && link == Link::parse("").0;
+    let failed = |problems: Problems| Opened {
+        playback: is_first.then(plain),
+        problems: Some(problems),
+        place: PagePlace::default(),
+    };
+    if !problems.is_empty() && !names_a_run && says_nothing() {
+        return failed(told(&problems, &format!("It cannot be read: {otherwise}")));
+    }
+    match playback_of(&link, link.lesson()) {
+        Ok(playback) => Opened {
+            playback: Some(playback),
+            problems: (!problems.is_empty()).then(|| told(&problems, "The rest is open.")),
+            place: PagePlace {
+                view_id: link.view_id,
+                key: link.view_key,
+                encoding: link.view_as,
+                before_interview: link.before_interview,
+                is_moment: link.at_us.is_some() && link.step.is_none(),
+                origin: link.origin,
+            },
+        },
+        Err(problem) => failed(Problems {
+            lines: vec![problem],
+            ..told(&problems, &format!("It cannot be played: {otherwise}"))
+        }),
+    }
+}
+
+/// The run of a link, with the one beside it.
+fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> {
+    let mut playback = Playback::at(Run::open(link.plan(scenario.clone()))?, link.step, link.at_us);
+    if link.origin.is_some() && playback.step().is_none() {
+        // No step chooses a speed, and the events of a task are seconds away.
+        playback.execute(Intent::Speed(Speed::Permille(1_000)));
+    }
+    if link.selection != Selection::default() {
+        playback.show(&link.selection);
+    }
+    match link.right_plan(scenario) {
+        Some(right) => playback.with_right(right),
+        None => Ok(playback),
+    }
+}
+
+fn told(problems: &[LinkProblem], outcome: &str) -> Problems {
+    Problems {
+        title: "This link is damaged, or made by another version.".to_owned(),
+        outcome: outcome.to_owned(),
+        lines: problems.iter().map(ToString::to_string).collect(),
+    }
+}
+
+/// Writes a link into the address bar. A run that fits in no link removes the old one, which would open another run.
+/// Sharing such a run says why it has no link.
+pub(super) fn write(link: &Link) {
+    let wanted = link.to_fragment().map(|fragment| format!("#{fragment}"));
+    if wanted.as_ref().is_ok_and(|wanted| *wanted == fragment()) {
+        return;
+    }
+    let address = wanted.unwrap_or_else(|_| gloo::utils::window().location().pathname().unwrap_or_default());
+    let _ = gloo::utils::history().replace_state_with_url(&JsValue::NULL, "", Some(&address));
+}
+
+/// Whether the address has `?embed`.
+pub(super) fn is_embedded() -> bool {
+    let query = gloo::utils::window().location().search().unwrap_or_default();
+    query
+        .split(['?', '&'])
+        .any(|part| part.split('=').next() == Some("embed"))
+}
+
+/// Adds a history entry, so that the browser can go back to the link of this moment.
+pub fn keep() {
+    push(gloo::utils::window().location().href());
+}
+
+/// Adds a history entry without a link.
+pub(super) fn clear() {
+    push(gloo::utils::window().location().pathname());
+}
+
+fn push(address: Result<String, JsValue>) {
+    if let (Ok(history), Ok(address)) = (gloo::utils::window().history(), address) {
+        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&address));
+    }
+}
+
+/// Opens a lesson by its address, so that the browser can go back. Returns `false` if the address has it already.
+pub(super) fn go_to(scenario: &str, before_interview: bool) -> bool {
+    let path = if before_interview { ";path=interview" } else { "" };
+    let wanted = format!("#v1;scenario={scenario}{path}");
+    let there = fragment() == wanted;
+    !there && gloo::utils::window().location().set_hash(&wanted).is_ok()
+}
+
+/// With its `#`, or empty.
+pub fn fragment() -> String {
+    gloo::utils::window().location().hash().unwrap_or_default()
+}
+
+/// Whether the lesson with that id can be played without loading a file.
+pub fn has_lesson(id: &str) -> bool {
+    Scenario::built_in(id).is_some()
+}
+
+/// Loads the file of that lesson if necessary. Returns whether the lesson can be played.
+pub async fn load_lesson(id: &str) -> bool {
+    if has_lesson(id) {
+        return true;
+    }
+    let file = file_text(&format!("scenarios/{id}.toml")).await;
+    file.is_some_and(|file| Scenario::take_in(id, &file))
+}

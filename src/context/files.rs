@@ -1,0 +1,75 @@
+//! Scenarios from files: chosen in a dialog, or dropped on the page.
+
+use super::{Problems, RunContext};
+use partitura_lesson::{ScenarioError, ScenarioErrors};
+use partitura_run::link::Origin;
+use partitura_run::{Plan, Run};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{File, FileList, HtmlInputElement};
+use yew::platform::spawn_local;
+
+/// Most mistakes that are listed, so that the run below the banner stays visible.
+const MOST_MISTAKES: usize = 12;
+/// A larger file is no scenario.
+const MOST_BYTES: f64 = 1_000_000.0;
+
+/// The id of the hidden field that asks for a file.
+pub const FIELD: &str = "file-field";
+
+/// Opens the file dialog.
+pub fn ask() {
+    let field = gloo::utils::document().get_element_by_id(FIELD);
+    if let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) {
+        // The same file may be chosen again, after it was changed.
+        field.set_value("");
+        field.click();
+    }
+}
+
+/// Reads the first file, and opens its run.
+pub fn read(context: &RunContext, files: Option<FileList>) {
+    let Some(file) = files.and_then(|files| files.get(0)) else {
+        return;
+    };
+    let context = context.clone();
+    spawn_local(async move { context.open_file(&file.name(), text_of(&file).await) });
+}
+
+async fn text_of(file: &File) -> Result<String, String> {
+    if file.size() > MOST_BYTES {
+        return Err("it is too large for a scenario".to_owned());
+    }
+    let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
+    text.ok_or_else(|| "it cannot be read".to_owned())
+}
+
+pub fn open(name: &str, text: Result<String, String>) -> Result<(Run, Rc<Origin>), Problems> {
+    let problems = |lines: Vec<String>| Problems::beside_the_run(format!("{name} cannot be played."), lines);
+    let problem = |line: String| problems(vec![line]);
+    let text = text.map_err(problem)?;
+    let origin = Origin::of_file(&text).map_err(|errors| problems(mistakes(&errors)))?;
+    let run = Run::open(Plan::of(origin.scenario.clone())).map_err(problem)?;
+    Ok((run, Rc::new(origin)))
+}
+
+/// The mistakes in a file, with their places.
+fn mistakes(errors: &ScenarioErrors) -> Vec<String> {
+    let line = |e: &ScenarioError| format!("line {}, column {}: {}", e.line, e.column, e.message);
+    let mut lines: Vec<String> = errors.iter().take(MOST_MISTAKES).map(line).collect();
+    let more = errors.iter().count() - lines.len();
+    if more > 0 {
+        lines.push(format!("and {more} more"));
+    }
+    lines.extend(errors.unread().map(str::to_owned));
+    lines
+}
+
+pub fn dropped(event: &web_sys::DragEvent) -> Option<FileList> {
+    event.data_transfer()?.files()
+}
+
+pub fn chosen(event: &web_sys::Event) -> Option<FileList> {
+    event.target()?.dyn_into::<HtmlInputElement>().ok()?.files()
+}

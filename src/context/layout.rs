@@ -1,0 +1,78 @@
+//! What is open on the page. The link, the lesson and several components decide this together.
+
+use partitura_engine::base::KeyId;
+use partitura_keys::KeyEncoding;
+use partitura_run::view_id::ViewId;
+use partitura_run::{RecordName, Side};
+use partitura_scene::brokers::Target;
+use partitura_scene::menu::Submenu;
+
+#[derive(Default)]
+pub struct Layout {
+    /// Whether the start page is shown, and no run.
+    pub is_at_start: bool,
+    /// Whether everything can be changed, and not only a lesson is shown.
+    pub is_lab: bool,
+    /// Whether runs are shown as slides.
+    pub is_presenting: bool,
+    /// Whether the page is a part of another one. It then stays a slide, and remembers nothing.
+    pub is_embedded: bool,
+    /// Whether the editor is beside the run.
+    pub is_editing: bool,
+    /// Whether the lesson is one of those before an interview.
+    pub before_interview: bool,
+
+    pub view: ViewId,
+    /// Whether a step of the lesson has opened the view.
+    pub(super) is_view_led: bool,
+    /// The key in the view *Keys*; `None` for the hottest one.
+    pub key: Option<(String, KeyEncoding)>,
+    /// The record that the view *Retries* follows.
+    pub record: Option<RecordName>,
+    /// The thing in the picture whose events are listed.
+    pub selected: Option<Target>,
+
+    pub is_text_folded: bool,
+    pub is_panel_folded: bool,
+    pub tab: PanelTab,
+    /// The key whose records the lesson wants to have in *Read*, and a count of its wishes.
+    pub read_key: (Option<KeyId>, u64),
+    /// Of two runs, the one that the panel shows.
+    pub side: Side,
+    pub pane: Pane,
+    /// The open menu, and its place in the window.
+    pub menu: Option<(MenuOf, (f64, f64))>,
+}
+
+partitura_run::table! {
+    /// A tab of the panel, with its title.
+    #[derive(Default)]
+    pub enum PanelTab: &'static str {
+        #[default]
+        Settings = "Settings",
+        Read = "Read",
+        Events = "Events",
+        Result = "Result",
+    }
+}
+
+partitura_run::table! {
+    /// What a narrow window shows of two runs, with its name.
+    #[derive(Default)]
+    pub enum Pane: &'static str {
+        #[default]
+        Left = "left",
+        Right = "right",
+        Table = "table",
+    }
+}
+
+/// What a menu is about.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum MenuOf {
+    Thing(Target),
+    /// A menu that an entry of another one opens.
+    Submenu(Submenu),
+    Lessons,
+    More,
+}

@@ -1,0 +1,180 @@
+//! The run on the screen, as a context for all components.
+//!
+//! A component calls [`use_run`], reads the [`PageState`], and changes it through [`RunContext::change`]. Each change
+//! draws the page again, so no caller has to know what depends on it. What only one component needs is not here: it is
+//! that component's own state.
+
+pub mod address;
+pub mod files;
+mod layout;
+mod navigation;
+mod notices;
+mod pace;
+mod proof;
+pub mod shelf;
+mod state;
+
+pub use layout::{Layout, MenuOf, Pane, PanelTab};
+pub use notices::{Notices, Problems};
+pub use pace::Pace;
+pub use proof::{is_practice_open, is_proof};
+pub use state::PageState;
+
+use pace::Revisions;
+use partitura_run::intent::Intent;
+use partitura_run::turns::DuePart;
+use partitura_run::{Side, Sides};
+use partitura_scene::compare::differs::{Difference, differences, titles};
+use partitura_scene::shown::ShownRun;
+use std::cell::{Ref, RefCell};
+use std::rc::Rc;
+use yew::html::ChildrenProps;
+use yew::prelude::*;
+use yewdux::{Dispatch, Store, use_dispatch, use_selector_with_deps};
+
+/// A handle to the run and the page around it. Clones share the state.
+#[derive(Clone)]
+pub struct RunContext(Rc<Shared>);
+
+struct Shared {
+    page: RefCell<PageState>,
+    /// Of each side, with the revision of its picture.
+    shown: RefCell<[(Option<u64>, Rc<ShownRun>); 2]>,
+    /// With the revision of the right picture.
+    contrast: RefCell<Option<(u64, Contrast)>>,
+    /// The fragment that the page has opened or written last.
+    fragment: RefCell<String>,
+    revisions: Dispatch<Revisions>,
+}
+
+/// How two compared runs differ.
+#[derive(Clone)]
+pub struct Contrast {
+    pub differences: Rc<[Difference]>,
+    pub titles: Sides<String>,
+}
+
+impl PartialEq for RunContext {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+/// Opens the run of the address, and gives it to its children. The file of its lesson must be loaded.
+#[component]
+pub fn RunProvider(props: &ChildrenProps) -> Html {
+    let revisions = use_dispatch::<Revisions>();
+    let context = use_memo((), |()| {
+        let (page, problems) = PageState::from_address();
+        let context = RunContext(Rc::new(Shared {
+            page: RefCell::new(page),
+            shown: RefCell::default(),
+            contrast: RefCell::default(),
+            fragment: RefCell::new(address::fragment()),
+            revisions,
+        }));
+        context.report(problems);
+        context
+    });
+    html! {
+        <ContextProvider<RunContext> context={(*context).clone()}>{ props.children.clone() }</ContextProvider<RunContext>>
+    }
+}
+
+/// Returns the run. The component is drawn again after each change, and at that pace while the run plays.
+#[hook]
+pub fn use_run(pace: Pace) -> RunContext {
+    use_selector_with_deps(|revisions: &Revisions, pace| revisions.at(*pace), pace);
+    use_context().expect("invariant run-is-provided: each component is inside RunProvider")
+}
+
+impl RunContext {
+    /// Borrows the state. Drop the borrow before a change.
+    pub fn read(&self) -> Ref<'_, PageState> {
+        self.0.page.borrow()
+    }
+
+    /// Changes the state, and draws the page again.
+    pub fn change<R>(&self, change: impl FnOnce(&mut PageState) -> R) -> R {
+        self.advance(|page| (change(page), Some(DuePart::All)))
+    }
+
+    /// Draws the page again after a change outside of it, such as another theme.
+    pub fn redraw(&self) {
+        self.change(|_| {});
+    }
+
+    /// Changes the state, and draws only the part that `step` returns. This is for what happens in each frame.
+    pub fn advance<R>(&self, step: impl FnOnce(&mut PageState) -> (R, Option<DuePart>)) -> R {
+        let mut page = self.0.page.borrow_mut();
+        let (result, due) = step(&mut page);
+        let message = page.take_message();
+        drop(page);
+        if let Some(message) = message {
+            self.say(message);
+        }
+        if let Some(due) = due {
+            self.0.revisions.reduce_mut(|revisions| revisions.advance(due));
+        }
+        result
+    }
+
+    /// Carries out an intent. A toast says why if it is refused.
+    pub fn execute(&self, intent: Intent) {
+        self.change(|page| page.execute(intent));
+    }
+
+    /// That side as its picture shows it. The right side is the left one unless two runs are compared.
+    pub fn shown(&self, side: Side) -> Rc<ShownRun> {
+        let revision = Some(self.0.revisions.get().at(Pace::Picture(side)));
+        let (made_at, shown) = &mut self.0.shown.borrow_mut()[side as usize];
+        if *made_at != revision {
+            (*made_at, *shown) = (revision, Rc::new(self.read().shown(side, shown)));
+        }
+        shown.clone()
+    }
+
+    /// `None` unless two runs are compared.
+    pub fn contrast(&self) -> Option<Contrast> {
+        let page = self.read();
+        let (left, right) = (page.playback.run(), page.playback.runs().right.as_ref()?);
+        let revision = self.0.revisions.get().at(Pace::Picture(Side::Right));
+        let mut kept = self.0.contrast.borrow_mut();
+        kept.take_if(|(made_at, _)| *made_at != revision);
+        let (_, contrast) = kept.get_or_insert_with(|| {
+            let differences = Rc::from(differences(left, right));
+            let titles = titles(left, right, &differences);
+            (revision, Contrast { differences, titles })
+        });
+        Some(contrast.clone())
+    }
+
+    /// The way to a store, outside of a component.
+    pub fn dispatch<S: Store>(&self) -> Dispatch<S> {
+        Dispatch::new(self.0.revisions.context())
+    }
+
+    /// A callback that gets this context.
+    pub fn callback<E>(&self, handle: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let context = self.clone();
+        Callback::from(move |event| handle(&context, event))
+    }
+
+    /// A callback that changes the state.
+    pub fn on_change<E>(&self, change: impl Fn(&mut PageState, E) + 'static) -> Callback<E> {
+        self.callback(move |context, event| context.change(|page| change(page, event)))
+    }
+
+    /// A callback that carries out intents.
+    pub fn on_intent(&self) -> Callback<Intent> {
+        self.callback(Self::execute)
+    }
+
+    /// A callback of a picture. The panel shows the side that was clicked.
+    pub fn callback_of<E>(&self, side: Side, handle: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        self.callback(move |context, event| {
+            context.change(|page| page.layout.side = side);
+            handle(context, event);
+        })
+    }
+}

@@ -1,0 +1,87 @@
+//! Opens links, lessons and files, and writes the link of the run into the address bar.
+
+use super::{PageState, Problems, RunContext, address, files, shelf};
+use partitura_lesson::BEFORE_AN_INTERVIEW;
+use partitura_run::playback::Playback;
+use yew::platform::spawn_local;
+
+impl RunContext {
+    /// Opens the link in the address bar, once its lesson is loaded.
+    pub fn open_address(&self) {
+        let scenario = address::scenario();
+        if !address::has_lesson(scenario) {
+            // Until then, the address bar keeps its link.
+            self.change(|page| page.is_touched = false);
+            let context = self.clone();
+            return spawn_local(async move {
+                match address::load_lesson(scenario).await {
+                    true => context.open_address(),
+                    false => context.lesson_is_missing(),
+                }
+            });
+        }
+        self.take_address();
+        if address::is_start() {
+            self.change(PageState::open_start);
+            return self.report(None);
+        }
+        let opened = address::open(self.read().layout.is_at_start);
+        self.change(|page| page.open_link(opened.playback, opened.place));
+        self.report(opened.problems);
+    }
+
+    /// The open run stays, and the address bar gets its link back.
+    fn lesson_is_missing(&self) {
+        self.take_address();
+        self.change(|page| (page.layout.is_at_start, page.is_touched) = (false, true));
+        let advice = "Check the connection, then reload the page and choose the lesson again.";
+        self.report(Problems::beside_the_run(
+            "This lesson did not arrive.",
+            vec![advice.to_owned()],
+        ));
+    }
+
+    /// Opens a built-in lesson, so that the browser can go back.
+    pub fn open_lesson(&self, id: &str) {
+        let before_interview = self.read().layout.before_interview && BEFORE_AN_INTERVIEW.contains(&id);
+        if !address::go_to(id, before_interview) {
+            self.open_address();
+        }
+    }
+
+    /// Opens the run of a file, or shows what is wrong with the file. `text` may be the reason why there is none.
+    pub fn open_file(&self, name: &str, text: Result<String, String>) {
+        let (run, origin) = match files::open(name, text) {
+            Ok(opened) => opened,
+            Err(problems) => return self.report(problems),
+        };
+        if origin.file.as_ref().and_then(|text| shelf::keep(name, text)).is_none() {
+            self.say("The browser cannot keep this file, so it is not in the list.");
+        }
+        address::clear();
+        self.take_address();
+        self.change(|page| page.open_own(Playback::new(run), origin));
+        self.report(None);
+        self.write_address();
+    }
+
+    /// Opens a file that was opened before.
+    pub fn reopen_file(&self, name: &str) {
+        self.open_file(
+            name,
+            shelf::text(name).ok_or_else(|| "the browser no longer has it".to_owned()),
+        );
+    }
+
+    /// Writes the link of this moment into the address bar, unless that has a link which is not yet open.
+    pub fn write_address(&self) {
+        if *self.0.fragment.borrow() == address::fragment() {
+            address::write(&self.read().link());
+            self.take_address();
+        }
+    }
+
+    fn take_address(&self) {
+        self.0.fragment.replace(address::fragment());
+    }
+}

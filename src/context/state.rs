@@ -1,0 +1,177 @@
+//! The run on the screen with the page around it, and what an intent does to both.
+
+mod comparing;
+mod lesson;
+mod opening;
+
+use super::layout::{Layout, PanelTab};
+use super::proof;
+use partitura_keys::KeyEncoding;
+use partitura_run::intent::Intent;
+use partitura_run::link::{Link, Origin, Task};
+use partitura_run::playback::{Answer, Playback};
+use partitura_run::view_id::ViewId;
+use partitura_run::{RecordName, Run, Side};
+use partitura_scene::shown::ShownRun;
+use std::rc::Rc;
+
+pub struct PageState {
+    /// The run, or the two runs. Change it with [`PageState::execute`], so that the page follows.
+    pub playback: Playback,
+    /// The file or the task that the run starts from.
+    pub origin: Option<Rc<Origin>>,
+    pub layout: Layout,
+    pub counts: ChangeCounts,
+    /// Whether the person has changed anything since a link was opened. Before that, the address bar stays as it is.
+    pub is_touched: bool,
+    /// Whether the last intent is of a kind that comes many times a second.
+    pub is_dragged: bool,
+    /// The next toast.
+    message: Option<String>,
+}
+
+/// A component keeps one of these numbers with its own state. The state holds for as long as the number does.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+pub struct ChangeCounts {
+    /// Another run was opened, or another topic is shown. Partitions, keys and records are other ones then.
+    pub subjects: u64,
+    /// The same, or the person has gone to another version of the run, or has started to compare.
+    pub versions: u64,
+    /// Any intent, or another run.
+    pub intents: u64,
+}
+
+impl PageState {
+    /// Carries out an intent, and lets the page follow.
+    pub fn execute(&mut self, intent: Intent) {
+        self.is_touched = true;
+        self.is_dragged = matches!(intent, Intent::Scrub(_) | Intent::Skip { .. } | Intent::StepBack);
+        self.counts.intents += 1;
+        let is_change = matches!(
+            intent,
+            Intent::Act(_) | Intent::Set(..) | Intent::Play(..) | Intent::Compare(_)
+        );
+        let is_revert = matches!(intent, Intent::Revert(_) | Intent::Return(_));
+        // A problem with a setting is shown beside it.
+        let is_setting = matches!(intent, Intent::Set(..));
+        let step = |playback: &Playback| (playback.step_number(), playback.is_asking());
+        let topic = |playback: &Playback| playback.run().focus().topic().name.clone();
+        let (step_before, topic_before) = (step(&self.playback), topic(&self.playback));
+
+        // A change of the run leaves the lesson.
+        if is_change {
+            self.open_lab();
+        }
+        match self.playback.execute(intent) {
+            Answer::Said(text) => self.say(text),
+            Answer::Refused(text) if !is_setting => self.say(text),
+            Answer::Done | Answer::Refused(_) => {}
+        }
+        if is_revert {
+            self.counts.versions += 1;
+            // Undo and redo can lead to a changed run, too.
+            if self.playback.is_off_the_story() || self.playback.is_comparing() {
+                self.open_lab();
+            }
+        }
+        if topic(&self.playback) != topic_before {
+            self.change_subject();
+            self.layout.record = None;
+        }
+        if !self.playback.is_comparing() {
+            (self.layout.side, self.layout.pane) = Default::default();
+        }
+        if step(&self.playback) != step_before {
+            self.follow_step();
+            self.follow_to_view();
+        }
+    }
+
+    /// Plays the run, unless it plays already.
+    pub fn play(&mut self) {
+        if !self.playback.is_playing() {
+            self.execute(Intent::TogglePlay);
+        }
+    }
+
+    /// Pauses the run at a moment that a link can name.
+    pub fn pause(&mut self) {
+        let is_playing = self.playback.is_playing();
+        self.execute(if is_playing { Intent::TogglePlay } else { Intent::Settle });
+    }
+
+    pub fn open_view(&mut self, view: ViewId) {
+        (self.layout.view, self.layout.is_view_led) = (view, false);
+        self.is_touched = true;
+    }
+
+    /// Shows in the view *Keys* where that key goes.
+    pub fn show_key(&mut self, key: String) {
+        self.layout.key = Some((key, KeyEncoding::Text));
+        self.open_view(ViewId::Keys);
+    }
+
+    /// Opens the panel at that tab. Only the lab has all of the panel.
+    pub fn open_tab(&mut self, tab: PanelTab) {
+        self.open_lab();
+        (self.layout.tab, self.layout.is_panel_folded) = (tab, false);
+    }
+
+    /// Shows a toast after this change.
+    pub fn say(&mut self, text: impl Into<String>) {
+        self.message = Some(text.into());
+    }
+
+    pub(super) fn take_message(&mut self) -> Option<String> {
+        self.message.take()
+    }
+
+    /// That run, or the left one if there is only one.
+    pub fn run(&self, side: Side) -> &Run {
+        self.playback.runs().or_left(side)
+    }
+
+    /// The run that the panel shows.
+    pub fn panel_run(&self) -> &Run {
+        self.run(self.layout.side)
+    }
+
+    pub fn task(&self) -> Option<&Task> {
+        self.origin.as_ref()?.task.as_ref()
+    }
+
+    /// Whether there is anything to read beside the run.
+    pub fn has_text(&self) -> bool {
+        self.playback.step().is_some() || self.task().is_some() || self.layout.is_editing
+    }
+
+    /// The link of this moment.
+    pub fn link(&self) -> Link {
+        let layout = &self.layout;
+        let (key, encoding) = layout.key.clone().unwrap_or_default();
+        Link {
+            origin: self.origin.clone(),
+            view_id: layout.view,
+            view_key: match layout.view {
+                ViewId::Keys => key,
+                ViewId::Retries => layout.record.as_ref().map(RecordName::to_link).unwrap_or_default(),
+                _ => String::new(),
+            },
+            view_as: encoding,
+            before_interview: layout.before_interview,
+            ..self.playback.link()
+        }
+    }
+
+    pub(super) fn shown(&self, side: Side, before: &ShownRun) -> ShownRun {
+        ShownRun::from_playback(&self.playback, side, !proof::is_proof_at_a_moment(), before)
+    }
+
+    /// Forgets what names partitions and keys of the topic before.
+    fn change_subject(&mut self) {
+        self.counts.subjects += 1;
+        self.counts.versions += 1;
+        self.layout.selected = None;
+        self.layout.read_key = (None, self.layout.read_key.1 + 1);
+    }
+}

@@ -1,0 +1,106 @@
+//! A lesson leads the page: it opens the view and the tab that a step points at. In the lab, the person does.
+
+use super::PageState;
+use crate::context::{Pane, PanelTab, proof};
+use partitura_run::Side;
+use partitura_run::account::reading::ProcessedRecords;
+use partitura_run::guess::Given;
+use partitura_run::intent::Intent;
+use partitura_run::view_id::ViewId;
+use partitura_scene::brokers::Target;
+use partitura_scene::lesson::points::Pointed;
+use partitura_scene::shown::ShownRun;
+use std::rc::Rc;
+
+impl PageState {
+    /// Shows everything that can be changed.
+    pub fn open_lab(&mut self) {
+        if !self.layout.is_lab && !self.layout.is_at_start {
+            self.set_lab(true);
+        }
+    }
+
+    /// Undoes all changes, and continues the lesson at the open step.
+    pub fn back_to_lesson(&mut self) {
+        self.set_lab(false);
+        self.layout.view = ViewId::Brokers;
+        self.execute(Intent::BackToLesson);
+        self.let_step_lead();
+    }
+
+    fn set_lab(&mut self, is_lab: bool) {
+        self.layout.is_lab = is_lab;
+        self.playback.set_lesson(!is_lab);
+    }
+
+    /// Shows a lesson only if it runs as written. Runs without steps, changed runs and single moments open the lab.
+    pub(super) fn choose_mode(&mut self, is_moment: bool) {
+        if proof::is_proof() {
+            self.show_proof(is_moment);
+        }
+        let is_unchanged = !self.playback.is_comparing() && self.playback.run().plan().changes() == 0;
+        let is_lesson = !is_moment && self.playback.step().is_some() && is_unchanged;
+        let is_led = self.layout.view == ViewId::Brokers || self.layout.is_view_led;
+        self.set_lab(!(is_lesson && is_led));
+    }
+
+    /// Arranges a run that proves an answer. A step plays without asking for a guess. A moment shows its figures, and
+    /// not the text of the lesson, which is about another moment.
+    fn show_proof(&mut self, is_moment: bool) {
+        if is_moment {
+            self.layout.is_text_folded = true;
+            self.layout.is_panel_folded = self.playback.is_comparing() || self.layout.view != ViewId::Brokers;
+            self.layout.tab = PanelTab::Result;
+            if self.playback.is_comparing() {
+                self.layout.pane = Pane::Right;
+            }
+        } else {
+            self.playback.execute(Intent::Answer(Given::Pass));
+            self.playback.forget_versions();
+            self.follow_step();
+            self.follow_to_view();
+        }
+    }
+
+    fn pointed(&self) -> Rc<Pointed> {
+        self.shown(Side::Left, &ShownRun::default()).pointed
+    }
+
+    /// Opens the tab that the open step points at, and narrows *Read* to the key that it points at.
+    pub(super) fn follow_step(&mut self) {
+        let (pointed, layout) = (self.pointed(), &mut self.layout);
+        if pointed.page {
+            let key = pointed.stage.iter().find_map(|target| match target {
+                Target::Key(key) => Some(*key),
+                _ => None,
+            });
+            let key = key.filter(|key| key.index() < ProcessedRecords::SUBJECTS);
+            (layout.tab, layout.read_key) = (PanelTab::Read, (key, layout.read_key.1 + 1));
+        } else if pointed.ledger {
+            layout.tab = PanelTab::Result;
+        } else if !pointed.settings.is_empty() {
+            layout.tab = PanelTab::Settings;
+        }
+    }
+
+    /// Opens the view that the open step points at. Returns to *Brokers* if an earlier step has led away from it.
+    pub(super) fn follow_to_view(&mut self) {
+        let (pointed, layout) = (self.pointed(), &mut self.layout);
+        match pointed.view_id.and_then(|name| ViewId::named(name).ok()) {
+            Some(view) => (layout.view, layout.is_view_led) = (view, true),
+            None if std::mem::take(&mut layout.is_view_led) => layout.view = ViewId::Brokers,
+            None => {}
+        }
+        if pointed.record.is_some() {
+            layout.record.clone_from(&pointed.record);
+        }
+    }
+
+    /// After a link or a file that names no view, the step may open one.
+    pub(super) fn let_step_lead(&mut self) {
+        self.layout.is_view_led = false;
+        if self.layout.view == ViewId::Brokers {
+            self.follow_to_view();
+        }
+    }
+}

@@ -1,0 +1,121 @@
+//! Puts another run on the screen: that of a link, of a file, or of the start page.
+
+use super::{ChangeCounts, PageState};
+use crate::browser::{is_narrower, storage};
+use crate::context::address::{self, Opened};
+use crate::context::{Layout, Problems};
+use partitura_run::RecordName;
+use partitura_run::link::Origin;
+use partitura_run::playback::Playback;
+use partitura_run::view_id::{PagePlace, ViewId};
+use std::rc::Rc;
+
+/// In a narrower window, the text and the panel have no space beside the picture.
+const TWO_PANELS_PX: f64 = 1100.0;
+/// In the browser's storage: `on` while the person presents.
+const PRESENTING: &str = "partitura.present";
+
+impl PageState {
+    /// The page that the address names, and what is wrong with its link.
+    pub(in crate::context) fn from_address() -> (Self, Option<Problems>) {
+        let is_at_start = address::is_start();
+        let opened = if is_at_start {
+            Opened::default()
+        } else {
+            address::open(true)
+        };
+        let is_embedded = address::is_embedded();
+        let presents = storage().and_then(|storage| storage.get_item(PRESENTING).ok()?);
+        let mut page = Self {
+            playback: opened.playback.unwrap_or_else(address::live),
+            origin: opened.place.origin.clone(),
+            layout: Layout {
+                is_at_start,
+                is_embedded,
+                is_presenting: is_embedded || presents.as_deref() == Some("on"),
+                is_panel_folded: is_narrower(TWO_PANELS_PX),
+                ..Layout::default()
+            },
+            counts: ChangeCounts::default(),
+            is_touched: false,
+            is_dragged: false,
+            message: None,
+        };
+        page.arrange_for_run();
+        page.go_to(opened.place);
+        (page, opened.problems)
+    }
+
+    /// Shows what a link has opened. If it has opened no run, the one before stays, and gets the address bar back.
+    pub(in crate::context) fn open_link(&mut self, playback: Option<Playback>, place: PagePlace) {
+        self.layout.is_at_start = false;
+        self.is_touched = playback.is_none();
+        if let Some(playback) = playback {
+            self.replace(playback, place.origin.clone());
+        }
+        self.go_to(place);
+    }
+
+    /// Shows the run of a file or of a draft. This closes the editor.
+    pub fn open_own(&mut self, playback: Playback, origin: Rc<Origin>) {
+        self.replace(playback, Some(origin));
+        (self.layout.is_at_start, self.is_touched) = (false, true);
+        self.go_to(PagePlace::default());
+    }
+
+    /// Closes the run, and shows the start page.
+    pub(in crate::context) fn open_start(&mut self) {
+        self.replace(address::live(), None);
+        (self.layout.is_at_start, self.layout.before_interview) = (true, false);
+        self.is_touched = false;
+    }
+
+    /// Shows the editor beside the run, or closes it.
+    pub fn set_editing(&mut self, is_editing: bool) {
+        if is_editing {
+            self.layout.is_at_start = false;
+            // A slide has no place for the editor.
+            self.set_presenting(false);
+        }
+        self.layout.is_editing = is_editing;
+        self.layout.is_text_folded = !self.has_text();
+    }
+
+    /// Starts or ends *Present*. The browser remembers it for the next visit.
+    pub fn set_presenting(&mut self, is_presenting: bool) {
+        if self.layout.is_embedded || self.layout.is_at_start || self.layout.is_presenting == is_presenting {
+            return;
+        }
+        self.layout.is_presenting = is_presenting;
+        if let Some(storage) = storage() {
+            let _ = storage.set_item(PRESENTING, if is_presenting { "on" } else { "off" });
+        }
+    }
+
+    fn replace(&mut self, playback: Playback, origin: Option<Rc<Origin>>) {
+        self.playback = playback.after(&self.playback);
+        self.origin = origin;
+        self.counts.intents += 1;
+        self.change_subject();
+        (self.layout.menu, self.layout.side, self.layout.pane) = Default::default();
+        self.arrange_for_run();
+    }
+
+    fn arrange_for_run(&mut self) {
+        self.set_editing(false);
+        self.make_space();
+        self.follow_step();
+    }
+
+    fn go_to(&mut self, place: PagePlace) {
+        let layout = &mut self.layout;
+        (layout.view, layout.before_interview) = (place.view_id, place.before_interview);
+        match place.view_id {
+            ViewId::Retries => layout.record = RecordName::parse(&place.key).ok(),
+            ViewId::Keys if !place.key.is_empty() => layout.key = Some((place.key, place.encoding)),
+            _ => {}
+        }
+        self.let_step_lead();
+        self.choose_mode(place.is_moment);
+    }
+}

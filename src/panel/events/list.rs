@@ -1,0 +1,79 @@
+//! Lists the events, newest first. Each has a button that explains its causes.
+
+use crate::components::icon::{Icon, sign};
+use partitura_engine::base::EventId;
+use partitura_scene::panel::events::{EventRow, Listed};
+use std::rc::Rc;
+use yew::{Callback, Html, Properties, component, html};
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// The events, the newest first.
+    pub rows: Rc<[EventRow]>,
+    /// The current filter.
+    pub listed: Listed,
+    /// The only element whose events are listed, as text. `None` if the list covers the whole cluster.
+    pub about: Option<String>,
+    /// Called when the user changes the filter.
+    pub on_listed: Callback<Listed>,
+    /// Called when the user returns to the events of the whole cluster.
+    pub on_all: Callback<()>,
+    /// Called when the user asks for the causes of an event.
+    pub on_why: Callback<EventId>,
+}
+
+#[component]
+pub fn EventList(props: &Props) -> Html {
+    let choice = |listed: Listed, title: &'static str| {
+        html! {
+            <button
+                type="button"
+                class="choice"
+                aria-pressed={(props.listed == listed).to_string()}
+                onclick={props.on_listed.reform(move |_| listed)}
+            >{ title }</button>
+        }
+    };
+    html! {
+        <div class="panel-body events" data-testid="events-panel">
+            <div class="choices" role="group" aria-label="Which events">
+                { choice(Listed::Milestones, "Important") }
+                { choice(Listed::Everything, "All") }
+            </div>
+            if let Some(about) = &props.about {
+                <p class="about">
+                    <span>{ "Events of " }<strong>{ about.clone() }</strong></span>
+                    <button
+                        type="button"
+                        class="ghost square"
+                        aria-label="Show all events"
+                        title="Show all events"
+                        onclick={props.on_all.reform(|_| ())}
+                    >
+                        { sign(Icon::Close) }
+                    </button>
+                </p>
+            }
+            if props.rows.is_empty() {
+                <p class="empty">{ "No events yet. Press Play." }</p>
+            }
+            <ol class="event-rows" tabindex="0" aria-label="Events, the newest first">
+                { for props.rows.iter().map(|row| event(row, &props.on_why)) }
+            </ol>
+            <p class="hint">{ "Pick an event to see why it happened." }</p>
+        </div>
+    }
+}
+
+fn event(row: &EventRow, on_why: &Callback<EventId>) -> Html {
+    let id = row.id;
+    html! {
+        <li key={id}>
+            <button type="button" class="event" title="Why?" onclick={on_why.reform(move |_| id)}>
+                <span class="event-time mono">{ row.moment.clone() }</span>
+                <span class="event-who">{ row.who.clone() }</span>
+                <span class="event-what">{ row.what.clone() }</span>
+            </button>
+        </li>
+    }
+}

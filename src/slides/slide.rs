@@ -1,0 +1,68 @@
+//! One slide: the picture, one caption and one number.
+
+use super::{Msg, SlidesState, parts, update};
+use crate::components::button::button;
+use crate::components::topics;
+use crate::context::{Pace, PageState, address, use_run};
+use crate::lesson::Task;
+use crate::views::Picture;
+use partitura_run::{Run, Side};
+use partitura_scene::brokers::aside::Aside;
+use partitura_scene::slides::number;
+use yew::prelude::*;
+use yewdux::use_store_value;
+
+#[component]
+pub fn Slide() -> Html {
+    let context = use_run(Pace::Controls);
+    let state = use_store_value::<SlidesState>();
+    let (page, shown, contrast) = (context.read(), context.shown(Side::Left), context.contrast());
+    let (playback, on) = (&page.playback, context.callback(update));
+    let chosen = |run: &Run| parts::number(number::chosen(run, state.turns), false, &on);
+    let lag_matters = page.layout.is_lab || shown.spoken_of.iter().any(|names| names.contains(Aside::Lag.name()));
+    let one_run = |(side, run): (Side, &Run)| {
+        let head = match &contrast {
+            Some(contrast) => html! { <><h2>{ contrast.titles.or_left(side) }</h2>{ chosen(run) }</> },
+            None => html! {
+                <>
+                    { parts::caption(playback) }
+                    if let Some(figure) = playback.figure() {
+                        { parts::number(figure, true, &on) }
+                    } else if lag_matters {
+                        { chosen(run) }
+                    }
+                </>
+            },
+        };
+        html! {
+            <div key={side.word()} class="slide-run">
+                if parts::open_question(playback).is_none() { <div class="slide-head">{ head }</div> }
+                <Picture {side} />
+            </div>
+        }
+    };
+    html! {
+        <main class="slide" data-testid="slide">
+            <h1 class="visually-hidden">{ &playback.run().scenario().title }</h1>
+            { topics::bar(playback.run(), &context.on_intent()) }
+            <div class="slide-runs">{ for playback.runs().iter().map(one_run) }</div>
+            if playback.step().is_none() { <Task /> }
+            { parts::card(playback, state.beat(&page), &on) }
+            if let Some(later) = playback.later() { <p class="later" role="status">{ later.words() }</p> }
+            { parts::foot(playback, way_out(&page, &on), &on) }
+        </main>
+    }
+}
+
+fn way_out(page: &PageState, on: &Callback<Msg>) -> Html {
+    if !page.layout.is_embedded {
+        let full_screen = button("ghost full-screen", "").on(on.reform(|_| Msg::FullScreen));
+        let leave = button("ghost leave", "leave").on(on.reform(|_| Msg::Leave));
+        return html! { <>{ full_screen.text("Full screen (F)") }{ leave.text("Leave (P)") }</> };
+    }
+    // The same moment, without `?embed`.
+    let moved = page.is_touched.then(|| page.link().to_fragment().ok()).flatten();
+    let fragment = moved.map_or_else(address::fragment, |fragment| format!("#{fragment}"));
+    let href = gloo::utils::window().location().pathname().unwrap_or_default() + &fragment;
+    html! { <a class="ghost whole-run" {href} target="_blank" rel="noopener">{ "Open the whole run" }</a> }
+}

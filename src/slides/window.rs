@@ -1,0 +1,118 @@
+//! The window around a slide: its zoom, the halo of the pointer, the full screen, and the keys that only slides have.
+
+use super::{Msg, update};
+use crate::browser::window_size;
+use crate::context::{Pace, RunContext, use_run};
+use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
+use gloo::utils::{document, document_element, window};
+use wasm_bindgen::JsCast;
+use web_sys::{CssStyleDeclaration, Element, HtmlElement};
+use yew::prelude::*;
+
+/// A slide is laid out this high, with type of at least 10 pixels, and then enlarged. So type is 1/40 of the height.
+const HEIGHT_PX: f64 = 400.0;
+/// A window narrower than 5:4 gets less zoom.
+const LEAST_WIDTH_PX: f64 = 500.0;
+const ZOOM: &str = "--zoom";
+
+/// Prepares the window for slides, for as long as it is on the page.
+#[component]
+pub fn SlideWindow() -> Html {
+    let context = use_run(Pace::Still);
+    // Where the pointer is; `None` outside of the window, and after a key.
+    let pointer = use_state_eq(|| None::<(i32, i32)>);
+    use_effect_with(context, {
+        let pointer = pointer.setter();
+        move |context| {
+            fit();
+            let listeners = listen(context, &pointer);
+            move || {
+                drop(listeners);
+                let _ = root_style().remove_property(ZOOM);
+                if document().fullscreen_element().is_some() {
+                    document().exit_fullscreen();
+                }
+            }
+        }
+    });
+    let style = pointer.map(|(x, y)| format!("translate: {x}px {y}px"));
+    html! { <div class="halo" hidden={pointer.is_none()} {style}></div> }
+}
+
+fn listen(context: &RunContext, pointer: &UseStateSetter<Option<(i32, i32)>>) -> [EventListener; 7] {
+    let options = |phase| EventListenerOptions { phase, passive: false };
+    let first = |name, handle: Box<dyn FnMut(&Event)>| {
+        EventListener::new_with_options(&window(), name, options(EventListenerPhase::Capture), handle)
+    };
+    let (context, moved, left, typed) = (context.clone(), pointer.clone(), pointer.clone(), pointer.clone());
+    let on_move = move |event: &Event| moved.set(event.dyn_ref().map(|at: &MouseEvent| (at.client_x(), at.client_y())));
+    let on_out = move |event: &Event| {
+        if event.dyn_ref().and_then(MouseEvent::related_target).is_none() {
+            left.set(None);
+        }
+    };
+    let on_key = move |event: &Event| {
+        if let Some(msg) = event.dyn_ref().and_then(|event| key_of(&context, event)) {
+            event.prevent_default();
+            update(&context, msg);
+        }
+    };
+    [
+        first("resize", Box::new(|_| fit())),
+        first("mousedown", Box::new(only_point)),
+        first("click", Box::new(only_point)),
+        first("pointermove", Box::new(on_move)),
+        first("pointerout", Box::new(on_out)),
+        first("keydown", Box::new(move |_| typed.set(None))),
+        EventListener::new_with_options(&window(), "keydown", options(EventListenerPhase::Bubble), on_key),
+    ]
+}
+
+fn root_style() -> CssStyleDeclaration {
+    document_element().unchecked_into::<HtmlElement>().style()
+}
+
+fn fit() {
+    let (width, height) = window_size();
+    let zoom = (height / HEIGHT_PX).min(width / LEAST_WIDTH_PX).max(1.0);
+    let _ = root_style().set_property(ZOOM, &zoom.to_string());
+}
+
+fn is_within(event: &Event, selector: &str) -> bool {
+    let target = event.target_dyn_into::<Element>();
+    target.is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
+}
+
+/// In front of a class, a click points at a thing. The right button and Enter still open its menu.
+fn only_point(event: &Event) {
+    if is_within(event, ".slide .stage") {
+        event.prevent_default();
+        event.stop_propagation();
+    }
+}
+
+fn key_of(context: &RunContext, event: &KeyboardEvent) -> Option<Msg> {
+    let layout = &context.read().layout;
+    let is_plain = !(event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat());
+    let is_taken = event.default_prevented() || is_within(event, "input, textarea, dialog, .menu");
+    if !is_plain || is_taken || layout.is_at_start {
+        return None;
+    }
+    match event.key().to_lowercase().as_str() {
+        "n" => Some(Msg::NextNumber),
+        _ if layout.is_embedded => None,
+        // The start button of a remote control sends F5.
+        "f" | "f5" => Some(Msg::FullScreen),
+        "escape" => Some(Msg::Leave),
+        _ => None,
+    }
+}
+
+/// If the browser refuses, the slide still fills the window.
+pub(super) fn toggle_full_screen() {
+    if document().fullscreen_element().is_some() {
+        document().exit_fullscreen();
+    } else {
+        let _ = document_element().request_fullscreen();
+    }
+}

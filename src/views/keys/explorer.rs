@@ -1,0 +1,279 @@
+//! The state of the view: the typed key, the person's own data, and the figures.
+
+use super::feed::{Feed, FeedUpdate, LayoutChoice, RowSource};
+use partitura_engine::sim::Command;
+use partitura_keys::{Guess, Import, KeyAt, KeyEncoding, Keys, Layout, placed};
+use partitura_run::intent::Intent;
+use partitura_scene::keys::change::{PartitionCountChange, change};
+use partitura_scene::keys::figures::{KeyTile, LoadFigures, figures};
+use partitura_scene::keys::run_load::RunLoad;
+use partitura_scene::keys::{MOST_PARTITIONS, use_own};
+use std::rc::Rc;
+use yew::{Callback, Component, Context, DragEvent, Html, Properties, html};
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// The view keeps its data while it is closed.
+    pub open: bool,
+    pub run: Rc<RunLoad>,
+    /// The key whose way is shown, and how it is written.
+    pub typed: (String, KeyEncoding),
+    /// Reports another typed key.
+    pub on_key: Callback<(String, KeyEncoding)>,
+    /// Carries out an intent, and shows the brokers.
+    pub on_play: Callback<Intent>,
+    /// Plays the run from its start with these settings.
+    pub on_use: Callback<Vec<(&'static str, String)>>,
+}
+
+pub enum Msg {
+    Key(String),
+    WrittenAs(KeyEncoding),
+    FindClient(String),
+    Partitions(u32),
+    /// As many partitions as in the run.
+    AsInRun,
+    /// The number of partitions after the change.
+    To(u32),
+    /// Whether the person's own data are shown, and not the load of the run.
+    Own(bool),
+    /// Pasted or typed.
+    Text(String),
+    /// Dropped or chosen.
+    File(web_sys::File),
+    /// Reads the file again in another way.
+    Read(LayoutChoice),
+    FeedUpdate(FeedUpdate),
+    /// A message about wrong input.
+    Problem(String),
+    /// Stops reading.
+    Stop,
+    /// Removes the data.
+    Clear,
+    /// Uses the own keys as the workload of the run.
+    Use,
+    /// Adds the partitions to the run.
+    Play,
+}
+
+pub(super) struct Own {
+    pub(super) import: Import,
+    pub(super) layout: Layout,
+    /// The effects on a run, in sentences.
+    pub(super) told: Vec<String>,
+    /// Who wrote the data.
+    pub(super) writers: Vec<String>,
+    /// Number of partitions of the topic, according to the data.
+    pub(super) partitions: Option<u32>,
+}
+
+#[derive(Default)]
+pub struct Explorer {
+    pub(super) key: String,
+    pub(super) encoding: KeyEncoding,
+    pub(super) wanted_client: String,
+    /// `None`: as many as the data say, or as the run has.
+    pub(super) partitions: Option<u32>,
+    pub(super) to: Option<u32>,
+    /// Whether the person's own data are shown.
+    pub(super) is_own: bool,
+    pub(super) origin: Option<(RowSource, String)>,
+    pub(super) guess: Option<Guess>,
+    pub(super) own: Option<Own>,
+    pub(super) reading: Option<Feed>,
+    pub(super) progress: (u64, u64, u64),
+    pub(super) problem: Option<String>,
+    pub(super) figures: Rc<LoadFigures>,
+    pub(super) change: Rc<PartitionCountChange>,
+    /// How much of the load two clients would put on different partitions.
+    pub(super) apart: Option<String>,
+}
+
+impl Explorer {
+    pub(super) fn n(&self, props: &Props) -> u32 {
+        self.partitions
+            .unwrap_or_else(|| self.given(props))
+            .clamp(1, MOST_PARTITIONS)
+    }
+
+    /// The number of partitions of the shown data, if they say so, and else of the run.
+    pub(super) fn given(&self, props: &Props) -> u32 {
+        let of_file = self.own.as_ref().filter(|_| self.is_own).and_then(|own| own.partitions);
+        of_file.unwrap_or(props.run.partitions)
+    }
+
+    /// The number of partitions after the change; by default, twice as many.
+    pub(super) fn m(&self, props: &Props) -> u32 {
+        self.to.unwrap_or(self.n(props) * 2).clamp(1, 2 * MOST_PARTITIONS)
+    }
+
+    /// The person's own keys, if they are chosen and there.
+    pub(super) fn keys<'a>(&'a self, props: &'a Props) -> &'a Keys {
+        match &self.own {
+            Some(own) if self.is_own => &own.import.keys,
+            _ => &props.run.keys,
+        }
+    }
+
+    fn refresh(&mut self, props: &Props) {
+        if !props.open {
+            return;
+        }
+        let (n, m) = (self.n(props), self.m(props));
+        let is_own = self.is_own && self.own.is_some();
+        let tile = |at: KeyAt, rank: usize| {
+            let of_run = || props.run.tiles.get(at as usize).cloned();
+            if is_own { None } else { of_run() }.unwrap_or_else(|| KeyTile::of_rank(rank))
+        };
+        let keys = self.keys(props);
+        let (figures, change) = (figures(keys, n, &tile), change(keys, n, m, &tile));
+        self.apart = partitura_scene::keys::clients::apart(keys, n);
+        (self.figures, self.change) = (Rc::new(figures), Rc::new(change));
+    }
+
+    fn read_keys(&mut self, ctx: &Context<Self>, how: LayoutChoice) {
+        let Some((origin, _)) = &self.origin else { return };
+        (self.problem, self.progress, self.is_own) = (None, (0, 0, 0), true);
+        let on_fed = ctx.link().callback(Msg::FeedUpdate);
+        self.reading = Some(Feed::start(origin.clone(), how, on_fed));
+    }
+
+    fn fed(&mut self, fed: FeedUpdate) {
+        match fed {
+            FeedUpdate::Progress(done, whole, rows) => self.progress = (done, whole, rows),
+            FeedUpdate::Failed(problem) => {
+                (self.reading, self.own, self.guess) = (None, None, None);
+                self.problem = Some(problem);
+            }
+            FeedUpdate::Done(done) => {
+                let (import, layout, guess) = *done;
+                self.reading = None;
+                self.guess = guess.or(self.guess.take());
+                self.problem = use_own::problem(&import, &layout);
+                let placed = placed(&import.keys, &import.places, None);
+                self.own = Some(Own {
+                    told: use_own::told(&import),
+                    writers: use_own::writers(&import, placed.as_ref()),
+                    partitions: placed.map(|placed| placed.partitions),
+                    import,
+                    layout,
+                });
+            }
+        }
+    }
+}
+
+/// A file or a text. The page handles scenario files.
+fn dropped(event: &DragEvent) -> Option<Msg> {
+    let data = event.data_transfer()?;
+    let file = data.files().and_then(|files| files.get(0));
+    let msg = match file {
+        Some(file) if file.name().ends_with(".toml") => return None,
+        Some(file) => Msg::File(file),
+        None => Msg::Text(data.get_data("text/plain").ok()?),
+    };
+    event.prevent_default();
+    event.stop_propagation();
+    Some(msg)
+}
+
+impl Component for Explorer {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let mut explorer = Self::default();
+        (explorer.key, explorer.encoding) = ctx.props().typed.clone();
+        explorer.refresh(ctx.props());
+        explorer
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        let props = ctx.props();
+        (self.key, self.encoding) = props.typed.clone();
+        let is_other_load = props.run != old.run || props.open != old.open;
+        if is_other_load {
+            self.refresh(props);
+        }
+        // The callbacks are new after each refresh of the page, but their effect is the same.
+        is_other_load || props.typed != old.typed
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let props = ctx.props();
+        match msg {
+            Msg::Key(key) => {
+                props.on_key.emit((key, self.encoding));
+                return false;
+            }
+            Msg::WrittenAs(encoding) => {
+                props.on_key.emit((self.key.clone(), encoding));
+                return false;
+            }
+            Msg::FindClient(text) => {
+                self.wanted_client = text;
+                return true;
+            }
+            Msg::Partitions(n) => {
+                self.partitions = Some(n.clamp(1, MOST_PARTITIONS)).filter(|n| *n != self.given(props));
+            }
+            Msg::AsInRun => self.partitions = Some(props.run.partitions).filter(|n| *n != self.given(props)),
+            Msg::To(m) => self.to = Some(m.clamp(1, 2 * MOST_PARTITIONS)),
+            Msg::Own(is_own) => self.is_own = is_own,
+            Msg::Text(text) if text.trim().is_empty() => {
+                ctx.link().send_message(Msg::Clear);
+                return false;
+            }
+            Msg::Text(text) => {
+                self.origin = Some((RowSource::Text(text.into()), "the pasted text".to_owned()));
+                self.guess = None;
+                self.read_keys(ctx, LayoutChoice::Guess);
+            }
+            Msg::File(file) => {
+                let name = file.name();
+                self.origin = Some((RowSource::File(file), name));
+                self.guess = None;
+                self.read_keys(ctx, LayoutChoice::Guess);
+            }
+            Msg::Read(how) => self.read_keys(ctx, how),
+            Msg::FeedUpdate(fed @ FeedUpdate::Progress(..)) => {
+                self.fed(fed);
+                return props.open;
+            }
+            Msg::FeedUpdate(fed) => self.fed(fed),
+            Msg::Problem(problem) => self.problem = Some(problem),
+            Msg::Stop => self.reading = None,
+            Msg::Clear => {
+                (self.reading, self.own, self.guess, self.origin, self.problem) = (None, None, None, None, None);
+            }
+            Msg::Use => {
+                if let Some(own) = &self.own {
+                    let partitions = self.partitions.or(own.partitions);
+                    props.on_use.emit(use_own::settings(&own.import, partitions));
+                }
+                return false;
+            }
+            Msg::Play => {
+                let to = self.m(props) as u16;
+                props.on_play.emit(Intent::Act(Command::AddPartitions(to)));
+                return false;
+            }
+        }
+        self.refresh(props);
+        props.open
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        if !ctx.props().open {
+            return Html::default();
+        }
+        let over = Callback::from(|event: DragEvent| event.prevent_default());
+        html! {
+            <div class="keys-view" data-testid="keys-view" ondragover={over} ondrop={ctx.link().batch_callback(|event: DragEvent| dropped(&event))}>
+                { self.one(ctx) }
+                { self.middle(ctx) }
+                { self.load(ctx) }
+            </div>
+        }
+    }
+}
