@@ -39,6 +39,15 @@ pub(crate) fn run_benches(chromium: &Chromium, engine: &str) -> Outcome {
     )
 }
 
+/// Lets the monkey click through the built page. `arguments` are those of `tests/browser/monkey.mjs`.
+pub(crate) fn run_monkey(chromium: &Chromium, arguments: &[&str]) -> Outcome {
+    node::ensure()?;
+    run(
+        in_node(chromium, &["monkey.mjs"]).args(arguments),
+        "The monkey has found a fault, or did not start: see above.",
+    )
+}
+
 fn in_node(chromium: &Chromium, arguments: &[&str]) -> Command {
     let mut node = Command::new("node");
     node.args(arguments)

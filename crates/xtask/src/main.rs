@@ -30,6 +30,8 @@ cargo xtask serve [--port N] [--release] [--open]
 cargo xtask build    the production build in dist/, with the offline copy and the single file: checked, and weighed
 cargo xtask test [native | page]
                      all tests; or only the native ones, or those of the whole page in Chromium
+cargo xtask monkey [SEED [ACTIONS | steps]]
+                     random clicks and keys on the built page, or a look at every step of every lesson
 cargo xtask bench    all benchmarks: native, and wasm in Chromium
 cargo xtask ci       format and lints, then all tests
 
@@ -60,6 +62,7 @@ fn main() -> ExitCode {
         ["test"] => test::all(),
         ["test", "native"] => test::only_native(),
         ["test", "page"] => test::only_page(),
+        ["monkey", arguments @ ..] => test::monkey(arguments),
         ["bench"] => bench::bench().map(|()| true),
         ["ci"] => ci::ci(),
         ["finish-site"] => site::finish().map(|()| true),

@@ -29,6 +29,15 @@ pub(crate) fn only_page() -> Outcome<bool> {
     Ok(parts.close())
 }
 
+/// Builds the page, and lets a monkey use it. Its timers are real, so it is no part of `test`.
+pub(crate) fn monkey(arguments: &[&str]) -> Outcome<bool> {
+    let built = build::build()?;
+    if built {
+        browser::run_monkey(&chromium::ensure()?, arguments)?;
+    }
+    Ok(built)
+}
+
 /// Runs the parts of `test`.
 pub(crate) fn run_parts(parts: &mut Parts) {
     parts.run("native tests", native);
