@@ -1,4 +1,4 @@
-# Publishes the page on GitHub Pages: Actions > Publish the page > Run workflow. See docs/offline.md.
+# Publishes the page on GitHub Pages: Actions > Publish the page > Run workflow. See docs/guide/offline.md.
 name: Publish the page
 
 on: workflow_dispatch

@@ -105,7 +105,7 @@ const escaped = (value) => encodeURIComponent(value).replace(/%2C|%3A/g, decodeU
 const settingsOf = (settings, prefix = "") => Object.entries(settings).map(([name, value]) => `${prefix}${name}=${escaped(value)}`);
 const actionsOf = (actions, prefix = "") => actions.toSorted(([a], [b]) => a - b).map(([at, action]) => `${prefix}@${at.toFixed(3)}=${action}`);
 
-/** What stands before the title is part of the scenario, and what follows is a change of it (`docs/links.md`). */
+/** What stands before the title is part of the scenario, and what follows is a change of it (`docs/reference/links.md`). */
 function partsOf(run, at, { title = run.settings.topic, task = "This is your topic, with its real placement and made-up keys." } = {}) {
   const scale = run.factor > 1 ? ` One record here stands for ${Number(run.factor.toPrecision(3))} of yours.` : "";
   const own = settingsOf({ title: title.slice(0, 80), task: `${task}${scale}`, at });

@@ -1,4 +1,4 @@
-// The dialog "Your cluster": a person pastes what Kafka's tools print, and gets answers. See `docs/your-cluster.md`.
+// The dialog "Your cluster": a person pastes what Kafka's tools print, and gets answers. See `docs/guide/your-cluster.md`.
 
 const TOOLS = ["form", "cluster-model", "cluster-failures", "cluster-questions", "cluster-warnings", "cluster-export", "cluster-compose", "cluster-steps", "save"];
 const [{ button, checkbox, dialog, element, fill, note, numberField, row, select }, { Cluster, count, sum }, { ifLost, zones }, asked, { RUNS, cureInWords, prove, suspects }, { fix, follow, verdict }, { compose }, { takeHome }, { save }] = await Promise.all(TOOLS.map((name) => partitura.tool(name)));

@@ -1,5 +1,5 @@
 // Interview practice and the cheat sheet: reads the address, loads the questions, and shows the right page.
-// `docs/practice.md` has the addresses and the format of the questions.
+// `docs/guide/practice.md` has the addresses and the format of the questions.
 
 const root = document.documentElement;
 const usualTitle = document.title;

@@ -227,7 +227,7 @@ async function compareLink() {
   await page.evaluate(() => document.querySelector("dialog[open] [type=checkbox]:checked")?.click());
   await draw(page);
   const link = await field.inputValue();
-  // A task can change the digest (docs/links.md).
+  // A task can change the digest (docs/reference/links.md).
   if (!link || /;(title|task)=/.test(link)) return;
   const other = await open(link.slice(link.indexOf("#")), [1920, 1080]);
   await other.getByTestId("play").first().waitFor();

@@ -39,7 +39,7 @@ test("a topic can be added, changed by itself, shared in a link, and removed", a
 test("each step of a lesson shows its topic, and the bar says how the others are doing", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page);
-  await id(page, "file").setInputFiles(fileURLToPath(new URL("../../docs/shop.toml", import.meta.url)));
+  await id(page, "file").setInputFiles(fileURLToPath(new URL("../../docs/examples/shop.toml", import.meta.url)));
   await expect(id(page, "topic-orders")).toHaveAttribute("aria-pressed", "true");
   await arrive(page);
   await expect(id(page, "topic-orders")).toContainText("3 partitions not in sync");

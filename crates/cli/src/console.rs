@@ -21,7 +21,7 @@ use std::rc::Rc;
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Example: partitura console -c 'kafka-topics --bootstrap-server localhost:9092 --create --topic orders'\n\n\
-                        Type help in the console, or read docs/console.md."
+                        Type help in the console, or read docs/guide/console.md."
 )]
 pub(crate) struct Args {
     /// A scenario's file, or a link of the page in 'quotes'

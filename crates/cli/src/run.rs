@@ -29,7 +29,7 @@ use summary::Summary;
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Example: partitura run scenarios/world-cup.toml --seed 7 --until 60s --set acks=1 --json\n\n\
-                        docs/run.md explains each line, and each field of --json."
+                        docs/reference/run.md explains each line, and each field of --json."
 )]
 pub(crate) struct Args {
     /// The scenario's file, or a link of the page in 'quotes'

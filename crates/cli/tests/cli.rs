@@ -256,7 +256,7 @@ fn every_field_of_the_summary_is_explained() {
             _ => {}
         }
     }
-    const EXPLAINED: &str = include_str!("../../../docs/run.md");
+    const EXPLAINED: &str = include_str!("../../../docs/reference/run.md");
     let output = partitura(&[&INCIDENT[..], &["--set", "max.block.ms=1", "--json"]].concat());
     let mut found = Vec::new();
     names(&serde_json::from_slice(&output.stdout).unwrap(), &mut found);
@@ -264,7 +264,7 @@ fn every_field_of_the_summary_is_explained() {
     for name in found {
         assert!(
             EXPLAINED.contains(&format!("`{name}`")),
-            "docs/run.md does not explain {name}"
+            "docs/reference/run.md does not explain {name}"
         );
     }
 }
@@ -752,7 +752,10 @@ fn steps_reports_the_state_at_each_step() {
 
 #[test]
 fn each_topic_has_the_dead_letters_and_the_refusals_of_all_its_groups() {
-    let mut arguments = vec!["run", concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/shop.toml")];
+    let mut arguments = vec![
+        "run",
+        concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/examples/shop.toml"),
+    ];
     arguments.extend(["--until", "7s", "--json", "--do", "6=delete-group:analytics"]);
     for setting in [
         "more.groups=analytics:1,audit:1",

@@ -1,4 +1,4 @@
-//! The link: a whole run in the fragment of the address. `docs/links.md` describes it for people.
+//! The link: a whole run in the fragment of the address. `docs/reference/links.md` describes it for people.
 //!
 //! A run is a scenario, a seed, the settings that differ from the scenario's, and what the person did when. So a link
 //! replays exactly that run, and a link that cannot be read completely still opens what could be read of it.

@@ -8,7 +8,7 @@ use partitura_engine::setup::{Scope, write_action_for};
 use partitura_engine::sim::{Command, Focus, NotDone, Selection, World};
 use serde::Serialize;
 
-/// The results, in the order of the output. `docs/run.md` explains each of them.
+/// The results, in the order of the output. `docs/reference/run.md` explains each of them.
 #[derive(Debug, Serialize)]
 pub(super) struct Outcome {
     pub(super) lost: u64,

@@ -1,4 +1,4 @@
-//! The summary of a run, as data. `docs/run.md` explains each field, and a test checks that no field is missing there.
+//! The summary of a run, as data. `docs/reference/run.md` explains each field, and a test checks that no field is missing there.
 
 use super::outcome::{Outcome, Unwritable};
 use super::questions::Question;
