@@ -1,17 +1,23 @@
 //! All integration tests of the engine in one program, so that the linker runs only once.
 //!
-//! `cargo test -p partitura-engine --test all runs::` runs the tests of one file.
+//! `cargo test -p partitura-engine --test all runs::` runs the tests of one file. `vectors` and `stories` are
+//! separate because they print a report.
 
 mod admin_client;
 mod applications;
 mod capacity;
+mod compression;
 mod consumer_faults;
+mod determinism;
 mod faults;
 mod groups;
+mod kafka_facts;
 mod keying;
 mod ledger;
+mod measured;
 mod outcome;
 mod quorum;
+mod rebalances;
 mod runs;
 mod share_groups;
 mod traces;

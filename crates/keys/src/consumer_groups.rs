@@ -1,6 +1,6 @@
 //! Clients that can be members of one consumer group. They need an assignor in common.
 //!
-//! Measured on Kafka 4.4.0 with the clients' default settings; the results are in `tests/vectors/mixed-groups.json`.
+//! Measured on Kafka 4.4.0 with the clients' default settings; the results are in `crates/engine/tests/vectors/mixed-groups.json`.
 
 /// A client that can join a consumer group.
 #[derive(Debug, Eq, PartialEq)]
@@ -126,7 +126,7 @@ mod tests {
     use serde_json::Value;
 
     fn measured() -> Value {
-        let text = include_str!("../../../tests/vectors/mixed-groups.json");
+        let text = include_str!("../../engine/tests/vectors/mixed-groups.json");
         serde_json::from_str(text).expect("it is JSON")
     }
 

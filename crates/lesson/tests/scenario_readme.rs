@@ -130,6 +130,6 @@ fn the_readme_lists_every_action_event_measure_setting_and_partitioner() {
     }
     assert!(
         on_file == written,
-        "scenarios/README.md is not up to date: UPDATE=1 cargo test -p partitura-engine --test all scenario_readme"
+        "scenarios/README.md is not up to date: UPDATE=1 cargo test -p partitura-lesson --test all scenario_readme"
     );
 }

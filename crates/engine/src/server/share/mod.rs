@@ -3,7 +3,7 @@
 //!
 //! [`SharePartition`] is this state of one partition (`SharePartition.java`). [`ShareGroup`] is the membership at
 //! the group coordinator (`ShareGroup.java`). `broker/share` and `coordinator/share_shard` pass requests to them, and
-//! `consumer/share` is the client.
+//! `client/share_consumer` is the client.
 //!
 //! **Invariant:** neither reads a log or sends messages.
 

@@ -27,7 +27,7 @@ const BACKOFF_US: Micros = 100_000;
 #[test]
 fn batches_are_built_and_drained_as_in_kafka() {
     let chosen = std::env::var("PARTITURA_VECTORS");
-    let own = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/vectors");
+    let own = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors");
     let path = format!("{}/accumulator.json", chosen.as_deref().unwrap_or(own));
     // Other folders may lack this file; the project's own folder must have it.
     if chosen.is_ok() && !std::path::Path::new(&path).exists() {

@@ -363,7 +363,7 @@ pub(super) fn commit_request(member: &str, generation: Option<u32>, index: u16, 
 /// Runs the cases of a file of vectors from Kafka's own coordinator, and prints how many match.
 pub(super) fn replay(kind: &str, run: impl Fn(&Value) -> Result<(), String>) {
     let chosen = std::env::var("PARTITURA_VECTORS");
-    let own = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/vectors");
+    let own = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors");
     let path = format!("{}/{kind}.json", chosen.as_deref().unwrap_or(own));
     // Only the project's own folder must have this kind of case.
     if chosen.is_ok() && !std::path::Path::new(&path).exists() {

@@ -7,6 +7,13 @@ use partitura_engine::server::share::ShareOffsets;
 use partitura_engine::sim::ShareGroupDescription;
 use partitura_scene::groups::described::Printed;
 
+/// A table of the tool. The stories compare its words, and not the widths of its columns.
+pub(super) struct Printed {
+    pub(super) columns: &'static [&'static str],
+    pub(super) rows: Vec<Vec<String>>,
+    pub(super) warning: Option<String>,
+}
+
 /// The placeholder for a missing value.
 const MISSING: &str = "-";
 

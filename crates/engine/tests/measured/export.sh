@@ -13,7 +13,7 @@
 # Needs the built page (cargo xtask build), the packages of tests/browser, Java 17, Maven and Python 3.
 set -euo pipefail
 
-project=$(cd "$(dirname "$0")/../.." && pwd)
+project=$(cd "$(dirname "$0")/../../../.." && pwd)
 folder=$(mktemp -d)
 trap 'jobs -p | xargs -r kill -9; wait 2>/dev/null; rm -rf "$folder"' EXIT
 

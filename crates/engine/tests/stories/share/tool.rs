@@ -1,6 +1,7 @@
 //! Simulates `kafka-share-groups.sh` with the arguments in stories.
 
 use super::described;
+use super::described::Printed;
 use partitura_engine::base::ErrorCode;
 use partitura_engine::sim::World;
 use partitura_scene::groups::described::Printed;
