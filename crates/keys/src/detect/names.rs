@@ -67,7 +67,7 @@ fn words(name: &str) -> Vec<String> {
         if matches!(char, '.' | '_' | '-' | ' ' | '#') {
             words.push(String::new());
         } else if let Some(word) = words.last_mut() {
-            word.push(small(char));
+            word.extend(char.to_lowercase());
         }
         before = char;
     }
@@ -75,14 +75,6 @@ fn words(name: &str) -> Vec<String> {
     words
 }
 
-/// Converts a letter of a Western language to lower case. `char::to_lowercase` handles all scripts, but its tables
-/// would add 7 KB to the page's download.
-fn small(char: char) -> char {
-    match char {
-        'À'..='Ö' | 'Ø'..='Þ' => char::from_u32(u32::from(char) + 32).unwrap_or(char),
-        _ => char.to_ascii_lowercase(),
-    }
-}
 
 fn last_word(name: &str) -> String {
     words(name).pop().unwrap_or_default()

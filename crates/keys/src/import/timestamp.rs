@@ -1,7 +1,7 @@
 //! Parses timestamps.
-//!
-//! No library is used: those that parse RFC 3339 with time zones would add more to the page's download than the whole
-//! import.
+
+use time::format_description::well_known::Rfc3339;
+use time::{Duration, OffsetDateTime};
 
 /// Parses a timestamp and returns it in µs since 1970.
 ///
@@ -15,7 +15,7 @@ pub(crate) fn parse_timestamp(text: &str) -> Option<u64> {
         .strip_prefix("CreateTime:")
         .or_else(|| text.strip_prefix("LogAppendTime:"));
     let text = of_kafka.unwrap_or(text);
-    epoch(text).or_else(|| rfc_3339(text.as_bytes()))
+    epoch(text).or_else(|| rfc_3339(text))
 }
 
 /// Parses a number since 1970. Seconds and milliseconds may have decimals.
@@ -40,77 +40,30 @@ fn scaled(fraction: &[u8], places: usize) -> u64 {
     digits.fold(0, |sum, digit| sum * 10 + u64::from(digit - b'0'))
 }
 
-fn rfc_3339(text: &[u8]) -> Option<u64> {
-    let (date, rest) = text.split_at_checked(10)?;
-    let [year, month, day] = [number(&date[..4])?, number(&date[5..7])?, number(&date[8..])?];
-    if date[4] != b'-' || date[7] != b'-' || !(1..=12).contains(&month) || !(1..=days_of(year, month)).contains(&day) {
-        return None;
-    }
-    let midnight_s = days_since_1970(year, month, day) * 86_400;
-    let Some((separator, rest)) = rest.split_first() else {
-        return u64::try_from(midnight_s * 1_000_000).ok();
+/// Rewrites the common variants as strict RFC 3339, and parses that.
+fn rfc_3339(text: &str) -> Option<u64> {
+    let (date, rest) = text.split_at_checked("2024-01-01".len())?;
+    let rest = match rest {
+        "" => "00:00:00",
+        _ => rest.strip_prefix(['T', 't', ' '])?,
     };
-    let (time, rest) = rest.split_at_checked(8)?;
-    let [hour, minute, second] = [number(&time[..2])?, number(&time[3..5])?, number(&time[6..])?];
+    let (time, zone) = rest.split_at(rest.find(['Z', 'z', '+', '-']).unwrap_or(rest.len()));
+    let (hour_and_minute, seconds) = time.split_at_checked("00:00:".len())?;
     // A leap second has the number 60. It counts as the next second, as in Unix time.
-    if !b"Tt ".contains(separator) || time[2] != b':' || time[5] != b':' || hour > 23 || minute > 59 || second > 60 {
-        return None;
-    }
-    let (fraction, zone) = match rest.split_first() {
-        Some((b'.' | b',', rest)) => {
-            let digits = rest.iter().take_while(|byte| byte.is_ascii_digit()).count();
-            if digits == 0 {
-                return None;
-            }
-            rest.split_at(digits)
-        }
-        _ => (&[][..], rest),
+    let (second, fraction, leap) = match seconds.split_at_checked(2)? {
+        ("60", fraction) => ("59", fraction, Duration::SECOND),
+        (second, fraction) => (second, fraction, Duration::ZERO),
     };
-    let seconds = midnight_s + hour * 3600 + minute * 60 + second - offset_s(zone)?;
-    u64::try_from(seconds * 1_000_000 + scaled(fraction, 6) as i64).ok()
-}
-
-/// The offset of a time zone from UTC, in seconds.
-fn offset_s(zone: &[u8]) -> Option<i64> {
-    let (sign, rest) = match zone {
-        [] | b"Z" | b"z" => return Some(0),
-        [b'+', rest @ ..] => (1, rest),
-        [b'-', rest @ ..] => (-1, rest),
-        _ => return None,
+    let zone = match zone.split_at_checked("+01".len()) {
+        None if zone.is_empty() => ["Z", "", ""],
+        Some((hours, "")) => [hours, ":", "00"],
+        Some((hours, minutes)) if minutes.len() == 2 => [hours, ":", minutes],
+        _ => [zone, "", ""],
     };
-    let (hours, minutes) = match rest {
-        [_, _] => (number(rest)?, 0),
-        [_, _, b':', minutes @ ..] if minutes.len() == 2 => (number(&rest[..2])?, number(minutes)?),
-        [_, _, minutes @ ..] if minutes.len() == 2 => (number(&rest[..2])?, number(minutes)?),
-        _ => return None,
-    };
-    (hours < 24 && minutes < 60).then_some(sign * (hours * 3600 + minutes * 60))
-}
-
-fn number(digits: &[u8]) -> Option<i64> {
-    let all = digits.iter().all(u8::is_ascii_digit);
-    all.then(|| digits.iter().fold(0, |sum, digit| sum * 10 + i64::from(digit - b'0')))
-}
-
-fn days_of(year: i64, month: i64) -> i64 {
-    match month {
-        2 if year % 4 == 0 && (year % 100 != 0 || year % 400 == 0) => 29,
-        2 => 28,
-        4 | 6 | 9 | 11 => 30,
-        _ => 31,
-    }
-}
-
-/// Counts the days since 1970-01-01 in the Gregorian calendar. Years begin in March here, so that the leap day is the
-/// last day of a year.
-fn days_since_1970(year: i64, month: i64, day: i64) -> i64 {
-    let (year, month) = if month > 2 {
-        (year, month - 3)
-    } else {
-        (year - 1, month + 9)
-    };
-    let leap_days = year.div_euclid(4) - year.div_euclid(100) + year.div_euclid(400);
-    year * 365 + leap_days + (153 * month + 2) / 5 + day - 1 - 719_468
+    let (point, decimals) = fraction.strip_prefix(',').map_or(("", fraction), |decimals| (".", decimals));
+    let strict = [date, "T", hour_and_minute, second, point, decimals, zone[0], zone[1], zone[2]].concat();
+    let since_1970 = OffsetDateTime::parse(&strict, &Rfc3339).ok()? - OffsetDateTime::UNIX_EPOCH + leap;
+    u64::try_from(since_1970.whole_microseconds()).ok()
 }
 
 #[cfg(test)]
@@ -190,14 +143,10 @@ mod tests {
 
     #[test]
     fn consecutive_days_differ_by_one() {
-        let mut expected = 0;
-        for year in 1970..2105 {
-            for month in 1..=12 {
-                for day in 1..=days_of(year, month) {
-                    assert_eq!(days_since_1970(year, month, day), expected);
-                    expected += 1;
-                }
-            }
-        }
+        let dates = (1970..2105).flat_map(|year| (1..=12).map(move |month| (year, month)));
+        let dates = dates.flat_map(|(year, month)| (1..=31).map(move |day| format!("{year}-{month:02}-{day:02}")));
+        let midnights: Vec<u64> = dates.filter_map(|date| parse_timestamp(&date)).collect();
+        assert_eq!(midnights.len(), 135 * 365 + 33, "2100 is no leap year");
+        assert!(midnights.into_iter().zip(0..).all(|(at, day)| at == day * 86_400_000_000));
     }
 }

@@ -1,8 +1,8 @@
 //! Notes about settings that Kafka accepts but applies in another way, or accepts only together with another setting.
 
+use crate::setup::{decimal, Setup, TopicSetup};
 use crate::apps::application::Guarantee;
 use crate::setup::setting::Setting;
-use crate::setup::{Setup, TopicSetup};
 use crate::trace::Command;
 
 /// Returns notes about settings with an unexpected effect, one sentence each. The setup can be played nevertheless.
@@ -167,13 +167,10 @@ const RANGES: [Range; 4] = [
 impl Range {
     fn note(&self, setup: &Setup) -> Option<String> {
         let value = Setting::find(self.setting)?.read(setup);
-        // A parser for floats would add 12 KB to the download.
-        let (whole, fraction) = value.split_once('.').unwrap_or((&value, ""));
-        let down: u64 = whole.parse().ok()?;
-        let up = down + u64::from(fraction.bytes().any(|digit| digit != b'0'));
-        let bound = if down < self.least.0 {
+        let thousandths = decimal::parse(&value, 3).ok()?;
+        let bound = if thousandths < self.least.0 * 1_000 {
             self.least.1
-        } else if up > self.most.0 {
+        } else if thousandths > self.most.0 * 1_000 {
             self.most.1
         } else {
             return None;

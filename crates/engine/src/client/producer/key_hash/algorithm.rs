@@ -2,13 +2,12 @@
 
 use super::murmur2_in_doubles::murmur2_in_doubles;
 use crate::base::murmur2::murmur2;
-use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
+use crc::{CRC_32_ISO_HDLC, Crc};
 use sha1_smol::Sha1;
 use xxhash_rust::xxh32::xxh32;
 
-/// CRC-32 as in zlib and Ethernet. Computed bit by bit: a table would add a kilobyte to the download, and keys are
-/// short.
-const CRC32: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
+/// CRC-32 as in zlib and Ethernet.
+const CRC32: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
 
 /// A hash function.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
