@@ -1,4 +1,5 @@
-// Writes what the dialog "Your cluster" exports for some topics of harbour into a folder, for `crates/engine/tests/measured/export.sh`.
+// Writes what the dialog "Your cluster" exports for some topics of harbour into a folder,
+// for `crates/engine/tests/measured/export.sh`.
 // Usage: node exports.mjs FOLDER TOPIC...
 
 import { readFileSync, writeFileSync } from "node:fs";

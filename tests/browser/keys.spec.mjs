@@ -31,7 +31,8 @@ async function drop(page, name, text) {
 
 test("a typed key has the partition of Kafka's own classes", async ({ page }) => {
   await open(page, view);
-  const rows = (await readFile(new URL("../../crates/engine/tests/vectors/murmur2.csv", import.meta.url), "utf8")).trim().split(/\r?\n/);
+  const vectors = new URL("../../crates/engine/tests/vectors/murmur2.csv", import.meta.url);
+  const rows = (await readFile(vectors, "utf8")).trim().split(/\r?\n/);
   // Keys may contain commas, so the bytes, the hash and the ten partitions are read from the end of the line.
   const typed = rows
     .slice(1)

@@ -1,6 +1,7 @@
 //! Clients that can be members of one consumer group. They need an assignor in common.
 //!
-//! Measured on Kafka 4.4.0 with the clients' default settings; the results are in `crates/engine/tests/vectors/mixed-groups.json`.
+//! Measured on Kafka 4.4.0 with the clients' default settings. The results are in
+//! `crates/engine/tests/vectors/mixed-groups.json`.
 
 /// A client that can join a consumer group.
 #[derive(Debug, Eq, PartialEq)]

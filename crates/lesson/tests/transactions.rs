@@ -1,4 +1,4 @@
-//! Applications with transactions. `crates/engine/tests/stories` compares the protocol with recordings of real clusters.
+//! Applications with transactions. The engine's stories compare the protocol with recordings of real clusters.
 
 use crate::played::Played;
 use partitura_engine::setup::{notes, validate};

@@ -75,7 +75,6 @@ fn words(name: &str) -> Vec<String> {
     words
 }
 
-
 fn last_word(name: &str) -> String {
     words(name).pop().unwrap_or_default()
 }

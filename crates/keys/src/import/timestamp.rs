@@ -60,8 +60,21 @@ fn rfc_3339(text: &str) -> Option<u64> {
         Some((hours, minutes)) if minutes.len() == 2 => [hours, ":", minutes],
         _ => [zone, "", ""],
     };
-    let (point, decimals) = fraction.strip_prefix(',').map_or(("", fraction), |decimals| (".", decimals));
-    let strict = [date, "T", hour_and_minute, second, point, decimals, zone[0], zone[1], zone[2]].concat();
+    let (point, decimals) = fraction
+        .strip_prefix(',')
+        .map_or(("", fraction), |decimals| (".", decimals));
+    let strict = [
+        date,
+        "T",
+        hour_and_minute,
+        second,
+        point,
+        decimals,
+        zone[0],
+        zone[1],
+        zone[2],
+    ]
+    .concat();
     let since_1970 = OffsetDateTime::parse(&strict, &Rfc3339).ok()? - OffsetDateTime::UNIX_EPOCH + leap;
     u64::try_from(since_1970.whole_microseconds()).ok()
 }
@@ -147,6 +160,11 @@ mod tests {
         let dates = dates.flat_map(|(year, month)| (1..=31).map(move |day| format!("{year}-{month:02}-{day:02}")));
         let midnights: Vec<u64> = dates.filter_map(|date| parse_timestamp(&date)).collect();
         assert_eq!(midnights.len(), 135 * 365 + 33, "2100 is no leap year");
-        assert!(midnights.into_iter().zip(0..).all(|(at, day)| at == day * 86_400_000_000));
+        assert!(
+            midnights
+                .into_iter()
+                .zip(0..)
+                .all(|(at, day)| at == day * 86_400_000_000)
+        );
     }
 }

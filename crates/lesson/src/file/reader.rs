@@ -291,7 +291,9 @@ impl<'a> Value<'a> {
 
     /// Returns the value as a whole number.
     pub(crate) fn integer(&self, range: RangeInclusive<u64>) -> Reading<u64> {
-        if !matches!(self.value, DeValue::Integer(_)) {
+        // TOML's integers end below 2⁶³, so other programs write a larger one in quotes.
+        let is_large = |text: &str| text.parse::<u64>().is_ok_and(|n| i64::try_from(n).is_err());
+        if !matches!(self.value, DeValue::Integer(_)) && !self.value.as_str().is_some_and(is_large) {
             return Err(self.wrong_type("a whole number"));
         }
         let text = self.scalar()?;

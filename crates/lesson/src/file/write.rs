@@ -7,113 +7,146 @@ use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::setup::{Kind, Scope, Setting, Setup, write_action_for};
 use partitura_engine::sim::Command;
 use std::fmt::Write as _;
+use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike, Value, value};
 
 impl Scenario {
     /// Returns the scenario file. Settings with default values are left out.
     #[must_use]
     pub fn to_toml(&self) -> String {
-        let mut text = String::from("format = 1\n");
-        let _ = write!(
-            text,
-            "id = {}\ntitle = {}\nsummary = {}\nseed = {}\nuntil = {}\n\n[settings]\n",
-            quoted(&self.id),
-            quoted(&self.title),
-            quoted(&marked(&self.summary)),
-            self.setup.seed,
-            format_seconds(self.until_us),
-        );
-        settings(&mut text, &self.setup);
-        script(&mut text, &self.setup);
-        text
+        let mut file = DocumentMut::new();
+        file["format"] = value(1);
+        file["id"] = value(&self.id);
+        file["title"] = value(&self.title);
+        file["summary"] = value(marked(&self.summary));
+        file["seed"] = value(bare(&self.setup.seed.to_string()));
+        file["until"] = value(seconds(self.until_us));
+        file["settings"] = Item::Table(settings(&self.setup));
+        for scope in [Scope::Topic, Scope::Group] {
+            file[scope.name()] = Item::ArrayOfTables(own_settings(&self.setup, scope));
+        }
+        file["script"] = Item::Table(script(&self.setup));
+        file.to_string()
     }
 }
 
-/// Writes the fields of `[settings]`, then a table for each topic and each group that needs one.
-fn settings(text: &mut String, setup: &Setup) {
+/// The table `[settings]`.
+fn settings(setup: &Setup) -> Table {
+    let mut table = Table::new();
     for setting in Setting::all().filter(|setting| !setting.name.starts_with("more.")) {
-        let value = setting.read(setup);
+        let text = setting.read(setup);
         // Without its name here, the first table would be that of the first topic or group.
-        if value != setting.default() || setting.is_name() {
-            text.push_str(&line(setting, value));
+        if text != setting.default() || setting.is_name() {
+            insert(&mut table, setting, &text);
         }
     }
-    for scope in [Scope::Topic, Scope::Group] {
-        for (index, name) in setup.names(scope).into_iter().enumerate() {
-            let own = Setting::all().filter(|setting| setting.scope() == scope && setting.is_own(setup, index));
-            let own: String = own
-                .map(|setting| line(setting, setting.read_of(Some(index), setup)))
-                .collect();
-            if index > 0 || !own.is_empty() {
-                let _ = write!(text, "\n[[{}]]\nname = {}\n{own}", scope.name(), quoted(name));
-            }
-        }
-    }
+    table
 }
 
-fn line(setting: &Setting, value: String) -> String {
-    let bare = matches!(setting.kind, Kind::Number { .. } | Kind::Millis { .. } | Kind::Switch);
+/// A table for each topic or group that needs one.
+fn own_settings(setup: &Setup, scope: Scope) -> ArrayOfTables {
+    let mut tables = ArrayOfTables::new();
+    for (index, name) in setup.names(scope).into_iter().enumerate() {
+        let mut table = Table::from_iter([("name", name)]);
+        for setting in Setting::all().filter(|setting| setting.scope() == scope && setting.is_own(setup, index)) {
+            insert(&mut table, setting, &setting.read_of(Some(index), setup));
+        }
+        if index > 0 || table.len() > 1 {
+            tables.push(table);
+        }
+    }
+    tables
+}
+
+/// Adds a setting under its name, as a dotted key if possible.
+fn insert(table: &mut dyn TableLike, setting: &Setting, text: &str) {
+    let is_bare = matches!(setting.kind, Kind::Number { .. } | Kind::Millis { .. } | Kind::Switch);
+    let item = value(if is_bare { bare(text) } else { text.into() });
     // In TOML, `a = 1` and `a.b = 2` cannot both exist, but `"a"` and `"a.b"` can.
     let continues = |other: &Setting| {
-        setting
-            .name
-            .strip_prefix(other.name)
-            .is_some_and(|rest| rest.starts_with('.'))
+        let rest = setting.name.strip_prefix(other.name);
+        rest.is_some_and(|rest| rest.starts_with('.'))
     };
-    let name = if Setting::all().any(continues) {
-        quoted(setting.name)
+    if Setting::all().any(continues) {
+        table.insert(setting.name, item);
     } else {
-        setting.name.to_owned()
-    };
-    format!("{name} = {}\n", if bare { value } else { quoted(&value) })
+        insert_dotted(table, setting.name, item);
+    }
 }
 
-fn script(text: &mut String, setup: &Setup) {
-    let (mut events, mut bursts) = (Vec::new(), Vec::new());
+fn insert_dotted(table: &mut dyn TableLike, key: &str, item: Item) {
+    if let Some((first, rest)) = key.split_once('.')
+        && let Some(inner) = table
+            .entry(first)
+            .or_insert(value(InlineTable::new()))
+            .as_table_like_mut()
+    {
+        inner.set_dotted(true);
+        insert_dotted(inner, rest, item);
+    } else {
+        table.insert(key, item);
+    }
+}
+
+/// The table `[script]`. It is not written if it is empty.
+fn script(setup: &Setup) -> Table {
+    let (mut events, mut bursts) = (Array::new(), Array::new());
     for (index, topic) in setup.topics.iter().enumerate() {
-        let of = if index == 0 {
-            String::new()
-        } else {
-            format!(", topic = {}", quoted(&topic.name))
+        let entry = |fields: [(&str, Value); 3]| {
+            let topic = (index > 0).then(|| ("topic", Value::from(&topic.name)));
+            InlineTable::from_iter(fields.into_iter().chain(topic))
         };
         for event in &topic.workload.listed {
-            let (at, key, value) = (format_seconds(event.at_us), quoted(&event.key), quoted(&event.value));
-            events.push(format!("at = {at}, key = {key}, value = {value}{of}"));
+            let (key, value) = (Value::from(&event.key), Value::from(&event.value));
+            events.push(entry([("at", seconds(event.at_us)), ("key", key), ("value", value)]));
         }
         for burst in &topic.workload.rate.bursts {
-            let (from, until) = (format_seconds(burst.from_us), format_seconds(burst.until_us));
-            bursts.push(format!(
-                "from = {from}, until = {until}, rate = {}{of}",
-                burst.per_second
-            ));
+            let (from, until) = (seconds(burst.from_us), seconds(burst.until_us));
+            bursts.push(entry([
+                ("from", from),
+                ("until", until),
+                ("rate", i64::from(burst.per_second).into()),
+            ]));
         }
     }
-    let timed = |(at, command): &(Micros, Command)| {
-        Some(format!(
-            "at = {}, {}",
-            format_seconds(*at),
-            action(command, &setup.broker_ids)?
-        ))
-    };
-    let actions: Vec<String> = setup.commands.iter().filter_map(timed).collect();
-    let lists = list("events", &events) + &list("bursts", &bursts) + &list("actions", &actions);
-    if !lists.is_empty() {
-        let _ = write!(text, "\n[script]\n{lists}");
+    let actions = setup.commands.iter();
+    let actions = actions.filter_map(|(at, command)| action(*at, command, &setup.broker_ids));
+    let mut table = Table::new();
+    table.set_implicit(true);
+    for (name, list) in [("events", events), ("bursts", bursts), ("actions", actions.collect())] {
+        if !list.is_empty() {
+            table[name] = value(one_per_line(list));
+        }
     }
+    table
 }
 
 /// Returns `None` for a record sent by hand: files have no action for it, but list the record as an event.
-fn action(command: &Command, ids: &BrokerIds) -> Option<String> {
-    if let Some((setting, value)) = Setting::of_command(command) {
-        return Some(format!("set = {{ {} = {} }}", setting.name, quoted(&value)));
-    }
-    Some(format!("do = {}", quoted(&write_action_for(command, ids)?)))
+fn action(at: Micros, command: &Command, ids: &BrokerIds) -> Option<InlineTable> {
+    let (name, action) = match Setting::of_command(command) {
+        Some((setting, text)) => {
+            let mut set = InlineTable::new();
+            insert_dotted(&mut set, setting.name, value(text));
+            ("set", Value::from(set))
+        }
+        None => ("do", Value::from(write_action_for(command, ids)?)),
+    };
+    Some(InlineTable::from_iter([("at", seconds(at)), (name, action)]))
 }
 
-fn list(name: &str, items: &[String]) -> String {
-    if items.is_empty() {
-        return String::new();
-    }
-    format!("{name} = [\n  {{ {} }},\n]\n", items.join(" },\n  { "))
+fn one_per_line(mut list: Array) -> Array {
+    list.iter_mut().for_each(|entry| entry.decor_mut().set_prefix("\n  "));
+    list.set_trailing_comma(true);
+    list.set_trailing("\n");
+    list
+}
+
+/// A number or a switch with exactly these digits, which no float rounds. Any other text becomes a string.
+fn bare(text: &str) -> Value {
+    text.parse().unwrap_or_else(|_| text.into())
+}
+
+fn seconds(micros: Micros) -> Value {
+    bare(&format_seconds(micros))
 }
 
 /// Writes a text with its formatting marks.
@@ -138,27 +171,38 @@ fn marked(text: &Text) -> String {
     marked
 }
 
-/// Writes a basic TOML string.
-fn quoted(text: &str) -> String {
-    let mut quoted = String::from("\"");
-    for letter in text.chars() {
-        match letter {
-            '"' => quoted.push_str("\\\""),
-            '\\' => quoted.push_str("\\\\"),
-            '\n' => quoted.push_str("\\n"),
-            letter if letter.is_control() => {
-                let _ = write!(quoted, "\\u{:04X}", u32::from(letter));
-            }
-            letter => quoted.push(letter),
-        }
-    }
-    quoted.push('"');
-    quoted
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_file_is_written_as_a_person_would() {
+        let text = r#"format = 1
+id = "a"
+title = "A"
+summary = "A."
+seed = 7
+until = 1.5
+
+[settings]
+topic = "orders"
+group.id = "billing"
+linger.ms = 0.5
+
+[script]
+actions = [
+  { at = 0.25, do = "crash:b1" },
+]
+"#;
+        assert_eq!(Scenario::parse(text).unwrap().to_toml(), text);
+    }
+
+    #[test]
+    fn the_largest_seed_is_read_again() {
+        let mut scenario = Scenario::built_in(crate::EMPTY).unwrap();
+        scenario.setup.seed = u64::MAX;
+        assert_eq!(Scenario::parse(&scenario.to_toml()).unwrap().setup.seed, u64::MAX);
+    }
 
     #[test]
     fn a_name_and_its_continuation_fit_into_one_file() {

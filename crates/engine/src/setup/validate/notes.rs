@@ -1,8 +1,8 @@
 //! Notes about settings that Kafka accepts but applies in another way, or accepts only together with another setting.
 
-use crate::setup::{decimal, Setup, TopicSetup};
 use crate::apps::application::Guarantee;
 use crate::setup::setting::Setting;
+use crate::setup::{Setup, TopicSetup, decimal};
 use crate::trace::Command;
 
 /// Returns notes about settings with an unexpected effect, one sentence each. The setup can be played nevertheless.
