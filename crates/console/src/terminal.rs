@@ -175,7 +175,8 @@ impl Terminal {
     fn start_pipeline(&mut self, then: Then, script: &str, world: &World) {
         let brokers = (1..=world.setup().brokers).map(|broker| crate::call::Call::address(BrokerId(broker)));
         self.variables
-            .or_insert_with("BOOTSTRAP".to_owned(), || crate::hash_order::joined(brokers, ","));
+            .entry("BOOTSTRAP".to_owned())
+            .or_insert_with(|| crate::hash_order::joined(brokers, ","));
         self.variables.insert("?".to_owned(), self.status.to_string());
         match first_pipeline(script, &self.variables) {
             Ok((stages, next, rest)) => {

@@ -1,8 +1,7 @@
-//! A map for few entries that compiles to little code.
+//! A map for the few entries that are looked up for each message or batch: connections, links, producers, metadata.
 //!
-//! The standard library's maps are trees. They add 5 to 10 KB of code for each pair of key and value types. Maps of
-//! brokers, partitions or connections are short. For them a sorted list needs a tenth of the code and is contiguous in
-//! memory. It keeps the order of the keys, which determinism requires.
+//! A sorted list is contiguous in memory, and keeps the order of the keys, which determinism requires. Away from the
+//! hot path, use `BTreeMap`.
 
 use std::borrow::Borrow;
 use std::fmt;

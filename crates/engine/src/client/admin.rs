@@ -3,7 +3,7 @@
 //! A reset asks the leaders for the offsets of their logs, and commits them for the group. The commit has no
 //! generation, so the coordinator accepts it only for a group without members.
 
-use crate::base::{BrokerId, ErrorCode, EventId, GroupId, Micros, NodeId, Offset, PartitionId, ShortMap};
+use crate::base::{BrokerId, ErrorCode, EventId, GroupId, Micros, NodeId, Offset, PartitionId};
 use crate::client::common::{Backoff, ClientConfig, ClientKind, Coordinator, InFlight, Metadata, NetworkClient};
 use crate::node::{Ctx, Input, Timer};
 use crate::trace::{Command, Fact};
@@ -11,7 +11,7 @@ use crate::wire::{
     Api, FindCoordinatorResponse, ListOffsetsRequest, Message, OffsetCommitRequest, OffsetSpec, RequestBody, ResetTo,
     Response, ResponseBody,
 };
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 /// `retry.backoff.ms` of the admin client.
@@ -33,7 +33,7 @@ pub(crate) struct AdminClient {
     /// The coordinator of the first call's group.
     coordinator: Coordinator,
     /// The offsets that leaders have reported for the first call.
-    offsets: ShortMap<PartitionId, Offset>,
+    offsets: BTreeMap<PartitionId, Offset>,
     /// Failed calls, until the world collects them.
     pub(crate) refused: Vec<(Command, ErrorCode)>,
 }
@@ -79,7 +79,7 @@ impl AdminClient {
             round: 0,
             deadline_us: 0,
             coordinator: Coordinator::default(),
-            offsets: ShortMap::new(),
+            offsets: BTreeMap::new(),
             refused: Vec::new(),
         }
     }
@@ -235,12 +235,13 @@ impl AdminClient {
             ResetTo::All(spec) => (spec, None),
             ResetTo::Offset { partition, .. } => (OffsetSpec::Latest, Some(partition)),
         };
-        let mut missing: ShortMap<BrokerId, Vec<PartitionId>> = ShortMap::new();
+        let mut missing: BTreeMap<BrokerId, Vec<PartitionId>> = BTreeMap::new();
         for (topic, _) in topics.iter().filter_map(|name| image.topic(name)) {
             for (id, state) in image.partitions_of(topic) {
                 if only.is_none_or(|only| only == id.index) && self.offsets.get(&id).is_none() {
                     missing
-                        .or_default(state.leader.ok_or(ErrorCode::LeaderNotAvailable)?)
+                        .entry(state.leader.ok_or(ErrorCode::LeaderNotAvailable)?)
+                        .or_default()
                         .push(id);
                 }
             }
@@ -280,7 +281,7 @@ impl AdminClient {
     fn finish(&mut self, error: ErrorCode, ctx: &mut Ctx) {
         let Some(call) = self.calls.pop_front() else { return };
         let partitions = self.offsets.len() as u32;
-        (self.round, self.coordinator, self.offsets) = (self.round + 1, Coordinator::default(), ShortMap::new());
+        (self.round, self.coordinator, self.offsets) = (self.round + 1, Coordinator::default(), BTreeMap::new());
         match (ctx.dictionary().find_key(&call.group), call.work, error) {
             // The coordinator records the deletion of a group.
             (None, ..) | (_, Work::Delete, ErrorCode::None) | (_, Work::Find | Work::DeleteOffsets(_), _) => {}

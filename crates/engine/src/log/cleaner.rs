@@ -2,8 +2,8 @@
 
 use super::coordinator_record::CoordinatorKey;
 use super::{AbortedTransaction, Batch, Log, LogEntry, Segment, Timestamp};
-use crate::base::{Dictionary, KeyId, Micros, Offset, ProducerId, ShortMap};
-use std::collections::BTreeMap;
+use crate::base::{Dictionary, KeyId, Micros, Offset, ProducerId};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The part of a log that the cleaner may work on (`LogToClean`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -236,7 +236,7 @@ impl Pass<'_> {
 struct Transactions<'a> {
     aborted: &'a [AbortedTransaction],
     /// The producers that have had a batch since their last marker.
-    with_batches: ShortMap<ProducerId, ()>,
+    with_batches: BTreeSet<ProducerId>,
     /// Aborted transactions of which the pass has seen a batch. Readers still need them.
     still_needed: Vec<AbortedTransaction>,
 }
@@ -245,7 +245,7 @@ impl<'a> Transactions<'a> {
     fn of(log: &'a Log) -> Self {
         Self {
             aborted: log.producers.aborted(),
-            with_batches: ShortMap::new(),
+            with_batches: BTreeSet::new(),
             still_needed: Vec::new(),
         }
     }
@@ -262,10 +262,10 @@ impl<'a> Transactions<'a> {
         let aborted = later.iter().find(|aborted| aborted.producer_id == id);
         let aborted = aborted.filter(|aborted| aborted.first_offset < entry.end_offset());
         if !batch.is_control() {
-            self.with_batches.insert(id, ());
+            self.with_batches.insert(id);
             return aborted.is_some();
         }
-        let has_batches = batch.marker().is_some() && self.with_batches.remove(&id).is_some();
+        let has_batches = batch.marker().is_some() && self.with_batches.remove(&id);
         self.still_needed.extend(aborted.filter(|_| has_batches));
         !has_batches
     }

@@ -1,13 +1,13 @@
 //! The ledger of the world: acknowledgements to the applications, compared with the leaders' logs.
 
-use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, ShortMap};
+use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId};
 use crate::sim::accounts::audit::Audit;
 use crate::sim::queue::Due;
 use crate::sim::{Focus, World};
 use crate::trace::{LedgerColumn, LedgerFigures, LedgerLine};
 use crate::wire::{Acks, Message, RequestBody};
 use std::borrow::Cow;
-use std::collections::BinaryHeap;
+use std::collections::{BTreeMap, BinaryHeap};
 use std::ops::Range;
 
 /// Identifies a record by partition, producer and ordinal.
@@ -194,8 +194,8 @@ impl Focus<'_> {
     }
 
     /// The first offset of each record in the leaders' logs, found in one pass.
-    fn offsets_of(&self, listed: &[(RecordId, EventId)]) -> ShortMap<RecordId, Offset> {
-        let mut offsets: ShortMap<RecordId, Option<Offset>> = listed.iter().map(|(id, _)| (*id, None)).collect();
+    fn offsets_of(&self, listed: &[(RecordId, EventId)]) -> BTreeMap<RecordId, Offset> {
+        let mut offsets: BTreeMap<RecordId, Option<Offset>> = listed.iter().map(|(id, _)| (*id, None)).collect();
         for (id, state) in self.topic_partitions() {
             let Some((_, log)) = self.speaker(id, state) else {
                 continue;

@@ -2,9 +2,9 @@
 
 use super::{Event, Fact};
 use crate::apps::application::Destination;
-use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap};
+use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
 use crate::log::FailureWhy;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 /// A step in the journey of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,7 +57,7 @@ pub enum JourneyWhat {
 /// The journeys of the records that failed last, at most [`Journeys::RECORDS`] of [`Journeys::STEPS`] steps.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Journeys {
-    of: ShortMap<(KeyId, u32), Vec<JourneyStep>>,
+    of: BTreeMap<(KeyId, u32), Vec<JourneyStep>>,
     /// The records in the order of their first failures.
     order: VecDeque<(KeyId, u32)>,
 }
@@ -104,7 +104,7 @@ impl Journeys {
             }
             self.order.push_back(id);
         }
-        let steps = self.of.or_default(id);
+        let steps = self.of.entry(id).or_default();
         if steps.len() < Self::STEPS {
             steps.push(JourneyStep {
                 at_us: event.at,

@@ -2,7 +2,8 @@
 
 use super::recent::Recent;
 use super::{Event, Fact, Ledger, ShareCounters};
-use crate::base::{ErrorCode, KeyId, Limits, Micros, ProducerEpoch, ShortMap, grown};
+use crate::base::{ErrorCode, KeyId, Limits, Micros, ProducerEpoch, grown};
+use std::collections::BTreeMap;
 
 /// Sums over a topic and its producers.
 #[derive(Debug, Clone, Default)]
@@ -28,7 +29,7 @@ pub struct Writes {
     /// The highest producer epoch so far.
     pub producer_epoch: ProducerEpoch,
     /// Failed records by error, without those that `send()` refused.
-    pub failed_by_error: ShortMap<ErrorCode, u64>,
+    pub failed_by_error: BTreeMap<ErrorCode, u64>,
     /// Records for which `send()` was blocked for `max.block.ms`.
     pub send_timed_out: u64,
     /// Records for which `send()` has failed, because a broker has refused the credentials.
@@ -160,7 +161,7 @@ impl Writes {
             }
             Fact::RecordsFailed { records, error, .. } => {
                 self.failed += u64::from(records);
-                *self.failed_by_error.or_default(error) += u64::from(records);
+                *self.failed_by_error.entry(error).or_default() += u64::from(records);
             }
             Fact::SendTimedOut => {
                 self.failed += 1;

@@ -8,7 +8,8 @@
 //! Such a record goes to the next tier, even if earlier ones are further on. So all records of a key take the same path
 //! and stay in order. A shortcut could overtake records that are on their way between two tiers.
 
-use crate::base::{KeyId, ShortMap};
+use crate::base::KeyId;
+use std::collections::BTreeMap;
 
 /// Identity of a record: its subject, and the sequence number within that.
 pub type RecordId = (KeyId, u32);
@@ -16,7 +17,7 @@ pub type RecordId = (KeyId, u32);
 /// The records of each key in retry, with their tiers. Bounded by the records in the retry topics.
 #[derive(Debug, Clone, Default)]
 pub struct KeysInRetry {
-    keys: ShortMap<KeyId, Vec<(u8, RecordId)>>,
+    keys: BTreeMap<KeyId, Vec<(u8, RecordId)>>,
 }
 
 impl KeysInRetry {
@@ -27,7 +28,7 @@ impl KeysInRetry {
 
     /// Records that a record is sent to a tier, from the main topic or from another tier.
     pub fn enter(&mut self, key: KeyId, tier: u8, record: RecordId) {
-        let waiting = self.keys.or_default(key);
+        let waiting = self.keys.entry(key).or_default();
         waiting.retain(|(_, other)| *other != record);
         waiting.push((tier, record));
     }

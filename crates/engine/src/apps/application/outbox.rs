@@ -1,13 +1,14 @@
 //! The outbox of an application: a table in its own database, written together with the result of a record.
 
-use crate::base::{Intervals, KeyId, PartitionId, ShortMap};
+use crate::base::{Intervals, KeyId, PartitionId};
 use crate::log::Record;
+use std::collections::BTreeMap;
 
 /// The records that wait to be published. The table outlives the application's processes.
 #[derive(Debug, Clone, Default)]
 pub struct OutboxTable {
     /// The records that were ever inserted, like a unique index: their sequence numbers, by subject.
-    inserted: ShortMap<KeyId, Intervals>,
+    inserted: BTreeMap<KeyId, Intervals>,
     /// The rows, each with the partition that its record came from. Bounded by one poll per consumer.
     rows: Vec<(PartitionId, Record)>,
 }
@@ -17,7 +18,8 @@ impl OutboxTable {
     pub fn insert(&mut self, from: PartitionId, record: Record) {
         if self
             .inserted
-            .or_default(record.subject)
+            .entry(record.subject)
+            .or_default()
             .add(record.sequence..record.sequence + 1)
             > 0
         {

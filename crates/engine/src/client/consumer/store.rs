@@ -1,7 +1,8 @@
 //! The state that an application keeps for one partition (`StateStore`).
 
-use crate::base::{KeyId, Micros, PartitionId, ShortMap};
+use crate::base::{KeyId, Micros, PartitionId};
 use crate::log::Timestamp;
+use std::collections::BTreeMap;
 
 /// The most windows of a store. Older ones are deleted.
 const MOST_WINDOWS: i64 = 64;
@@ -14,7 +15,7 @@ pub struct Store {
     /// The round in which the consumer has got the partition.
     pub(super) since: u32,
     /// By the start of the window and the subject. Without windows, the start is 0.
-    pub counts: ShortMap<(Timestamp, KeyId), u32>,
+    pub counts: BTreeMap<(Timestamp, KeyId), u32>,
     /// The sum of the counts in windows that were deleted.
     expired: u64,
     /// The latest time of an event so far. Only this closes windows, and no clock.
@@ -28,7 +29,7 @@ impl Store {
         Self {
             partition,
             since,
-            counts: ShortMap::new(),
+            counts: BTreeMap::new(),
             expired: 0,
             stream_time: Timestamp::MIN,
             is_restored: false,
@@ -51,10 +52,10 @@ impl Store {
         }
         let oldest = self.stream_time - MOST_WINDOWS * size - grace_us.cast_signed();
         if size > 0 && self.counts.keys().next().is_some_and(|(first, _)| *first < oldest) {
-            let expired = self.counts.extract_if(|(start, _), _| *start < oldest);
+            let expired = self.counts.extract_if(.., |(start, _), _| *start < oldest);
             self.expired += expired.map(|(_, count)| u64::from(count)).sum::<u64>();
         }
-        let count = self.counts.or_default((start, subject));
+        let count = self.counts.entry((start, subject)).or_default();
         *count += 1;
         Some((start, *count))
     }

@@ -3,10 +3,11 @@
 
 use super::Broker;
 use super::isr::{Altered, IsrProposal};
-use crate::base::{BrokerSet, ErrorCode, EventId, Micros, PartitionId, ShortMap};
+use crate::base::{BrokerSet, ErrorCode, EventId, Micros, PartitionId};
 use crate::node::{Alarm, Ctx, Timer};
 use crate::trace::Fact;
 use crate::wire::{AlterPartitionRequest, AlterPartitionResponse, RequestBody};
+use std::collections::BTreeMap;
 
 /// Pause after a request that failed as a whole.
 const RETRY_AFTER_US: Micros = 50_000;
@@ -14,7 +15,7 @@ const RETRY_AFTER_US: Micros = 50_000;
 /// Unanswered proposals. Bounded by the partitions that this broker leads.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Proposals {
-    waiting: ShortMap<PartitionId, Proposed>,
+    waiting: BTreeMap<PartitionId, Proposed>,
     /// The partitions of the request in flight.
     in_flight: Option<Vec<PartitionId>>,
     alarm: Alarm,

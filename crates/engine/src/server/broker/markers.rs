@@ -3,12 +3,13 @@
 
 use super::Broker;
 use super::purgatory::Completion;
-use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, ShortMap};
+use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId};
 use crate::log::{Batch, Marker};
 use crate::node::{Bug, Ctx, ReplyTo};
 use crate::server::coordinator::CoordinatorEvent;
 use crate::trace::Fact;
 use crate::wire::{Acks, Channel, ProducedPartition, RequestBody, ResponseBody, TransactionalId, WriteMarkersRequest};
+use std::collections::BTreeMap;
 
 /// The pause before a marker is sent again. Kafka makes none, which would fill the trace.
 const RETRY_US: Micros = 100_000;
@@ -34,7 +35,7 @@ impl Broker {
                 let mut own = peers.markers.iter().filter(|sent| sent.decision == decided.event);
                 own.any(|sent| sent.partitions.contains(partition))
             };
-            let (mut by_leader, mut waits) = (ShortMap::<BrokerId, Vec<PartitionId>>::new(), false);
+            let (mut by_leader, mut waits) = (BTreeMap::<BrokerId, Vec<PartitionId>>::new(), false);
             for partition in decided
                 .metadata
                 .partitions
@@ -43,7 +44,7 @@ impl Broker {
             {
                 match self.image.leader(*partition) {
                     Some(leader) if peers.client.can_send(leader, Channel::Markers, now) => {
-                        by_leader.or_default(leader).push(*partition);
+                        by_leader.entry(leader).or_default().push(*partition);
                     }
                     None if self.image.is_deleted(partition.topic) => {
                         deleted.push((decided.id.clone(), decided.event, *partition));

@@ -2,11 +2,12 @@
 
 use super::Broker;
 use super::replica::{Change, Replica};
-use crate::base::{BrokerSet, EventId, PartitionId, ShortMap};
+use crate::base::{BrokerSet, EventId, PartitionId};
 use crate::node::Ctx;
 use crate::server::coordinator::CoordinatorEvent;
 use crate::trace::Fact;
 use crate::wire::{MetadataEntry, MetadataRecord, PartitionState};
+use std::collections::BTreeMap;
 
 impl Broker {
     /// Makes replicas leaders and followers according to new records (`ReplicaManager.applyDelta`). Only the last state
@@ -15,7 +16,7 @@ impl Broker {
     /// A restarted process waits until it has applied its own registration, since older records may be out of date
     /// (`BrokerServer.startup`).
     pub(super) fn apply_metadata(&mut self, entries: &[MetadataEntry], ctx: &mut Ctx) {
-        let mut changed: ShortMap<PartitionId, EventId> = ShortMap::new();
+        let mut changed: BTreeMap<PartitionId, EventId> = BTreeMap::new();
         for entry in entries {
             match &entry.record {
                 MetadataRecord::Partition { partition, because, .. } => {
@@ -45,7 +46,7 @@ impl Broker {
             }
             self.has_caught_up = true;
             for partition in self.image.partitions.keys() {
-                changed.or_insert_with(*partition, || ctx.cause());
+                changed.entry(*partition).or_insert_with(|| ctx.cause());
             }
             self.configure_logs(); // Logs are opened with the current settings.
         }
@@ -79,7 +80,7 @@ impl Broker {
             .is_some_and(|epoch| self.image.offset > epoch)
     }
 
-    fn apply_partitions(&mut self, changed: &ShortMap<PartitionId, EventId>, ctx: &mut Ctx) {
+    fn apply_partitions(&mut self, changed: &BTreeMap<PartitionId, EventId>, ctx: &mut Ctx) {
         let cause = ctx.cause();
         let image = self.image.clone();
         let mut led = Vec::new();

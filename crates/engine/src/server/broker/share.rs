@@ -2,16 +2,17 @@
 
 mod fetch;
 
-use crate::base::{ErrorCode, EventId, GroupId, Micros, PartitionId, ShortMap};
+use crate::base::{ErrorCode, EventId, GroupId, Micros, PartitionId};
 use crate::node::{Alarm, ReplyTo};
 use crate::server::share::SharePartition;
 use crate::wire::{ShareConfig, ShareFetchRequest};
+use std::collections::BTreeMap;
 
 /// The broker's share-group state. The persistent part is in `ShareStates`.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sharing {
     /// The state of led partitions, by group (`SharePartitionManager.partitionCache`).
-    partitions: ShortMap<(PartitionId, GroupId), SharePartition>,
+    partitions: BTreeMap<(PartitionId, GroupId), SharePartition>,
     /// Fetches that wait for records to acquire (`DelayedShareFetch`). At most one per connection.
     parked: Vec<ParkedShareFetch>,
     parked_alarm: Alarm,

@@ -2,7 +2,8 @@
 //!
 //! Only the active controller has them, in memory. After a failover every broker gets a new session.
 
-use crate::base::{BrokerEpoch, BrokerId, EventId, Micros, Offset, ShortMap};
+use crate::base::{BrokerEpoch, BrokerId, EventId, Micros, Offset};
+use std::collections::BTreeMap;
 
 /// A broker's session.
 #[derive(Debug, Clone, Copy)]
@@ -20,7 +21,7 @@ pub(super) struct Session {
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sessions {
-    of: ShortMap<BrokerId, Session>,
+    of: BTreeMap<BrokerId, Session>,
 }
 
 impl Sessions {
@@ -33,7 +34,7 @@ impl Sessions {
             metadata_offset: 0,
             shut_down_at: None,
         };
-        let session = self.of.or_insert_with(broker, || fresh);
+        let session = self.of.entry(broker).or_insert_with(|| fresh);
         if session.epoch != epoch {
             *session = fresh;
         }

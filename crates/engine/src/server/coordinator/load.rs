@@ -6,17 +6,18 @@ use super::pending_offsets::PendingOffset;
 use super::responses::{join_error, sync_error};
 use super::runtime::Turn;
 use super::session::Session;
-use crate::base::{ErrorCode, GroupId, Micros, Offset, PartitionId, ProducerId, ShortMap, Subscription};
+use crate::base::{ErrorCode, GroupId, Micros, Offset, PartitionId, ProducerId, Subscription};
 use crate::log::{CoordinatorRecord, GroupMetadata, LogEntry, Marker};
 use crate::trace::GroupStateName;
 use crate::wire::GroupProtocol;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A group as its log describes it. Later records override earlier ones.
 #[derive(Debug, Default)]
 pub(super) struct Found<'a> {
     metadata: Option<&'a GroupMetadata>,
-    offsets: ShortMap<PartitionId, (Offset, Micros)>,
+    offsets: BTreeMap<PartitionId, (Offset, Micros)>,
     pending_offsets: Vec<(PendingOffset, Micros)>,
     consumer_protocol: Option<Box<ConsumerGroup>>,
 }
@@ -55,8 +56,8 @@ impl Found<'_> {
 
 /// The groups in a log. A group in the middle of a rebalance returns to its previous generation, and its members get
 /// `ILLEGAL_GENERATION`.
-pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> ShortMap<&'a GroupId, Found<'a>> {
-    let mut found: ShortMap<&GroupId, Found> = ShortMap::new();
+pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> BTreeMap<&'a GroupId, Found<'a>> {
+    let mut found: BTreeMap<&GroupId, Found> = BTreeMap::new();
     for batch in log.iter().map(|entry| &entry.batch) {
         if let Some(marker) = batch.marker() {
             found.values_mut().for_each(|group| group.end_transaction(marker));
@@ -72,12 +73,12 @@ pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> ShortMap<&'a GroupId, Found<'a
 fn replay_record<'a>(
     record: &'a CoordinatorRecord,
     transaction: Option<ProducerId>,
-    found: &mut ShortMap<&'a GroupId, Found<'a>>,
+    found: &mut BTreeMap<&'a GroupId, Found<'a>>,
 ) {
     match record {
         CoordinatorRecord::Transaction { .. } => {}
         CoordinatorRecord::Metadata(metadata) => {
-            let found = found.or_default(&metadata.group);
+            let found = found.entry(&metadata.group).or_default();
             found.metadata = Some(metadata);
             found.consumer_protocol = None;
         }
@@ -88,7 +89,7 @@ fn replay_record<'a>(
             at_us,
         } => {
             let Some(producer_id) = transaction else {
-                return found.or_default(group).commit(*partition, *offset, *at_us);
+                return found.entry(group).or_default().commit(*partition, *offset, *at_us);
             };
             let pending = PendingOffset {
                 producer_id,
@@ -96,10 +97,10 @@ fn replay_record<'a>(
                 offset: Some(*offset),
                 decision: None,
             };
-            found.or_default(group).pending_offsets.push((pending, *at_us));
+            found.entry(group).or_default().pending_offsets.push((pending, *at_us));
         }
         CoordinatorRecord::Consumer { group, record } => {
-            let found = found.or_default(group);
+            let found = found.entry(group).or_default();
             found.metadata = None;
             let consumer_protocol = found
                 .consumer_protocol
@@ -107,10 +108,10 @@ fn replay_record<'a>(
             consumer_protocol.replay(record);
         }
         CoordinatorRecord::OffsetTombstone { group, partition } => {
-            found.or_default(group).offsets.remove(partition);
+            found.entry(group).or_default().offsets.remove(partition);
         }
         CoordinatorRecord::GroupTombstone { group } => {
-            let found = found.or_default(group);
+            let found = found.entry(group).or_default();
             (found.metadata, found.consumer_protocol) = (None, None);
         }
     }

@@ -1,13 +1,14 @@
 //! The persistent state of share partitions.
 
 use super::{DeadLetterTopics, RecordState, SharePartition};
-use crate::base::{ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId, ShortMap};
+use crate::base::{ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId};
+use std::collections::BTreeMap;
 
 /// The share coordinator with its topic `__share_group_state` (`ShareCoordinatorService`), reduced to the stored state.
 /// Unlike Kafka's it is always available and answers at once.
 #[derive(Debug, Clone, Default)]
 pub struct ShareStates {
-    all: ShortMap<(PartitionId, GroupId), ShareState>,
+    all: BTreeMap<(PartitionId, GroupId), ShareState>,
     /// Groups that an administrator has created by setting their offsets. They stay when those are deleted.
     pub(crate) created: Vec<GroupId>,
     /// The dead-letter topics of share groups.
@@ -42,7 +43,7 @@ pub struct ShareOffsets {
 impl ShareStates {
     /// InitializeShareGroupState: prepares the group's state of the partition.
     pub fn initialize(&mut self, partition: PartitionId, group: &GroupId) {
-        self.all.or_default((partition, group.clone()));
+        self.all.entry((partition, group.clone())).or_default();
     }
 
     /// The groups that have a state, or that an administrator has created. A name can repeat.
@@ -58,7 +59,7 @@ impl ShareStates {
     /// WriteShareGroupState. Returns `false` if a newer leader has fenced the writer
     /// (`FENCED_LEADER_EPOCH`, `ShareCoordinatorShard.maybeGetWriteStateError`).
     pub fn write(&mut self, partition: PartitionId, group: &GroupId, shared: &SharePartition) -> bool {
-        let state = self.all.or_default((partition, group.clone()));
+        let state = self.all.entry((partition, group.clone())).or_default();
         if shared.leader_epoch() < state.leader_epoch {
             return false;
         }
@@ -126,7 +127,7 @@ impl ShareStates {
 
     /// AlterShareGroupOffsets: sets the start offset.
     pub fn reset(&mut self, partition: PartitionId, group: &GroupId, start: Offset) {
-        let state = self.all.or_default((partition, group.clone()));
+        let state = self.all.entry((partition, group.clone())).or_default();
         state.began.get_or_insert(start);
         (state.start, state.described_start) = (start, Some(start));
         state.records.clear();

@@ -5,6 +5,7 @@ use crate::base::{NodeSet, Random};
 use crate::sim::CutView;
 use crate::wire::{Request, RequestBody, Response, ResponseBody};
 use proptest::prelude::*;
+use std::collections::BTreeMap;
 
 const P1: NodeId = NodeId::Producer(1);
 const B1: NodeId = NodeId::Broker(1);
@@ -240,7 +241,7 @@ proptest! {
     fn order_is_kept_on_every_link_and_nothing_is_lost(deeds in deeds()) {
         let mut network = network(|_| {});
         let mut on_the_way: Vec<(Micros, u64, (NodeId, NodeId), u32)> = Vec::new();
-        let mut arrived: ShortMap<(NodeId, NodeId), Vec<u32>> = ShortMap::new();
+        let mut arrived: BTreeMap<(NodeId, NodeId), Vec<u32>> = BTreeMap::new();
         let (mut now, mut sequence, mut sent) = (0, 0_u64, 0);
         let heal = [(0, Deed::Heal)];
         for (number, (after, deed)) in deeds.into_iter().chain(heal).enumerate() {
@@ -248,7 +249,7 @@ proptest! {
             on_the_way.sort_unstable();
             let due = on_the_way.partition_point(|(at, ..)| *at <= now);
             for (_, _, between, number) in on_the_way.drain(..due) {
-                arrived.or_default(between).push(number);
+                arrived.entry(between).or_default().push(number);
             }
             let b = NodeId::Broker;
             match deed {
@@ -286,7 +287,7 @@ proptest! {
         }
         on_the_way.sort_unstable();
         for (_, _, between, number) in on_the_way {
-            arrived.or_default(between).push(number);
+            arrived.entry(between).or_default().push(number);
         }
         prop_assert_eq!(arrived.values().map(Vec::len).sum::<usize>(), sent);
         for (between, numbers) in arrived {

@@ -14,12 +14,12 @@ pub use config::{OtherBrokersConfig, SqsQueue, Subscription};
 pub use consumer::OtherConsumer;
 pub use figures::OtherBrokerFigures;
 
-use crate::base::{EventId, KeyId, Micros, ShortMap, System};
+use crate::base::{EventId, KeyId, Micros, System};
 use crate::node::{Alarm, ConsumerFault, Ctx, Input, NodeCommand, Timer};
 use crate::trace::Fact;
 use crate::wire::{self, WorkItem, WorkMessage};
 use rules::{Dispatch, Rules};
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 /// The most messages that wait or are in flight, and the most that Pulsar retains.
 const MOST: usize = 150_000;
@@ -61,7 +61,7 @@ pub struct OtherBroker {
     /// Messages that are not due yet, by that time.
     delayed: VecDeque<Message>,
     /// By the number of the delivery.
-    in_flight: ShortMap<u64, Delivery>,
+    in_flight: BTreeMap<u64, Delivery>,
     retained: VecDeque<Message>,
     consumers: Vec<OtherConsumer>,
     deliveries: u64,
@@ -83,7 +83,7 @@ impl OtherBroker {
             processing_us,
             ready: VecDeque::new(),
             delayed: VecDeque::new(),
-            in_flight: ShortMap::new(),
+            in_flight: BTreeMap::new(),
             retained: VecDeque::new(),
             consumers: Vec::new(),
             deliveries: 0,
@@ -243,7 +243,7 @@ impl OtherBroker {
     }
 
     fn take_back_all(&mut self, is_back: &dyn Fn(&Delivery) -> bool, why: &'static str, ctx: &mut Ctx) {
-        let back: Vec<(u64, Delivery)> = self.in_flight.extract_if(|_, delivery| is_back(delivery)).collect();
+        let back: Vec<(u64, Delivery)> = self.in_flight.extract_if(.., |_, delivery| is_back(delivery)).collect();
         for (_, delivery) in back {
             self.take_back(delivery.message, ctx.now(), why, ctx);
         }

@@ -13,11 +13,12 @@ pub(crate) use config::transaction_settings;
 use super::records::{Stored, batch_of, length};
 use super::responses::error_response;
 use super::runtime::{OFFSETS_TOPIC, Shard, TRANSACTIONS_TOPIC, Turn, Write, partition_of};
-use crate::base::{ErrorCode, EventId, PartitionId, ProducerId, ShortMap};
+use crate::base::{ErrorCode, EventId, PartitionId, ProducerId};
 use crate::log::{CoordinatorRecord, LogEntry, TransactionMetadata, TransactionState};
 use crate::node::{Alarm, ReplyTo, Timer};
 use crate::trace::{Fact, FenceProducerWhy};
 use crate::wire::{AddPartitionsRequest, Api, RequestBody, ResponseBody, TransactionResponse, TransactionalId};
+use std::collections::BTreeMap;
 
 /// `TransactionLogKey` without the id, and `TransactionLogValue` without partitions.
 const RECORD_BYTES: u32 = 4 + 2 + 8 + 2 + 4 + 1 + 4 + 8 + 8;
@@ -31,7 +32,7 @@ const RETRY_US: u64 = 100_000;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct TransactionShard {
     config: TransactionConfig,
-    ids: ShortMap<TransactionalId, Entry>,
+    ids: BTreeMap<TransactionalId, Entry>,
     /// An unused producer id from the broker's block.
     pub(crate) spare_id: Option<ProducerId>,
     timeouts: Alarm,
@@ -344,7 +345,8 @@ impl TransactionShard {
         turn: &mut Turn,
     ) {
         self.ids
-            .or_insert_with(id.clone(), || Entry::new(partition, 0))
+            .entry(id.clone())
+            .or_insert_with(|| Entry::new(partition, 0))
             .is_writing = true;
         let partitions = next.as_mut().map_or(0, |next| {
             next.updated_us = turn.ctx.now();
