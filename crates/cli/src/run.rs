@@ -13,8 +13,8 @@ use partitura_engine::setup::{
     ScopedSetting, apply_all, check_command, check_nodes, parse_action_for, problems, validate,
 };
 use partitura_engine::sim::Command;
-use partitura_engine::trace::event_json;
 use partitura_lesson::Scenario;
+use partitura_run::export::event_json;
 use partitura_run::link::Link;
 use played::{Playing, Run};
 use std::fs::File;

@@ -1,7 +1,7 @@
 //! Brokers with ids of their own.
 
 use partitura_engine::sim::World;
-use partitura_engine::trace::event_json;
+use partitura_engine::trace::readable;
 use partitura_lesson::Scenario;
 
 /// The same story, with other ids for its three brokers.
@@ -52,7 +52,7 @@ fn the_trace_names_brokers_only_by_their_ids() {
     let trace: String = world
         .trace()
         .since(0)
-        .map(|event| event_json(event, &world.names()))
+        .map(|event| readable(event, &world.names()))
         .collect();
     for named in ["crash b70", "cut b70,b80", "[90,70]"] {
         assert!(trace.contains(named), "{named}");

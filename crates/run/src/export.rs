@@ -3,11 +3,14 @@
 //! The run on the page keeps only its latest events. So an export plays the run again, and gives out the file in
 //! pieces.
 
+mod event_json;
+
+pub use event_json::event_json;
+
 use crate::{Plan, Run};
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::observe::{Measure, Of};
 use partitura_engine::sim::{Selection, World};
-use partitura_engine::trace::event_json;
 
 /// What the file of an export holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
