@@ -8,14 +8,14 @@ use wasm_bindgen::JsValue;
 pub fn open(context: &RunContext) {
     let page = context.read();
     let shown = page.playback.run().focus();
-    let (topic, consumer) = (shown.topic(), &shown.group().consumer);
+    let (topic, application) = (shown.topic(), &shown.group().application);
     // In the order of the script's arguments.
     let inputs = [
         shown.rate().into(),
         topic.workload.value_bytes.into(),
         topic.replication_factor.into(),
         shown.groups().count() as u64,
-        consumer.processing_us,
+        application.processing_us,
         topic.log.retention.0.unwrap_or(0),
     ];
     let inputs = inputs.map(|number: u64| JsValue::from_f64(number as f64));

@@ -27,9 +27,9 @@ fn setup(change: impl FnOnce(&mut ApplicationConfig)) -> Setup {
         bursts: Vec::new(),
     };
     setup.commands = vec![(5 * SECOND, Command::Rate(0))];
-    setup.groups[0].consumer.processing_us = 1_000;
-    setup.groups[0].consumer.application.delays = RetryDelays::Listed(vec![200_000, 500_000]);
-    change(&mut setup.groups[0].consumer.application);
+    setup.groups[0].application.processing_us = 1_000;
+    setup.groups[0].application.delays = RetryDelays::Listed(vec![200_000, 500_000]);
+    change(&mut setup.groups[0].application);
     setup
 }
 
@@ -110,7 +110,7 @@ fn killed(change: impl FnOnce(&mut ApplicationConfig)) -> Setup {
     let mut setup = setup(change);
     setup.groups[0].consumers = 2;
     setup.groups[0].consumer.session_timeout_us = 6 * SECOND;
-    setup.groups[0].consumer.processing_us = 300_000;
+    setup.groups[0].application.processing_us = 300_000;
     setup.groups[0].downstream.poison = vec![Poison {
         what: PoisonWhat::Offset {
             partition: 0,
@@ -157,11 +157,10 @@ fn with_a_deduplicating_sink_at_least_once_is_effectively_once() {
 
 #[test]
 fn auto_commit_happens_inside_poll_and_covers_the_records_of_earlier_polls() {
-    let mut setup = setup(|app| {
-        app.auto_commit = true;
-        app.auto_commit_interval_us = SECOND;
-    });
-    setup.groups[0].consumer.processing_us = 10_000;
+    let mut setup = setup(|_| {});
+    setup.groups[0].consumer.auto_commit = true;
+    setup.groups[0].consumer.auto_commit_interval_us = SECOND;
+    setup.groups[0].application.processing_us = 10_000;
     let world = run(&setup, 10);
     let commits: Vec<u64> = world
         .trace()

@@ -168,7 +168,7 @@ fn a_slow_disk_replaces_the_capacity_in_bytes_until_it_is_fast_again() {
 #[test]
 fn a_consumer_slower_than_its_partition_is_hot_and_its_lag_never_drains() {
     let mut setup = setup(400, 90);
-    setup.groups[0].consumer.processing_us = 5_000;
+    setup.groups[0].application.processing_us = 5_000;
     let mut world = run(&setup, 20);
     let view = world.first().view();
     let hottest = view

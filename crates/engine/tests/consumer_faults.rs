@@ -19,7 +19,7 @@ fn setup(seed: u64) -> Setup {
     setup.broker.groups.min_session_timeout_us = 1_000_000;
     setup.groups[0].consumer.session_timeout_us = 2_000_000;
     setup.groups[0].consumer.heartbeat_interval_us = 500_000;
-    setup.groups[0].consumer.processing_us = 4_000;
+    setup.groups[0].application.processing_us = 4_000;
     setup.topics[0].producers_start_us = 1_000_000;
     setup.topics[0].workload.keys = (1..=20).map(|number| format!("key-{number}")).collect();
     setup.topics[0].workload.rate = Rate {
@@ -83,7 +83,7 @@ fn the_remaining_consumers_take_over_after_a_dead_consumers_session_timeout() {
 #[test]
 fn processed_but_uncommitted_records_are_processed_again() {
     let mut setup = setup(1);
-    setup.groups[0].consumer.processing_us = 15_000;
+    setup.groups[0].application.processing_us = 15_000;
     let world = play(&setup, &[(4_000_500, "crash:c1")], 9_000_000);
     let times = times_processed(&world);
     let again = times.values().filter(|times| **times > 1).count();

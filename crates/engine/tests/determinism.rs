@@ -25,7 +25,7 @@ fn run(seed: u64) -> World {
         per_second: 2_000,
         bursts: Vec::new(),
     };
-    setup.groups[0].consumer.processing_us = 700;
+    setup.groups[0].application.processing_us = 700;
     setup.commands = vec![
         (2_000_000, Command::Key(KeyRule::None)),
         (3_000_000, Command::Consumers(5)),

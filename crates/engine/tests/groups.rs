@@ -16,7 +16,7 @@ fn setup(seed: u64) -> Setup {
     setup.groups[0].consumer.session_timeout_us = 2_000_000;
     setup.groups[0].consumer.heartbeat_interval_us = 500_000;
     setup.groups[0].consumer.max_poll_interval_us = 3_000_000;
-    setup.groups[0].consumer.processing_us = 4_000;
+    setup.groups[0].application.processing_us = 4_000;
     setup.topics[0].producers_start_us = 1_000_000;
     setup.topics[0].workload.keys = (1..=20).map(|number| format!("key-{number}")).collect();
     setup.topics[0].workload.rate = Rate {

@@ -261,20 +261,20 @@ fn every_acknowledged_record_has_one_fate() {
     assert!(fates[5] > 0);
 
     let mut failing = setup(&[]);
-    failing.groups[0].consumer.application.delays = RetryDelays::Listed(vec![200_000]);
+    failing.groups[0].application.delays = RetryDelays::Listed(vec![200_000]);
     failing.groups[0].downstream.poison = vec![Poison {
         what: PoisonWhat::Key("a".to_owned()),
         crash: false,
     }];
-    failing.groups[0].consumer.application.policy = FailurePolicy::RetryTopics;
+    failing.groups[0].application.policy = FailurePolicy::RetryTopics;
     let fates = fates_add_up("dead letters", &play(&failing, &[stop], 30 * SECOND));
     assert!(fates[1] > 0);
-    failing.groups[0].consumer.application.policy = FailurePolicy::Skip;
+    failing.groups[0].application.policy = FailurePolicy::Skip;
     let fates = fates_add_up("records passed over", &play(&failing, &[stop], 30 * SECOND));
     assert!(fates[2] > 0);
 
     let mut early = setup(&[("processing.ms", "4"), ("session.timeout.ms", "6000")]);
-    early.groups[0].consumer.application.commit = CommitStrategy::BeforeProcessing;
+    early.groups[0].application.commit = CommitStrategy::BeforeProcessing;
     let actions = [(5 * SECOND, "crash:c1"), (6 * SECOND, "start:c1"), stop];
     let fates = fates_add_up("commits before the work", &play(&early, &actions, 40 * SECOND));
     assert!(fates[3] > 0);

@@ -57,7 +57,7 @@ fn every_record_is_acknowledged_and_processed_once() {
 #[test]
 fn records_with_the_same_key_stay_in_order_and_in_one_partition() {
     let mut setup = setup(5, 3_000);
-    setup.groups[0].consumer.processing_us = 600;
+    setup.groups[0].application.processing_us = 600;
     let world = run_to_the_end(&setup);
     assert_eq!(world.first().reads().out_of_order, 0);
     assert!(
@@ -73,7 +73,7 @@ fn records_with_the_same_key_stay_in_order_and_in_one_partition() {
 #[test]
 fn without_keys_records_of_a_subject_lose_their_order() {
     let mut setup = setup(5, 3_000);
-    setup.groups[0].consumer.processing_us = 600;
+    setup.groups[0].application.processing_us = 600;
     setup.topics[0].workload.key = KeyRule::None;
     let world = run_to_the_end(&setup);
     assert!(world.first().reads().out_of_order > 0);
@@ -264,7 +264,7 @@ prop_compose! {
         setup.topics[0].producer.acks = acks;
         (setup.topics[0].producer.linger_us, setup.topics[0].producer.batch_size) = (linger_us, batch_size);
         setup.topics[0].producer.max_in_flight = max_in_flight;
-        setup.groups[0].consumer.processing_us = processing_us;
+        setup.groups[0].application.processing_us = processing_us;
         setup
     }
 }

@@ -285,8 +285,8 @@ fn the_script_loses_what_a_chosen_setting_replaces_or_removes() {
 fn a_new_topic_or_group_gets_no_setting_that_is_not_inherited() {
     let mut setup = two("group.topics=payments consumers=5 share.groups=s:1 poison=key:a failure.percent=5 downstream=down failure.policy=skip order.repair=on").unwrap();
     setup.topics[0].producer.transactional_id = "first".into();
-    setup.groups[0].consumer.application.output_topic = "results".to_owned();
-    let stream = &mut setup.groups[0].consumer.application.stream;
+    setup.groups[0].application.output_topic = "results".to_owned();
+    let stream = &mut setup.groups[0].application.stream;
     stream.operation = partitura_engine::apps::application::Operation::Join;
     (stream.table, stream.late_percent) = ("payments".to_owned(), 5);
     setup.topics[0].producer.credentials = partitura_engine::wire::Credentials::ReadOnly;

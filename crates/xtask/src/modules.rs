@@ -145,6 +145,7 @@ mod tests {
         "server::quorum",
         "server::controller",
         "server::broker",
+        "apps::consumer_app",
         "apps::work_queue",
         "apps::systems",
         "setup",

@@ -120,12 +120,12 @@ impl Rule {
 
 /// How far an application has processed its partitions, if its commits may be ahead of that.
 fn processed(group: &GroupId, node: NodeId, moment: &Moment) -> Vec<(PartitionId, Offset)> {
-    let mut members = moment.world.consumers_of(group);
+    let mut members = moment.world.consumer_apps_of(group);
     let member = members.find(|(number, _)| node == NodeId::Consumer(*number));
-    let consumer = member.map(|(_, consumer)| consumer);
-    let consumer = consumer.filter(|it| it.config().application.commit == CommitStrategy::BeforeProcessing);
-    consumer.map_or_else(Vec::new, |consumer| {
-        consumer
+    let app = member.map(|(_, app)| app);
+    let app = app.filter(|it| it.config().application.commit == CommitStrategy::BeforeProcessing);
+    app.map_or_else(Vec::new, |app| {
+        app.consumer()
             .owned()
             .map(|owned| (owned.partition, owned.processed))
             .collect()

@@ -47,7 +47,7 @@ pub(super) fn all(world: &World) -> Vec<(&'static str, Box<dyn Invariant>)> {
     let setup = world.setup();
     // A relay that is not idempotent may itself change the order or send a record twice.
     let keeps_order = |focus: Focus| {
-        let application = &focus.group().consumer.application;
+        let application = &focus.group().application;
         application.keep_order
             && application.policy == FailurePolicy::RetryTopics
             && focus.topic().producer.is_idempotent()

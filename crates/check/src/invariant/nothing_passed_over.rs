@@ -114,8 +114,8 @@ fn commits_after_processing(group: &str, moment: &Moment) -> bool {
     let world = moment.world;
     let member = world.consumers_of(group).next();
     let group = member.and_then(|(number, _)| world.application_of(NodeId::Consumer(number)));
-    let application = &world.setup().groups[group.unwrap_or(0)].consumer.application;
-    !application.auto_commit && application.commit != CommitStrategy::BeforeProcessing
+    let group = &world.setup().groups[group.unwrap_or(0)];
+    !group.consumer.auto_commit && group.application.commit != CommitStrategy::BeforeProcessing
 }
 
 #[cfg(test)]

@@ -51,7 +51,7 @@ impl Invariant for Rule {
                 .world
                 .application_of(consumer)
                 .map(|group| &moment.world.setup().groups[group]);
-            group.is_some_and(|group| group.consumer.application.stream.is_stateful())
+            group.is_some_and(|group| group.application.stream.is_stateful())
         };
         let ended = moment.history.transactions().ended.iter();
         for entry in ended
@@ -98,10 +98,10 @@ mod tests {
             setup.topics[0].producer.transactional_id = "patient".into();
             setup.topics.add("results").workload.rate.per_second = 0;
             setup.groups[0].consumers = 1;
-            let consumer = &mut setup.groups[0].consumer;
-            consumer.isolation = IsolationLevel::ReadCommitted;
-            consumer.application.output_topic = "results".to_owned();
-            consumer.application.guarantee = Guarantee::ExactlyOnce;
+            let group = &mut setup.groups[0];
+            group.consumer.isolation = IsolationLevel::ReadCommitted;
+            group.application.output_topic = "results".to_owned();
+            group.application.guarantee = Guarantee::ExactlyOnce;
             setup
                 .commands
                 .push((5_000_000, parse_action("seek:c1:earliest").unwrap()));

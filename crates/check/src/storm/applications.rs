@@ -78,7 +78,7 @@ impl Applications {
     fn commits(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
         let is_slow = setup.network.client.latency_us + setup.network.client.jitter_us > 3_000;
-        let application = &mut setup.stormy_group_mut().consumer.application;
+        let application = &mut setup.stormy_group_mut().application;
         application.commit = draw.one_of(&[
             CommitStrategy::EachPoll,
             CommitStrategy::EachPoll,
@@ -89,8 +89,9 @@ impl Applications {
         if is_slow && application.commit == CommitStrategy::EachRecord {
             application.commit = CommitStrategy::EachPoll;
         }
-        application.auto_commit = draw.percent(15);
-        application.auto_commit_interval_us = draw.millis(100, 2_000);
+        let consumer = &mut setup.stormy_group_mut().consumer;
+        consumer.auto_commit = draw.percent(15);
+        consumer.auto_commit_interval_us = draw.millis(100, 2_000);
         setup.stormy_group_mut().downstream.dedup = draw.percent(50);
         if draw.percent(10) {
             setup.stormy_group_mut().consumer.auto_offset_reset = draw.one_of(&[Some(OffsetSpec::Latest), None]);
@@ -99,7 +100,7 @@ impl Applications {
 
     fn failures(&mut self, setup: &mut Setup) {
         let draw = &mut self.draw;
-        let application = &mut setup.stormy_group_mut().consumer.application;
+        let application = &mut setup.stormy_group_mut().application;
         application.policy = draw.one_of(&[
             FailurePolicy::Stop,
             FailurePolicy::Skip,
@@ -300,6 +301,6 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
 
 /// Sends the dead letters back, once all records can be processed.
 pub(super) fn redrive(setup: &Setup) -> impl Iterator<Item = Command> {
-    let groups = (0..setup.groups.len()).filter(|group| setup.groups[*group].consumer.application.has_dead_letters());
+    let groups = (0..setup.groups.len()).filter(|group| setup.groups[*group].application.has_dead_letters());
     groups.map(|group| setup.addressed(Command::Redrive(None), group))
 }

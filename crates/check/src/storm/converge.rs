@@ -61,8 +61,8 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
 
 /// Whether a group may wait for a transaction that no coordinator ends, because its state or its marker was lost.
 fn may_hang(focus: Focus, checker: &Checker) -> bool {
-    let consumer = &focus.group().consumer;
-    let waits = consumer.isolation == IsolationLevel::ReadCommitted || !consumer.application.output_topic.is_empty();
+    let group = focus.group();
+    let waits = group.consumer.isolation == IsolationLevel::ReadCommitted || !group.application.output_topic.is_empty();
     let mut replicas = focus.world().brokers().flat_map(Broker::replicas);
     waits
         && checker.history().transactions().is_void
@@ -73,7 +73,7 @@ fn may_hang(focus: Focus, checker: &Checker) -> bool {
 fn has_lost_its_schema(focus: Focus, checker: &Checker) -> bool {
     let topic = focus.authoritative_image().topic(SCHEMAS_TOPIC).map(|(id, _)| id);
     let mut partitions = checker.history().partitions();
-    focus.own_consumers().any(|(_, consumer)| consumer.waits_for_schema())
+    focus.own_apps().any(|(_, app)| app.waits_for_schema())
         && partitions.any(|(id, history)| Some(id.topic) == topic && history.promise().is_void())
 }
 
@@ -138,11 +138,7 @@ fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Optio
         };
         // With `enable.auto.commit` consumers commit all the time, even the same offsets.
         let offsets = world.authoritative_image().topic(OFFSETS_TOPIC);
-        let is_written = world
-            .setup()
-            .groups
-            .iter()
-            .any(|group| group.consumer.application.auto_commit)
+        let is_written = world.setup().groups.iter().any(|group| group.consumer.auto_commit)
             && offsets.is_some_and(|(topic, _)| topic == id.topic);
         if !is_written && (other.log.end(), other.high_watermark) != (first.log.end(), first.log.end()) {
             return Some(format!(
@@ -223,7 +219,7 @@ fn reads_count(world: Focus, checker: &Checker) -> bool {
         .setup()
         .groups
         .iter()
-        .any(|group| group.consumer.application.output_topic == world.topic().name);
+        .any(|group| group.application.output_topic == world.topic().name);
     let has_gaps =
         is_output || world.topic().log != LogConfig::default() || !world.topic().producer.transactional_id.is_empty();
     has_gaps

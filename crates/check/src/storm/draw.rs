@@ -265,7 +265,7 @@ fn consumers(setup: &mut Setup, draw: &mut Draw) {
     consumer.request_timeout_us = draw.millis(1_000, 5_000);
     consumer.default_api_timeout_us = 4 * consumer.request_timeout_us;
     consumer.retry_backoff_us = draw.millis(50, 200);
-    consumer.processing_us = draw.one_of(&[0, 100, 1_000]);
+    setup.stormy_group_mut().application.processing_us = draw.one_of(&[0, 100, 1_000]);
 }
 
 /// The group protocol and the assignors. Drawn from a random stream of its own, so that the rest of the

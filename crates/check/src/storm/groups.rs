@@ -29,7 +29,7 @@ impl Groups {
             if draw.percent(40) {
                 let group = setup.groups.add(name, draw.small(1, 2));
                 if draw.percent(50) {
-                    group.consumer.processing_us = 500;
+                    group.application.processing_us = 500;
                     group.overrides.push("processing.ms");
                 }
             }

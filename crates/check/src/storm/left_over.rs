@@ -1,8 +1,9 @@
 //! Groups that Kafka leaves without an owner for a partition until the next rebalance.
 
 use super::Storm;
+use partitura_engine::apps::application::Role;
 use partitura_engine::base::{Micros, NodeId};
-use partitura_engine::client::consumer::{Protocol, Role};
+use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::GroupView;
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, GroupStateName, ProcessFault};
@@ -30,16 +31,14 @@ fn left_over(world: &World) -> Vec<String> {
 pub(super) fn help(world: &World, now: Micros) -> Vec<(Micros, Command)> {
     let mut commands = Vec::new();
     for group in left_over(world) {
-        let beside = world
-            .consumers_of(&group)
-            .find(|(_, consumer)| consumer.role() != Role::Main);
-        let Some((number, consumer)) = beside else {
+        let beside = world.consumer_apps_of(&group).find(|(_, app)| app.role() != Role::Main);
+        let Some((number, app)) = beside else {
             let consumers = Storm::HELPED_TO;
             commands.push((now, Command::Group { group, consumers }));
             continue;
         };
         let node = NodeId::Consumer(number);
-        let back_at = now + 2 * consumer.config().session_timeout_us;
+        let back_at = now + 2 * app.consumer().config().session_timeout_us;
         let fault = |fault| Command::Process { node, fault };
         commands.extend([(now, fault(ProcessFault::Crash)), (back_at, fault(ProcessFault::Start))]);
     }

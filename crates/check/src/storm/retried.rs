@@ -1,7 +1,8 @@
 //! Whether retry topics, share groups and the work queue are finished.
 
+use partitura_engine::apps::application::Role;
+use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{NodeId, Offset, PartitionId, TopicId};
-use partitura_engine::client::consumer::{Consumer, Role};
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::wire::OffsetSpec;
 
@@ -14,20 +15,20 @@ pub(super) fn unretried(focus: Focus, reads_count: bool) -> Option<String> {
 /// The same for a group that reads a retry topic or a dead letter topic. A consumer whose `poll()` threw
 /// does not come back.
 fn unread_beside(world: &World, group: &str, reads_count: bool) -> Option<String> {
-    let beside = |(_, consumer): &(u8, &Consumer)| consumer.role() != Role::Main;
-    let all: Vec<(u8, &Consumer)> = world.consumers_of(group).filter(beside).collect();
-    let there: Vec<&(u8, &Consumer)> = all
+    let beside = |(_, app): &(u8, &ConsumerApp)| app.role() != Role::Main;
+    let all: Vec<(u8, &ConsumerApp)> = world.consumer_apps_of(group).filter(beside).collect();
+    let there: Vec<&(u8, &ConsumerApp)> = all
         .iter()
         .filter(|(number, _)| world.is_there(NodeId::Consumer(*number)))
         .collect();
     let (_, first) = there.first()?;
-    let (topic, partitions) = partitions_of(world, first.config().topics.first()?)?;
+    let (topic, partitions) = partitions_of(world, first.consumer().config().topics.first()?)?;
     for index in 0..partitions {
         let id = topic.partition_at(index);
         let end = end_of(world, id);
         let mut owners = there
             .iter()
-            .flat_map(|(_, consumer)| consumer.owned())
+            .flat_map(|(_, app)| app.consumer().owned())
             .filter(|owned| owned.partition == id);
         let (Some(owned), None) = (owners.next(), owners.next()) else {
             return Some(format!("not one consumer of {group} has partition {index}"));
@@ -41,7 +42,7 @@ fn unread_beside(world: &World, group: &str, reads_count: bool) -> Option<String
             ));
         }
     }
-    let letters: usize = there.iter().map(|(_, consumer)| consumer.dead_letters().len()).sum();
+    let letters: usize = there.iter().map(|(_, app)| app.dead_letters().len()).sum();
     (letters > 0).then(|| format!("{group} has {letters} dead letters in hand"))
 }
 

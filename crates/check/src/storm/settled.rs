@@ -61,7 +61,7 @@ fn unmirrored(world: &World) -> Option<String> {
 /// A replay, or a changelog with exactly-once, counts each record once. At least once promises nothing: a consumer that
 /// has lost its partition is not fenced, and can overwrite a count with an older one.
 fn miscounted(focus: Focus) -> Option<String> {
-    let application = &focus.group().consumer.application;
+    let application = &focus.group().application;
     if application.stream.operation != Operation::Count || !has_consumer(Some(focus)) {
         return None;
     }
@@ -78,7 +78,7 @@ fn miscounted(focus: Focus) -> Option<String> {
 fn has_consumer(group: Option<Focus>) -> bool {
     let runs = |group: Focus| {
         group
-            .own_consumers()
+            .own_apps()
             .any(|(number, _)| group.process_of(NodeId::Consumer(number)) != Some(ProcessState::Stopped))
     };
     group.is_some_and(runs)

@@ -1,6 +1,7 @@
 //! Makes a failing storm smaller, so that a person can see the cause.
 
 use super::{Storm, play};
+use partitura_engine::apps::application::ApplicationConfig;
 use partitura_engine::apps::workload::{Dealing, KeyDistribution, KeyRule, SourceKind};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::consumer::ConsumerConfig;
@@ -143,9 +144,16 @@ impl Search<'_> {
         self.groups(|group| group.consumer.protocol = consumer.protocol);
         self.groups(|group| group.consumer.strategies = consumer.strategies.clone());
         self.groups(|group| group.consumer.instance_id = consumer.instance_id.clone());
-        self.groups(|group| group.consumer.application = consumer.application.clone());
-        self.groups(|group| group.consumer.application.auto_commit = false);
-        self.groups(|group| group.consumer.application.commit = consumer.application.commit);
+        self.groups(|group| {
+            group.application = ApplicationConfig {
+                processing_us: group.application.processing_us,
+                ..ApplicationConfig::default()
+            };
+            group.consumer.auto_commit = consumer.auto_commit;
+            group.consumer.auto_commit_interval_us = consumer.auto_commit_interval_us;
+        });
+        self.groups(|group| group.consumer.auto_commit = false);
+        self.groups(|group| group.application.commit = ApplicationConfig::default().commit);
         for rate in [1, 5, 20] {
             self.topics(|topic| topic.workload.rate.per_second = topic.workload.rate.per_second.min(rate));
         }

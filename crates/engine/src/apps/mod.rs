@@ -1,6 +1,7 @@
 //! Everything in a run that is not Kafka: the workload, the applications, and the systems around the cluster.
 
 pub mod application;
+pub mod consumer_app;
 pub mod systems;
 pub mod work_queue;
 pub mod workload;

@@ -1,7 +1,6 @@
 //! A test bench for a single node.
 
-use super::{Bug, Ctx, Outbox, Subjects};
-use crate::apps::application::Downstream;
+use super::{Bug, Ctx, Outbox};
 use crate::base::{Dictionary, Micros, NodeId, Random};
 use crate::server::share::ShareStates;
 use crate::trace::Trace;
@@ -14,8 +13,6 @@ pub(crate) struct Bench {
     pub(crate) trace: Trace,
     pub(crate) dictionary: Dictionary,
     pub(crate) bug: Option<Bug>,
-    subjects: Subjects,
-    downstream: Downstream,
     share_states: ShareStates,
 }
 
@@ -31,8 +28,6 @@ impl Bench {
             trace,
             dictionary: Dictionary::default(),
             bug: None,
-            subjects: Subjects::default(),
-            downstream: Downstream::default(),
             share_states: ShareStates::default(),
         }
     }
@@ -47,8 +42,6 @@ impl Bench {
             outbox: &mut self.outbox,
             trace: &mut self.trace,
             dictionary: &self.dictionary,
-            subjects: &mut self.subjects,
-            downstream: &mut self.downstream,
             share_states: &mut self.share_states,
             record_limit: u64::MAX,
             bug: self.bug,

@@ -1,7 +1,7 @@
 //! The context of a node: everything that it may do while it handles one input.
 
 use super::{Bug, Timer};
-use crate::apps::application::{Downstream, Handover};
+use crate::apps::application::Handover;
 use crate::base::{BrokerId, Dictionary, EventId, KeyId, Micros, NodeId, PartitionId, Random};
 use crate::log::Batch;
 use crate::server::share::ShareStates;
@@ -24,37 +24,6 @@ pub struct Outbox {
     pub exited: bool,
     /// The process crashes.
     pub crashed: bool,
-}
-
-/// Numbers the records of each subject. The numbers stand for the order of events outside the system, which all
-/// producers know without talking to each other.
-#[derive(Debug, Clone, Default)]
-pub struct Subjects {
-    said: Vec<u32>,
-}
-
-impl Subjects {
-    /// The next sequence number of the subject, from 1.
-    pub fn next(&mut self, subject: KeyId) -> u32 {
-        let last = self.last(subject);
-        *last += 1;
-        *last
-    }
-
-    /// The records of all subjects together.
-    pub fn total(&self) -> u64 {
-        self.said.iter().copied().map(u64::from).sum()
-    }
-
-    /// The subject's last sequence number; 0 before its first record.
-    #[inline(always)]
-    pub(crate) fn last(&mut self, subject: KeyId) -> &mut u32 {
-        let index = subject.index();
-        if index >= self.said.len() {
-            self.said.resize(index + 1, 0);
-        }
-        &mut self.said[index]
-    }
 }
 
 /// The request that a response belongs to.
@@ -80,8 +49,6 @@ pub struct Ctx<'w> {
     pub(crate) outbox: &'w mut Outbox,
     pub(crate) trace: &'w mut Trace,
     pub(crate) dictionary: &'w Dictionary,
-    pub(crate) subjects: &'w mut Subjects,
-    pub(crate) downstream: &'w mut Downstream,
     pub(crate) share_states: &'w mut ShareStates,
     pub(crate) record_limit: u64,
     pub(crate) bug: Option<Bug>,
@@ -101,16 +68,6 @@ impl<'w> Ctx<'w> {
     /// The node's own random stream.
     pub fn random(&mut self) -> &mut Random {
         self.random
-    }
-
-    /// The sequence numbers of subjects.
-    pub fn subjects(&mut self) -> &mut Subjects {
-        self.subjects
-    }
-
-    /// The systems behind the applications that are not Kafka.
-    pub fn downstream(&mut self) -> &mut Downstream {
-        self.downstream
     }
 
     /// Hands something to another node of the same process. It arrives in the same microsecond, after

@@ -4,16 +4,18 @@
 //! other access to the world. So failures result from missing messages and are never staged.
 
 mod alarm;
+mod app_ctx;
 #[cfg(test)]
 mod bench;
 mod bug;
 mod ctx;
 
 pub use alarm::Alarm;
+pub use app_ctx::AppCtx;
 #[cfg(test)]
 pub(crate) use bench::Bench;
 pub use bug::Bug;
-pub use ctx::{Ctx, Outbox, ReplyTo, Subjects};
+pub use ctx::{Ctx, Outbox, ReplyTo};
 
 pub use crate::wire::NewTopic;
 

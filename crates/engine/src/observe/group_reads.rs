@@ -1,8 +1,8 @@
 //! Records that each group will never read, and records that it has processed again.
 
-use crate::apps::application::NeverRead;
+use crate::apps::application::{NeverRead, Role};
 use crate::base::{NodeId, Offset, PartitionId};
-use crate::client::consumer::{OwnedPartition, Role};
+use crate::client::consumer::OwnedPartition;
 use crate::sim::Focus;
 
 /// Totals of what a group has processed, repeated and missed, over the run so far.

@@ -1,7 +1,7 @@
 //! Heat: load divided by capacity over the last seconds, in thousandths.
 
+use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{BrokerId, Micros, PartitionId};
-use crate::client::consumer::Consumer;
 use crate::server::broker::{Broker, Capacity};
 use crate::sim::Focus;
 
@@ -57,9 +57,12 @@ impl Focus<'_> {
     }
 
     /// The load on a consumer's partitions divided by the rate at which it can process records.
-    pub(crate) fn consumer_heat(&self, consumer: &Consumer) -> Option<u32> {
-        let each_us = Some(consumer.processing_us()).filter(|us| *us > 0)?;
-        let owned = consumer.owned().map(|owned| self.load(owned.partition).records_per_s);
+    pub(crate) fn consumer_heat(&self, app: &ConsumerApp) -> Option<u32> {
+        let each_us = Some(app.processing_us()).filter(|us| *us > 0)?;
+        let owned = app
+            .consumer()
+            .owned()
+            .map(|owned| self.load(owned.partition).records_per_s);
         let busy_us = u128::from(owned.sum::<u64>()) * u128::from(each_us);
         Some(u32::try_from((busy_us + 500) / 1_000).unwrap_or(u32::MAX))
     }

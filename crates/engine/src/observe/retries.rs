@@ -1,8 +1,9 @@
 //! Views of failed records: the retry topics, the dead letters, and the side effects of processing.
 
-use crate::apps::application::SinkFigures;
+use crate::apps::application::{Role, SinkFigures};
+use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{KeyId, Micros, Offset, PartitionId, TopicId};
-use crate::client::consumer::{Consumer, ConsumerState, Role};
+use crate::client::consumer::ConsumerState;
 use crate::log::{Record, RetryHeaders};
 use crate::server::coordinator::Group;
 use crate::sim::Focus;
@@ -99,10 +100,10 @@ impl Focus<'_> {
                 Role::DeadLetter => {
                     view.dead = self.waiting_for(role).map(|(_, from, end)| end - from.min(end)).sum();
                     let name = self.group().name_for(role);
-                    for consumer in self.open_consumers().filter(|consumer| **consumer.group() == *name) {
-                        view.dead += consumer.dead_letters().len() as u64;
+                    for app in self.open_apps().filter(|app| **app.consumer().group() == *name) {
+                        view.dead += app.dead_letters().len() as u64;
                         let room = RetriesView::LISTED.saturating_sub(view.dead_letters.len());
-                        let letters = consumer.dead_letters().iter().take(room).map(|letter| {
+                        let letters = app.dead_letters().iter().take(room).map(|letter| {
                             let failed = failed_view(letter.partition, letter.offset, &letter.record, letter.headers);
                             FailedView {
                                 is_leaving: letter.is_leaving,
@@ -141,18 +142,18 @@ impl Focus<'_> {
         self.downstreams[self.group].figures(subscription.unwrap_or(0))
     }
 
-    fn open_consumers(&self) -> impl Iterator<Item = &Consumer> {
-        let consumers = self.nodes.consumers.iter().map(|(consumer, _)| consumer);
-        consumers.filter(|consumer| consumer.state() != ConsumerState::Closed)
+    fn open_apps(&self) -> impl Iterator<Item = &ConsumerApp> {
+        let apps = self.nodes.consumers.iter().map(|(app, _)| app);
+        apps.filter(|app| app.consumer().state() != ConsumerState::Closed)
     }
 
     /// The position of the partition's owner in the group of a role.
     fn processed_by_owner(&self, role: Role, id: PartitionId) -> Option<Offset> {
         let name = self.group().name_for(role);
         let of_role = self
-            .open_consumers()
-            .filter(|consumer| consumer.role() == role && **consumer.group() == *name);
-        let mut owned = of_role.flat_map(Consumer::owned);
+            .open_apps()
+            .filter(|app| app.role() == role && **app.consumer().group() == *name);
+        let mut owned = of_role.flat_map(|app| app.consumer().owned());
         owned.find(|owned| owned.partition == id).map(|owned| owned.processed)
     }
 
@@ -186,7 +187,7 @@ impl Focus<'_> {
             tier,
             topic: self.topic_for(role),
             group: self.group().name_for(role),
-            delay_us: self.group().consumer.application.delays.after(tier.into()).unwrap_or(0),
+            delay_us: self.group().application.delays.after(tier.into()).unwrap_or(0),
             waiting: 0,
             first: Vec::new(),
         };

@@ -1,8 +1,8 @@
 //! Figures that compare a system around Kafka with the logs, and those of stream applications.
 
 use crate::apps::application::{Migration, Sink, StreamFigures};
+use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{KeyId, NodeId};
-use crate::client::consumer::Consumer;
 use crate::log::LogEntry;
 use crate::server::broker::Replica;
 use crate::sim::{Focus, World};
@@ -93,19 +93,19 @@ impl<'w> Focus<'w> {
     }
 
     /// The consumers that the group should have, with their numbers.
-    pub fn own_consumers(self) -> impl Iterator<Item = (u8, &'w Consumer)> {
+    pub fn own_apps(self) -> impl Iterator<Item = (u8, &'w ConsumerApp)> {
         let world = self.world();
         world.members[self.group]
             .iter()
-            .filter_map(move |number| Some((*number, world.consumer(*number)?)))
+            .filter_map(move |number| Some((*number, world.consumer_app(*number)?)))
     }
 
     /// The counts of a subject in each store that has it, or the counts of all subjects.
     pub fn counts(self, subject: Option<KeyId>) -> impl Iterator<Item = u64> {
         let running = self
-            .own_consumers()
+            .own_apps()
             .filter(move |(number, _)| self.is_there(NodeId::Consumer(*number)));
-        let stores = running.flat_map(|(_, consumer)| consumer.stores());
+        let stores = running.flat_map(|(_, app)| app.stores());
         stores.map(move |store| store.total(subject)).filter(|count| *count > 0)
     }
 

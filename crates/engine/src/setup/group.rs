@@ -1,9 +1,9 @@
 //! A consumer group of the setup, with its application.
 
 use super::{List, Setup};
-use crate::apps::application::DownstreamConfig;
+use crate::apps::application::{ApplicationConfig, DownstreamConfig, Role};
 use crate::base::{Micros, config};
-use crate::client::consumer::{ConsumerConfig, Role};
+use crate::client::consumer::ConsumerConfig;
 
 config! {
     /// A consumer group, with the application that its consumers run.
@@ -17,6 +17,8 @@ config! {
         pub consumers: u8 = 3,
         /// The consumers' settings.
         pub consumer: ConsumerConfig = ConsumerConfig::default(),
+        /// The settings of the application that the consumers run.
+        pub application: ApplicationConfig = ApplicationConfig::default(),
         /// When the group's consumers start.
         #[setting(490, "start.consumers.ms", Consumers, millis(0, HOUR_MS))]
         pub consumers_start_us: Micros = 0,
@@ -44,7 +46,7 @@ impl GroupSetup {
 
     /// The parts of the application that have a topic and a group of their own: retries and dead letters.
     pub fn side_roles(&self) -> Vec<Role> {
-        let application = &self.consumer.application;
+        let application = &self.application;
         let mut roles: Vec<Role> = (1..=application.tiers()).map(Role::Retry).collect();
         if application.has_dead_letters() {
             roles.push(Role::DeadLetter);
@@ -61,7 +63,7 @@ impl GroupSetup {
     pub fn consumers_for(&self, role: Role) -> u8 {
         match role {
             Role::Main => self.consumers,
-            Role::Retry(_) => self.consumer.application.retry_consumers,
+            Role::Retry(_) => self.application.retry_consumers,
             Role::DeadLetter => 1,
         }
     }

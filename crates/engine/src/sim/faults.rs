@@ -10,7 +10,6 @@ use super::queue::Due;
 use super::start::bootstrap;
 use super::{CutView, Node, ProcessState, World, post};
 use crate::base::{BrokerId, EventId, NodeId, NodeSet, System};
-use crate::client::consumer::Consumer;
 use crate::node::{Input, NodeCommand};
 use crate::trace::{Fact, ProcessFault};
 use crate::wire::{Channel, Message, RequestBody};
@@ -236,9 +235,7 @@ impl World {
         match self.nodes.get(node) {
             Some((Node::Broker(broker), _)) => broker.killed(clean),
             Some((Node::Controller(controller), _)) => controller.killed(),
-            Some((Node::Consumer(consumer), _)) => {
-                *consumer = Consumer::new(node.number(), consumer.config().clone(), bootstrap).with_output_of(consumer);
-            }
+            Some((Node::Consumer(app), _)) => app.killed(node.number(), bootstrap),
             Some((Node::System(system), _)) => system.killed(),
             Some((Node::ShareConsumer(consumer), _)) => *consumer = consumer.restarted(node.number(), bootstrap),
             _ => {}

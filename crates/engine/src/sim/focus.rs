@@ -1,8 +1,8 @@
 //! A run, seen from one topic and one group that reads it. Views and figures are those of a focus.
 
 use super::World;
+use crate::apps::application::Role;
 use crate::base::{NodeId, PartitionId, System, TopicId};
-use crate::client::consumer::Role;
 use crate::client::producer::partitioner_class::PartitionerClass;
 use crate::setup::{GroupSetup, Scope, Setup, TopicSetup};
 use crate::trace::{CommandFact, Event, Fact, GroupHistory, Reads, Writes};
@@ -210,7 +210,7 @@ impl<'w> Focus<'w> {
     /// Returns whether a node belongs to an application that writes its results to the topic.
     fn gets_results_of(self, node: NodeId) -> bool {
         let group = self.trace.accounts.group_of(node);
-        group.is_some_and(|group| self.setup.groups[group].consumer.application.output_topic == self.topic().name)
+        group.is_some_and(|group| self.setup.groups[group].application.output_topic == self.topic().name)
     }
 
     /// Returns whether a partition belongs to another topic of the setup.

@@ -30,14 +30,15 @@ pub use processes::ProcessState;
 pub use crate::trace::Command;
 
 use crate::apps::application::Downstream;
+use crate::apps::consumer_app::ConsumerApp;
 use crate::apps::systems::SystemNode;
 use crate::apps::work_queue::{WorkQueue, Worker};
+use crate::apps::workload::Subjects;
 use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, Random, System, TopicId, grown};
 use crate::client::admin::AdminClient;
-use crate::client::consumer::Consumer;
 use crate::client::producer::Producer;
 use crate::client::share_consumer::ShareConsumer;
-use crate::node::{ConsumerFault, Ctx, Input, NodeCommand, Outbox, Timer};
+use crate::node::{AppCtx, ConsumerFault, Ctx, Input, NodeCommand, Outbox, Timer};
 use crate::server::broker::Broker;
 use crate::server::controller::Controller;
 use crate::server::share::ShareStates;
@@ -114,7 +115,7 @@ pub(crate) struct Nodes {
     pub(crate) brokers: Vec<(Broker, Random)>,
     pub(crate) producers: Vec<(Producer, Random)>,
     /// Every consumer that ever started. A closed consumer keeps its number.
-    pub(crate) consumers: Vec<(Consumer, Random)>,
+    pub(crate) consumers: Vec<(ConsumerApp, Random)>,
     /// By consumer: the producer in its process, if its application sends records to retry topics.
     pub(crate) relays: Vec<Option<(Producer, Random)>>,
     /// The members of share groups.
@@ -240,11 +241,15 @@ impl World {
             self.now = arrival.place.at();
             self.touched = NodeSet::default();
             let mut next = None;
-            self.visit(NodeId::Producer(arrival.producer), arrival.cause, |node, ctx| {
-                if let Node::Producer(producer) = node {
-                    next = producer.send_next(arrival.schedule, ctx);
-                }
-            });
+            self.visit(
+                NodeId::Producer(arrival.producer),
+                arrival.cause,
+                |node, outside, ctx| {
+                    if let Node::Producer(producer) = node {
+                        next = producer.send_next(arrival.schedule, outside.subjects, ctx);
+                    }
+                },
+            );
             if let Some((at, schedule)) = next {
                 self.queue.push_arrival(at, arrival.producer, schedule, arrival.cause);
             }
@@ -292,22 +297,22 @@ impl World {
         if let (NodeId::Consumer(consumer), Input::Start) = (to, &input) {
             self.share_fault(consumer, ConsumerFault::Start, cause);
         }
-        self.visit(to, cause, |node, ctx| match node {
+        self.visit(to, cause, |node, outside, ctx| match node {
             Node::Admin(node) => node.on(input, ctx),
             Node::Controller(node) => node.on(input, ctx),
             Node::Broker(node) => node.on(input, ctx),
-            Node::Producer(node) => node.on(input, ctx),
-            Node::Consumer(node) => node.on(input, ctx),
-            Node::ShareConsumer(node) => node.on(input, ctx),
+            Node::Producer(node) => node.on_with_source(input, outside.subjects, ctx),
+            Node::Consumer(node) => node.on(input, &mut AppCtx::new(ctx, outside.downstream)),
+            Node::ShareConsumer(node) => node.on(input, &mut AppCtx::new(ctx, outside.downstream)),
             Node::Queue(node) => node.on(input, ctx),
-            Node::Worker(node) => node.on(input, ctx),
-            Node::System(node) => node.on(input, ctx),
+            Node::Worker(node) => node.on(input, &mut AppCtx::new(ctx, outside.downstream)),
+            Node::System(node) => node.on(input, &mut AppCtx::new(ctx, outside.downstream)),
         });
     }
 
     /// Runs `act` on a node, and carries out the effects that the node requests.
     #[inline(always)]
-    fn visit(&mut self, id: NodeId, cause: EventId, act: impl FnOnce(Node, &mut Ctx)) {
+    fn visit(&mut self, id: NodeId, cause: EventId, act: impl FnOnce(Node, Outside, &mut Ctx)) {
         self.touched.add(id);
         let (topic, group) = (self.trace.accounts.topic_of(id), self.application_of(id));
         let Some((node, random)) = self.nodes.get(id) else {
@@ -321,13 +326,15 @@ impl World {
             outbox: &mut self.outbox,
             trace: &mut self.trace,
             dictionary: &self.dictionary,
-            subjects: &mut self.sources[topic.unwrap_or(0)].subjects,
-            downstream: &mut self.downstreams[group.unwrap_or(0)],
             share_states: &mut self.share_states,
             record_limit: self.setup.limits.records,
             bug: self.setup.bug,
         };
-        act(node, &mut ctx);
+        let outside = Outside {
+            subjects: &mut self.sources[topic.unwrap_or(0)].subjects,
+            downstream: &mut self.downstreams[group.unwrap_or(0)],
+        };
+        act(node, outside, &mut ctx);
         let cause = ctx.cause;
         self.carry_out(id);
         if self.outbox.crashed || self.outbox.exited {
@@ -472,12 +479,18 @@ fn post(network: &mut Network, queue: &mut Queue, parcel: Parcel, bytes: u32, ho
     }
 }
 
+/// What applications share outside Kafka. Only nodes with an application get a part of it.
+struct Outside<'a> {
+    subjects: &'a mut Subjects,
+    downstream: &'a mut Downstream,
+}
+
 enum Node<'a> {
     Admin(&'a mut AdminClient),
     Controller(&'a mut Controller),
     Broker(&'a mut Broker),
     Producer(&'a mut Producer),
-    Consumer(&'a mut Consumer),
+    Consumer(&'a mut ConsumerApp),
     ShareConsumer(&'a mut ShareConsumer),
     Queue(&'a mut WorkQueue),
     Worker(&'a mut Worker),

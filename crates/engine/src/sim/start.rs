@@ -9,9 +9,10 @@ use super::network::Network;
 use super::processes::Processes;
 use super::queue::{Due, Queue};
 use super::{Nodes, World};
+use crate::apps::application::Role;
 use crate::base::{BrokerId, Dictionary, NodeId, NodeSet, Random};
 use crate::client::admin::AdminClient;
-use crate::client::consumer::{ConsumerConfig, Role};
+use crate::client::consumer::ConsumerConfig;
 use crate::client::producer::Producer;
 use crate::client::share_consumer::{ShareConsumer, ShareConsumerConfig};
 use crate::node::{Input, NodeCommand, Outbox};
@@ -222,12 +223,13 @@ fn share_consumers(setup: &Setup) -> Vec<(ShareConsumer, Random)> {
             .iter()
             .take_while(|other| other.name != group.name)
             .count();
-        let application = &setup.groups[setup.groups_of(topic).next().unwrap_or(0)];
+        let like = &setup.groups[setup.groups_of(topic).next().unwrap_or(0)];
         let config = ShareConsumerConfig {
             consumer: ConsumerConfig {
                 group: group.name.as_str().into(),
-                ..application.consumer.clone()
+                ..like.consumer.clone()
             },
+            application: like.application.clone(),
             acknowledgement_mode: of_topic.acknowledgement_mode,
             acquire_mode: of_topic.acquire_mode,
             is_led: false,

@@ -102,7 +102,7 @@ impl Measured {
         setup.topics[0].partitions = self.partitions;
         setup.topics[0].producers = 1;
         setup.groups[0].consumers = 0;
-        setup.groups[0].consumer.processing_us = 1_000;
+        setup.groups[0].application.processing_us = 1_000;
         // It names classes where settings have short names.
         for (name, value) in &self.consumer_config {
             let value = match value.rsplit('.').next().unwrap_or(value) {

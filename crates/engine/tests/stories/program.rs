@@ -10,8 +10,9 @@ pub(crate) use exceptions::{class_name, classes, thrown_names};
 pub(crate) use producers::{Outgoing, Sent};
 pub(crate) use settings::{Refusal, Settings};
 
+use partitura_engine::apps::consumer_app::{ConsumerApp, Results};
 use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId};
-use partitura_engine::client::consumer::{Consumer, Results};
+use partitura_engine::client::consumer::Consumer;
 use partitura_engine::node::ConsumerCall;
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Command, World};
@@ -69,7 +70,7 @@ impl Program {
                 return false;
             }
             for client in self.polling.clone() {
-                if !self.consumer(client).is_in_call() {
+                if !self.app(client).is_in_call() {
                     self.world.call_consumer(client, ConsumerCall::Poll);
                 }
             }
@@ -94,12 +95,16 @@ impl Program {
         self.clients.get(name).copied()
     }
 
-    pub(crate) fn consumer(&mut self, client: u8) -> &mut Consumer {
+    pub(crate) fn consumer(&self, client: u8) -> &Consumer {
+        self.world.consumer(client).expect("the client was opened")
+    }
+
+    fn app(&mut self, client: u8) -> &mut ConsumerApp {
         self.world.client(client).expect("the client was opened")
     }
 
     pub(crate) fn results(&mut self, client: u8) -> &mut Results {
-        self.consumer(client).results().expect("the client is driven by hand")
+        self.app(client).results().expect("the client is driven by hand")
     }
 
     pub(crate) fn fault(&mut self, node: NodeId, fault: ProcessFault) {

@@ -321,7 +321,7 @@ impl TopicFacts<'_> {
 }
 
 fn is_written_in_transactions(topic: Focus) -> bool {
-    let mut applications = topic.setup().groups.iter().map(|group| &group.consumer.application);
+    let mut applications = topic.setup().groups.iter().map(|group| &group.application);
     !topic.topic().producer.transactional_id.is_empty()
         || applications.any(|one| one.output_topic == topic.topic().name && one.guarantee == Guarantee::ExactlyOnce)
 }

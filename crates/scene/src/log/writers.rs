@@ -119,7 +119,7 @@ fn calls(owner: NodeId, world: Focus) -> Vec<(String, Command)> {
 pub fn applications(topic: Focus, view: &View) -> Vec<Writer> {
     let mut lines = Vec::new();
     for focus in topic.groups() {
-        let (group, application) = (focus.group().name(), &focus.group().consumer.application);
+        let (group, application) = (focus.group().name(), &focus.group().application);
         let members = view.consumers.iter().filter(|consumer| *consumer.group == *group);
         for consumer in members.filter(|_| !application.output_topic.is_empty()).take(LISTED) {
             let is_up = matches!(

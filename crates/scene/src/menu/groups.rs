@@ -89,7 +89,7 @@ fn instance(consumer: &ConsumerView, view: &View) -> Option<String> {
 
 /// Makes processing ten times slower, at least 200 ms per record, or restores the usual speed.
 fn slow(consumer: u8, slow_us: Option<u64>, world: Focus) -> Entry {
-    let usual_us = world.group().consumer.processing_us;
+    let usual_us = world.group().application.processing_us;
     let processing_us = match slow_us {
         Some(_) => None,
         None => Some((usual_us * 10).clamp(200_000, 60_000_000)),

@@ -38,7 +38,7 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost>
         let topics = (0..).zip(world.names().topics);
         topics.map(|(id, _)| tally.ways(TopicId(id)).followed).sum()
     };
-    let in_order = world.group().consumer.application.keep_order.then(|| {
+    let in_order = world.group().application.keep_order.then(|| {
         let about = "to retry, after an earlier record that failed".to_owned();
         ("followed", "followed their key", about, followed())
     });
@@ -82,7 +82,7 @@ fn again_words(repeated: u64, ignored: u64) -> String {
 /// The same run with the other policies.
 #[must_use]
 pub fn trials(run: &Run) -> Vec<Trial> {
-    let application = &run.focus().group().consumer.application;
+    let application = &run.focus().group().application;
     let (Some(policy), Some(order)) = (Setting::find("failure.policy"), Setting::find("retry.keep.order")) else {
         return Vec::new();
     };

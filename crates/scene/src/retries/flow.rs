@@ -102,7 +102,7 @@ pub fn columns(run: &Run, view: &View, palette: &Palette, retries: &RetriesView)
     for place in 0..retries.tiers.len() {
         columns.push(facts.tier(place));
     }
-    if run.focus().group().consumer.application.has_dead_letters() {
+    if run.focus().group().application.has_dead_letters() {
         columns.push(facts.dead_letters());
     }
     columns

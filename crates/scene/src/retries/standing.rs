@@ -57,7 +57,7 @@ pub(super) fn unread(view: &View, index: u16) -> u64 {
 
 /// The records that block now. One whose consumer has lost the partition is left out.
 pub fn stands(run: &Run, view: &View, palette: &Palette) -> Vec<StandRow> {
-    let application = &run.focus().group().consumer.application;
+    let application = &run.focus().group().application;
     let now = run.now();
     let row = |stands: &BlockingRecord| {
         // After the partition has another owner, the record blocks nothing any more.

@@ -60,7 +60,7 @@ impl Switches {
                 .map(|setting| run.value(setting))
                 .unwrap_or_default()
         };
-        let application = &run.focus().group().consumer.application;
+        let application = &run.focus().group().application;
         let policy = POLICIES.iter().find(|(_, policy, _)| *policy == application.policy);
         let poison = value("poison");
         Self {

@@ -17,7 +17,7 @@ const WINDOWS: usize = 3;
 
 /// Whether a group has consumers, or has had some.
 pub(super) fn is_used(group: Focus) -> bool {
-    group.own_consumers().next().is_some() || group.reads().processed > 0
+    group.own_apps().next().is_some() || group.reads().processed > 0
 }
 
 /// The groups and the share groups of a topic.
@@ -46,9 +46,9 @@ pub(super) fn of(topic: Focus, palette: &Palette) -> Vec<Card> {
 }
 
 fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
-    let (name, application) = (group.group().name(), &group.group().consumer.application);
+    let (name, application) = (group.group().name(), &group.group().application);
     let mut card = Card::new(name, "group", name);
-    let consumers: Vec<u8> = group.own_consumers().map(|(number, _)| number).collect();
+    let consumers: Vec<u8> = group.own_apps().map(|(number, _)| number).collect();
     let running = consumers
         .iter()
         .filter(|number| group.is_running(NodeId::Consumer(**number)))
@@ -124,11 +124,11 @@ fn troubles(card: &mut Card, group: Focus) {
     } else if group.reads().retries.failed_attempts > 0 {
         card.count(CardTone::Bad, group.reads().retries.failed_attempts, "failed attempts");
     }
-    for (_, consumer) in group.own_consumers() {
-        if consumer.waits_for_schema() {
+    for (_, app) in group.own_apps() {
+        if app.waits_for_schema() {
             card.say(CardTone::Bad, "waits for the registry");
         }
-        if let Some((read, all)) = consumer.restore_progress() {
+        if let Some((read, all)) = app.restore_progress() {
             card.bar = Some(read * 100 / all.max(1));
             card.say(CardTone::Warn, "rebuilds its state");
         }
@@ -151,11 +151,11 @@ fn troubles(card: &mut Card, group: Focus) {
 fn count(card: &mut Card, group: Focus) {
     let running = || {
         group
-            .own_consumers()
+            .own_apps()
             .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)))
     };
-    let stores = || running().flat_map(|(_, consumer)| consumer.stores());
-    let config = &group.group().consumer.application.stream;
+    let stores = || running().flat_map(|(_, app)| app.stores());
+    let config = &group.group().application.stream;
     let mut counts: BTreeMap<i64, Vec<u64>> = BTreeMap::new();
     for ((start, subject), count) in stores().flat_map(|store| store.counts.iter()) {
         let place = if config.window_us > 0 {
@@ -212,10 +212,10 @@ fn count(card: &mut Card, group: Focus) {
 
 fn join(card: &mut Card, group: Focus) {
     let stream = group.stream();
-    if group.group().consumer.application.stream.table == group.topic().name {
+    if group.group().application.stream.table == group.topic().name {
         card.id.push_str(" as a table");
-        for (number, consumer) in group.own_consumers().take(COUNTS) {
-            let rows: u64 = consumer.stores().iter().map(|store| store.total(None)).sum();
+        for (number, app) in group.own_apps().take(COUNTS) {
+            let rows: u64 = app.stores().iter().map(|store| store.total(None)).sum();
             card.say(
                 CardTone::Plain,
                 &format!("consumer {number} knows {}", counted(rows, "row")),

@@ -74,11 +74,7 @@ fn tree(topic: Focus, palette: &Palette) -> Option<Card> {
         None
     } else if *name == setup.systems.service_topic {
         service::service(topic, palette)
-    } else if setup
-        .groups
-        .iter()
-        .any(|group| group.consumer.application.output_topic == *name)
-    {
+    } else if setup.groups.iter().any(|group| group.application.output_topic == *name) {
         topic
             .groups()
             .any(groups::is_used)

@@ -86,11 +86,11 @@ impl Reading {
 
     fn print_news(&mut self, call: &Call) -> Result<(), Thrown> {
         let world = call.world();
-        let Some(consumer) = self.consumer.and_then(|number| world.consumer(number)) else {
+        let Some(app) = self.consumer.and_then(|number| world.consumer_app(number)) else {
             return Ok(());
         };
         let (before, seen) = (self.count + self.letters as u64, self.count);
-        for part in consumer.printer().last.iter().filter(|part| part.before >= seen) {
+        for part in app.printer().last.iter().filter(|part| part.before >= seen) {
             if part.before > self.count {
                 call.note(&format!(
                     "{} records came too fast to be shown.",

@@ -1,7 +1,9 @@
 //! The Java programs that ran beside the recorded commands.
 
 use crate::cluster::{Cluster, SECOND};
-use partitura_engine::apps::application::{Destination, Handover, Partitioning, ProducerCall, RelayedRecord};
+use partitura_engine::apps::application::{
+    ApplicationConfig, Destination, Handover, Partitioning, ProducerCall, RelayedRecord,
+};
 use partitura_engine::client::consumer::ConsumerConfig;
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::client::share_consumer::ShareConsumerConfig;
@@ -22,7 +24,7 @@ pub(super) fn member(
     let topics: Vec<_> = topics.split(' ').map(Into::into).collect();
     let mut config = ConsumerConfig::default();
     (config.group, config.client_id) = (group.into(), client.into());
-    (config.application.auto_commit, config.application.commits_position) = (false, false);
+    config.auto_commit = false;
     config.max_poll_interval_us = 3_600 * SECOND;
     change(&mut config);
     let producer = ProducerConfig::new("orders");
@@ -78,6 +80,7 @@ pub(crate) fn lead_share_consumers(setup: &mut Setup) {
                 group: group.name.as_str().into(),
                 ..ConsumerConfig::default()
             },
+            application: ApplicationConfig::default(),
             acknowledgement_mode: AcknowledgementMode::Explicit,
             acquire_mode: AcquireMode::BatchOptimized,
             is_led: true,

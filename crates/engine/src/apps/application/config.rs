@@ -60,6 +60,9 @@ config! {
     /// An application's own settings.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct ApplicationConfig as application_settings {
+        /// How long the application works on each record. If records come faster, the lag grows.
+        #[setting(760, "processing.ms", Consumers, millis(0, HOUR_MS))]
+        pub processing_us: Micros = 0,
         /// When the application commits: after all records of a poll, so a crash repeats some; after each record, so a
         /// crash repeats at most one, but each record costs a request; or before processing, so a crash loses some.
         #[setting(900, "commit", Consumers, Choice(&["each-poll", "each-record", "before-processing"]))]
@@ -89,15 +92,6 @@ config! {
             Choice(&["first", "optional-field", "required-field", "without-field", "other-type"])
         )]
         pub schema: crate::wire::Schema = crate::wire::Schema::First,
-        /// Whether the consumer itself commits, inside poll(), what earlier polls returned. Kafka's default is true;
-        /// here the application commits, as commit says. Records since the last commit are processed again after a
-        /// crash.
-        #[setting(870, "enable.auto.commit", Consumers, Switch)]
-        pub auto_commit: bool = false,
-        /// With enable.auto.commit: time between two commits. Longer means fewer requests, but more records are
-        /// processed again after a crash.
-        #[setting(880, "auto.commit.interval.ms", Consumers, millis(1, HOUR_MS))]
-        pub auto_commit_interval_us: Micros = 5_000_000,
         /// Whether the application closes its consumer when poll() throws. If not, the consumer still sends heartbeats,
         /// and its partitions are not read until max.poll.interval.ms is over.
         #[setting(890, "close.on.exception", Consumers, Switch)]

@@ -2,7 +2,7 @@
 //! writes to, and its failure handling.
 //!
 //! Retry topics and dead-letter topics are not a feature of Kafka. They are built here as applications build them, with
-//! topics, groups and headers. `consumer` uses them.
+//! topics, groups and headers. `consumer_app` uses them.
 //!
 //! **Invariant:** this module knows records and settings, but no brokers.
 
@@ -14,6 +14,7 @@ mod handover;
 mod keys_in_retry;
 mod migration;
 mod outbox;
+mod role;
 mod sink;
 mod stream;
 
@@ -29,6 +30,7 @@ pub use handover::{Destination, Handover, RelayedRecord};
 pub use keys_in_retry::{KeysInRetry, RecordId};
 pub use migration::{Migration, MigrationStep, Side};
 pub use outbox::OutboxTable;
+pub use role::Role;
 pub use sink::{Sink, SinkFigures};
 pub(crate) use stream::stream_settings;
 pub use stream::{Operation, Restore, StreamConfig, StreamFigures};

@@ -27,7 +27,7 @@ pub use service::Service;
 pub(crate) use writer::Client;
 
 use crate::base::{BrokerId, NodeId};
-use crate::node::{Ctx, Input, NodeCommand};
+use crate::node::{AppCtx, Ctx, Input, NodeCommand};
 use crate::trace::Fact;
 use crate::wire::Message;
 
@@ -53,7 +53,7 @@ pub enum SystemNode {
 
 impl SystemNode {
     /// Handles one input.
-    pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
+    pub fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         match (&*self, &input) {
             (Self::Link | Self::OtherBroker(_) | Self::Console(_), _) => {}
             (_, Input::Command(NodeCommand::ShutDown)) => return ctx.exit(),

@@ -2,9 +2,10 @@
 
 use super::writer::{Client, Writer, keyed};
 use super::{ServiceWrites, SystemsConfig};
+use crate::apps::workload::Subjects;
 use crate::base::{KeyId, Micros, NodeId, System, ValueId};
 use crate::log::Record;
-use crate::node::{Alarm, Ctx, Input, NodeCommand, Subjects, Timer};
+use crate::node::{Alarm, Ctx, Input, NodeCommand, Timer};
 use crate::trace::Fact;
 use crate::wire::{Message, Schema, WorkItem, WorkMessage};
 

@@ -3,7 +3,7 @@
 use crate::apps::application::Outcome;
 use crate::base::{Micros, NodeId, Offset, PartitionId, TopicId};
 use crate::log::Record;
-use crate::node::{Ctx, Input, NodeCommand, Timer};
+use crate::node::{AppCtx, Ctx, Input, NodeCommand, Timer};
 use crate::trace::{Fact, WorkFact, WorkStep};
 use crate::wire::{Channel, Message, Receipt, WorkItem, WorkMessage};
 
@@ -11,7 +11,7 @@ use crate::wire::{Channel, Message, Receipt, WorkItem, WorkMessage};
 const NOT_IN_THE_TOPIC: (PartitionId, Offset) = (TopicId(u16::MAX).partition_at(u16::MAX), Offset::MAX);
 
 /// Tries to process a message as the application of the topic's group would.
-pub(crate) fn attempt(item: &WorkItem, ctx: &mut Ctx) -> Outcome {
+pub(crate) fn attempt(item: &WorkItem, ctx: &mut AppCtx) -> Outcome {
     let record = Record {
         key: None,
         subject: item.subject,
@@ -20,7 +20,7 @@ pub(crate) fn attempt(item: &WorkItem, ctx: &mut Ctx) -> Outcome {
         value_bytes: item.value_bytes,
         timestamp_delta_us: 0,
     };
-    ctx.downstream.attempt(&record, NOT_IN_THE_TOPIC, ctx.random)
+    ctx.attempt(&record, NOT_IN_THE_TOPIC)
 }
 
 /// A worker. It has at most one message at a time.
@@ -71,7 +71,7 @@ impl Worker {
 
     /// Handles one input.
     #[allow(clippy::needless_pass_by_value)] // All nodes have the same signature.
-    pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
+    pub fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         match input {
             Input::Start if !self.is_up => self.start(ctx),
             Input::Command(NodeCommand::Crash) if self.is_up => self.crash(ctx),
@@ -118,7 +118,7 @@ impl Worker {
         ctx.disconnect(NodeId::Queue, Channel::Data);
     }
 
-    fn begin(&mut self, task: Task, ctx: &mut Ctx) {
+    fn begin(&mut self, task: Task, ctx: &mut AppCtx) {
         self.task = Some(task);
         self.round += 1;
         if self.processing_us == 0 {
@@ -128,7 +128,7 @@ impl Worker {
         }
     }
 
-    fn finish(&mut self, ctx: &mut Ctx) {
+    fn finish(&mut self, ctx: &mut AppCtx) {
         let Some(Task {
             receipt,
             receives,

@@ -4,11 +4,13 @@ mod key_rule;
 mod keys;
 mod shares;
 mod source;
+mod subjects;
 
 pub use key_rule::{KeyRule, Keying};
 pub use keys::{KeyDistribution, KeySampler, ZipfExponent};
 pub(crate) use source::rate_settings;
 pub use source::{Burst, Dealing, Interval, ListedEvent, Rate, SendLimit, SourceKind};
+pub use subjects::Subjects;
 
 use crate::base::config;
 

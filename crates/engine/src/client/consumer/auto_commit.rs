@@ -41,12 +41,12 @@ impl Consumer {
         // During a rebalance, `ConsumerCoordinator.poll` does not get this far. The coordinator would refuse a commit
         // in flight, and the member would have to join again.
         let rebalances = matches!(self.membership.state, MemberState::Joining | MemberState::Syncing);
-        if !self.config.application.auto_commit || rebalances {
+        if !self.config.auto_commit || rebalances {
             return;
         }
         let now = ctx.now();
-        let interval_us = self.config.application.auto_commit_interval_us;
-        let next_at = *self.application.auto.next_at.get_or_insert(now + interval_us);
+        let interval_us = self.config.auto_commit_interval_us;
+        let next_at = *self.auto.next_at.get_or_insert(now + interval_us);
         if now >= next_at {
             let done = self.fetcher.owned.is_empty() || self.send_auto_commit(ctx);
             let wait_us = if done {
@@ -54,10 +54,10 @@ impl Consumer {
             } else {
                 self.config.retry_backoff_us
             };
-            self.application.auto.next_at = Some(now + wait_us.max(1));
+            self.auto.next_at = Some(now + wait_us.max(1));
         }
-        let at = self.application.auto.next_at.unwrap_or(next_at);
-        self.application.auto.alarm.arm(at, Timer::AutoCommit, ctx);
+        let at = self.auto.next_at.unwrap_or(next_at);
+        self.auto.alarm.arm(at, Timer::AutoCommit, ctx);
     }
 
     /// Commits the positions before partitions are revoked, for a rebalance or in `close()`. Returns whether to wait
@@ -66,22 +66,22 @@ impl Consumer {
     /// Retries temporary failures for at most `patience_us`: before a rebalance as long as the group waits for its
     /// members (`ConsumerCoordinator.onJoinPrepare`), in `close()` as long as the call may take.
     pub(super) fn auto_commits_first(&mut self, patience_us: Micros, ctx: &mut Ctx) -> bool {
-        if !self.config.application.auto_commit {
+        if !self.config.auto_commit {
             return false;
         }
         let now = ctx.now();
-        let until = match self.application.auto.last {
+        let until = match self.auto.last {
             LastCommit::Ahead => now.saturating_add(patience_us),
             LastCommit::Tried { until, .. } => until,
             LastCommit::Over => return false,
         };
         if now >= until || self.uncommitted_positions().is_empty() {
-            self.application.auto.last = LastCommit::Over;
+            self.auto.last = LastCommit::Over;
             return false;
         }
         let is_sent = self.send_auto_commit(ctx);
-        let was_sent = matches!(self.application.auto.last, LastCommit::Tried { is_sent: true, .. });
-        self.application.auto.last = LastCommit::Tried {
+        let was_sent = matches!(self.auto.last, LastCommit::Tried { is_sent: true, .. });
+        self.auto.last = LastCommit::Tried {
             until,
             is_sent: is_sent || was_sent,
         };
@@ -90,16 +90,16 @@ impl Consumer {
 
     /// Restarts the interval after the assignment has changed (`ConsumerCoordinator.onJoinComplete`).
     pub(super) fn restart_auto_commit(&mut self, now: Micros) {
-        let auto = &mut self.application.auto;
+        let auto = &mut self.auto;
         auto.last = LastCommit::Ahead;
         auto.under_way = None;
-        auto.next_at = Some(now + self.config.application.auto_commit_interval_us);
+        auto.next_at = Some(now + self.config.auto_commit_interval_us);
     }
 
     /// The positions of all owned partitions. Empty if the consumer is not a member.
     fn uncommitted_positions(&self) -> Vec<(PartitionId, Offset)> {
         let owned = self.fetcher.owned.iter().filter(|owned| owned.place == Place::Known);
-        let owned = owned.filter(|_| self.membership.generation.is_some() || self.is_outside_group());
+        let owned = owned.filter(|_| self.membership.generation.is_some() || !self.is_subscribed);
         owned.map(|owned| (owned.id, owned.position)).collect()
     }
 
@@ -113,7 +113,7 @@ impl Consumer {
         ctx.record_as_cause(Fact::AutoCommitted {
             partitions: u32::try_from(offsets.len()).unwrap_or(u32::MAX),
         });
-        self.application.auto.under_way = Some(offsets.clone());
+        self.auto.under_way = Some(offsets.clone());
         let commit = OffsetCommitRequest {
             offsets,
             ..self.group_metadata()
@@ -124,34 +124,30 @@ impl Consumer {
     }
 
     pub(super) fn on_auto_commit_timer(&mut self, ctx: &mut Ctx) {
-        self.application.auto.alarm.rang(ctx.now());
+        self.auto.alarm.rang(ctx.now());
     }
 
     /// Handles the response to an automatic commit. A failed commit is retried after `retry.backoff.ms`, and the
     /// application does not learn of it.
     pub(super) fn on_auto_commit_answer(&mut self, error: ErrorCode, ctx: &mut Ctx) {
-        let Some(offsets) = self.application.auto.under_way.take() else {
+        let Some(offsets) = self.auto.under_way.take() else {
             return;
         };
         let may_pass =
             error.is_retriable() && error != ErrorCode::RebalanceInProgress || error == ErrorCode::StaleMemberEpoch;
-        if let LastCommit::Tried { until, is_sent: true } = self.application.auto.last {
-            self.application.auto.last = if may_pass {
+        if let LastCommit::Tried { until, is_sent: true } = self.auto.last {
+            self.auto.last = if may_pass {
                 LastCommit::Tried { until, is_sent: false }
             } else {
                 LastCommit::Over
             };
         }
         if error == ErrorCode::None {
-            for (partition, offset) in offsets {
-                if let Some(slot) = self.fetcher.slot(partition) {
-                    self.fetcher.owned[slot].committed = Some(offset);
-                }
-            }
+            self.note_committed(&offsets);
             return self.coordinator.succeeded();
         }
         if error.is_retriable() {
-            self.application.auto.next_at = Some(ctx.now() + self.config.retry_backoff_us);
+            self.auto.next_at = Some(ctx.now() + self.config.retry_backoff_us);
         }
         self.on_group_error(Api::OffsetCommit, error, ctx);
     }

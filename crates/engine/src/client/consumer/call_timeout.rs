@@ -21,13 +21,13 @@ impl Consumer {
     /// partitions stores the offsets.
     pub(super) fn has_commit_timed_out(&mut self, ctx: &mut Ctx) -> bool {
         let until = ctx.now() + self.config.default_api_timeout_us;
-        let until = *self.application.commit_until.get_or_insert(until);
+        let until = *self.commit.deadline.get_or_insert(until);
         if ctx.now() < until {
             self.call_alarm.arm(until, Timer::CallTimeout, ctx);
             return false;
         }
         ctx.record_as_cause(Fact::CommitTimedOut {
-            partitions: u32::try_from(self.application.commit.len()).unwrap_or(u32::MAX),
+            partitions: u32::try_from(self.commit.offsets.len()).unwrap_or(u32::MAX),
         });
         true
     }
@@ -42,11 +42,11 @@ impl Consumer {
     /// protocol check this when a heartbeat is due.
     fn leaves_at(&self) -> Option<Micros> {
         let is_member = self.life == Life::Open && self.membership.generation.is_some() && self.modern.is_none();
-        let polls_until = self.application.polls_until(self.config.max_poll_interval_us);
-        polls_until.filter(|_| is_member)
+        let poll_deadline = self.poll_deadline();
+        poll_deadline.filter(|_| is_member)
     }
 
-    /// Leaves the group if the application has not polled in time. [`Consumer::go_on`] handles the other timeouts.
+    /// Leaves the group if the application has not polled in time. The calls handle the other timeouts.
     pub(super) fn on_call_timer(&mut self, ctx: &mut Ctx) {
         if !self.call_alarm.rang(ctx.now()) {
             return;
@@ -58,7 +58,7 @@ impl Consumer {
             Life::Closing { until } => Some(until),
             _ => None,
         };
-        let deadlines = [closes_at, self.application.commit_until, self.leaves_at()];
+        let deadlines = [closes_at, self.commit.deadline, self.leaves_at()];
         if let Some(next) = deadlines.into_iter().flatten().filter(|at| *at > ctx.now()).min() {
             self.call_alarm.arm(next, Timer::CallTimeout, ctx);
         }

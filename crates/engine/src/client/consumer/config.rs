@@ -1,7 +1,6 @@
 //! A consumer's settings, by Kafka's names and with Kafka's defaults (`ConsumerConfig`).
 
-use super::{Protocol, Role};
-use crate::apps::application::ApplicationConfig;
+use super::Protocol;
 use crate::assignor::Strategy;
 use crate::base::{GroupId, InstanceId, Micros, ServerAssignor, config};
 use crate::client::common::{Backoff, ClientConfig, ClientKind};
@@ -96,21 +95,17 @@ config! {
         pub reconnect_backoff_max_us: Micros = 1_000_000,
         /// `metadata.max.age.ms`.
         pub metadata_max_age_us: Micros = 300_000_000,
-        /// How long the application works on each record. If records come faster, the lag grows.
-        #[setting(760, "processing.ms", Consumers, millis(0, HOUR_MS))]
-        pub processing_us: Micros = 0,
-        /// Part of the application that it belongs to.
-        pub role: Role = Role::Main,
-        /// The application's own settings.
-        pub application: ApplicationConfig = ApplicationConfig::default(),
-        /// Whether its deserializer knows a schema registry.
-        pub has_registry: bool = false,
+        /// Whether the consumer itself commits, inside poll(), what earlier polls returned. Kafka's default is true;
+        /// here the application commits, as commit says. Records since the last commit are processed again after a
+        /// crash.
+        #[setting(870, "enable.auto.commit", Consumers, Switch)]
+        pub auto_commit: bool = false,
+        /// With enable.auto.commit: time between two commits. Longer means fewer requests, but more records are
+        /// processed again after a crash.
+        #[setting(880, "auto.commit.interval.ms", Consumers, millis(1, HOUR_MS))]
+        pub auto_commit_interval_us: Micros = 5_000_000,
         /// `client.id`; empty for the default. A client with one also has its `group.instance.id` as it is given.
         pub client_id: Arc<str> = "".into(),
-        /// Set for `kafka-console-consumer`.
-        pub printing: Option<super::Printing> = None,
-        /// Topic that the records in its retry topics come from.
-        pub original_topic: Arc<str> = "".into(),
     }
 }
 
@@ -151,7 +146,6 @@ impl ConsumerConfig {
     pub fn new(topic: &str) -> Self {
         Self {
             topics: vec![topic.into()],
-            original_topic: topic.into(),
             ..Self::default()
         }
     }

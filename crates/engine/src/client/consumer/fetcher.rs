@@ -1,10 +1,10 @@
 //! Fetching: one request at a time to each leader, for the partitions whose buffer is empty (`AbstractFetch`,
 //! `FetchBuffer`, `FetchCollector`).
 
-use super::Consumer;
 use super::gaps::Aborted;
 use super::owned::{Owned, Place};
-use super::poll::Run;
+use super::poll::RecordRange;
+use super::{Consumer, ConsumerEvent};
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId};
 use crate::client::common::{InFlight, NetworkClient};
 use crate::log::LogEntry;
@@ -127,7 +127,8 @@ impl Fetcher {
     pub(super) fn collect(
         &mut self,
         max_records: u32,
-        into: &mut VecDeque<Run>,
+        into: &mut VecDeque<RecordRange>,
+        events: &mut VecDeque<ConsumerEvent>,
         ctx: &mut Ctx,
     ) -> Option<(u32, EventId)> {
         let why = self.completed.front()?.why;
@@ -149,9 +150,10 @@ impl Fetcher {
                 let (from, to) = (from as u32, from as u32 + records.min(left));
                 left -= to - from;
                 if from < to {
-                    owned.skip_to(entry.offset_at(from as usize), ctx);
+                    owned.skip_to(entry.offset_at(from as usize), events, ctx);
                     (owned.position, owned.skipped_from) = (entry.offset_at(to as usize - 1) + 1, None);
-                    into.push_back(Run {
+                    into.push_back(RecordRange {
+                        partition: owned.id,
                         slot: fetch.slot,
                         entry: entry.clone(),
                         from,
@@ -161,7 +163,7 @@ impl Fetcher {
                 fetch.next += usize::from(records == 0 || owned.position >= entry.end_offset());
             }
             if fetch.next == fetch.entries.len() {
-                owned.skip_to(owned.fetched, ctx);
+                owned.skip_to(owned.fetched, events, ctx);
                 self.completed.pop_front();
             }
         }

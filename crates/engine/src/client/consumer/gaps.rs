@@ -1,11 +1,13 @@
 //! Offsets without a record for the application: markers, aborted records, and gaps of compaction (`CompletedFetch`).
 
+use super::ConsumerEvent;
 use super::owned::Owned;
 use crate::base::Offset;
 use crate::client::common::is_of;
 use crate::log::{AbortedTransaction, LogEntry};
 use crate::node::{Bug, Ctx};
 use crate::trace::Fact;
+use std::collections::VecDeque;
 
 /// The aborted transactions that a fetch has reported to a `read_committed` consumer.
 #[derive(Debug, Clone, Default)]
@@ -22,11 +24,11 @@ impl Aborted {
 impl Owned {
     /// Moves the position over offsets without records.
     #[inline]
-    pub(super) fn skip_to(&mut self, to: Offset, ctx: &mut Ctx) {
+    pub(super) fn skip_to(&mut self, to: Offset, events: &mut VecDeque<ConsumerEvent>, ctx: &mut Ctx) {
         if to > self.position {
             let (partition, from) = (self.id, std::mem::replace(&mut self.position, to));
             self.skipped_from = Some(self.skipped_from.unwrap_or(from));
-            ctx.downstream.handled.done(partition, from..to);
+            events.push_back(ConsumerEvent::Skipped(partition, from..to));
             ctx.record(Fact::OffsetsSkipped { partition, from, to });
         }
     }

@@ -1,69 +1,54 @@
-//! A consumer: membership of its group, fetching, processing and committing.
+//! Kafka's consumer (`KafkaConsumer`): membership of its group, fetching, positions and commits.
 //!
-//! It is Kafka's classic consumer with a typical application, which polls, processes record after record, commits the
-//! processed offsets (`commitSync`) and polls again. In Kafka one thread does all this, and a second one sends
-//! heartbeats. Most things therefore happen *inside* `poll()`, and none of them while the application works: a
-//! rebalance waits until the records in hand are processed. Here `go_on` takes the place of that thread. It runs after
-//! every input, and continues as far as it can.
+//! In Kafka the application's thread calls the consumer, and a second thread sends heartbeats. Most things therefore
+//! happen *inside* `poll()`, and none of them while the application works: a rebalance waits until the records in hand
+//! are processed. Here no call blocks. The application says which [`Call`] its thread is in, and continues that call
+//! after every input.
 //!
-//! **Invariant:** partitions are assigned and revoked only while the application is in `poll()`.
+//! **Invariant:** the consumer knows no application. It assigns and revokes partitions only during `poll()`.
 
 mod auto_commit;
-mod by_hand;
 mod call_timeout;
 mod commit;
 mod config;
 mod coordinator_link;
-mod dead_letters;
-mod deserializer;
-mod failing;
+mod event;
 mod fetcher;
 mod gaps;
 mod heartbeat;
 mod membership;
 mod modern;
 mod owned;
-mod pace;
-mod pausing;
 mod poll;
 mod positions;
-mod printer;
-mod processing;
 mod rebalance;
-mod restore;
-mod role;
 mod seek;
-mod sending_on;
 mod state;
-mod stopped;
-mod store;
-mod stream;
+mod subscription;
 #[cfg(test)]
 mod tests;
-mod transform;
 
-pub use by_hand::{PolledRecord, Results};
+pub(crate) use commit::CommitResult;
 pub use config::ConsumerConfig;
 pub(crate) use config::consumer_settings;
-pub use dead_letters::DeadLetter;
+pub(crate) use event::ConsumerEvent;
 pub use modern::Protocol;
 pub use owned::OwnedPartition;
-pub use printer::{Printed, Printer, Printing};
-pub use role::Role;
+pub(crate) use poll::{Call, RecordRange};
 pub use state::ConsumerState;
-pub use store::Store;
 
-use crate::apps::application::{Exception, Handover, ProducerCall};
-use crate::base::{BrokerId, NodeId};
-use crate::client::common::{Coordinator, InFlight, Metadata, NetworkClient, Reader};
-use crate::node::{Alarm, Ctx, Input, NodeCommand, Timer};
+use crate::base::{BrokerId, Micros, TopicId};
+use crate::client::common::{Coordinator, InFlight, Metadata, NetworkClient};
+use crate::node::{Alarm, Ctx, Timer};
 use crate::trace::Fact;
-use crate::wire::{Api, Channel, Message, MetadataImage, Response, ResponseBody, WorkMessage};
+use crate::wire::{Api, Channel, MetadataImage, Response, ResponseBody, SeekTo};
+use auto_commit::AutoCommit;
+use commit::SyncCommit;
 use fetcher::Fetcher;
 use membership::{Held, Membership};
 use modern::Modern;
-use poll::{Application, Phase};
 use state::Life;
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// A consumer: a client of the brokers, and a member of its group.
@@ -77,41 +62,52 @@ pub struct Consumer {
     coordinator: Coordinator,
     /// For the end of the coordinator's backoff.
     coordinator_alarm: Alarm,
+    /// Whether it takes part in its group. Otherwise its partitions come from `assign()`.
+    is_subscribed: bool,
     membership: Membership,
-    fetcher: Fetcher,
-    application: Application,
-    /// For the timeouts of calls.
-    call_alarm: Alarm,
     /// Set with `group.protocol=consumer`.
     modern: Option<Modern>,
-    /// Set if its application is driven from outside.
-    by_hand: Option<Box<by_hand::ByHand>>,
-    printer: Printer,
+    fetcher: Fetcher,
+    /// The call that the application's thread is in; `None` while it does something else.
+    call: Option<Call>,
+    /// For the timeouts of calls.
+    call_alarm: Alarm,
+    /// When `poll()` last returned.
+    polled_at: Micros,
+    commit: SyncCommit,
+    auto: AutoCommit,
+    /// Seeks to carry out in the next `poll()`.
+    seeks: Vec<(SeekTo, Option<TopicId>)>,
+    events: VecDeque<ConsumerEvent>,
 }
 
 impl Consumer {
-    /// A consumer that is not started yet. `bootstrap` is `bootstrap.servers`.
+    /// A consumer that has subscribed to the topics of its settings, and is in its first `poll()`. `bootstrap` is
+    /// `bootstrap.servers`.
     #[must_use]
     pub fn new(id: u8, config: Arc<ConsumerConfig>, bootstrap: Arc<[BrokerId]>) -> Self {
-        let membership = Membership::of(config.instance_of(id));
         Self {
             client_id: match &*config.client_id {
                 "" => format!("consumer-{}-{id}", config.group).into(),
                 _ => config.client_id.clone(),
             },
-            requests: NetworkClient::new(config.client()),
-            modern: (config.protocol == Protocol::Consumer).then(Modern::new),
-            config,
             life: Life::Open,
-            by_hand: None,
-            printer: Printer::default(),
+            requests: NetworkClient::new(config.client()),
             metadata: Metadata::new(bootstrap),
             coordinator: Coordinator::default(),
             coordinator_alarm: Alarm::default(),
-            membership,
+            is_subscribed: true,
+            membership: Membership::of(config.instance_of(id)),
+            modern: (config.protocol == Protocol::Consumer).then(Modern::new),
             fetcher: Fetcher::default(),
-            application: Application::default(),
+            call: Some(Call::Poll),
             call_alarm: Alarm::default(),
+            polled_at: 0,
+            commit: SyncCommit::default(),
+            auto: AutoCommit::default(),
+            seeks: Vec::new(),
+            events: VecDeque::new(),
+            config,
         }
     }
 
@@ -127,57 +123,41 @@ impl Consumer {
         &self.client_id
     }
 
-    /// Handles one input.
-    pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
-        if self.life == Life::Closed {
-            return;
-        }
-        match input {
-            Input::Start => {
-                ctx.record_as_cause(Fact::ConsumerStarted);
-                self.metadata.request_update();
-                self.start_transform(ctx);
-                self.start_printing();
-            }
-            Input::Message {
-                from: NodeId::Broker(broker),
-                message,
-            } if Reader::owns(&message) => self.on_restored(BrokerId(broker), message, ctx),
-            Input::Message {
-                message: Message::Work(WorkMessage::Registered { schema, id: Some(id) }),
-                ..
-            } => self.on_schema(id, schema, ctx),
-            Input::Message {
-                message: Message::Response(response),
-                ..
-            } => self.on_response(response, ctx),
-            Input::Message {
-                from: NodeId::Broker(broker),
-                message: Message::Disconnect(channel),
-            } => self.on_disconnect(BrokerId(broker), channel, ctx),
-            Input::Timer(timer) => self.on_timer(timer, ctx),
-            Input::Command(NodeCommand::Close) => self.close(),
-            Input::Command(NodeCommand::Redrive(only)) => self.redrive(only, ctx),
-            Input::Command(NodeCommand::Stall(stalled)) => self.stall(stalled, ctx),
-            Input::Command(NodeCommand::Slow(processing_us)) => self.application.pace.processing_us = processing_us,
-            Input::Command(NodeCommand::Seek(to, topic)) => self.seek(to, topic),
-            Input::Command(NodeCommand::Call(call)) => self.on_call(call, ctx),
-            Input::Command(NodeCommand::CrashAfter(call)) => self.application.transform.dies_after = Some(call),
-            Input::Handover(handover) if self.by_hand.is_some() => self.keep_result(handover),
-            Input::Handover(Handover::Returned(call, result)) => self.on_returned(call, result, ctx),
-            Input::Handover(Handover::Sent { ticket, stored }) if self.guarantee().is_none() => {
-                self.on_sent_on(ticket, stored.map_err(Exception::code), ctx);
-            }
-            Input::Handover(Handover::Sent {
-                stored: Err(exception), ..
-            }) => self.on_result_failed(exception, ctx),
-            Input::Handover(Handover::Refused { thrown, .. }) => self.on_result_failed(thrown.class, ctx),
-            Input::Message { .. } | Input::Command(_) | Input::Handover(_) => return,
-        }
-        self.go_on(ctx);
+    /// The consumer's copy of the cluster's metadata.
+    pub(crate) fn metadata(&self) -> &Metadata {
+        &self.metadata
     }
 
-    fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
+    /// Its process has started.
+    pub(crate) fn start(&mut self, ctx: &mut Ctx) {
+        ctx.record_as_cause(Fact::ConsumerStarted);
+        self.metadata.request_update();
+    }
+
+    /// Does what needs no call: refreshes the metadata, finds the coordinator, sends heartbeats, and ends a `close()`
+    /// that has timed out. Call it after every input. Returns whether the current call can continue.
+    pub(crate) fn run_background(&mut self, ctx: &mut Ctx) -> bool {
+        if self.life == Life::Closed {
+            return false;
+        }
+        if self.life.is_over(ctx.now()) {
+            self.end(ctx);
+            return false;
+        }
+        self.metadata.refresh(&mut self.requests, ctx);
+        if !self.metadata.knows(&self.config.topics) {
+            return self.life != Life::Open;
+        }
+        self.coordinator
+            .find(&self.config.group, 0, &self.metadata, &mut self.requests, ctx);
+        if self.is_subscribed {
+            self.send_heartbeat(ctx);
+        }
+        true
+    }
+
+    /// Handles a response of a broker.
+    pub(crate) fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
         // A response to a request that was given up is ignored.
         let Some(asked) = self.requests.take(response.correlation) else {
             return;
@@ -216,7 +196,8 @@ impl Consumer {
         }
     }
 
-    fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx) {
+    /// Handles a timer of the consumer.
+    pub(crate) fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx) {
         match timer {
             Timer::RequestTimeout => self.on_request_timeout(ctx),
             Timer::Metadata => self.metadata.on_timer(ctx),
@@ -226,44 +207,9 @@ impl Consumer {
                 self.requests.on_reconnect_timer(ctx);
             }
             Timer::FetchRetry => self.fetcher.on_timer(ctx),
-            Timer::Processed(number) => self.on_processed(number, ctx),
             Timer::AutoCommit => self.on_auto_commit_timer(ctx),
-            Timer::Reopen => self.call_next(ProducerCall::Reopen),
             Timer::CallTimeout => self.on_call_timer(ctx),
             _ => {}
-        }
-    }
-
-    /// Continues the application's thread as far as the last input allows.
-    fn go_on(&mut self, ctx: &mut Ctx) {
-        if self.life == Life::Closed {
-            return;
-        }
-        if self.life.is_over(ctx.now()) {
-            return self.end(ctx);
-        }
-        self.metadata.refresh(&mut self.requests, ctx);
-        if self.metadata.knows(&self.config.topics) {
-            self.coordinator
-                .find(&self.config.group, 0, &self.metadata, &mut self.requests, ctx);
-            if !self.is_outside_group() {
-                self.send_heartbeat(ctx);
-            }
-        } else if self.life == Life::Open {
-            return;
-        }
-        loop {
-            let was_committing = self.application.phase() == Phase::Committing;
-            match self.application.phase() {
-                Phase::Processing | Phase::Flushing => return,
-                Phase::Producing => return self.call_producer(ctx),
-                Phase::Committing if self.commit(ctx) => return,
-                Phase::Committing => {}
-                Phase::Polling => self.poll(ctx),
-            }
-            if self.application.phase() == Phase::Polling && !was_committing || self.life == Life::Closed {
-                return;
-            }
         }
     }
 
@@ -274,7 +220,7 @@ impl Consumer {
     }
 
     /// Handles a connection that a broker has closed or refused.
-    fn on_disconnect(&mut self, broker: BrokerId, channel: Channel, ctx: &mut Ctx) {
+    pub(crate) fn on_disconnect(&mut self, broker: BrokerId, channel: Channel, ctx: &mut Ctx) {
         let Some(lost) = self.requests.disconnected(broker, channel, ctx) else {
             return;
         };
@@ -303,12 +249,20 @@ impl Consumer {
         }
     }
 
-    /// Stops the application, which commits the processed offsets and then calls `close()`.
-    fn close(&mut self) {
+    /// Announces `close()`. The application may still commit. Then it calls [`Consumer::close`].
+    pub(crate) fn prepare_close(&mut self) {
         if self.life == Life::Open {
             self.life = Life::Stopping;
-            self.stop_processing();
         }
+    }
+
+    /// Its process is killed. It sends no requests and finishes nothing.
+    pub(crate) fn kill(&mut self) {
+        self.membership.round += 1;
+        self.fetcher.give_up();
+        self.requests = NetworkClient::new(self.config.client());
+        self.life = Life::Closed;
+        self.enter_poll();
     }
 
     fn end(&mut self, ctx: &mut Ctx) {

@@ -107,6 +107,8 @@ pub struct OwnedPartition {
     pub buffered: u64,
     /// Whether the start position is known.
     pub is_placed: bool,
+    /// Identifies the assignment. It changes if the consumer loses the partition and gets it again.
+    pub since: u32,
 }
 
 impl From<&Owned> for OwnedPartition {
@@ -119,6 +121,7 @@ impl From<&Owned> for OwnedPartition {
             high_watermark: owned.high_watermark,
             last_epoch: owned.last_epoch,
             buffered: owned.fetched.saturating_sub(owned.processed),
+            since: owned.since,
             is_placed: owned.place == Place::Known,
         }
     }

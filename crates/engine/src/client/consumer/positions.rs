@@ -1,8 +1,8 @@
 //! Finds the start position of each partition: the committed offset, or else `auto.offset.reset`
 //! (`updateFetchPositions`).
 
-use super::Consumer;
 use super::owned::{Owned, Place};
+use super::{Consumer, ConsumerEvent};
 use crate::base::{BrokerId, ErrorCode, PartitionId};
 use crate::client::common::InFlight;
 use crate::node::Ctx;
@@ -12,17 +12,21 @@ use crate::wire::{
 };
 
 impl Consumer {
-    /// Requests the positions that are missing.
-    pub(super) fn look_up_positions(&mut self, ctx: &mut Ctx) {
+    /// Requests the positions that are missing. Fails with a partition that needs a reset and may not have one.
+    pub(super) fn look_up_positions(&mut self, ctx: &mut Ctx) -> Result<(), PartitionId> {
         if self.fetcher.owned.iter().all(|owned| owned.place == Place::Known) {
-            return;
+            return Ok(());
         }
         let unknown = self.fetcher.owned.iter().any(|owned| owned.place == Place::Unknown);
         if unknown && self.ready_coordinator(ctx.now()).is_some() && !self.requests.is_waiting(Api::OffsetFetch) {
             let fetch = RequestBody::OffsetFetch(self.config.group.clone());
             self.ask_coordinator(fetch, ctx);
         }
+        if self.config.auto_offset_reset.is_none() {
+            self.refuse_to_reset(ctx)?;
+        }
         self.list_offsets(ctx);
+        Ok(())
     }
 
     pub(super) fn on_committed_offsets(&mut self, asked: InFlight, answer: &OffsetFetchResponse, ctx: &mut Ctx) {
@@ -33,9 +37,7 @@ impl Consumer {
             return;
         }
         self.coordinator.succeeded();
-        self.results()
-            .into_iter()
-            .for_each(|results| results.committed = Some(answer.clone()));
+        self.events.push_back(ConsumerEvent::CommittedOffsets(answer.clone()));
         // An open transaction has offsets: the position is known only when it has ended (KIP-447).
         let waits = |owned: &&Owned| owned.place == Place::Unknown && answer.unstable.contains(&owned.id);
         if let Some(partition) = self.fetcher.owned.iter().find(waits).map(|owned| owned.id) {
@@ -70,9 +72,6 @@ impl Consumer {
     /// Asks the leaders for the start or end of the logs whose position has to be reset.
     fn list_offsets(&mut self, ctx: &mut Ctx) {
         let spec = self.config.auto_offset_reset;
-        if spec.is_none() && self.refuses_to_reset(ctx) {
-            return;
-        }
         let now = ctx.now();
         let due = |place, retry_at| place == Place::Reset && retry_at <= now;
         while let Some((leader, reset)) =
@@ -103,25 +102,22 @@ impl Consumer {
     }
 
     /// With `auto.offset.reset=none`, `poll()` throws a `NoOffsetForPartitionException` if a partition needs a reset.
-    /// Returns whether it does. A well-written application then closes its consumer. Otherwise the member stays, sends
-    /// heartbeats and reads nothing until `max.poll.interval.ms` has passed.
-    fn refuses_to_reset(&mut self, ctx: &mut Ctx) -> bool {
+    fn refuse_to_reset(&self, ctx: &mut Ctx) -> Result<(), PartitionId> {
         // A reset that the application has requested (`seekToEnd`) is allowed.
         let mut owned = self.fetcher.owned.iter();
         let lost = owned.find(|owned| owned.place == Place::Reset && owned.reset.is_none());
         let Some(partition) = lost.map(|owned| owned.id) else {
-            return false;
+            return Ok(());
         };
         ctx.record_as_cause(Fact::NoOffsetForPartition { partition });
-        if let Some(slot) = self.fetcher.slot(partition).filter(|_| self.by_hand.is_some()) {
-            self.throw_for_reset(slot, ctx);
-        } else if self.config.application.closes_on_exception {
-            self.close();
-        } else {
-            self.application.hang(ctx.now());
-            self.expect_poll(ctx);
-        }
-        true
+        Err(partition)
+    }
+
+    /// Keeps a position that is out of range, after `poll()` has thrown. Returns whether the partition had one.
+    pub(crate) fn keep_position(&mut self, partition: PartitionId) -> bool {
+        let mut owned = self.fetcher.owned.iter_mut();
+        let placed = owned.find(|owned| owned.id == partition && owned.was_placed);
+        placed.map(|owned| owned.place = Place::Known).is_some()
     }
 
     pub(super) fn on_listed_offsets(&mut self, asked: InFlight, answer: &ListOffsetsResponse, ctx: &mut Ctx) {
@@ -141,7 +137,8 @@ impl Consumer {
                 let offset = listed.base_offset;
                 // Otherwise the application has requested the reset (`seekToEnd`).
                 if owned.reset.is_none() {
-                    ctx.downstream.handled.reset(listed.partition, offset);
+                    self.events
+                        .push_back(ConsumerEvent::PositionReset(listed.partition, offset));
                 }
                 owned.seek(offset);
                 ctx.record(Fact::PositionSet {

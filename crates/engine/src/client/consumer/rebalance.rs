@@ -264,8 +264,8 @@ impl Consumer {
         }
     }
 
-    /// Completes `close()`: commits, and leaves the group if the coordinator is known.
-    pub(super) fn leave(&mut self, ctx: &mut Ctx) {
+    /// Continues `close()`: commits, and leaves the group if the coordinator is known.
+    pub(crate) fn close(&mut self, ctx: &mut Ctx) {
         self.begin_close(ctx);
         if self.modern.is_some() {
             return self.close_modern(ctx);

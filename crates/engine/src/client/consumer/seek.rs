@@ -2,20 +2,21 @@
 //! `seekToEnd`). Committed offsets stay the same until the next commit.
 
 use super::Consumer;
-use crate::base::{PartitionId, TopicId};
+use super::owned::Place;
+use crate::base::{Micros, Offset, PartitionId, TopicId};
 use crate::node::Ctx;
 use crate::trace::Fact;
 use crate::wire::{OffsetSpec, SeekTo};
 
 impl Consumer {
     /// Schedules a seek for the next `poll()`. It is only for `topic`, if that is given.
-    pub(super) fn seek(&mut self, to: SeekTo, topic: Option<TopicId>) {
-        self.application.seeks.push((to, topic));
+    pub(crate) fn seek(&mut self, to: SeekTo, topic: Option<TopicId>) {
+        self.seeks.push((to, topic));
     }
 
     /// Carries out the scheduled seeks, between two polls. While a member waits for its assignment, its seeks wait too.
-    pub(super) fn carry_out_seeks(&mut self, ctx: &mut Ctx) {
-        for (to, topic) in std::mem::take(&mut self.application.seeks) {
+    pub(crate) fn carry_out_seeks(&mut self, ctx: &mut Ctx) {
+        for (to, topic) in std::mem::take(&mut self.seeks) {
             match to {
                 SeekTo::Earliest => self.fetcher.reset_all(OffsetSpec::Earliest, topic),
                 SeekTo::Latest => self.fetcher.reset_all(OffsetSpec::Latest, topic),
@@ -38,6 +39,34 @@ impl Consumer {
                     });
                 }
             }
+        }
+    }
+
+    /// Seeks to `offset` at once, and does not fetch the partition until `until_us` (`KafkaConsumer.pause`).
+    pub(crate) fn pause_at(&mut self, slot: usize, offset: Offset, until_us: Micros, ctx: &mut Ctx) {
+        self.fetcher.drop_buffered(slot);
+        let owned = &mut self.fetcher.owned[slot];
+        owned.seek(offset);
+        owned.paused_until = until_us;
+        self.fetcher.back_off(slot, until_us - ctx.now(), ctx);
+    }
+
+    /// Seeks back to the stored offset, to read the unprocessed records again.
+    pub(crate) fn seek_to_stored(&mut self, slot: usize) {
+        let owned = &mut self.fetcher.owned[slot];
+        if owned.position != owned.processed {
+            owned.seek(owned.processed);
+            self.fetcher.drop_buffered(slot);
+        }
+    }
+
+    /// Forgets all positions. The next `poll()` asks for the committed offsets.
+    pub(crate) fn seek_to_committed(&mut self) {
+        for slot in 0..self.fetcher.owned.len() {
+            self.fetcher.drop_buffered(slot);
+            let owned = &mut self.fetcher.owned[slot];
+            owned.seek(owned.committed.unwrap_or(0));
+            (owned.place, owned.owes_commit) = (Place::Unknown, false);
         }
     }
 }

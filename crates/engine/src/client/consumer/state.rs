@@ -3,7 +3,7 @@
 use super::Consumer;
 use super::membership::MemberState;
 use super::owned::OwnedPartition;
-use super::poll::Phase;
+use super::poll::Call;
 use crate::base::Micros;
 
 /// Life cycle of a consumer.
@@ -61,16 +61,20 @@ impl ConsumerState {
 }
 
 impl Consumer {
-    /// The part of the application that the consumer belongs to.
-    #[must_use]
-    pub fn role(&self) -> super::Role {
-        self.config.role
-    }
-
     /// The consumer's `group.id`.
     #[must_use]
     pub fn group(&self) -> &crate::base::GroupId {
         &self.config.group
+    }
+
+    /// Whether the application has not begun to close it.
+    pub(crate) fn is_open(&self) -> bool {
+        self.life == Life::Open
+    }
+
+    /// Whether it has closed or crashed.
+    pub(crate) fn is_closed(&self) -> bool {
+        self.life == Life::Closed
     }
 
     /// The current state.
@@ -101,6 +105,6 @@ impl Consumer {
     /// Whether the application works on records, or waits for their commit.
     #[must_use]
     pub fn is_busy(&self) -> bool {
-        self.application.phase() != Phase::Polling
+        self.call != Some(Call::Poll)
     }
 }

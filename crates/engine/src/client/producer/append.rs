@@ -4,6 +4,7 @@ use super::Producer;
 use super::accumulator::Appended;
 use super::application::{Attempt, LastSent, Pending};
 use super::partitioner::{Choice, Unplaced};
+use crate::apps::workload::Subjects;
 use crate::base::{EventId, KeyId};
 use crate::log::Record;
 use crate::log::size::MAX_OVERHEAD;
@@ -79,7 +80,13 @@ impl Producer {
     /// Fast path for most records: the key decides the partition, and the last batch there has room. Returns whether
     /// the record was appended; if not, the caller must still send it.
     #[inline(always)]
-    pub(super) fn append_at_once(&mut self, key: KeyId, subject: KeyId, ctx: &mut Ctx) -> bool {
+    pub(super) fn append_at_once(
+        &mut self,
+        key: KeyId,
+        subject: KeyId,
+        subjects: &mut Subjects,
+        ctx: &mut Ctx,
+    ) -> bool {
         let value_bytes = self.application.value_bytes;
         let most_bytes = u64::from(value_bytes) + u64::from(ctx.dictionary.key_bytes(key)) + MAX_OVERHEAD;
         if most_bytes > self.config.buffer_memory.min(self.config.max_request_size.into()) {
@@ -89,7 +96,7 @@ impl Producer {
             .partitioner
             .by_key(Some(key), self.metadata.partitions(), ctx.dictionary);
         let Some(partition) = by_key else { return false };
-        let last_sequence = ctx.subjects.last(subject);
+        let last_sequence = subjects.last(subject);
         let record = Record {
             key: Some(key),
             subject,

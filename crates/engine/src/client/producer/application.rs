@@ -4,7 +4,7 @@
 use super::Producer;
 use super::source::Limits;
 use crate::apps::application::Exception;
-use crate::apps::workload::{Interval, KeySampler, Keying, SourceKind};
+use crate::apps::workload::{Interval, KeySampler, Keying, SourceKind, Subjects};
 use crate::base::{ErrorCode, EventId, KeyId, Micros, NodeId, ValueId};
 use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
 use crate::node::{Alarm, Ctx, Timer};
@@ -202,7 +202,7 @@ impl Producer {
     /// Sends the application's next record when its arrival timer expires. This is the hot path. Most records need
     /// nothing from the world but the next such timer, so its time and schedule are returned instead of being set.
     #[inline(always)]
-    pub(crate) fn send_next(&mut self, schedule: u32, ctx: &mut Ctx) -> Option<(Micros, u32)> {
+    pub(crate) fn send_next(&mut self, schedule: u32, subjects: &mut Subjects, ctx: &mut Ctx) -> Option<(Micros, u32)> {
         let app = &self.application;
         let (sampler, _) = app.source.as_ref().filter(|_| schedule == app.schedule)?;
         let subject = sampler.draw(ctx.random());
@@ -211,12 +211,12 @@ impl Producer {
         let is_usual = app.is_free() && !app.stopped && !ctx.is_record_limit_reached() && self.transactions.is_none();
         if is_usual
             && let Some(key) = key
-            && self.append_at_once(key, subject, ctx)
+            && self.append_at_once(key, subject, subjects, ctx)
         {
             self.accumulator.take_released();
             return self.draw_arrival(ctx);
         }
-        self.send(key, subject, (None, value_bytes), None, ctx);
+        self.send(key, subject, (None, value_bytes), None, subjects, ctx);
         if !self.application.stands_still() {
             self.schedule_next_arrival(ctx);
         }
@@ -224,7 +224,7 @@ impl Producer {
         None
     }
 
-    pub(super) fn on_listed(&mut self, ctx: &mut Ctx) {
+    pub(super) fn on_listed(&mut self, subjects: &mut Subjects, ctx: &mut Ctx) {
         if !self.application.listed_alarm.rang(ctx.now()) {
             return;
         }
@@ -234,7 +234,7 @@ impl Producer {
             }
             self.application.listed.pop_front();
             let key = self.application.keying.key(record.subject, ctx.random());
-            self.send_text(key, record.subject, Some(record.value), None, ctx);
+            self.send_text(key, record.subject, Some(record.value), None, subjects, ctx);
         }
         self.schedule_listed(ctx);
     }
@@ -246,12 +246,13 @@ impl Producer {
         subject: KeyId,
         value: Option<ValueId>,
         partition: Option<u16>,
+        subjects: &mut Subjects,
         ctx: &mut Ctx,
     ) {
         let text = value.filter(|value| *value != ValueId::NULL);
         let bytes = text.map_or(0, |value| ctx.dictionary().value_text(value).len());
         let value = (value, u32::try_from(bytes).unwrap_or(u32::MAX));
-        self.send(key, subject, value, partition, ctx);
+        self.send(key, subject, value, partition, subjects, ctx);
     }
 
     /// `KafkaProducer.send`: blocks while there is no metadata or no memory. Later records queue behind the blocked
@@ -264,6 +265,7 @@ impl Producer {
         subject: KeyId,
         (value, value_bytes): (Option<ValueId>, u32),
         partition: Option<u16>,
+        subjects: &mut Subjects,
         ctx: &mut Ctx,
     ) {
         if self.application.stopped || ctx.is_record_limit_reached() {
@@ -280,7 +282,7 @@ impl Producer {
         let pending = Pending {
             key,
             subject,
-            sequence: ctx.subjects().next(subject),
+            sequence: subjects.next(subject),
             value,
             value_bytes,
             partition,

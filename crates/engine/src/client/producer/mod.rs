@@ -33,6 +33,7 @@ pub use config::ProducerConfig;
 pub(crate) use config::producer_settings;
 
 use crate::apps::application::{Handover, ProducerCall};
+use crate::apps::workload::Subjects;
 use crate::base::{BrokerId, Micros, NodeId};
 use crate::client::common::NetworkClient;
 use crate::node::{Alarm, Ctx, Input, NodeCommand, Timer};
@@ -98,6 +99,25 @@ impl Producer {
         self
     }
 
+    /// Handles one input of a producer whose application makes the records of the workload. `subjects` numbers them.
+    pub fn on_with_source(&mut self, input: Input, subjects: &mut Subjects, ctx: &mut Ctx) {
+        match input {
+            Input::Timer(Timer::Arrival(schedule)) => {
+                if let Some((at, schedule)) = self.send_next(schedule, subjects, ctx) {
+                    ctx.timer(at, Timer::Arrival(schedule));
+                }
+            }
+            Input::Timer(Timer::Listed) => self.on_listed(subjects, ctx),
+            Input::Command(NodeCommand::Send {
+                key,
+                subject,
+                value,
+                partition,
+            }) => self.send_text(key, subject, value, partition, subjects, ctx),
+            input => self.on(input, ctx),
+        }
+    }
+
     /// Handles one input.
     pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
@@ -110,13 +130,7 @@ impl Producer {
                 message,
             } => self.on_message(BrokerId(from), message, ctx),
             Input::Message { .. } => {}
-            Input::Timer(Timer::Arrival(schedule)) => {
-                if let Some((at, schedule)) = self.send_next(schedule, ctx) {
-                    ctx.timer(at, Timer::Arrival(schedule));
-                }
-            }
             Input::Timer(Timer::SourceLimit) => self.on_source_limit(ctx),
-            Input::Timer(Timer::Listed) => self.on_listed(ctx),
             Input::Timer(Timer::MaxBlock(block)) => self.on_max_block(block, ctx),
             Input::Timer(Timer::Metadata) => self.on_metadata_timer(ctx),
             Input::Timer(Timer::Sender) => self.on_sender_timer(ctx),
@@ -132,12 +146,6 @@ impl Producer {
             Input::Command(NodeCommand::SetSource(source)) => self.set_source(source, ctx),
             Input::Command(NodeCommand::SetKeying(keying)) => self.application.keying = keying,
             Input::Command(NodeCommand::SetLimits(limits)) => self.set_limits(&limits, ctx),
-            Input::Command(NodeCommand::Send {
-                key,
-                subject,
-                value,
-                partition,
-            }) => self.send_text(key, subject, value, partition, ctx),
             Input::Command(NodeCommand::SetDestinations(others, skips_kafka)) => {
                 (self.application.destinations, self.application.skips_kafka) = (others.to_vec(), skips_kafka);
             }

@@ -1,5 +1,6 @@
 //! A share consumer's settings.
 
+use crate::apps::application::ApplicationConfig;
 use crate::client::consumer::ConsumerConfig;
 use crate::server::share::AcknowledgementMode;
 use crate::wire::AcquireMode;
@@ -7,8 +8,10 @@ use crate::wire::AcquireMode;
 /// A share consumer's settings: those that it shares with other consumers, and its own.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ShareConsumerConfig {
-    /// Group, topic, and settings for fetching and processing.
+    /// Group, topic, and settings for fetching.
     pub consumer: ConsumerConfig,
+    /// The processing time, and the handling of records that fail.
+    pub application: ApplicationConfig,
     /// `share.acknowledgement.mode`.
     pub acknowledgement_mode: AcknowledgementMode,
     /// `share.acquire.mode`.

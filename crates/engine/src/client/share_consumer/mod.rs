@@ -17,7 +17,7 @@ use crate::apps::application::Outcome;
 use crate::base::{BrokerId, KeyId, NodeId, Offset, PartitionId};
 use crate::client::common::{InFlight, Metadata, NetworkClient};
 use crate::log::{FailureWhy, Record};
-use crate::node::{Ctx, Input, NodeCommand, Timer};
+use crate::node::{AppCtx, Ctx, Input, NodeCommand, Timer};
 use crate::server::share::AcknowledgementMode;
 use crate::trace::Fact;
 use crate::wire::{AcknowledgeType, AcknowledgementBatch, Api, Channel, Message, Response, ResponseBody, ShareMember};
@@ -99,7 +99,7 @@ impl ShareConsumer {
     }
 
     /// Handles one input.
-    pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
+    pub fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         if self.is_closed {
             return;
         }
@@ -138,7 +138,7 @@ impl ShareConsumer {
         }
     }
 
-    fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx) {
+    fn on_timer(&mut self, timer: Timer, ctx: &mut AppCtx) {
         match timer {
             Timer::RequestTimeout => {
                 let lost = self.requests.close_overdue(ctx);
@@ -233,11 +233,11 @@ impl ShareConsumer {
 
     fn begin_record(&mut self, ctx: &mut Ctx) {
         self.round = self.round.wrapping_add(1);
-        ctx.timer_in(self.config.consumer.processing_us, Timer::Processed(self.round));
+        ctx.timer_in(self.config.application.processing_us, Timer::Processed(self.round));
     }
 
     /// Handles the end of the processing time of the first record in hand.
-    fn finish_record(&mut self, ctx: &mut Ctx) {
+    fn finish_record(&mut self, ctx: &mut AppCtx) {
         let Some(record) = self.in_hand.pop_front() else {
             return;
         };
@@ -250,7 +250,7 @@ impl ShareConsumer {
             timestamp_delta_us: 0,
         };
         let first_at = (record.partition, record.offset);
-        match ctx.downstream.attempt(&about, first_at, ctx.random) {
+        match ctx.attempt(&about, first_at) {
             Outcome::Done => {
                 ctx.record_as_cause(Fact::ShareProcessed {
                     group: self.config.group_number,

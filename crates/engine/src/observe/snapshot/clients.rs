@@ -1,7 +1,7 @@
 //! Views of the producers and the consumers.
 
+use crate::apps::consumer_app::ConsumerApp;
 use crate::base::NodeId;
-use crate::client::consumer::Consumer;
 use crate::client::producer::Producer;
 use crate::observe::{ConsumerView, LastSent, OwnedView, ProducerView};
 use crate::sim::{Focus, ProcessState};
@@ -38,11 +38,12 @@ impl Focus<'_> {
         let shown = numbered.filter(|(_, number)| self.is_wanted(*number) || self.is_there(NodeId::Consumer(*number)));
         shown
             .filter(|(_, number)| self.shows(NodeId::Consumer(*number)))
-            .map(|((consumer, _), number)| self.consumer_view(consumer, number))
+            .map(|((app, _), number)| self.consumer_view(app, number))
             .collect()
     }
 
-    fn consumer_view(&self, consumer: &Consumer, number: u8) -> ConsumerView {
+    fn consumer_view(&self, app: &ConsumerApp, number: u8) -> ConsumerView {
+        let consumer = app.consumer();
         let group = self.group_named(&consumer.config().group).map(|(_, group)| group);
         let mut lag = 0;
         let owned = consumer.owned().filter(|owned| !self.is_foreign(owned.partition));
@@ -66,8 +67,8 @@ impl Focus<'_> {
             process,
             process_since_us,
             generation: consumer.generation(),
-            stalled: consumer.is_stalled(),
-            slow_us: consumer.slow_us(),
+            stalled: app.is_stalled(),
+            slow_us: app.slow_us(),
             state: match process {
                 ProcessState::Stopped => "stopped",
                 ProcessState::Crashed | ProcessState::DiskLost => "crashed",
@@ -78,7 +79,7 @@ impl Focus<'_> {
             owned,
             lag,
             busy: consumer.is_busy(),
-            heat_permille: self.consumer_heat(consumer),
+            heat_permille: self.consumer_heat(app),
         }
     }
 }

@@ -115,7 +115,7 @@ impl Field for List<GroupSetup> {
             processing_us: group
                 .overrides
                 .contains(&PROCESSING)
-                .then_some(group.consumer.processing_us),
+                .then_some(group.application.processing_us),
         });
         entries.collect::<Vec<_>>().get()
     }
@@ -125,13 +125,13 @@ impl Field for List<GroupSetup> {
         entries.set(value);
         let before = self.split_off(1);
         for entry in entries {
-            let processing_us = entry.processing_us.unwrap_or(self.defaults.consumer.processing_us);
+            let processing_us = entry.processing_us.unwrap_or(self.defaults.application.processing_us);
             let group = match before.iter().find(|group| group.name() == entry.name) {
                 Some(known) => self.push_mut(known.clone()),
                 None => self.add(&entry.name, 0),
             };
             group.consumers = entry.consumers;
-            group.consumer.processing_us = processing_us;
+            group.application.processing_us = processing_us;
             set_override(&mut group.overrides, PROCESSING, entry.processing_us.is_some());
         }
     }

@@ -83,7 +83,7 @@ fn milliseconds_are_exact() {
         .unwrap()
         .apply("0.25", &mut setup)
         .unwrap();
-    assert_eq!(setup.groups[0].consumer.processing_us, 250);
+    assert_eq!(setup.groups[0].application.processing_us, 250);
 }
 
 #[test]

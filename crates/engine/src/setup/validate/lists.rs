@@ -1,7 +1,7 @@
 //! Checks the lists of topics and groups: their names, and what they have together.
 
 use super::{SetupProblem, problem};
-use crate::client::consumer::Role;
+use crate::apps::application::Role;
 use crate::server::coordinator::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 use crate::setup::decimal::shorten;
 use crate::setup::{Limits, Scope, Setup, did_you_mean};
@@ -117,7 +117,7 @@ pub(super) fn subscription(setup: &Setup, group: usize) -> Result<(), SetupProbl
         .topics
         .iter()
         .try_for_each(|name| is_topic(setup, "group.topics", name))?;
-    if consumer.topics.len() > 1 && consumer.application.sends_on() {
+    if consumer.topics.len() > 1 && setup.groups[group].application.sends_on() {
         let message = "retry topics and dead letters are simulated only for a group that reads one topic";
         return problem(["failure.policy", "group.topics"], message.to_owned());
     }

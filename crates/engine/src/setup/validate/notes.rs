@@ -83,16 +83,13 @@ fn offsets_without_brokers(setup: &Setup) -> Option<String> {
 fn no_transaction_begins(setup: &Setup) -> Option<String> {
     let mut timeouts = Vec::new();
     for (index, group) in setup.groups.iter().enumerate() {
-        match (
-            &group.consumer.application.output_topic[..],
-            group.consumer.application.guarantee,
-        ) {
+        match (&group.application.output_topic[..], group.application.guarantee) {
             (_, Guarantee::AtLeastOnce) => {}
             ("", _)
                 if setup
                     .groups
                     .iter()
-                    .all(|other| other.consumer.application.output_topic.is_empty()) =>
+                    .all(|other| other.application.output_topic.is_empty()) =>
             {
                 return Some("processing.guarantee has no effect without an output.topic".to_owned());
             }

@@ -6,7 +6,7 @@ use crate::base::System;
 use crate::setup::Setup;
 
 pub(super) fn stream(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
-    let application = &setup.groups[group].consumer.application;
+    let application = &setup.groups[group].application;
     let (stream, inputs) = (&application.stream, setup.topics_of(group));
     let output = setup
         .find_topic(&application.output_topic)
@@ -58,10 +58,7 @@ pub(super) fn service(setup: &Setup) -> Result<(), SetupProblem> {
 }
 
 fn is_output(setup: &Setup, topic: &str) -> bool {
-    setup
-        .groups
-        .iter()
-        .any(|group| group.consumer.application.output_topic == topic)
+    setup.groups.iter().any(|group| group.application.output_topic == topic)
 }
 
 pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {

@@ -31,7 +31,7 @@ pub(super) fn producers(setup: &Setup, topic: usize) -> Result<(), SetupProblem>
 }
 
 pub(super) fn output(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
-    let application = &setup.groups[group].consumer.application;
+    let application = &setup.groups[group].application;
     let name = &application.output_topic;
     let message = match setup.find_topic(name) {
         _ if name.is_empty() => return Ok(()),
@@ -49,7 +49,7 @@ pub(super) fn output(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
         Some(_)
             if setup.groups[..group]
                 .iter()
-                .any(|other| other.consumer.application.output_topic == *name) =>
+                .any(|other| other.application.output_topic == *name) =>
         {
             format!("output.topic is {name}, but another group writes there already")
         }
@@ -72,8 +72,7 @@ fn feeds(setup: &Setup, topic: usize, group: usize, steps: usize) -> bool {
     let mut reached = vec![topic];
     for _ in 0..steps {
         let readers = reached.iter().flat_map(|topic| setup.groups_of(*topic));
-        let outputs =
-            readers.filter_map(|reader| setup.find_topic(&setup.groups[reader].consumer.application.output_topic));
+        let outputs = readers.filter_map(|reader| setup.find_topic(&setup.groups[reader].application.output_topic));
         let new: Vec<usize> = outputs.filter(|output| !reached.contains(output)).collect();
         reached.extend(new);
     }

@@ -1,9 +1,10 @@
 //! The parts of the world that consumer applications need: retry topics, the consumers that read them, relays, and
 //! faults of the downstream service.
 
-use crate::apps::application::{CommitStrategy, Guarantee, Poison, PoisonWhat};
+use crate::apps::application::{CommitStrategy, Guarantee, Poison, PoisonWhat, Role};
+use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig};
 use crate::base::{EventId, KeyId, NodeId, Offset, Random};
-use crate::client::consumer::{ConsumerConfig, Role};
+use crate::client::consumer::Consumer;
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::log::LogConfig;
 use crate::node::{NewTopic, NodeCommand};
@@ -56,7 +57,7 @@ impl World {
     /// linger: the application calls `flush()` after `send()`.
     pub(crate) fn relay_of(&self, number: u8) -> Option<(Producer, Random)> {
         let group = self.application_of(NodeId::Relay(number))?;
-        let config = &self.setup.groups[group].consumer;
+        let config = &self.setup.groups[group];
         let output = &config.application.output_topic;
         if !config.application.sends_on() && output.is_empty() {
             return None;
@@ -74,7 +75,7 @@ impl World {
             } else {
                 String::new()
             };
-            producer.transactional_id = format!("{}-c{number}{start}", config.group).into();
+            producer.transactional_id = format!("{}-c{number}{start}", config.name()).into();
             (producer.enable_idempotence, producer.retries) = (true, producer.retries.max(1));
             producer.max_in_flight = producer.max_in_flight.min(ProducerConfig::MOST_IN_FLIGHT);
         }
@@ -132,28 +133,36 @@ impl World {
     }
 }
 
-/// The configuration of a consumer with that role.
-pub(crate) fn consumer_config(setup: &Setup, group: usize, role: Role) -> ConsumerConfig {
-    let mut config = setup.groups[group].consumer.clone();
+/// The application of a group's consumer with that number and role, not started yet.
+pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u8) -> ConsumerApp {
+    let own = &setup.groups[group];
+    let (mut consumer, mut application) = (own.consumer.clone(), own.application.clone());
     let topics = setup.topics_of(group).into_iter();
-    (config.role, config.has_registry) = (role, setup.systems.has_registry);
-    config.topics = topics.map(|topic| setup.topics[topic].name.as_str().into()).collect();
-    config.original_topic = setup.topic_for(group, Role::Main).into();
-    if !config.application.output_topic.is_empty() {
+    consumer.topics = topics.map(|topic| setup.topics[topic].name.as_str().into()).collect();
+    if !application.output_topic.is_empty() {
         // Its results must be stored before any of its offsets.
-        (config.application.commit, config.application.auto_commit) = (CommitStrategy::EachPoll, false);
+        (application.commit, consumer.auto_commit) = (CommitStrategy::EachPoll, false);
     }
     if role != Role::Main {
-        config.topics = vec![setup.topic_for(group, role).into()];
-        config.group = setup.groups[group].name_for(role).into();
+        consumer.topics = vec![setup.topic_for(group, role).into()];
+        consumer.group = own.name_for(role).into();
         // Records that arrive before the group's first commit must not be skipped.
-        config.auto_offset_reset = Some(OffsetSpec::Earliest);
-        let application = &mut config.application;
+        consumer.auto_offset_reset = Some(OffsetSpec::Earliest);
         // A consumer that waits until a record is due must not commit past that record.
         if application.commit == CommitStrategy::BeforeProcessing {
             application.commit = CommitStrategy::EachPoll;
         }
-        application.auto_commit &= role != Role::DeadLetter;
+        consumer.auto_commit &= role != Role::DeadLetter;
     }
-    config
+    let config = ConsumerAppConfig {
+        application,
+        role,
+        has_registry: setup.systems.has_registry,
+        printing: None,
+        original_topic: setup.topic_for(group, Role::Main).into(),
+    };
+    ConsumerApp::new(
+        Arc::new(config),
+        Consumer::new(number, Arc::new(consumer), bootstrap(setup)),
+    )
 }

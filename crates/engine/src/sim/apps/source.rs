@@ -1,9 +1,9 @@
 //! The source of a topic's records: its rate, subjects and keys, and the commands that change them.
 
-use crate::apps::workload::{Burst, KeyDistribution, KeyRule, KeySampler, Keying, SendLimit};
+use crate::apps::workload::{Burst, KeyDistribution, KeyRule, KeySampler, Keying, SendLimit, Subjects};
 use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId};
 use crate::client::producer::ListedRecord;
-use crate::node::{NodeCommand, Subjects};
+use crate::node::NodeCommand;
 use crate::setup::{Limits, Scope, TopicSetup};
 use crate::sim::queue::Due;
 use crate::sim::{Focus, World};

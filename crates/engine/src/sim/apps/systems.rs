@@ -113,7 +113,7 @@ impl World {
             }
             System::Database => SystemNode::Database(Database::default()),
             System::RabbitMq | System::Sqs | System::Pulsar => {
-                let processing_us = self.beside_other_brokers().group().consumer.processing_us;
+                let processing_us = self.beside_other_brokers().group().application.processing_us;
                 SystemNode::OtherBroker(Box::new(OtherBroker::new(system, &config.others, processing_us)))
             }
             _ => SystemNode::Link,

@@ -66,7 +66,7 @@ impl WorkNodes {
         let config = &setup.work_queue;
         let random = |node: NodeId| Random::named(setup.seed, &node.to_string());
         let group = setup.groups_of(setup.topic_of_work_queue()).next().unwrap_or(0);
-        let processing_us = setup.groups[group].consumer.processing_us;
+        let processing_us = setup.groups[group].application.processing_us;
         let worker = |n| (Worker::new(n, processing_us), random(NodeId::Worker(n)));
         (config.workers > 0).then(|| {
             Box::new(Self {

@@ -28,7 +28,7 @@ impl World {
             command: command.clone(),
             cause,
         };
-        self.visit(NodeId::User, cause, |node, ctx| {
+        self.visit(NodeId::User, cause, |node, _, ctx| {
             if let Node::Admin(admin) = node {
                 admin.call(call, ctx);
             }

@@ -1,6 +1,7 @@
 //! Manual control of clients and topics, for programs that replay what was done to a real cluster.
 
 use crate::apps::application::Handover;
+use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{ErrorCode, NodeId, Offset, PartitionId, Random};
 use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::client::producer::{Producer, ProducerConfig};
@@ -29,8 +30,9 @@ impl World {
         let random = |node: NodeId| Random::named(self.setup.seed, &node.to_string());
         let mut producer = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
         producer.make_relay(topics, None);
-        let consumer = Consumer::new(number, Arc::new(consumer), bootstrap(&self.setup)).by_hand();
-        self.nodes.consumers.push((consumer, random(node)));
+        let consumer = Consumer::new(number, Arc::new(consumer), bootstrap(&self.setup));
+        let app = ConsumerApp::new(Arc::default(), consumer).by_hand();
+        self.nodes.consumers.push((app, random(node)));
         self.nodes.relays.push(Some((producer, random(relay))));
         self.processes.add_consumer(vec![node, relay]);
         self.tell(node, Input::Start, 0);
@@ -48,10 +50,10 @@ impl World {
         self.tell(NodeId::Relay(client), Input::Handover(call), 0);
     }
 
-    /// The consumer of a client, which also has [the results](Consumer::results) of its producer.
-    pub fn client(&mut self, client: u8) -> Option<&mut Consumer> {
+    /// A client, with [the results](ConsumerApp::results) of its consumer and its producer.
+    pub fn client(&mut self, client: u8) -> Option<&mut ConsumerApp> {
         match self.nodes.get(NodeId::Consumer(client))? {
-            (Node::Consumer(consumer), _) => Some(consumer),
+            (Node::Consumer(app), _) => Some(app),
             _ => None,
         }
     }

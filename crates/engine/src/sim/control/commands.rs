@@ -1,9 +1,8 @@
 //! Executes commands, as an administrator at a terminal would.
 
-use crate::apps::application::ProducerCall;
+use crate::apps::application::{ProducerCall, Role};
 use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId};
 use crate::client::admin::Work;
-use crate::client::consumer::Role;
 use crate::node::NodeCommand;
 use crate::setup::{Limits, Scope};
 use crate::sim::network::Impairment;
@@ -77,7 +76,7 @@ impl World {
             }
             Command::CrashAfter { consumer, call } => {
                 if self
-                    .consumer(*consumer)
+                    .consumer_app(*consumer)
                     .is_some_and(|own| !own.config().application.calls().contains(call))
                 {
                     return self.had_no_effect(command, "its application never makes that call");
@@ -102,9 +101,7 @@ impl World {
             } => return self.order_consumer(*consumer, NodeCommand::Slow(*processing_us), command, cause),
             Command::Seek { consumer, to } => {
                 // A consumer of retries reads a topic that has no name in the setup.
-                let has_choice = self
-                    .consumer(*consumer)
-                    .is_some_and(|consumer| consumer.role() == Role::Main);
+                let has_choice = self.consumer_app(*consumer).is_some_and(|app| app.role() == Role::Main);
                 let topic = name.filter(|_| has_choice).and(self.trace.accounts.id(topic));
                 return self.order_consumer(*consumer, NodeCommand::Seek(*to, topic), command, cause);
             }

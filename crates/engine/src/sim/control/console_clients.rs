@@ -1,9 +1,10 @@
 //! The processes of `kafka-console-producer` and `kafka-console-consumer`.
 
+use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig, Printing};
 use crate::apps::systems::{Client, ConsoleProducer, SystemNode};
 use crate::assignor::Strategy;
 use crate::base::{ErrorCode, EventId, NodeId, Random, System, ValueId};
-use crate::client::consumer::{Consumer, ConsumerConfig, Printing, Protocol};
+use crate::client::consumer::{Consumer, ConsumerConfig, Protocol};
 use crate::client::producer::ProducerConfig;
 use crate::log::{Codec, Record};
 use crate::node::Ctx;
@@ -110,7 +111,7 @@ impl World {
     }
 
     fn visit_console(&mut self, cause: EventId, act: &mut dyn FnMut(&mut ConsoleProducer, &mut Ctx)) {
-        self.visit(CONSOLE, cause, |node, ctx| {
+        self.visit(CONSOLE, cause, |node, _, ctx| {
             if let Node::System(SystemNode::Console(console)) = node {
                 act(console, ctx);
             }
@@ -159,7 +160,7 @@ impl World {
         cause: EventId,
     ) -> Result<(), ErrorCode> {
         let number = u8::try_from(self.consumer_count() + 1).map_err(|_| ErrorCode::PolicyViolation)?;
-        let mut config = consumer_config(group, fields);
+        let config = consumer_config(group, fields);
         let first = config.topics.first().and_then(|name| self.image().topic(name));
         let (first, _) = first.ok_or(ErrorCode::UnknownTopicOrPartition)?;
         let assigned = fields.number("partition").map(|index| {
@@ -172,7 +173,7 @@ impl World {
             (first.partition_at(partition), to)
         });
         let shown = assigned.is_none().then(|| self.group_to_show(&config)).flatten();
-        config.printing = Some(Printing {
+        let printing = Some(Printing {
             most: fields.number("max.messages").unwrap_or(u64::MAX),
             assigned,
             is_counted: shown.is_some(),
@@ -182,9 +183,16 @@ impl World {
         self.trace.accounts.add_consumer(shown.unwrap_or(Limits::MAX_GROUPS));
         let node = NodeId::Consumer(number);
         let consumer = Consumer::new(number, Arc::new(config), bootstrap(&self.setup));
+        let app = ConsumerApp::new(
+            Arc::new(ConsumerAppConfig {
+                printing,
+                ..ConsumerAppConfig::default()
+            }),
+            consumer,
+        );
         self.nodes
             .consumers
-            .push((consumer, Random::named(self.setup.seed, &node.to_string())));
+            .push((app, Random::named(self.setup.seed, &node.to_string())));
         self.nodes.relays.push(None);
         self.processes.add_consumer(vec![node]);
         // It is no member that its group should have, so the picture forgets it when it has ended.
@@ -233,11 +241,11 @@ fn consumer_config(group: &str, fields: &Fields) -> ConsumerConfig {
         config.strategies = vec![strategy];
     }
     // It never calls `commitSync()`.
-    config.application.auto_commit = fields.get("enable.auto.commit") != Some("false");
+    config.auto_commit = fields.get("enable.auto.commit") != Some("false");
     set_time(
         fields,
         "auto.commit.interval.ms",
-        &mut config.application.auto_commit_interval_us,
+        &mut config.auto_commit_interval_us,
         1,
     );
     set_time(fields, "session.timeout.ms", &mut config.session_timeout_us, 1);
@@ -245,6 +253,5 @@ fn consumer_config(group: &str, fields: &Fields) -> ConsumerConfig {
     set_time(fields, "fetch.max.wait.ms", &mut config.fetch_max_wait_us, 1);
     set_count(fields, "fetch.min.bytes", &mut config.fetch_min_bytes, 1);
     set_count(fields, "max.poll.records", &mut config.max_poll_records, 1);
-    config.application.commits_position = false;
     config
 }

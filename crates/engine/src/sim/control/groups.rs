@@ -3,15 +3,15 @@
 //! **Invariant:** every group's name is in the dictionary before the group has a consumer, because its coordinator
 //! writes it.
 
-use crate::apps::application::Downstream;
+use crate::apps::application::{Downstream, Role};
+use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{EventId, KeyId, NodeId, Random};
-use crate::client::consumer::{Consumer, Role};
+use crate::client::consumer::Consumer;
 use crate::server::broker::Broker;
 use crate::server::coordinator::Group;
 use crate::setup::Limits;
-use crate::sim::apps::applications::consumer_config;
+use crate::sim::apps::applications::new_application;
 use crate::sim::queue::Due;
-use crate::sim::start::bootstrap;
 use crate::sim::{Command, World};
 use crate::trace::ProcessFault;
 use std::sync::Arc;
@@ -68,8 +68,8 @@ impl World {
     /// numbers are used up.
     fn add_consumer(&mut self, group: usize, role: Role, cause: EventId) -> Option<()> {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
-        let config = consumer_config(&self.setup, group, role);
-        let key = self.key(&config.group)?;
+        let app = new_application(&self.setup, group, role, number);
+        let key = self.key(app.consumer().group())?;
         self.trace.groups.add_consumer(key);
         self.trace.accounts.add_consumer(group);
         if role == Role::Main {
@@ -77,8 +77,7 @@ impl World {
         }
         let node = NodeId::Consumer(number);
         let random = Random::named(self.setup.seed, &node.to_string());
-        let consumer = Consumer::new(number, Arc::new(config), bootstrap(&self.setup));
-        self.nodes.consumers.push((consumer, random));
+        self.nodes.consumers.push((app, random));
         let relay = self.relay_of(number);
         let mut residents = vec![node];
         residents.extend(relay.as_ref().map(|_| NodeId::Relay(number)));
@@ -140,15 +139,27 @@ impl World {
     /// The consumer with that number, from 1.
     #[must_use]
     pub fn consumer(&self, number: u8) -> Option<&Consumer> {
+        self.consumer_app(number).map(ConsumerApp::consumer)
+    }
+
+    /// The application around the consumer with that number.
+    #[must_use]
+    pub fn consumer_app(&self, number: u8) -> Option<&ConsumerApp> {
         let place = usize::from(number).checked_sub(1)?;
-        self.nodes.consumers.get(place).map(|(consumer, _)| consumer)
+        self.nodes.consumers.get(place).map(|(app, _)| app)
     }
 
     /// The consumers of a group with their numbers, running or not.
     pub fn consumers_of<'a>(&'a self, group: &'a str) -> impl Iterator<Item = (u8, &'a Consumer)> {
+        self.consumer_apps_of(group)
+            .map(|(number, app)| (number, app.consumer()))
+    }
+
+    /// The applications around those consumers.
+    pub fn consumer_apps_of<'a>(&'a self, group: &'a str) -> impl Iterator<Item = (u8, &'a ConsumerApp)> {
         let numbered = self.nodes.consumers.iter().zip(1..=u8::MAX);
-        let all = numbered.map(|((consumer, _), number)| (number, consumer));
-        all.filter(move |(_, consumer)| *consumer.config().group == *group)
+        let all = numbered.map(|((app, _), number)| (number, app));
+        all.filter(move |(_, app)| **app.consumer().group() == *group)
     }
 
     /// The dictionary id of a group's name.

@@ -2,8 +2,8 @@
 
 use super::{MS, Program, SECOND};
 use partitura_engine::apps::application::Exception;
+use partitura_engine::apps::consumer_app::PolledRecord;
 use partitura_engine::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
-use partitura_engine::client::consumer::PolledRecord;
 use partitura_engine::node::ConsumerCall;
 use partitura_engine::trace::ProcessFault;
 use std::sync::Arc;
@@ -64,7 +64,7 @@ impl Program {
     /// `commitSync()`, of the positions if no offsets are given.
     pub(crate) fn commit(&mut self, client: u8, offsets: Option<Vec<(PartitionId, Offset)>>) -> Result<(), Exception> {
         self.world.call_consumer(client, ConsumerCall::Commit(offsets));
-        let has_returned = self.until(60 * SECOND, |program| !program.consumer(client).is_in_call());
+        let has_returned = self.until(60 * SECOND, |program| !program.app(client).is_in_call());
         has_returned.then_some(()).ok_or(TIMEOUT)
     }
 

@@ -27,7 +27,7 @@ impl Settings {
     pub(crate) fn new() -> Self {
         let mut setup = Setup::new(1, UNUSED);
         let consumer = &mut setup.groups[0].consumer;
-        (consumer.group, consumer.application.auto_commit) = ("".into(), true);
+        (consumer.group, consumer.auto_commit) = ("".into(), true);
         let mut settings = Self(setup);
         let _ = settings.set(&json!({ "auto.offset.reset": "latest" }), "");
         settings
@@ -102,7 +102,7 @@ impl Settings {
         let (mut consumer, mut producer) = (self.0.groups[0].consumer.clone(), self.topic().producer.clone());
         (consumer.topics, producer.topic) = (vec![UNUSED.into()], UNUSED.into());
         if consumer.group.is_empty() {
-            (consumer.group, consumer.application.auto_commit) = (format!("no-group-{name}").into(), false);
+            (consumer.group, consumer.auto_commit) = (format!("no-group-{name}").into(), false);
         }
         (consumer, producer)
     }

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 pub(super) fn play(story: &Value, setup: &Setup, results: &mut Results) -> Result<(), String> {
     let mut setup = setup.clone();
     setup.groups[0].consumers = 1;
-    setup.groups[0].consumer.application.auto_commit = true;
+    setup.groups[0].consumer.auto_commit = true;
     setup.broker.groups.initial_rebalance_delay_us = 0;
     let both = story["id"].as_str().is_some_and(|id| id.contains("active-controller"));
     let steps: Vec<(Micros, &str)> = steps(story).collect();

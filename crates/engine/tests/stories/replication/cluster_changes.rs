@@ -33,7 +33,7 @@ pub(super) fn adding_partitions(story: &Value, setup: &Setup, results: &mut Resu
     let mut setup = setup.clone();
     let grows = when(story, "add-partitions:4")?;
     setup.groups[0].consumers = 1;
-    setup.groups[0].consumer.application.auto_commit = true;
+    setup.groups[0].consumer.auto_commit = true;
     (setup.groups[0].consumers_start_us, setup.topics[0].producers_start_us) = (SECOND, SECOND);
     if setup.topics[0].workload.rate.per_second == 0 {
         setup.topics[0].workload.rate.per_second = 20;

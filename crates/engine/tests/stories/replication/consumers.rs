@@ -129,7 +129,7 @@ pub(super) fn commit_sync(story: &Value, setup: &Setup, results: &mut Results) -
     let mut setup = setup.clone();
     let crash = when(story, "crash:the coordinator")?;
     setup.broker.groups.offsets_topic_replication_factor = 1;
-    setup.groups[0].consumer.application.auto_commit = false;
+    setup.groups[0].consumer.auto_commit = false;
     setup.groups[0].consumer.max_poll_records = 10_000; // one poll stands for many
     let (took, _) = commit_in_vain(&setup, crash)?;
     results.exception("commit_sync_throws", took.map(|_| "TimeoutException"));
@@ -203,7 +203,7 @@ fn commits_before_rebalance(story: &Value, setup: &Setup, results: &mut Results)
 pub(super) fn reset_none(story: &Value, setup: &Setup, results: &mut Results) -> Result<(), String> {
     let mut setup = setup.clone();
     setup.groups[0].consumers_start_us = when(story, "start:c1")?;
-    setup.groups[0].consumer.application.closes_on_exception = false;
+    setup.groups[0].application.closes_on_exception = false;
     let mut cluster = Cluster::new(&setup);
     cluster.run_until(setup.groups[0].consumers_start_us + 10 * SECOND);
     let throws = |event: &Event| matches!(event.fact, Fact::NoOffsetForPartition { .. });

@@ -365,6 +365,7 @@ impl Clients {
 fn config(step: &Value, setup: &Setup, group_number: u8) -> Result<ShareConsumerConfig, String> {
     let mut config = ShareConsumerConfig {
         consumer: setup.groups[0].consumer.clone(),
+        application: setup.groups[0].application.clone(),
         acknowledgement_mode: AcknowledgementMode::Implicit,
         acquire_mode: AcquireMode::default(),
         is_led: true,

@@ -5,7 +5,6 @@
 use partitura_engine::base::LeaderEpoch;
 use partitura_engine::server::share::ShareOffsets;
 use partitura_engine::sim::ShareGroupDescription;
-use partitura_scene::groups::described::Printed;
 
 /// A table of the tool. The stories compare its words, and not the widths of its columns.
 pub(super) struct Printed {

@@ -4,7 +4,6 @@ use super::described;
 use super::described::Printed;
 use partitura_engine::base::ErrorCode;
 use partitura_engine::sim::World;
-use partitura_scene::groups::described::Printed;
 
 /// The lines that the tool prints.
 ///

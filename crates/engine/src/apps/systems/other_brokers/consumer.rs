@@ -4,7 +4,7 @@ use super::{Delivery, OtherBroker};
 use crate::apps::application::{Outcome, Side};
 use crate::apps::work_queue::attempt;
 use crate::base::Micros;
-use crate::node::{Ctx, Timer};
+use crate::node::{AppCtx, Ctx, Timer};
 use crate::trace::Fact;
 use crate::wire::WorkItem;
 use std::collections::VecDeque;
@@ -42,7 +42,7 @@ impl OtherBroker {
         }
     }
 
-    pub(super) fn finish(&mut self, place: usize, ctx: &mut Ctx) {
+    pub(super) fn finish(&mut self, place: usize, ctx: &mut AppCtx) {
         let consumer = &mut self.consumers[place];
         let is_done = consumer.busy_until_us.take_if(|until| *until == ctx.now()).is_some();
         let Some((number, item)) = consumer.held.pop_front_if(|_| is_done) else {
@@ -51,11 +51,9 @@ impl OtherBroker {
         match attempt(&item, ctx) {
             Outcome::Done => {
                 let (subject, sequence, consumer) = (item.subject, item.sequence, place as u8 + 1);
-                ctx.set_cause(
-                    self.in_flight
-                        .get(&number)
-                        .map_or(ctx.cause(), |delivery| delivery.message.cause),
-                );
+                if let Some(delivery) = self.in_flight.get(&number) {
+                    ctx.set_cause(delivery.message.cause);
+                }
                 ctx.record_as_cause(Fact::MessageProcessed {
                     subject,
                     sequence,

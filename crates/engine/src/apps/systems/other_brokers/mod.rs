@@ -15,7 +15,7 @@ pub use consumer::OtherConsumer;
 pub use figures::OtherBrokerFigures;
 
 use crate::base::{EventId, KeyId, Micros, System};
-use crate::node::{Alarm, ConsumerFault, Ctx, Input, NodeCommand, Timer};
+use crate::node::{Alarm, AppCtx, ConsumerFault, Ctx, Input, NodeCommand, Timer};
 use crate::trace::Fact;
 use crate::wire::{self, WorkItem, WorkMessage};
 use rules::{Dispatch, Rules};
@@ -94,7 +94,7 @@ impl OtherBroker {
         }
     }
 
-    pub(super) fn on(&mut self, input: &Input, ctx: &mut Ctx) {
+    pub(super) fn on(&mut self, input: &Input, ctx: &mut AppCtx) {
         match *input {
             Input::Message {
                 message: wire::Message::Work(WorkMessage::Put(item)),

@@ -80,12 +80,12 @@ impl Consumer {
     /// partitions. Like a real consumer, it does not check this between heartbeats: see
     /// `tests/measured/rebalances.json`.
     pub(in crate::client::consumer) fn on_group_heartbeat_timer(&mut self, number: u32, ctx: &mut Ctx) {
+        let poll_deadline = self.poll_deadline();
         let Some(modern) = &mut self.modern else { return };
         if number != self.membership.heartbeats || !modern.is_in_group() || self.life != Life::Open {
             return;
         }
-        let polls_until = self.application.polls_until(self.config.max_poll_interval_us);
-        if polls_until.is_some_and(|until| until <= ctx.now()) {
+        if poll_deadline.is_some_and(|until| until <= ctx.now()) {
             modern.state = State::Stale;
             return self.leave_modern(ctx);
         }

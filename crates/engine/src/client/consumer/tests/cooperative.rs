@@ -42,9 +42,8 @@ fn a_new_member_gets_only_its_share_after_two_rebalances() {
 #[test]
 fn kept_partitions_are_processed_and_committed_during_a_rebalance() {
     let mut world = LittleWorld::new(2);
-    world.start(&[1], |config| {
+    world.start_slow(&[1], 100 * MILLI, |config| {
         cooperative(config);
-        config.processing_us = 100 * MILLI;
         config.max_poll_records = 4;
     });
     world.pass(4 * SECOND);
@@ -68,15 +67,9 @@ fn kept_partitions_are_processed_and_committed_during_a_rebalance() {
 #[test]
 fn a_commit_that_a_rebalance_delays_is_sent_afterwards() {
     let mut world = LittleWorld::new(2);
-    world.start(&[1], |config| {
-        cooperative(config);
-        config.processing_us = SECOND;
-    });
+    world.start_slow(&[1], SECOND, cooperative);
     world.pass(4 * SECOND);
-    world.start(&[2], |config| {
-        cooperative(config);
-        config.processing_us = SECOND;
-    });
+    world.start_slow(&[2], SECOND, cooperative);
     world.pass(200 * MILLI);
     world.write(0, 1);
     world.pass(20 * SECOND);
@@ -124,9 +117,8 @@ fn sticky_is_eager_and_returns_most_partitions_to_their_owners() {
 fn a_member_that_does_not_poll_in_time_loses_its_partitions() {
     let mut world = LittleWorld::new(1);
     world.write(0, 1);
-    world.start(&[1], |config| {
+    world.start_slow(&[1], 14 * SECOND, |config| {
         cooperative(config);
-        config.processing_us = 14 * SECOND;
         config.max_poll_interval_us = 8 * SECOND;
     });
     world.pass(16 * SECOND);

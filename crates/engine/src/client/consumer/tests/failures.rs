@@ -47,7 +47,7 @@ fn members_switch_to_a_new_coordinator_without_a_rebalance() {
     world.crash(1);
     world.pass(9 * SECOND);
     assert!(has_lost(&world, 1, 1) && has_lost(&world, 2, 1));
-    assert_eq!(world.consumers[&1].state(), ConsumerState::Stable);
+    assert_eq!(world.consumers[&1].consumer().state(), ConsumerState::Stable);
     world.elect(0, 2);
     world.coordinate_at(2);
     world.write(0, 3);
@@ -95,7 +95,7 @@ fn a_commit_in_flight_when_the_coordinator_crashes_is_sent_to_the_next_one() {
     world.hold_stores = false;
     world.elect(0, 2);
     world.coordinate_at(2);
-    assert!(world.consumers[&1].is_busy());
+    assert!(world.consumers[&1].consumer().is_busy());
     world.pass(2 * SECOND);
     assert_eq!(world.committed(0), Some(3));
     assert_eq!(world.processed(0), [0, 1, 2], "none twice");
@@ -148,8 +148,8 @@ fn a_rebalance_that_was_not_stored_is_repeated() {
     world.elect(0, 2);
     world.coordinate_at(2);
     world.pass(10 * SECOND);
-    assert_eq!(world.consumers[&1].state(), ConsumerState::Stable);
-    assert_eq!(world.consumers[&2].state(), ConsumerState::Stable);
+    assert_eq!(world.consumers[&1].consumer().state(), ConsumerState::Stable);
+    assert_eq!(world.consumers[&2].consumer().state(), ConsumerState::Stable);
     assert_eq!((world.owned(1), world.owned(2)), (vec![0], vec![1]));
 }
 
@@ -281,7 +281,7 @@ fn a_consumer_can_close_without_a_coordinator() {
     world.write(0, 1);
     world.close(1);
     world.pass(31 * SECOND);
-    assert_eq!(world.consumers[&1].state(), ConsumerState::Closed);
+    assert_eq!(world.consumers[&1].consumer().state(), ConsumerState::Closed);
 }
 
 #[test]

@@ -26,7 +26,7 @@ fn three_members_join_one_after_another() {
         (world.owned(1), world.owned(2), world.owned(3)),
         (vec![0, 1, 2], vec![3, 4, 5], vec![6, 7])
     );
-    assert_eq!(world.consumers[&3].generation(), Some(3));
+    assert_eq!(world.consumers[&3].consumer().generation(), Some(3));
 }
 
 #[test]
@@ -34,7 +34,7 @@ fn three_members_that_start_together_share_one_generation() {
     let mut world = LittleWorld::new(4);
     world.start(&[1, 2, 3], |_| {});
     world.pass(3 * SECOND);
-    assert_eq!(world.consumers[&1].state(), ConsumerState::Joining);
+    assert_eq!(world.consumers[&1].consumer().state(), ConsumerState::Joining);
     world.pass(4 * SECOND);
     assert_eq!(world.group(), "Stable 1 3");
     assert_eq!(
@@ -49,7 +49,7 @@ fn a_consumer_waits_for_its_topic() {
     let topics = std::mem::take(&mut world.image.topics);
     world.start(&[1], |_| {});
     world.pass(SECOND - 1);
-    assert_eq!(world.consumers[&1].state(), ConsumerState::Starting);
+    assert_eq!(world.consumers[&1].consumer().state(), ConsumerState::Starting);
     let asked = |fact: &Fact| matches!(fact, Fact::Sent(sent) if sent.api == Api::Metadata);
     assert_eq!(
         world.facts(1).filter(asked).count(),
@@ -59,14 +59,14 @@ fn a_consumer_waits_for_its_topic() {
     world.image.topics = topics;
     world.image.offset += 1;
     world.pass(4 * SECOND);
-    assert_eq!(world.consumers[&1].state(), ConsumerState::Stable);
+    assert_eq!(world.consumers[&1].consumer().state(), ConsumerState::Stable);
 }
 
 #[test]
 fn a_rebalance_waits_until_the_records_in_hand_are_processed_and_committed() {
     let mut world = LittleWorld::new(2);
     world.write(0, 10);
-    world.start(&[1], |config| config.processing_us = SECOND);
+    world.start_slow(&[1], SECOND, |_| {});
     world.pass(4 * SECOND);
     world.start(&[2], |_| {});
     world.pass(6 * SECOND);
@@ -85,13 +85,13 @@ fn a_rebalance_waits_until_the_records_in_hand_are_processed_and_committed() {
 #[test]
 fn a_member_that_closes_commits_and_leaves_its_partitions_to_the_others() {
     let mut world = LittleWorld::new(4);
-    world.start(&[1, 2], |config| config.processing_us = 100 * MILLI);
+    world.start_slow(&[1, 2], 100 * MILLI, |_| {});
     world.pass(7 * SECOND);
     world.write(2, 10);
     world.pass(350 * MILLI);
     world.close(2);
     world.pass(10 * MILLI);
-    assert_eq!(world.consumers[&2].state(), ConsumerState::Closed);
+    assert_eq!(world.consumers[&2].consumer().state(), ConsumerState::Closed);
     assert_eq!(world.committed(2), Some(3), "three were done, the fourth was not");
     assert_eq!(world.group(), "PreparingRebalance 1 1");
     world.pass(5 * SECOND);
@@ -121,8 +121,7 @@ fn a_crashed_member_keeps_its_partitions_until_its_session_expires() {
 fn a_member_that_does_not_poll_in_time_reads_its_records_again() {
     let mut world = LittleWorld::new(1);
     world.write(0, 30);
-    world.start(&[1], |config| {
-        config.processing_us = SECOND;
+    world.start_slow(&[1], SECOND, |config| {
         config.max_poll_interval_us = 20 * SECOND;
         config.max_poll_records = 25;
     });
@@ -162,7 +161,7 @@ fn a_consumer_without_metadata_closes_immediately() {
     let mut world = LittleWorld::new(1);
     world.start(&[1], |_| {});
     world.close(1);
-    assert_eq!(world.consumers[&1].state(), ConsumerState::Closed);
+    assert_eq!(world.consumers[&1].consumer().state(), ConsumerState::Closed);
     world.pass(10 * SECOND);
     assert_eq!(world.facts(1).collect::<Vec<_>>(), [Fact::ConsumerClosed]);
 }

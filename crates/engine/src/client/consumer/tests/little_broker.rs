@@ -162,8 +162,6 @@ impl LittleWorld {
             outbox: &mut outbox,
             trace: &mut self.trace,
             dictionary: &self.dictionary,
-            subjects: &mut self.subjects,
-            downstream: &mut self.downstream,
             share_states: &mut crate::server::share::ShareStates::default(),
             record_limit: u64::MAX,
             bug: None,

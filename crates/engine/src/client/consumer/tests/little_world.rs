@@ -4,10 +4,11 @@
 //! real broker.
 
 use super::little_broker::led_by;
+use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig};
 use crate::base::{BrokerId, Dictionary, Micros, NodeId, Offset, PartitionId, Random, TopicId};
 use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::log::{BatchBuilder, CoordinatorRecord, Log, Record};
-use crate::node::{Ctx, Input, NodeCommand, Outbox, Subjects, Timer};
+use crate::node::{AppCtx, Ctx, Input, NodeCommand, Outbox, Timer};
 use crate::server::coordinator::partition_for::partition_for;
 use crate::server::coordinator::tests::desk::coordinator;
 use crate::server::coordinator::{Coordinator, CoordinatorEvent, GroupCoordinatorConfig};
@@ -41,7 +42,7 @@ pub(super) struct LittleWorld {
     pub(super) now: Micros,
     pub(super) image: MetadataImage,
     pub(super) coordinator: Coordinator,
-    pub(super) consumers: BTreeMap<u8, Consumer>,
+    pub(super) consumers: BTreeMap<u8, ConsumerApp>,
     pub(super) trace: Trace,
     /// The group's coordinator.
     pub(super) coordinating: BrokerId,
@@ -63,7 +64,6 @@ pub(super) struct LittleWorld {
     pub(super) last: u64,
     pub(super) random: Random,
     pub(super) dictionary: Dictionary,
-    pub(super) subjects: Subjects,
     pub(super) downstream: crate::apps::application::Downstream,
 }
 
@@ -124,7 +124,6 @@ impl LittleWorld {
             last: 0,
             random: Random::named(7, "little world"),
             dictionary,
-            subjects: Subjects::default(),
             downstream: crate::apps::application::Downstream::default(),
         };
         world.coordinate_at(1);
@@ -187,12 +186,20 @@ impl LittleWorld {
 
     /// Starts consumers with these numbers.
     pub(super) fn start(&mut self, ids: &[u8], settings: impl Fn(&mut ConsumerConfig)) {
+        self.start_slow(ids, 0, settings);
+    }
+
+    /// Starts consumers whose application needs `processing_us` for each record.
+    pub(super) fn start_slow(&mut self, ids: &[u8], processing_us: Micros, settings: impl Fn(&mut ConsumerConfig)) {
+        let mut app = ConsumerAppConfig::default();
+        app.application.processing_us = processing_us;
         let mut config = ConsumerConfig::new("matches");
         settings(&mut config);
         let config = Arc::new(config);
         for id in ids {
             let consumer = Consumer::new(*id, config.clone(), [BrokerId(1), BrokerId(2)].into());
-            self.consumers.insert(*id, consumer);
+            self.consumers
+                .insert(*id, ConsumerApp::new(Arc::new(app.clone()), consumer));
             self.later(0, Due::Start(*id));
         }
     }
@@ -290,13 +297,14 @@ impl LittleWorld {
             outbox: &mut outbox,
             trace: &mut self.trace,
             dictionary: &self.dictionary,
-            subjects: &mut self.subjects,
-            downstream: &mut self.downstream,
             share_states: &mut crate::server::share::ShareStates::default(),
             record_limit: u64::MAX,
             bug: None,
         };
-        self.consumers.get_mut(&id).expect("it exists").on(input, &mut ctx);
+        self.consumers
+            .get_mut(&id)
+            .expect("it exists")
+            .on(input, &mut AppCtx::new(&mut ctx, &mut self.downstream));
         for (at, timer, _) in outbox.timers {
             self.later(at - self.now, Due::ConsumerTimer(id, timer));
         }
@@ -326,7 +334,11 @@ impl LittleWorld {
 
     /// The partitions that a consumer owns.
     pub(super) fn owned(&self, id: u8) -> Vec<u16> {
-        self.consumers[&id].owned().map(|owned| owned.partition.index).collect()
+        self.consumers[&id]
+            .consumer()
+            .owned()
+            .map(|owned| owned.partition.index)
+            .collect()
     }
 
     pub(super) fn committed(&self, index: u16) -> Option<Offset> {

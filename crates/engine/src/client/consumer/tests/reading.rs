@@ -19,7 +19,7 @@ fn every_record_is_processed_once_and_then_committed() {
         (vec![0, 1, 2], vec![0, 1, 2, 3])
     );
     assert_eq!((world.committed(0), world.committed(1)), (Some(3), Some(4)));
-    let second = world.consumers[&1].owned().nth(1).expect("it owns two");
+    let second = world.consumers[&1].consumer().owned().nth(1).expect("it owns two");
     assert_eq!(
         (second.position, second.processed, second.committed, second.buffered),
         (4, 4, Some(4), 0)
@@ -60,14 +60,14 @@ fn a_poll_takes_at_most_max_poll_records_and_each_is_committed_before_the_next()
 #[test]
 fn the_next_records_are_fetched_while_the_application_works() {
     let mut world = LittleWorld::new(1);
-    world.start(&[1], |config| config.processing_us = 100 * MILLI);
+    world.start_slow(&[1], 100 * MILLI, |_| {});
     world.pass(4 * SECOND);
     world.write(0, 5);
     world.pass(10 * MILLI);
     world.write(0, 5);
     world.pass(10 * MILLI);
-    let owned = world.consumers[&1].owned().next().expect("it owns one");
-    assert!(world.consumers[&1].is_busy());
+    let owned = world.consumers[&1].consumer().owned().next().expect("it owns one");
+    assert!(world.consumers[&1].consumer().is_busy());
     assert_eq!((owned.position, owned.processed, owned.buffered), (5, 0, 10));
     world.pass(SECOND);
     assert_eq!(world.committed(0), Some(10));
@@ -110,9 +110,8 @@ fn an_offset_that_is_not_in_the_log_is_reset() {
 fn a_restarted_group_resumes_in_the_middle_of_a_batch() {
     let mut world = LittleWorld::new(1);
     world.write(0, 10);
-    world.start(&[1], |config| {
+    world.start_slow(&[1], SECOND, |config| {
         config.max_poll_records = 4;
-        config.processing_us = SECOND;
     });
     world.pass(8 * SECOND);
     world.close(1);
@@ -145,7 +144,7 @@ fn a_lost_response_delays_a_consumer_at_most_by_the_request_timeout() {
         world.pass(15 * SECOND);
         assert_eq!(world.committed(0), Some(1), "after the loss of {}", api.name());
         assert_eq!(world.committed(1), Some(1), "after the loss of {}", api.name());
-        assert_eq!(world.consumers[&1].state(), ConsumerState::Stable);
+        assert_eq!(world.consumers[&1].consumer().state(), ConsumerState::Stable);
     }
 }
 

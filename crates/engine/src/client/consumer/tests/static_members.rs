@@ -24,7 +24,7 @@ fn a_static_member_that_closes_does_not_leave_the_group() {
     world.pass(4 * SECOND);
     world.close(1);
     world.pass(SECOND);
-    assert_eq!(world.consumers[&1].state(), ConsumerState::Closed);
+    assert_eq!(world.consumers[&1].consumer().state(), ConsumerState::Closed);
     assert!(!left(&world, 1));
     assert_eq!(
         world.group(),
@@ -37,9 +37,8 @@ fn a_static_member_that_closes_does_not_leave_the_group() {
 fn a_static_member_that_does_not_poll_keeps_its_place() {
     let mut world = LittleWorld::new(1);
     world.write(0, 1);
-    world.start(&[1], |config| {
+    world.start_slow(&[1], 14 * SECOND, |config| {
         worker(config);
-        config.processing_us = 14 * SECOND;
         config.max_poll_interval_us = 8 * SECOND;
     });
     world.pass(16 * SECOND);
@@ -88,7 +87,7 @@ fn a_static_member_ends_when_another_process_joins_with_its_instance_id() {
         matches!(fact, Fact::CoordinatorRefused { error: told, .. } if told == error)
     };
     assert!(world.facts(1).any(is_fenced), "its next heartbeat tells it");
-    assert_eq!(world.consumers[&1].state(), ConsumerState::Closed);
+    assert_eq!(world.consumers[&1].consumer().state(), ConsumerState::Closed);
     assert!(!left(&world, 1));
     assert_eq!(world.group(), "Stable 1 1", "the other one has its place");
 }

@@ -12,7 +12,7 @@ use crate::client::producer::queued_batch::QueuedBatch;
 use crate::client::producer::sender::SentBatches;
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::log::Record;
-use crate::node::{Ctx, Outbox, Subjects};
+use crate::node::{Ctx, Outbox};
 use crate::trace::Trace;
 use crate::wire::{MetadataImage, MetadataRecord, PartitionState};
 use serde_json::{Value, json};
@@ -64,8 +64,6 @@ struct Replay {
     delivery_timeout_us: Micros,
     trace: Trace,
     outbox: Outbox,
-    subjects: Subjects,
-    downstream: crate::apps::application::Downstream,
 }
 
 impl Replay {
@@ -112,8 +110,6 @@ impl Replay {
             delivery_timeout_us,
             trace: Trace::new(1_000_000),
             outbox: Outbox::default(),
-            subjects: Subjects::default(),
-            downstream: crate::apps::application::Downstream::default(),
         }
     }
 
@@ -156,8 +152,6 @@ impl Replay {
             outbox: &mut self.outbox,
             trace: &mut self.trace,
             dictionary: &self.dictionary,
-            subjects: &mut self.subjects,
-            downstream: &mut self.downstream,
             share_states: &mut crate::server::share::ShareStates::default(),
             record_limit: u64::MAX,
             bug: None,

@@ -3,10 +3,11 @@
 //! The brokers share one log per partition, like replicas that are always in sync. They handle the requests of a
 //! connection one at a time, in order.
 
+use crate::apps::workload::Subjects;
 use crate::base::{BrokerId, Dictionary, ErrorCode, LeaderEpoch, Micros, NodeId, PartitionId, Random, TopicId};
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::log::{Batch, Log};
-use crate::node::{Ctx, Input, NodeCommand, Outbox, Subjects, Timer};
+use crate::node::{Ctx, Input, NodeCommand, Outbox, Timer};
 use crate::trace::{Event, Fact, Trace};
 use crate::wire::{
     Channel, InitProducerIdResponse, Message, MetadataImage, MetadataRecord, PartitionState, ProduceRequest,
@@ -89,7 +90,6 @@ pub(super) struct LittleBrokers {
     random: Random,
     dictionary: Dictionary,
     subjects: Subjects,
-    downstream: crate::apps::application::Downstream,
     outbox: Outbox,
 }
 
@@ -124,7 +124,6 @@ impl LittleBrokers {
             random: Random::named(7, "little brokers"),
             dictionary: Dictionary::default(),
             subjects: Subjects::default(),
-            downstream: crate::apps::application::Downstream::default(),
             outbox: Outbox::default(),
         };
         for broker in bootstrap {
@@ -388,13 +387,11 @@ impl LittleBrokers {
             outbox: &mut self.outbox,
             trace: &mut self.trace,
             dictionary: &self.dictionary,
-            subjects: &mut self.subjects,
-            downstream: &mut self.downstream,
             share_states: &mut crate::server::share::ShareStates::default(),
             record_limit: u64::MAX,
             bug: None,
         };
-        self.producer.on(input, &mut ctx);
+        self.producer.on_with_source(input, &mut self.subjects, &mut ctx);
         for (to, message, ..) in std::mem::take(&mut self.outbox.messages) {
             let NodeId::Broker(broker) = to else { continue };
             let open = self.open.entry(BrokerId(broker)).or_default();

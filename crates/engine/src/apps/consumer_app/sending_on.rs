@@ -5,13 +5,13 @@
 //! the two steps the record is sent again. This is at-least-once delivery, as always in Kafka when two topics are
 //! written without a transaction.
 
-use super::Consumer;
+use super::ConsumerApp;
 use super::poll::Phase;
 use super::processing::InHand;
 use crate::apps::application::{Destination, Handover, Partitioning, RelayedRecord};
 use crate::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
 use crate::log::{FailureWhy, RetryHeaders};
-use crate::node::{Bug, Ctx};
+use crate::node::{AppCtx, Bug};
 use crate::trace::Fact;
 
 /// Records that were handed to the relay and are not stored yet. At most those of one poll, or the dead letters in
@@ -37,14 +37,14 @@ impl SendingOn {
     }
 }
 
-impl Consumer {
+impl ConsumerApp {
     /// Sends the record in hand on after `attempt` failed attempts, and continues with the next record.
     pub(super) fn send_on(
         &mut self,
         hand: &InHand,
         to: Destination,
         (attempt, why, due_us): (u32, FailureWhy, Micros),
-        ctx: &mut Ctx,
+        ctx: &mut AppCtx,
     ) {
         let (original_partition, original_offset) = hand.first_at();
         let before = hand.headers;
@@ -75,8 +75,8 @@ impl Consumer {
     }
 
     /// Calls `send()` of the producer in this process.
-    pub(super) fn hand_to_relay(&mut self, hand: &InHand, to: Destination, headers: RetryHeaders, ctx: &mut Ctx) {
-        let sending = &mut self.application.sending;
+    pub(super) fn hand_to_relay(&mut self, hand: &InHand, to: Destination, headers: RetryHeaders, ctx: &mut AppCtx) {
+        let sending = &mut self.state.sending;
         sending.is_not_awaited = ctx.has_bug(Bug::CommittedBeforeStored);
         sending.last_ticket = sending.last_ticket.wrapping_add(1);
         let relayed = RelayedRecord {
@@ -106,15 +106,20 @@ impl Consumer {
         ctx.set_cause(cause);
     }
 
-    fn call_relay(&self, relayed: RelayedRecord, ctx: &mut Ctx) {
+    fn call_relay(&self, relayed: RelayedRecord, ctx: &mut AppCtx) {
         if let NodeId::Consumer(number) = ctx.me() {
             ctx.hand_over(NodeId::Relay(number), Handover::Send(Box::new(relayed)));
         }
     }
 
     /// Handles the callback of a `send()`.
-    pub(super) fn on_sent_on(&mut self, ticket: u32, stored: Result<(PartitionId, Offset), ErrorCode>, ctx: &mut Ctx) {
-        let under_way = &mut self.application.sending.under_way;
+    pub(super) fn on_sent_on(
+        &mut self,
+        ticket: u32,
+        stored: Result<(PartitionId, Offset), ErrorCode>,
+        ctx: &mut AppCtx,
+    ) {
+        let under_way = &mut self.state.sending.under_way;
         let Some(index) = under_way.iter().position(|sent| sent.relayed.ticket == ticket) else {
             return;
         };
@@ -144,12 +149,12 @@ impl Consumer {
                 return self.call_relay(relayed, ctx);
             }
         }
-        let done = self.application.sending.under_way.remove(index);
+        let done = self.state.sending.under_way.remove(index);
         if done.relayed.to == Destination::Main {
             self.redriven(from, offset, ctx.now());
         }
         ctx.downstream.handled.done(from, offset..offset + 1);
-        if self.application.phase == Phase::Flushing && self.application.sending.is_empty() {
+        if self.phase() == Phase::Flushing && self.state.sending.is_empty() {
             self.settle();
             self.work(ctx);
         }

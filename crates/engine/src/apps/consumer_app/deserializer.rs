@@ -1,43 +1,43 @@
 //! The deserializer of records that name their schema. It asks the registry once for each id (`KafkaAvroDeserializer`).
 
-use super::Consumer;
+use super::ConsumerApp;
 use crate::apps::application::Outcome;
 use crate::base::{Micros, NodeId, System};
 use crate::log::{FailureWhy, Record};
-use crate::node::Ctx;
+use crate::node::AppCtx;
 use crate::trace::Fact;
 use crate::wire::{Schema, WorkMessage};
 
 /// How long the application waits for the registry before it asks again.
 const ASKS_AGAIN_US: Micros = 1_000_000;
 
-impl Consumer {
+impl ConsumerApp {
     /// Reads a record's value. `None` while the application waits for the schema.
-    pub(super) fn deserialize(&mut self, record: &Record, ctx: &mut Ctx) -> Option<Outcome> {
+    pub(super) fn deserialize(&mut self, record: &Record, ctx: &mut AppCtx) -> Option<Outcome> {
         let value = record
             .value
             .filter(|_| self.config.has_registry && !record.is_tombstone());
         let Some(id) = value.and_then(|value| Schema::id_in(ctx.dictionary().value_text(value))) else {
             return Some(Outcome::Done);
         };
-        match self.application.schemas.iter().find(|(known, _)| *known == id) {
+        match self.state.schemas.iter().find(|(known, _)| *known == id) {
             Some((_, writer)) if self.config.application.schema.reads(*writer) => Some(Outcome::Done),
             Some(_) => Some(Outcome::Failed(FailureWhy::Unreadable)),
             None => {
                 ctx.record_as_cause(Fact::SchemaRequested { id });
                 ctx.work(NodeId::System(System::Registry), WorkMessage::FindSchema(id));
-                self.application.waits_for_schema = true;
+                self.state.waits_for_schema = true;
                 self.try_in(ASKS_AGAIN_US, ctx);
                 None
             }
         }
     }
 
-    pub(super) fn on_schema(&mut self, id: u8, schema: Schema, ctx: &mut Ctx) {
-        if !self.application.schemas.contains(&(id, schema)) {
-            self.application.schemas.push((id, schema));
+    pub(super) fn on_schema(&mut self, id: u8, schema: Schema, ctx: &mut AppCtx) {
+        if !self.state.schemas.contains(&(id, schema)) {
+            self.state.schemas.push((id, schema));
         }
-        if std::mem::take(&mut self.application.waits_for_schema) {
+        if std::mem::take(&mut self.state.waits_for_schema) {
             self.try_in(0, ctx);
         }
     }
@@ -45,6 +45,6 @@ impl Consumer {
     /// Whether the application waits for the schema registry.
     #[must_use]
     pub fn waits_for_schema(&self) -> bool {
-        self.application.waits_for_schema
+        self.state.waits_for_schema
     }
 }

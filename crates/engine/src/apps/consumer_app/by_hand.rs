@@ -1,14 +1,12 @@
 //! A consumer whose application is driven from outside, call by call, like a program that tries out the client.
 
-use super::Consumer;
-use super::owned::Place;
+use super::ConsumerApp;
 use super::poll::Phase;
 use crate::apps::application::{Exception, Handover, ProducerCall, Thrown};
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
 use crate::log::{Record, Timestamp};
-use crate::node::{ConsumerCall, Ctx};
-use crate::wire::{IsolationLevel, OffsetCommitRequest, OffsetFetchResponse, RequestBody};
-use std::sync::Arc;
+use crate::node::{AppCtx, ConsumerCall};
+use crate::wire::OffsetFetchResponse;
 
 /// A record that `poll()` has returned.
 #[derive(Debug, Clone, Copy)]
@@ -46,18 +44,17 @@ pub struct Results {
 #[derive(Debug, Clone, Default)]
 pub(super) struct ByHand {
     results: Results,
-    /// Whether it has subscribed, and so takes part in its group.
-    is_subscribed: bool,
     /// Whether the current call returns records.
     takes_records: bool,
 }
 
-impl Consumer {
+impl ConsumerApp {
     /// A consumer that does nothing until it is [called](ConsumerCall).
     #[must_use]
     pub fn by_hand(mut self) -> Self {
         self.by_hand = Some(Box::default());
-        self.application.hang(0);
+        self.consumer = self.consumer.unsubscribed();
+        self.set_phase(Phase::Processing);
         self
     }
 
@@ -69,37 +66,7 @@ impl Consumer {
     /// Whether the last call is still at work. `poll()` and `position()` are until the caller ends them.
     #[must_use]
     pub fn is_in_call(&self) -> bool {
-        self.application.phase != Phase::Processing
-    }
-
-    /// `groupMetadata()`, as a commit without offsets.
-    #[must_use]
-    pub fn group_metadata(&self) -> OffsetCommitRequest {
-        OffsetCommitRequest {
-            group: self.config.group.clone(),
-            member: self.membership.member.clone(),
-            instance: self.membership.instance.clone(),
-            generation: self.membership.generation,
-            offsets: Vec::new(),
-        }
-    }
-
-    /// `currentLag()`: up to the high watermark, or to the last stable offset with `read_committed`.
-    #[must_use]
-    pub fn current_lag(&self, partition: PartitionId) -> Option<u64> {
-        let owned = &self.fetcher.owned[self.fetcher.slot(partition)?];
-        let end = match self.config.isolation {
-            IsolationLevel::ReadUncommitted => owned.high_watermark,
-            IsolationLevel::ReadCommitted => owned.last_stable,
-        };
-        (owned.place == Place::Known).then(|| end.saturating_sub(owned.position))
-    }
-
-    /// Whether its partitions come from `assign()`, so that it is no member of its group.
-    #[inline]
-    pub(super) fn is_outside_group(&self) -> bool {
-        self.by_hand.as_ref().is_some_and(|hand| !hand.is_subscribed)
-            || self.config.printing.as_ref().is_some_and(|own| own.assigned.is_some())
+        self.phase() != Phase::Processing
     }
 
     /// The most records that the current call returns.
@@ -109,79 +76,65 @@ impl Consumer {
         if takes_none {
             0
         } else {
-            self.left_to_print().min(self.config.max_poll_records.into()) as u32
+            self.left_to_print().min(self.consumer.config().max_poll_records.into()) as u32
         }
     }
 
-    pub(super) fn on_call(&mut self, call: ConsumerCall, ctx: &mut Ctx) {
+    pub(super) fn on_call(&mut self, call: ConsumerCall, ctx: &mut AppCtx) {
         let Some(hand) = &mut self.by_hand else { return };
         hand.takes_records = matches!(call, ConsumerCall::Poll);
         match call {
-            ConsumerCall::Subscribe(topics) => {
-                hand.is_subscribed = true;
-                Arc::make_mut(&mut self.config).topics = topics;
-                self.metadata.request_update();
-            }
+            ConsumerCall::Subscribe(topics) => self.consumer.subscribe(topics),
             ConsumerCall::Assign(topics, partitions) => {
-                Arc::make_mut(&mut self.config).topics = topics;
-                self.fetcher.take_over(&partitions, self.membership.round);
-                self.metadata.request_update();
+                self.consumer.set_topics(topics);
+                self.consumer.assign(&partitions);
             }
             ConsumerCall::Seek(to, topic) => {
-                self.seek(to, Some(topic));
-                self.carry_out_seeks(ctx);
+                self.consumer.seek(to, Some(topic));
+                self.consumer.carry_out_seeks(ctx);
             }
-            ConsumerCall::Poll | ConsumerCall::Position => self.application.poll_again(),
+            ConsumerCall::Poll | ConsumerCall::Position => self.consumer.enter_poll(),
             ConsumerCall::Commit(offsets) => {
-                let placed = self.fetcher.owned.iter().filter(|owned| owned.place == Place::Known);
-                let positions = || placed.map(|owned| (owned.id, owned.position)).collect();
-                self.application.commit = offsets.unwrap_or_else(positions);
-                self.application.begin_commit();
+                let placed = self.consumer.owned().filter(|owned| owned.is_placed);
+                let offsets =
+                    offsets.unwrap_or_else(move || placed.map(|owned| (owned.partition, owned.position)).collect());
+                self.consumer.commit_sync(offsets);
             }
-            ConsumerCall::Committed if self.ready_coordinator(ctx.now()).is_some() => {
-                self.ask_coordinator(RequestBody::OffsetFetch(self.config.group.clone()), ctx);
-            }
-            ConsumerCall::Committed => {}
-            ConsumerCall::Return => self.return_to_caller(ctx),
+            ConsumerCall::Committed => self.consumer.request_committed(ctx),
+            ConsumerCall::Return => self.return_from_call(ctx),
         }
     }
 
-    pub(super) fn return_to_caller(&mut self, ctx: &mut Ctx) {
-        self.application.hang(ctx.now());
-        self.expect_poll(ctx);
-    }
-
     /// Returns the polled records to the caller. Returns whether there is one.
-    pub(super) fn hand_out(&mut self, ctx: &mut Ctx) -> bool {
+    pub(super) fn hand_out(&mut self, ctx: &mut AppCtx) -> bool {
         let Some(hand) = &mut self.by_hand else { return false };
-        for run in self.application.work.drain(..) {
-            let owned = &mut self.fetcher.owned[run.slot];
-            owned.processed = owned.position;
+        for run in self.state.work.drain(..) {
+            self.consumer.store_offset(run.slot, self.consumer.position(run.slot));
             hand.results
                 .records
                 .extend((run.from as usize..run.to as usize).map(|place| PolledRecord {
-                    partition: owned.id,
+                    partition: run.partition,
                     offset: run.entry.offset_at(place),
                     record: run.entry.batch.records()[place],
                     timestamp: run.entry.batch.timestamp_at(place),
                     polled_us: ctx.now(),
                 }));
         }
-        self.return_to_caller(ctx);
+        self.return_from_call(ctx);
         true
     }
 
     /// Throws because a partition needs a reset that `auto.offset.reset` forbids. A position that is out of range stays.
-    pub(super) fn throw_for_reset(&mut self, slot: usize, ctx: &mut Ctx) {
-        let owned = &mut self.fetcher.owned[slot];
-        let mut exception = Exception::NoOffsetForPartition;
-        if owned.was_placed {
-            (owned.place, exception) = (Place::Known, Exception::Of(ErrorCode::OffsetOutOfRange));
-        }
+    pub(super) fn throw_for_reset(&mut self, partition: PartitionId, ctx: &mut AppCtx) {
+        let exception = if self.consumer.keep_position(partition) {
+            Exception::Of(ErrorCode::OffsetOutOfRange)
+        } else {
+            Exception::NoOffsetForPartition
+        };
         self.results()
             .into_iter()
             .for_each(|results| results.thrown = Some(exception));
-        self.return_to_caller(ctx);
+        self.return_from_call(ctx);
     }
 
     /// Keeps what the producer in its process reports.

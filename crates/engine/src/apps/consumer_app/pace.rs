@@ -1,8 +1,8 @@
 //! The application's speed, and whether it hangs. Users can change both during a run.
 
-use super::Consumer;
+use super::ConsumerApp;
 use crate::base::Micros;
-use crate::node::Ctx;
+use crate::node::AppCtx;
 use crate::trace::Fact;
 
 /// The application's speed.
@@ -16,37 +16,40 @@ pub(super) struct Pace {
     done: Option<u32>,
 }
 
-impl Consumer {
+impl ConsumerApp {
     /// How long the application will work on the next record.
     #[must_use]
     pub fn processing_us(&self) -> Micros {
-        self.application.pace.processing_us.unwrap_or(self.config.processing_us)
+        self.state
+            .pace
+            .processing_us
+            .unwrap_or(self.config.application.processing_us)
     }
 
     /// Whether the application hangs.
     #[must_use]
     pub fn is_stalled(&self) -> bool {
-        self.application.pace.stalled
+        self.state.pace.stalled
     }
 
     /// Time per record, if a user has changed it.
     #[must_use]
     pub fn slow_us(&self) -> Option<Micros> {
-        self.application.pace.processing_us
+        self.state.pace.processing_us
     }
 
     /// Makes the application hang, or resumes it. It hangs in the middle of the current record, or else of the next
     /// one, and does not return to `poll()`. Heartbeats continue until `max.poll.interval.ms` has passed (KIP-62).
-    pub(super) fn stall(&mut self, stalled: bool, ctx: &mut Ctx) {
-        if self.application.pace.stalled == stalled {
+    pub(super) fn stall(&mut self, stalled: bool, ctx: &mut AppCtx) {
+        if self.state.pace.stalled == stalled {
             return;
         }
-        self.application.pace.stalled = stalled;
+        self.state.pace.stalled = stalled;
         if stalled {
             ctx.record(Fact::ApplicationStalled);
         } else {
             ctx.record_as_cause(Fact::ApplicationGoesOn);
-            if let Some(number) = self.application.pace.done.take() {
+            if let Some(number) = self.state.pace.done.take() {
                 self.on_processed(number, ctx);
             }
         }
@@ -55,7 +58,7 @@ impl Consumer {
     /// Called when the processing time of the record in hand has passed. Returns whether the application hangs, so that
     /// the record is not finished.
     pub(super) fn hangs(&mut self, number: u32) -> bool {
-        let pace = &mut self.application.pace;
+        let pace = &mut self.state.pace;
         if pace.stalled {
             pace.done = Some(number);
         }

@@ -3,13 +3,13 @@
 //! Dead letters in hand are not committed, so the partition's next owner holds them again after a crash. The committed
 //! offset advances up to the first letter that was not sent back.
 
+use super::ConsumerApp;
 use super::poll::Phase;
 use super::processing::InHand;
-use super::{Consumer, Role};
-use crate::apps::application::Destination;
+use crate::apps::application::{Destination, Role};
 use crate::base::{Micros, Offset, PartitionId};
 use crate::log::RetryHeaders;
-use crate::node::Ctx;
+use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};
 
 /// How long a partition is paused when there is no room for more dead letters.
@@ -46,26 +46,25 @@ impl DeadLetters {
     }
 }
 
-impl Consumer {
+impl ConsumerApp {
     /// The dead letters in hand.
     #[must_use]
     pub fn dead_letters(&self) -> &[DeadLetter] {
-        &self.application.letters.letters
+        &self.state.letters.letters
     }
 
     /// Moves the records of the last poll to the dead letters in hand. Pauses their partition if there is no room.
-    pub(super) fn take_dead_letters(&mut self, ctx: &mut Ctx) {
-        let fetcher = &self.fetcher;
-        let letters = &mut self.application.letters.letters;
-        letters.retain(|letter| fetcher.slot(letter.partition).is_some());
+    pub(super) fn take_dead_letters(&mut self, ctx: &mut AppCtx) {
+        let letters = &mut self.state.letters.letters;
+        letters.retain(|letter| self.consumer.slot(letter.partition).is_some());
         while let Some(hand) = self.in_hand() {
-            if self.application.letters.letters.len() >= DeadLetters::MOST {
+            if self.state.letters.letters.len() >= DeadLetters::MOST {
                 return self.pause_here(&hand, ctx.now() + FULL_US, PauseWhy::Full, ctx);
             }
             self.take_one();
-            self.fetcher.owned[hand.slot].processed = hand.offset + 1;
+            self.consumer.store_offset(hand.slot, hand.offset + 1);
             let Some(headers) = hand.headers else { continue };
-            if self.application.letters.place(hand.partition, hand.offset).is_some() {
+            if self.state.letters.place(hand.partition, hand.offset).is_some() {
                 continue;
             }
             ctx.record(Fact::DeadLetterTaken {
@@ -74,7 +73,7 @@ impl Consumer {
                 subject: hand.record.subject,
                 sequence: hand.record.sequence,
             });
-            self.application.letters.letters.push(DeadLetter {
+            self.state.letters.letters.push(DeadLetter {
                 partition: hand.partition,
                 offset: hand.offset,
                 record: hand.record,
@@ -86,20 +85,20 @@ impl Consumer {
 
     /// Sends dead letters back to their topic: the one at a partition and offset, or all. Their attempts restart at 0,
     /// and their headers count the redrives.
-    pub(super) fn redrive(&mut self, only: Option<(u16, Offset)>, ctx: &mut Ctx) {
+    pub(super) fn redrive(&mut self, only: Option<(u16, Offset)>, ctx: &mut AppCtx) {
         if self.config.role != Role::DeadLetter {
             return;
         }
         let wanted = |letter: &DeadLetter| {
             !letter.is_leaving && only.is_none_or(|at| at == (letter.partition.index, letter.offset))
         };
-        for place in 0..self.application.letters.letters.len() {
-            let letter = self.application.letters.letters[place];
+        for place in 0..self.state.letters.letters.len() {
+            let letter = self.state.letters.letters[place];
             // Letters of a lost partition belong to its new owner.
-            let Some(slot) = self.fetcher.slot(letter.partition).filter(|_| wanted(&letter)) else {
+            let Some(slot) = self.consumer.slot(letter.partition).filter(|_| wanted(&letter)) else {
                 continue;
             };
-            self.application.letters.letters[place].is_leaving = true;
+            self.state.letters.letters[place].is_leaving = true;
             let hand = InHand {
                 slot,
                 partition: letter.partition,
@@ -120,28 +119,28 @@ impl Consumer {
 
     /// Removes a dead letter that is stored in its topic again.
     pub(super) fn redriven(&mut self, partition: PartitionId, offset: Offset, now: Micros) {
-        if let Some(place) = self.application.letters.place(partition, offset) {
-            self.application.letters.letters.remove(place);
+        if let Some(place) = self.state.letters.place(partition, offset) {
+            self.state.letters.letters.remove(place);
         }
         self.commit_redriven(now);
     }
 
     /// Commits each partition up to its first dead letter in hand.
     fn commit_redriven(&mut self, now: Micros) {
-        if self.application.phase != Phase::Polling {
+        if self.phase() != Phase::Polling {
             return;
         }
-        let letters = &self.application.letters.letters;
-        let reached = self.fetcher.owned.iter().filter_map(|owned| {
-            let in_hand = letters.iter().filter(|letter| letter.partition == owned.id);
+        let letters = &self.state.letters.letters;
+        let reached = self.consumer.owned().filter_map(|owned| {
+            let in_hand = letters.iter().filter(|letter| letter.partition == owned.partition);
             let first = in_hand.map(|letter| letter.offset).min();
             let reached = first.unwrap_or(owned.processed);
-            (reached > owned.committed.unwrap_or(0)).then_some((owned.id, reached))
+            (reached > owned.committed.unwrap_or(0)).then_some((owned.partition, reached))
         });
-        self.application.commit = reached.collect();
-        if !self.application.commit.is_empty() {
-            self.application.phase = Phase::Committing;
-            self.application.polled_at = now;
+        let reached: Vec<(PartitionId, Offset)> = reached.collect();
+        if !reached.is_empty() {
+            self.consumer.commit_again(reached);
+            self.consumer.reset_poll_timer(now);
         }
     }
 }

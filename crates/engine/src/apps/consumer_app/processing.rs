@@ -1,12 +1,12 @@
 //! Processes the records that `poll()` has returned, one after the other.
 
-use super::poll::{Phase, Run};
-use super::{Consumer, Role};
-use crate::apps::application::{CommitStrategy, Operation, Outcome};
+use super::ConsumerApp;
+use super::poll::Phase;
+use crate::apps::application::{CommitStrategy, Operation, Outcome, Role};
 use crate::base::{Micros, Offset, PartitionId};
-use crate::client::common::NetworkClient;
+use crate::client::consumer::RecordRange;
 use crate::log::{Record, RetryHeaders};
-use crate::node::{Bug, Ctx, Timer};
+use crate::node::{AppCtx, Bug, Timer};
 use crate::trace::Fact;
 
 /// The record in hand.
@@ -29,11 +29,11 @@ impl InHand {
     }
 }
 
-impl Consumer {
+impl ConsumerApp {
     /// Processes the records in hand, as far as possible without waiting.
-    pub(super) fn work(&mut self, ctx: &mut Ctx) {
-        while self.application.phase == Phase::Processing {
-            if self.application.work.is_empty() {
+    pub(super) fn work(&mut self, ctx: &mut AppCtx) {
+        while self.phase() == Phase::Processing {
+            if self.state.work.is_empty() {
                 return self.settle();
             }
             if self.config.role == Role::DeadLetter {
@@ -53,42 +53,42 @@ impl Consumer {
     }
 
     /// Whether the record in hand is certain to be processed.
-    fn is_plain(&self, ctx: &Ctx) -> bool {
+    fn is_plain(&self, ctx: &AppCtx) -> bool {
         self.config.role == Role::Main
-            && self.application.failed.is_none()
+            && self.state.failed.is_none()
             && !self.config.has_registry
             && ctx.downstream.is_calm()
     }
 
-    fn start_record(&mut self, ctx: &mut Ctx) {
+    fn start_record(&mut self, ctx: &mut AppCtx) {
         self.try_in(self.processing_us(), ctx);
     }
 
     /// Schedules the next attempt at the record in hand.
-    pub(super) fn try_in(&mut self, after_us: Micros, ctx: &mut Ctx) {
-        self.application.timer += 1;
-        ctx.timer_in(after_us, Timer::Processed(self.application.timer));
+    pub(super) fn try_in(&mut self, after_us: Micros, ctx: &mut AppCtx) {
+        self.state.timer += 1;
+        ctx.timer_in(after_us, Timer::Processed(self.state.timer));
     }
 
-    /// Handles the end of a record's processing time. `go_on` does the rest.
-    pub(super) fn on_processed(&mut self, number: u32, ctx: &mut Ctx) {
-        if number != self.application.timer || self.application.phase != Phase::Processing || self.hangs(number) {
+    /// Handles the end of a record's processing time. `run_thread` does the rest.
+    pub(super) fn on_processed(&mut self, number: u32, ctx: &mut AppCtx) {
+        if number != self.state.timer || self.phase() != Phase::Processing || self.hangs(number) {
             return;
         }
-        if !self.application.work.is_empty() && self.handle_front(ctx) {
+        if !self.state.work.is_empty() && self.handle_front(ctx) {
             self.work(ctx);
         }
     }
 
     /// Processes the first record in hand, or its whole run if records take no time. Returns whether the application
     /// continues immediately.
-    fn handle_front(&mut self, ctx: &mut Ctx) -> bool {
+    fn handle_front(&mut self, ctx: &mut AppCtx) -> bool {
         if !self.is_plain(ctx) {
             return self.attempt(ctx);
         }
         let whole = self.processing_us() == 0 && !self.commits_by_itself(CommitStrategy::EachRecord);
         let record = if whole {
-            self.application.work.pop_front()
+            self.state.work.pop_front()
         } else {
             self.take_one()
         };
@@ -100,27 +100,27 @@ impl Consumer {
     }
 
     /// Removes the record in hand, and returns it as a run of its own.
-    pub(super) fn take_one(&mut self) -> Option<Run> {
-        let run = self.application.work.front_mut()?;
-        let record = Run {
+    pub(super) fn take_one(&mut self) -> Option<RecordRange> {
+        let run = self.state.work.front_mut()?;
+        let record = RecordRange {
             to: run.from + 1,
             ..run.clone()
         };
         run.from += 1;
         if run.from == run.to {
-            self.application.work.pop_front();
+            self.state.work.pop_front();
         }
         Some(record)
     }
 
     /// The record in hand.
     pub(super) fn in_hand(&self) -> Option<InHand> {
-        let run = self.application.work.front()?;
+        let run = self.state.work.front()?;
         let batch = &run.entry.batch;
         let record = *batch.records().get(run.from as usize)?;
         Some(InHand {
             slot: run.slot,
-            partition: self.fetcher.owned[run.slot].id,
+            partition: run.partition,
             offset: run.entry.offset_at(run.from as usize),
             record,
             sent_us: batch.sent_us(run.from as usize),
@@ -136,17 +136,17 @@ impl Consumer {
     }
 
     /// Tries to process the record in hand. Returns whether the application continues immediately.
-    fn attempt(&mut self, ctx: &mut Ctx) -> bool {
+    fn attempt(&mut self, ctx: &mut AppCtx) -> bool {
         let Some(hand) = self.in_hand() else { return true };
         let outcome = match self.deserialize(&hand.record, ctx) {
             None => return false,
-            Some(Outcome::Done) => ctx.downstream.attempt(&hand.record, hand.first_at(), ctx.random),
+            Some(Outcome::Done) => ctx.attempt(&hand.record, hand.first_at()),
             Some(failed) => failed,
         };
         match outcome {
             Outcome::Done => {
-                self.application.failed = None;
-                self.application.stopped.passed(hand.partition);
+                self.state.failed = None;
+                self.state.stopped.passed(hand.partition);
                 if let Some(key) = hand.record.key.filter(|_| self.config.application.keep_order) {
                     ctx.downstream
                         .keys
@@ -174,8 +174,8 @@ impl Consumer {
 
     /// Marks each record of the run as processed. Hot path: this runs up to a million times, so nothing else belongs
     /// here.
-    pub(super) fn process(&mut self, run: &Run, ctx: &mut Ctx) {
-        let owned = &mut self.fetcher.owned[run.slot];
+    pub(super) fn process(&mut self, run: &RecordRange, ctx: &mut AppCtx) {
+        let partition = run.partition;
         let batch = &run.entry.batch;
         let age_us = ctx.now().saturating_sub(batch.base_timestamp_us);
         let first = run.entry.offset_at(run.from as usize);
@@ -189,22 +189,21 @@ impl Consumer {
                 None => age_us.saturating_sub(u64::from(record.timestamp_delta_us)),
             };
             ctx.record_often(Fact::RecordProcessed {
-                partition: owned.id,
+                partition,
                 offset,
                 subject: record.subject,
                 sequence: record.sequence,
                 latency_us,
             });
             if counts {
-                ctx.count_partial(owned.id, record.key, record.subject);
+                ctx.count_partial(partition, record.key, record.subject);
             }
             offset += 1;
         }
-        owned.processed = offset;
-        let subscription = self.metadata.place_of(owned.id.topic, &self.config.topics);
+        self.consumer.store_offset(run.slot, offset);
+        let subscription = self.consumer.topic_index(partition.topic);
         let forgets = ctx.has_bug(Bug::DedupForgets);
         ctx.downstream.apply(subscription, records, forgets);
-        let partition = owned.id;
         ctx.downstream.handled.done(partition, first..offset);
         let operation = self.config.application.stream.operation;
         if operation != Operation::None || ctx.downstream.migration.is_some() {
@@ -213,15 +212,5 @@ impl Consumer {
         if operation == Operation::None && self.guarantee().is_some() {
             self.write_results(partition, records, ctx);
         }
-    }
-
-    /// Kills the process. It sends no requests and finishes nothing.
-    pub(super) fn die(&mut self, ctx: &mut Ctx) {
-        self.membership.round += 1;
-        self.fetcher.give_up();
-        self.application = super::poll::Application::default();
-        self.requests = NetworkClient::new(self.config.client());
-        self.life = super::Life::Closed;
-        ctx.crash();
     }
 }

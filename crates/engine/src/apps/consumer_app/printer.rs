@@ -1,9 +1,9 @@
 //! The application of `kafka-console-consumer`: it prints each record, and ends after `--max-messages`.
 
-use super::Consumer;
+use super::ConsumerApp;
 use crate::base::PartitionId;
 use crate::log::LogEntry;
-use crate::node::Ctx;
+use crate::node::AppCtx;
 use crate::wire::SeekTo;
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -46,25 +46,18 @@ impl Printer {
     pub const MOST_KEPT: usize = 1_000;
 }
 
-impl Consumer {
+impl ConsumerApp {
     /// The output of a console consumer.
     #[must_use]
     pub fn printer(&self) -> &Printer {
         &self.printer
     }
 
-    /// What a process has printed stays when it ends.
-    #[must_use]
-    pub(crate) fn with_output_of(mut self, ended: &mut Self) -> Self {
-        self.printer = std::mem::take(&mut ended.printer);
-        self
-    }
-
     /// Calls `assign()` and `seek()`, if a partition was given.
     pub(super) fn start_printing(&mut self) {
         if let Some((partition, to)) = self.config.printing.as_ref().and_then(|own| own.assigned) {
-            self.fetcher.take_over(&[partition], self.membership.round);
-            self.seek(to, Some(partition.topic));
+            self.consumer.assign(&[partition]);
+            self.consumer.seek(to, Some(partition.topic));
         }
         if self.left_to_print() == 0 {
             self.close();
@@ -80,16 +73,15 @@ impl Consumer {
 
     /// Prints the polled records. They take no time, and none of them fails.
     #[cold]
-    pub(super) fn print(&mut self, ctx: &mut Ctx) {
-        while let Some(run) = self.application.work.pop_front() {
-            let owned = &mut self.fetcher.owned[run.slot];
-            owned.processed = owned.position;
+    pub(super) fn print(&mut self, ctx: &mut AppCtx) {
+        while let Some(run) = self.state.work.pop_front() {
+            self.consumer.store_offset(run.slot, self.consumer.position(run.slot));
             if self.printer.last.len() == Printer::MOST_KEPT {
                 self.printer.last.pop_front();
             }
             self.printer.last.push_back(Printed {
                 before: self.printer.count,
-                partition: owned.id,
+                partition: run.partition,
                 entry: run.entry.clone(),
                 places: run.from as usize..run.to as usize,
             });

@@ -1,13 +1,12 @@
 //! Rebuilds the state of a partition before the application processes it (`StoreChangelogReader`). The state is only in
 //! memory, so each new assignment begins with nothing.
 
-use super::owned::Place;
 use super::stream::event_time;
-use super::{Consumer, Store};
+use super::{ConsumerApp, Store};
 use crate::apps::application::{Operation, Restore};
 use crate::base::{BrokerId, Micros};
 use crate::client::common::Reader;
-use crate::node::Ctx;
+use crate::node::AppCtx;
 use crate::trace::Fact;
 use crate::wire::Message;
 
@@ -22,35 +21,39 @@ pub(super) struct Restoring {
     records: u64,
 }
 
-impl Consumer {
+impl ConsumerApp {
     /// Gives each partition its store. Returns whether the application has to wait for one.
     #[cold]
-    pub(super) fn restores(&mut self, ctx: &mut Ctx) -> bool {
+    pub(super) fn restores(&mut self, ctx: &mut AppCtx) -> bool {
         let config = self.config.clone();
         let stream = &config.application.stream;
         if self.refuses_topics(ctx) {
             return true;
         }
-        let table = self.metadata.image().and_then(|image| image.topic(&stream.table));
+        let table = self
+            .consumer
+            .metadata()
+            .image()
+            .and_then(|image| image.topic(&stream.table));
         let is_kept = |topic| stream.operation == Operation::Count || table.is_some_and(|(table, _)| table == topic);
-        let owned = || self.fetcher.owned.iter().filter(|owned| is_kept(owned.id.topic));
-        let (stores, restoring) = (&mut self.application.stores, &mut self.application.restoring);
-        stores.retain(|store| owned().any(|owned| (owned.id, owned.since) == (store.partition, store.since)));
+        let owned = || self.consumer.owned().filter(|owned| is_kept(owned.partition.topic));
+        let (stores, restoring) = (&mut self.state.stores, &mut self.state.restoring);
+        stores.retain(|store| owned().any(|owned| (owned.partition, owned.since) == (store.partition, store.since)));
         // The position is known only after the last owner's transaction has ended, so its changelog is complete.
-        if owned().any(|owned| owned.place != Place::Known) {
+        if owned().any(|owned| !owned.is_placed) {
             return true;
         }
         let is_replay = stream.restore == Restore::Replay || stream.operation == Operation::Join;
         for owned in owned() {
-            if stores.iter().any(|store| store.partition == owned.id) {
+            if stores.iter().any(|store| store.partition == owned.partition) {
                 continue;
             }
-            let store = stores.push_mut(Store::new(owned.id, owned.since));
+            let store = stores.push_mut(Store::new(owned.partition, owned.since));
             store.is_restored = stream.restore == Restore::None || is_replay && owned.position == 0;
             if !store.is_restored {
                 let topic = match stream.operation {
                     Operation::Join => stream.table.as_str().into(),
-                    _ if is_replay => config.topics[0].clone(),
+                    _ if is_replay => self.consumer.config().topics[0].clone(),
                     _ => config.application.output_topic.as_str().into(),
                 };
                 let restoring = restoring.get_or_insert_with(|| {
@@ -58,14 +61,14 @@ impl Consumer {
                         from: if is_replay { "its input" } else { "its changelog" },
                     });
                     Box::new(Restoring {
-                        reader: Reader::new(topic, self.metadata.bootstrap().clone(), FETCH_BYTES),
+                        reader: Reader::new(topic, self.consumer.metadata().bootstrap().clone(), FETCH_BYTES),
                         since_us: ctx.now(),
                         records: 0,
                     })
                 });
                 restoring
                     .reader
-                    .read(owned.id.index, 0, is_replay.then_some(owned.position));
+                    .read(owned.partition.index, 0, is_replay.then_some(owned.position));
             }
         }
         let Some(Restoring {
@@ -95,8 +98,8 @@ impl Consumer {
     }
 
     /// Applies the records of a response. The application is busy with them for a while.
-    pub(super) fn on_restored(&mut self, from: BrokerId, message: Message, ctx: &Ctx) {
-        let Some(restoring) = &mut self.application.restoring else {
+    pub(super) fn on_restored(&mut self, from: BrokerId, message: Message, ctx: &AppCtx) {
+        let Some(restoring) = &mut self.state.restoring else {
             return;
         };
         let stream = &self.config.application.stream;
@@ -105,7 +108,7 @@ impl Consumer {
         let busy = &mut restoring.reader.not_before_us;
         *busy = ctx.now().max(*busy) + read.len() as u64 * stream.restore_us;
         for read in read {
-            let mut stores = self.application.stores.iter_mut();
+            let mut stores = self.state.stores.iter_mut();
             let Some(store) = stores.find(|store| store.partition.index == read.partition.index) else {
                 continue;
             };
@@ -126,10 +129,10 @@ impl Consumer {
 
     /// Kafka Streams throws if the topics of a join have different numbers of partitions (`CopartitionedTopicsEnforcer`),
     /// or an input and its changelog (`InternalTopicManager`).
-    fn refuses_topics(&mut self, ctx: &mut Ctx) -> bool {
-        let (application, inputs) = (&self.config.application, &self.config.topics);
+    fn refuses_topics(&mut self, ctx: &mut AppCtx) -> bool {
+        let (application, inputs) = (&self.config.application, &self.consumer.config().topics);
         let stream = &application.stream;
-        let Some(image) = self.metadata.image() else {
+        let Some(image) = self.consumer.metadata().image() else {
             return false;
         };
         let count = |name: &str| image.topic(name).map(|(id, _)| image.partitions_of(id).count());
@@ -153,7 +156,7 @@ impl Consumer {
     /// The offsets that a restore has read, and those that it has to read, as far as they are known.
     #[must_use]
     pub fn restore_progress(&self) -> Option<(u64, u64)> {
-        let cursors = self.application.restoring.as_ref()?.reader.cursors.iter();
+        let cursors = self.state.restoring.as_ref()?.reader.cursors.iter();
         Some(cursors.fold((0, 0), |(read, all), cursor| {
             (read + cursor.position, all + cursor.end.unwrap_or(0))
         }))

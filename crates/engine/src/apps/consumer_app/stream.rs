@@ -1,11 +1,11 @@
 //! What a stream application does with each record: it repartitions, counts or joins.
 
-use super::Consumer;
-use super::poll::Run;
+use super::ConsumerApp;
 use crate::apps::application::{Operation, Partitioning, Side, StreamConfig};
 use crate::base::PartitionId;
+use crate::client::consumer::RecordRange;
 use crate::log::{Record, Timestamp};
-use crate::node::Ctx;
+use crate::node::AppCtx;
 use crate::trace::Fact;
 
 /// The size of a count.
@@ -22,10 +22,10 @@ pub(super) fn event_time(record: &Record, timestamp: Timestamp, config: &StreamC
     (timestamp - if is_late { config.late_us.cast_signed() } else { 0 }).max(0)
 }
 
-impl Consumer {
+impl ConsumerApp {
     /// Passes processed records to the application's operation, and to a migration.
     #[cold]
-    pub(super) fn operate(&mut self, partition: PartitionId, run: &Run, ctx: &mut Ctx) {
+    pub(super) fn operate(&mut self, partition: PartitionId, run: &RecordRange, ctx: &mut AppCtx) {
         let (config, batch) = (self.config.clone(), &run.entry.batch);
         let stream = &config.application.stream;
         for place in run.from as usize..run.to as usize {
@@ -35,11 +35,7 @@ impl Consumer {
                 migration.process(Side::Kafka, (subject, sequence), batch.sent_us(place));
             }
             let time = event_time(&record, batch.timestamp_at(place), stream);
-            let store = self
-                .application
-                .stores
-                .iter_mut()
-                .find(|store| store.partition == partition);
+            let store = self.state.stores.iter_mut().find(|store| store.partition == partition);
             match (stream.operation, store) {
                 (Operation::Repartition, _) => {
                     let keyed = Record {
@@ -71,7 +67,7 @@ impl Consumer {
                 }
                 (Operation::Join, Some(table)) => table.set_row(&record),
                 (Operation::Join, None) => {
-                    let mut tables = self.application.stores.iter();
+                    let mut tables = self.state.stores.iter();
                     let is_found = tables.any(|table| table.counts.contains_key(&(0, subject)));
                     ctx.downstream.stream.joined += u64::from(is_found);
                     ctx.downstream.stream.unjoined += u64::from(!is_found);
@@ -89,7 +85,7 @@ impl Consumer {
     /// The stores of the application, one for each partition.
     #[must_use]
     pub fn stores(&self) -> &[super::Store] {
-        &self.application.stores
+        &self.state.stores
     }
 }
 

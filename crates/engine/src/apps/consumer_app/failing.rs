@@ -1,14 +1,14 @@
 //! Handles records that the application cannot process, by `failure.policy`.
 
+use super::ConsumerApp;
 use super::processing::InHand;
-use super::{Consumer, Role};
-use crate::apps::application::{Destination, FailurePolicy};
+use crate::apps::application::{Destination, FailurePolicy, Role};
 use crate::base::Micros;
 use crate::log::FailureWhy;
-use crate::node::Ctx;
+use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};
 
-impl Consumer {
+impl ConsumerApp {
     /// The retry tier that this consumer reads; 0 for the topic itself.
     pub(super) fn tier(&self) -> u8 {
         match self.config.role {
@@ -18,7 +18,7 @@ impl Consumer {
     }
 
     /// Handles a failed attempt. Returns whether the application continues immediately.
-    pub(super) fn fail(&mut self, hand: InHand, why: FailureWhy, ctx: &mut Ctx) -> bool {
+    pub(super) fn fail(&mut self, hand: InHand, why: FailureWhy, ctx: &mut AppCtx) -> bool {
         let attempt = self.attempts_at(&hand) + 1;
         ctx.record_as_cause(Fact::AttemptFailed {
             partition: hand.partition,
@@ -31,7 +31,7 @@ impl Consumer {
         match self.config.application.policy {
             FailurePolicy::Skip => self.skip(&hand, ctx),
             FailurePolicy::Stop => {
-                self.application.stopped.failed(hand.partition, hand.offset, attempt);
+                self.state.stopped.failed(hand.partition, hand.offset, attempt);
                 let wait_us = self.config.application.delays.after_for_ever(attempt);
                 let until_us = ctx.now() + self.jittered(wait_us, ctx);
                 self.pause_here(&hand, until_us, PauseWhy::Stopped, ctx);
@@ -56,29 +56,29 @@ impl Consumer {
     fn attempts_at(&self, hand: &InHand) -> u32 {
         match self.config.application.policy {
             FailurePolicy::Skip => 0,
-            FailurePolicy::Stop => self.application.stopped.attempts(hand.partition, hand.offset),
-            FailurePolicy::InPlace => self.application.failed.map_or(0, |(attempts, _)| attempts),
+            FailurePolicy::Stop => self.state.stopped.attempts(hand.partition, hand.offset),
+            FailurePolicy::InPlace => self.state.failed.map_or(0, |(attempts, _)| attempts),
             FailurePolicy::RetryTopics => hand.headers.map_or(0, |headers| headers.attempt),
         }
     }
 
     /// Waits, then retries the record in place. The application does not poll meanwhile, so all partitions of the
     /// consumer wait. If this takes longer than `max.poll.interval.ms`, the consumer is removed from the group.
-    fn try_again_in_place(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut Ctx) -> bool {
-        let since = self.application.failed.map_or(ctx.now(), |(_, since)| since);
+    fn try_again_in_place(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) -> bool {
+        let since = self.state.failed.map_or(ctx.now(), |(_, since)| since);
         let Some(delay_us) = self.config.application.delays.after(attempt) else {
             self.give_up_on(hand, attempt, why, ctx);
-            self.application.failed = None;
+            self.state.failed = None;
             return true;
         };
-        self.application.failed = Some((attempt, since));
+        self.state.failed = Some((attempt, since));
         let wait_us = self.jittered(delay_us, ctx) + self.processing_us();
         self.try_in(wait_us, ctx);
         false
     }
 
     /// Handles the last failed attempt: sends the record to the dead letters, or skips it.
-    fn give_up_on(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut Ctx) {
+    fn give_up_on(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
         if self.config.application.has_dead_letters() {
             self.send_on(hand, Destination::DeadLetters, (attempt, why, ctx.now()), ctx);
         } else {
@@ -87,7 +87,7 @@ impl Consumer {
     }
 
     /// Skips the record in hand.
-    fn skip(&mut self, hand: &InHand, ctx: &mut Ctx) {
+    fn skip(&mut self, hand: &InHand, ctx: &mut AppCtx) {
         ctx.record(Fact::RecordSkipped {
             partition: hand.partition,
             offset: hand.offset,
@@ -108,12 +108,12 @@ impl Consumer {
     /// Finishes the record in hand, which was skipped or sent on.
     pub(super) fn pass(&mut self, hand: &InHand) {
         self.take_one();
-        self.fetcher.owned[hand.slot].processed = hand.offset + 1;
+        self.consumer.store_offset(hand.slot, hand.offset + 1);
         self.after_record();
     }
 
     /// The delay plus or minus a random part, at most `retry.jitter.percent`. Without jitter no random number is drawn.
-    fn jittered(&self, delay_us: Micros, ctx: &mut Ctx) -> Micros {
+    fn jittered(&self, delay_us: Micros, ctx: &mut AppCtx) -> Micros {
         let most = delay_us * u64::from(self.config.application.jitter_percent) / 100;
         if most == 0 {
             return delay_us;
@@ -124,9 +124,9 @@ impl Consumer {
     /// Checks the record in hand before its first attempt. If the record is not due yet, its partition is paused. If an
     /// earlier record with the same key is in retry, the record is sent after it. Returns whether the record is no
     /// longer in hand.
-    pub(super) fn sets_aside(&mut self, ctx: &mut Ctx) -> bool {
+    pub(super) fn sets_aside(&mut self, ctx: &mut AppCtx) -> bool {
         let Some(hand) = self.in_hand() else { return false };
-        if self.application.failed.is_some() {
+        if self.state.failed.is_some() {
             return false;
         }
         if let (Role::Retry(_), Some(headers)) = (self.config.role, hand.headers)

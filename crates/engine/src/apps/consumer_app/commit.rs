@@ -1,0 +1,114 @@
+//! The application's commits. It commits the partitions of its last poll (`commitSync(offsets)`), not all that it owns:
+//! after all records of the poll, after each record, or before any of them (`commit`).
+
+use super::ConsumerApp;
+use super::poll::Phase;
+use crate::apps::application::{CommitStrategy, Role};
+use crate::base::{Offset, PartitionId};
+use crate::client::consumer::CommitResult;
+use crate::node::AppCtx;
+
+impl ConsumerApp {
+    /// Whether the application uses this commit strategy. Always false with `enable.auto.commit`.
+    pub(super) fn commits_by_itself(&self, strategy: CommitStrategy) -> bool {
+        !self.consumer.config().auto_commit && self.config.application.commit == strategy
+    }
+
+    /// The processed offsets of this poll's partitions that have moved since the last call.
+    pub(super) fn take_processed(&mut self) -> Vec<(PartitionId, Offset)> {
+        let mut offsets = Vec::new();
+        for (partition, before) in &mut self.state.polled {
+            let processed = self
+                .consumer
+                .slot(*partition)
+                .map(|slot| self.consumer.stored_offset(slot));
+            if let Some(processed) = processed.filter(|processed| processed != before) {
+                *before = processed;
+                offsets.push((*partition, processed));
+            }
+        }
+        offsets
+    }
+
+    /// Starts a commit of the processed records of this poll.
+    pub(super) fn commit_processed(&mut self) {
+        let offsets = self.take_processed();
+        self.consumer.commit_sync(offsets);
+    }
+
+    /// Starts a commit of all records of this poll, before any of them is processed.
+    pub(super) fn commit_positions(&mut self) {
+        let ends = self.state.polled.iter().filter_map(|(partition, _)| {
+            let slot = self.consumer.slot(*partition)?;
+            Some((*partition, self.consumer.position(slot)))
+        });
+        self.consumer.commit_sync(ends.collect());
+    }
+
+    /// Commits the offsets that a rebalance has delayed. Returns whether there were any.
+    pub(super) fn commit_deferred(&mut self, ctx: &mut AppCtx) -> bool {
+        let offsets = self.consumer.deferred_offsets();
+        if offsets.is_empty() {
+            return false;
+        }
+        self.consumer.commit_sync(offsets);
+        self.commit(ctx);
+        true
+    }
+
+    /// Continues `commitSync()`. Returns whether the application waits for it.
+    pub(super) fn commit(&mut self, ctx: &mut AppCtx) -> bool {
+        let Some(result) = self.consumer.continue_commit(ctx) else {
+            return true;
+        };
+        self.after_commit(result, ctx);
+        if result == CommitResult::Rebalancing && !self.consumer.is_open() {
+            self.consumer.close(ctx);
+        }
+        false
+    }
+
+    /// `commitSync()` has returned or thrown.
+    pub(super) fn after_commit(&mut self, result: CommitResult, ctx: &mut AppCtx) {
+        match result {
+            // In `poll()` the consumer joins again.
+            CommitResult::Failed => {
+                self.state.work.clear();
+                self.consumer.enter_poll();
+            }
+            CommitResult::Rebalancing | CommitResult::TimedOut
+                if self.commits_by_itself(CommitStrategy::BeforeProcessing) =>
+            {
+                self.put_back();
+            }
+            // Only with the cooperative protocol does an application work during a rebalance. Dead letters in hand must
+            // stay uncommitted. The others are committed when the next letter is sent back.
+            CommitResult::Rebalancing if self.config.role != Role::DeadLetter => {
+                self.consumer.defer_commit();
+                self.resume(ctx);
+            }
+            CommitResult::Stored | CommitResult::Rebalancing | CommitResult::TimedOut => self.resume(ctx),
+        }
+    }
+
+    /// Continues with the records in hand, or polls again.
+    fn resume(&mut self, ctx: &mut AppCtx) {
+        if self.by_hand.is_some() && self.consumer.is_open() {
+            self.return_from_call(ctx);
+        } else if self.state.work.is_empty() {
+            self.consumer.enter_poll();
+        } else {
+            self.set_phase(Phase::Processing);
+            self.work(ctx);
+        }
+    }
+
+    /// Seeks back to the records in hand, to read them again: they may only be processed after their commit.
+    fn put_back(&mut self) {
+        for run in std::mem::take(&mut self.state.work) {
+            self.consumer.seek_to_stored(run.slot);
+        }
+        self.state.failed = None;
+        self.consumer.enter_poll();
+    }
+}

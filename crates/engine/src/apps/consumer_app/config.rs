@@ -1,0 +1,21 @@
+//! The settings of one consumer's process.
+
+use super::Printing;
+use crate::apps::application::{ApplicationConfig, Role};
+use std::sync::Arc;
+
+/// What the application in a process does. Its consumer has [settings](crate::client::consumer::ConsumerConfig) of its
+/// own.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct ConsumerAppConfig {
+    /// The settings that all processes of the application share.
+    pub application: ApplicationConfig,
+    /// Part of the application that this process belongs to.
+    pub role: Role,
+    /// Whether its deserializer knows a schema registry.
+    pub has_registry: bool,
+    /// Set for `kafka-console-consumer`.
+    pub printing: Option<Printing>,
+    /// Topic that the records in its retry topics come from.
+    pub original_topic: Arc<str>,
+}

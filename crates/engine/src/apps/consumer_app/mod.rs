@@ -1,0 +1,194 @@
+//! The process of a consumer's application. It uses [Kafka's consumer](Consumer), as a real application would.
+//!
+//! The usual application polls, processes record after record, commits the processed offsets and polls again. With
+//! other settings it retries records, keeps dead letters, writes results, keeps the state of a stream, or prints like
+//! `kafka-console-consumer`. `run_thread` takes the place of its thread. It runs after every input, and continues as
+//! far as it can.
+
+mod by_hand;
+mod commit;
+mod config;
+mod dead_letters;
+mod deserializer;
+mod failing;
+mod pace;
+mod pausing;
+mod poll;
+mod printer;
+mod processing;
+mod restore;
+mod sending_on;
+mod stopped;
+mod store;
+mod stream;
+mod transform;
+
+pub use by_hand::{PolledRecord, Results};
+pub use config::ConsumerAppConfig;
+pub use dead_letters::DeadLetter;
+pub use printer::{Printed, Printer, Printing};
+pub use store::Store;
+
+use crate::apps::application::{Exception, Handover, ProducerCall, Role};
+use crate::base::{BrokerId, NodeId};
+use crate::client::common::Reader;
+use crate::client::consumer::{Consumer, ConsumerEvent};
+use crate::node::{AppCtx, Input, NodeCommand, Timer};
+use crate::wire::{Message, WorkMessage};
+use poll::{AppState, Phase};
+use std::sync::Arc;
+
+/// An application with its consumer.
+#[derive(Debug, Clone)]
+pub struct ConsumerApp {
+    config: Arc<ConsumerAppConfig>,
+    consumer: Consumer,
+    state: AppState,
+    /// Set if it is driven from outside.
+    by_hand: Option<Box<by_hand::ByHand>>,
+    printer: Printer,
+}
+
+impl ConsumerApp {
+    /// An application that is not started yet.
+    #[must_use]
+    pub fn new(config: Arc<ConsumerAppConfig>, consumer: Consumer) -> Self {
+        let is_assigned = config.printing.as_ref().is_some_and(|own| own.assigned.is_some());
+        Self {
+            config,
+            consumer: if is_assigned { consumer.unsubscribed() } else { consumer },
+            state: AppState::default(),
+            by_hand: None,
+            printer: Printer::default(),
+        }
+    }
+
+    /// Replaces the process, which has ended, with one that is not started yet. What it has printed stays.
+    pub(crate) fn killed(&mut self, number: u8, bootstrap: Arc<[BrokerId]>) {
+        let consumer = Consumer::new(number, self.consumer.config().clone(), bootstrap);
+        *self = Self {
+            printer: std::mem::take(&mut self.printer),
+            ..Self::new(self.config.clone(), consumer)
+        };
+    }
+
+    /// The application's consumer.
+    #[must_use]
+    pub fn consumer(&self) -> &Consumer {
+        &self.consumer
+    }
+
+    /// The application's settings.
+    #[must_use]
+    pub fn config(&self) -> &ConsumerAppConfig {
+        &self.config
+    }
+
+    /// The part of the application that this process belongs to.
+    #[must_use]
+    pub fn role(&self) -> Role {
+        self.config.role
+    }
+
+    /// Handles one input.
+    pub fn on(&mut self, input: Input, ctx: &mut AppCtx) {
+        if self.consumer.is_closed() {
+            return;
+        }
+        match input {
+            Input::Start => {
+                self.consumer.start(ctx);
+                self.start_transform(ctx);
+                self.start_printing();
+            }
+            Input::Message {
+                from: NodeId::Broker(broker),
+                message,
+            } if Reader::owns(&message) => self.on_restored(BrokerId(broker), message, ctx),
+            Input::Message {
+                message: Message::Work(WorkMessage::Registered { schema, id: Some(id) }),
+                ..
+            } => self.on_schema(id, schema, ctx),
+            Input::Message {
+                message: Message::Response(response),
+                ..
+            } => self.consumer.on_response(response, ctx),
+            Input::Message {
+                from: NodeId::Broker(broker),
+                message: Message::Disconnect(channel),
+            } => self.consumer.on_disconnect(BrokerId(broker), channel, ctx),
+            Input::Timer(Timer::Processed(number)) => self.on_processed(number, ctx),
+            Input::Timer(Timer::Reopen) => self.call_next(ProducerCall::Reopen),
+            Input::Timer(timer) => self.consumer.on_timer(timer, ctx),
+            Input::Command(NodeCommand::Close) => self.close(),
+            Input::Command(NodeCommand::Redrive(only)) => self.redrive(only, ctx),
+            Input::Command(NodeCommand::Stall(stalled)) => self.stall(stalled, ctx),
+            Input::Command(NodeCommand::Slow(processing_us)) => self.state.pace.processing_us = processing_us,
+            Input::Command(NodeCommand::Seek(to, topic)) => self.consumer.seek(to, topic),
+            Input::Command(NodeCommand::Call(call)) => self.on_call(call, ctx),
+            Input::Command(NodeCommand::CrashAfter(call)) => self.state.transform.dies_after = Some(call),
+            Input::Handover(handover) if self.by_hand.is_some() => self.keep_result(handover),
+            Input::Handover(Handover::Returned(call, result)) => self.on_returned(call, result, ctx),
+            Input::Handover(Handover::Sent { ticket, stored }) if self.guarantee().is_none() => {
+                self.on_sent_on(ticket, stored.map_err(Exception::code), ctx);
+            }
+            Input::Handover(Handover::Sent {
+                stored: Err(exception), ..
+            }) => self.on_result_failed(exception, ctx),
+            Input::Handover(Handover::Refused { thrown, .. }) => self.on_result_failed(thrown.class, ctx),
+            Input::Message { .. } | Input::Command(_) | Input::Handover(_) => return,
+        }
+        self.handle_events(ctx);
+        if self.consumer.run_background(ctx) {
+            self.run_thread(ctx);
+        }
+    }
+
+    /// Handles what the consumer reports.
+    fn handle_events(&mut self, ctx: &mut AppCtx) {
+        while let Some(event) = self.consumer.next_event() {
+            match event {
+                ConsumerEvent::CommitAnswered(result) => self.after_commit(result, ctx),
+                ConsumerEvent::CommittedOffsets(answer) => {
+                    if let Some(results) = self.results() {
+                        results.committed = Some(answer);
+                    }
+                }
+                ConsumerEvent::Skipped(partition, offsets) => ctx.downstream.handled.done(partition, offsets),
+                ConsumerEvent::PositionReset(partition, offset) => ctx.downstream.handled.reset(partition, offset),
+            }
+        }
+    }
+
+    /// Continues the application's thread as far as the last input allows.
+    fn run_thread(&mut self, ctx: &mut AppCtx) {
+        loop {
+            let was_committing = self.phase() == Phase::Committing;
+            match self.phase() {
+                Phase::Processing | Phase::Flushing => return,
+                Phase::Producing => return self.call_producer(ctx),
+                Phase::Committing if self.commit(ctx) => return,
+                Phase::Committing => {}
+                Phase::Polling => self.poll(ctx),
+            }
+            if self.phase() == Phase::Polling && !was_committing || self.consumer.is_closed() {
+                return;
+            }
+        }
+    }
+
+    /// Stops the application, which commits the processed offsets and then calls `close()`.
+    fn close(&mut self) {
+        if self.consumer.is_open() {
+            self.consumer.prepare_close();
+            self.stop_processing();
+        }
+    }
+
+    /// Kills the process. It sends no requests and finishes nothing.
+    fn die(&mut self, ctx: &mut AppCtx) {
+        self.consumer.kill();
+        self.state = AppState::default();
+        ctx.crash();
+    }
+}

@@ -1,0 +1,188 @@
+//! The application's loop: it polls, processes record after record, and commits.
+
+use super::dead_letters::DeadLetters;
+use super::pace::Pace;
+use super::restore::Restoring;
+use super::sending_on::SendingOn;
+use super::stopped::Stopped;
+use super::transform::Transform;
+use super::{ConsumerApp, Store};
+use crate::apps::application::{CommitStrategy, Guarantee, ProducerCall, Role};
+use crate::base::{Micros, Offset, PartitionId};
+use crate::client::consumer::{Call, RecordRange};
+use crate::node::AppCtx;
+use crate::wire::Schema;
+use std::collections::VecDeque;
+
+/// The current step of the application's thread.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(super) enum Phase {
+    /// In `poll()`.
+    Polling,
+    /// Processes the records of the last poll.
+    #[default]
+    Processing,
+    /// Waits until the records that it has sent on are stored (`KafkaProducer.flush`). Only then may it commit.
+    Flushing,
+    /// In a call of the producer that writes its results.
+    Producing,
+    /// In `commitSync()`.
+    Committing,
+}
+
+/// The memory of the process. It holds at most `max.poll.records` records, and dead letters up to a bound of their own.
+#[derive(Debug, Clone, Default)]
+pub(super) struct AppState {
+    /// The step of the thread while it is in no call of the consumer.
+    own_phase: Phase,
+    /// The records in hand.
+    pub(super) work: VecDeque<RecordRange>,
+    /// Number of the current timer. Older timers are ignored.
+    pub(super) timer: u32,
+    /// The partitions of this poll, each with its processed offset at the last commit.
+    pub(super) polled: Vec<(PartitionId, Offset)>,
+    /// Number of failed attempts in place at the record in hand, and the time of the first.
+    pub(super) failed: Option<(u32, Micros)>,
+    pub(super) sending: SendingOn,
+    pub(super) stopped: Stopped,
+    pub(super) letters: DeadLetters,
+    pub(super) pace: Pace,
+    pub(super) transform: Transform,
+    pub(super) stores: Vec<Store>,
+    pub(super) restoring: Option<Box<Restoring>>,
+    /// The deserializer's cache, by id.
+    pub(super) schemas: Vec<(u8, Schema)>,
+    pub(super) waits_for_schema: bool,
+}
+
+impl ConsumerApp {
+    pub(super) fn phase(&self) -> Phase {
+        match self.consumer.call() {
+            Some(Call::Poll) => Phase::Polling,
+            Some(Call::CommitSync) => Phase::Committing,
+            None => self.state.own_phase,
+        }
+    }
+
+    pub(super) fn set_phase(&mut self, phase: Phase) {
+        self.state.own_phase = phase;
+        self.consumer.set_call(match phase {
+            Phase::Polling => Some(Call::Poll),
+            Phase::Committing => Some(Call::CommitSync),
+            Phase::Processing | Phase::Flushing | Phase::Producing => None,
+        });
+    }
+
+    /// The current call of the consumer returns, and the thread continues in the application.
+    pub(super) fn return_from_call(&mut self, ctx: &mut AppCtx) {
+        self.state.own_phase = Phase::Processing;
+        self.consumer.return_from_call(ctx);
+    }
+
+    /// Continues `poll()`, or `close()` once the application has stopped.
+    pub(super) fn poll(&mut self, ctx: &mut AppCtx) {
+        if !self.consumer.is_open() {
+            return self.consumer.close(ctx);
+        }
+        let may_read = self.consumer.poll_group(ctx);
+        self.catch_up();
+        if !may_read || self.commit_deferred(ctx) {
+            return;
+        }
+        if let Err(partition) = self.consumer.poll_positions(ctx) {
+            self.on_no_offset(partition, ctx);
+        }
+        if !self.consumer.is_open() {
+            return self.consumer.close(ctx); // `poll()` has thrown, and the application closes the consumer.
+        }
+        if self.phase() != Phase::Polling {
+            return; // `poll()` has thrown, and the application's thread has ended.
+        }
+        if self.config.application.stream.is_stateful() && self.restores(ctx) {
+            if !self.consumer.is_open() {
+                self.consumer.close(ctx);
+            }
+            return;
+        }
+        let most = self.max_poll_records();
+        let has_records = self.consumer.poll_records(most, &mut self.state.work, ctx);
+        self.handle_events(ctx);
+        if has_records {
+            self.start_processing(ctx);
+        } else if self.catch_up() {
+            self.commit_deferred(ctx);
+        }
+    }
+
+    /// `poll()` has thrown a `NoOffsetForPartitionException`. A well-written application then closes its consumer.
+    /// Otherwise the member stays, sends heartbeats and reads nothing until `max.poll.interval.ms` has passed.
+    fn on_no_offset(&mut self, partition: PartitionId, ctx: &mut AppCtx) {
+        if self.by_hand.is_some() {
+            self.throw_for_reset(partition, ctx);
+        } else if self.config.application.closes_on_exception {
+            self.close();
+        } else {
+            self.return_from_call(ctx);
+        }
+    }
+
+    /// Counts the skipped offsets at the end of the last poll as processed. Returns whether they have to be committed.
+    fn catch_up(&mut self) -> bool {
+        let commits = self.config.application.commits_position
+            && !self.consumer.config().auto_commit
+            && self.config.role == Role::Main
+            && self.guarantee() != Some(Guarantee::ExactlyOnce);
+        self.consumer.store_skipped_offsets(commits)
+    }
+
+    fn start_processing(&mut self, ctx: &mut AppCtx) {
+        if self.config.printing.is_some() {
+            return self.print(ctx);
+        }
+        if self.hand_out(ctx) {
+            return;
+        }
+        self.return_from_call(ctx);
+        // The next commit covers the partitions of this poll. Their offsets advance as records are processed.
+        let stored = |run: &RecordRange| (run.partition, self.consumer.stored_offset(run.slot));
+        self.state.polled.clear();
+        self.state.polled.extend(self.state.work.iter().map(stored));
+        self.state.polled.dedup();
+        if !self.begin_transform(ctx) {
+            return;
+        }
+        if self.commits_by_itself(CommitStrategy::BeforeProcessing) {
+            self.commit_positions();
+        } else {
+            self.work(ctx);
+        }
+    }
+
+    /// Called when the records in hand are finished or dropped, or after each record with `CommitStrategy::EachRecord`.
+    /// Starts the commit of the processed offsets, once all records that were sent on are stored.
+    pub(super) fn settle(&mut self) {
+        if self.guarantee().is_some() {
+            self.call_next(ProducerCall::Flush);
+        } else if !self.state.sending.is_empty() {
+            self.set_phase(Phase::Flushing);
+        } else if self.consumer.config().auto_commit
+            || self.config.application.commit == CommitStrategy::BeforeProcessing
+            || self.config.role == Role::DeadLetter
+        {
+            let is_done = self.state.work.is_empty();
+            self.set_phase(if is_done { Phase::Polling } else { Phase::Processing });
+        } else {
+            self.commit_processed();
+        }
+    }
+
+    /// Drops the records in hand when the application stops. They are not processed after a pending flush or commit,
+    /// either.
+    pub(super) fn stop_processing(&mut self) {
+        self.state.work.clear();
+        self.state.failed = None;
+        if self.phase() == Phase::Processing {
+            self.settle();
+        }
+    }
+}

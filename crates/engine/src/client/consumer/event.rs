@@ -1,0 +1,26 @@
+//! What a consumer reports to its application, besides records.
+
+use super::{CommitResult, Consumer};
+use crate::base::{Offset, PartitionId};
+use crate::wire::OffsetFetchResponse;
+use std::ops::Range;
+
+/// A result that has arrived, or a move of a position without records.
+#[derive(Debug, Clone)]
+pub(crate) enum ConsumerEvent {
+    /// The coordinator has answered `commitSync()`.
+    CommitAnswered(CommitResult),
+    /// The coordinator has sent the group's committed offsets.
+    CommittedOffsets(OffsetFetchResponse),
+    /// These offsets have no record for the application.
+    Skipped(PartitionId, Range<Offset>),
+    /// `auto.offset.reset` has set the position.
+    PositionReset(PartitionId, Offset),
+}
+
+impl Consumer {
+    /// Takes the oldest event. New ones come from responses and from [`Consumer::poll_records`].
+    pub(crate) fn next_event(&mut self) -> Option<ConsumerEvent> {
+        self.events.pop_front()
+    }
+}

@@ -1,0 +1,39 @@
+//! The context of a node that runs an application.
+
+use super::Ctx;
+use crate::apps::application::{Downstream, Outcome};
+use crate::base::{Offset, PartitionId};
+use crate::log::Record;
+use std::ops::{Deref, DerefMut};
+
+/// A [`Ctx`], and the systems behind the node's application. Kafka's servers get only the `Ctx`.
+#[derive(Debug)]
+pub struct AppCtx<'a, 'w> {
+    node: &'a mut Ctx<'w>,
+    pub(crate) downstream: &'a mut Downstream,
+}
+
+impl<'a, 'w> AppCtx<'a, 'w> {
+    pub(crate) fn new(node: &'a mut Ctx<'w>, downstream: &'a mut Downstream) -> Self {
+        Self { node, downstream }
+    }
+
+    /// Calls the downstream service for a record, given its original partition and offset.
+    pub(crate) fn attempt(&mut self, record: &Record, first_at: (PartitionId, Offset)) -> Outcome {
+        self.downstream.attempt(record, first_at, self.node.random)
+    }
+}
+
+impl<'w> Deref for AppCtx<'_, 'w> {
+    type Target = Ctx<'w>;
+
+    fn deref(&self) -> &Ctx<'w> {
+        self.node
+    }
+}
+
+impl DerefMut for AppCtx<'_, '_> {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        self.node
+    }
+}
