@@ -5,7 +5,7 @@
 
 use crate::base::{BrokerId, ErrorCode, EventId, GroupId, Micros, NodeId, Offset, PartitionId};
 use crate::client::common::{Backoff, ClientConfig, ClientKind, Coordinator, InFlight, Metadata, NetworkClient};
-use crate::node::{Ctx, Input, Timer};
+use crate::node::{ClientTimer, Ctx, Input, Timer};
 use crate::trace::{Command, Fact};
 use crate::wire::{
     Api, FindCoordinatorResponse, ListOffsetsRequest, Message, OffsetCommitRequest, OffsetSpec, RequestBody, ResetTo,
@@ -108,7 +108,7 @@ impl AdminClient {
                 .for_each(|(partition, offset)| _ = self.offsets.insert(*partition, *offset));
         }
         self.deadline_us = ctx.now() + API_TIMEOUT_US;
-        ctx.timer(self.deadline_us, Timer::CallTimeout);
+        ctx.timer(self.deadline_us, ClientTimer::CallTimeout);
         self.metadata.request_update();
     }
 
@@ -123,12 +123,12 @@ impl AdminClient {
                 }
                 _ => {}
             },
-            Input::Timer(Timer::RequestTimeout) => {
+            Input::Timer(Timer::Client(ClientTimer::RequestTimeout)) => {
                 let lost = self.requests.close_overdue(ctx);
                 self.on_lost(&lost, ctx);
             }
-            Input::Timer(Timer::Reconnect) => _ = self.requests.on_reconnect_timer(ctx),
-            Input::Timer(Timer::Metadata) => self.metadata.on_timer(ctx),
+            Input::Timer(Timer::Client(ClientTimer::Reconnect)) => _ = self.requests.on_reconnect_timer(ctx),
+            Input::Timer(Timer::Client(ClientTimer::Metadata)) => self.metadata.on_timer(ctx),
             _ => {}
         }
         self.advance(ctx);
@@ -183,7 +183,7 @@ impl AdminClient {
         self.metadata.request_update();
         self.coordinator.forget();
         let at = self.coordinator.back_off(&self.requests, ctx);
-        ctx.timer(at, Timer::GroupRetry);
+        ctx.timer(at, ClientTimer::GroupRetry);
     }
 
     fn advance(&mut self, ctx: &mut Ctx) {

@@ -12,7 +12,7 @@ pub struct Alarm {
 
 impl Alarm {
     /// Schedules `timer` at `deadline`, unless it comes earlier anyway.
-    pub fn arm(&mut self, deadline: Micros, timer: Timer, ctx: &mut Ctx) {
+    pub fn arm(&mut self, deadline: Micros, timer: impl Into<Timer>, ctx: &mut Ctx) {
         if self.armed.is_none_or(|armed| deadline < armed) {
             self.armed = Some(deadline.max(ctx.now()));
             ctx.timer(deadline, timer);
@@ -43,7 +43,7 @@ impl Alarm {
         &mut self,
         items: &mut Vec<T>,
         deadline: impl Fn(&T) -> Micros,
-        timer: Timer,
+        timer: impl Into<Timer>,
         ctx: &mut Ctx,
     ) -> Vec<T> {
         let now = ctx.now();

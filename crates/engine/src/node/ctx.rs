@@ -224,12 +224,12 @@ impl<'w> Ctx<'w> {
     }
 
     /// Schedules a timer at `at`, or immediately if `at` has passed.
-    pub fn timer(&mut self, at: Micros, timer: Timer) {
-        self.outbox.timers.push((at.max(self.now), timer, self.cause));
+    pub fn timer(&mut self, at: Micros, timer: impl Into<Timer>) {
+        self.outbox.timers.push((at.max(self.now), timer.into(), self.cause));
     }
 
     /// Schedules a timer `after` microseconds from now.
-    pub fn timer_in(&mut self, after: Micros, timer: Timer) {
+    pub fn timer_in(&mut self, after: Micros, timer: impl Into<Timer>) {
         self.timer(self.now + after, timer);
     }
 }

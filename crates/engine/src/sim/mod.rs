@@ -38,7 +38,7 @@ use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, Ran
 use crate::client::admin::AdminClient;
 use crate::client::producer::Producer;
 use crate::client::share_consumer::ShareConsumer;
-use crate::node::{AppCtx, ConsumerFault, Ctx, Input, NodeCommand, Outbox, Timer};
+use crate::node::{AppCtx, AppTimer, ConsumerFault, Ctx, Input, NodeCommand, Outbox, Timer};
 use crate::server::broker::Broker;
 use crate::server::controller::Controller;
 use crate::server::share::ShareStates;
@@ -383,7 +383,7 @@ impl World {
         let life = self.processes.life(from);
         for (at, timer, cause) in &self.outbox.timers {
             let (at, timer, cause) = (*at, *timer, *cause);
-            if let (NodeId::Producer(producer), Timer::Arrival(schedule)) = (from, timer) {
+            if let (NodeId::Producer(producer), Timer::App(AppTimer::Arrival(schedule))) = (from, timer) {
                 self.queue.push_arrival(at, producer, schedule, cause);
                 continue;
             }

@@ -43,7 +43,7 @@ pub(crate) enum Due {
     Round(crate::base::System),
 }
 
-/// The timer for the next record of a producer's application ([`Timer::Arrival`]).
+/// The timer for the next record of a producer's application ([`AppTimer::Arrival`](crate::node::AppTimer::Arrival)).
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Arrival {
     pub(super) place: Place,

@@ -2,8 +2,8 @@
 
 use super::standing::unread;
 use crate::palette::{Palette, RecordMark};
+use partitura_engine::apps::application::Role;
 use partitura_engine::base::{Micros, PartitionId, TopicId};
-use partitura_engine::client::consumer::Role;
 use partitura_engine::observe::{FailedView, RetriesView, View};
 use partitura_run::Run;
 use partitura_run::account::tally::{Tally, Ways};

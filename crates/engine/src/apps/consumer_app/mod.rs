@@ -33,7 +33,7 @@ use crate::apps::application::{Exception, Handover, ProducerCall, Role};
 use crate::base::{BrokerId, NodeId};
 use crate::client::common::Reader;
 use crate::client::consumer::{Consumer, ConsumerEvent};
-use crate::node::{AppCtx, Input, NodeCommand, Timer};
+use crate::node::{AppCtx, AppTimer, Input, NodeCommand, Timer};
 use crate::wire::{Message, WorkMessage};
 use poll::{AppState, Phase};
 use std::sync::Arc;
@@ -117,9 +117,9 @@ impl ConsumerApp {
                 from: NodeId::Broker(broker),
                 message: Message::Disconnect(channel),
             } => self.consumer.on_disconnect(BrokerId(broker), channel, ctx),
-            Input::Timer(Timer::Processed(number)) => self.on_processed(number, ctx),
-            Input::Timer(Timer::Reopen) => self.call_next(ProducerCall::Reopen),
-            Input::Timer(timer) => self.consumer.on_timer(timer, ctx),
+            Input::Timer(Timer::App(AppTimer::Processed(number))) => self.on_processed(number, ctx),
+            Input::Timer(Timer::App(AppTimer::Reopen)) => self.call_next(ProducerCall::Reopen),
+            Input::Timer(Timer::Client(timer)) => self.consumer.on_timer(timer, ctx),
             Input::Command(NodeCommand::Close) => self.close(),
             Input::Command(NodeCommand::Redrive(only)) => self.redrive(only, ctx),
             Input::Command(NodeCommand::Stall(stalled)) => self.stall(stalled, ctx),
@@ -136,7 +136,7 @@ impl ConsumerApp {
                 stored: Err(exception), ..
             }) => self.on_result_failed(exception, ctx),
             Input::Handover(Handover::Refused { thrown, .. }) => self.on_result_failed(thrown.class, ctx),
-            Input::Message { .. } | Input::Command(_) | Input::Handover(_) => return,
+            Input::Message { .. } | Input::Timer(_) | Input::Command(_) | Input::Handover(_) => return,
         }
         self.handle_events(ctx);
         if self.consumer.run_background(ctx) {

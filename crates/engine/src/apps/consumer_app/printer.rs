@@ -3,7 +3,7 @@
 use super::ConsumerApp;
 use crate::base::PartitionId;
 use crate::log::LogEntry;
-use crate::node::AppCtx;
+use crate::node::{AppCtx, ClientTimer};
 use crate::wire::SeekTo;
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -94,6 +94,6 @@ impl ConsumerApp {
             self.close();
         }
         // The next `poll()` follows at once.
-        ctx.timer_in(0, crate::node::Timer::FetchRetry);
+        ctx.timer_in(0, ClientTimer::FetchRetry);
     }
 }

@@ -6,7 +6,7 @@ use crate::apps::application::{CommitStrategy, Operation, Outcome, Role};
 use crate::base::{Micros, Offset, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::log::{Record, RetryHeaders};
-use crate::node::{AppCtx, Bug, Timer};
+use crate::node::{AppCtx, AppTimer, Bug};
 use crate::trace::Fact;
 
 /// The record in hand.
@@ -67,7 +67,7 @@ impl ConsumerApp {
     /// Schedules the next attempt at the record in hand.
     pub(super) fn try_in(&mut self, after_us: Micros, ctx: &mut AppCtx) {
         self.state.timer += 1;
-        ctx.timer_in(after_us, Timer::Processed(self.state.timer));
+        ctx.timer_in(after_us, AppTimer::Processed(self.state.timer));
     }
 
     /// Handles the end of a record's processing time. `run_thread` does the rest.

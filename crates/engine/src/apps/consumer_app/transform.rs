@@ -10,7 +10,7 @@ use crate::apps::application::{
 };
 use crate::base::{ErrorCode, NodeId, Offset, PartitionId};
 use crate::log::{Record, Timestamp};
-use crate::node::{AppCtx, Timer};
+use crate::node::{AppCtx, AppTimer};
 use crate::trace::Fact;
 use crate::wire::OffsetCommitRequest;
 
@@ -134,7 +134,7 @@ impl ConsumerApp {
         match (call, result) {
             (call, Err(thrown)) => match thrown.remedy(call) {
                 // A pause, or two instances with one id would fence each other without end.
-                ProducerCall::Reopen => ctx.timer_in(self.consumer.config().retry_backoff_max_us, Timer::Reopen),
+                ProducerCall::Reopen => ctx.timer_in(self.consumer.config().retry_backoff_max_us, AppTimer::Reopen),
                 remedy => self.call_next(remedy),
             },
             (ProducerCall::Begin, _) if !self.dies_after(CallName::Begin, ctx) => {

@@ -5,7 +5,7 @@ use super::writer::{Client, Writer, keyed};
 use crate::apps::application::{Destination, Partitioning};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, System};
 use crate::client::common::Reader;
-use crate::node::{Alarm, Ctx, Input, Timer};
+use crate::node::{Alarm, AppTimer, Ctx, Input, Timer};
 use crate::trace::Fact;
 use crate::wire::{Message, WorkMessage};
 
@@ -80,8 +80,8 @@ impl Connect {
                 let record = keyed(subject, sequence, item.value_bytes);
                 self.writer.send(record, Written::Event(lsn), ctx);
             }
-            Input::Timer(Timer::Request) if self.poll_alarm.rang(ctx.now()) => self.poll_database(ctx),
-            Input::Timer(Timer::Flush) if self.flush_alarm.rang(ctx.now()) => self.flush(ctx),
+            Input::Timer(Timer::App(AppTimer::Request)) if self.poll_alarm.rang(ctx.now()) => self.poll_database(ctx),
+            Input::Timer(Timer::App(AppTimer::Flush)) if self.flush_alarm.rang(ctx.now()) => self.flush(ctx),
             input => match self.writer.on(input, ctx) {
                 Some((Written::Position(position), Ok(_))) => {
                     self.stored = position;
@@ -103,7 +103,7 @@ impl Connect {
     }
 
     fn poll_database(&mut self, ctx: &mut Ctx) {
-        self.poll_alarm.arm(ctx.now() + POLL_US, Timer::Request, ctx);
+        self.poll_alarm.arm(ctx.now() + POLL_US, AppTimer::Request, ctx);
         if !self.writer.is_full() {
             let (next, confirmed) = (self.next, self.stored);
             ctx.work(
@@ -116,7 +116,7 @@ impl Connect {
     /// Stores the position before the first event that Kafka has not acknowledged (`SubmittedRecords`).
     fn flush(&mut self, ctx: &mut Ctx) {
         self.flush_alarm
-            .arm(ctx.now() + self.flush_interval_us, Timer::Flush, ctx);
+            .arm(ctx.now() + self.flush_interval_us, AppTimer::Flush, ctx);
         let oldest = self.writer.pending().find_map(|written| match written {
             Written::Event(lsn) => Some(*lsn),
             Written::Position(_) => None,

@@ -6,7 +6,7 @@ use super::{RegionsConfig, SystemsConfig};
 use crate::apps::application::{Destination, Partitioning};
 use crate::base::{BrokerId, ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId, TopicId, grown};
 use crate::client::common::Reader;
-use crate::node::{Alarm, Ctx, Input, Timer};
+use crate::node::{Alarm, AppTimer, Ctx, Input, Timer};
 use crate::trace::Fact;
 use crate::wire::{Channel, Message, OffsetCommitRequest, RequestBody, Response, ResponseBody};
 
@@ -90,13 +90,13 @@ impl Mirror {
                 message: Message::Disconnect(Channel::Coordinator),
                 ..
             } => {}
-            Input::Timer(Timer::Flush) if self.flush_alarm.rang(now) => {
+            Input::Timer(Timer::App(AppTimer::Flush)) if self.flush_alarm.rang(now) => {
                 for copied in &mut self.partitions {
                     copied.stored = copied.to;
                     copied.syncs.flush();
                 }
             }
-            Input::Timer(Timer::Request) if self.sync_alarm.rang(now) => self.ask_for_group(ctx),
+            Input::Timer(Timer::App(AppTimer::Request)) if self.sync_alarm.rang(now) => self.ask_for_group(ctx),
             input => match self.writer.on(input, ctx) {
                 Some(((index, source), Ok((partition, copy)))) => {
                     self.target = Some(partition.topic);
@@ -110,11 +110,11 @@ impl Mirror {
             },
         }
         if self.flush_alarm.due().is_none() {
-            self.flush_alarm.arm(now + self.flush_interval_us, Timer::Flush, ctx);
+            self.flush_alarm.arm(now + self.flush_interval_us, AppTimer::Flush, ctx);
         }
         if self.sync_alarm.due().is_none() && self.config.syncs_group_offsets {
             let at = now + u64::from(self.config.sync_interval_s) * 1_000_000;
-            self.sync_alarm.arm(at, Timer::Request, ctx);
+            self.sync_alarm.arm(at, AppTimer::Request, ctx);
         }
         if !self.writer.is_full() {
             self.reader.poll(ctx);

@@ -5,7 +5,7 @@ use super::{ServiceWrites, SystemsConfig};
 use crate::apps::workload::Subjects;
 use crate::base::{KeyId, Micros, NodeId, System, ValueId};
 use crate::log::Record;
-use crate::node::{Alarm, Ctx, Input, NodeCommand, Timer};
+use crate::node::{Alarm, AppTimer, Ctx, Input, NodeCommand, Timer};
 use crate::trace::Fact;
 use crate::wire::{Message, Schema, WorkItem, WorkMessage};
 
@@ -91,8 +91,10 @@ impl Service {
 
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
-            Input::Timer(Timer::Request) if self.memory.next_request.rang(ctx.now()) => self.take_request(ctx),
-            Input::Timer(Timer::Registry) if self.memory.registry_alarm.rang(ctx.now()) => {
+            Input::Timer(Timer::App(AppTimer::Request)) if self.memory.next_request.rang(ctx.now()) => {
+                self.take_request(ctx)
+            }
+            Input::Timer(Timer::App(AppTimer::Registry)) if self.memory.registry_alarm.rang(ctx.now()) => {
                 self.fail_unserialized("the registry does not answer", ctx);
             }
             Input::Command(NodeCommand::CrashBetween) => self.memory.dies_between = true,
@@ -110,7 +112,7 @@ impl Service {
         }
         if self.rate > 0 && self.memory.next_request.due().is_none() {
             let at = ctx.now() + 1_000_000 / u64::from(self.rate);
-            self.memory.next_request.arm(at, Timer::Request, ctx);
+            self.memory.next_request.arm(at, AppTimer::Request, ctx);
         }
     }
 
@@ -167,7 +169,7 @@ impl Service {
             if memory.unserialized.is_empty() {
                 ctx.work(NodeId::System(System::Registry), WorkMessage::Register(self.schema));
                 let deadline = ctx.now() + REGISTRY_TIMEOUT_US;
-                memory.registry_alarm.arm(deadline, Timer::Registry, ctx);
+                memory.registry_alarm.arm(deadline, AppTimer::Registry, ctx);
             }
             return memory.unserialized.push(item);
         }

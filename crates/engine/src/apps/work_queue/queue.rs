@@ -2,7 +2,7 @@
 
 use super::WorkQueueConfig;
 use crate::base::{Micros, NodeId};
-use crate::node::{Alarm, Ctx, Input, Timer};
+use crate::node::{Alarm, AppTimer, Ctx, Input, Timer};
 use crate::trace::{Fact, WorkFact, WorkStep};
 use crate::wire::{Message, Receipt, WorkItem, WorkMessage};
 use std::collections::VecDeque;
@@ -88,7 +88,7 @@ impl WorkQueue {
                 from: NodeId::Worker(worker),
                 message: Message::Disconnect(_),
             } => self.asking.retain(|(asking, _)| *asking != worker),
-            Input::Timer(Timer::Visibility) if self.alarm.rang(ctx.now()) => self.reappear(ctx),
+            Input::Timer(Timer::App(AppTimer::Visibility)) if self.alarm.rang(ctx.now()) => self.reappear(ctx),
             _ => {}
         }
     }
@@ -134,7 +134,7 @@ impl WorkQueue {
                 item: message.item,
             };
             ctx.work(NodeId::Worker(worker), delivered);
-            self.alarm.arm(visible_us, Timer::Visibility, ctx);
+            self.alarm.arm(visible_us, AppTimer::Visibility, ctx);
         }
     }
 
@@ -169,7 +169,7 @@ impl WorkQueue {
             }
         }
         if let Some(next) = self.in_flight.front() {
-            self.alarm.arm(next.visible_us, Timer::Visibility, ctx);
+            self.alarm.arm(next.visible_us, AppTimer::Visibility, ctx);
         }
         self.deliver(ctx);
     }

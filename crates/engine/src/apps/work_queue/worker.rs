@@ -3,7 +3,7 @@
 use crate::apps::application::Outcome;
 use crate::base::{Micros, NodeId, Offset, PartitionId, TopicId};
 use crate::log::Record;
-use crate::node::{AppCtx, Ctx, Input, NodeCommand, Timer};
+use crate::node::{AppCtx, AppTimer, Ctx, Input, NodeCommand, Timer};
 use crate::trace::{Fact, WorkFact, WorkStep};
 use crate::wire::{Channel, Message, Receipt, WorkItem, WorkMessage};
 
@@ -92,7 +92,7 @@ impl Worker {
                 },
                 ctx,
             ),
-            Input::Timer(Timer::Processed(round)) if round == self.round => self.finish(ctx),
+            Input::Timer(Timer::App(AppTimer::Processed(round))) if round == self.round => self.finish(ctx),
             _ => {}
         }
     }
@@ -124,7 +124,7 @@ impl Worker {
         if self.processing_us == 0 {
             self.finish(ctx);
         } else {
-            ctx.timer_in(self.processing_us, Timer::Processed(self.round));
+            ctx.timer_in(self.processing_us, AppTimer::Processed(self.round));
         }
     }
 

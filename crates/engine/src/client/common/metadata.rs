@@ -2,7 +2,7 @@
 
 use super::NetworkClient;
 use crate::base::{BrokerId, Micros, TopicId};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::wire::{Api, Channel, MetadataImage, RequestBody};
 use std::sync::Arc;
 
@@ -43,7 +43,7 @@ impl Refresh {
             return false;
         };
         if due > ctx.now() {
-            self.alarm.arm(due, Timer::Metadata, ctx);
+            self.alarm.arm(due, ClientTimer::Metadata, ctx);
         }
         due <= ctx.now()
     }
@@ -110,7 +110,7 @@ impl Metadata {
         self.refresh.alarm.rang(now);
         if self.expiry_alarm.rang(now) {
             if self.expires_at > now {
-                self.expiry_alarm.arm(self.expires_at, Timer::Metadata, ctx);
+                self.expiry_alarm.arm(self.expires_at, ClientTimer::Metadata, ctx);
             } else {
                 self.stale_refreshes = 0;
                 self.request_update();
@@ -121,7 +121,7 @@ impl Metadata {
     /// Sets the timer for a refresh after `metadata.max.age.ms`.
     pub(crate) fn expire_after(&mut self, max_age_us: Micros, ctx: &mut Ctx) {
         self.expires_at = ctx.now() + max_age_us;
-        self.expiry_alarm.arm(self.expires_at, Timer::Metadata, ctx);
+        self.expiry_alarm.arm(self.expires_at, ClientTimer::Metadata, ctx);
     }
 
     /// Sends a request if an update was requested and the backoff is over.

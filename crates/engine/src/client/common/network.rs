@@ -4,7 +4,7 @@
 
 use super::{ClientConfig, ClientKind};
 use crate::base::{BrokerId, EventId, Micros, ShortMap};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{Acks, Api, CONNECTION_SETUP_TIMEOUT_US, Channel, Message, Request, RequestBody};
 
@@ -130,7 +130,7 @@ impl NetworkClient {
             };
             self.in_flight.push(request);
             let deadline = self.deadline(&request);
-            self.timeout_alarm.arm(deadline, Timer::RequestTimeout, ctx);
+            self.timeout_alarm.arm(deadline, ClientTimer::RequestTimeout, ctx);
         }
         correlation
     }
@@ -179,7 +179,7 @@ impl NetworkClient {
     pub(crate) fn watch_deadlines(&mut self, ctx: &mut Ctx) {
         let deadlines = self.in_flight.iter().map(|request| self.deadline(request));
         if let Some(next) = deadlines.min() {
-            self.timeout_alarm.arm(next, Timer::RequestTimeout, ctx);
+            self.timeout_alarm.arm(next, ClientTimer::RequestTimeout, ctx);
         }
     }
 
@@ -219,7 +219,8 @@ impl NetworkClient {
         connection.state = ConnectionState::Closed;
         connection.not_before = ctx.now() + self.config.reconnect.after(connection.failures, ctx.random());
         connection.failures = connection.failures.saturating_add(1);
-        self.reconnect_alarm.arm(connection.not_before, Timer::Reconnect, ctx);
+        self.reconnect_alarm
+            .arm(connection.not_before, ClientTimer::Reconnect, ctx);
         let is_lost = |request: &mut InFlight| request.to == to && request.channel == channel;
         let mut lost: Vec<InFlight> = self.in_flight.extract_if(.., is_lost).collect();
         lost.sort_by_key(|request| request.correlation);
@@ -233,7 +234,7 @@ impl NetworkClient {
         let connection = self.connections.or_default((to, Channel::Data));
         connection.throttled_until = connection.throttled_until.max(until);
         if self.wakes_after_throttling() {
-            self.reconnect_alarm.arm(until, Timer::Reconnect, ctx);
+            self.reconnect_alarm.arm(until, ClientTimer::Reconnect, ctx);
         }
     }
 
@@ -254,7 +255,7 @@ impl NetworkClient {
         let throttled = all().filter(|_| self.wakes_after_throttling());
         let moments = closed.map(|c| c.not_before).chain(throttled.map(|c| c.throttled_until));
         if let Some(next) = moments.filter(|at| *at > now).min() {
-            self.reconnect_alarm.arm(next, Timer::Reconnect, ctx);
+            self.reconnect_alarm.arm(next, ClientTimer::Reconnect, ctx);
         }
         true
     }

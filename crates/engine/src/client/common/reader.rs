@@ -3,7 +3,7 @@
 
 use crate::base::{BrokerId, ErrorCode, Micros, Offset, PartitionId, TopicId};
 use crate::log::{AbortedTransaction, LogEntry, Record, Timestamp};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::wire::{
     Channel, FetchPartition, FetchRequest, FetchedPartition, IsolationLevel, Message, MetadataImage, RequestBody,
     Response, ResponseBody,
@@ -115,12 +115,12 @@ impl Reader {
         !self.follows && self.cursors.iter().all(Cursor::is_at_end)
     }
 
-    /// Sends the requests that are due. Call it after each input: it sets [`Timer::Reader`] for its next round.
+    /// Sends the requests that are due. Call it after each input: it sets [`ClientTimer::Reader`] for its next round.
     pub(crate) fn poll(&mut self, ctx: &mut Ctx) {
         let now = ctx.now();
         self.alarm.rang(now);
         if now < self.not_before_us {
-            return self.alarm.arm(self.not_before_us, Timer::Reader, ctx);
+            return self.alarm.arm(self.not_before_us, ClientTimer::Reader, ctx);
         } else if self.is_done() {
             return;
         }
@@ -139,7 +139,7 @@ impl Reader {
             let broker = self.bootstrap[self.correlation as usize % self.bootstrap.len()];
             self.send(broker, RequestBody::Metadata, ctx);
         }
-        self.alarm.arm(now + MAX_WAIT_US, Timer::Reader, ctx);
+        self.alarm.arm(now + MAX_WAIT_US, ClientTimer::Reader, ctx);
     }
 
     fn fetch(&mut self, ctx: &mut Ctx) {

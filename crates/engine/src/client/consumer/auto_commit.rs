@@ -9,7 +9,7 @@ use super::Consumer;
 use super::membership::MemberState;
 use super::owned::Place;
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{Api, OffsetCommitRequest, RequestBody};
 
@@ -57,7 +57,7 @@ impl Consumer {
             self.auto.next_at = Some(now + wait_us.max(1));
         }
         let at = self.auto.next_at.unwrap_or(next_at);
-        self.auto.alarm.arm(at, Timer::AutoCommit, ctx);
+        self.auto.alarm.arm(at, ClientTimer::AutoCommit, ctx);
     }
 
     /// Commits the positions before partitions are revoked, for a rebalance or in `close()`. Returns whether to wait

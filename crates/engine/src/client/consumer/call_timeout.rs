@@ -4,7 +4,7 @@
 use super::Consumer;
 use super::state::Life;
 use crate::base::Micros;
-use crate::node::{Ctx, Timer};
+use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
 
 impl Consumer {
@@ -13,7 +13,7 @@ impl Consumer {
         if self.life == Life::Stopping {
             let until = ctx.now() + self.config.close_timeout_us;
             self.life = Life::Closing { until };
-            self.call_alarm.arm(until, Timer::CallTimeout, ctx);
+            self.call_alarm.arm(until, ClientTimer::CallTimeout, ctx);
         }
     }
 
@@ -23,7 +23,7 @@ impl Consumer {
         let until = ctx.now() + self.config.default_api_timeout_us;
         let until = *self.commit.deadline.get_or_insert(until);
         if ctx.now() < until {
-            self.call_alarm.arm(until, Timer::CallTimeout, ctx);
+            self.call_alarm.arm(until, ClientTimer::CallTimeout, ctx);
             return false;
         }
         ctx.record_as_cause(Fact::CommitTimedOut {
@@ -35,7 +35,7 @@ impl Consumer {
     /// Starts the timer for `max.poll.interval.ms` when `poll()` returns.
     pub(super) fn expect_poll(&mut self, ctx: &mut Ctx) {
         let until = ctx.now().saturating_add(self.config.max_poll_interval_us);
-        self.call_alarm.arm(until, Timer::CallTimeout, ctx);
+        self.call_alarm.arm(until, ClientTimer::CallTimeout, ctx);
     }
 
     /// When a member of a classic group leaves, unless its application polls before (KIP-62). Members with the consumer
@@ -60,7 +60,7 @@ impl Consumer {
         };
         let deadlines = [closes_at, self.commit.deadline, self.leaves_at()];
         if let Some(next) = deadlines.into_iter().flatten().filter(|at| *at > ctx.now()).min() {
-            self.call_alarm.arm(next, Timer::CallTimeout, ctx);
+            self.call_alarm.arm(next, ClientTimer::CallTimeout, ctx);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Consumer;
 use crate::base::{BrokerId, Micros};
-use crate::node::{Ctx, Timer};
+use crate::node::{ClientTimer, Ctx};
 use crate::wire::{Api, Channel, FindCoordinatorResponse, RequestBody};
 
 impl Consumer {
@@ -33,13 +33,13 @@ impl Consumer {
 
     pub(super) fn back_off_coordinator(&mut self, ctx: &mut Ctx) {
         let until = self.coordinator.back_off(&self.requests, ctx);
-        self.coordinator_alarm.arm(until, Timer::GroupRetry, ctx);
+        self.coordinator_alarm.arm(until, ClientTimer::GroupRetry, ctx);
     }
 
     pub(super) fn on_coordinator_timer(&mut self, ctx: &mut Ctx) {
         let until = self.coordinator.not_before();
         if self.coordinator_alarm.rang(ctx.now()) && until > ctx.now() {
-            self.coordinator_alarm.arm(until, Timer::GroupRetry, ctx);
+            self.coordinator_alarm.arm(until, ClientTimer::GroupRetry, ctx);
         }
     }
 

@@ -8,7 +8,7 @@ use super::{Consumer, ConsumerEvent};
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId};
 use crate::client::common::{InFlight, NetworkClient};
 use crate::log::LogEntry;
-use crate::node::{Alarm, Bug, Ctx, Timer};
+use crate::node::{Alarm, Bug, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{
     Api, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, MetadataImage, OffsetSpec, RequestBody,
@@ -105,7 +105,7 @@ impl Fetcher {
     pub(super) fn back_off(&mut self, slot: usize, backoff_us: Micros, ctx: &mut Ctx) {
         let retry_at = ctx.now() + backoff_us;
         self.owned[slot].retry_at = retry_at;
-        self.alarm.arm(retry_at, Timer::FetchRetry, ctx);
+        self.alarm.arm(retry_at, ClientTimer::FetchRetry, ctx);
     }
 
     pub(super) fn on_timer(&mut self, ctx: &mut Ctx) {
@@ -118,7 +118,7 @@ impl Fetcher {
                 .filter(|at| *at > now)
                 .min()
         {
-            self.alarm.arm(next, Timer::FetchRetry, ctx);
+            self.alarm.arm(next, ClientTimer::FetchRetry, ctx);
         }
     }
 

@@ -5,7 +5,7 @@ use super::Consumer;
 use super::membership::MemberState;
 use crate::base::ErrorCode;
 use crate::client::common::InFlight;
-use crate::node::{Ctx, Timer};
+use crate::node::{ClientTimer, Ctx};
 use crate::wire::{Api, HeartbeatRequest, RequestBody};
 
 impl Consumer {
@@ -21,7 +21,7 @@ impl Consumer {
         self.membership.heartbeat_due = false;
         ctx.timer_in(
             self.config.heartbeat_interval_us,
-            Timer::GroupHeartbeat(self.membership.heartbeats),
+            ClientTimer::GroupHeartbeat(self.membership.heartbeats),
         );
     }
 

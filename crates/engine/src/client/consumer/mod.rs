@@ -39,7 +39,7 @@ pub use state::ConsumerState;
 
 use crate::base::{BrokerId, Micros, TopicId};
 use crate::client::common::{Coordinator, InFlight, Metadata, NetworkClient};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{Api, Channel, MetadataImage, Response, ResponseBody, SeekTo};
 use auto_commit::AutoCommit;
@@ -197,18 +197,18 @@ impl Consumer {
     }
 
     /// Handles a timer of the consumer.
-    pub(crate) fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx) {
+    pub(crate) fn on_timer(&mut self, timer: ClientTimer, ctx: &mut Ctx) {
         match timer {
-            Timer::RequestTimeout => self.on_request_timeout(ctx),
-            Timer::Metadata => self.metadata.on_timer(ctx),
-            Timer::GroupRetry => self.on_coordinator_timer(ctx),
-            Timer::GroupHeartbeat(number) => self.on_heartbeat_timer(number, ctx),
-            Timer::Reconnect => {
+            ClientTimer::RequestTimeout => self.on_request_timeout(ctx),
+            ClientTimer::Metadata => self.metadata.on_timer(ctx),
+            ClientTimer::GroupRetry => self.on_coordinator_timer(ctx),
+            ClientTimer::GroupHeartbeat(number) => self.on_heartbeat_timer(number, ctx),
+            ClientTimer::Reconnect => {
                 self.requests.on_reconnect_timer(ctx);
             }
-            Timer::FetchRetry => self.fetcher.on_timer(ctx),
-            Timer::AutoCommit => self.on_auto_commit_timer(ctx),
-            Timer::CallTimeout => self.on_call_timer(ctx),
+            ClientTimer::FetchRetry => self.fetcher.on_timer(ctx),
+            ClientTimer::AutoCommit => self.on_auto_commit_timer(ctx),
+            ClientTimer::CallTimeout => self.on_call_timer(ctx),
             _ => {}
         }
     }

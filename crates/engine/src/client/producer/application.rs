@@ -7,7 +7,7 @@ use crate::apps::application::Exception;
 use crate::apps::workload::{Interval, KeySampler, Keying, SourceKind, Subjects};
 use crate::base::{ErrorCode, EventId, KeyId, Micros, NodeId, ValueId};
 use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, AppTimer, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::Credentials;
 use std::collections::VecDeque;
@@ -179,7 +179,7 @@ impl Producer {
 
     fn schedule_next_arrival(&mut self, ctx: &mut Ctx) {
         if let Some((at, schedule)) = self.draw_arrival(ctx) {
-            ctx.timer(at, Timer::Arrival(schedule));
+            ctx.timer(at, AppTimer::Arrival(schedule));
         }
     }
 
@@ -195,7 +195,7 @@ impl Producer {
 
     fn schedule_listed(&mut self, ctx: &mut Ctx) {
         if let Some((at, _)) = self.application.listed.front() {
-            self.application.listed_alarm.arm(*at, Timer::Listed, ctx);
+            self.application.listed_alarm.arm(*at, AppTimer::Listed, ctx);
         }
     }
 
@@ -336,7 +336,7 @@ impl Producer {
         self.application.blocked_since.get_or_insert(ctx.now());
         self.application.blocks += 1;
         self.application.blocked_by = ctx.record_as_cause(Fact::SendBlocked);
-        ctx.timer_in(self.config.max_block_us, Timer::MaxBlock(self.application.blocks));
+        ctx.timer_in(self.config.max_block_us, ClientTimer::MaxBlock(self.application.blocks));
         ctx.set_cause(cause);
     }
 

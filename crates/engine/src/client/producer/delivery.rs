@@ -3,7 +3,7 @@
 use super::Producer;
 use super::queued_batch::QueuedBatch;
 use crate::base::{ErrorCode, Micros};
-use crate::node::{Ctx, Timer};
+use crate::node::{ClientTimer, Ctx};
 
 impl Producer {
     pub(super) fn is_too_old(&self, batch: &QueuedBatch, now: Micros) -> bool {
@@ -24,7 +24,7 @@ impl Producer {
         let oldest = on_their_way.into_iter().chain(self.accumulator.oldest_us()).min();
         if let Some(created) = oldest {
             let deadline = created.saturating_add(self.config.delivery_timeout());
-            self.sender.delivery_alarm.arm(deadline, Timer::Delivery, ctx);
+            self.sender.delivery_alarm.arm(deadline, ClientTimer::Delivery, ctx);
         }
     }
 

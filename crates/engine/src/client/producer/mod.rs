@@ -36,7 +36,7 @@ use crate::apps::application::{Handover, ProducerCall};
 use crate::apps::workload::Subjects;
 use crate::base::{BrokerId, Micros, NodeId};
 use crate::client::common::NetworkClient;
-use crate::node::{Alarm, Ctx, Input, NodeCommand, Timer};
+use crate::node::{Alarm, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
 use crate::wire::{Message, Response, ResponseBody};
 use accumulator::Accumulator;
 use application::Application;
@@ -102,12 +102,12 @@ impl Producer {
     /// Handles one input of a producer whose application makes the records of the workload. `subjects` numbers them.
     pub fn on_with_source(&mut self, input: Input, subjects: &mut Subjects, ctx: &mut Ctx) {
         match input {
-            Input::Timer(Timer::Arrival(schedule)) => {
+            Input::Timer(Timer::App(AppTimer::Arrival(schedule))) => {
                 if let Some((at, schedule)) = self.send_next(schedule, subjects, ctx) {
-                    ctx.timer(at, Timer::Arrival(schedule));
+                    ctx.timer(at, AppTimer::Arrival(schedule));
                 }
             }
-            Input::Timer(Timer::Listed) => self.on_listed(subjects, ctx),
+            Input::Timer(Timer::App(AppTimer::Listed)) => self.on_listed(subjects, ctx),
             Input::Command(NodeCommand::Send {
                 key,
                 subject,
@@ -130,18 +130,9 @@ impl Producer {
                 message,
             } => self.on_message(BrokerId(from), message, ctx),
             Input::Message { .. } => {}
-            Input::Timer(Timer::SourceLimit) => self.on_source_limit(ctx),
-            Input::Timer(Timer::MaxBlock(block)) => self.on_max_block(block, ctx),
-            Input::Timer(Timer::Metadata) => self.on_metadata_timer(ctx),
-            Input::Timer(Timer::Sender) => self.on_sender_timer(ctx),
-            Input::Timer(Timer::RequestTimeout) => self.on_request_timeout(ctx),
-            Input::Timer(Timer::Delivery) => self.on_delivery_timer(ctx),
-            Input::Timer(Timer::Reconnect) => self.on_reconnect_timer(ctx),
-            Input::Timer(Timer::ProducerId) => self.on_producer_id_timer(ctx),
-            Input::Timer(Timer::CallTimeout) => self.on_call_timer(ctx),
-            Input::Timer(Timer::GroupRetry) => self.on_transaction_timer(ctx),
-            Input::Timer(Timer::AutoCommit) => self.on_commit_timer(ctx),
-            Input::Timer(Timer::Reopen) => self.call(ProducerCall::Reopen, ctx),
+            Input::Timer(Timer::Client(timer)) => self.on_timer(timer, ctx),
+            Input::Timer(Timer::App(AppTimer::SourceLimit)) => self.on_source_limit(ctx),
+            Input::Timer(Timer::App(AppTimer::Reopen)) => self.call(ProducerCall::Reopen, ctx),
             Input::Timer(_) => {}
             Input::Command(NodeCommand::SetSource(source)) => self.set_source(source, ctx),
             Input::Command(NodeCommand::SetKeying(keying)) => self.application.keying = keying,
@@ -160,6 +151,22 @@ impl Producer {
         }
         self.wake_blocked(ctx);
         self.check_flush(ctx);
+    }
+
+    fn on_timer(&mut self, timer: ClientTimer, ctx: &mut Ctx) {
+        match timer {
+            ClientTimer::MaxBlock(block) => self.on_max_block(block, ctx),
+            ClientTimer::Metadata => self.on_metadata_timer(ctx),
+            ClientTimer::Sender => self.on_sender_timer(ctx),
+            ClientTimer::RequestTimeout => self.on_request_timeout(ctx),
+            ClientTimer::Delivery => self.on_delivery_timer(ctx),
+            ClientTimer::Reconnect => self.on_reconnect_timer(ctx),
+            ClientTimer::ProducerId => self.on_producer_id_timer(ctx),
+            ClientTimer::CallTimeout => self.on_call_timer(ctx),
+            ClientTimer::GroupRetry => self.on_transaction_timer(ctx),
+            ClientTimer::AutoCommit => self.on_commit_timer(ctx),
+            _ => {}
+        }
     }
 
     fn on_message(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {

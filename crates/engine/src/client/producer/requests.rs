@@ -4,7 +4,7 @@ use super::Producer;
 use super::idempotence::Identity;
 use crate::base::{BrokerId, ErrorCode};
 use crate::client::common::InFlight;
-use crate::node::{Ctx, Timer};
+use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{Api, Channel, InitProducerIdResponse, MetadataImage, RequestBody};
 
@@ -101,7 +101,7 @@ impl Producer {
     fn ask_for_id_later(&mut self, ctx: &mut Ctx) {
         let at = ctx.now() + self.config.retry_backoff_us;
         self.sender.id_not_before_us = at;
-        self.sender.id_alarm.arm(at, Timer::ProducerId, ctx);
+        self.sender.id_alarm.arm(at, ClientTimer::ProducerId, ctx);
     }
 
     /// Handles a connection that the broker has closed: its process has ended or never ran, or an `acks=0` request has

@@ -5,7 +5,7 @@ use super::accumulator::Readiness;
 use super::availability::NodeLatencies;
 use super::queued_batch::QueuedBatch;
 use crate::base::{BrokerId, Micros};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::{BatchWhy, Fact};
 use crate::wire::{Acks, ProduceRequest, RequestBody};
 
@@ -50,7 +50,7 @@ impl Sender {
 
     /// Schedules a round for this moment.
     pub(super) fn wake(&mut self, ctx: &mut Ctx) {
-        self.alarm.arm(ctx.now(), Timer::Sender, ctx);
+        self.alarm.arm(ctx.now(), ClientTimer::Sender, ctx);
     }
 
     pub(super) fn has_in_flight(&self, partition: u32) -> bool {
@@ -115,7 +115,7 @@ impl Producer {
             }
         }
         if let Some(at) = ready.wake {
-            self.sender.alarm.arm(at, Timer::Sender, ctx);
+            self.sender.alarm.arm(at, ClientTimer::Sender, ctx);
         }
         if ready.leaderless {
             self.metadata.request_update();

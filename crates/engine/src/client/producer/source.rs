@@ -7,7 +7,7 @@ use super::Producer;
 use super::application::Pending;
 use crate::apps::workload::SourceKind;
 use crate::base::{KeyId, Micros};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, AppTimer, Ctx};
 use crate::trace::Fact;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -164,7 +164,7 @@ impl Producer {
                 let due = limit.due_us();
                 self.application.limits.waiting += 1;
                 if !self.application.is_blocked() {
-                    self.application.limits.alarm.arm(due, Timer::SourceLimit, ctx);
+                    self.application.limits.alarm.arm(due, AppTimer::SourceLimit, ctx);
                 }
             }
             limit => {
@@ -196,7 +196,7 @@ impl Producer {
         if !self.application.is_blocked()
             && let Some(due) = self.application.limits.next_due()
         {
-            self.application.limits.alarm.arm(due, Timer::SourceLimit, ctx);
+            self.application.limits.alarm.arm(due, AppTimer::SourceLimit, ctx);
         }
     }
 }

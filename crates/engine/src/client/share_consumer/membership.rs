@@ -3,7 +3,7 @@
 use super::ShareConsumer;
 use crate::base::{BrokerId, ErrorCode, Micros, PartitionId};
 use crate::client::common::Coordinator;
-use crate::node::{Ctx, Timer};
+use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{
     Api, Channel, FindCoordinatorResponse, RequestBody, ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse,
@@ -47,7 +47,7 @@ impl Membership {
 
     fn wake_at(&mut self, at: Micros, ctx: &mut Ctx) {
         self.timer = self.timer.wrapping_add(1);
-        ctx.timer(at, Timer::GroupHeartbeat(self.timer));
+        ctx.timer(at, ClientTimer::GroupHeartbeat(self.timer));
     }
 }
 

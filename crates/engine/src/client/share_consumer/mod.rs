@@ -17,7 +17,7 @@ use crate::apps::application::Outcome;
 use crate::base::{BrokerId, KeyId, NodeId, Offset, PartitionId};
 use crate::client::common::{InFlight, Metadata, NetworkClient};
 use crate::log::{FailureWhy, Record};
-use crate::node::{AppCtx, Ctx, Input, NodeCommand, Timer};
+use crate::node::{AppCtx, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
 use crate::server::share::AcknowledgementMode;
 use crate::trace::Fact;
 use crate::wire::{AcknowledgeType, AcknowledgementBatch, Api, Channel, Message, Response, ResponseBody, ShareMember};
@@ -113,7 +113,9 @@ impl ShareConsumer {
                 from: NodeId::Broker(broker),
                 message: Message::Disconnect(channel),
             } => self.on_disconnect(BrokerId(broker), channel, ctx),
-            Input::Timer(timer) => self.on_timer(timer, ctx),
+            Input::Timer(Timer::Client(timer)) => self.on_timer(timer, ctx),
+            Input::Timer(Timer::App(AppTimer::Processed(round))) if round == self.round => self.finish_record(ctx),
+            Input::Timer(_) => {}
             Input::Command(NodeCommand::Close) if !self.is_closing => self.close(ctx),
             Input::Command(NodeCommand::Lead(call)) => self.execute(call, ctx),
             Input::Message { .. } | Input::Command(_) | Input::Handover(_) => return,
@@ -138,18 +140,17 @@ impl ShareConsumer {
         }
     }
 
-    fn on_timer(&mut self, timer: Timer, ctx: &mut AppCtx) {
+    fn on_timer(&mut self, timer: ClientTimer, ctx: &mut Ctx) {
         match timer {
-            Timer::RequestTimeout => {
+            ClientTimer::RequestTimeout => {
                 let lost = self.requests.close_overdue(ctx);
                 self.on_lost(&lost, ctx);
             }
-            Timer::Metadata => self.metadata.on_timer(ctx),
-            Timer::GroupHeartbeat(number) => self.membership.on_timer(number, ctx.now()),
-            Timer::Reconnect => {
+            ClientTimer::Metadata => self.metadata.on_timer(ctx),
+            ClientTimer::GroupHeartbeat(number) => self.membership.on_timer(number, ctx.now()),
+            ClientTimer::Reconnect => {
                 self.requests.on_reconnect_timer(ctx);
             }
-            Timer::Processed(round) if round == self.round => self.finish_record(ctx),
             _ => {}
         }
     }
@@ -233,7 +234,7 @@ impl ShareConsumer {
 
     fn begin_record(&mut self, ctx: &mut Ctx) {
         self.round = self.round.wrapping_add(1);
-        ctx.timer_in(self.config.application.processing_us, Timer::Processed(self.round));
+        ctx.timer_in(self.config.application.processing_us, AppTimer::Processed(self.round));
     }
 
     /// Handles the end of the processing time of the first record in hand.

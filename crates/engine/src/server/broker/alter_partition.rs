@@ -4,7 +4,7 @@
 use super::Broker;
 use super::isr::{Altered, IsrProposal};
 use crate::base::{BrokerSet, ErrorCode, EventId, Micros, PartitionId};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, BrokerTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{AlterPartitionRequest, AlterPartitionResponse, RequestBody};
 use std::collections::BTreeMap;
@@ -59,7 +59,7 @@ impl Broker {
 
     pub(super) fn arm_isr_check(&mut self, ctx: &mut Ctx) {
         let at = ctx.now() + self.config.replica_lag_time_max_us / 2;
-        self.isr_check.arm(at, Timer::IsrCheck, ctx);
+        self.isr_check.arm(at, BrokerTimer::IsrCheck, ctx);
     }
 
     /// Sends the proposal. Withdraws it while an earlier one for the same partition is unanswered.
@@ -134,7 +134,7 @@ impl Broker {
         }
         if again {
             let at = ctx.now() + RETRY_AFTER_US;
-            self.proposals.alarm.arm(at, Timer::AlterPartition, ctx);
+            self.proposals.alarm.arm(at, BrokerTimer::AlterPartition, ctx);
         } else {
             self.send_proposals(ctx);
         }

@@ -11,7 +11,7 @@ mod tests;
 
 use super::Broker;
 use crate::base::{BrokerEpoch, ErrorCode, EventId, Micros, NodeId};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, BrokerTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{Channel, RequestBody, Response, ResponseBody};
 use lifecycle::Lifecycle;
@@ -116,7 +116,7 @@ impl ControllerLink {
     fn arm(&mut self, at: Micros, ctx: &mut Ctx) {
         let cause = ctx.cause();
         ctx.set_cause(self.since);
-        self.alarm.arm(at, Timer::ControllerLink, ctx);
+        self.alarm.arm(at, BrokerTimer::ControllerLink, ctx);
         ctx.set_cause(cause);
     }
 }

@@ -8,7 +8,7 @@ use super::verification::Guards;
 use super::{Broker, BrokerConfig};
 use crate::base::{BrokerId, EventId, Micros};
 use crate::log::Codec;
-use crate::node::{Alarm, Ctx, ReplyTo, Timer};
+use crate::node::{Alarm, BrokerTimer, Ctx, ReplyTo};
 use crate::trace::Fact;
 use crate::wire::{FetchResponse, ProduceRequest};
 use std::collections::VecDeque;
@@ -166,7 +166,7 @@ impl Disk {
             self.records_until = ctx
                 .now()
                 .saturating_add(time_for(first.records, capacity.records_per_s));
-            self.alarm.arm(self.busy_until(), Timer::Disk, ctx);
+            self.alarm.arm(self.busy_until(), BrokerTimer::Disk, ctx);
         }
     }
 
@@ -179,7 +179,7 @@ impl Disk {
         if let Some(first) = self.queue.front_mut() {
             first.bytes = first.bytes.min(u64::try_from(left_bytes).unwrap_or(u64::MAX));
             self.bytes_until = ctx.now().saturating_add(time_for(first.bytes, capacity.bytes_per_s));
-            self.alarm.arm(self.busy_until(), Timer::Disk, ctx);
+            self.alarm.arm(self.busy_until(), BrokerTimer::Disk, ctx);
         }
     }
 
@@ -260,7 +260,7 @@ impl Broker {
         if ctx.now() < self.disk.busy_until() {
             // The disk has become slower since the alarm was set.
             let at = self.disk.busy_until();
-            return self.disk.alarm.arm(at, Timer::Disk, ctx);
+            return self.disk.alarm.arm(at, BrokerTimer::Disk, ctx);
         }
         if let Some(write) = self.disk.take_first() {
             self.disk.begin_first(ctx);

@@ -5,7 +5,7 @@ use super::disk::Work;
 use super::replica::Replica;
 use crate::base::{BrokerId, ErrorCode, EventId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, ShortMap};
 use crate::log::EpochEnd;
-use crate::node::{Alarm, Bug, Ctx, Timer};
+use crate::node::{Alarm, BrokerTimer, Bug, Ctx};
 use crate::trace::Fact;
 use crate::wire::{
     Channel, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, FetchingReplica, IsolationLevel,
@@ -140,7 +140,7 @@ impl Broker {
         }
         if partitions.is_empty() {
             if let Some(at) = next_due {
-                fetcher.delayed.arm(at, Timer::Fetcher(leader.0), ctx);
+                fetcher.delayed.arm(at, BrokerTimer::Fetcher(leader.0), ctx);
             }
             return;
         }
@@ -149,7 +149,9 @@ impl Broker {
             deadline_us,
             answered: false,
         });
-        fetcher.timeout.arm(deadline_us, Timer::FetcherTimeout(leader.0), ctx);
+        fetcher
+            .timeout
+            .arm(deadline_us, BrokerTimer::FetcherTimeout(leader.0), ctx);
         fetcher.correlation = fetcher.correlation.wrapping_add(1);
         let request = FetchRequest {
             replica: Some(FetchingReplica {
@@ -186,7 +188,9 @@ impl Broker {
                 self.on_leader_lost(leader, ctx);
             }
             Some(InFlight { deadline_us, .. }) if deadline_us > ctx.now() => {
-                fetcher.timeout.arm(deadline_us, Timer::FetcherTimeout(leader.0), ctx);
+                fetcher
+                    .timeout
+                    .arm(deadline_us, BrokerTimer::FetcherTimeout(leader.0), ctx);
             }
             _ => {}
         }

@@ -3,7 +3,7 @@
 use super::share::Sharing;
 use super::{Broker, Connections, Fetcher, Proposals, Purgatory, Quotas};
 use crate::base::ShortMap;
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, BrokerTimer, Ctx};
 use crate::server::broker::producer_ids::ProducerIds;
 use crate::server::coordinator::Coordinator;
 use std::sync::Arc;
@@ -28,7 +28,7 @@ impl Broker {
 
     fn arm_checkpoint(&mut self, ctx: &mut Ctx) {
         let at = ctx.now() + self.config.high_watermark_checkpoint_interval_us;
-        self.checkpoint.arm(at, Timer::HighWatermarkCheckpoint, ctx);
+        self.checkpoint.arm(at, BrokerTimer::HighWatermarkCheckpoint, ctx);
     }
 
     pub(super) fn on_checkpoint_timer(&mut self, ctx: &mut Ctx) {

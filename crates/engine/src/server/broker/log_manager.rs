@@ -4,7 +4,7 @@
 use super::Broker;
 use crate::base::{ErrorCode, Offset, PartitionId, TopicId};
 use crate::log::{Breach, CleanupPolicy, LogConfig};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, BrokerTimer, CoordinatorTimer, Ctx};
 use crate::server::coordinator::{CoordinatorEvent, is_internal_topic};
 use crate::trace::Fact;
 use std::sync::Arc;
@@ -22,12 +22,12 @@ impl Broker {
         let (config, tasks, now) = (&self.config, &mut self.log_tasks, ctx.now());
         tasks
             .retention
-            .arm(now + config.log_initial_task_delay_us, Timer::LogRetention, ctx);
+            .arm(now + config.log_initial_task_delay_us, BrokerTimer::LogRetention, ctx);
         tasks
             .cleaner
-            .arm(now + config.log_cleaner_backoff_us, Timer::LogCleaner, ctx);
+            .arm(now + config.log_cleaner_backoff_us, BrokerTimer::LogCleaner, ctx);
         let at = now + config.groups.offsets_retention_check_interval_us;
-        tasks.offsets_retention.arm(at, Timer::OffsetsRetention, ctx);
+        tasks.offsets_retention.arm(at, BrokerTimer::OffsetsRetention, ctx);
     }
 
     /// The time of the next check of retention, and that of the cleaner's next round.
@@ -52,7 +52,7 @@ impl Broker {
             return;
         }
         let at = ctx.now() + self.config.log_retention_check_interval_us;
-        self.log_tasks.retention.arm(at, Timer::LogRetention, ctx);
+        self.log_tasks.retention.arm(at, BrokerTimer::LogRetention, ctx);
         let partitions: Vec<PartitionId> = self.replicas().map(|(partition, _)| partition).collect();
         for partition in partitions
             .into_iter()
@@ -97,7 +97,7 @@ impl Broker {
         }
         let now = ctx.now();
         let at = now + self.config.log_cleaner_backoff_us;
-        self.log_tasks.cleaner.arm(at, Timer::LogCleaner, ctx);
+        self.log_tasks.cleaner.arm(at, BrokerTimer::LogCleaner, ctx);
         let has_closed_segments = |(partition, replica): (_, &super::Replica)| {
             (self.has_caught_up && replica.log.segments().len() > 1).then_some(partition)
         };
@@ -132,8 +132,10 @@ impl Broker {
     pub(super) fn on_offsets_retention_timer(&mut self, ctx: &mut Ctx) {
         if self.log_tasks.offsets_retention.rang(ctx.now()) {
             let at = ctx.now() + self.config.groups.offsets_retention_check_interval_us;
-            self.log_tasks.offsets_retention.arm(at, Timer::OffsetsRetention, ctx);
-            self.coordinate(CoordinatorEvent::Timer(Timer::OffsetsRetention), ctx);
+            self.log_tasks
+                .offsets_retention
+                .arm(at, BrokerTimer::OffsetsRetention, ctx);
+            self.coordinate(CoordinatorEvent::Timer(CoordinatorTimer::OffsetsRetention), ctx);
             self.drain_held(ctx);
         }
     }

@@ -44,6 +44,7 @@ mod share;
 #[cfg(test)]
 mod tests;
 mod throttle;
+mod timers;
 mod verification;
 
 pub use config::BrokerConfig;
@@ -55,7 +56,7 @@ pub use replica::{Change, Readable, Replica, Surroundings, Truncation};
 use crate::base::{
     BrokerEpoch, BrokerId, ErrorCode, EventId, Micros, NodeId, PartitionId, PartitionMap, ShortMap, TopicId,
 };
-use crate::node::{Alarm, Ctx, Input, NodeCommand, ReplyTo, Timer};
+use crate::node::{Alarm, Ctx, Input, NodeCommand, ReplyTo};
 use crate::server::coordinator::{Coordinator, CoordinatorEvent};
 use crate::wire::{Channel, Credentials, Message, MetadataImage, Request, RequestBody, Response, ResponseBody};
 use alter_partition::Proposals;
@@ -173,30 +174,7 @@ impl Broker {
                 from,
                 message: Message::Disconnect(channel),
             } => self.on_disconnect(from, channel, ctx),
-            Input::Timer(Timer::ParkedProduce) => self.on_produce_timeout(ctx),
-            Input::Timer(Timer::ParkedFetch) => self.on_fetch_timeout(ctx),
-            Input::Timer(Timer::Fetcher(leader)) => self.on_fetcher_timer(BrokerId(leader), ctx),
-            Input::Timer(Timer::BrokerHeartbeat) => self.on_heartbeat_timer(ctx),
-            Input::Timer(Timer::ControllerLink) => self.on_controller_link_timer(ctx),
-            Input::Timer(Timer::FetcherTimeout(leader)) => self.on_fetcher_timeout(BrokerId(leader), ctx),
-            Input::Timer(Timer::IsrCheck) => self.on_isr_check(ctx),
-            Input::Timer(Timer::AlterPartition) => self.on_proposals_timer(ctx),
-            Input::Timer(Timer::Disk) => self.on_disk_timer(ctx),
-            Input::Timer(Timer::Throttle) => self.on_throttle_timer(ctx),
-            Input::Timer(Timer::HighWatermarkCheckpoint) => self.on_checkpoint_timer(ctx),
-            Input::Timer(timer @ (Timer::Peers | Timer::RequestTimeout | Timer::Reconnect)) => {
-                self.on_peer_timer(timer, ctx);
-            }
-            Input::Timer(Timer::LogRetention) => self.on_retention_timer(ctx),
-            Input::Timer(Timer::LogCleaner) => self.on_cleaner_timer(ctx),
-            Input::Timer(Timer::OffsetsRetention) => self.on_offsets_retention_timer(ctx),
-            Input::Timer(Timer::ParkedShareFetch) => self.on_share_fetch_timeout(ctx),
-            Input::Timer(Timer::ShareLocks) => self.on_share_locks(ctx),
-            Input::Timer(timer @ Timer::ShareSession) => self.coordinate(CoordinatorEvent::Timer(timer), ctx),
-            Input::Timer(timer) => {
-                self.coordinate(CoordinatorEvent::Timer(timer), ctx);
-                self.drain_held(ctx);
-            }
+            Input::Timer(timer) => self.on_timer(timer, ctx),
             Input::Message {
                 message: Message::Work(_),
                 ..

@@ -5,7 +5,7 @@ use super::verification::Verifying;
 use super::{Broker, BrokerConfig};
 use crate::base::{BrokerId, ErrorCode, Micros};
 use crate::client::common::{Backoff, ClientConfig, ClientKind, InFlight, NetworkClient};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, BrokerTimer, ClientTimer, Ctx, Timer};
 use crate::wire::{Channel, ResponseBody};
 
 /// The open requests, and those that wait for another try.
@@ -40,7 +40,7 @@ impl Peers {
     }
 
     pub(super) fn wake_at(&mut self, at: Micros, ctx: &mut Ctx) {
-        self.alarm.arm(at, Timer::Peers, ctx);
+        self.alarm.arm(at, BrokerTimer::Peers, ctx);
     }
 }
 
@@ -75,8 +75,8 @@ impl Broker {
         let (peers, now) = (&mut self.peers, ctx.now());
         let mut lost = Vec::new();
         match timer {
-            Timer::RequestTimeout => lost = peers.client.close_overdue(ctx),
-            Timer::Reconnect => _ = peers.client.on_reconnect_timer(ctx),
+            Timer::Client(ClientTimer::RequestTimeout) => lost = peers.client.close_overdue(ctx),
+            Timer::Client(ClientTimer::Reconnect) => _ = peers.client.on_reconnect_timer(ctx),
             _ if peers.alarm.rang(now) => {
                 peers
                     .markers

@@ -2,7 +2,7 @@
 
 use crate::base::{ErrorCode, EventId, Micros, Offset, PartitionId};
 use crate::log::Marker;
-use crate::node::{Alarm, Ctx, ReplyTo, Timer};
+use crate::node::{Alarm, BrokerTimer, Ctx, ReplyTo};
 use crate::wire::{FetchRequest, ProduceResponse, ProducedPartition};
 
 /// Parked requests (`DelayedOperationPurgatory`). Bounded: at most one per connection, and one commit per member of a
@@ -82,7 +82,8 @@ impl Purgatory {
     }
 
     pub(super) fn park_produce(&mut self, parked: ParkedProduce, ctx: &mut Ctx) {
-        self.produce_alarm.arm(parked.deadline_us, Timer::ParkedProduce, ctx);
+        self.produce_alarm
+            .arm(parked.deadline_us, BrokerTimer::ParkedProduce, ctx);
         self.produces.push(parked);
     }
 
@@ -104,11 +105,11 @@ impl Purgatory {
     /// Removes produces past their deadline.
     pub(super) fn expired_produces(&mut self, ctx: &mut Ctx) -> Vec<ParkedProduce> {
         let (alarm, parked) = (&mut self.produce_alarm, &mut self.produces);
-        alarm.take_due(parked, |parked| parked.deadline_us, Timer::ParkedProduce, ctx)
+        alarm.take_due(parked, |parked| parked.deadline_us, BrokerTimer::ParkedProduce, ctx)
     }
 
     pub(super) fn park_fetch(&mut self, parked: ParkedFetch, ctx: &mut Ctx) {
-        self.fetch_alarm.arm(parked.deadline_us, Timer::ParkedFetch, ctx);
+        self.fetch_alarm.arm(parked.deadline_us, BrokerTimer::ParkedFetch, ctx);
         self.fetches.push(parked);
     }
 
@@ -125,6 +126,6 @@ impl Purgatory {
     /// Removes fetches past their deadline.
     pub(super) fn expired_fetches(&mut self, ctx: &mut Ctx) -> Vec<ParkedFetch> {
         let (alarm, parked) = (&mut self.fetch_alarm, &mut self.fetches);
-        alarm.take_due(parked, |parked| parked.deadline_us, Timer::ParkedFetch, ctx)
+        alarm.take_due(parked, |parked| parked.deadline_us, BrokerTimer::ParkedFetch, ctx)
     }
 }

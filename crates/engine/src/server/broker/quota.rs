@@ -9,7 +9,7 @@ mod rate;
 
 use super::Broker;
 use crate::base::{Micros, NodeId, ShortMap};
-use crate::node::{Ctx, ReplyTo, Timer};
+use crate::node::{BrokerTimer, Ctx, ReplyTo};
 use crate::trace::Fact;
 use crate::wire::{FetchRequest, FetchResponse, ProduceResponse, QuotaType, ResponseBody};
 use rate::{Rate, Window};
@@ -114,7 +114,7 @@ impl Broker {
                 client: to.node,
                 throttle_ms: u32::try_from(throttle_ms).unwrap_or(u32::MAX),
             });
-            self.throttle_alarm.arm(until, Timer::Throttle, ctx);
+            self.throttle_alarm.arm(until, BrokerTimer::Throttle, ctx);
         }
         is_open
     }
@@ -126,7 +126,7 @@ impl Broker {
             return;
         }
         if let Some(next) = self.connections.end_throttles(now) {
-            self.throttle_alarm.arm(next, Timer::Throttle, ctx);
+            self.throttle_alarm.arm(next, BrokerTimer::Throttle, ctx);
         }
         self.drain_held(ctx);
     }

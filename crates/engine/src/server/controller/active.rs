@@ -5,7 +5,7 @@ use super::Controller;
 use super::partitions::Occasion;
 use super::sessions::Sessions;
 use crate::base::{BrokerEpoch, BrokerId, ErrorCode, Micros, PartitionId, ProducerId};
-use crate::node::{Alarm, Ctx, ReplyTo, Timer};
+use crate::node::{Alarm, ControllerTimer, Ctx, ReplyTo};
 use crate::trace::FenceWhy;
 use crate::wire::{
     AllocateProducerIdsRequest, AllocateProducerIdsResponse, MetadataRecord, PartitionState, ResponseBody,
@@ -136,19 +136,25 @@ impl Controller {
             let period = (timeout_us / 8).max(1);
             let since = self.duties.since_us;
             let check = since + (expiry - since).div_ceil(period) * period;
-            self.duties.session_alarm.arm(check, Timer::BrokerSession, ctx);
+            self.duties
+                .session_alarm
+                .arm(check, ControllerTimer::BrokerSession, ctx);
         }
     }
 
     fn await_rebalance(&mut self, ctx: &mut Ctx) {
         if self.config.auto_leader_rebalance {
             let next = ctx.now() + self.config.leader_imbalance_check_interval_us;
-            self.duties.rebalance_alarm.arm(next, Timer::LeaderRebalance, ctx);
+            self.duties
+                .rebalance_alarm
+                .arm(next, ControllerTimer::LeaderRebalance, ctx);
         }
     }
 
     fn await_unclean_election(&mut self, ctx: &mut Ctx) {
         let next = ctx.now() + self.config.unclean_election_interval_us;
-        self.duties.unclean_alarm.arm(next, Timer::UncleanElection, ctx);
+        self.duties
+            .unclean_alarm
+            .arm(next, ControllerTimer::UncleanElection, ctx);
     }
 }

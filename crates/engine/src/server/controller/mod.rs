@@ -24,7 +24,7 @@ pub use config::ControllerConfig;
 pub(crate) use config::controller_settings;
 
 use crate::base::{NodeId, Offset, QuorumEpoch, Random};
-use crate::node::{Ctx, Input, NewTopic, NodeCommand, ReplyTo, Timer};
+use crate::node::{ControllerTimer, Ctx, Input, NewTopic, NodeCommand, ReplyTo, Timer};
 use crate::server::quorum::{Quorum, QuorumConfig};
 use crate::wire::{Message, MetadataEntry, MetadataImage, QuorumRole, Request, RequestBody, ResponseBody};
 use active::Duties;
@@ -78,8 +78,7 @@ impl Controller {
         match input {
             Input::Start => self.quorum.start(ctx),
             Input::Message { from, message } => self.on_message(from, message, ctx),
-            Input::Timer(timer @ (Timer::Quorum | Timer::ParkedMetadataFetch)) => self.quorum.on_timer(timer, ctx),
-            Input::Timer(timer) if self.is_active() => self.on_active_timer(timer, ctx),
+            Input::Timer(Timer::Controller(timer)) => self.on_timer(timer, ctx),
             Input::Command(command) => self.on_command(command, ctx),
             Input::Timer(_) | Input::Handover(_) => {}
         }
@@ -103,13 +102,14 @@ impl Controller {
         }
     }
 
-    fn on_active_timer(&mut self, timer: Timer, ctx: &mut Ctx) {
+    fn on_timer(&mut self, timer: ControllerTimer, ctx: &mut Ctx) {
         match timer {
-            Timer::BrokerSession => self.on_broker_session(ctx),
-            Timer::LeaderRebalance => self.on_leader_rebalance(ctx),
-            Timer::UncleanElection => self.on_unclean_election(ctx),
-            Timer::AdminRetry => self.on_administrator(ctx),
-            _ => {}
+            ControllerTimer::Quorum | ControllerTimer::ParkedMetadataFetch => self.quorum.on_timer(timer, ctx),
+            _ if !self.is_active() => {}
+            ControllerTimer::BrokerSession => self.on_broker_session(ctx),
+            ControllerTimer::LeaderRebalance => self.on_leader_rebalance(ctx),
+            ControllerTimer::UncleanElection => self.on_unclean_election(ctx),
+            ControllerTimer::AdminRetry => self.on_administrator(ctx),
         }
     }
 

@@ -4,7 +4,7 @@ use super::Controller;
 use super::striped_replica_placer::{PlacementError, UsableBroker, place};
 use crate::base::{BrokerId, ErrorCode, Micros, TopicId};
 use crate::log::LogConfig;
-use crate::node::{Ctx, NewTopic, Timer};
+use crate::node::{ControllerTimer, Ctx, NewTopic};
 use crate::trace::{Election, Fact};
 use crate::wire::{MetadataRecord, PartitionState};
 
@@ -16,7 +16,7 @@ impl Controller {
     /// reaction time; by then all brokers know each other.
     pub(super) fn create_wanted(&mut self, ctx: &mut Ctx) {
         if !self.ready_topics().is_empty() {
-            ctx.timer_in(ADMINISTRATOR_US, Timer::AdminRetry);
+            ctx.timer_in(ADMINISTRATOR_US, ControllerTimer::AdminRetry);
         }
     }
 

@@ -8,7 +8,7 @@ use super::responses::{error_response, join_error, offsets_answer};
 use super::runtime::{OFFSETS_TOPIC, Shard, Turn, Write};
 use crate::base::{ErrorCode, GroupId, Offset, PartitionId};
 use crate::log::{CoordinatorRecord, LogEntry, Marker};
-use crate::node::{ReplyTo, Timer};
+use crate::node::{CoordinatorTimer, ReplyTo};
 use crate::trace::{Fact, GroupStateName};
 use crate::wire::{JOIN_EPOCH, MetadataImage, RequestBody, ResponseBody};
 
@@ -79,21 +79,23 @@ impl Shard for GroupShard {
         }
     }
 
-    fn on_timer(&mut self, timer: Timer, turn: &mut Turn) {
+    fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut Turn) {
         let group = match timer {
-            Timer::JoinPhase { group, .. } | Timer::SyncPhase { group, .. } => group,
-            Timer::Session { group, .. } | Timer::Revocation { group, .. } => {
+            CoordinatorTimer::JoinPhase { group, .. } | CoordinatorTimer::SyncPhase { group, .. } => group,
+            CoordinatorTimer::Session { group, .. } | CoordinatorTimer::Revocation { group, .. } => {
                 self.learn_topics(turn.image);
                 group
             }
-            Timer::OffsetsRetention => return self.all.iter_mut().for_each(|group| group.expire_offsets(turn)),
+            CoordinatorTimer::OffsetsRetention => {
+                return self.all.iter_mut().for_each(|group| group.expire_offsets(turn));
+            }
             _ => return,
         };
         match (timer, numbered(&mut self.all, group)) {
-            (Timer::JoinPhase { round, .. }, Some(group)) => group.join_phase_over(round, turn),
-            (Timer::SyncPhase { generation, .. }, Some(group)) => group.sync_phase_over(generation, turn),
-            (Timer::Session { member, .. }, Some(group)) => group.session_alarm(member, turn),
-            (Timer::Revocation { member, .. }, Some(group)) => group.revocation_alarm(member, turn),
+            (CoordinatorTimer::JoinPhase { round, .. }, Some(group)) => group.join_phase_over(round, turn),
+            (CoordinatorTimer::SyncPhase { generation, .. }, Some(group)) => group.sync_phase_over(generation, turn),
+            (CoordinatorTimer::Session { member, .. }, Some(group)) => group.session_alarm(member, turn),
+            (CoordinatorTimer::Revocation { member, .. }, Some(group)) => group.revocation_alarm(member, turn),
             _ => {}
         }
     }

@@ -5,7 +5,7 @@ use super::records::Stored;
 use super::responses::sync_error;
 use super::runtime::Turn;
 use crate::base::{ErrorCode, Micros};
-use crate::node::{Bug, Timer};
+use crate::node::{Bug, CoordinatorTimer};
 use crate::trace::{Fact, GroupStateName};
 
 /// The current join phase.
@@ -63,7 +63,7 @@ impl Group {
         });
         turn.ctx.timer_in(
             wait_us,
-            Timer::JoinPhase {
+            CoordinatorTimer::JoinPhase {
                 group: self.number,
                 round: self.rounds,
             },
@@ -136,7 +136,7 @@ impl Group {
                 turn.ctx.record(Fact::StaticMemberAwaited { consumer: member.node });
             }
         }
-        let sync = Timer::SyncPhase {
+        let sync = CoordinatorTimer::SyncPhase {
             group: self.number,
             generation: self.generation,
         };

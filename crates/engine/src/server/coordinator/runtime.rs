@@ -10,7 +10,7 @@ use super::transactions::TransactionShard;
 use super::{Group, GroupCoordinatorConfig};
 use crate::base::{ErrorCode, EventId, Offset, PartitionId, ProducerId, ShortMap};
 use crate::log::{Batch, LogEntry, TransactionMetadata};
-use crate::node::{Ctx, ReplyTo, Timer};
+use crate::node::{CoordinatorTimer, Ctx, ReplyTo};
 use crate::server::share::ShareGroup;
 use crate::wire::{MetadataImage, RequestBody, ResponseBody, ShareConfig, TransactionalId};
 use std::rc::Rc;
@@ -37,7 +37,7 @@ pub(super) trait Shard {
     /// Handles a request for a loaded partition.
     fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn);
     /// Handles a timer, or ignores it if it belongs to another shard.
-    fn on_timer(&mut self, timer: Timer, turn: &mut Turn);
+    fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut Turn);
     /// Restores the state of a partition from its records.
     fn load(&mut self, _partition: PartitionId, _log: &[&LogEntry], _turn: &mut Turn) {}
     /// Drops the state of a partition. A shard that writes must call [`Turn::fail_writes`].
@@ -51,7 +51,7 @@ pub enum CoordinatorEvent<'a, 'log> {
     /// A request for one of the shards.
     Request(ReplyTo, RequestBody),
     /// A timer that a shard has set.
-    Timer(Timer),
+    Timer(CoordinatorTimer),
     /// The broker now leads a partition. Loading takes no time here, so clients never get
     /// `COORDINATOR_LOAD_IN_PROGRESS`.
     Elected {

@@ -4,7 +4,7 @@ use super::group::{Group, Member};
 use super::responses::join_error;
 use super::runtime::Turn;
 use crate::base::{ErrorCode, Micros};
-use crate::node::{Alarm, Ctx, ReplyTo, Timer};
+use crate::node::{Alarm, CoordinatorTimer, Ctx, ReplyTo};
 use crate::trace::{Fact, GroupStateName};
 use crate::wire::{Api, HeartbeatRequest, LeaveGroupRequest, ResponseBody};
 
@@ -23,7 +23,8 @@ impl Session {
     /// Extends the session by the full timeout.
     pub(super) fn extend(&mut self, timeout_us: Micros, group: u32, member: u32, ctx: &mut Ctx) {
         self.deadline = ctx.now() + timeout_us;
-        self.alarm.arm(self.deadline, Timer::Session { group, member }, ctx);
+        self.alarm
+            .arm(self.deadline, CoordinatorTimer::Session { group, member }, ctx);
     }
 
     /// Handles the alarm. Returns whether the session has expired; if it was extended, sets the alarm again.
@@ -32,7 +33,8 @@ impl Session {
             return false;
         }
         if self.deadline > ctx.now() {
-            self.alarm.arm(self.deadline, Timer::Session { group, member }, ctx);
+            self.alarm
+                .arm(self.deadline, CoordinatorTimer::Session { group, member }, ctx);
             return false;
         }
         true

@@ -3,7 +3,7 @@
 
 use super::runtime::{OFFSETS_TOPIC, Shard, Turn};
 use crate::base::{ErrorCode, PartitionId};
-use crate::node::{Alarm, ReplyTo, Timer};
+use crate::node::{Alarm, CoordinatorTimer, ReplyTo};
 use crate::server::share::ShareGroup;
 use crate::trace::Fact;
 use crate::wire::{RequestBody, ResponseBody, ShareConfig, ShareGroupHeartbeatResponse};
@@ -93,7 +93,7 @@ impl Shard for ShareShard {
             Ok(false) => {}
             Err(error) => return turn.reply(reply_to, self.refusal(&body, error)),
         }
-        self.sessions.arm(until, Timer::ShareSession, turn.ctx);
+        self.sessions.arm(until, CoordinatorTimer::ShareSession, turn.ctx);
         let response = ShareGroupHeartbeatResponse {
             error: ErrorCode::None,
             epoch: group.assignment_epoch(),
@@ -104,8 +104,8 @@ impl Shard for ShareShard {
     }
 
     /// Removes members whose session has expired.
-    fn on_timer(&mut self, timer: Timer, turn: &mut Turn) {
-        if timer != Timer::ShareSession || !self.sessions.rang(turn.ctx.now()) {
+    fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut Turn) {
+        if timer != CoordinatorTimer::ShareSession || !self.sessions.rang(turn.ctx.now()) {
             return;
         }
         for (_, group) in &mut self.groups {
@@ -119,7 +119,7 @@ impl Shard for ShareShard {
         }
         let members = self.all().flat_map(ShareGroup::members);
         if let Some(next) = members.map(|member| member.session_until_us).min() {
-            self.sessions.arm(next, Timer::ShareSession, turn.ctx);
+            self.sessions.arm(next, CoordinatorTimer::ShareSession, turn.ctx);
         }
     }
 

@@ -3,7 +3,7 @@
 use super::state::{Leading, Progress, State};
 use super::{Quorum, SHUT_DOWN_US};
 use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset};
-use crate::node::{Alarm, Ctx, ReplyTo, Timer};
+use crate::node::{Alarm, ControllerTimer, Ctx, ReplyTo};
 use crate::wire::{
     FetchMetadataRequest, FetchMetadataResponse, MetadataRecord, QuorumEpochRequest, QuorumEpochResponse, RequestBody,
     ResponseBody,
@@ -271,7 +271,7 @@ impl Parked {
             deadline_us,
             cause: ctx.cause(),
         });
-        self.alarm.arm(deadline_us, Timer::ParkedMetadataFetch, ctx);
+        self.alarm.arm(deadline_us, ControllerTimer::ParkedMetadataFetch, ctx);
     }
 
     /// Drops the node's fetch, after a new one or a closed connection.
@@ -283,6 +283,6 @@ impl Parked {
     pub(super) fn expired(&mut self, ctx: &mut Ctx) -> Vec<ParkedFetch> {
         let deadline = |parked: &ParkedFetch| parked.deadline_us;
         self.alarm
-            .take_due(&mut self.fetches, deadline, Timer::ParkedMetadataFetch, ctx)
+            .take_due(&mut self.fetches, deadline, ControllerTimer::ParkedMetadataFetch, ctx)
     }
 }

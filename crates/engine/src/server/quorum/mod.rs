@@ -23,7 +23,7 @@ mod tests;
 pub use config::QuorumConfig;
 
 use crate::base::{EventId, Micros, NodeId, Offset, QuorumEpoch};
-use crate::node::{Alarm, Ctx, ReplyTo, Timer};
+use crate::node::{Alarm, ControllerTimer, Ctx, ReplyTo};
 use crate::trace::Fact;
 use crate::wire::{Channel, MetadataEntry, MetadataRecord, QuorumRole, RequestBody, Response, ResponseBody};
 use leader::Parked;
@@ -233,12 +233,12 @@ impl Quorum {
     }
 
     /// Handles the quorum's timers.
-    pub fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx) {
+    pub fn on_timer(&mut self, timer: ControllerTimer, ctx: &mut Ctx) {
         match timer {
-            Timer::Quorum => {
+            ControllerTimer::Quorum => {
                 self.alarm.rang(ctx.now());
             }
-            Timer::ParkedMetadataFetch => self.answer_expired(ctx),
+            ControllerTimer::ParkedMetadataFetch => self.answer_expired(ctx),
             _ => {}
         }
     }

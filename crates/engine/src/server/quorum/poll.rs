@@ -3,7 +3,7 @@
 use super::Quorum;
 use super::state::State;
 use crate::base::Micros;
-use crate::node::{Ctx, Timer};
+use crate::node::{ControllerTimer, Ctx};
 
 impl Quorum {
     /// Answers parked fetches and sets the next timer. Must be called once after each input, when the node's
@@ -11,7 +11,7 @@ impl Quorum {
     pub fn settle(&mut self, ctx: &mut Ctx) {
         self.answer_parked(ctx);
         if let Some(next) = self.next_deadline(ctx.now()) {
-            self.alarm.arm(next, Timer::Quorum, ctx);
+            self.alarm.arm(next, ControllerTimer::Quorum, ctx);
         }
     }
 

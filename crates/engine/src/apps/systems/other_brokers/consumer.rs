@@ -4,7 +4,7 @@ use super::{Delivery, OtherBroker};
 use crate::apps::application::{Outcome, Side};
 use crate::apps::work_queue::attempt;
 use crate::base::Micros;
-use crate::node::{AppCtx, Ctx, Timer};
+use crate::node::{AppCtx, AppTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::WorkItem;
 use std::collections::VecDeque;
@@ -37,7 +37,7 @@ impl OtherBroker {
             if consumer.busy_until_us.is_none() && !consumer.held.is_empty() {
                 let until = ctx.now() + consumer.processing_us.max(LEAST_WORK_US);
                 consumer.busy_until_us = Some(until);
-                ctx.timer(until, Timer::Processed(place));
+                ctx.timer(until, AppTimer::Processed(place));
             }
         }
     }

@@ -15,7 +15,7 @@ pub use consumer::OtherConsumer;
 pub use figures::OtherBrokerFigures;
 
 use crate::base::{EventId, KeyId, Micros, System};
-use crate::node::{Alarm, AppCtx, ConsumerFault, Ctx, Input, NodeCommand, Timer};
+use crate::node::{Alarm, AppCtx, AppTimer, ConsumerFault, Ctx, Input, NodeCommand, Timer};
 use crate::trace::Fact;
 use crate::wire::{self, WorkItem, WorkMessage};
 use rules::{Dispatch, Rules};
@@ -100,7 +100,7 @@ impl OtherBroker {
                 message: wire::Message::Work(WorkMessage::Put(item)),
                 ..
             } => self.publish(item, ctx),
-            Input::Timer(Timer::Processed(place)) => self.finish(place as usize, ctx),
+            Input::Timer(Timer::App(AppTimer::Processed(place))) => self.finish(place as usize, ctx),
             Input::Command(NodeCommand::Alike(place, fault)) => self.befall(place.into(), fault, ctx),
             Input::Command(NodeCommand::Crash) => self.lose_broker(ctx),
             _ => {}
@@ -136,7 +136,7 @@ impl OtherBroker {
             Some(self.down_until_us).filter(|until| *until > 0),
         ];
         if let Some(at) = due.into_iter().flatten().min() {
-            self.alarm.arm(at, Timer::Visibility, ctx);
+            self.alarm.arm(at, AppTimer::Visibility, ctx);
         }
     }
 

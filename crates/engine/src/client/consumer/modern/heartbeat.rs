@@ -6,7 +6,7 @@ use crate::base::{ErrorCode, PartitionId};
 use crate::client::consumer::Consumer;
 use crate::client::consumer::membership::MemberState;
 use crate::client::consumer::state::Life;
-use crate::node::{Ctx, Timer};
+use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{
     Api, ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, RequestBody,
@@ -72,7 +72,7 @@ impl Consumer {
         self.membership.heartbeats += 1;
         let interval_us = self.modern.as_ref().map_or(0, |modern| modern.interval_us);
         if interval_us > 0 {
-            ctx.timer_in(interval_us, Timer::GroupHeartbeat(self.membership.heartbeats));
+            ctx.timer_in(interval_us, ClientTimer::GroupHeartbeat(self.membership.heartbeats));
         }
     }
 

@@ -3,7 +3,7 @@
 use super::little_world::{Due, LATENCY, LittleWorld};
 use crate::base::{BrokerId, ErrorCode, LeaderEpoch, NodeId, PartitionId};
 use crate::log::{EpochEnd, Log};
-use crate::node::{Ctx, Outbox, ReplyTo};
+use crate::node::{Ctx, Outbox, ReplyTo, Timer};
 use crate::server::coordinator::tests::desk::{coordinator, image_with};
 use crate::server::coordinator::{CoordinatorEvent, Effect, GroupCoordinatorConfig};
 use crate::wire::{
@@ -168,6 +168,9 @@ impl LittleWorld {
         };
         let effects = self.coordinator.on(event, &image_with([]), &mut ctx);
         for (at, timer, _) in outbox.timers {
+            let Timer::Coordinator(timer) = timer else {
+                panic!("a coordinator has set {timer:?}")
+            };
             self.later(at - self.now, Due::CoordinatorTimer(timer));
         }
         for effect in effects {

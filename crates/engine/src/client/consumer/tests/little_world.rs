@@ -8,7 +8,7 @@ use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig};
 use crate::base::{BrokerId, Dictionary, Micros, NodeId, Offset, PartitionId, Random, TopicId};
 use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::log::{BatchBuilder, CoordinatorRecord, Log, Record};
-use crate::node::{AppCtx, Ctx, Input, NodeCommand, Outbox, Timer};
+use crate::node::{AppCtx, CoordinatorTimer, Ctx, Input, NodeCommand, Outbox, Timer};
 use crate::server::coordinator::partition_for::partition_for;
 use crate::server::coordinator::tests::desk::coordinator;
 use crate::server::coordinator::{Coordinator, CoordinatorEvent, GroupCoordinatorConfig};
@@ -33,7 +33,7 @@ pub(super) enum Due {
     ToConsumer(u8, NodeId, Message),
     ToBroker(BrokerId, NodeId, Request),
     ConsumerTimer(u8, Timer),
-    CoordinatorTimer(Timer),
+    CoordinatorTimer(CoordinatorTimer),
     /// The wait of a parked fetch ends.
     FetchOver(NodeId, u32),
 }

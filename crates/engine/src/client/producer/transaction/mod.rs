@@ -11,7 +11,7 @@ use super::idempotence::Idempotence;
 use crate::apps::application::{Exception, Handover, ProducerCall, Thrown};
 use crate::base::{ErrorCode, Micros, NodeId, named};
 use crate::client::common::Coordinator;
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{OffsetCommitRequest, TransactionalId};
 use std::mem::discriminant;
@@ -180,7 +180,7 @@ impl Producer {
             Micros::MAX
         };
         if has_timeout {
-            self.call_alarm.arm(until_us, Timer::CallTimeout, ctx);
+            self.call_alarm.arm(until_us, ClientTimer::CallTimeout, ctx);
         }
         self.calling = Some(Calling {
             call,
@@ -202,7 +202,7 @@ impl Producer {
                 self.tell_application(call, Err(Exception::Of(ErrorCode::RequestTimedOut).into()), ctx);
             }
             Some(Micros::MAX) | None => {}
-            Some(until_us) => self.call_alarm.arm(until_us, Timer::CallTimeout, ctx),
+            Some(until_us) => self.call_alarm.arm(until_us, ClientTimer::CallTimeout, ctx),
         }
     }
 

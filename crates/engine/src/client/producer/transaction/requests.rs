@@ -5,7 +5,7 @@ use crate::apps::application::Exception;
 use crate::base::ErrorCode;
 use crate::client::producer::Producer;
 use crate::client::producer::idempotence::Identity;
-use crate::node::{Ctx, Timer};
+use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{
     AddOffsetsRequest, AddPartitionsRequest, Api, EndTransactionRequest, InitTransactionsRequest, RequestBody,
@@ -127,7 +127,7 @@ impl Producer {
         if coordinator.not_before() > ctx.now() {
             return transactions
                 .retry_alarm
-                .arm(coordinator.not_before(), Timer::GroupRetry, ctx);
+                .arm(coordinator.not_before(), ClientTimer::GroupRetry, ctx);
         }
         let correlation = match (coordinator.broker(), group) {
             (Some(_), _) => coordinator

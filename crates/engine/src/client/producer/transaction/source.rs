@@ -4,7 +4,7 @@
 use super::State;
 use crate::apps::application::{ProducerCall, Thrown};
 use crate::client::producer::Producer;
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, AppTimer, ClientTimer, Ctx};
 
 /// The application's part of its transactions.
 #[derive(Debug, Clone, Default)]
@@ -34,7 +34,7 @@ impl Producer {
         if interval_us > 0 {
             self.source
                 .commit_alarm
-                .arm(ctx.now() + interval_us, Timer::AutoCommit, ctx);
+                .arm(ctx.now() + interval_us, ClientTimer::AutoCommit, ctx);
         }
     }
 
@@ -72,7 +72,7 @@ impl Producer {
             // A producer that Kafka never accepts would otherwise be opened again without a pause.
             Some(ProducerCall::Reopen) => {
                 self.source.is_calling = true;
-                ctx.timer_in(self.config.retry_backoff_max_us, Timer::Reopen);
+                ctx.timer_in(self.config.retry_backoff_max_us, AppTimer::Reopen);
             }
             Some(next) => self.call_for_source(next, ctx),
             None => self.send_blocked(ctx),

@@ -3,7 +3,7 @@
 
 use super::{InFlight, PAUSE_US};
 use crate::base::{BrokerEpoch, ErrorCode, EventId, Micros, NodeId};
-use crate::node::{Alarm, Ctx, Timer};
+use crate::node::{Alarm, BrokerTimer, Ctx};
 use crate::server::broker::Broker;
 use crate::trace::Fact;
 use crate::wire::{
@@ -158,7 +158,7 @@ impl Broker {
         lifecycle.next_us = Some(at);
         let cause = ctx.cause();
         ctx.set_cause(self.controller.since);
-        lifecycle.alarm.arm(at, Timer::BrokerHeartbeat, ctx);
+        lifecycle.alarm.arm(at, BrokerTimer::BrokerHeartbeat, ctx);
         ctx.set_cause(cause);
     }
 
@@ -195,7 +195,7 @@ impl Broker {
         let by_us = lifecycle.shut_down.filter(|it| !it.over).map(|it| it.by_us);
         let moments = [lifecycle.next_us.filter(|at| *at > now), by_us];
         if let Some(next) = moments.into_iter().flatten().min() {
-            lifecycle.alarm.arm(next, Timer::BrokerHeartbeat, ctx);
+            lifecycle.alarm.arm(next, BrokerTimer::BrokerHeartbeat, ctx);
         }
     }
 
@@ -283,7 +283,7 @@ impl Broker {
             over: false,
         });
         if controlled {
-            lifecycle.alarm.arm(by_us, Timer::BrokerHeartbeat, ctx);
+            lifecycle.alarm.arm(by_us, BrokerTimer::BrokerHeartbeat, ctx);
             self.communicate_now(ctx);
         } else {
             self.stop_waiting(ctx);

@@ -3,7 +3,7 @@
 use super::ParkedShareFetch;
 use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId};
 use crate::log::Record;
-use crate::node::{Bug, Ctx, ReplyTo, Timer};
+use crate::node::{BrokerTimer, Bug, Ctx, ReplyTo};
 use crate::server::broker::Broker;
 use crate::server::share::{AcquireLimits, DeadLetter, GivenUp, SharePartition, Transition};
 use crate::trace::{Fact, ShareFact, ShareStep};
@@ -32,7 +32,9 @@ impl Broker {
         }
         let deadline_us = ctx.now() + request.max_wait_us;
         let cause = ctx.cause();
-        self.sharing.parked_alarm.arm(deadline_us, Timer::ParkedShareFetch, ctx);
+        self.sharing
+            .parked_alarm
+            .arm(deadline_us, BrokerTimer::ParkedShareFetch, ctx);
         self.sharing.parked.push(ParkedShareFetch {
             to,
             request,
@@ -243,7 +245,7 @@ impl Broker {
             note(partition, &[transition], ctx);
         }
         let until = ctx.now() + self.share_config(group).record_lock_duration_us;
-        self.sharing.lock_alarm.arm(until, Timer::ShareLocks, ctx);
+        self.sharing.lock_alarm.arm(until, BrokerTimer::ShareLocks, ctx);
         Ok(Some(SharePartitionResponse {
             entries,
             acquired,
@@ -276,7 +278,7 @@ impl Broker {
         let deadline = |parked: &ParkedShareFetch| parked.deadline_us;
         let due = sharing
             .parked_alarm
-            .take_due(&mut sharing.parked, deadline, Timer::ParkedShareFetch, ctx);
+            .take_due(&mut sharing.parked, deadline, BrokerTimer::ParkedShareFetch, ctx);
         for parked in due {
             ctx.set_cause(parked.cause);
             self.answer_share_fetch(parked.to, Vec::new(), parked.acknowledged, ctx);
@@ -298,7 +300,7 @@ impl Broker {
             .filter_map(SharePartition::next_expiry)
             .min();
         if let Some(next) = next {
-            self.sharing.lock_alarm.arm(next, Timer::ShareLocks, ctx);
+            self.sharing.lock_alarm.arm(next, BrokerTimer::ShareLocks, ctx);
         }
         self.drain_held(ctx);
     }

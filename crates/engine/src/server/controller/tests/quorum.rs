@@ -1,7 +1,7 @@
 //! Tests of one of three controllers. The other two are scripted.
 
 use crate::base::{BrokerId, ErrorCode, Micros, NodeId, Offset, QuorumEpoch, Random};
-use crate::node::{Bench, Input, NodeCommand, Timer};
+use crate::node::{Bench, ControllerTimer, Input, NodeCommand, Timer};
 use crate::server::controller::{Controller, ControllerConfig};
 use crate::wire::{
     BrokerRegistrationRequest, BrokerRegistrationResponse, Channel, FetchMetadataRequest, Message, QuorumRole, Request,
@@ -55,7 +55,7 @@ impl Desk {
     fn elect(&mut self) {
         self.tell(Input::Start);
         self.now = 2_000_000;
-        let mut sent = self.tell(Input::Timer(Timer::Quorum));
+        let mut sent = self.tell(Input::Timer(Timer::Controller(ControllerTimer::Quorum)));
         for _ in 0..2 {
             let asked = sent.iter().find_map(|(to, message)| match message {
                 Message::Request(request) if *to == CTRL2 => Some(request.clone()),
@@ -200,6 +200,6 @@ fn a_stopping_leader_resigns_and_waits_for_another_leader() {
     assert_eq!(sent.iter().filter(|(_, message)| ends(message)).count(), 2);
     assert!(!desk.bench.outbox.exited);
     desk.now += 5_000_000;
-    desk.tell(Input::Timer(Timer::Quorum));
+    desk.tell(Input::Timer(Timer::Controller(ControllerTimer::Quorum)));
     assert!(desk.bench.outbox.exited, "it does not wait for ever");
 }

@@ -4,7 +4,7 @@ use super::group::ConsumerGroup;
 use super::member::{ConsumerGroupMember, Revocation};
 use super::records::Changes;
 use crate::base::{MemberId, MemberState};
-use crate::node::Timer;
+use crate::node::CoordinatorTimer;
 use crate::server::coordinator::runtime::Turn;
 use crate::trace::{EpochWhy, Fact};
 
@@ -33,7 +33,7 @@ impl ConsumerGroup {
             return false;
         };
         if revocation.deadline > turn.ctx.now() {
-            let timer = Timer::Revocation { group, member: number };
+            let timer = CoordinatorTimer::Revocation { group, member: number };
             member.revocation_alarm.arm(revocation.deadline, timer, turn.ctx);
             return false;
         }
@@ -77,6 +77,6 @@ impl ConsumerGroupMember {
         self.revocation = Some(Revocation { deadline, epoch });
         let member = self.number;
         self.revocation_alarm
-            .arm(deadline, Timer::Revocation { group, member }, turn.ctx);
+            .arm(deadline, CoordinatorTimer::Revocation { group, member }, turn.ctx);
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::base::{ErrorCode, MemberId, Micros, NodeId, Offset, PartitionId, Random, Subscription, TopicId};
 use crate::log::CoordinatorRecord;
-use crate::node::{Bench, ReplyTo, Timer};
+use crate::node::{Bench, CoordinatorTimer, ReplyTo, Timer};
 use crate::server::coordinator::partition_for::partition_for;
 use crate::server::coordinator::{Coordinator, CoordinatorEvent, Effect, GroupCoordinatorConfig, OFFSETS_TOPIC};
 use crate::trace::Fact;
@@ -33,7 +33,7 @@ pub(super) struct Desk {
     pub(super) answers: BTreeMap<u32, ResponseBody>,
     pub(super) bench: Bench,
     last: u32,
-    timers: BTreeMap<(Micros, usize), Timer>,
+    timers: BTreeMap<(Micros, usize), CoordinatorTimer>,
     armed: usize,
 }
 
@@ -96,6 +96,9 @@ impl Desk {
         let mut ctx = self.bench.ctx(NodeId::Broker(1), self.now);
         let effects = self.coordinator.on(event, &self.image, &mut ctx);
         for (at, timer, _) in std::mem::take(&mut self.bench.outbox.timers) {
+            let Timer::Coordinator(timer) = timer else {
+                panic!("a coordinator has set {timer:?}")
+            };
             self.armed += 1;
             self.timers.insert((at, self.armed), timer);
         }
@@ -149,7 +152,7 @@ impl Desk {
     }
 
     /// Fires the first due timer that matches. Returns whether there was one.
-    pub(super) fn fire(&mut self, wanted: impl Fn(&Timer) -> bool) -> bool {
+    pub(super) fn fire(&mut self, wanted: impl Fn(&CoordinatorTimer) -> bool) -> bool {
         let due = self.timers.iter().take_while(|(key, _)| key.0 <= self.now);
         let Some(key) = due.into_iter().find(|(_, timer)| wanted(timer)).map(|(key, _)| *key) else {
             return false;

@@ -3,7 +3,7 @@
 
 use super::desk::{Desk, GROUP, SECOND, TOPIC, protocol, replay};
 use crate::base::{ErrorCode, InstanceId, MemberId, Micros, Subscription, TopicId};
-use crate::node::Timer;
+use crate::node::CoordinatorTimer;
 use crate::server::coordinator::GroupCoordinatorConfig;
 use crate::wire::{
     Assignment, HeartbeatRequest, JoinGroupRequest, LeaveGroupRequest, RequestBody, ResponseBody, SyncGroupRequest,
@@ -101,13 +101,14 @@ impl Replay {
             None if name == "join-grp" => {
                 let wanted = group.rounds;
                 let goes_on = group.join_phase.is_some();
-                self.desk
-                    .fire(move |timer| goes_on && matches!(timer, Timer::JoinPhase { round, .. } if *round == wanted))
+                self.desk.fire(move |timer| {
+                    goes_on && matches!(timer, CoordinatorTimer::JoinPhase { round, .. } if *round == wanted)
+                })
             }
             None => {
                 let wanted = group.generation;
                 self.desk
-                    .fire(move |timer| matches!(timer, Timer::SyncPhase { generation, .. } if *generation == wanted))
+                    .fire(move |timer| matches!(timer, CoordinatorTimer::SyncPhase { generation, .. } if *generation == wanted))
             }
             Some(who) => {
                 let id = self.id(&Value::from(who));
@@ -119,7 +120,7 @@ impl Replay {
                     return (name.to_owned(), if is_known { name } else { "no such id" }.to_owned());
                 };
                 self.desk
-                    .fire(move |timer| matches!(timer, Timer::Session { member, .. } if *member == wanted))
+                    .fire(move |timer| matches!(timer, CoordinatorTimer::Session { member, .. } if *member == wanted))
             }
         };
         (name.to_owned(), if fires { name } else { "no such timer" }.to_owned())

@@ -15,7 +15,7 @@ use super::responses::error_response;
 use super::runtime::{OFFSETS_TOPIC, Shard, TRANSACTIONS_TOPIC, Turn, Write, partition_of};
 use crate::base::{ErrorCode, EventId, PartitionId, ProducerId};
 use crate::log::{CoordinatorRecord, LogEntry, TransactionMetadata, TransactionState};
-use crate::node::{Alarm, ReplyTo, Timer};
+use crate::node::{Alarm, CoordinatorTimer, ReplyTo};
 use crate::trace::{Fact, FenceProducerWhy};
 use crate::wire::{AddPartitionsRequest, Api, RequestBody, ResponseBody, TransactionResponse, TransactionalId};
 use std::collections::BTreeMap;
@@ -98,12 +98,12 @@ impl Shard for TransactionShard {
         }
     }
 
-    fn on_timer(&mut self, timer: Timer, turn: &mut Turn) {
+    fn on_timer(&mut self, timer: CoordinatorTimer, turn: &mut Turn) {
         let now = turn.ctx.now();
         let alarm = match timer {
-            Timer::TransactionTimeouts => &mut self.timeouts,
-            Timer::TransactionalIdExpiration => &mut self.expirations,
-            Timer::TransactionRetry => &mut self.retries,
+            CoordinatorTimer::TransactionTimeouts => &mut self.timeouts,
+            CoordinatorTimer::TransactionalIdExpiration => &mut self.expirations,
+            CoordinatorTimer::TransactionRetry => &mut self.retries,
             _ => return,
         };
         if !alarm.rang(now) {
@@ -118,11 +118,11 @@ impl Shard for TransactionShard {
             let is_open = known.state == TransactionState::Ongoing;
             let is_idle = !is_open && known.decision().is_none();
             match timer {
-                Timer::TransactionTimeouts if is_open && known.started_us + known.timeout_us < now => {
+                CoordinatorTimer::TransactionTimeouts if is_open && known.started_us + known.timeout_us < now => {
                     let next = self.fence(&known, FenceProducerWhy::Timeout, turn);
                     self.write(&id, entry.partition, Some(next), None, turn);
                 }
-                Timer::TransactionalIdExpiration
+                CoordinatorTimer::TransactionalIdExpiration
                     if is_idle && known.updated_us + self.config.id_expiration_us <= now =>
                 {
                     self.write(&id, entry.partition, None, None, turn);
@@ -149,7 +149,8 @@ impl Shard for TransactionShard {
             }
         }
         if self.ids.values().any(|entry| entry.partition == partition) {
-            self.retries.arm(turn.ctx.now(), Timer::TransactionRetry, turn.ctx);
+            self.retries
+                .arm(turn.ctx.now(), CoordinatorTimer::TransactionRetry, turn.ctx);
         }
         self.schedule_checks(turn);
     }
@@ -188,7 +189,7 @@ impl Shard for TransactionShard {
             (Err(_), _) if entry.metadata.is_none() => _ = self.ids.remove(id),
             (Err(_), _) => self
                 .retries
-                .arm(turn.ctx.now() + RETRY_US, Timer::TransactionRetry, turn.ctx),
+                .arm(turn.ctx.now() + RETRY_US, CoordinatorTimer::TransactionRetry, turn.ctx),
         }
     }
 }
@@ -376,12 +377,12 @@ impl TransactionShard {
         let now = turn.ctx.now();
         self.timeouts.arm(
             now + self.config.abort_interval_us,
-            Timer::TransactionTimeouts,
+            CoordinatorTimer::TransactionTimeouts,
             turn.ctx,
         );
         self.expirations.arm(
             now + self.config.expiration_interval_us,
-            Timer::TransactionalIdExpiration,
+            CoordinatorTimer::TransactionalIdExpiration,
             turn.ctx,
         );
     }

@@ -1,7 +1,7 @@
 //! Voters with a network between them. Their invariants are checked after every step.
 
 use crate::base::{Micros, NodeId, Offset, QuorumEpoch, Random};
-use crate::node::{Bench, Ctx, ReplyTo, Timer};
+use crate::node::{Bench, ControllerTimer, Ctx, ReplyTo, Timer};
 use crate::server::quorum::{Quorum, QuorumConfig};
 use crate::wire::{Channel, Message, MetadataRecord, QuorumRole};
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,7 +25,7 @@ enum Due {
     Timer {
         voter: u8,
         life: u32,
-        timer: Timer,
+        timer: ControllerTimer,
     },
 }
 
@@ -154,6 +154,9 @@ impl Net {
         voter.quorum.settle(&mut ctx);
         let life = voter.life;
         for (at, timer, _) in std::mem::take(&mut self.bench.outbox.timers) {
+            let Timer::Controller(timer) = timer else {
+                panic!("a voter has set {timer:?}")
+            };
             self.push(
                 at,
                 Due::Timer {
