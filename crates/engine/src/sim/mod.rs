@@ -12,6 +12,7 @@ mod focus;
 mod inspect;
 mod keyframe;
 mod network;
+mod nodes;
 pub(crate) mod processes;
 pub(crate) mod queue;
 mod start;
@@ -30,17 +31,9 @@ pub use processes::ProcessState;
 pub use crate::trace::Command;
 
 use crate::apps::application::Downstream;
-use crate::apps::consumer_app::ConsumerApp;
-use crate::apps::systems::SystemNode;
-use crate::apps::work_queue::{WorkQueue, Worker};
 use crate::apps::workload::Subjects;
-use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, Random, System, TopicId, grown};
-use crate::client::admin::AdminClient;
-use crate::client::producer::Producer;
-use crate::client::share_consumer::ShareConsumer;
+use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, System, TopicId, grown};
 use crate::node::{AppCtx, AppTimer, ConsumerFault, Ctx, Input, NodeCommand, Outbox, Timer};
-use crate::server::broker::Broker;
-use crate::server::controller::Controller;
 use crate::server::share::ShareStates;
 use crate::setup::Setup;
 use crate::trace::{Fact, Names, ProcessFault, Trace};
@@ -49,10 +42,10 @@ use accounts::audit::Audit;
 use accounts::availability::Availability;
 use apps::regions::Crossing;
 use apps::source::Source;
-use apps::work_queue::WorkNodes;
 use control::not_done::NotDoneSoFar;
 use network::link::Parcel;
 use network::{Network, Way};
+use nodes::{Node, Nodes};
 use processes::{Processes, Reach};
 use queue::{Due, Queue};
 use std::sync::Arc;
@@ -105,25 +98,6 @@ pub struct World {
     rolling: Option<Box<Rolling>>,
     /// The rate of the mirrored topic before its region went down. A failover continues with it.
     interrupted_rate: u32,
-}
-
-/// The nodes, each with its random stream.
-#[derive(Debug, Clone)]
-pub(crate) struct Nodes {
-    admin: (AdminClient, Random),
-    controllers: Vec<(Controller, Random)>,
-    pub(crate) brokers: Vec<(Broker, Random)>,
-    pub(crate) producers: Vec<(Producer, Random)>,
-    /// Every consumer that ever started. A closed consumer keeps its number.
-    pub(crate) consumers: Vec<(ConsumerApp, Random)>,
-    /// By consumer: the producer in its process, if its application sends records to retry topics.
-    pub(crate) relays: Vec<Option<(Producer, Random)>>,
-    /// The members of share groups.
-    pub(crate) share_consumers: Vec<(ShareConsumer, Random)>,
-    /// Nodes of the work queue, with `queue.workers`.
-    work: Option<Box<WorkNodes>>,
-    /// The systems around Kafka, in the order of their kinds.
-    systems: Vec<(System, SystemNode, Random)>,
 }
 
 impl World {
@@ -483,54 +457,4 @@ fn post(network: &mut Network, queue: &mut Queue, parcel: Parcel, bytes: u32, ho
 struct Outside<'a> {
     subjects: &'a mut Subjects,
     downstream: &'a mut Downstream,
-}
-
-enum Node<'a> {
-    Admin(&'a mut AdminClient),
-    Controller(&'a mut Controller),
-    Broker(&'a mut Broker),
-    Producer(&'a mut Producer),
-    Consumer(&'a mut ConsumerApp),
-    ShareConsumer(&'a mut ShareConsumer),
-    Queue(&'a mut WorkQueue),
-    Worker(&'a mut Worker),
-    System(&'a mut SystemNode),
-}
-
-impl Nodes {
-    #[inline(always)]
-    fn get(&mut self, id: NodeId) -> Option<(Node<'_>, &mut Random)> {
-        fn nth<T>(nodes: &mut [(T, Random)], number: u8) -> Option<(&mut T, &mut Random)> {
-            nodes
-                .get_mut(usize::from(number).checked_sub(1)?)
-                .map(|(node, random)| (node, random))
-        }
-        match id {
-            NodeId::User => Some((Node::Admin(&mut self.admin.0), &mut self.admin.1)),
-            NodeId::Controller(n) => {
-                nth(&mut self.controllers, n).map(|(node, random)| (Node::Controller(node), random))
-            }
-            NodeId::Broker(n) => nth(&mut self.brokers, n).map(|(node, random)| (Node::Broker(node), random)),
-            NodeId::Producer(n) => nth(&mut self.producers, n).map(|(node, random)| (Node::Producer(node), random)),
-            NodeId::Consumer(n) => nth(&mut self.consumers, n).map(|(node, random)| (Node::Consumer(node), random)),
-            NodeId::Relay(n) => {
-                let relay = self.relays.get_mut(usize::from(n).checked_sub(1)?)?.as_mut()?;
-                Some((Node::Producer(&mut relay.0), &mut relay.1))
-            }
-            NodeId::ShareConsumer(n) => {
-                nth(&mut self.share_consumers, n).map(|(node, random)| (Node::ShareConsumer(node), random))
-            }
-            NodeId::System(system) => {
-                let (_, node, random) = self.systems.iter_mut().find(|(id, ..)| *id == system)?;
-                Some((Node::System(node), random))
-            }
-            NodeId::Queue => {
-                let (node, random) = &mut self.work.as_mut()?.queue;
-                Some((Node::Queue(node), random))
-            }
-            NodeId::Worker(n) => {
-                nth(&mut self.work.as_mut()?.workers, n).map(|(node, random)| (Node::Worker(node), random))
-            }
-        }
-    }
 }

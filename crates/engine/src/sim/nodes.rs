@@ -1,0 +1,82 @@
+//! The nodes of a world, by their ids.
+
+use super::apps::work_queue::WorkNodes;
+use crate::apps::consumer_app::ConsumerApp;
+use crate::apps::systems::SystemNode;
+use crate::apps::work_queue::{WorkQueue, Worker};
+use crate::base::{NodeId, Random, System};
+use crate::client::admin::AdminClient;
+use crate::client::producer::Producer;
+use crate::client::share_consumer::ShareConsumer;
+use crate::server::broker::Broker;
+use crate::server::controller::Controller;
+
+/// The nodes, each with its random stream.
+#[derive(Debug, Clone)]
+pub(crate) struct Nodes {
+    pub(super) admin: (AdminClient, Random),
+    pub(super) controllers: Vec<(Controller, Random)>,
+    pub(crate) brokers: Vec<(Broker, Random)>,
+    pub(crate) producers: Vec<(Producer, Random)>,
+    /// Every consumer that ever started. A closed consumer keeps its number.
+    pub(crate) consumers: Vec<(ConsumerApp, Random)>,
+    /// By consumer: the producer in its process, if its application sends records to retry topics.
+    pub(crate) relays: Vec<Option<(Producer, Random)>>,
+    /// The members of share groups.
+    pub(crate) share_consumers: Vec<(ShareConsumer, Random)>,
+    /// Nodes of the work queue, with `queue.workers`.
+    pub(super) work: Option<Box<WorkNodes>>,
+    /// The systems around Kafka, in the order of their kinds.
+    pub(super) systems: Vec<(System, SystemNode, Random)>,
+}
+
+/// A node of any kind.
+pub(super) enum Node<'a> {
+    Admin(&'a mut AdminClient),
+    Controller(&'a mut Controller),
+    Broker(&'a mut Broker),
+    Producer(&'a mut Producer),
+    Consumer(&'a mut ConsumerApp),
+    ShareConsumer(&'a mut ShareConsumer),
+    Queue(&'a mut WorkQueue),
+    Worker(&'a mut Worker),
+    System(&'a mut SystemNode),
+}
+
+impl Nodes {
+    #[inline(always)]
+    pub(super) fn get(&mut self, id: NodeId) -> Option<(Node<'_>, &mut Random)> {
+        fn nth<T>(nodes: &mut [(T, Random)], number: u8) -> Option<(&mut T, &mut Random)> {
+            nodes
+                .get_mut(usize::from(number).checked_sub(1)?)
+                .map(|(node, random)| (node, random))
+        }
+        match id {
+            NodeId::User => Some((Node::Admin(&mut self.admin.0), &mut self.admin.1)),
+            NodeId::Controller(n) => {
+                nth(&mut self.controllers, n).map(|(node, random)| (Node::Controller(node), random))
+            }
+            NodeId::Broker(n) => nth(&mut self.brokers, n).map(|(node, random)| (Node::Broker(node), random)),
+            NodeId::Producer(n) => nth(&mut self.producers, n).map(|(node, random)| (Node::Producer(node), random)),
+            NodeId::Consumer(n) => nth(&mut self.consumers, n).map(|(node, random)| (Node::Consumer(node), random)),
+            NodeId::Relay(n) => {
+                let relay = self.relays.get_mut(usize::from(n).checked_sub(1)?)?.as_mut()?;
+                Some((Node::Producer(&mut relay.0), &mut relay.1))
+            }
+            NodeId::ShareConsumer(n) => {
+                nth(&mut self.share_consumers, n).map(|(node, random)| (Node::ShareConsumer(node), random))
+            }
+            NodeId::System(system) => {
+                let (_, node, random) = self.systems.iter_mut().find(|(id, ..)| *id == system)?;
+                Some((Node::System(node), random))
+            }
+            NodeId::Queue => {
+                let (node, random) = &mut self.work.as_mut()?.queue;
+                Some((Node::Queue(node), random))
+            }
+            NodeId::Worker(n) => {
+                nth(&mut self.work.as_mut()?.workers, n).map(|(node, random)| (Node::Worker(node), random))
+            }
+        }
+    }
+}
