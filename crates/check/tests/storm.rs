@@ -193,7 +193,7 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/a-generation-that-was-never-committed.toml"),
     ];
     for text in found {
-        let storm = Storm::of_scenario(&Scenario::parse(text).expect("it opens"));
+        let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));
         assert_eq!(play(&storm).violation.map(|violation| violation.to_string()), None);
     }
 }
@@ -226,7 +226,7 @@ fn a_failing_storm_can_be_shrunk_and_written_as_a_scenario() {
         Some(broken)
     );
     let text = small.scenario(Some(broken)).to_toml();
-    let mut read = Storm::of_scenario(&Scenario::parse(&text).expect("it opens"));
+    let mut read = Storm::from_scenario(&Scenario::parse(&text).expect("it opens"));
     read.calm_setup.bug = small.calm_setup.bug;
     assert_eq!(play(&read).violation.map(|violation| violation.invariant), Some(broken));
 }

@@ -23,7 +23,7 @@ pub enum Target {
     Leader(Row),
     /// `high watermark of 2`: the line in the leader's cell.
     HighWatermark(Row),
-    /// `offset 0:17`: offset 17 of partition 0, in the room of the logs.
+    /// `offset 0:17`: offset 17 of partition 0, in the view *Log*.
     Offset(Row, u64),
     /// `broker 1`: the column of a broker.
     Broker(u8),
@@ -49,13 +49,13 @@ pub enum Target {
     Timeline,
     /// `clock`: the virtual time.
     Clock,
-    /// `room groups`: a room of the page, which opens with the step.
-    Room(&'static str),
-    /// `part db`: a box in the room of the system, by the name of a system, a topic, a group or a region.
+    /// `view groups`: a view of the page, which opens with the step.
+    View(&'static str),
+    /// `part db`: a card in the view *System*, by the name of a system, a topic, a group or a region.
     Part(String),
-    /// `share groups`: the records that share groups have acquired, in the room of the queue.
+    /// `share groups`: the records that share groups have acquired, in the view *Queue*.
     ShareGroups,
-    /// `record match-7:12`: the twelfth record about match-7, shown in the room of the retries.
+    /// `record match-7:12`: the twelfth record about match-7, shown in the view *Retries*.
     Record(String, u32),
     /// `setting rate`: the control of a setting.
     Setting(&'static Setting),
@@ -286,7 +286,7 @@ impl Target {
             | Target::Ledger
             | Target::Timeline
             | Target::Clock
-            | Target::Room(_)
+            | Target::View(_)
             | Target::ShareGroups
             | Target::Setting(_) => Ok(()),
         }
@@ -302,11 +302,11 @@ const WORDS: [(&str, Target); 14] = [
     ("ledger", Target::Ledger),
     ("timeline", Target::Timeline),
     ("clock", Target::Clock),
-    ("room groups", Target::Room("groups")),
-    ("room retries", Target::Room("retries")),
-    ("room system", Target::Room("system")),
-    ("room log", Target::Room("log")),
-    ("room queue", Target::Room("queue")),
+    ("view groups", Target::View("groups")),
+    ("view retries", Target::View("retries")),
+    ("view system", Target::View("system")),
+    ("view log", Target::View("log")),
+    ("view queue", Target::View("queue")),
     ("share groups", Target::ShareGroups),
 ];
 
@@ -366,7 +366,12 @@ impl FromStr for Target {
 
     fn from_str(text: &str) -> Result<Self, String> {
         let text = text.trim();
-        if let Some((_, target)) = WORDS.iter().find(|(word, _)| *word == text) {
+        // Older files, also inside links, say `room` for `view`.
+        let renamed = text.strip_prefix("room ").map(|name| format!("view {name}"));
+        if let Some((_, target)) = WORDS
+            .iter()
+            .find(|(word, _)| *word == renamed.as_deref().unwrap_or(text))
+        {
             return Ok(target.clone());
         }
         for (prefix, read) in READERS {
@@ -464,5 +469,12 @@ mod tests {
         assert_eq!(partition_of("match-7", 4), 2, "311 360 154 mod 4");
         assert_eq!(Row::OfKey("match-7".to_owned()).index(4), 2);
         assert_eq!(Row::Index(9).index(4), 9);
+    }
+
+    #[test]
+    fn the_old_word_for_a_view_is_still_read() {
+        let target: Target = "room log".parse().unwrap();
+        assert_eq!(target, Target::View("log"));
+        assert_eq!(target.to_string(), "view log");
     }
 }

@@ -72,8 +72,8 @@ fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
                     step.title
                 ));
             }
-            // A room needs no label, because it has a title of its own.
-            let is_named = |pointer: &Pointer| pointer.label.is_some() || matches!(pointer.target, Target::Room(_));
+            // A view needs no label, because it has a title of its own.
+            let is_named = |pointer: &Pointer| pointer.label.is_some() || matches!(pointer.target, Target::View(_));
             if !step.highlight.iter().any(is_named) {
                 wrong.push(format!("{id}, \"{}\": nothing in the picture has a label", step.title));
             }

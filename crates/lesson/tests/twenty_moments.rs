@@ -1,4 +1,4 @@
-//! Losing records can depend on milliseconds. Some walkthroughs therefore tell how many of 20 crash times lose
+//! Losing records can depend on milliseconds. Some lessons therefore tell how many of 20 crash times lose
 //! records. This test plays all 20.
 
 use partitura_engine::base::Micros;
@@ -24,7 +24,7 @@ fn loses(scenario: &Scenario, acks: &str, crash_us: Micros) -> bool {
 }
 
 #[test]
-fn the_number_of_crash_times_that_lose_records_matches_the_walkthrough() {
+fn the_number_of_crash_times_that_lose_records_matches_the_lesson() {
     let scenario = Scenario::built_in("broker-dies").unwrap();
     let losing = |acks| {
         let moments = (0..20).map(|moment| 6_000_000 + moment * 37_000);

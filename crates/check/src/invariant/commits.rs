@@ -169,9 +169,8 @@ struct Asked {
     of: NodeId,
 }
 
-/// The requests that may have caused a commit, newest first. If the commit had to wait for the high watermark, another
-/// message has moved that. Then these are all requests whose records that move has committed. Several groups may commit
-/// the same offset at once.
+/// The requests that may have caused a commit, newest first. If the commit waited for the high watermark, returns all
+/// requests that this advance completed. Several groups may commit the same offset at once.
 fn requests_of(world: &World, commit: EventId) -> Vec<Asked> {
     /// Request, append, two steps to each follower, high watermark, commit.
     const STEPS: usize = 12;

@@ -25,7 +25,7 @@ impl Storm {
     }
 
     /// Reads a scenario that [`Storm::scenario`] wrote. The calm begins when producers stop sending.
-    pub fn of_scenario(scenario: &Scenario) -> Self {
+    pub fn from_scenario(scenario: &Scenario) -> Self {
         let mut calm_setup = scenario.setup.clone();
         let mut faults = std::mem::take(&mut calm_setup.commands);
         let mut ends = faults.iter().filter(|(_, command)| *command == Command::Rate(0));
@@ -58,7 +58,7 @@ mod tests {
                 .find(|(wanted, found)| wanted != found);
             assert_eq!(difference, None, "seed {seed}");
             assert!(read == scenario, "seed {seed}\n{text}\n{}", read.to_toml());
-            assert_eq!(Storm::of_scenario(&read).setup(), read.setup);
+            assert_eq!(Storm::from_scenario(&read).setup(), read.setup);
         }
     }
 }

@@ -101,7 +101,7 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
             let Err(mut problem) = check(setup, index) else {
                 continue;
             };
-            // A problem of inherited settings is told once.
+            // A problem of inherited settings is reported once.
             if problems.iter().any(|told| told.message.ends_with(&problem.message)) {
                 continue;
             }

@@ -1,5 +1,5 @@
 //! Rebalances as they were measured, and the same told by the simulation (`rebalances.json`): six partitions, A, B and C
-//! come, C goes, A goes, B goes, and nobody sends anything but one record where B is to hang.
+//! come, C goes, A goes, B goes, and the only record is the one at which B hangs.
 
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::setup::Setup;
@@ -34,7 +34,7 @@ struct MeasuredEvent {
     partitions: Vec<u16>,
 }
 
-/// What a rebalance listener is told.
+/// A call of a rebalance listener.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Call {
     Revoked,
@@ -42,7 +42,7 @@ pub(crate) enum Call {
     Assigned,
 }
 
-/// A listener is told something.
+/// One such call in a history.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Told {
     pub(crate) at_ms: u64,

@@ -119,7 +119,7 @@ pub(crate) fn tell_problems(
 pub(crate) fn place_problem(root: &Table, values: &[Value], problem: &SetupProblem) -> Box<ScenarioError> {
     let find = |name: &str| values.iter().find(|value| value.name() == name);
     let own = |name: &&str| find(&format!("{}/{name}", problem.of.as_ref()?));
-    // A limit for all topics or groups together is told where the last of them adds to it.
+    // A limit for all topics or groups together is reported where the last of them adds to it.
     let any = |name: &&str| {
         values
             .iter()

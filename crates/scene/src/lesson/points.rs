@@ -38,12 +38,12 @@ pub struct Pointed {
 /// What a step points at while its question is open: nothing that gives the answer away. A question about a log needs
 /// its view, and the copies in it. A question about the system needs that view.
 pub fn before_the_answer(pointers: &[Pointer]) -> Vec<Pointer> {
-    let log = lesson::Target::Room("log");
+    let log = lesson::Target::View("log");
     let is_about_a_log = pointers.iter().any(|pointer| pointer.target == log);
     let is_needed = |pointer: &&Pointer| {
         pointer.target == log || matches!(pointer.target, lesson::Target::Replica(..) | lesson::Target::Offset(..))
     };
-    let is_system = |pointer: &&Pointer| pointer.target == lesson::Target::Room("system");
+    let is_system = |pointer: &&Pointer| pointer.target == lesson::Target::View("system");
     let needed = pointers
         .iter()
         .filter(|pointer| is_system(pointer) || is_about_a_log && is_needed(pointer));
@@ -85,7 +85,7 @@ pub fn pointed(
             lesson::Target::Ledger => found.ledger = true,
             lesson::Target::Timeline => found.timeline = true,
             lesson::Target::Clock => found.clock = true,
-            lesson::Target::Room(name) => found.view_id = Some(name),
+            lesson::Target::View(name) => found.view_id = Some(name),
             lesson::Target::ShareGroups => found.share_groups = true,
             lesson::Target::Setting(setting) => found.settings.push(setting.name),
             lesson::Target::Record(subject, sequence) => {

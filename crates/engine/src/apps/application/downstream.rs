@@ -47,7 +47,7 @@ config! {
     }
 }
 
-/// The service that processing calls, the sinks, and the store of keys in retry.
+/// The downstream service, the sinks, and the store of keys in retry.
 #[derive(Debug, Clone, Default)]
 pub struct Downstream {
     /// The table from which the application publishes its results, with `processing.guarantee=outbox`.

@@ -65,7 +65,7 @@ impl World {
     /// Lets west catch up, and exchanges the messages on the link.
     pub(crate) fn meet_west(&mut self) {
         let Some(mut west) = self.west.take() else { return };
-        // The records of east name their keys by the ids of this dictionary.
+        // Mirrored records use east's key ids.
         if west.dictionary.key_count() <= self.dictionary.key_count() {
             west.dictionary = self.dictionary.clone();
         }

@@ -4,7 +4,7 @@ use super::little_world::{Due, LATENCY, LittleWorld};
 use crate::base::{BrokerId, ErrorCode, LeaderEpoch, NodeId, PartitionId};
 use crate::log::{EpochEnd, Log};
 use crate::node::{Ctx, Outbox, ReplyTo, Timer};
-use crate::server::coordinator::tests::desk::{coordinator, image_with};
+use crate::server::coordinator::tests::harness::{coordinator, image_with};
 use crate::server::coordinator::{CoordinatorEvent, Effect, GroupCoordinatorConfig};
 use crate::wire::{
     Channel, FetchPartition, FetchResponse, FetchedPartition, FindCoordinatorResponse, ListOffsetsResponse, Message,

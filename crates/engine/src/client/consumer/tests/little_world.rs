@@ -10,7 +10,7 @@ use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::log::{BatchBuilder, CoordinatorRecord, Log, Record};
 use crate::node::{AppCtx, CoordinatorTimer, Ctx, Input, NodeCommand, Outbox, Timer};
 use crate::server::coordinator::partition_for::partition_for;
-use crate::server::coordinator::tests::desk::coordinator;
+use crate::server::coordinator::tests::harness::coordinator;
 use crate::server::coordinator::{Coordinator, CoordinatorEvent, GroupCoordinatorConfig};
 use crate::trace::{Fact, Trace};
 use crate::wire::{Api, BrokerState, Channel, Message, MetadataImage, Request, TopicState};

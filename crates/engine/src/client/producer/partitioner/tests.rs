@@ -4,13 +4,13 @@ use super::*;
 use crate::client::producer::partitioner_class::NamedPartitioner;
 use proptest::prelude::*;
 
-struct Desk {
+struct Harness {
     partitioner: Partitioner,
     random: Random,
     dictionary: Dictionary,
 }
 
-impl Desk {
+impl Harness {
     fn new(class: &str) -> Self {
         Self::with(class, &ProducerConfig::new("orders"))
     }
@@ -18,7 +18,7 @@ impl Desk {
     fn with(class: &str, config: &ProducerConfig) -> Self {
         Self {
             partitioner: Partitioner::new(config, PartitionerClass::parse(class).unwrap()),
-            random: Random::named(3, "desk"),
+            random: Random::named(3, "harness"),
             dictionary: Dictionary::default(),
         }
     }
@@ -36,64 +36,64 @@ impl Desk {
 fn only_the_built_in_partitioner_can_ignore_keys() {
     let mut config = ProducerConfig::new("orders");
     assert_eq!(
-        Desk::with("default", &config).choose(Some("user-1"), &[0, 1], 6),
+        Harness::with("default", &config).choose(Some("user-1"), &[0, 1], 6),
         Some(Choice::Partition(2)),
         "whether it has a leader or not"
     );
     config.partitioner_ignore_keys = true;
     assert_eq!(
-        Desk::with("default", &config).choose(Some("user-1"), &[0, 1], 6),
+        Harness::with("default", &config).choose(Some("user-1"), &[0, 1], 6),
         Some(Choice::Sticky)
     );
     assert_eq!(
-        Desk::with("murmur2_random", &config).choose(Some("user-1"), &[0, 1], 6),
+        Harness::with("murmur2_random", &config).choose(Some("user-1"), &[0, 1], 6),
         Some(Choice::Partition(2))
     );
 }
 
 #[test]
 fn round_robin_and_uniform_sticky_ignore_keys() {
-    let mut round = Desk::new("round-robin");
+    let mut round = Harness::new("round-robin");
     let chosen = [(); 4].map(|()| round.choose(Some("user-1"), &[0, 1, 2], 3).unwrap());
     assert_eq!(chosen, [0, 1, 2, 0].map(Choice::Partition));
-    let mut sticky = Desk::new("uniform-sticky");
+    let mut sticky = Harness::new("uniform-sticky");
     let first = sticky.choose(Some("user-1"), &[0, 1, 2], 3);
     assert!((0..9).all(|n| sticky.choose(Some(&format!("user-{n}")), &[0, 1, 2], 3) == first));
 }
 
 #[test]
 fn keys_with_the_same_part_share_a_partition() {
-    let mut desk = Desk::new("part:|:0");
-    let of = |desk: &mut Desk, key| desk.choose(Some(key), &[], 7);
-    assert_eq!(of(&mut desk, "ad-1|eu"), of(&mut desk, "ad-1|us"));
+    let mut harness = Harness::new("part:|:0");
+    let of = |harness: &mut Harness, key| harness.choose(Some(key), &[], 7);
+    assert_eq!(of(&mut harness, "ad-1|eu"), of(&mut harness, "ad-1|us"));
     assert_eq!(
-        of(&mut desk, "ad-1|eu"),
-        Desk::new("default").choose(Some("ad-1"), &[], 7)
+        of(&mut harness, "ad-1|eu"),
+        Harness::new("default").choose(Some("ad-1"), &[], 7)
     );
-    assert_ne!(of(&mut desk, "ad-1|eu"), of(&mut desk, "ad-4|eu"));
+    assert_ne!(of(&mut harness, "ad-1|eu"), of(&mut harness, "ad-4|eu"));
 }
 
 #[test]
 fn librdkafka_keeps_a_partition_for_records_without_a_key_and_reports_each_change() {
-    let mut desk = Desk::new("consistent_random");
+    let mut harness = Harness::new("consistent_random");
     let all = [0, 1, 2, 3];
-    let Some(Choice::Moved(first)) = desk.choose(None, &all, 4) else {
+    let Some(Choice::Moved(first)) = harness.choose(None, &all, 4) else {
         panic!("the first is a move")
     };
     assert_eq!(
-        desk.choose(Some(""), &all, 4),
+        harness.choose(Some(""), &all, 4),
         Some(Choice::Partition(first)),
         "empty is no key"
     );
-    assert_eq!(desk.choose(None, &all, 4), Some(Choice::Partition(first)));
+    assert_eq!(harness.choose(None, &all, 4), Some(Choice::Partition(first)));
 }
 
 #[test]
 fn records_without_a_key_follow_the_rule_of_each_client() {
     let all = [0, 1, 2, 3, 4, 5];
     let of = |class: &str| {
-        let mut desk = Desk::new(class);
-        [(); 12].map(|()| match desk.choose(None, &all, 6) {
+        let mut harness = Harness::new(class);
+        [(); 12].map(|()| match harness.choose(None, &all, 6) {
             Some(Choice::Partition(partition) | Choice::Moved(partition)) => partition,
             other => panic!("{class}: {other:?}"),
         })
@@ -119,7 +119,7 @@ fn records_without_a_key_follow_the_rule_of_each_client() {
 
 #[test]
 fn clients_that_hash_keys_choose_the_expected_partition() {
-    let of = |class: &str, key| Desk::new(class).choose(Some(key), &[], 6);
+    let of = |class: &str, key| Harness::new(class).choose(Some(key), &[], 6);
     for (class, partition) in [
         ("kafkajs", 2),
         ("platformatic", 4),
@@ -148,21 +148,21 @@ proptest! {
         let prefix = format!("prefix:{prefix}");
         let named = NamedPartitioner::all().map(|named| named.name);
         for class in named.chain([&*prefix, "part:|:1", "part:a:0"]) {
-            let mut desk = Desk::new(class);
-            desk.random = Random::named(seed, "range");
+            let mut harness = Harness::new(class);
+            harness.random = Random::named(seed, "range");
             for _ in 0..3 {
-                let partition = match desk.choose(key.as_deref(), &available, partitions) {
+                let partition = match harness.choose(key.as_deref(), &available, partitions) {
                     Some(Choice::Partition(partition) | Choice::Moved(partition)) => partition,
                     Some(Choice::Sticky) => {
                         let topic = Reachable { available: &available, partitions };
-                        desk.partitioner.sticky(&mut desk.random, topic).unwrap()
+                        harness.partitioner.sticky(&mut harness.random, topic).unwrap()
                     }
-                    None if desk.partitioner.needs_keys() && key.is_none() => continue,
+                    None if harness.partitioner.needs_keys() && key.is_none() => continue,
                     None => panic!("{class} has no answer"),
                 };
                 prop_assert!(partition < partitions, "{class}: {partition}");
                 let topic = Reachable { available: &available, partitions };
-                let moved = desk.partitioner.on_new_batch(partition, topic, &mut desk.random);
+                let moved = harness.partitioner.on_new_batch(partition, topic, &mut harness.random);
                 prop_assert!(moved.is_none_or(|p| p < partitions), "{class}");
             }
         }

@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 const SECOND: Micros = 1_000_000;
 
-struct Desk {
+struct Harness {
     broker: Broker,
     now: Micros,
     sent: Vec<(NodeId, Request)>,
@@ -20,7 +20,7 @@ struct Desk {
     bench: Bench,
 }
 
-impl Desk {
+impl Harness {
     fn new() -> Self {
         let voters = (1..=3).map(NodeId::Controller).collect();
         let config = Arc::new(BrokerConfig::default());
@@ -112,10 +112,10 @@ impl Desk {
 
     /// A started broker that knows controller 2 as leader of epoch 1, and has applied its own registration at offset 1.
     fn registered() -> Self {
-        let mut desk = Self::new();
-        desk.tell(Input::Start);
-        desk.answer_fetch(ErrorCode::FencedLeaderEpoch, 1, Some(2), Vec::new());
-        desk.answer(registration(ErrorCode::None, 1));
+        let mut harness = Self::new();
+        harness.tell(Input::Start);
+        harness.answer_fetch(ErrorCode::FencedLeaderEpoch, 1, Some(2), Vec::new());
+        harness.answer(registration(ErrorCode::None, 1));
         let entry = |record| MetadataEntry {
             epoch: 1,
             cause: 0,
@@ -129,16 +129,16 @@ impl Desk {
                 incarnation: 1,
             }),
         ];
-        desk.answer_fetch(ErrorCode::None, 1, Some(2), records);
-        desk
+        harness.answer_fetch(ErrorCode::None, 1, Some(2), records);
+        harness
     }
 
     fn unfenced() -> Self {
-        let mut desk = Self::registered();
-        desk.answer(heartbeat(ErrorCode::None, true));
-        desk.pass(0);
-        desk.answer(heartbeat(ErrorCode::None, false));
-        desk
+        let mut harness = Self::registered();
+        harness.answer(heartbeat(ErrorCode::None, true));
+        harness.pass(0);
+        harness.answer(heartbeat(ErrorCode::None, false));
+        harness
     }
 }
 
@@ -156,8 +156,8 @@ fn heartbeat(error: ErrorCode, fenced: bool) -> ResponseBody {
 
 /// The last request of an API, as its own type.
 macro_rules! last {
-    ($desk:expr, $api:ident) => {
-        match $desk.last(Api::$api).1.body {
+    ($harness:expr, $api:ident) => {
+        match $harness.last(Api::$api).1.body {
             RequestBody::$api(request) => request,
             other => panic!("{other:?}"),
         }
@@ -169,148 +169,156 @@ const CTRL3: NodeId = NodeId::Controller(3);
 
 #[test]
 fn a_broker_asks_any_voter_and_registers_with_the_leader() {
-    let mut desk = Desk::new();
-    desk.tell(Input::Start);
-    assert_eq!(desk.count(Api::BrokerRegistration), 0, "it does not know where to");
-    desk.answer_fetch(ErrorCode::UnknownLeaderEpoch, 0, None, Vec::new());
-    assert_eq!(desk.count(Api::FetchMetadataLog), 1);
-    let first = desk.last(Api::FetchMetadataLog).0;
-    desk.pass(SECOND / 10);
-    assert_ne!(desk.last(Api::FetchMetadataLog).0, first, "another voter may know more");
-    desk.answer_fetch(ErrorCode::FencedLeaderEpoch, 4, Some(2), Vec::new());
-    assert_eq!(desk.last(Api::BrokerRegistration).0, CTRL2);
-    let (to, fetch) = (desk.last(Api::FetchMetadataLog).0, last!(desk, FetchMetadataLog));
+    let mut harness = Harness::new();
+    harness.tell(Input::Start);
+    assert_eq!(harness.count(Api::BrokerRegistration), 0, "it does not know where to");
+    harness.answer_fetch(ErrorCode::UnknownLeaderEpoch, 0, None, Vec::new());
+    assert_eq!(harness.count(Api::FetchMetadataLog), 1);
+    let first = harness.last(Api::FetchMetadataLog).0;
+    harness.pass(SECOND / 10);
+    assert_ne!(
+        harness.last(Api::FetchMetadataLog).0,
+        first,
+        "another voter may know more"
+    );
+    harness.answer_fetch(ErrorCode::FencedLeaderEpoch, 4, Some(2), Vec::new());
+    assert_eq!(harness.last(Api::BrokerRegistration).0, CTRL2);
+    let (to, fetch) = (harness.last(Api::FetchMetadataLog).0, last!(harness, FetchMetadataLog));
     assert_eq!((to, fetch.epoch), (CTRL2, 4));
 }
 
 #[test]
 fn a_broker_is_unfenced_after_it_reports_that_it_has_caught_up() {
-    let mut desk = Desk::registered();
-    assert_eq!(desk.count(Api::BrokerHeartbeat), 1);
-    desk.answer(heartbeat(ErrorCode::None, true));
-    desk.pass(0);
-    assert_eq!(desk.count(Api::BrokerHeartbeat), 2, "it does not wait for the interval");
-    let second = last!(desk, BrokerHeartbeat);
+    let mut harness = Harness::registered();
+    assert_eq!(harness.count(Api::BrokerHeartbeat), 1);
+    harness.answer(heartbeat(ErrorCode::None, true));
+    harness.pass(0);
+    assert_eq!(
+        harness.count(Api::BrokerHeartbeat),
+        2,
+        "it does not wait for the interval"
+    );
+    let second = last!(harness, BrokerHeartbeat);
     assert_eq!((second.broker_epoch, second.metadata_offset), (1, 2));
-    assert!(desk.broker.controller.is_fenced());
-    desk.answer(heartbeat(ErrorCode::None, false));
-    assert!(!desk.broker.controller.is_fenced());
-    desk.pass(2 * SECOND);
-    assert_eq!(desk.count(Api::BrokerHeartbeat), 3);
+    assert!(harness.broker.controller.is_fenced());
+    harness.answer(heartbeat(ErrorCode::None, false));
+    assert!(!harness.broker.controller.is_fenced());
+    harness.pass(2 * SECOND);
+    assert_eq!(harness.count(Api::BrokerHeartbeat), 3);
 }
 
 #[test]
 fn after_a_controller_dies_another_voter_names_the_new_one() {
-    let mut desk = Desk::unfenced();
-    desk.disconnect(2);
-    desk.pass(SECOND / 10);
-    assert_ne!(desk.last(Api::FetchMetadataLog).0, CTRL2);
-    desk.answer_fetch(ErrorCode::FencedLeaderEpoch, 2, Some(3), Vec::new());
-    let (to, fetch) = (desk.last(Api::FetchMetadataLog).0, last!(desk, FetchMetadataLog));
+    let mut harness = Harness::unfenced();
+    harness.disconnect(2);
+    harness.pass(SECOND / 10);
+    assert_ne!(harness.last(Api::FetchMetadataLog).0, CTRL2);
+    harness.answer_fetch(ErrorCode::FencedLeaderEpoch, 2, Some(3), Vec::new());
+    let (to, fetch) = (harness.last(Api::FetchMetadataLog).0, last!(harness, FetchMetadataLog));
     assert_eq!((to, fetch.from, fetch.last_fetched_epoch), (CTRL3, 2, 1));
-    desk.pass(2 * SECOND);
-    assert_eq!(desk.last(Api::BrokerHeartbeat).0, CTRL3);
-    assert_eq!(desk.count(Api::BrokerRegistration), 1); // its registration is committed, and holds
+    harness.pass(2 * SECOND);
+    assert_eq!(harness.last(Api::BrokerHeartbeat).0, CTRL3);
+    assert_eq!(harness.count(Api::BrokerRegistration), 1); // its registration is committed, and holds
 }
 
 #[test]
 fn another_voter_is_asked_after_two_silent_seconds() {
-    let mut desk = Desk::unfenced();
-    desk.pass(2 * SECOND + SECOND / 5);
-    assert_ne!(desk.last(Api::FetchMetadataLog).0, CTRL2);
+    let mut harness = Harness::unfenced();
+    harness.pass(2 * SECOND + SECOND / 5);
+    assert_ne!(harness.last(Api::FetchMetadataLog).0, CTRL2);
 }
 
 #[test]
 fn refused_and_lost_requests_are_repeated() {
-    let mut desk = Desk::unfenced();
+    let mut harness = Harness::unfenced();
     let ask = RequestBody::AllocateProducerIds(AllocateProducerIdsRequest {
         broker: BrokerId(1),
         broker_epoch: 1,
     });
-    desk.act(|broker, ctx| broker.ask_controller(ask, ctx));
-    assert_eq!(desk.count(Api::AllocateProducerIds), 1);
-    desk.answer(ResponseBody::AllocateProducerIds(AllocateProducerIdsResponse {
+    harness.act(|broker, ctx| broker.ask_controller(ask, ctx));
+    assert_eq!(harness.count(Api::AllocateProducerIds), 1);
+    harness.answer(ResponseBody::AllocateProducerIds(AllocateProducerIdsResponse {
         error: ErrorCode::NotController,
         start: 0,
         len: 0,
     }));
-    desk.pass(SECOND / 10);
-    assert_eq!(desk.count(Api::AllocateProducerIds), 2);
-    desk.disconnect(2);
-    desk.pass(SECOND / 10);
-    assert_eq!(desk.count(Api::AllocateProducerIds), 3);
-    desk.answer(ResponseBody::AllocateProducerIds(AllocateProducerIdsResponse {
+    harness.pass(SECOND / 10);
+    assert_eq!(harness.count(Api::AllocateProducerIds), 2);
+    harness.disconnect(2);
+    harness.pass(SECOND / 10);
+    assert_eq!(harness.count(Api::AllocateProducerIds), 3);
+    harness.answer(ResponseBody::AllocateProducerIds(AllocateProducerIdsResponse {
         error: ErrorCode::None,
         start: 0,
         len: 1000,
     }));
-    desk.pass(20 * SECOND);
-    assert_eq!(desk.count(Api::AllocateProducerIds), 3);
+    harness.pass(20 * SECOND);
+    assert_eq!(harness.count(Api::AllocateProducerIds), 3);
 }
 
 #[test]
 fn an_unknown_registration_is_repeated() {
-    let mut desk = Desk::unfenced();
-    desk.pass(2 * SECOND);
-    desk.answer(heartbeat(ErrorCode::StaleBrokerEpoch, true));
-    assert!(desk.broker.controller.is_fenced());
-    desk.pass(SECOND / 10);
-    let again = last!(desk, BrokerRegistration);
+    let mut harness = Harness::unfenced();
+    harness.pass(2 * SECOND);
+    harness.answer(heartbeat(ErrorCode::StaleBrokerEpoch, true));
+    assert!(harness.broker.controller.is_fenced());
+    harness.pass(SECOND / 10);
+    let again = last!(harness, BrokerRegistration);
     assert_eq!((again.incarnation, again.previous_broker_epoch), (1, Some(1))); // the same process: nothing is lost
 }
 
 #[test]
 fn the_previous_broker_epoch_is_sent_only_after_a_clean_stop() {
     for (clean, previous) in [(true, Some(1)), (false, None)] {
-        let mut desk = Desk::unfenced();
-        desk.broker.controller = desk.broker.controller.restarted(clean);
-        assert_eq!(desk.broker.controller.broker_epoch(), None);
-        desk.tell(Input::Start);
-        desk.answer_fetch(ErrorCode::FencedLeaderEpoch, 1, Some(2), Vec::new());
-        let again = last!(desk, BrokerRegistration);
+        let mut harness = Harness::unfenced();
+        harness.broker.controller = harness.broker.controller.restarted(clean);
+        assert_eq!(harness.broker.controller.broker_epoch(), None);
+        harness.tell(Input::Start);
+        harness.answer_fetch(ErrorCode::FencedLeaderEpoch, 1, Some(2), Vec::new());
+        let again = last!(harness, BrokerRegistration);
         assert_eq!((again.incarnation, again.previous_broker_epoch), (2, previous));
         // The last process still has a session, so the broker retries with a growing pause.
-        desk.answer(registration(ErrorCode::DuplicateBrokerRegistration, 0));
-        desk.pass(SECOND / 10);
-        desk.answer(registration(ErrorCode::DuplicateBrokerRegistration, 0));
-        desk.pass(SECOND / 10);
-        assert_eq!(desk.count(Api::BrokerRegistration), 3);
-        desk.pass(SECOND / 10);
-        assert_eq!(desk.count(Api::BrokerRegistration), 4);
+        harness.answer(registration(ErrorCode::DuplicateBrokerRegistration, 0));
+        harness.pass(SECOND / 10);
+        harness.answer(registration(ErrorCode::DuplicateBrokerRegistration, 0));
+        harness.pass(SECOND / 10);
+        assert_eq!(harness.count(Api::BrokerRegistration), 3);
+        harness.pass(SECOND / 10);
+        assert_eq!(harness.count(Api::BrokerRegistration), 4);
     }
 }
 
 #[test]
 fn a_controlled_shutdown_waits_for_the_controller() {
-    let mut desk = Desk::unfenced();
-    desk.tell(Input::Command(NodeCommand::ShutDown));
-    let wants = |desk: &Desk| last!(desk, BrokerHeartbeat).want_shut_down;
-    assert!(wants(&desk) && desk.broker.controller.is_shutting_down());
-    desk.answer(heartbeat(ErrorCode::None, false));
-    let before = desk.count(Api::BrokerHeartbeat);
-    desk.pass(50_000);
-    assert_eq!(desk.count(Api::BrokerHeartbeat), before + 1); // the second question comes soon
-    desk.answer(heartbeat(ErrorCode::None, false));
-    desk.pass(2 * SECOND);
-    assert_eq!(desk.count(Api::BrokerHeartbeat), before + 2);
-    assert!(!desk.bench.outbox.exited);
-    desk.answer(ResponseBody::BrokerHeartbeat(BrokerHeartbeatResponse {
+    let mut harness = Harness::unfenced();
+    harness.tell(Input::Command(NodeCommand::ShutDown));
+    let wants = |harness: &Harness| last!(harness, BrokerHeartbeat).want_shut_down;
+    assert!(wants(&harness) && harness.broker.controller.is_shutting_down());
+    harness.answer(heartbeat(ErrorCode::None, false));
+    let before = harness.count(Api::BrokerHeartbeat);
+    harness.pass(50_000);
+    assert_eq!(harness.count(Api::BrokerHeartbeat), before + 1); // the second question comes soon
+    harness.answer(heartbeat(ErrorCode::None, false));
+    harness.pass(2 * SECOND);
+    assert_eq!(harness.count(Api::BrokerHeartbeat), before + 2);
+    assert!(!harness.bench.outbox.exited);
+    harness.answer(ResponseBody::BrokerHeartbeat(BrokerHeartbeatResponse {
         error: ErrorCode::None,
         fenced: false,
         should_shut_down: true,
     }));
-    assert!(desk.bench.outbox.exited);
-    desk.pass(10 * SECOND);
-    assert_eq!(desk.count(Api::BrokerHeartbeat), before + 2); // it has said all that it had to say
+    assert!(harness.bench.outbox.exited);
+    harness.pass(10 * SECOND);
+    assert_eq!(harness.count(Api::BrokerHeartbeat), before + 2); // it has said all that it had to say
 }
 
 #[test]
 fn without_controllers_a_broker_stops_after_five_minutes() {
-    let mut desk = Desk::unfenced();
-    (1..=3).for_each(|controller| desk.disconnect(controller));
-    desk.tell(Input::Command(NodeCommand::ShutDown));
-    desk.pass(299 * SECOND);
-    assert!(!desk.bench.outbox.exited);
-    desk.pass(2 * SECOND);
-    assert!(desk.bench.outbox.exited);
+    let mut harness = Harness::unfenced();
+    (1..=3).for_each(|controller| harness.disconnect(controller));
+    harness.tell(Input::Command(NodeCommand::ShutDown));
+    harness.pass(299 * SECOND);
+    assert!(!harness.bench.outbox.exited);
+    harness.pass(2 * SECOND);
+    assert!(harness.bench.outbox.exited);
 }

@@ -1,6 +1,6 @@
 //! Elections by the rules of `PartitionChangeBuilder`.
 
-use super::desk::{brokers, ids};
+use super::harness::{brokers, ids};
 use crate::base::BrokerId;
 use crate::node::Bug;
 use crate::server::controller::partition_change::{Changed, ElectionRules, Leadership, PartitionChange};

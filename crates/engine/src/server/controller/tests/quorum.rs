@@ -12,14 +12,14 @@ use std::sync::Arc;
 const CTRL2: NodeId = NodeId::Controller(2);
 const B1: NodeId = NodeId::Broker(1);
 
-struct Desk {
+struct Harness {
     controller: Controller,
     now: Micros,
     bench: Bench,
     correlation: u32,
 }
 
-impl Desk {
+impl Harness {
     fn new(voters: u8) -> Self {
         let mut random = Random::named(1, "ctrl1");
         let config = Arc::new(ControllerConfig::default());
@@ -117,10 +117,10 @@ fn registered(sent: &[(NodeId, Message)]) -> Option<BrokerRegistrationResponse> 
 
 #[test]
 fn a_controller_alone_is_active_at_once() {
-    let mut desk = Desk::new(1);
-    desk.tell(Input::Start);
-    assert!(desk.controller.is_active());
-    let sent = desk.register();
+    let mut harness = Harness::new(1);
+    harness.tell(Input::Start);
+    assert!(harness.controller.is_active());
+    let sent = harness.register();
     assert_eq!(
         registered(&sent).map(|r| (r.error, r.broker_epoch)),
         Some((ErrorCode::None, 1))
@@ -129,37 +129,41 @@ fn a_controller_alone_is_active_at_once() {
 
 #[test]
 fn a_controller_is_active_once_its_first_record_is_committed() {
-    let mut desk = Desk::new(3);
-    desk.elect();
-    assert!(!desk.controller.is_active());
-    let refused = registered(&desk.register()).map(|r| r.error);
+    let mut harness = Harness::new(3);
+    harness.elect();
+    assert!(!harness.controller.is_active());
+    let refused = registered(&harness.register()).map(|r| r.error);
     assert_eq!(refused, Some(ErrorCode::NotController));
-    desk.fetch(1, 1);
-    assert!(desk.controller.is_active());
+    harness.fetch(1, 1);
+    assert!(harness.controller.is_active());
 }
 
 #[test]
 fn a_response_waits_for_a_majority() {
-    let mut desk = Desk::new(3);
-    desk.elect();
-    desk.fetch(1, 1);
-    assert_eq!(registered(&desk.register()), None, "no other controller has the record");
-    assert_eq!(desk.controller.image().brokers.len(), 1, "it counts with it already");
-    assert_eq!(desk.controller.committed_image().brokers.len(), 0);
-    let sent = desk.fetch(2, 1);
+    let mut harness = Harness::new(3);
+    harness.elect();
+    harness.fetch(1, 1);
+    assert_eq!(
+        registered(&harness.register()),
+        None,
+        "no other controller has the record"
+    );
+    assert_eq!(harness.controller.image().brokers.len(), 1, "it counts with it already");
+    assert_eq!(harness.controller.committed_image().brokers.len(), 0);
+    let sent = harness.fetch(2, 1);
     assert_eq!(
         registered(&sent).map(|r| (r.error, r.broker_epoch)),
         Some((ErrorCode::None, 1))
     );
-    assert_eq!(desk.controller.committed_image().brokers.len(), 1);
+    assert_eq!(harness.controller.committed_image().brokers.len(), 1);
 }
 
 #[test]
 fn uncommitted_changes_are_lost_with_the_leadership() {
-    let mut desk = Desk::new(3);
-    desk.elect();
-    desk.fetch(1, 1);
-    desk.register();
+    let mut harness = Harness::new(3);
+    harness.elect();
+    harness.fetch(1, 1);
+    harness.register();
     let body = RequestBody::Vote(VoteRequest {
         epoch: 2,
         candidate: 2,
@@ -167,39 +171,42 @@ fn uncommitted_changes_are_lost_with_the_leadership() {
         log_end: 1,
         pre_vote: false,
     });
-    let sent = desk.ask(CTRL2, body);
-    assert!(!desk.controller.is_active());
+    let sent = harness.ask(CTRL2, body);
+    assert!(!harness.controller.is_active());
     assert_eq!(registered(&sent).map(|r| r.error), Some(ErrorCode::NotController));
-    assert_eq!(desk.controller.image().brokers.len(), 0);
-    assert_eq!(desk.controller.log_end(), 2); // the record stays until the next leader says otherwise
+    assert_eq!(harness.controller.image().brokers.len(), 0);
+    assert_eq!(harness.controller.log_end(), 2); // the record stays until the next leader says otherwise
 }
 
 #[test]
 fn a_restarted_controller_keeps_its_log_but_not_the_leadership() {
-    let mut desk = Desk::new(3);
-    desk.elect();
-    desk.fetch(1, 1);
-    desk.controller.killed();
-    assert!(!desk.controller.is_active());
-    assert_eq!((desk.controller.log_end(), desk.controller.high_watermark()), (1, 0));
-    desk.tell(Input::Start);
+    let mut harness = Harness::new(3);
+    harness.elect();
+    harness.fetch(1, 1);
+    harness.controller.killed();
+    assert!(!harness.controller.is_active());
     assert_eq!(
-        (desk.controller.role(), desk.controller.epoch()),
+        (harness.controller.log_end(), harness.controller.high_watermark()),
+        (1, 0)
+    );
+    harness.tell(Input::Start);
+    assert_eq!(
+        (harness.controller.role(), harness.controller.epoch()),
         (QuorumRole::Resigned, 1)
     );
 }
 
 #[test]
 fn a_stopping_leader_resigns_and_waits_for_another_leader() {
-    let mut desk = Desk::new(3);
-    desk.elect();
-    desk.fetch(1, 1);
-    let sent = desk.tell(Input::Command(NodeCommand::ShutDown));
+    let mut harness = Harness::new(3);
+    harness.elect();
+    harness.fetch(1, 1);
+    let sent = harness.tell(Input::Command(NodeCommand::ShutDown));
     let ends = |message: &Message| matches!(message, Message::Request(request) if matches!(request.body, RequestBody::EndQuorumEpoch(_)));
     // The third voter has not answered yet, but gets the message too.
     assert_eq!(sent.iter().filter(|(_, message)| ends(message)).count(), 2);
-    assert!(!desk.bench.outbox.exited);
-    desk.now += 5_000_000;
-    desk.tell(Input::Timer(Timer::Controller(ControllerTimer::Quorum)));
-    assert!(desk.bench.outbox.exited, "it does not wait for ever");
+    assert!(!harness.bench.outbox.exited);
+    harness.now += 5_000_000;
+    harness.tell(Input::Timer(Timer::Controller(ControllerTimer::Quorum)));
+    assert!(harness.bench.outbox.exited, "it does not wait for ever");
 }

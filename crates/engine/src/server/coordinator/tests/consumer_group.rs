@@ -1,6 +1,6 @@
 //! Replays `consumer_group_kip848.json`: Kafka's own coordinator with scripted members of the consumer group protocol.
 
-use super::desk::{Desk, GROUP, SECOND, image_with, replay};
+use super::harness::{GROUP, Harness, SECOND, image_with, replay};
 use crate::base::{ErrorCode, MemberId, PartitionId, ServerAssignor, TopicId};
 use crate::server::coordinator::GroupCoordinatorConfig;
 use crate::server::coordinator::partition_for::java_hash;
@@ -13,7 +13,7 @@ fn the_coordinator_leads_members_as_kafkas_does() {
 }
 
 struct Replay {
-    desk: Desk,
+    harness: Harness,
     /// The topics with their partition counts, in the order of their ids here.
     topics: Vec<(String, u16)>,
     is_uniform: bool,
@@ -37,7 +37,7 @@ impl Replay {
         let partitions = |value: &Value| u16::try_from(value.as_u64().unwrap_or(0)).unwrap_or(0);
         let mut replay = Self {
             is_uniform: config.consumer_assignor == ServerAssignor::Uniform,
-            desk: Desk::new(config),
+            harness: Harness::new(config),
             topics: in_order(topics.iter().map(|(name, n)| (name.clone(), partitions(n))).collect()),
         };
         replay.learn();
@@ -46,7 +46,7 @@ impl Replay {
 
     fn learn(&mut self) {
         let counts = self.topics.iter().map(|(_, n)| *n).zip(0..);
-        self.desk.image = image_with(counts.map(|(n, topic)| (TopicId(topic), n)));
+        self.harness.image = image_with(counts.map(|(n, topic)| (TopicId(topic), n)));
     }
 
     fn run(&mut self, case: &Value) -> Result<(), String> {
@@ -59,10 +59,10 @@ impl Replay {
             let until = if is_timer {
                 at
             } else {
-                at.saturating_sub(1).max(self.desk.now)
+                at.saturating_sub(1).max(self.harness.now)
             };
-            self.desk.pass_to(until);
-            self.desk.now = at;
+            self.harness.pass_to(until);
+            self.harness.now = at;
             let got = match kind {
                 "heartbeat" => self.heartbeat(event),
                 "topic_grows" => {
@@ -109,9 +109,9 @@ impl Replay {
             owned: owned.map(|owned| owned.iter().map(|name| self.partition(name)).collect()),
         };
         let sent = self
-            .desk
+            .harness
             .send(1, RequestBody::ConsumerGroupHeartbeat(Box::new(request)));
-        match self.desk.answer(sent) {
+        match self.harness.answer(sent) {
             ResponseBody::ConsumerGroupHeartbeat(response) => self.told(&response),
             other => panic!("not an answer to a heartbeat: {other:?}"),
         }
@@ -139,7 +139,7 @@ impl Replay {
     }
 
     fn group(&self) -> Value {
-        let group = self.desk.coordinator.group(GROUP);
+        let group = self.harness.coordinator.group(GROUP);
         let Some(group) = group.and_then(|group| group.consumer_protocol.as_ref()) else {
             return Value::Null;
         };

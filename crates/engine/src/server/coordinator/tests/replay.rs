@@ -1,7 +1,7 @@
 //! Replays `classic_group.json`: Kafka's own coordinator with scripted clients. Compares every response, every timer,
 //! and the group after every event.
 
-use super::desk::{Desk, GROUP, SECOND, TOPIC, protocol, replay};
+use super::harness::{GROUP, Harness, SECOND, TOPIC, protocol, replay};
 use crate::base::{ErrorCode, InstanceId, MemberId, Micros, Subscription, TopicId};
 use crate::node::CoordinatorTimer;
 use crate::server::coordinator::GroupCoordinatorConfig;
@@ -17,7 +17,7 @@ fn the_coordinator_answers_as_kafkas_does() {
 }
 
 struct Replay {
-    desk: Desk,
+    harness: Harness,
     /// The member ids here, by their names in the file.
     ids: BTreeMap<String, MemberId>,
     /// The request numbers here, by those in the file.
@@ -33,7 +33,7 @@ impl Replay {
             ..GroupCoordinatorConfig::default()
         };
         Self {
-            desk: Desk::new(config),
+            harness: Harness::new(config),
             ids: BTreeMap::new(),
             numbers: BTreeMap::new(),
         }
@@ -42,10 +42,10 @@ impl Replay {
     fn run(&mut self, events: &[Value]) -> Result<(), String> {
         for (index, event) in events.iter().enumerate() {
             let at = number(&event["t"]) * 1000;
-            if at > self.desk.now {
+            if at > self.harness.now {
                 self.end_of_moment(event)?;
-                self.desk.pass_to(at - 1);
-                self.desk.now = at;
+                self.harness.pass_to(at - 1);
+                self.harness.now = at;
             }
             self.adopt_leader(event);
             let (wanted, got) = match text(&event["event"]) {
@@ -71,7 +71,7 @@ impl Replay {
         let answered = self
             .numbers
             .values()
-            .filter(|sent| self.desk.answers.contains_key(sent));
+            .filter(|sent| self.harness.answers.contains_key(sent));
         match answered.count() {
             0 => Ok(()),
             more => Err(format!("{more} requests are answered here that Kafka does not answer")),
@@ -81,9 +81,9 @@ impl Replay {
     /// Fires the remaining timers of a moment after Kafka's. They belong to extended sessions or finished join phases,
     /// so they must not change anything.
     fn end_of_moment(&mut self, next: &Value) -> Result<(), String> {
-        let before = (self.state(), self.desk.answers.len());
-        self.desk.pass_to(self.desk.now);
-        let after = (self.state(), self.desk.answers.len());
+        let before = (self.state(), self.harness.answers.len());
+        self.harness.pass_to(self.harness.now);
+        let after = (self.state(), self.harness.answers.len());
         if before == after {
             return Ok(());
         }
@@ -94,20 +94,20 @@ impl Replay {
 
     /// Fires the timer with that name. A replaced member id has no timer here, and one without effect in Kafka.
     fn timer(&mut self, name: &str) -> (String, String) {
-        let Some(group) = self.desk.coordinator.groups.all.first() else {
+        let Some(group) = self.harness.coordinator.groups.all.first() else {
             return (name.to_owned(), "no group".to_owned());
         };
         let fires = match name.strip_prefix("heartbeat-grp-") {
             None if name == "join-grp" => {
                 let wanted = group.rounds;
                 let goes_on = group.join_phase.is_some();
-                self.desk.fire(move |timer| {
+                self.harness.fire(move |timer| {
                     goes_on && matches!(timer, CoordinatorTimer::JoinPhase { round, .. } if *round == wanted)
                 })
             }
             None => {
                 let wanted = group.generation;
-                self.desk
+                self.harness
                     .fire(move |timer| matches!(timer, CoordinatorTimer::SyncPhase { generation, .. } if *generation == wanted))
             }
             Some(who) => {
@@ -119,7 +119,7 @@ impl Replay {
                     let is_known = self.ids.values().any(|known| *known == id);
                     return (name.to_owned(), if is_known { name } else { "no such id" }.to_owned());
                 };
-                self.desk
+                self.harness
                     .fire(move |timer| matches!(timer, CoordinatorTimer::Session { member, .. } if *member == wanted))
             }
         };
@@ -131,7 +131,7 @@ impl Replay {
         if let Some(leader) = event["group_after"]["leader"]
             .as_str()
             .and_then(|name| self.ids.get(name))
-            && let Some(group) = self.desk.coordinator.groups.all.first_mut()
+            && let Some(group) = self.harness.coordinator.groups.all.first_mut()
             && let Some(member) = group.members.iter().find(|member| member.id == *leader)
         {
             group.leader = Some(member.number);
@@ -140,12 +140,12 @@ impl Replay {
 
     /// State, generation, members, pending joins, leader and protocol.
     fn state(&self) -> String {
-        let Some(group) = self.desk.coordinator.groups.all.first() else {
+        let Some(group) = self.harness.coordinator.groups.all.first() else {
             return "none".to_owned();
         };
         let leader = group.leader().map_or("", |leader| &leader.id);
         let protocol = group.protocol.as_deref().unwrap_or("");
-        format!("{} {} {leader} {protocol}", self.desk.state(), group.joined())
+        format!("{} {} {leader} {protocol}", self.harness.state(), group.joined())
     }
 
     fn state_after(&self, event: &Value) -> (String, String) {
@@ -216,10 +216,10 @@ impl Replay {
                 instance: instance.clone(),
             }),
         };
-        let sent = self.desk.send(client, body);
+        let sent = self.harness.send(client, body);
         self.learn_id(event, following);
         match event["response_error"].as_str() {
-            Some(error) => (error.to_owned(), self.desk.error(sent).name().to_owned()),
+            Some(error) => (error.to_owned(), self.harness.error(sent).name().to_owned()),
             None => {
                 self.numbers.insert(number(&event["request"]), sent);
                 <(String, String)>::default()
@@ -237,7 +237,7 @@ impl Replay {
         if text(&request["member"]).is_empty()
             && !name.is_empty()
             && let Some(instance) = instance
-            && let Some(group) = self.desk.coordinator.groups.all.first()
+            && let Some(group) = self.harness.coordinator.groups.all.first()
             && let Some(member) = group.static_member(&instance)
         {
             self.ids.insert(name.to_owned(), member.id.clone());
@@ -249,7 +249,7 @@ impl Replay {
             return <(String, String)>::default();
         };
         let error = text(&event["error"]).to_owned();
-        match self.desk.answers.remove(sent) {
+        match self.harness.answers.remove(sent) {
             None => (error, "no answer yet".to_owned()),
             Some(ResponseBody::JoinGroup(got)) if got.error == ErrorCode::MemberIdRequired => {
                 self.ids.insert(text(&event["member"]).to_owned(), got.member);

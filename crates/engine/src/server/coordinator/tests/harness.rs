@@ -18,13 +18,13 @@ pub(super) const TOPIC: TopicId = TopicId(0);
 pub(super) const SECOND: Micros = 1_000_000;
 
 /// A coordinator on its own. Responses are kept until the test takes them.
-pub(super) struct Desk {
+pub(super) struct Harness {
     pub(super) coordinator: Coordinator,
     pub(super) image: MetadataImage,
     pub(super) now: Micros,
     /// The result of writes to `__consumer_offsets`.
     pub(super) log_says: Result<(), ErrorCode>,
-    /// Writes stay open until [`Desk::commit_held`].
+    /// Writes stay open until [`Harness::commit_held`].
     pub(super) hold: bool,
     held: Vec<u64>,
     /// The records in `__consumer_offsets`, for the next coordinator.
@@ -37,11 +37,11 @@ pub(super) struct Desk {
     armed: usize,
 }
 
-impl Desk {
+impl Harness {
     pub(super) fn new(config: GroupCoordinatorConfig) -> Self {
         let mut bench = Bench::new(Random::named(1, "b1"));
         bench.dictionary.key(GROUP);
-        let mut desk = Self {
+        let mut harness = Self {
             coordinator: coordinator(config.clone()),
             image: image_with([]),
             now: 0,
@@ -55,8 +55,8 @@ impl Desk {
             timers: BTreeMap::new(),
             armed: 0,
         };
-        desk.move_to_another(config);
-        desk
+        harness.move_to_another(config);
+        harness
     }
 
     /// Moves the group to a coordinator that knows only the log.

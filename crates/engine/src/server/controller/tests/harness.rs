@@ -24,7 +24,7 @@ pub(super) fn ids(brokers: &[BrokerId]) -> Vec<u8> {
     brokers.iter().map(|broker| broker.0).collect()
 }
 
-pub(super) struct Desk {
+pub(super) struct Harness {
     pub(super) controller: Controller,
     pub(super) now: Micros,
     pub(super) bench: Bench,
@@ -33,11 +33,11 @@ pub(super) struct Desk {
     answer: Option<ResponseBody>,
 }
 
-impl Desk {
+impl Harness {
     /// An active controller without brokers.
     pub(super) fn new(config: ControllerConfig) -> Self {
         let mut random = Random::named(1, "ctrl1");
-        let mut desk = Self {
+        let mut harness = Self {
             controller: Controller::new(1, 1, Arc::new(config), &mut random),
             now: 0,
             bench: Bench::new(random),
@@ -45,19 +45,19 @@ impl Desk {
             armed: 0,
             answer: None,
         };
-        desk.turn(0, |controller, ctx| controller.on(Input::Start, ctx));
-        desk
+        harness.turn(0, |controller, ctx| controller.on(Input::Start, ctx));
+        harness
     }
 
     /// A controller with that many unfenced brokers and one partition on all of them.
     pub(super) fn with_cluster(config: ControllerConfig, count: u8) -> Self {
-        let mut desk = Self::new(config);
+        let mut harness = Self::new(config);
         for id in 1..=count {
-            desk.register(id, 1, None);
-            desk.beat(id);
+            harness.register(id, 1, None);
+            harness.beat(id);
         }
         let name = Arc::from(TOPIC);
-        desk.turn(0, |controller, ctx| {
+        harness.turn(0, |controller, ctx| {
             let topic = NewTopic {
                 name,
                 partitions: 1,
@@ -68,11 +68,11 @@ impl Desk {
         });
         // Placement starts anywhere, but the tests expect replicas 1, 2, 3.
         let replicas: Vec<BrokerId> = (1..=count).map(BrokerId).collect();
-        desk.controller.image.partitions.insert(
+        harness.controller.image.partitions.insert(
             PARTITION,
             PartitionState::new(replicas.clone().into(), replicas.into(), Some(BrokerId(1))),
         );
-        desk
+        harness
     }
 
     pub(super) fn act(&mut self, act: impl FnOnce(&mut Controller, &mut Ctx)) {
