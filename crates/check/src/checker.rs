@@ -163,7 +163,7 @@ impl Checker {
         };
         for (name, invariant) in &mut self.invariants {
             if let Err(broken) = invariant.check(&moment) {
-                return Err(Box::new(Violation::of(name, broken, world)));
+                return Err(Box::new(Violation::from_broken(name, broken, world)));
             }
         }
         self.seen = world.trace().count();

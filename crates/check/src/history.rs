@@ -314,7 +314,7 @@ impl History {
         let lives = |node: NodeId| touched.contains(node) && world.is_there(node);
         for broker in world.brokers().filter(|b| lives(b.id().into())) {
             for (partition, replica) in broker.replicas() {
-                let now = Snapshot::of(replica);
+                let now = Snapshot::from_replica(replica);
                 let key = (broker.id(), partition);
                 let before = self.replicas.get(&key).copied();
                 if before != Some(now) {

@@ -20,7 +20,7 @@ pub(super) struct Snapshot {
 }
 
 impl Snapshot {
-    pub(super) fn of(replica: &Replica) -> Self {
+    pub(super) fn from_replica(replica: &Replica) -> Self {
         Self {
             leads: replica.is_leader(),
             epoch: replica.leader_epoch,

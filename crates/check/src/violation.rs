@@ -48,7 +48,7 @@ pub struct Violation {
 
 impl Violation {
     /// Adds time, seed and causal chain from the world.
-    pub(super) fn of(invariant: &'static str, broken: Broken, world: &World) -> Self {
+    pub(super) fn from_broken(invariant: &'static str, broken: Broken, world: &World) -> Self {
         let trace = world.trace();
         let chain = trace.chain(broken.event.unwrap_or(trace.count()));
         let names = world.names();

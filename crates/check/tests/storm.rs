@@ -216,7 +216,7 @@ fn the_same_seed_gives_the_same_storm() {
 
 #[test]
 fn a_failing_storm_can_be_shrunk_and_written_as_a_scenario() {
-    let mut storm = Storm::of(0);
+    let mut storm = Storm::from_seed(0);
     storm.calm_setup.bug = Some(Bug::ElectOutsideIsr);
     let broken = play(&storm).violation.expect("it is noticed").invariant;
     let small = shrink(&storm, 100, |_| {}).expect("it fails");

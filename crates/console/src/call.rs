@@ -266,7 +266,7 @@ impl Call<'_> {
     /// The same, and throws Kafka's error.
     pub(crate) fn admin(&mut self, call: AdminCall, resource: &str, value: Fields) -> Outcome {
         self.try_admin(call, resource, value)?
-            .map_err(|error| Thrown::of(error).in_future().into())
+            .map_err(|error| Thrown::from_error(error).in_future().into())
     }
 
     pub(crate) fn try_act(&mut self, command: &Command) -> Outcome<Result<(), ErrorCode>> {

@@ -75,7 +75,7 @@ impl Thrown {
     }
 
     /// The exception of an error code, with Kafka's default message where a tool can meet it (`Errors`).
-    pub(crate) fn of(error: ErrorCode) -> Self {
+    pub(crate) fn from_error(error: ErrorCode) -> Self {
         use ErrorCode as E;
         let message = match error {
             E::UnknownTopicOrPartition => "This server does not host this topic-partition.",

@@ -19,7 +19,7 @@ impl Charset {
     /// Detects the encoding from the start of a file. A byte order mark decides. Without one, UTF-16 shows in the zero
     /// byte of each ASCII character.
     #[must_use]
-    pub fn of(start: &[u8]) -> Self {
+    pub fn from_start(start: &[u8]) -> Self {
         match start {
             [0xff, 0xfe, ..] => Self::Utf16Le,
             [0xfe, 0xff, ..] => Self::Utf16Be,
@@ -49,7 +49,7 @@ impl Charset {
 /// archives and Parquet files are not text.
 #[must_use]
 pub fn is_text(start: &[u8]) -> bool {
-    let text = Charset::of(start).decode(start);
+    let text = Charset::from_start(start).decode(start);
     let odd: usize = text
         .utf8_chunks()
         .map(|chunk| {
@@ -142,12 +142,12 @@ mod tests {
 
     #[test]
     fn the_charset_is_detected_by_byte_order_mark_or_zeros() {
-        assert_eq!(Charset::of(b"\xff\xfea\0"), Charset::Utf16Le);
-        assert_eq!(Charset::of(b"\xfe\xff\0a"), Charset::Utf16Be);
-        assert_eq!(Charset::of(b"\xef\xbb\xbfa"), Charset::Utf8);
+        assert_eq!(Charset::from_start(b"\xff\xfea\0"), Charset::Utf16Le);
+        assert_eq!(Charset::from_start(b"\xfe\xff\0a"), Charset::Utf16Be);
+        assert_eq!(Charset::from_start(b"\xef\xbb\xbfa"), Charset::Utf8);
         let text = "cart-1\r\nÄpfel\r\n";
-        assert_eq!(Charset::of(&utf16(text, u16::to_le_bytes)), Charset::Utf16Le);
-        assert_eq!(Charset::of(&utf16(text, u16::to_be_bytes)), Charset::Utf16Be);
+        assert_eq!(Charset::from_start(&utf16(text, u16::to_le_bytes)), Charset::Utf16Le);
+        assert_eq!(Charset::from_start(&utf16(text, u16::to_be_bytes)), Charset::Utf16Be);
         for bytes in [
             &b""[..],
             b"a",
@@ -155,7 +155,7 @@ mod tests {
             b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR",
             b"\0\0\0\x2a\tx\n",
         ] {
-            assert_eq!(Charset::of(bytes), Charset::Utf8, "{bytes:?}");
+            assert_eq!(Charset::from_start(bytes), Charset::Utf8, "{bytes:?}");
         }
     }
 

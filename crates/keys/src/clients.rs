@@ -2,12 +2,12 @@
 
 use crate::keys::{Keys, Tally};
 use partitura_engine::client::producer::clients::Client;
-use partitura_engine::client::producer::key_hash::{Agreement, ClientHash};
+use partitura_engine::client::producer::key_hash::{ClientHash, HashAgreement};
 use partitura_engine::client::producer::keyless::Keyless;
 
 /// The clients that put a key on the same partition.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Place {
+pub struct ClientPlacement {
     /// The partition; `None` if these clients do not derive a partition from the key.
     pub partition: Option<u32>,
     /// Whether Java's client is one of `clients`.
@@ -17,13 +17,13 @@ pub struct Place {
     pub clients: Vec<Client>,
 }
 
-impl Place {
+impl ClientPlacement {
     /// Describes how one of these clients chooses the partition, in a topic with `partitions` partitions.
     #[must_use]
     pub fn how(&self, client: Client, partitions: u32) -> String {
         let partitioner = client.partitioner();
         let rule = partitioner.by_key.name();
-        let agreement = client.agreement_with_java().unwrap_or(Agreement::Never);
+        let agreement = client.agreement_with_java().unwrap_or(HashAgreement::Never);
         if self.is_javas && !agreement.holds_with(partitions) {
             format!("{rule}: here by luck")
         } else if self.partition.is_none() && partitioner.without_key != Keyless::ByApplication {
@@ -37,13 +37,13 @@ impl Place {
 /// Groups all clients by the partition that they choose for a key. Java's partition comes first, then the others in
 /// ascending order, then the clients that choose none.
 #[must_use]
-pub fn places(key: &[u8], partitions: u32) -> Vec<Place> {
-    let mut places: Vec<Place> = Vec::new();
+pub fn places(key: &[u8], partitions: u32) -> Vec<ClientPlacement> {
+    let mut places: Vec<ClientPlacement> = Vec::new();
     for client in Client::all() {
         let partition = client.partitioner().partition(key, partitions);
         match places.iter_mut().find(|place| place.partition == partition) {
             Some(place) => place.clients.push(client),
-            None => places.push(Place {
+            None => places.push(ClientPlacement {
                 partition,
                 is_javas: false,
                 clients: vec![client],
@@ -57,9 +57,9 @@ pub fn places(key: &[u8], partitions: u32) -> Vec<Place> {
         let partition = place.partition;
         (!place.is_javas, partition.is_none(), partition)
     });
-    for Place { partition, clients, .. } in &mut places {
+    for ClientPlacement { partition, clients, .. } in &mut places {
         clients.sort_by_key(|client| {
-            let is_as_java = client.agreement_with_java() == Some(Agreement::Always);
+            let is_as_java = client.agreement_with_java() == Some(HashAgreement::Always);
             let partitioner = client.partitioner();
             let without_key = partition.is_none().then_some(partitioner.without_key);
             (!client.is_java(), !is_as_java, partitioner.by_key.hash(), without_key)

@@ -32,7 +32,7 @@ mod stand_in;
 mod workload;
 
 pub use charset::{Charset, is_text};
-pub use clients::{Disagreement, Place, disagreement, places};
+pub use clients::{ClientPlacement, Disagreement, disagreement, places};
 pub use detect::{Doubt, FieldGuess, Guess, detect, detect_as, detect_with_header, detect_written};
 pub use import::{
     BadKind, BadRow, BadRows, Import, Importer, MAX_ARENA_BYTES, MAX_DISTINCT_KEYS, MAX_ROW_BYTES, MAX_SHOWN, Progress,
@@ -44,11 +44,11 @@ pub use layout::{DecimalMark, Field, Format, KeyForm, Layout, SEPARATORS};
 pub use moved::{Move, Moved, moved};
 pub use one_topic::{Circle, Cure, OneTopic, about_sometimes, by_language, one_topic, told_apart};
 pub use partitura_engine::client::producer::clients::Client;
-pub use partitura_engine::client::producer::key_hash::{Agreement, ClientHash};
+pub use partitura_engine::client::producer::key_hash::{ClientHash, HashAgreement};
 pub use partitura_engine::setup::MAX_KEY_BYTES;
-pub use pattern::{Pattern, What};
+pub use pattern::{FieldKind, Pattern};
 pub use placed::{Placed, PlacedBy, placed};
-pub use places::Places;
+pub use places::KeyPartitions;
 pub use salt::{SaltWhich, Salted, salted};
 pub use schema_id::{about_schema_id, schema_id};
 pub use schema_ids::schema_ids;

@@ -2,7 +2,7 @@
 //! clients agree. The clients' partitioners decide both.
 
 use partitura_engine::client::producer::clients::Client;
-use partitura_engine::client::producer::key_hash::{Agreement, KeyHash};
+use partitura_engine::client::producer::key_hash::{HashAgreement, KeyHash};
 
 /// Clients that put each key on the same partition with their default settings.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -32,7 +32,7 @@ pub struct OneTopic {
     /// The settings that make other clients agree with Java's client.
     pub cures: Vec<Cure>,
     /// Clients that agree with Java's client only for some numbers of partitions.
-    pub sometimes: Vec<(Agreement, Vec<Client>)>,
+    pub sometimes: Vec<(HashAgreement, Vec<Client>)>,
 }
 
 /// Groups the clients, with their default settings, for a topic with this number of partitions.
@@ -51,11 +51,11 @@ pub fn one_topic(partitions: u32) -> OneTopic {
         if let Some(hash) = client.partitioner().by_key.hash() {
             answer.join(client, hash);
         }
-        let agreement = client.agreement_with_java().unwrap_or(Agreement::Never);
+        let agreement = client.agreement_with_java().unwrap_or(HashAgreement::Never);
         if !agreement.holds_with(partitions) {
             answer.cure(client);
         }
-        if matches!(agreement, Agreement::PowersOfTwo | Agreement::UpToTwo) {
+        if matches!(agreement, HashAgreement::PowersOfTwo | HashAgreement::UpToTwo) {
             let known = answer.sometimes.iter_mut().find(|(known, _)| *known == agreement);
             match known {
                 Some((_, clients)) => clients.push(client),
@@ -99,12 +99,12 @@ impl OneTopic {
 
 /// Describes, in a sentence, the numbers of partitions for which these clients agree with Java's client by default.
 #[must_use]
-pub fn about_sometimes(agreement: Agreement, clients: &[Client], partitions: u32) -> String {
+pub fn about_sometimes(agreement: HashAgreement, clients: &[Client], partitions: u32) -> String {
     let when = match agreement {
-        Agreement::Always => "with any number of partitions",
-        Agreement::PowersOfTwo => "if the number of partitions is a power of two (1, 2, 4, 8, 16 …)",
-        Agreement::UpToTwo => "with 1 or 2 partitions",
-        Agreement::Never => "with a single partition",
+        HashAgreement::Always => "with any number of partitions",
+        HashAgreement::PowersOfTwo => "if the number of partitions is a power of two (1, 2, 4, 8, 16 …)",
+        HashAgreement::UpToTwo => "with 1 or 2 partitions",
+        HashAgreement::Never => "with a single partition",
     };
     let names: Vec<&str> = clients.iter().map(|client| client.library.name).collect();
     let agree = if names.len() == 1 { "agrees" } else { "agree" };
@@ -191,7 +191,7 @@ mod tests {
                 .any(|cure| names(&cure.clients).contains(&"@platformatic/kafka"));
             assert_ne!(with_java, is_cured, "{partitions}");
             assert_eq!(topic.sometimes.len(), 1);
-            assert_eq!(topic.sometimes[0].0, Agreement::PowersOfTwo);
+            assert_eq!(topic.sometimes[0].0, HashAgreement::PowersOfTwo);
             with_java
         };
         assert_eq!([4, 6, 8, 12, 16].map(is_with_java), [true, false, true, false, true]);

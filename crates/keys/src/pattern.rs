@@ -9,7 +9,7 @@ use std::fmt::{self, Write as _};
 
 /// The kind of a field in a pattern.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum What {
+pub enum FieldKind {
     /// The key.
     Key,
     /// The value, which can be any text and may contain line ends.
@@ -36,7 +36,7 @@ pub enum What {
     Other,
 }
 
-impl What {
+impl FieldKind {
     /// All kinds with their letters and names.
     const ALL: [(Self, char, &'static str); 12] = [
         (Self::Key, 'k', "key"),
@@ -63,7 +63,7 @@ impl What {
         Self::ALL[self as usize].1
     }
 
-    fn of(letter: char) -> Option<Self> {
+    fn from_letter(letter: char) -> Option<Self> {
         let mut all = Self::ALL.into_iter();
         all.find(|(_, its, _)| *its == letter).map(|(what, ..)| what)
     }
@@ -73,7 +73,7 @@ impl What {
     }
 
     fn is_number(self) -> bool {
-        use What::{Count, KeyLength, Offset, Partition, ValueLength};
+        use FieldKind::{Count, KeyLength, Offset, Partition, ValueLength};
         matches!(self, Partition | Offset | KeyLength | ValueLength | Count)
     }
 }
@@ -82,7 +82,7 @@ impl What {
 #[derive(Clone, Debug, Eq, PartialEq)]
 struct Part {
     before: String,
-    what: What,
+    what: FieldKind,
 }
 
 /// The pattern that a tool uses for each record.
@@ -133,11 +133,11 @@ impl Pattern {
         if parts[1..].iter().any(|(before, _)| before.is_empty()) {
             return Err("two fields have nothing between them".to_owned());
         }
-        Ok(Self::of(parts, &before))
+        Ok(Self::from_parts(parts, &before))
     }
 
     /// Creates a pattern from its fields, each with the text in front of it, and the text behind the last one.
-    pub(crate) fn of(parts: Vec<(String, What)>, behind: &str) -> Self {
+    pub(crate) fn from_parts(parts: Vec<(String, FieldKind)>, behind: &str) -> Self {
         let behind = if behind.is_empty() { "\n" } else { behind };
         let (after, end) = behind.split_at(behind.find('\n').unwrap_or(0));
         let mut parts: Vec<Part> = parts.into_iter().map(|(before, what)| Part { before, what }).collect();
@@ -153,7 +153,7 @@ impl Pattern {
     }
 
     /// The kinds of the fields, in their order.
-    pub fn fields(&self) -> impl DoubleEndedIterator<Item = What> + ExactSizeIterator + '_ {
+    pub fn fields(&self) -> impl DoubleEndedIterator<Item = FieldKind> + ExactSizeIterator + '_ {
         self.parts.iter().map(|part| part.what)
     }
 
@@ -164,7 +164,7 @@ impl Pattern {
 
     /// Returns whether a line that is not a record can continue the previous value.
     pub(crate) fn ends_with_value(&self) -> bool {
-        self.after.is_empty() && self.fields().last().is_some_and(What::is_value)
+        self.after.is_empty() && self.fields().last().is_some_and(FieldKind::is_value)
     }
 
     /// Cuts a record into its fields; `None` if it does not fit.
@@ -175,7 +175,7 @@ impl Pattern {
         let (open, last) = (self.open_field(), self.parts.len() - 1);
         for (place, part) in self.parts.iter().enumerate() {
             rest = rest.strip_prefix(part.before.as_bytes())?;
-            if part.what == What::Count {
+            if part.what == FieldKind::Count {
                 rest = rest.trim_ascii_start();
             }
             let end = match place {
@@ -193,7 +193,7 @@ impl Pattern {
     /// fields behind it are found from the end of the record, unless it is JSON, whose end can be found directly.
     fn end_of_open(&self, place: usize, rest: &[u8]) -> Option<usize> {
         let behind = &self.parts[place + 1..];
-        let is_json = self.parts[place].what == What::JsonValue;
+        let is_json = self.parts[place].what == FieldKind::JsonValue;
         let json = value_end(rest).filter(|end| is_json && rest[*end..].starts_with(behind[0].before.as_bytes()));
         json.or_else(|| {
             let texts = behind.iter().rev().map(|part| part.before.as_bytes());
@@ -204,8 +204,8 @@ impl Pattern {
     }
 
     fn open_field(&self) -> usize {
-        let last = |is: fn(What) -> bool| self.fields().rposition(is);
-        let value = last(What::is_value).or_else(|| last(|what| what == What::Key));
+        let last = |is: fn(FieldKind) -> bool| self.fields().rposition(is);
+        let value = last(FieldKind::is_value).or_else(|| last(|what| what == FieldKind::Key));
         value.unwrap_or(self.parts.len() - 1)
     }
 
@@ -215,12 +215,12 @@ impl Pattern {
         let ends_at = |end: &usize| rest[*end..].starts_with(next);
         match self.parts[place].what {
             what if what.is_number() => Some(number(rest)).filter(ends_at),
-            What::Timestamp => Some(timestamp(rest)).filter(ends_at).or_else(|| find(rest, next)),
-            What::Headers => headers(rest, next),
-            What::Key => {
+            FieldKind::Timestamp => Some(timestamp(rest)).filter(ends_at).or_else(|| find(rest, next)),
+            FieldKind::Headers => headers(rest, next),
+            FieldKind::Key => {
                 let whole = value_end(rest).filter(ends_at);
                 let before_json = || {
-                    let is_json = self.parts[place + 1].what == What::JsonValue;
+                    let is_json = self.parts[place + 1].what == FieldKind::JsonValue;
                     let starts = |at: &usize| matches!(rest.get(at + next.len()), Some(b'{' | b'['));
                     is_json.then(|| find_all(rest, next).find(starts)).flatten()
                 };
@@ -231,9 +231,9 @@ impl Pattern {
     }
 }
 
-fn field(letter: char) -> Result<What, String> {
-    What::of(letter).ok_or_else(|| {
-        let known: Vec<String> = What::ALL
+fn field(letter: char) -> Result<FieldKind, String> {
+    FieldKind::from_letter(letter).ok_or_else(|| {
+        let known: Vec<String> = FieldKind::ALL
             .iter()
             .map(|(_, letter, name)| format!("%{letter} {name}"))
             .collect();
@@ -380,14 +380,14 @@ mod tests {
         let place = Pattern::parse(pattern)
             .unwrap()
             .fields()
-            .position(|what| what == What::Key);
+            .position(|what| what == FieldKind::Key);
         cut(pattern, record)?.into_iter().nth(place?)
     }
 
     #[test]
     fn the_list_of_fields_is_in_the_order_of_their_numbers() {
-        for (place, (what, letter, _)) in What::ALL.into_iter().enumerate() {
-            assert_eq!((what as usize, What::of(letter)), (place, Some(what)));
+        for (place, (what, letter, _)) in FieldKind::ALL.into_iter().enumerate() {
+            assert_eq!((what as usize, FieldKind::from_letter(letter)), (place, Some(what)));
         }
     }
 

@@ -2,7 +2,7 @@
 
 use crate::distinct::distinct;
 use crate::keys::{KeyAt, Keys};
-use crate::places::Places;
+use crate::places::KeyPartitions;
 use partitura_engine::client::producer::key_hash::ClientHash;
 use std::borrow::Cow;
 
@@ -89,7 +89,7 @@ type Seen<'a> = (Cow<'a, [u8]>, Vec<u32>);
 /// Finds the client rule that fits the partitions of the keys; `None` if the file has no partitions. `asked` is the
 /// number of partitions that the user has entered. It is ignored if the file has a higher partition.
 #[must_use]
-pub fn placed(keys: &Keys, places: &Places, asked: Option<u32>) -> Option<Placed> {
+pub fn placed(keys: &Keys, places: &KeyPartitions, asked: Option<u32>) -> Option<Placed> {
     let highest = places.highest()?;
     let seen = |key: KeyAt| -> Seen<'_> { (keys.bytes(key), places.of(key).collect()) };
     let seen: Vec<Seen<'_>> = keys
@@ -246,7 +246,7 @@ mod tests {
     fn of(count: usize, asked: Option<u32>, place: impl Fn(usize, &[u8]) -> Vec<Option<u32>>) -> Placed {
         let names: Vec<String> = (0..count).map(|i| format!("cart-{i}")).collect();
         let keys = Keys::weighted(names.iter().map(|name| (name.as_str(), ONE)));
-        let mut places = Places::default();
+        let mut places = KeyPartitions::default();
         for key in keys.ids() {
             for partition in place(key as usize, &keys.bytes(key)).into_iter().flatten() {
                 places.note(key, partition);
@@ -328,6 +328,9 @@ mod tests {
         let placed = of(60, None, |i, _| vec![Some(i as u32 % 6)]);
         assert_eq!((placed.by.clone(), placed.client()), (PlacedBy::Unknown, None));
         assert!(placed.sentence().contains("partitioner of its own"));
-        assert_eq!(super::placed(&Keys::default(), &Places::default(), Some(6)), None);
+        assert_eq!(
+            super::placed(&Keys::default(), &KeyPartitions::default(), Some(6)),
+            None
+        );
     }
 }

@@ -11,13 +11,13 @@ const NONE: u32 = u32::MAX;
 
 /// The partitions of each key, from the rows of a file.
 #[derive(Clone, Debug, Default)]
-pub struct Places {
+pub struct KeyPartitions {
     /// Indexed by the number of the key.
     seen: Vec<[u32; KEPT]>,
     highest: Option<u32>,
 }
 
-impl Places {
+impl KeyPartitions {
     /// Returns whether no row has a partition.
     #[must_use]
     pub fn is_empty(&self) -> bool {
@@ -58,7 +58,7 @@ mod tests {
 
     #[test]
     fn each_key_has_its_distinct_partitions() {
-        let mut places = Places::default();
+        let mut places = KeyPartitions::default();
         assert!(places.is_empty());
         for (key, partition) in [(2, 5), (0, 1), (2, 5), (2, 3), (2, 5), (0, 1)] {
             places.note(key, partition);

@@ -67,8 +67,8 @@ pub fn salted(keys: &Keys, partitions: u32, shards: u32, which: SaltWhich) -> Sa
         shards,
         salted: is_salted.iter().filter(|is| **is).count() as u64,
         permille: after.iter().copied().map(permille).collect(),
-        before: Skew::of(before),
-        after: Skew::of(after),
+        before: Skew::from_parts(before),
+        after: Skew::from_parts(after),
         heaviest_permille: permille(heaviest),
     }
 }

@@ -89,7 +89,7 @@ pub fn shares(keys: &Keys, partitions: u32) -> Shares {
         share.permille = (share.tally.weight * 1000).checked_div(total).unwrap_or(0) as u32;
     }
     Shares {
-        skew: Skew::of(shares.iter().map(|share| share.tally.weight).collect()),
+        skew: Skew::from_parts(shares.iter().map(|share| share.tally.weight).collect()),
         partitions: shares,
         hottest: keys.hottest(),
     }
@@ -112,7 +112,7 @@ impl Keys {
     /// The skew of the keys' weights, independent of the partitions. This sorts all weights.
     #[must_use]
     pub fn skew(&self) -> Skew {
-        Skew::of(self.weights().to_vec())
+        Skew::from_parts(self.weights().to_vec())
     }
 }
 

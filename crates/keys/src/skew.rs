@@ -16,7 +16,7 @@ pub struct Skew {
 impl Skew {
     /// Computes the skew of these parts. Parts without load are included.
     #[must_use]
-    pub fn of(mut parts: Vec<Weight>) -> Self {
+    pub fn from_parts(mut parts: Vec<Weight>) -> Self {
         let count = parts.len() as Weight;
         let total: Weight = parts.iter().sum();
         if total == 0 {
@@ -41,7 +41,7 @@ mod tests {
     #[test]
     fn equal_parts_have_no_skew_and_a_single_load_the_most() {
         let skew = |parts: &[Weight]| {
-            let skew = Skew::of(parts.to_vec());
+            let skew = Skew::from_parts(parts.to_vec());
             (skew.max_over_mean_permille, skew.gini_permille)
         };
         assert_eq!(skew(&[7, 7, 7, 7]), (1000, 0));

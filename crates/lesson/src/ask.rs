@@ -1,7 +1,7 @@
 //! A question that a step asks before its clip is played. The run decides which answer is right.
 
 use crate::checkpoint::Checkpoint;
-use crate::file::error::Place;
+use crate::file::error::FilePosition;
 use crate::file::faults::{Faults, Told};
 use crate::file::reader::Table;
 use crate::glossary::Glossary;
@@ -20,7 +20,7 @@ pub struct Ask {
     /// The possible answers.
     pub answers: Answers,
     /// Position of the question in the file.
-    pub place: Place,
+    pub place: FilePosition,
 }
 
 /// The two kinds of answers.

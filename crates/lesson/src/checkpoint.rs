@@ -1,10 +1,10 @@
 //! Conditions that a run must meet when it arrives at a step.
 
-use crate::file::error::Place;
+use crate::file::error::FilePosition;
 use crate::file::faults::{Faults, Told};
 use crate::file::reader::Table;
 use crate::target::Known;
-use partitura_engine::observe::{Measure, Of, Readings, Unit};
+use partitura_engine::observe::{Measure, MeasureScope, Readings, Unit};
 use partitura_engine::sim::{Selection, World};
 use std::fmt;
 
@@ -26,7 +26,7 @@ pub struct Checkpoint {
     /// Maximum value.
     pub at_most: Option<u64>,
     /// Position of the checkpoint in the file.
-    pub place: Place,
+    pub place: FilePosition,
 }
 
 impl Checkpoint {
@@ -97,7 +97,11 @@ impl Checkpoint {
     }
 
     /// Reads the bounds: `equals`, or `at_least`, `at_most` or both.
-    fn read_bounds(table: &Table, place: Place, faults: &mut Faults) -> Result<(Option<u64>, Option<u64>), Told> {
+    fn read_bounds(
+        table: &Table,
+        place: FilePosition,
+        faults: &mut Faults,
+    ) -> Result<(Option<u64>, Option<u64>), Told> {
         let [equals, at_least, at_most] = Self::BOUNDS.map(|name| {
             if let Some(told) = table.misnamed(name) {
                 return Err(told);
@@ -127,7 +131,7 @@ impl Checkpoint {
     /// also be the id of a broker.
     #[must_use]
     pub fn is_vacant(&self, world: &World) -> bool {
-        let mut readings = Readings::of(world.focus(&self.selection));
+        let mut readings = Readings::new(world.focus(&self.selection));
         matches!(self.observe.unit, Unit::Broker | Unit::Consumer)
             && readings
                 .get(self.observe, self.partition, self.key.as_deref())
@@ -141,14 +145,14 @@ impl Checkpoint {
     }
 }
 
-fn of_what(of: Of) -> &'static str {
+fn of_what(of: MeasureScope) -> &'static str {
     match of {
-        Of::Run => "of the run as a whole: without partition and key",
-        Of::Partition => "of one partition: with partition, or with a key that goes there",
-        Of::Key => "of one key: with key",
-        Of::RunOrPartition => "of the run, of a partition, or of the partition of a key",
-        Of::RunOrKey => "of the run or of a key",
-        Of::Any => "of the run, of a partition or of a key",
+        MeasureScope::Run => "of the run as a whole: without partition and key",
+        MeasureScope::Partition => "of one partition: with partition, or with a key that goes there",
+        MeasureScope::Key => "of one key: with key",
+        MeasureScope::RunOrPartition => "of the run, of a partition, or of the partition of a key",
+        MeasureScope::RunOrKey => "of the run or of a key",
+        MeasureScope::Any => "of the run, of a partition or of a key",
     }
 }
 

@@ -1,6 +1,6 @@
 //! The clip that a step plays, and its viewing time.
 
-use crate::file::error::Reading;
+use crate::file::error::FieldResult;
 use crate::file::reader::Value;
 use crate::{Speed, Step};
 use partitura_engine::base::Micros;
@@ -54,7 +54,7 @@ impl Step {
 }
 
 /// Reads the skipped parts of a clip: `[[6.5, 14.2]]`.
-pub(crate) fn read_skips(value: &Value, clip: &Range<Micros>) -> Reading<Vec<Range<Micros>>> {
+pub(crate) fn read_skips(value: &Value, clip: &Range<Micros>) -> FieldResult<Vec<Range<Micros>>> {
     let mut skips: Vec<Range<Micros>> = Vec::new();
     for pair in value.list()? {
         let [from, until] = &pair.list()?[..] else {

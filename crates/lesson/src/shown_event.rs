@@ -1,6 +1,6 @@
 //! The event that a step explains. It must be visible in the step's clip.
 
-use crate::file::error::{Place, Reading};
+use crate::file::error::{FieldResult, FilePosition};
 use crate::file::faults::{Faults, Told};
 use crate::file::reader::Value;
 use crate::target::{Known, Target};
@@ -17,7 +17,7 @@ pub struct ShownEvent {
     /// Caption above the picture after the event has happened. `None` if the event needs no explanation.
     pub caption: Option<String>,
     /// Position of the event in the file.
-    pub place: Place,
+    pub place: FilePosition,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,7 +44,7 @@ impl ShownEvent {
 
     /// Reads `"crash:b3"`, or `{ event = "crash:b3", caption = "…" }`.
     fn read(item: &Value, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
-        let what = |event: &Value| -> Reading<What> {
+        let what = |event: &Value| -> FieldResult<What> {
             What::parse(event.line()?, known).map_err(|message| event.error(message))
         };
         if !item.is_table() {

@@ -16,15 +16,15 @@ use std::str::FromStr;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Target {
     /// `partition 2`, `partition of match-7`: the row of a partition.
-    Partition(Row),
+    Partition(PartitionRef),
     /// `replica 2@1`, `replica match-7@1`: the cell of a partition on broker 1.
-    Replica(Row, u8),
+    Replica(PartitionRef, u8),
     /// `leader of 2`: the cell of the leader replica.
-    Leader(Row),
+    Leader(PartitionRef),
     /// `high watermark of 2`: the line in the leader's cell.
-    HighWatermark(Row),
+    HighWatermark(PartitionRef),
     /// `offset 0:17`: offset 17 of partition 0, in the view *Log*.
-    Offset(Row, u64),
+    Offset(PartitionRef, u64),
     /// `broker 1`: the column of a broker.
     Broker(u8),
     /// `coordinator`: the column of the broker that coordinates the group.
@@ -63,20 +63,20 @@ pub enum Target {
 
 /// A partition, by its number or by a key.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Row {
+pub enum PartitionRef {
     /// Number of the partition.
     Index(u16),
     /// The partition for records with that key, which depends on the number of partitions.
     OfKey(String),
 }
 
-impl Row {
+impl PartitionRef {
     /// Returns the partition's number in a topic with that number of partitions.
     #[must_use]
     pub fn index(&self, partitions: u16) -> u16 {
         match self {
-            Row::Index(index) => *index,
-            Row::OfKey(key) => partition_of(key, partitions),
+            PartitionRef::Index(index) => *index,
+            PartitionRef::OfKey(key) => partition_of(key, partitions),
         }
     }
 }
@@ -229,10 +229,10 @@ impl<'a> Known<'a> {
         Err(format!("the run has no part \"{}\"{hint}", decimal::shorten(name)))
     }
 
-    fn check_row(&self, row: &Row) -> Result<(), String> {
+    fn check_row(&self, row: &PartitionRef) -> Result<(), String> {
         match row {
-            Row::Index(index) => self.check_partition(*index),
-            Row::OfKey(key) => self.check_key(key),
+            PartitionRef::Index(index) => self.check_partition(*index),
+            PartitionRef::OfKey(key) => self.check_key(key),
         }
     }
 
@@ -395,15 +395,16 @@ fn number(text: &str) -> Result<u8, String> {
         .map_err(|_| format!("\"{}\" is not a number", decimal::shorten(text)))
 }
 
-fn row(text: &str) -> Row {
-    text.parse().map_or_else(|_| Row::OfKey(text.to_owned()), Row::Index)
+fn row(text: &str) -> PartitionRef {
+    text.parse()
+        .map_or_else(|_| PartitionRef::OfKey(text.to_owned()), PartitionRef::Index)
 }
 
-impl fmt::Display for Row {
+impl fmt::Display for PartitionRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Row::Index(index) => write!(f, "{index}"),
-            Row::OfKey(key) => f.write_str(key),
+            PartitionRef::Index(index) => write!(f, "{index}"),
+            PartitionRef::OfKey(key) => f.write_str(key),
         }
     }
 }
@@ -412,7 +413,7 @@ impl fmt::Display for Row {
 impl fmt::Display for Target {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Target::Partition(Row::OfKey(key)) => write!(f, "partition of {key}"),
+            Target::Partition(PartitionRef::OfKey(key)) => write!(f, "partition of {key}"),
             Target::Partition(row) => write!(f, "partition {row}"),
             Target::Replica(row, broker) => write!(f, "replica {row}@{broker}"),
             Target::Leader(row) => write!(f, "leader of {row}"),
@@ -467,8 +468,8 @@ mod tests {
     #[test]
     fn a_key_determines_its_partition() {
         assert_eq!(partition_of("match-7", 4), 2, "311 360 154 mod 4");
-        assert_eq!(Row::OfKey("match-7".to_owned()).index(4), 2);
-        assert_eq!(Row::Index(9).index(4), 9);
+        assert_eq!(PartitionRef::OfKey("match-7".to_owned()).index(4), 2);
+        assert_eq!(PartitionRef::Index(9).index(4), 9);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Plays a scenario and verifies the checkpoints, events and questions of its steps.
 
 use crate::checkpoint::Checkpoint;
-use crate::file::error::Place;
+use crate::file::error::FilePosition;
 use crate::{Scenario, Step, Variant};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
@@ -30,14 +30,14 @@ pub struct Failure {
     /// Title of the step or the variant.
     pub title: String,
     /// Position of the check in the file.
-    pub place: Place,
+    pub place: FilePosition,
     /// Description of the failure.
-    pub wrong: Wrong,
+    pub wrong: FailureKind,
 }
 
 /// The kinds of failures.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Wrong {
+pub enum FailureKind {
     /// A checkpoint that does not hold, with the observed value.
     Checkpoint(Checkpoint, u64),
     /// An event that is not visible in the step's clip.
@@ -63,7 +63,7 @@ impl fmt::Display for Failure {
     }
 }
 
-impl fmt::Display for Wrong {
+impl fmt::Display for FailureKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Checkpoint(checkpoint, seen) => write!(f, "{checkpoint}, but is {seen}"),
@@ -98,7 +98,7 @@ impl Scenario {
     pub fn verify(&self) -> Result<Report, Vec<Failure>> {
         let mut world = World::new(&self.setup);
         // Start values of checkpoints with `since`.
-        let mut before: Vec<(Place, u64)> = Vec::new();
+        let mut before: Vec<(FilePosition, u64)> = Vec::new();
         let (mut steps, mut failures) = (Vec::new(), Vec::new());
         for (number, step) in (1..).zip(&self.steps) {
             world.run_until(step.at_us);
@@ -152,7 +152,7 @@ impl Variant {
 }
 
 /// Returns the checkpoints with their current values. `before` has the start values, by position in the file.
-fn values(checkpoints: &[Checkpoint], world: &World, before: &[(Place, u64)]) -> Vec<(Checkpoint, u64)> {
+fn values(checkpoints: &[Checkpoint], world: &World, before: &[(FilePosition, u64)]) -> Vec<(Checkpoint, u64)> {
     let seen = checkpoints.iter().map(|checkpoint| {
         let start = before.iter().find(|(place, _)| *place == checkpoint.place);
         let value = checkpoint
@@ -164,15 +164,16 @@ fn values(checkpoints: &[Checkpoint], world: &World, before: &[(Place, u64)]) ->
 }
 
 /// Returns the checkpoints that do not hold.
-fn broken(seen: &[(Checkpoint, u64)]) -> Vec<(Place, Wrong)> {
+fn broken(seen: &[(Checkpoint, u64)]) -> Vec<(FilePosition, FailureKind)> {
     let broken = seen.iter().filter(|(checkpoint, value)| !checkpoint.holds(*value));
-    let wrong = broken.map(|(checkpoint, value)| (checkpoint.place, Wrong::Checkpoint(checkpoint.clone(), *value)));
+    let wrong =
+        broken.map(|(checkpoint, value)| (checkpoint.place, FailureKind::Checkpoint(checkpoint.clone(), *value)));
     wrong.collect()
 }
 
 impl Step {
     /// Plays the clip in a copy of the world. Checks whether its events are visible and its question has one answer.
-    fn watch(&self, world: &World, end: Micros) -> Vec<(Place, Wrong)> {
+    fn watch(&self, world: &World, end: Micros) -> Vec<(FilePosition, FailureKind)> {
         /// Short enough that the trace still has all events of the slice.
         const SLICE_US: Micros = 100_000;
         if self.shows.is_empty() && self.ask.is_none() {
@@ -201,7 +202,7 @@ impl Step {
         if let (Some(ask), Some(before)) = (&self.ask, before) {
             let right = ask.solutions(&before, &world).len();
             if right != 1 {
-                wrong.push((ask.place, Wrong::RightChoices(right)));
+                wrong.push((ask.place, FailureKind::RightChoices(right)));
             }
         }
         if times.iter().any(|(first, is_seen)| !is_seen && first.is_none()) {
@@ -210,7 +211,7 @@ impl Step {
         let unseen = self.shows.iter().zip(times).filter(|(_, (_, is_seen))| !is_seen);
         wrong.extend(unseen.map(|(shown, (at_us, _))| {
             let (event, clip) = (shown.to_string(), self.at_us..self.until_us());
-            (shown.place, Wrong::NotShown { event, at_us, clip })
+            (shown.place, FailureKind::NotShown { event, at_us, clip })
         }));
         wrong
     }

@@ -4,7 +4,7 @@ use crate::played::Played;
 
 #[test]
 fn records_that_retention_has_deleted_are_not_lost() {
-    let run = Played::of("retention", &[], &[]).until(50);
+    let run = Played::new("retention", &[], &[]).until(50);
     assert_eq!(
         ["acknowledged", "stored", "lost"].map(|measure| run.read("reports", measure)),
         [28, 0, 0]
@@ -18,7 +18,7 @@ fn a_new_coordinator_finds_the_offsets_in_a_compacted_log() {
         ("offsets.topic.num.partitions", "1"),
         ("log.cleaner.backoff.ms", "1000"),
     ];
-    let mut run = Played::of("broker-dies", &settings, &[(15_000, "rate:0")]).until(20);
+    let mut run = Played::new("broker-dies", &settings, &[(15_000, "rate:0")]).until(20);
     let (topic, _) = run.0.metadata().topic("__consumer_offsets").unwrap();
     let coordinator = run.0.metadata().leader(topic.partition_at(0)).unwrap();
     let log = run.0.replica_at(coordinator, topic.partition_at(0)).unwrap().log();
@@ -54,7 +54,7 @@ fn a_compressed_batch_is_sooner_through_a_slow_link() {
             ("rate", "1"),
             ("compression.type", codec),
         ];
-        let run = Played::of("broker-dies", &settings, &[]).until(15);
+        let run = Played::new("broker-dies", &settings, &[]).until(15);
         (run.read("page", "p50_us"), run.read("page", "bytes"))
     };
     let (plain, zstd) = (waited("none"), waited("zstd"));
@@ -72,7 +72,7 @@ fn a_share_group_continues_after_its_next_records_are_deleted() {
         ("share.auto.offset.reset", "earliest"),
         ("processing.ms", "0"),
     ];
-    let run = Played::of("retention", &settings, &[(5_500, "stop:s1"), (26_000, "start:s1")]).until(40);
+    let run = Played::new("retention", &settings, &[(5_500, "stop:s1"), (26_000, "start:s1")]).until(40);
     let figures = ["share_processed", "share_lag"].map(|measure| run.read("reports", measure));
     // Three records before the stop, and those from offset 12 on.
     assert_eq!(figures, [3 + 16, 0]);
@@ -88,7 +88,7 @@ fn a_retry_topic_takes_records_as_large_as_its_topic_does() {
         ("failure.percent", "30"),
         ("failure.policy", "retry-topics"),
     ];
-    let run = Played::of("broker-dies", &settings, &[]).until(15);
+    let run = Played::new("broker-dies", &settings, &[]).until(15);
     assert_eq!(
         (run.read("page", "failed_attempts") > 5, run.read("page", "skipped")),
         (true, 0)
@@ -106,7 +106,7 @@ fn a_batch_leaves_its_producer_only_when_it_is_compressed() {
             ("rate", "1"),
             ("compression.type", codec),
         ];
-        let run = Played::of("broker-dies", &settings, &[]).until(15);
+        let run = Played::new("broker-dies", &settings, &[]).until(15);
         run.read("page", "longest_ack_ms")
     };
     // Random values stay as large as they are, and gzip needs 11 ns for each byte.

@@ -9,7 +9,7 @@ pub(crate) struct Played(pub(crate) World);
 
 impl Played {
     /// The actions replace those of the script. Times are in milliseconds.
-    pub(crate) fn of(id: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Self {
+    pub(crate) fn new(id: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Self {
         let setup = Self::setup(id, settings, actions);
         validate(&setup).unwrap();
         Self(World::new(&setup))

@@ -2,7 +2,7 @@
 
 use partitura_engine::client::producer::clients::Client;
 use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
-use partitura_engine::observe::{Measure, Of, Unit};
+use partitura_engine::observe::{Measure, MeasureScope, Unit};
 use partitura_engine::setup::{ActionForm, Scope, Setting};
 use partitura_engine::trace::EventKind;
 use std::fmt::Write as _;
@@ -12,12 +12,12 @@ fn measures() -> String {
     let mut table = "\n| Observable | Of | What it counts |\n| --- | --- | --- |\n".to_owned();
     for measure in Measure::all() {
         let of = match measure.of {
-            Of::Run => "run",
-            Of::Partition => "partition",
-            Of::Key => "key",
-            Of::RunOrPartition => "run, partition",
-            Of::RunOrKey => "run, key",
-            Of::Any => "run, partition, key",
+            MeasureScope::Run => "run",
+            MeasureScope::Partition => "partition",
+            MeasureScope::Key => "key",
+            MeasureScope::RunOrPartition => "run, partition",
+            MeasureScope::RunOrKey => "run, key",
+            MeasureScope::Any => "run, partition, key",
         };
         let unit = match measure.unit {
             Unit::Us => " (in microseconds)",

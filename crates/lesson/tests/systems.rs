@@ -17,7 +17,7 @@ fn only_an_outbox_agrees_after_each_kill_between_two_writes() {
     }
     actions.sort_unstable();
     for (writes, missing) in [("database-first", [3, 0]), ("kafka-first", [0, 3]), ("outbox", [0, 0])] {
-        let run = Played::of("dual-write", &[("service.writes", writes)], &actions).until(25);
+        let run = Played::new("dual-write", &[("service.writes", writes)], &actions).until(25);
         assert_eq!(
             figures(&run, "shipping", ["only_in_database", "only_in_kafka"]),
             missing,
@@ -35,7 +35,7 @@ fn snapshots_rebuild_a_state_in_a_tenth_of_the_time() {
         (72_000, "start:c1"),
         (72_000, "start:c2"),
     ];
-    let run = Played::of("event-sourcing", &[], &actions).until(90);
+    let run = Played::new("event-sourcing", &[], &actions).until(90);
     let [replay, snapshots] = ["replays", "from-snapshot"].map(|group| figures(&run, group, ["restore_ms", "counted"]));
     assert_eq!(replay[1], snapshots[1]);
     assert!(
@@ -48,7 +48,7 @@ fn snapshots_rebuild_a_state_in_a_tenth_of_the_time() {
 fn a_failover_repeats_fewer_records_the_better_its_offsets_are() {
     let actions = [(14_300, "region:east:down"), (21_000, "failover:west")];
     let repeated = |settings: &[(&str, &str)]| {
-        Played::of("region-failover", settings, &actions)
+        Played::new("region-failover", settings, &actions)
             .until(35)
             .read("billing", "processed_in_both")
     };
@@ -70,7 +70,7 @@ fn each_alert_leads_to_its_cause() {
         },
     };
     for (seconds, broker) in [(10, 1), (19, 2)] {
-        let world = Played::of("alerts", &[], &actions).until(seconds).0;
+        let world = Played::new("alerts", &[], &actions).until(seconds).0;
         let alert = world.alerts().last().unwrap();
         let event = |id| world.trace().since(id - 1).next().filter(|event| event.id == id);
         let chain = std::iter::successors(event(alert.event), |last| {
@@ -83,7 +83,7 @@ fn each_alert_leads_to_its_cause() {
 
 #[test]
 fn a_second_rolling_restart_waits_for_the_first() {
-    let run = Played::of("upgrade", &[], &[(6_000, "upgrade"), (8_000, "rolling-restart")]).until(40);
+    let run = Played::new("upgrade", &[], &[(6_000, "upgrade"), (8_000, "rolling-restart")]).until(40);
     assert!(
         run.0
             .rolling()
@@ -119,13 +119,13 @@ fn a_failover_continues_with_the_present_rate() {
         (10_000, "region:east:down"),
         (20_000, "failover:west"),
     ];
-    let run = Played::of("region-failover", &[], &actions).until(30);
+    let run = Played::new("region-failover", &[], &actions).until(30);
     assert!((70..130).contains(&run.read("billing", "written_in_west")));
 }
 
 #[test]
 fn markers_of_transactions_are_not_missing_in_the_other_region() {
-    let run = Played::of(
+    let run = Played::new(
         "region-failover",
         &[("orders/transactional.id", "shop")],
         &[(10_000, "rate:0")],
@@ -136,7 +136,7 @@ fn markers_of_transactions_are_not_missing_in_the_other_region() {
 
 #[test]
 fn an_application_ends_when_its_input_gets_more_partitions_than_its_changelog() {
-    let run = Played::of(
+    let run = Played::new(
         "stream-restart",
         &[("metadata.max.age.ms", "1000")],
         &[(5_000, "add-partitions:3")],
@@ -154,7 +154,7 @@ fn a_restart_keeps_the_counts_of_many_windows_with_late_records() {
         ("counter/late.percent", "50"),
     ];
     let actions = [(90_000, "rate:0"), (95_000, "stop:c1"), (96_000, "start:c1")];
-    let run = Played::of("stream-restart", &settings, &actions).until(130);
+    let run = Played::new("stream-restart", &settings, &actions).until(130);
     let [counted, miscounted] = figures(&run, "counter", ["counted", "miscounted"]);
     assert!(counted > 300 && miscounted == 0, "{counted}, {miscounted}");
 }

@@ -160,7 +160,7 @@ fn each_group_has_its_own_failures_and_dead_letters() {
     assert_all_is_read(readers);
     let poisoned = billing.writes().about(world.dictionary().find_key("a").unwrap()).sent;
     assert_eq!((readers.retries().dead, billing.retries().dead), (0, poisoned));
-    assert_eq!(Readings::of(billing).named("lag_elsewhere", None), 0);
+    assert_eq!(Readings::new(billing).named("lag_elsewhere", None), 0);
     assert_eq!(billing.retries().tiers[0].topic, "orders-billing-retry-1");
     assert_eq!(on(&world, "payments", "payments-readers").reads().processed, 0);
 }
@@ -184,7 +184,7 @@ fn share_groups_and_the_work_queue_read_their_own_topic() {
     }
     let payments = on(&world, "payments", "billing");
     assert!(world.first().work_queue().is_none());
-    assert_eq!(Readings::of(world.first()).named("queue_processed", None), 0);
+    assert_eq!(Readings::new(world.first()).named("queue_processed", None), 0);
     assert_eq!(payments.work_queue().unwrap().counts.processed, payments.writes().sent);
 }
 

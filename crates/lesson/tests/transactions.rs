@@ -8,7 +8,7 @@ use partitura_engine::trace::Fact;
 fn killed(guarantee: &str, call: &str) -> Played {
     let kill = format!("crash-after:c1:{call}");
     let settings = [("billing/processing.guarantee", guarantee)];
-    let run = Played::of("topic-to-topic", &settings, &[(9_000, &kill), (13_000, "start:c1")]).until(40);
+    let run = Played::new("topic-to-topic", &settings, &[(9_000, &kill), (13_000, "start:c1")]).until(40);
     let is_kill = |fact: Fact| matches!(fact, Fact::KilledAfter { .. });
     assert!(
         run.0.trace().since(0).any(|event| is_kill(event.fact)),
@@ -51,7 +51,7 @@ fn without_transactions_a_kill_after_the_write_repeats_the_result() {
 fn an_outbox_publishes_no_result_again_when_its_input_is_read_again() {
     let again = |guarantee| {
         let settings = [("billing/processing.guarantee", guarantee)];
-        let run = Played::of("topic-to-topic", &settings, &[(30_000, "seek:c1:earliest")]).until(40);
+        let run = Played::new("topic-to-topic", &settings, &[(30_000, "seek:c1:earliest")]).until(40);
         run.read("mail", "effects_repeated")
     };
     assert_eq!(["at_least_once", "exactly_once_v2", "outbox"].map(again), [3, 3, 0]);
@@ -59,7 +59,7 @@ fn an_outbox_publishes_no_result_again_when_its_input_is_read_again() {
 
 #[test]
 fn a_call_of_a_producer_without_transactions_has_no_effect() {
-    let run = Played::of("retention", &[], &[(2_000, "begin:p1"), (3_000, "commit:p9")]).until(5);
+    let run = Played::new("retention", &[], &[(2_000, "begin:p1"), (3_000, "commit:p9")]).until(5);
     assert_eq!(run.0.actions_without_effect(), 2);
 }
 
@@ -67,7 +67,7 @@ fn a_call_of_a_producer_without_transactions_has_no_effect() {
 #[test]
 fn a_send_that_has_waited_for_a_call_still_times_out() {
     let settings = [("transaction.interval.ms", "100"), ("max.block.ms", "2000")];
-    let run = Played::of("lag-of-one", &settings, &[(1, "send-to:4:anna:too early")]).until(20);
+    let run = Played::new("lag-of-one", &settings, &[(1, "send-to:4:anna:too early")]).until(20);
     assert_eq!(
         ["failed", "backlog", "processed"].map(|measure| run.read("accounts", measure)),
         [1, 0, 5]
@@ -78,14 +78,14 @@ fn a_send_that_has_waited_for_a_call_still_times_out() {
 fn a_commit_survives_the_crash_of_its_coordinator_at_any_moment() {
     let script = [(4_500, "begin:p1"), (8_000, "commit:p1")];
     let settings = [("network.latency.ms", "5")];
-    let coordinator = Played::of("lag-of-one", &settings, &script)
+    let coordinator = Played::new("lag-of-one", &settings, &script)
         .until(7)
         .0
         .transaction_coordinator("bank-1")
         .unwrap();
     for ms in (8_000..8_070).step_by(3) {
         let crash = format!("crash:b{}", coordinator.0);
-        let run = Played::of("lag-of-one", &settings, &[script[0], script[1], (ms, &crash)]).until(45);
+        let run = Played::new("lag-of-one", &settings, &[script[0], script[1], (ms, &crash)]).until(45);
         assert_eq!(
             ["effects", "unstable"].map(|measure| run.read("accounts", measure)),
             [3, 0],
@@ -102,7 +102,7 @@ fn a_result_that_its_topic_refuses_ends_the_application() {
             ("invoices/cleanup.policy", "compact"),
             ("key", "none"),
         ];
-        let run = Played::of("topic-to-topic", &settings, &[]).until(40);
+        let run = Played::new("topic-to-topic", &settings, &[]).until(40);
         let figures = ["processed", "consumers", "lag"].map(|measure| run.read("billing", measure));
         assert_eq!(figures, [1, 0, 3], "{guarantee}");
         assert!(run.read("billing", "calls_threw") > 0, "{guarantee}");
@@ -114,7 +114,7 @@ fn a_kill_after_a_call_that_is_never_made_has_no_effect() {
     let settings = [("billing/processing.guarantee", "outbox")];
     let actions = [(4_000, "crash-after:c1:commit"), (4_000, "crash-after:c2:send")];
     assert_eq!(
-        Played::of("topic-to-topic", &settings, &actions)
+        Played::new("topic-to-topic", &settings, &actions)
             .until(6)
             .0
             .actions_without_effect(),
@@ -148,7 +148,7 @@ fn a_note_says_why_no_transaction_begins() {
         ),
     ] {
         for (lesson, group) in [("lag-of-one", "accounts"), ("topic-to-topic", "billing")] {
-            let run = Played::of(lesson, &[setting], &[]).until(65);
+            let run = Played::new(lesson, &[setting], &[]).until(65);
             assert!(notes(run.0.setup()).concat().contains(expected), "{lesson}: {expected}");
             assert_eq!(
                 (run.read(group, "processed"), run.read(group, "calls_threw") > 0),
@@ -160,7 +160,7 @@ fn a_note_says_why_no_transaction_begins() {
 
 #[test]
 fn time_passes_for_an_application_whose_calls_may_not_block() {
-    let mut run = Played::of("fan-out", &[("transactional.id", "shop"), ("max.block.ms", "0")], &[]);
+    let mut run = Played::new("fan-out", &[("transactional.id", "shop"), ("max.block.ms", "0")], &[]);
     (0..200_000).for_each(|_| _ = run.0.step());
     assert!(run.0.now() > 3_000_000);
 }

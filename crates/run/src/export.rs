@@ -9,7 +9,7 @@ pub use event_json::event_json;
 
 use crate::{Plan, Run};
 use partitura_engine::base::{EventId, Micros};
-use partitura_engine::observe::{Measure, Of};
+use partitura_engine::observe::{Measure, MeasureScope};
 use partitura_engine::sim::{Selection, World};
 
 /// What the file of an export holds.
@@ -104,7 +104,7 @@ impl Export {
     /// The line of this moment. The first one has the header before it.
     fn figures(&self) -> String {
         let measures: Vec<&Measure> = Measure::all()
-            .filter(|measure| !matches!(measure.of, Of::Partition | Of::Key))
+            .filter(|measure| !matches!(measure.of, MeasureScope::Partition | MeasureScope::Key))
             .collect();
         let line = Measure::csv_line(&measures, self.world.focus(&self.selection));
         match self.world.now() {

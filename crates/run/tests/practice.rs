@@ -2,7 +2,7 @@
 //! sheet have the same links. `docs/guide/practice.md` describes the files.
 
 use partitura_engine::base::Micros;
-use partitura_engine::observe::{Measure, Of};
+use partitura_engine::observe::{Measure, MeasureScope};
 use partitura_engine::sim::Selection;
 use partitura_lesson::{BUILT_IN, EMPTY, Scenario};
 use partitura_run::Run;
@@ -54,7 +54,10 @@ impl Checkpoint {
     fn read(&self, sides: &[Run], shown: &Selection) -> Result<u64, String> {
         let run = sides.get(usize::from(self.right)).ok_or("there is no right run")?;
         let measure = Measure::named(&self.observe)?;
-        if matches!(measure.of, Of::Partition | Of::Key) && self.partition.is_none() && self.key.is_none() {
+        if matches!(measure.of, MeasureScope::Partition | MeasureScope::Key)
+            && self.partition.is_none()
+            && self.key.is_none()
+        {
             return Err(format!("{} needs a partition or a key", self.observe));
         }
         let mut selection = shown.clone();

@@ -4,7 +4,7 @@
 use super::EditorNode;
 use crate::context::{RunContext, address, files};
 use partitura_engine::base::Micros;
-use partitura_engine::observe::{Measure, Of};
+use partitura_engine::observe::{Measure, MeasureScope};
 use partitura_engine::sim::World;
 use partitura_lesson::{Scenario, Solution, Speed};
 use partitura_run::intent::Intent;
@@ -155,12 +155,22 @@ impl Author {
             all.push(&object(&[
                 ("name", (*name).into()),
                 ("about", (*about).into()),
-                ("ofRun", (!matches!(of, Of::Partition | Of::Key)).into()),
+                (
+                    "ofRun",
+                    (!matches!(of, MeasureScope::Partition | MeasureScope::Key)).into(),
+                ),
                 (
                     "ofPartition",
-                    matches!(of, Of::Partition | Of::RunOrPartition | Of::Any).into(),
+                    matches!(
+                        of,
+                        MeasureScope::Partition | MeasureScope::RunOrPartition | MeasureScope::Any
+                    )
+                    .into(),
                 ),
-                ("ofKey", matches!(of, Of::Key | Of::RunOrKey | Of::Any).into()),
+                (
+                    "ofKey",
+                    matches!(of, MeasureScope::Key | MeasureScope::RunOrKey | MeasureScope::Any).into(),
+                ),
             ]));
         }
         all

@@ -3,7 +3,7 @@
 use crate::components::icon::{Icon, sign};
 use crate::components::term::Term;
 use partitura_engine::base::Micros;
-use partitura_engine::setup::{Kind, Setting};
+use partitura_engine::setup::{Setting, SettingKind};
 use partitura_run::Side;
 use partitura_run::format::shortened;
 use partitura_scene::compare::differs::Difference;
@@ -131,23 +131,23 @@ impl SettingRow {
             return self.forms(ctx, id, forms, (shown, wrong), &line);
         }
         match setting.kind {
-            Kind::Number { min, max } => html! {
+            SettingKind::Number { min, max } => html! {
                 <>
                     { line(self.number(ctx, id, shown, wrong)) }
                     { self.slider(ctx, Scale { min, max }, shown.parse().unwrap_or(min), |n| n.to_string()) }
                 </>
             },
-            Kind::Millis { min_us, max_us } => html! {
+            SettingKind::Millis { min_us, max_us } => html! {
                 <>
                     { line(self.number(ctx, id, shown, wrong)) }
                     { self.slider(ctx, whole_millis(min_us, max_us), whole(shown), |n| n.to_string()) }
                 </>
             },
-            Kind::Choice(words) => line(self.choice(ctx, id, words, shown)),
-            Kind::Switch => line(self.choice(ctx, id, &["false", "true"], shown)),
-            Kind::Distribution => self.distribution(ctx, id, shown, &line),
+            SettingKind::Choice(words) => line(self.choice(ctx, id, words, shown)),
+            SettingKind::Switch => line(self.choice(ctx, id, &["false", "true"], shown)),
+            SettingKind::Distribution => self.distribution(ctx, id, shown, &line),
             // A text needs a line of its own, because half of it is useless.
-            Kind::Keys | Kind::Name | Kind::Form(_) => html! {
+            SettingKind::Keys | SettingKind::Name | SettingKind::Form(_) => html! {
                 <>
                     { line(Html::default()) }
                     <div class="setting-form">{ self.number(ctx, id, shown, wrong) }</div>
@@ -197,7 +197,10 @@ impl SettingRow {
     fn number(&self, ctx: &Context<Self>, id: &str, shown: &str, wrong: bool) -> Html {
         let link = ctx.link();
         let setting = ctx.props().setting;
-        let numeric = !matches!(setting.kind, Kind::Name | Kind::Keys | Kind::Form(_));
+        let numeric = !matches!(
+            setting.kind,
+            SettingKind::Name | SettingKind::Keys | SettingKind::Form(_)
+        );
         html! {
             <input
                 class="field"
@@ -381,10 +384,10 @@ fn facts(props: &Props) -> Html {
     html! {
         <p class="setting-facts">
             <span class={if setting.is_live() { "when live" } else { "when" }}>{ sign(icon) }{ when }</span>
-            if matches!(setting.kind, Kind::Number { .. } | Kind::Millis { .. }) {
+            if matches!(setting.kind, SettingKind::Number { .. } | SettingKind::Millis { .. }) {
                 <span>{ setting.kind.allowed().replace(" to ", "–") }</span>
             }
-            if !matches!(setting.kind, Kind::Name | Kind::Keys | Kind::Form(_) | Kind::Distribution) {
+            if !matches!(setting.kind, SettingKind::Name | SettingKind::Keys | SettingKind::Form(_) | SettingKind::Distribution) {
                 <span>{ "default " }{ setting.default() }</span>
             }
             if props.value != props.original && !setting.is_live() {

@@ -3,7 +3,7 @@
 use super::explorer::{Explorer, Msg};
 use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
-use partitura_engine::setup::{Kind, Setting};
+use partitura_engine::setup::{Setting, SettingKind};
 use partitura_run::format::{counted, grouped};
 use partitura_scene::keys::MOST_PARTITIONS;
 use partitura_scene::keys::change::{self, MoveRow};
@@ -282,7 +282,7 @@ impl Explorer {
     fn play(&self, ctx: &Context<Self>, m: u32) -> Html {
         let run = ctx.props().run.partitions;
         let most = match Setting::find("partitions").map(|setting| &setting.kind) {
-            Some(Kind::Number { max, .. }) => *max as u32,
+            Some(SettingKind::Number { max, .. }) => *max as u32,
             _ => run,
         };
         let refused = if m <= run {

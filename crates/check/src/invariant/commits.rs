@@ -100,7 +100,7 @@ impl Commits {
         let last = self.known.insert((group.clone(), partition), (offset, event));
         let before = last.map(|(offset, _)| offset);
         let requests = || requests_of(moment.world, event).into_iter();
-        let of_group = |asked: &Asked| moment.world.group_of(asked.by) == Some(group);
+        let of_group = |asked: &CommitRequest| moment.world.group_of(asked.by) == Some(group);
         (before != Some(offset)).then(|| Commit {
             asked: requests().filter(of_group).map(|asked| asked.event).max(),
             group: group.clone(),
@@ -157,13 +157,13 @@ impl Commits {
 /// commit names its generation, but not its coordinator.
 pub(crate) fn overtaken(world: &World, event: EventId, last: EventId) -> bool {
     let (asked, last) = (requests_of(world, event), requests_of(world, last));
-    let is_before = |asked: &Asked, last: &Asked| asked.event < last.event && asked.of != last.of;
+    let is_before = |asked: &CommitRequest, last: &CommitRequest| asked.event < last.event && asked.of != last.of;
     asked.iter().any(|asked| last.iter().any(|last| is_before(asked, last)))
 }
 
 /// An `OffsetCommit` request.
 #[derive(Debug, Clone, Copy)]
-struct Asked {
+struct CommitRequest {
     event: EventId,
     by: NodeId,
     of: NodeId,
@@ -171,7 +171,7 @@ struct Asked {
 
 /// The requests that may have caused a commit, newest first. If the commit waited for the high watermark, returns all
 /// requests that this advance completed. Several groups may commit the same offset at once.
-fn requests_of(world: &World, commit: EventId) -> Vec<Asked> {
+fn requests_of(world: &World, commit: EventId) -> Vec<CommitRequest> {
     /// Request, append, two steps to each follower, high watermark, commit.
     const STEPS: usize = 12;
     let trace = world.trace();
@@ -215,11 +215,11 @@ fn requests_of(world: &World, commit: EventId) -> Vec<Asked> {
 }
 
 /// The event as a sent `OffsetCommit`, if it is one.
-fn asked(event: &Event) -> Option<(Asked, Sent)> {
+fn asked(event: &Event) -> Option<(CommitRequest, Sent)> {
     match event.fact {
         Fact::Sent(sent) if sent.api == Api::OffsetCommit && !sent.response => {
             let (event, by, of) = (event.id, event.node, sent.to);
-            Some((Asked { event, by, of }, sent))
+            Some((CommitRequest { event, by, of }, sent))
         }
         _ => None,
     }

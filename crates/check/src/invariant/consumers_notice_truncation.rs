@@ -14,12 +14,12 @@ use std::collections::BTreeMap;
 /// by a repeated fetch.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
-    readings: BTreeMap<(NodeId, PartitionId), Reading>,
+    readings: BTreeMap<(NodeId, PartitionId), ReaderProgress>,
 }
 
 /// A reader's progress in a partition since its position was last set.
 #[derive(Debug, Default)]
-struct Reading {
+struct ReaderProgress {
     /// The offset after the last fetched record.
     fetched: Offset,
     /// Leader epoch of the last fetched record.
@@ -52,9 +52,9 @@ impl Invariant for Rule {
                     self.readings.remove(&(event.node, partition));
                 }
                 Fact::LogTruncationDetected { partition, to } => {
-                    let reading = Reading {
+                    let reading = ReaderProgress {
                         continued_at: to,
-                        ..Reading::default()
+                        ..ReaderProgress::default()
                     };
                     self.readings.insert((event.node, partition), reading);
                 }

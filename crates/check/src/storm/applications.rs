@@ -34,7 +34,7 @@ pub(super) struct Applications {
 impl Applications {
     /// Draws the applications of the storm with that seed, and puts them into `setup`. Returns `None`
     /// when they stay ordinary.
-    pub(super) fn of(seed: u64, setup: &mut Setup) -> Option<Self> {
+    pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
         let mut draw = Draw::named(seed, "storm applications");
         if !draw.percent(SHARE_PERCENT) {
             return None;

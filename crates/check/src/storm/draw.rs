@@ -108,10 +108,10 @@ pub(super) fn storm(seed: u64) -> Storm {
     consumers(&mut setup, &mut draw);
     membership(&mut setup);
     workload(&mut setup, &mut draw);
-    let keys = Keys::of(seed, &mut setup);
-    let groups = Groups::of(seed, &mut setup);
-    let applications = Applications::of(seed, &mut setup);
-    let sharing = Sharing::of(seed, &mut setup);
+    let keys = Keys::draw(seed, &mut setup);
+    let groups = Groups::draw(seed, &mut setup);
+    let applications = Applications::draw(seed, &mut setup);
+    let sharing = Sharing::draw(seed, &mut setup);
     let mut setup = expressible(&setup);
     let calm_us = draw.millis(14_000, 26_000);
     let mut faults = faults::draw(&setup, theme, calm_us, &mut draw);
@@ -305,8 +305,8 @@ mod tests {
     #[test]
     fn every_storm_is_valid_and_reproducible() {
         for seed in 0..300 {
-            let storm = Storm::of(seed);
-            assert_eq!(storm, Storm::of(seed));
+            let storm = Storm::from_seed(seed);
+            assert_eq!(storm, Storm::from_seed(seed));
             assert_eq!(validate(&storm.setup()), Ok(()), "seed {seed}");
             assert!(storm.faults.is_sorted_by_key(|(at, _)| *at));
             assert!(storm.faults.iter().all(|(at, _)| *at < storm.calm_us), "seed {seed}");

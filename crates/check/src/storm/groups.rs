@@ -19,7 +19,7 @@ pub(super) struct Groups {
 impl Groups {
     /// Draws further groups and more consumers for the storm with that seed. Returns `None` when
     /// the groups stay ordinary.
-    pub(super) fn of(seed: u64, setup: &mut Setup) -> Option<Self> {
+    pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
         let mut draw = Draw::named(seed, "storm groups");
         if !draw.percent(SHARE_PERCENT) {
             return None;

@@ -40,7 +40,7 @@ pub(super) struct Keys {
 impl Keys {
     /// Draws the settings for the storm with that seed, and puts them into `setup`. Returns `None`
     /// when they stay ordinary.
-    pub(super) fn of(seed: u64, setup: &mut Setup) -> Option<Self> {
+    pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
         let mut draw = Draw::named(seed, "storm-keys");
         if !draw.percent(PERCENT) {
             return None;
@@ -211,7 +211,7 @@ mod tests {
         ];
         let mut seen = [0; NAMES.len()];
         for seed in 0..120 {
-            let mut world = World::new(&Storm::of(seed).setup());
+            let mut world = World::new(&Storm::from_seed(seed).setup());
             let mut last = 0;
             let mut here = [false; NAMES.len()];
             while world.now() < 20_000_000 && world.step() {

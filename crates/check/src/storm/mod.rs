@@ -19,7 +19,7 @@ mod systems;
 mod topics;
 
 pub use draw::Theme;
-pub use play::{Outcome, play};
+pub use play::{StormOutcome, play};
 pub use shrink::shrink;
 
 use partitura_engine::base::{BrokerId, Micros, NodeId};
@@ -61,13 +61,13 @@ impl Storm {
     const HELPED_TO: u8 = 7;
 
     /// The storm with that seed.
-    pub fn of(seed: u64) -> Self {
+    pub fn from_seed(seed: u64) -> Self {
         draw::storm(seed)
     }
 
     /// Plays the storm with that seed, optionally with a built-in bug.
-    pub fn run(seed: u64, bug: Option<Bug>) -> Outcome {
-        let mut storm = Self::of(seed);
+    pub fn run(seed: u64, bug: Option<Bug>) -> StormOutcome {
+        let mut storm = Self::from_seed(seed);
         storm.calm_setup.bug = bug;
         play(&storm)
     }

@@ -22,7 +22,7 @@ const MOST_REDRIVES: u32 = 10;
 
 /// The result of a storm.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Outcome {
+pub struct StormOutcome {
     /// The seed.
     pub seed: u64,
     /// The preferred kind of trouble.
@@ -41,10 +41,10 @@ pub struct Outcome {
 
 /// Plays the storm until the cluster has recovered or an invariant is broken. A panic counts
 /// as the invariant `no-panic`.
-pub fn play(storm: &Storm) -> Outcome {
+pub fn play(storm: &Storm) -> StormOutcome {
     let mut setup = storm.setup();
     setup.limits.trace_events = KEPT_EVENTS;
-    let mut outcome = Outcome {
+    let mut outcome = StormOutcome {
         seed: setup.seed,
         theme: storm.theme,
         faults: storm.faults.len(),
@@ -62,7 +62,7 @@ pub fn play(storm: &Storm) -> Outcome {
             let said = panic.downcast_ref::<String>().cloned();
             let said = said.or_else(|| panic.downcast_ref::<&str>().map(|text| (*text).to_owned()));
             let broken = Broken::new(said.unwrap_or_else(|| "something panicked".to_owned()));
-            Some(Box::new(Violation::of("no-panic", broken, &world)))
+            Some(Box::new(Violation::from_broken("no-panic", broken, &world)))
         }
     };
     outcome.events = world.trace().count();
@@ -126,11 +126,15 @@ fn play_out(storm: &Storm, world: &mut World) -> Result<(), Box<Violation>> {
         inputs += 1;
         if inputs > MOST_INPUTS {
             let broken = Broken::new(format!("{MOST_INPUTS} inputs, and no end"));
-            return Err(Box::new(Violation::of("time-goes-on", broken, world)));
+            return Err(Box::new(Violation::from_broken("time-goes-on", broken, world)));
         }
     }
     match converge::unconverged(world, &checker) {
         None => Ok(()),
-        Some(what) => Err(Box::new(Violation::of("all-is-well-again", Broken::new(what), world))),
+        Some(what) => Err(Box::new(Violation::from_broken(
+            "all-is-well-again",
+            Broken::new(what),
+            world,
+        ))),
     }
 }

@@ -48,7 +48,7 @@ mod tests {
     #[test]
     fn a_written_scenario_is_read_unchanged() {
         for seed in 0..100 {
-            let scenario = Storm::of(seed).scenario(Some("all-is-well"));
+            let scenario = Storm::from_seed(seed).scenario(Some("all-is-well"));
             let text = scenario.to_toml();
             let read = Scenario::parse(&text).unwrap_or_else(|error| panic!("seed {seed}: {error}\n{text}"));
             let (wanted, found) = (format!("{scenario:#?}"), format!("{read:#?}"));

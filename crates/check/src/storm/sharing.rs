@@ -20,7 +20,7 @@ pub(super) struct Sharing {
 
 impl Sharing {
     /// Draws them for the storm with that seed, and puts them into `setup`. Returns `None` when there are none.
-    pub(super) fn of(seed: u64, setup: &mut Setup) -> Option<Self> {
+    pub(super) fn draw(seed: u64, setup: &mut Setup) -> Option<Self> {
         let mut draw = Draw::named(seed, "storm sharing");
         if !draw.percent(SHARE_PERCENT) {
             return None;

@@ -2,7 +2,7 @@
 
 use super::Key;
 use partitura_keys::consumer_groups::{self, by_assignor};
-use partitura_keys::{Agreement, Client, OneTopic, about_schema_id, by_language, one_topic, places};
+use partitura_keys::{Client, HashAgreement, OneTopic, about_schema_id, by_language, one_topic, places};
 use serde::Serialize;
 use std::fmt::Write as _;
 use std::io;
@@ -51,7 +51,7 @@ pub(super) struct Placed<'a> {
 pub(super) fn entries<'a>(key: &Key<'a>, partitions: u32) -> impl Iterator<Item = Placed<'a>> {
     let placed = |client: Client| {
         let (library, partitioner) = (client.library, client.partitioner());
-        let agreement = client.agreement_with_java().unwrap_or(Agreement::Never);
+        let agreement = client.agreement_with_java().unwrap_or(HashAgreement::Never);
         let agrees_with_java = agreement.holds_with(partitions);
         Placed {
             key: key.written,
@@ -64,10 +64,10 @@ pub(super) fn entries<'a>(key: &Key<'a>, partitions: u32) -> impl Iterator<Item 
             algorithm: partitioner.by_key.name(),
             agrees_with_java,
             agrees_with_java_when: match agreement {
-                Agreement::Always => "always",
-                Agreement::PowersOfTwo => "power-of-two",
-                Agreement::UpToTwo => "up-to-2",
-                Agreement::Never => "only-1",
+                HashAgreement::Always => "always",
+                HashAgreement::PowersOfTwo => "power-of-two",
+                HashAgreement::UpToTwo => "up-to-2",
+                HashAgreement::Never => "only-1",
             },
             to_agree_with_java: client
                 .to_agree_with_java()

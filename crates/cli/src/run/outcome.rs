@@ -118,7 +118,7 @@ pub(super) struct GroupPartition {
 
 impl Outcome {
     pub(super) fn of(world: Focus) -> Self {
-        let mut readings = Readings::of(world);
+        let mut readings = Readings::new(world);
         let mut read = |name| readings.named(name, None);
         let groups: Vec<Group> = world.group_reads().iter().map(Group::of).collect();
         let sum = |of: fn(&Group) -> u64| groups.iter().map(of).sum();

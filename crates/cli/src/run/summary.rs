@@ -100,7 +100,7 @@ impl Summary {
 
 impl Topic {
     fn of(world: Focus) -> Self {
-        let mut readings = Readings::of(world);
+        let mut readings = Readings::new(world);
         let partitions = world.view().partitions.into_iter().map(|row| {
             let mut read = |name| readings.named(name, Some(row.index));
             Partition {

@@ -3,7 +3,7 @@
 use crate::end::Failure;
 use crate::table;
 use partitura_check::Storm;
-use partitura_check::storm::Outcome;
+use partitura_check::storm::StormOutcome;
 use partitura_engine::node::Bug;
 use std::collections::BTreeMap;
 use std::io::{self, IsTerminal, Write};
@@ -26,11 +26,11 @@ struct Sum {
     records: u64,
     faults: u64,
     by_theme: BTreeMap<&'static str, u64>,
-    failures: Vec<Outcome>,
+    failures: Vec<StormOutcome>,
 }
 
 impl Sum {
-    fn add(&mut self, outcome: Outcome) {
+    fn add(&mut self, outcome: StormOutcome) {
         self.storms += 1;
         self.events += outcome.events;
         self.records += outcome.records;
@@ -90,7 +90,7 @@ fn lock(sum: &Mutex<Sum>) -> std::sync::MutexGuard<'_, Sum> {
     sum.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
 }
 
-fn tell_failure(outcome: &Outcome, sum: &Mutex<Sum>) {
+fn tell_failure(outcome: &StormOutcome, sum: &Mutex<Sum>) {
     let Some(violation) = &outcome.violation else { return };
     if lock(sum).failures.len() < TOLD {
         eprintln!("{violation}\n");

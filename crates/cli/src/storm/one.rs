@@ -16,7 +16,7 @@ const TRIES: u32 = 600;
 
 pub(super) fn play_one(seed: u64, bug: Option<Bug>, make_small: bool, out: Option<&Path>) -> Result<(), Failure> {
     std::panic::set_hook(Box::new(|_| {}));
-    let mut storm = Storm::of(seed);
+    let mut storm = Storm::from_seed(seed);
     storm.calm_setup.bug = bug;
     let mut best = None;
     if make_small {

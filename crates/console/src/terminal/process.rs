@@ -251,7 +251,7 @@ fn answer(call: &Call, offset: Offset, refusals: u64) -> Outcome {
     let world = call.world();
     if let Some(last) = world.last_not_done().filter(|_| world.refused_requests() > refusals) {
         call.screen.take();
-        return Err(Thrown::of(last.error.unwrap_or(ErrorCode::UnknownServerError))
+        return Err(Thrown::from_error(last.error.unwrap_or(ErrorCode::UnknownServerError))
             .in_future()
             .into());
     }

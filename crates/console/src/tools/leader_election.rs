@@ -67,8 +67,8 @@ fn run(call: &mut Call) -> Outcome {
     for partition in &failed {
         let unknown = |what: &str| Thrown::api("UnknownTopicOrPartition", what);
         let why = match call.state(partition) {
-            Some(_) if kind == "UNCLEAN" => Thrown::of(ErrorCode::EligibleLeadersNotAvailable),
-            Some(_) => Thrown::of(ErrorCode::PreferredLeaderNotAvailable),
+            Some(_) if kind == "UNCLEAN" => Thrown::from_error(ErrorCode::EligibleLeadersNotAvailable),
+            Some(_) => Thrown::from_error(ErrorCode::PreferredLeaderNotAvailable),
             None if call.partitions(&partition.topic).is_empty() => {
                 unknown(&format!("No such topic as {}", partition.topic))
             }

@@ -12,7 +12,7 @@ pub fn assign<Topic: Copy + Ord>(topics: &[(Topic, u32)], members: &[MemberSubsc
     if group.members.is_empty() {
         return Vec::new();
     }
-    let claims = Claims::of(&group);
+    let claims = Claims::from_group(&group);
     let (mut owners, transferred) = if group.alike {
         let answer = constrained::assign(&group, &claims);
         (answer.owners, answer.transferred)

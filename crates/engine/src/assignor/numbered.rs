@@ -168,7 +168,7 @@ pub(super) struct Claims {
 }
 
 impl Claims {
-    pub(super) fn of(group: &Numbered) -> Self {
+    pub(super) fn from_group(group: &Numbered) -> Self {
         let count = group.partitions();
         let mut owners: Owners = vec![None; count];
         let mut disputed = vec![false; count];

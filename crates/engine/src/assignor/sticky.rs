@@ -14,7 +14,7 @@ pub fn assign<Topic: Copy + Ord>(topics: &[(Topic, u32)], members: &[MemberSubsc
     if group.members.is_empty() {
         return Vec::new();
     }
-    let claims = Claims::of(&group);
+    let claims = Claims::from_group(&group);
     let owners = if group.alike {
         constrained::assign(&group, &claims).owners
     } else {

@@ -5,9 +5,9 @@ use super::{BrokerId, BrokerIds};
 /// The ids of the brokers of each partition, the preferred leader first (`kafka-topics --replica-assignment`). Empty if
 /// the controller places them.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Assignment(pub Vec<Vec<u32>>);
+pub struct ReplicaAssignment(pub Vec<Vec<u32>>);
 
-impl Assignment {
+impl ReplicaAssignment {
     /// The replicas of a topic with that many partitions and copies. `None` if this does not fit it, or its brokers.
     #[must_use]
     pub fn replicas(&self, partitions: u16, copies: u8, ids: &BrokerIds, brokers: u8) -> Option<Vec<Vec<BrokerId>>> {

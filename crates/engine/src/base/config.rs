@@ -9,7 +9,7 @@
 /// ```
 ///
 /// The doc comment is also the help text, on the page and in `scenarios/README.md`. The attribute has the place in lists and
-/// links, the name (Kafka's, if there is one), the [area](crate::setup::Area) and the [values](crate::setup::Kind). After
+/// links, the name (Kafka's, if there is one), the [area](crate::setup::Area) and the [values](crate::setup::SettingKind). After
 /// them may follow:
 ///
 /// - `live(n => Command::Rate(n))`: the command that changes the setting during a run;

@@ -21,7 +21,7 @@ mod random;
 mod short_map;
 mod system;
 
-pub use assignment::Assignment;
+pub use assignment::ReplicaAssignment;
 pub use broker_ids::BrokerIds;
 pub(crate) use chunked::Chunked;
 pub use config::Scope;

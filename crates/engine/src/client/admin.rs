@@ -4,7 +4,9 @@
 //! generation, so the coordinator accepts it only for a group without members.
 
 use crate::base::{BrokerId, ErrorCode, EventId, GroupId, Micros, NodeId, Offset, PartitionId};
-use crate::client::common::{Backoff, ClientConfig, ClientKind, Coordinator, InFlight, Metadata, NetworkClient};
+use crate::client::common::{
+    Backoff, ClientConfig, ClientKind, CoordinatorLookup, InFlightRequest, Metadata, NetworkClient,
+};
 use crate::node::{ClientTimer, Ctx, Input, Timer};
 use crate::trace::{Command, Fact};
 use crate::wire::{
@@ -25,13 +27,13 @@ pub(crate) struct AdminClient {
     requests: NetworkClient,
     metadata: Metadata,
     /// The first one is in progress. Each action of the run adds at most one.
-    calls: VecDeque<Call>,
+    calls: VecDeque<AdminTask>,
     /// Number of finished calls. Requests carry it, so that late responses are ignored.
     round: u32,
     /// When the first call times out.
     deadline_us: Micros,
     /// The coordinator of the first call's group.
-    coordinator: Coordinator,
+    coordinator: CoordinatorLookup,
     /// The offsets that leaders have reported for the first call.
     offsets: BTreeMap<PartitionId, Offset>,
     /// Failed calls, until the world collects them.
@@ -52,7 +54,7 @@ pub(crate) enum Work {
 
 /// A call about one group.
 #[derive(Debug, Clone)]
-pub(crate) struct Call {
+pub(crate) struct AdminTask {
     pub(crate) group: GroupId,
     pub(crate) work: Work,
     pub(crate) command: Command,
@@ -78,14 +80,14 @@ impl AdminClient {
             calls: VecDeque::new(),
             round: 0,
             deadline_us: 0,
-            coordinator: Coordinator::default(),
+            coordinator: CoordinatorLookup::default(),
             offsets: BTreeMap::new(),
             refused: Vec::new(),
         }
     }
 
     /// Starts a call, or queues it behind the one in progress.
-    pub(crate) fn call(&mut self, call: Call, ctx: &mut Ctx) {
+    pub(crate) fn call(&mut self, call: AdminTask, ctx: &mut Ctx) {
         self.calls.push_back(call);
         if self.calls.len() == 1 {
             self.begin(ctx);
@@ -172,7 +174,7 @@ impl AdminClient {
         }
     }
 
-    fn on_lost(&mut self, lost: &[InFlight], ctx: &mut Ctx) {
+    fn on_lost(&mut self, lost: &[InFlightRequest], ctx: &mut Ctx) {
         if !lost.is_empty() && !self.calls.is_empty() {
             self.retry(ctx);
         }
@@ -195,7 +197,7 @@ impl AdminClient {
     }
 
     /// Sends the requests that the call needs next, if they are not in flight. An error code, even `NONE`, ends the call.
-    fn send_next(&mut self, call: &Call, ctx: &mut Ctx) -> Result<(), ErrorCode> {
+    fn send_next(&mut self, call: &AdminTask, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let now = ctx.now();
         if now >= self.deadline_us {
             return Err(ErrorCode::RequestTimedOut);
@@ -281,7 +283,7 @@ impl AdminClient {
     fn finish(&mut self, error: ErrorCode, ctx: &mut Ctx) {
         let Some(call) = self.calls.pop_front() else { return };
         let partitions = self.offsets.len() as u32;
-        (self.round, self.coordinator, self.offsets) = (self.round + 1, Coordinator::default(), BTreeMap::new());
+        (self.round, self.coordinator, self.offsets) = (self.round + 1, CoordinatorLookup::default(), BTreeMap::new());
         match (ctx.dictionary().find_key(&call.group), call.work, error) {
             // The coordinator records the deletion of a group.
             (None, ..) | (_, Work::Delete, ErrorCode::None) | (_, Work::Find | Work::DeleteOffsets(_), _) => {}

@@ -85,7 +85,7 @@ impl Log {
             end,
             now: now.cast_signed(),
             latest: self.latest_offsets(cleanable),
-            transactions: Transactions::of(self),
+            transactions: Transactions::from_log(self),
         };
         let (mut kept, mut segments) = (Vec::new(), Vec::new());
         let count = self.segment_of(end);
@@ -95,7 +95,7 @@ impl Log {
             let (base, from) = (self.segments[first].base, kept.len());
             let entries = self.entries_between(base, self.segment_end(last));
             kept.extend(entries.filter_map(|entry| pass.filter(entry, removed)));
-            let (mut segment, _) = Segment::of(base, &mut kept[from..].iter(), true, &self.config);
+            let (mut segment, _) = Segment::from_entries(base, &mut kept[from..].iter(), true, &self.config);
             segment.modified = self.segments[last].largest_timestamp();
             segments.push(segment);
             first = last + 1;
@@ -113,13 +113,13 @@ impl Log {
 
     /// The last offset of each key in the dirty part, without aborted records (`Cleaner.buildOffsetMap`).
     fn latest_offsets(&self, cleanable: &Cleanable) -> BTreeMap<Key, Offset> {
-        let (mut latest, mut transactions) = (BTreeMap::new(), Transactions::of(self));
+        let (mut latest, mut transactions) = (BTreeMap::new(), Transactions::from_log(self));
         for entry in self.entries_between(cleanable.first_dirty, cleanable.first_uncleanable) {
             if transactions.can_discard(entry) {
                 continue;
             }
             for (place, (offset, _)) in entry.records().enumerate() {
-                if let Some(key) = Key::of(&entry.batch, place).filter(|_| offset >= cleanable.first_dirty) {
+                if let Some(key) = Key::from_record(&entry.batch, place).filter(|_| offset >= cleanable.first_dirty) {
                     latest.insert(key, offset);
                 }
             }
@@ -154,7 +154,7 @@ enum Key {
 }
 
 impl Key {
-    fn of(batch: &Batch, place: usize) -> Option<Self> {
+    fn from_record(batch: &Batch, place: usize) -> Option<Self> {
         match batch.coordinator_records().get(place) {
             Some(record) => Some(Self::Coordinator(record.key())),
             None => batch.records()[place].key.map(Self::Text),
@@ -208,7 +208,7 @@ impl Pass<'_> {
 
     fn is_latest(&self, batch: &Batch, place: usize, offset: Offset) -> bool {
         let is_replaced = |key: &Key| self.latest.get(key).is_some_and(|latest| *latest > offset);
-        let Some(key) = Key::of(batch, place) else {
+        let Some(key) = Key::from_record(batch, place) else {
             return false;
         };
         let wider = match &key {
@@ -242,7 +242,7 @@ struct Transactions<'a> {
 }
 
 impl<'a> Transactions<'a> {
-    fn of(log: &'a Log) -> Self {
+    fn from_log(log: &'a Log) -> Self {
         Self {
             aborted: log.producers.aborted(),
             with_batches: BTreeSet::new(),

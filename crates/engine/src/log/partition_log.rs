@@ -106,7 +106,7 @@ impl Log {
     fn reread_segment(&self, place: usize) -> (Segment, Indexes) {
         let (base, is_closed) = (self.segments[place].base, place + 1 < self.segments.len());
         let mut entries = self.entries_between(base, self.segment_end(place));
-        Segment::of(base, &mut entries, is_closed, &self.config)
+        Segment::from_entries(base, &mut entries, is_closed, &self.config)
     }
 
     /// Size of all segments.

@@ -91,7 +91,7 @@ impl ProducerState {
         self.kept().last().copied()
     }
 
-    fn of(epoch: ProducerEpoch) -> Self {
+    fn new(epoch: ProducerEpoch) -> Self {
         Self {
             epoch,
             last_timestamp_us: 0,
@@ -256,7 +256,7 @@ impl ProducerStates {
     }
 
     fn in_epoch(&mut self, sequence: BatchSequence, timestamp_us: Micros) -> &mut ProducerState {
-        let new = || ProducerState::of(sequence.epoch);
+        let new = || ProducerState::new(sequence.epoch);
         let state = self.producers.or_insert_with(sequence.producer_id, new);
         if state.epoch != sequence.epoch {
             (state.epoch, state.len) = (sequence.epoch, 0);

@@ -47,7 +47,7 @@ impl Segment {
     }
 
     /// A segment with these batches, and its indexes. A segment that `is_closed` is no longer the active one.
-    pub(super) fn of(
+    pub(super) fn from_entries(
         base: Offset,
         entries: &mut dyn Iterator<Item = &LogEntry>,
         is_closed: bool,

@@ -1,7 +1,7 @@
 //! The context of a node that runs an application.
 
 use super::Ctx;
-use crate::apps::application::{Downstream, Outcome};
+use crate::apps::application::{AttemptOutcome, Downstream};
 use crate::base::{Offset, PartitionId};
 use crate::log::Record;
 use std::ops::{Deref, DerefMut};
@@ -19,7 +19,7 @@ impl<'a, 'w> AppCtx<'a, 'w> {
     }
 
     /// Calls the downstream service for a record, given its original partition and offset.
-    pub(crate) fn attempt(&mut self, record: &Record, first_at: (PartitionId, Offset)) -> Outcome {
+    pub(crate) fn attempt(&mut self, record: &Record, first_at: (PartitionId, Offset)) -> AttemptOutcome {
         self.downstream.attempt(record, first_at, self.node.random)
     }
 }

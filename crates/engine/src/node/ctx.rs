@@ -218,7 +218,7 @@ impl<'w> Ctx<'w> {
     /// Sends a message of Kafka's protocol, and returns its event.
     pub(crate) fn send(&mut self, to: NodeId, message: Message) -> EventId {
         let bytes = message.wire_bytes();
-        let sent = self.record(Fact::Sent(Sent::of(to, &message, bytes)));
+        let sent = self.record(Fact::Sent(Sent::from_message(to, &message, bytes)));
         self.outbox.messages.push((to, message, bytes, sent));
         sent
     }

@@ -18,7 +18,7 @@ pub struct Measure {
     /// Name in scenario files and in `partitura run --json`.
     pub name: &'static str,
     /// The subjects for which the measure exists.
-    pub of: Of,
+    pub of: MeasureScope,
     /// Unit of the value in files.
     pub unit: Unit,
     /// Description, without a capital letter and a full stop. Empty in a browser, unless the page compares the measure.
@@ -30,7 +30,7 @@ pub struct Measure {
 
 /// The subjects for which a measure exists. If a measure is not kept by key, `key` selects the key's partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Of {
+pub enum MeasureScope {
     /// The run as a whole.
     Run,
     /// One partition; `partition` or `key` must be given.
@@ -91,7 +91,7 @@ pub enum Better {
 impl Measure {
     const fn new(
         name: &'static str,
-        (of, unit): (Of, Unit),
+        (of, unit): (MeasureScope, Unit),
         about: &'static str,
         compared: Option<Compared>,
         read: fn(&Readings) -> Option<u64>,
@@ -130,7 +130,7 @@ impl Measure {
     /// All measures that exist for the run as a whole, with their current values.
     #[must_use]
     pub fn of_run(world: Focus) -> Vec<(&'static str, u64)> {
-        let mut readings = Readings::of(world);
+        let mut readings = Readings::new(world);
         let of_run = Self::all().filter(|measure| measure.allows(false, false));
         let read = |measure: &'static Measure| (measure.name, measure.in_file(readings.get(measure, None, None)));
         of_run.map(read).collect()
@@ -147,7 +147,7 @@ impl Measure {
     /// A line of that file: the current time, then the value of each measure for the run as a whole.
     #[must_use]
     pub fn csv_line(measures: &[&Measure], world: Focus) -> String {
-        let mut readings = Readings::of(world);
+        let mut readings = Readings::new(world);
         let values = measures
             .iter()
             .map(|measure| measure.in_file(readings.get(measure, None, None)));
@@ -161,7 +161,7 @@ impl Measure {
     /// Current value in the measure's [unit](Self::unit), for the run, a partition, or a key (or the key's partition).
     #[must_use]
     pub fn read(&self, world: Focus, partition: Option<u16>, key: Option<&str>) -> u64 {
-        self.in_file(Readings::of(world).get(self, partition, key))
+        self.in_file(Readings::new(world).get(self, partition, key))
     }
 
     /// Converts a reading to the unit of files. A missing reading is 0.
@@ -178,11 +178,11 @@ impl Measure {
     #[must_use]
     pub fn allows(&self, partition: bool, key: bool) -> bool {
         match self.of {
-            Of::Run => !partition && !key,
-            Of::Partition => partition != key,
-            Of::Key => key && !partition,
-            Of::RunOrPartition | Of::Any => !(partition && key),
-            Of::RunOrKey => !partition,
+            MeasureScope::Run => !partition && !key,
+            MeasureScope::Partition => partition != key,
+            MeasureScope::Key => key && !partition,
+            MeasureScope::RunOrPartition | MeasureScope::Any => !(partition && key),
+            MeasureScope::RunOrKey => !partition,
         }
     }
 }

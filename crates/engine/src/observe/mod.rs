@@ -20,12 +20,12 @@ mod view;
 pub use drain::{Drain, Drains, NeverWhy};
 pub use group_reads::GroupReads;
 pub use health::TopicHealth;
-pub use measure::{Better, Compared, Condition, Measure, Of, Readings, Unit};
+pub use measure::{Better, Compared, Condition, Measure, MeasureScope, Readings, Unit};
 pub use merge::MergedSubject;
 pub use retries::{EffectFigures, FailedView, RetriesView, TierView};
 pub use share_groups::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
-pub use system_figures::Agreement;
+pub use system_figures::DatabaseAgreement;
 pub use view::{
-    BrokerView, ConsumerView, ControllerView, Flight, FlightKind, GroupPartitionView, GroupView, LastSent, MemberView,
-    OwnedView, PartitionView, ProducerView, RecordView, ReplicaView, TruncationView, View,
+    BrokerView, ConsumerView, ControllerView, Flight, FlightKind, GroupPartitionView, GroupView, LastSentView,
+    MemberView, OwnedView, PartitionView, ProducerView, RecordView, ReplicaView, TruncationView, View,
 };

@@ -9,7 +9,7 @@ use crate::sim::{Focus, World};
 
 /// What the service's database and its topic have.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Agreement {
+pub struct DatabaseAgreement {
     /// Rows in the database.
     pub rows: u64,
     /// Events in the topic, each counted once.
@@ -26,7 +26,7 @@ impl World {
     /// Compares the rows of the service's database with the records that its topic has now, after retention and compaction.
     /// `None` without a service.
     #[must_use]
-    pub fn agreement(&self) -> Option<Agreement> {
+    pub fn agreement(&self) -> Option<DatabaseAgreement> {
         let topic = self.on_topic(self.setup.find_topic(&self.setup.systems.service_topic)?);
         let (mut rows, mut events) = (Sink::default(), Sink::default());
         for row in self.database().map_or(&[][..], |database| database.rows()) {
@@ -39,7 +39,7 @@ impl World {
         }
         let both = rows.common(&events);
         let (rows, events) = (rows.figures(), events.figures());
-        Some(Agreement {
+        Some(DatabaseAgreement {
             rows: rows.applied,
             events: events.applied,
             only_in_database: rows.applied - both,

@@ -235,7 +235,7 @@ pub struct ProducerView {
     /// Records that wait at the source, in front of `send()`: because `send()` is blocked, or because of `send.limit`.
     pub backlog: u64,
     /// The last record that was sent.
-    pub last: Option<LastSent>,
+    pub last: Option<LastSentView>,
     /// Bytes used of `buffer.memory`.
     pub buffered_bytes: u64,
     /// Until when the producer is throttled, because it exceeded its quota. `None` if it is not.
@@ -244,7 +244,7 @@ pub struct ProducerView {
 
 /// The last record that a producer sent, and its partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct LastSent {
+pub struct LastSentView {
     /// Time of `send()`.
     pub at_us: Micros,
     /// Its key.

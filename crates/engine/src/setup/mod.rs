@@ -26,7 +26,8 @@ pub use list::List;
 pub(crate) use network::link_settings;
 pub use network::{LinkConfig, NetworkConfig};
 pub use setting::{
-    Area, Form, Kind, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, ScopedSetting, Setting, apply_all, check_key,
+    Area, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, ScopedSetting, Setting, SettingForm, SettingKind, apply_all,
+    check_key,
 };
 pub use suggest::{did_you_mean, meaning, nearest};
 pub use topic::TopicSetup;

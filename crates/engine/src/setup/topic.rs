@@ -2,7 +2,7 @@
 
 use super::List;
 use crate::apps::workload::Workload;
-use crate::base::{Assignment, BrokerId, Micros, config};
+use crate::base::{BrokerId, Micros, ReplicaAssignment, config};
 use crate::client::producer::ProducerConfig;
 use crate::log::LogConfig;
 use crate::server::share::{AcknowledgementMode, ShareGroupSetup};
@@ -24,8 +24,8 @@ config! {
         pub replication_factor: u8 = 3,
         /// The brokers of each partition, as for kafka-topics --replica-assignment. The first one leads. Without it, or
         /// with other partitions or copies, the controller places them.
-        #[setting(55, "replica.assignment", Topic, form::<Assignment>(), inherited(false))]
-        pub assignment: Assignment = Assignment::default(),
+        #[setting(55, "replica.assignment", Topic, form::<ReplicaAssignment>(), inherited(false))]
+        pub assignment: ReplicaAssignment = ReplicaAssignment::default(),
         /// Number of producers. Each key belongs to one of them, which sends all its records.
         #[setting(600, "producers", Producers, number(1, Limits::MAX_PRODUCERS as u64))]
         pub producers: u8 = 2,

@@ -13,7 +13,7 @@ pub use lists::{all_groups, check_group, find_named, groups_made};
 pub use notes::notes;
 
 use super::decimal;
-use super::setting::{Kind, OF_CLASSIC_GROUPS, Setting};
+use super::setting::{OF_CLASSIC_GROUPS, Setting, SettingKind};
 use crate::apps::workload::KeySampler;
 use crate::base::Micros;
 use crate::client::consumer::Protocol;
@@ -117,7 +117,7 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
 
 /// Checks all ranges, because a setup may have been created without the catalogue.
 fn out_of_range(setup: &Setup) -> Vec<SetupProblem> {
-    let settings = Setting::all().filter(|setting| !matches!(setting.kind, Kind::Keys));
+    let settings = Setting::all().filter(|setting| !matches!(setting.kind, SettingKind::Keys));
     let wrong = settings.filter_map(|setting| {
         let mut each = 0..setup.names(setting.scope()).len();
         let message = each.find_map(|index| setting.canonical(&setting.read_of(Some(index), setup)).err())?;

@@ -5,7 +5,7 @@
 
 use super::network::link::Parcel;
 use super::network::{Impairment, Network};
-use super::processes::{Process, Reach, Resident, Waiting};
+use super::processes::{Process, Reach, Resident, WaitingInput};
 use super::queue::Due;
 use super::start::bootstrap;
 use super::{CutView, Node, ProcessState, World, post};
@@ -153,7 +153,7 @@ impl World {
             return;
         };
         let state = process.before_pause;
-        let (waiting, stop_waits): (VecDeque<Waiting>, _) =
+        let (waiting, stop_waits): (VecDeque<WaitingInput>, _) =
             (std::mem::take(&mut process.waiting), process.stop_waits.take());
         self.enter(node, state);
         for resident in self.residents(node) {
@@ -161,10 +161,10 @@ impl World {
         }
         // A resumed process reads its sockets before it checks timeouts, so a response that has arrived is not late
         // (`NetworkClient.poll`: completed receives come before timed-out requests).
-        let (messages, others): (VecDeque<Waiting>, VecDeque<Waiting>) = waiting
+        let (messages, others): (VecDeque<WaitingInput>, VecDeque<WaitingInput>) = waiting
             .into_iter()
             .partition(|waiting| matches!(waiting.input, Input::Message { .. }));
-        for Waiting {
+        for WaitingInput {
             node,
             life,
             input,
@@ -305,7 +305,7 @@ impl World {
     pub(super) fn wait(&mut self, node: NodeId, input: Input, cause: EventId) {
         let life = self.processes.life(node);
         self.change(node, |process| {
-            process.waiting.push_back(Waiting {
+            process.waiting.push_back(WaitingInput {
                 node,
                 life,
                 input,

@@ -60,7 +60,7 @@ pub(crate) struct Process {
     pub(super) residents: Vec<Resident>,
     /// Inputs that arrived during a pause. Bounded by the requests that peers have in flight: after a timeout, they
     /// close the connection.
-    pub(super) waiting: VecDeque<Waiting>,
+    pub(super) waiting: VecDeque<WaitingInput>,
 }
 
 /// A node in its process.
@@ -74,7 +74,7 @@ pub(super) struct Resident {
 
 /// An input that a paused process handles when it resumes.
 #[derive(Debug, Clone)]
-pub(super) struct Waiting {
+pub(super) struct WaitingInput {
     pub(super) node: NodeId,
     pub(super) life: Life,
     pub(super) input: Input,

@@ -46,7 +46,7 @@ pub(crate) enum Due {
 /// The timer for the next record of a producer's application ([`AppTimer::Arrival`](crate::node::AppTimer::Arrival)).
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Arrival {
-    pub(super) place: Place,
+    pub(super) place: QueuePosition,
     pub(super) producer: u8,
     pub(super) schedule: u32,
     pub(super) cause: EventId,
@@ -59,7 +59,7 @@ pub(crate) struct Queue {
     /// Sorted, the next arrival last: one for each producer, and a few outdated ones. Most events are arrivals, and a
     /// short list is faster for them than the heap.
     arrivals: Vec<Arrival>,
-    heap: BinaryHeap<Reverse<Place>>,
+    heap: BinaryHeap<Reverse<QueuePosition>>,
     slots: Vec<Option<Due>>,
     free: Vec<u32>,
     sequence: u64,
@@ -69,9 +69,9 @@ pub(crate) struct Queue {
 /// 64 bits for the time, 40 for the sequence (10^12 events), and 24 for the slot (16 million events in the queue at
 /// once).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Place(u128);
+pub(super) struct QueuePosition(u128);
 
-impl Place {
+impl QueuePosition {
     const SEQUENCE_BITS: u32 = 40;
     const SLOT_BITS: u32 = 24;
 
@@ -106,7 +106,7 @@ impl Queue {
             }
         };
         self.sequence += 1;
-        self.heap.push(Reverse(Place::new(at, self.sequence, slot)));
+        self.heap.push(Reverse(QueuePosition::new(at, self.sequence, slot)));
     }
 
     pub(super) fn any(&self, is_it: fn(&Due) -> bool) -> bool {
@@ -127,7 +127,7 @@ impl Queue {
     pub(super) fn push_arrival(&mut self, at: Micros, producer: u8, schedule: u32, cause: EventId) {
         self.sequence += 1;
         let arrival = Arrival {
-            place: Place::new(at, self.sequence, 0),
+            place: QueuePosition::new(at, self.sequence, 0),
             producer,
             schedule,
             cause,
@@ -198,7 +198,7 @@ impl Queue {
             .filter_map(|Reverse(place)| Some((place.at(), self.slots[place.slot()].as_ref()?)))
     }
 
-    fn empty(&mut self, place: Place) -> Due {
+    fn empty(&mut self, place: QueuePosition) -> Due {
         self.free.push(place.slot() as u32);
         self.slots[place.slot()]
             .take()

@@ -149,7 +149,7 @@ fn nodes(setup: &Setup) -> Nodes {
         consumers: Vec::new(),
         relays: Vec::new(),
         share_consumers: share_consumers(setup),
-        work: WorkNodes::of(setup),
+        work: WorkNodes::from_setup(setup),
         systems: Vec::new(),
     }
 }

@@ -1,16 +1,16 @@
 //! Reads the subjects of a fact from its fields: the record, the broker and the client that it concerns.
 
-use super::text::Value;
+use super::text::FieldValue;
 use super::{CommandFact, Fact};
 use crate::base::{BrokerId, KeyId, NodeId};
 
 impl Fact {
     /// The value of the field `name`. `from-to` stands for the brokers of `from` that are not in `to`.
     #[must_use]
-    pub fn field(&self, name: &str) -> Option<Value> {
+    pub fn field(&self, name: &str) -> Option<FieldValue> {
         if let Some((all, others)) = name.split_once('-') {
             return match (self.field(all), self.field(others)) {
-                (Some(Value::Set(all)), Some(Value::Set(others))) => Some(Value::Set(
+                (Some(FieldValue::Set(all)), Some(FieldValue::Set(others))) => Some(FieldValue::Set(
                     all.iter().filter(|broker| !others.contains(*broker)).collect(),
                 )),
                 _ => None,
@@ -29,7 +29,7 @@ impl Fact {
     #[must_use]
     pub fn record(&self) -> Option<(KeyId, u32)> {
         match (self.field("subject"), self.field("sequence")) {
-            (Some(Value::Key(Some(subject))), Some(Value::Number(sequence))) => {
+            (Some(FieldValue::Key(Some(subject))), Some(FieldValue::Number(sequence))) => {
                 Some((subject, u32::try_from(sequence).ok()?))
             }
             _ => None,
@@ -43,7 +43,7 @@ impl Fact {
             Self::LeaderElected { leader, .. } => Some(leader),
             Self::Commanded(CommandFact::SlowDisk { broker, .. }) => Some(broker),
             _ => match self.field("broker") {
-                Some(Value::Broker(broker)) => Some(broker),
+                Some(FieldValue::Broker(broker)) => Some(broker),
                 _ => None,
             },
         }
@@ -56,7 +56,7 @@ impl Fact {
             .into_iter()
             .find_map(|name| self.field(name));
         match field {
-            Some(Value::Node(client)) => Some(client),
+            Some(FieldValue::Node(client)) => Some(client),
             _ => None,
         }
     }

@@ -4,7 +4,7 @@ use super::reason::{
     BatchWhy, Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, ReconcileStep, ShareStep,
     WorkStep,
 };
-use super::text::{Field, Value};
+use super::text::{Field, FieldValue};
 use super::{CommandFact, Sent, ShareFact, WorkFact};
 use crate::apps::application::Destination;
 use crate::base::{
@@ -72,7 +72,7 @@ macro_rules! facts {
             }
 
             /// Calls `tell` with the name and the value of each field.
-            pub fn fields(&self, tell: &mut dyn FnMut(&'static str, Value)) {
+            pub fn fields(&self, tell: &mut dyn FnMut(&'static str, FieldValue)) {
                 match *self {
                     $(Self::$name { $($($field,)*)? $(0: $part)? } => {
                         $($($field.tell(stringify!($field), tell);)*)?

@@ -11,7 +11,7 @@ use std::collections::VecDeque;
 
 /// A time in which a consumer owned a partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Span {
+pub struct OwnershipSpan {
     /// Number of the consumer.
     pub consumer: u8,
     /// The owned partition.
@@ -125,8 +125,8 @@ pub struct GroupHistory {
     pub rebalancing_us: Micros,
     /// Whether the group was deleted, and not created again.
     pub is_dead: bool,
-    open: Vec<Span>,
-    spans: VecDeque<Span>,
+    open: Vec<OwnershipSpan>,
+    spans: VecDeque<OwnershipSpan>,
     spells: VecDeque<Spell>,
     rebalances: VecDeque<Rebalance>,
     members: Vec<Member>,
@@ -156,7 +156,7 @@ impl GroupHistory {
     }
 
     /// The ownerships: first the finished ones in the order of their ends, then the current ones.
-    pub fn spans(&self) -> impl Iterator<Item = &Span> {
+    pub fn spans(&self) -> impl Iterator<Item = &OwnershipSpan> {
         self.spans.iter().chain(&self.open)
     }
 
@@ -269,7 +269,7 @@ impl GroupHistory {
         if open.any(|span| (span.consumer, span.partition) == (consumer, partition)) {
             return;
         }
-        self.open.push(Span {
+        self.open.push(OwnershipSpan {
             consumer,
             partition,
             generation,

@@ -33,7 +33,7 @@ pub(crate) use command::{Argument, Parts};
 pub use counters::Counters;
 pub use event::{Event, Trace};
 pub use fact::{EventKind, Fact, MarkKind};
-pub use group_history::{GroupHistory, MemberDoes, Rebalance, Span, SpanEnd, Spell, Stops};
+pub use group_history::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Stops};
 pub use groups::Groups;
 pub use journeys::{JourneyStep, JourneyWhat};
 pub use latency::LatencyHistogram;
@@ -47,6 +47,6 @@ pub use reason::{
 };
 pub use sent::Sent;
 pub use share::{ShareCounters, ShareFact, ShareGroupCounters};
-pub use text::{Style, Value, fill};
+pub use text::{FieldValue, Style, fill};
 pub use work::{WorkCounters, WorkFact};
 pub use writes::{PartitionWrites, SubjectWrites, Writes};

@@ -1,6 +1,6 @@
 //! Reasons and steps in facts: small enums with their texts.
 
-use super::text::{Field, Value};
+use super::text::{Field, FieldValue};
 
 /// Declares enums whose variants have texts: first the text for a trace, then the one for the page, if it is different.
 /// Names in braces are fields of the fact. Brackets contain the settings that a reason depends on.
@@ -36,8 +36,8 @@ macro_rules! reasons {
 
         impl Field for $name {
             #[inline(never)]
-            fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, Value)) {
-                tell(name, Value::Reason(Reason::$name(self)));
+            fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
+                tell(name, FieldValue::Reason(Reason::$name(self)));
             }
         }
     )*

@@ -31,7 +31,7 @@ pub struct Sent {
 impl Sent {
     /// Summarizes `message`.
     #[must_use]
-    pub(crate) fn of(to: NodeId, message: &Message, bytes: u32) -> Self {
+    pub(crate) fn from_message(to: NodeId, message: &Message, bytes: u32) -> Self {
         let mut sent = Sent {
             to,
             api: Api::Metadata,

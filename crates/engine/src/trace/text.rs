@@ -11,7 +11,7 @@ use crate::wire::{Acks, Api, QuorumRole, QuotaType, Schema};
 /// The value of a field, for texts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs)] // Names and types are self-explanatory.
-pub enum Value {
+pub enum FieldValue {
     Node(NodeId),
     Broker(BrokerId),
     Place(PartitionId),
@@ -41,16 +41,16 @@ pub trait Style {
 /// Replaces each name in braces by its value: `{partition}`. A form may follow the name: `{until_us:s}` and
 /// `{until_us:ms}` write microseconds as seconds and as milliseconds, `{records:n}` leaves out the noun.
 #[must_use]
-pub fn fill(template: &str, style: &dyn Style, value_of: &mut dyn FnMut(&str) -> Option<Value>) -> String {
+pub fn fill(template: &str, style: &dyn Style, value_of: &mut dyn FnMut(&str) -> Option<FieldValue>) -> String {
     let mut text = String::with_capacity(2 * template.len());
     let mut parts = template.split(['{', '}']);
     text.push_str(parts.next().unwrap_or_default());
     while let (Some(name), Some(after)) = (parts.next(), parts.next()) {
         let (name, form) = name.split_once(':').unwrap_or((name, ""));
         match (value_of(name), form) {
-            (Some(Value::Number(us)), "s") => text.push_str(&readable_time(us)),
-            (Some(Value::Number(us)), "ms") => write(&mut text, style, Value::Number(us / 1000)),
-            (Some(Value::Records(n)), "n") => write(&mut text, style, Value::Number(n.into())),
+            (Some(FieldValue::Number(us)), "s") => text.push_str(&readable_time(us)),
+            (Some(FieldValue::Number(us)), "ms") => write(&mut text, style, FieldValue::Number(us / 1000)),
+            (Some(FieldValue::Records(n)), "n") => write(&mut text, style, FieldValue::Number(n.into())),
             (Some(value), _) => write(&mut text, style, value),
             (None, _) => text.push('?'),
         }
@@ -59,21 +59,21 @@ pub fn fill(template: &str, style: &dyn Style, value_of: &mut dyn FnMut(&str) ->
     text
 }
 
-fn write(text: &mut String, style: &dyn Style, value: Value) {
+fn write(text: &mut String, style: &dyn Style, value: FieldValue) {
     let word = match value {
-        Value::Node(node) => style.node(node),
-        Value::Broker(broker) => style.node(broker.into()),
-        Value::Place(partition) => style.partition(partition),
-        Value::Topic(topic) => return text.push_str(style.names().topic(topic)),
-        Value::Key(key) => return text.push_str(style.names().key(key)),
-        Value::Number(n) => n.to_string(),
-        Value::Records(1) => return text.push_str("1 record"),
-        Value::Records(n) => n.to_string() + " records",
-        Value::Set(set) => style.names().brokers.list(&mut set.iter()),
-        Value::List(list) => style.names().brokers.list(&mut list.iter()),
-        Value::Nodes(set) => style.nodes(set),
-        Value::Text(words) => return text.push_str(words),
-        Value::Reason(reason) => return text.push_str(style.reason(reason)),
+        FieldValue::Node(node) => style.node(node),
+        FieldValue::Broker(broker) => style.node(broker.into()),
+        FieldValue::Place(partition) => style.partition(partition),
+        FieldValue::Topic(topic) => return text.push_str(style.names().topic(topic)),
+        FieldValue::Key(key) => return text.push_str(style.names().key(key)),
+        FieldValue::Number(n) => n.to_string(),
+        FieldValue::Records(1) => return text.push_str("1 record"),
+        FieldValue::Records(n) => n.to_string() + " records",
+        FieldValue::Set(set) => style.names().brokers.list(&mut set.iter()),
+        FieldValue::List(list) => style.names().brokers.list(&mut list.iter()),
+        FieldValue::Nodes(set) => style.nodes(set),
+        FieldValue::Text(words) => return text.push_str(words),
+        FieldValue::Reason(reason) => return text.push_str(style.reason(reason)),
     };
     text.push_str(&word);
 }
@@ -82,7 +82,7 @@ fn write(text: &mut String, style: &dyn Style, value: Value) {
 pub(super) trait Field: Copy {
     /// Calls `tell` with the name and the value of the field, or of each of its parts. Implementations must not be
     /// inlined: there are hundreds of fields, and each would add a copy of the code to the download.
-    fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, Value));
+    fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue));
 
     /// The partition, if the field is or contains one.
     #[inline(always)]
@@ -95,8 +95,8 @@ macro_rules! fields {
     ($($type:ty: $value:expr;)*) => {$(
         impl Field for $type {
             #[inline(never)]
-            fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, Value)) {
-                let value: fn($type) -> Value = $value;
+            fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
+                let value: fn($type) -> FieldValue = $value;
                 tell(name, value(self));
             }
         }
@@ -104,41 +104,41 @@ macro_rules! fields {
 }
 
 fields! {
-    u8: |n| Value::Number(n.into());
-    u16: |n| Value::Number(n.into());
-    u64: Value::Number;
-    bool: |yes| Value::Number(yes.into());
-    NodeId: Value::Node;
-    BrokerId: Value::Broker;
-    TopicId: Value::Topic;
-    KeyId: |key| Value::Key(Some(key));
-    Option<KeyId>: Value::Key;
-    BrokerSet: Value::Set;
-    BrokerList: Value::List;
-    NodeSet: Value::Nodes;
-    &'static str: Value::Text;
-    ErrorCode: |error| Value::Text(error.name());
-    Api: |api| Value::Text(api.name());
-    TransactionState: |state| Value::Text(state.name());
-    FenceProducerWhy: |why| Value::Text(why.name());
-    Region: |region| Value::Text(region.name());
-    Schema: |schema| Value::Text(schema.name());
-    MigrationStep: |step| Value::Text(step.name());
-    CallName: |call| Value::Text(call.name());
-    Breach: |breach| Value::Text(breach.name());
-    CleanupPolicy: |policy| Value::Text(policy.as_str());
-    MaxMillis: |limit| limit.0.map_or(Value::Text("-1"), |us| Value::Number(us / 1000));
-    QuorumRole: |role| Value::Text(role.name());
-    QuotaType: |quota| Value::Text(quota.name());
-    Option<Acks>: |acks| Value::Text(acks.map_or("", Acks::as_str));
+    u8: |n| FieldValue::Number(n.into());
+    u16: |n| FieldValue::Number(n.into());
+    u64: FieldValue::Number;
+    bool: |yes| FieldValue::Number(yes.into());
+    NodeId: FieldValue::Node;
+    BrokerId: FieldValue::Broker;
+    TopicId: FieldValue::Topic;
+    KeyId: |key| FieldValue::Key(Some(key));
+    Option<KeyId>: FieldValue::Key;
+    BrokerSet: FieldValue::Set;
+    BrokerList: FieldValue::List;
+    NodeSet: FieldValue::Nodes;
+    &'static str: FieldValue::Text;
+    ErrorCode: |error| FieldValue::Text(error.name());
+    Api: |api| FieldValue::Text(api.name());
+    TransactionState: |state| FieldValue::Text(state.name());
+    FenceProducerWhy: |why| FieldValue::Text(why.name());
+    Region: |region| FieldValue::Text(region.name());
+    Schema: |schema| FieldValue::Text(schema.name());
+    MigrationStep: |step| FieldValue::Text(step.name());
+    CallName: |call| FieldValue::Text(call.name());
+    Breach: |breach| FieldValue::Text(breach.name());
+    CleanupPolicy: |policy| FieldValue::Text(policy.as_str());
+    MaxMillis: |limit| limit.0.map_or(FieldValue::Text("-1"), |us| FieldValue::Number(us / 1000));
+    QuorumRole: |role| FieldValue::Text(role.name());
+    QuotaType: |quota| FieldValue::Text(quota.name());
+    Option<Acks>: |acks| FieldValue::Text(acks.map_or("", Acks::as_str));
     // The number of the retry topic.
-    Destination: |to| Value::Number(if let Destination::Tier(tier) = to { tier.into() } else { 0 });
+    Destination: |to| FieldValue::Number(if let Destination::Tier(tier) = to { tier.into() } else { 0 });
 }
 
 /// Also passes the name of the exception.
 impl Field for FailureWhy {
     #[inline(never)]
-    fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, Value)) {
+    fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
         let words = match self {
             FailureWhy::Poison => "it fails at every attempt",
             FailureWhy::Transient => "a random failure, another attempt may succeed",
@@ -146,19 +146,19 @@ impl Field for FailureWhy {
             FailureWhy::Unreadable => "its schema cannot read the record",
             FailureWhy::Follows => "an earlier record with its key is being retried",
         };
-        tell(name, Value::Text(words));
-        tell("exception", Value::Text(self.name()));
+        tell(name, FieldValue::Text(words));
+        tell("exception", FieldValue::Text(self.name()));
     }
 }
 
 /// A field with the name `records` is written with its noun.
 impl Field for u32 {
     #[inline(never)]
-    fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, Value)) {
+    fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
         let value = if name == "records" {
-            Value::Records(self)
+            FieldValue::Records(self)
         } else {
-            Value::Number(self.into())
+            FieldValue::Number(self.into())
         };
         tell(name, value);
     }
@@ -166,8 +166,8 @@ impl Field for u32 {
 
 impl Field for PartitionId {
     #[inline(never)]
-    fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, Value)) {
-        tell(name, Value::Place(self));
+    fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
+        tell(name, FieldValue::Place(self));
     }
 
     #[inline(always)]
@@ -178,8 +178,8 @@ impl Field for PartitionId {
 
 impl Field for Option<PartitionId> {
     #[inline(never)]
-    fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, Value)) {
-        tell(name, self.map_or(Value::Text(""), Value::Place));
+    fn tell(self, name: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
+        tell(name, self.map_or(FieldValue::Text(""), FieldValue::Place));
     }
 
     #[inline(always)]
@@ -190,14 +190,14 @@ impl Field for Option<PartitionId> {
 
 /// Passes no value, because commands have their own texts.
 impl Field for CommandFact {
-    fn tell(self, _: &'static str, _: &mut dyn FnMut(&'static str, Value)) {}
+    fn tell(self, _: &'static str, _: &mut dyn FnMut(&'static str, FieldValue)) {}
 }
 
 /// Implements [`Field`] for types whose parts are fields themselves.
 macro_rules! parts {
     ($($type:ident { $($part:ident),* })*) => {$(
         impl Field for $type {
-            fn tell(self, _: &'static str, tell: &mut dyn FnMut(&'static str, Value)) {
+            fn tell(self, _: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
                 $(self.$part.tell(stringify!($part), tell);)*
             }
 

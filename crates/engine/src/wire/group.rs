@@ -73,7 +73,7 @@ pub struct JoinedMember {
 
 /// The partitions of one member.
 #[derive(Debug, Clone)]
-pub struct Assignment {
+pub struct MemberAssignment {
     /// The member id.
     pub member: MemberId,
     /// The partitions, ascending.
@@ -92,7 +92,7 @@ pub struct SyncGroupRequest {
     /// The sender's generation.
     pub generation: u32,
     /// The whole assignment from the leader; empty from other members.
-    pub assignments: Vec<Assignment>,
+    pub assignments: Vec<MemberAssignment>,
 }
 
 /// The response to a [`SyncGroupRequest`].

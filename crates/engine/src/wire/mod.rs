@@ -29,9 +29,9 @@ pub use consumer_group::{
 };
 pub use credentials::Credentials;
 pub use group::{
-    Assignment, FindCoordinatorResponse, GroupProtocol, HeartbeatRequest, JoinGroupRequest, JoinGroupResponse,
-    JoinedMember, LeaveGroupRequest, OffsetCommitRequest, OffsetCommitResponse, OffsetFetchResponse, SyncGroupRequest,
-    SyncGroupResponse,
+    FindCoordinatorResponse, GroupProtocol, HeartbeatRequest, JoinGroupRequest, JoinGroupResponse, JoinedMember,
+    LeaveGroupRequest, MemberAssignment, OffsetCommitRequest, OffsetCommitResponse, OffsetFetchResponse,
+    SyncGroupRequest, SyncGroupResponse,
 };
 pub use message::{Api, CONNECTION_SETUP_TIMEOUT_US, Channel, Message, Request, RequestBody, Response, ResponseBody};
 pub use metadata::{BrokerState, LeaderRecovery, MetadataImage, MetadataRecord, PartitionState, TopicState};

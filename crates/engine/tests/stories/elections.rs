@@ -76,7 +76,7 @@ fn play_with(story: &Value, rebalances_in: Option<usize>) -> Played {
     }
     cluster.run_until(cluster.world.now() + 5 * SECOND);
     compare_records(story, &cluster, steps, &names, &mut differences);
-    Played::of(differences)
+    Played::from_differences(differences)
 }
 
 /// The names of the records of each step: `healthy` first, then the parts of the story's id.

@@ -28,7 +28,7 @@ impl Kind {
     }
 
     /// Finds the kind by the story's fields, not by its file name.
-    fn of(story: &Value) -> Option<Self> {
+    fn from_story(story: &Value) -> Option<Self> {
         let steps = story.get("steps")?.as_array()?;
         let has = |field: &str| steps.iter().any(|step| step.get(field).is_some());
         match story.get("area").and_then(Value::as_str) {
@@ -63,7 +63,7 @@ pub(crate) fn read_all(folder: &Path) -> Result<Vec<Recorded>, String> {
             object => object["stories"].as_array().map_or(&[][..], Vec::as_slice),
         };
         for story in list {
-            if let (Some(id), Some(kind)) = (story["id"].as_str(), Kind::of(story)) {
+            if let (Some(id), Some(kind)) = (story["id"].as_str(), Kind::from_story(story)) {
                 stories.push(Recorded {
                     id: id.to_owned(),
                     kind,

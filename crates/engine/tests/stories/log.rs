@@ -21,7 +21,7 @@ pub(crate) fn play(story: &Value) -> Played {
     for phase_us in PHASES_US {
         played = Player::new(story, phase_us)
             .and_then(Player::play)
-            .map_or_else(Played::Needs, Played::of);
+            .map_or_else(Played::Needs, Played::from_differences);
         if !matches!(played, Played::Differs(_)) {
             break;
         }

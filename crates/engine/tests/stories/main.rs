@@ -32,7 +32,7 @@ enum Played {
 }
 
 impl Played {
-    fn of(differences: Vec<String>) -> Self {
+    fn from_differences(differences: Vec<String>) -> Self {
         if differences.is_empty() {
             Played::Equal
         } else {

@@ -10,7 +10,7 @@ pub(crate) struct Results<'a> {
 }
 
 impl<'a> Results<'a> {
-    pub(crate) fn of(story: &'a Value) -> Option<Self> {
+    pub(crate) fn from_story(story: &'a Value) -> Option<Self> {
         Some(Self {
             results: story["results"].as_object()?,
             looked_at: Vec::new(),

@@ -10,7 +10,7 @@ pub(crate) use exceptions::{class_name, classes, thrown_names};
 pub(crate) use producers::{Outgoing, Sent};
 pub(crate) use settings::{Refusal, Settings};
 
-use partitura_engine::apps::consumer_app::{ConsumerApp, Results};
+use partitura_engine::apps::consumer_app::{CallResults, ConsumerApp};
 use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_engine::node::ConsumerCall;
@@ -103,7 +103,7 @@ impl Program {
         self.world.client(client).expect("the client was opened")
     }
 
-    pub(crate) fn results(&mut self, client: u8) -> &mut Results {
+    pub(crate) fn results(&mut self, client: u8) -> &mut CallResults {
         self.app(client).results().expect("the client is driven by hand")
     }
 

@@ -34,11 +34,11 @@ pub(crate) fn play(story: &Value) -> Played {
         "no quorum of controllers" => outages::controllers_gone,
         other => return Played::Needs(format!("a reader for the family \"{other}\"")),
     };
-    let Some(mut results) = Results::of(story) else {
+    let Some(mut results) = Results::from_story(story) else {
         return Played::Needs("another form of results".to_owned());
     };
     match setup_of(story).and_then(|setup| read(story, &setup, &mut results)) {
-        Ok(()) => Played::of(results.close()),
+        Ok(()) => Played::from_differences(results.close()),
         Err(what) => Played::Needs(what),
     }
 }

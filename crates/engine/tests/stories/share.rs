@@ -21,7 +21,7 @@ const SETTINGS: Micros = 1_200 * MS;
 
 pub(crate) fn play(story: &Value) -> Played {
     match Player::new(story).and_then(Player::play) {
-        Ok(differences) => Played::of(differences),
+        Ok(differences) => Played::from_differences(differences),
         Err(what) => Played::Needs(what),
     }
 }
@@ -69,7 +69,7 @@ impl<'a> Player<'a> {
         if let Some(brokers) = story["cluster"]["brokers"].as_u64() {
             setup.brokers = u8::try_from(brokers).map_err(|_| "so many brokers")?;
         }
-        let clients = Clients::of(story, setup)?;
+        let clients = Clients::from_story(story, setup)?;
         Ok(Self {
             story,
             clients,

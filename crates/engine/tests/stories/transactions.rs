@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 
 pub(crate) fn play(story: &Value) -> Played {
     match Player::new(story).and_then(Player::play) {
-        Ok(differences) => Played::of(differences),
+        Ok(differences) => Played::from_differences(differences),
         Err(what) => Played::Needs(what),
     }
 }

@@ -19,7 +19,7 @@ fn keys_hash_and_land_as_in_kafka() {
             .collect();
         let id = format!("{:?} ({})", files::cell(&row, "key"), files::cell(&row, "key_hex"));
         for &(_, partitions) in &columns {
-            let steps = Murmur2Steps::of(&key, partitions);
+            let steps = Murmur2Steps::new(&key, partitions);
             let end = (steps.hash, steps.partition);
             assert_eq!(end, (murmur2(&key), partition_for_key(&key, partitions)), "{id}");
         }

@@ -1,7 +1,7 @@
 //! The controller's choice of leaders, ISR and ELR.
 
 use partitura_engine::base::BrokerId;
-use partitura_engine::server::controller::partition_change::{Changed, ElectionRules, PartitionChange};
+use partitura_engine::server::controller::partition_change::{ElectionRules, NextPartitionState, PartitionChange};
 use partitura_engine::wire::{LeaderRecovery, PartitionState};
 use serde::Deserialize;
 
@@ -85,7 +85,7 @@ fn leaders_are_elected_as_in_kafka() {
 impl Step {
     /// What the controller does about the event, as `ReplicationControlManager` does: it looks at the partition only
     /// if the event concerns it.
-    fn take(&self, state: &PartitionState, rules: ElectionRules) -> Option<Changed> {
+    fn take(&self, state: &PartitionState, rules: ElectionRules) -> Option<NextPartitionState> {
         let change = PartitionChange::new(state, rules);
         let broker = BrokerId(self.broker.unwrap_or_default());
         let (in_sync, eligible) = (state.isr.contains(&broker), state.elr.contains(&broker));
@@ -130,7 +130,7 @@ impl Partition {
     }
 
     /// The state after the step, as the file writes it.
-    fn after(before: &PartitionState, changed: Option<&Changed>) -> Self {
+    fn after(before: &PartitionState, changed: Option<&NextPartitionState>) -> Self {
         let state = changed.map_or(before, |changed| &changed.state);
         let ids = |brokers: &[BrokerId]| brokers.iter().map(|broker| broker.0).collect();
         Self {

@@ -5,7 +5,7 @@ use super::start::Start;
 use crate::distinct::distinct;
 use crate::import::{PatternRows, json_fields, parse_timestamp, parse_weight, sample_rows};
 use crate::layout::{DecimalMark, Field, Format};
-use crate::pattern::{Pattern, What};
+use crate::pattern::{FieldKind, Pattern};
 
 /// The number of rows to read.
 const MAX_ROWS: usize = 500;
@@ -19,7 +19,7 @@ pub(super) struct Column {
     /// The name in the header, or the JSON path. Without a name it is `column 3`, and `key` in a list.
     pub(super) name: String,
     /// The kind of field, if a tool's pattern tells it.
-    pub(super) what: Option<What>,
+    pub(super) what: Option<FieldKind>,
     /// The values by row. `None` for a row in which the field is missing or null.
     pub(super) cells: Vec<Option<String>>,
 }
@@ -60,12 +60,12 @@ pub(super) fn is_number(text: &str) -> bool {
 /// Reads the columns of a file in this format, and returns them with whether there is a header. If `has_header` is
 /// `None`, the contents decide.
 pub(super) fn columns(start: &Start, format: &Format, has_header: Option<bool>) -> (Vec<Column>, bool) {
-    let (rows, names): (Vec<Vec<String>>, Vec<What>) = match format {
+    let (rows, names): (Vec<Vec<String>>, Vec<FieldKind>) = match format {
         Format::JsonLines => return (of_json(start.lines()), false),
         Format::Json(depth) => return (of_json(json::values(&start.text, *depth)), false),
         Format::List => (
             start.lines().take(MAX_ROWS).map(|line| vec![line.to_owned()]).collect(),
-            vec![What::Key],
+            vec![FieldKind::Key],
         ),
         Format::Delimited(separator) => (sample_rows(start.text.as_bytes(), *separator, MAX_ROWS), Vec::new()),
         Format::Pattern(pattern) => (of_pattern(start, pattern, has_header), pattern.fields().collect()),

@@ -1,17 +1,17 @@
 //! The output of `kafka-console-consumer`. Its fields have names and always the same order (`DefaultMessageFormatter`).
 
 use super::skeleton::{JSON, is_mark, marks_in_front};
-use crate::pattern::{NO_HEADERS, Pattern, What};
+use crate::pattern::{FieldKind, NO_HEADERS, Pattern};
 
 /// The names in front of the fields, in the order of the output. A timestamp has its name in its own text.
-const NAMES: [(&str, What); 7] = [
-    ("CreateTime:", What::Timestamp),
-    ("LogAppendTime:", What::Timestamp),
-    ("NO_TIMESTAMP", What::Timestamp),
-    ("Partition:", What::Partition),
-    ("Offset:", What::Offset),
-    ("Delivery:", What::Other),
-    ("Epoch:", What::Other),
+const NAMES: [(&str, FieldKind); 7] = [
+    ("CreateTime:", FieldKind::Timestamp),
+    ("LogAppendTime:", FieldKind::Timestamp),
+    ("NO_TIMESTAMP", FieldKind::Timestamp),
+    ("Partition:", FieldKind::Partition),
+    ("Offset:", FieldKind::Offset),
+    ("Delivery:", FieldKind::Other),
+    ("Epoch:", FieldKind::Other),
 ];
 /// The longest `key.separator` that is recognised, in bytes.
 const MAX_SEPARATOR: usize = 16;
@@ -37,7 +37,7 @@ fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
             .strip_prefix('-')
             .unwrap_or(field)
             .trim_start_matches(|char: char| char.is_ascii_digit());
-        let before = if what == What::Timestamp {
+        let before = if what == FieldKind::Timestamp {
             separator.to_owned()
         } else {
             [separator, name].concat()
@@ -53,7 +53,7 @@ fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
         rest = rest.strip_prefix(separator)?;
     }
     if rest.is_empty() && !parts.is_empty() {
-        return Some(Pattern::of(parts, end));
+        return Some(Pattern::from_parts(parts, end));
     }
     if separator.is_empty() {
         // The record has only headers in front of the key.
@@ -63,8 +63,12 @@ fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
         return None;
     }
     let named = parts.len();
-    let open = Pattern::of(
-        [parts.as_slice(), &[(separator_after(named, separator), What::Value)]].concat(),
+    let open = Pattern::from_parts(
+        [
+            parts.as_slice(),
+            &[(separator_after(named, separator), FieldKind::Value)],
+        ]
+        .concat(),
         end,
     );
     let cells = records.iter().filter_map(|record| open.cut(record.as_bytes()));
@@ -76,7 +80,7 @@ fn by_example(example: &str, records: &[&str], end: &str) -> Option<Pattern> {
     }
     let last = unnamed(&rests, separator).into_iter().enumerate();
     parts.extend(last.map(|(place, what)| (separator_after(named + place, separator), what)));
-    Some(Pattern::of(parts, end))
+    Some(Pattern::from_parts(parts, end))
 }
 
 fn separator_after(fields: usize, separator: &str) -> String {
@@ -98,7 +102,7 @@ fn first_marks(text: &str) -> &str {
 }
 
 /// Finds out which fields without a name there are: headers, key and value.
-fn unnamed(rests: &[&str], separator: &str) -> Vec<What> {
+fn unnamed(rests: &[&str], separator: &str) -> Vec<FieldKind> {
     let with_json = rests.iter().filter(|rest| rest.ends_with(JSON));
     let is_json = with_json.clone().count() * 2 > rests.len();
     // The number of separators in most records: in front of a JSON value, otherwise in the whole text.
@@ -116,12 +120,16 @@ fn unnamed(rests: &[&str], separator: &str) -> Vec<What> {
         is_none(rest) || !name.is_empty() && rest[name.len()..].starts_with(':')
     };
     let has_headers = rests.iter().any(is_none) || usual > 1 && !separator.contains(':') && rests.iter().all(is_header);
-    let value = if is_json { What::JsonValue } else { What::Value };
+    let value = if is_json {
+        FieldKind::JsonValue
+    } else {
+        FieldKind::Value
+    };
     match (has_headers, usual) {
-        (true, 0) => vec![What::Headers],
-        (true, 1) => vec![What::Headers, value],
-        (true, _) => vec![What::Headers, What::Key, value],
+        (true, 0) => vec![FieldKind::Headers],
+        (true, 1) => vec![FieldKind::Headers, value],
+        (true, _) => vec![FieldKind::Headers, FieldKind::Key, value],
         (false, 0) => vec![value],
-        (false, _) => vec![What::Key, value],
+        (false, _) => vec![FieldKind::Key, value],
     }
 }

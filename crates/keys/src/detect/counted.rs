@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     fn of(text: &str) -> Option<String> {
-        format(&Start::of(text.as_bytes())).map(|format| match format {
+        format(&Start::from_bytes(text.as_bytes())).map(|format| match format {
             Format::Pattern(pattern) => pattern.to_string(),
             other => format!("{other:?}"),
         })

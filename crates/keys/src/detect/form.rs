@@ -24,7 +24,7 @@ pub(super) struct Written<'a> {
 }
 
 impl<'a> Written<'a> {
-    pub(super) fn of(keys: &'a Column, partitions: Option<&Column>) -> Self {
+    pub(super) fn new(keys: &'a Column, partitions: Option<&Column>) -> Self {
         let partition = |row: usize| partitions?.cells.get(row)?.as_deref()?.trim().parse().ok();
         let cells = keys.cells.iter().enumerate();
         Self {

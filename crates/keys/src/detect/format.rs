@@ -104,7 +104,7 @@ impl Found {
         let different = distinct(lines.iter().copied());
         let come_again = lines.len() > 3 && different.len() * 2 <= lines.len();
         let (columns, has_header) = columns(start, &format, None);
-        let roles = Roles::of(&columns);
+        let roles = Roles::from_columns(&columns);
         let has_numbers = roles.partition.or(roles.timestamp).or(roles.weight).is_some();
         if !come_again || has_header || has_numbers || format == Format::TSV {
             return format.into();

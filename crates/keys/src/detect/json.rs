@@ -144,7 +144,7 @@ mod tests {
     use super::*;
 
     fn of(text: &str) -> Option<Format> {
-        format(&Start::of(text.as_bytes()))
+        format(&Start::from_bytes(text.as_bytes()))
     }
 
     #[test]
@@ -183,7 +183,7 @@ mod tests {
 
     #[test]
     fn json_lines_are_keys_if_they_repeat() {
-        let are_keys = |text: &str| super::are_keys(&Start::of(text.as_bytes()));
+        let are_keys = |text: &str| super::are_keys(&Start::from_bytes(text.as_bytes()));
         assert!(are_keys("{\"id\":1}\n{\"id\":2}\n{\"id\":1}\n{\"id\":1}\n"));
         assert!(are_keys("{\"schema\":{\"type\":\"int32\"},\"payload\":1}\n"));
         assert!(!are_keys(

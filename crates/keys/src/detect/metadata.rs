@@ -2,14 +2,14 @@
 
 use super::column::{Column, is_number};
 use super::form::is_null;
-use crate::pattern::What;
+use crate::pattern::FieldKind;
 use crate::placed::is_placed;
 
 /// Finds the meaning of each column of numbers; `None` for other columns.
-pub(super) fn columns(columns: &[Column]) -> Vec<Option<What>> {
+pub(super) fn columns(columns: &[Column]) -> Vec<Option<FieldKind>> {
     let is_unnamed = |column: &Column| match column.what {
         None => column.name.starts_with("column "),
-        what => what == Some(What::Other),
+        what => what == Some(FieldKind::Other),
     };
     let places: Vec<usize> = (0..columns.len())
         .filter(|place| is_unnamed(&columns[*place]) && columns[*place].is_mostly(|text| text.parse::<i64>().is_ok()))
@@ -37,12 +37,12 @@ pub(super) fn columns(columns: &[Column]) -> Vec<Option<What>> {
 }
 
 /// Finds the meaning of each column of numbers. `keys` has the text of each row that may be the key.
-pub(super) fn of_numbers(columns: &[Vec<i64>], keys: &[String]) -> Vec<Option<What>> {
-    let mut found: Vec<Option<What>> = columns
+pub(super) fn of_numbers(columns: &[Vec<i64>], keys: &[String]) -> Vec<Option<FieldKind>> {
+    let mut found: Vec<Option<FieldKind>> = columns
         .iter()
-        .map(|column| is_times(column).then_some(What::Timestamp))
+        .map(|column| is_times(column).then_some(FieldKind::Timestamp))
         .collect();
-    let open = |found: &[Option<What>]| {
+    let open = |found: &[Option<FieldKind>]| {
         (0..columns.len())
             .filter(|place| found[*place].is_none())
             .collect::<Vec<_>>()
@@ -50,17 +50,17 @@ pub(super) fn of_numbers(columns: &[Vec<i64>], keys: &[String]) -> Vec<Option<Wh
     for partition in open(&found) {
         for offset in open(&found) {
             if partition != offset && found[partition].is_none() && are_offsets(&columns[partition], &columns[offset]) {
-                found[partition] = Some(What::Partition);
-                found[offset] = Some(What::Offset);
+                found[partition] = Some(FieldKind::Partition);
+                found[offset] = Some(FieldKind::Offset);
             }
         }
     }
     for place in open(&found) {
         let column = &columns[place];
         if is_counting(column) {
-            found[place] = Some(What::Offset);
-        } else if !found.contains(&Some(What::Partition)) && is_partition_of(column, keys) {
-            found[place] = Some(What::Partition);
+            found[place] = Some(FieldKind::Offset);
+        } else if !found.contains(&Some(FieldKind::Partition)) && is_partition_of(column, keys) {
+            found[place] = Some(FieldKind::Partition);
         }
     }
     found
@@ -110,7 +110,7 @@ fn is_partition_of(column: &[i64], keys: &[String]) -> bool {
 mod tests {
     use super::*;
 
-    fn found(columns: &[&[i64]], keys: &[&str]) -> Vec<Option<What>> {
+    fn found(columns: &[&[i64]], keys: &[&str]) -> Vec<Option<FieldKind>> {
         let columns: Vec<Vec<i64>> = columns.iter().map(|column| column.to_vec()).collect();
         let keys: Vec<String> = keys.iter().map(|key| (*key).to_owned()).collect();
         of_numbers(&columns, &keys)
@@ -119,18 +119,18 @@ mod tests {
     #[test]
     fn partitions_and_offsets_are_recognised_by_ascending_offsets() {
         let (partitions, offsets) = ([4, 5, 4, 5, 3, 3, 4, 5, 3], [0, 0, 1, 1, 7, 8, 2, 5, 9]);
-        let both = [Some(What::Partition), Some(What::Offset)];
+        let both = [Some(FieldKind::Partition), Some(FieldKind::Offset)];
         assert_eq!(found(&[&partitions, &offsets], &[]), both);
         assert_eq!(found(&[&offsets, &partitions], &[]), [both[1], both[0]]);
-        assert_eq!(found(&[&[7, 8, 9, 10]], &[]), [Some(What::Offset)]);
-        assert_eq!(found(&[&[1_765_900_000_000, -1]], &[]), [Some(What::Timestamp)]);
+        assert_eq!(found(&[&[7, 8, 9, 10]], &[]), [Some(FieldKind::Offset)]);
+        assert_eq!(found(&[&[1_765_900_000_000, -1]], &[]), [Some(FieldKind::Timestamp)]);
         assert_eq!(found(&[&[3, 3, 3, 9], &[5, 4, 5, 4]], &[]), [None, None]);
     }
 
     #[test]
     fn a_partition_without_offsets_is_recognised_by_a_clients_hash() {
         let keys = ["cart-1", "cart-2", "cart-3", "cart-4", "cart-5", "cart-1"];
-        assert_eq!(found(&[&[3, 4, 5, 5, 2, 3]], &keys), [Some(What::Partition)]);
+        assert_eq!(found(&[&[3, 4, 5, 5, 2, 3]], &keys), [Some(FieldKind::Partition)]);
         assert_eq!(found(&[&[3, 4, 5, 5, 3, 3]], &keys), [None]);
     }
 }

@@ -19,7 +19,7 @@ mod template;
 mod text;
 
 use crate::layout::{DecimalMark, Field, Format, KeyForm, Layout};
-use crate::pattern::What;
+use crate::pattern::FieldKind;
 use column::{Column, columns};
 use doubt::{no_key, of_weight};
 use form::Written;
@@ -59,7 +59,7 @@ pub struct Guess {
 /// Guesses the layout from the start of a file; 64 KB are enough.
 #[must_use]
 pub fn detect(start: &[u8]) -> Guess {
-    let start = Start::of(start);
+    let start = Start::from_bytes(start);
     let Found {
         format,
         has_header,
@@ -87,7 +87,7 @@ pub fn detect(start: &[u8]) -> Guess {
 /// Guesses the header and the fields for a format that a person has chosen.
 #[must_use]
 pub fn detect_as(start: &[u8], format: Format) -> Guess {
-    let start = Start::of(start);
+    let start = Start::from_bytes(start);
     let format = match format {
         // The file decides how many brackets are around the rows.
         Format::Json(_) => json::format(&start)
@@ -101,13 +101,13 @@ pub fn detect_as(start: &[u8], format: Format) -> Guess {
 /// Guesses the fields for a format and a header that a person has chosen.
 #[must_use]
 pub fn detect_with_header(start: &[u8], format: Format, has_header: bool) -> Guess {
-    guess(&Start::of(start), format, Some(has_header))
+    guess(&Start::from_bytes(start), format, Some(has_header))
 }
 
 /// Guesses how the chosen fields are written: missing keys, quotes, encoding and decimal mark.
 #[must_use]
 pub fn detect_written(start: &[u8], layout: Layout) -> Guess {
-    let start = Start::of(start);
+    let start = Start::from_bytes(start);
     let (columns, _) = columns(&start, &layout.format, Some(layout.has_header));
     written(&columns, layout)
 }
@@ -115,7 +115,7 @@ pub fn detect_written(start: &[u8], layout: Layout) -> Guess {
 /// Guesses the layout from the names and the contents of the fields.
 fn guess(start: &Start, format: Format, has_header: Option<bool>) -> Guess {
     let (columns, has_header) = columns(start, &format, has_header);
-    let roles = Roles::of(&columns);
+    let roles = Roles::from_columns(&columns);
     let field = |place| Roles::field(&columns, place);
     let none = if format.is_json() {
         Field::Path("key".to_owned())
@@ -155,23 +155,23 @@ fn written(columns: &[Column], mut layout: Layout) -> Guess {
     let column = |field: &Field| columns.iter().find(|column| column.field == *field);
     let (key, partition) = (column(&layout.key), layout.partition.as_ref().and_then(column));
     layout.key_form = KeyForm::default();
-    let of_key = key.and_then(|key| Written::of(key, partition).read_into(&mut layout));
+    let of_key = key.and_then(|key| Written::new(key, partition).read_into(&mut layout));
     // Values seldom repeat, so a text that repeats is the key.
     let is_value = |column: &&Column| {
         let (distinct, all) = column.distinct();
-        matches!(column.what, Some(What::Value | What::JsonValue)) && 2 * distinct > all
+        matches!(column.what, Some(FieldKind::Value | FieldKind::JsonValue)) && 2 * distinct > all
     };
     let of_value = key.filter(is_value).map(|_| no_key(&layout));
     let of_numbers = of_weight(columns, &mut layout);
     Guess {
-        fields: columns.iter().map(FieldGuess::of).collect(),
+        fields: columns.iter().map(FieldGuess::from_column).collect(),
         doubt: of_value.or(of_key).or(of_numbers),
         layout,
     }
 }
 
 impl FieldGuess {
-    fn of(column: &Column) -> Self {
+    fn from_column(column: &Column) -> Self {
         Self {
             field: column.field.clone(),
             name: shortened(column.name.trim()),

@@ -4,7 +4,7 @@ use super::column::{Column, is_number};
 use super::{metadata, names};
 use crate::import::parse_timestamp;
 use crate::layout::Field;
-use crate::pattern::What;
+use crate::pattern::FieldKind;
 
 /// The place of each of these columns.
 #[derive(Debug, Default)]
@@ -18,7 +18,7 @@ pub(super) struct Roles {
 }
 
 impl Roles {
-    pub(super) fn of(columns: &[Column]) -> Self {
+    pub(super) fn from_columns(columns: &[Column]) -> Self {
         if columns.iter().any(|column| column.what.is_some()) {
             Self::by_pattern(columns)
         } else {
@@ -31,28 +31,28 @@ impl Roles {
     }
 
     fn by_pattern(columns: &[Column]) -> Self {
-        let what = |wanted: What| columns.iter().position(|column| column.what == Some(wanted));
+        let what = |wanted: FieldKind| columns.iter().position(|column| column.what == Some(wanted));
         // A tool that did not write the key may have written the value.
-        let value = || what(What::Value).or_else(|| what(What::JsonValue));
+        let value = || what(FieldKind::Value).or_else(|| what(FieldKind::JsonValue));
         Self {
-            key: what(What::Key).or_else(value),
+            key: what(FieldKind::Key).or_else(value),
             other_key: None,
-            weight: what(What::Count),
-            timestamp: what(What::Timestamp),
-            partition: what(What::Partition),
+            weight: what(FieldKind::Count),
+            timestamp: what(FieldKind::Timestamp),
+            partition: what(FieldKind::Partition),
         }
     }
 
     fn by_names_and_contents(columns: &[Column]) -> Self {
         let numbers = metadata::columns(columns);
-        let numbered = |what: What| numbers.iter().position(|found| *found == Some(what));
+        let numbered = |what: FieldKind| numbers.iter().position(|found| *found == Some(what));
         let named = |is: fn(&str) -> bool| {
             columns
                 .iter()
                 .position(|column| is(&column.name) && column.is_mostly(is_number))
         };
-        let partition = numbered(What::Partition).or_else(|| named(names::is_partition));
-        let offset = numbered(What::Offset).or_else(|| named(names::is_offset));
+        let partition = numbered(FieldKind::Partition).or_else(|| named(names::is_partition));
+        let offset = numbered(FieldKind::Offset).or_else(|| named(names::is_offset));
         // Each record counts 1, even if its value contains numbers.
         let has = |is: fn(&str) -> bool| columns.iter().any(|column| is(&column.name));
         let is_record = partition.is_some() && offset.is_some() || has(names::is_key) && has(names::is_in_value);
@@ -72,7 +72,7 @@ impl Roles {
                 .max_by_key(|(score, _)| *score)
                 .map(|(_, place)| place)
         };
-        let timestamp = numbered(What::Timestamp).or_else(|| best(free(&[partition, offset]), timestamp_score));
+        let timestamp = numbered(FieldKind::Timestamp).or_else(|| best(free(&[partition, offset]), timestamp_score));
         let taken = [partition, offset, timestamp];
         let weight = if is_record {
             None

@@ -3,7 +3,7 @@
 use super::start::Start;
 use crate::import::sample_rows;
 use crate::layout::{Format, SEPARATORS};
-use crate::pattern::{Pattern, What};
+use crate::pattern::{FieldKind, Pattern};
 
 /// The number of rows to read.
 const MAX_ROWS: usize = 50;
@@ -28,9 +28,9 @@ pub(super) fn format(start: &Start) -> Option<Format> {
     }
     match best {
         Some((_, separator)) if has_own_quotes(start, separator) => {
-            let value = (char::from(separator).to_string(), What::Value);
-            Some(Format::Pattern(Pattern::of(
-                vec![(String::new(), What::Key), value],
+            let value = (char::from(separator).to_string(), FieldKind::Value);
+            Some(Format::Pattern(Pattern::from_parts(
+                vec![(String::new(), FieldKind::Key), value],
                 "",
             )))
         }

@@ -2,13 +2,13 @@
 
 use super::metadata;
 use super::skeleton::{common_start, is_mark};
-use crate::pattern::What;
+use crate::pattern::FieldKind;
 
 /// The largest number of numbers beside a key.
 const MOST: usize = 5;
 
 /// The fields, each with the text in front of it.
-pub(super) type Parts = Vec<(String, What)>;
+pub(super) type Parts = Vec<(String, FieldKind)>;
 
 /// Texts, split into the numbers at their start and the rest.
 struct Peeled {
@@ -37,7 +37,7 @@ pub(super) fn key_and_numbers(texts: &[String], partitions: Option<&[i64]>) -> (
         }
         rests = front.rests;
     }
-    parts.push((before, What::Key));
+    parts.push((before, FieldKind::Key));
     let mirrored: Vec<String> = rests.iter().map(|rest| mirror(rest)).collect();
     let mut back = peel(&mirrored);
     back.numbers
@@ -46,7 +46,8 @@ pub(super) fn key_and_numbers(texts: &[String], partitions: Option<&[i64]>) -> (
         .for_each(|number| *number = mirror(number));
     back.rests = back.rests.iter().map(|rest| mirror(rest)).collect();
     // Numbers that only go up may be a part of the keys: `user 1`, `user 2`.
-    let is_telling = |whats: &Vec<What>| whats.contains(&What::Partition) || whats.contains(&What::Timestamp);
+    let is_telling =
+        |whats: &Vec<FieldKind>| whats.contains(&FieldKind::Partition) || whats.contains(&FieldKind::Timestamp);
     let Some(whats) = back.whats(partitions).filter(is_telling) else {
         return (parts, String::new());
     };
@@ -61,7 +62,7 @@ pub(super) fn headers_key_and_numbers(texts: &[String], partitions: Option<&[i64
     };
     let (mut parts, behind) = key_and_numbers(&keys, partitions);
     parts[0].0.insert(0, '\t');
-    parts.insert(0, (String::new(), What::Headers));
+    parts.insert(0, (String::new(), FieldKind::Headers));
     (parts, behind)
 }
 
@@ -97,21 +98,21 @@ pub(super) fn only_numbers(texts: &[String], keys: &[String]) -> Option<Parts> {
     Some(
         before
             .zip(whats)
-            .map(|(before, what)| (before, what.unwrap_or(What::Other)))
+            .map(|(before, what)| (before, what.unwrap_or(FieldKind::Other)))
             .collect(),
     )
 }
 
 impl Peeled {
     /// Finds the meaning of the numbers; `None` if none of them is metadata of a record.
-    fn whats(&self, partitions: Option<&[i64]>) -> Option<Vec<What>> {
+    fn whats(&self, partitions: Option<&[i64]>) -> Option<Vec<FieldKind>> {
         let known = partitions.into_iter().map(<[i64]>::to_vec);
         let columns: Vec<Vec<i64>> = known.chain(parsed(&self.numbers)).collect();
         let found = &metadata::of_numbers(&columns, &self.rests)[usize::from(partitions.is_some())..];
-        let mut has_partition = partitions.is_some() || found.contains(&Some(What::Partition));
+        let mut has_partition = partitions.is_some() || found.contains(&Some(FieldKind::Partition));
         let mut otherwise = || match std::mem::replace(&mut has_partition, true) {
-            true => What::Other,
-            false => What::Partition,
+            true => FieldKind::Other,
+            false => FieldKind::Partition,
         };
         let is_telling = found.iter().any(Option::is_some);
         is_telling.then(|| found.iter().map(|what| what.unwrap_or_else(&mut otherwise)).collect())
@@ -244,7 +245,10 @@ mod tests {
         let parts = only_numbers(&texts(|_, p, o| format!("{p}\t{o}")), &keys).unwrap();
         assert_eq!(
             parts,
-            [(String::new(), What::Partition), ("\t".to_owned(), What::Offset)]
+            [
+                (String::new(), FieldKind::Partition),
+                ("\t".to_owned(), FieldKind::Offset)
+            ]
         );
         assert_eq!(only_numbers(&texts(|k, p, _| format!("{p}\t{k}")), &keys), None);
     }

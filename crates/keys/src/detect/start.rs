@@ -16,9 +16,9 @@ pub(super) struct Start {
 }
 
 impl Start {
-    pub(super) fn of(bytes: &[u8]) -> Self {
+    pub(super) fn from_bytes(bytes: &[u8]) -> Self {
         let bytes = &bytes[..bytes.len().min(MAX_BYTES)];
-        let charset = Charset::of(bytes);
+        let charset = Charset::from_start(bytes);
         let decoded = charset.decode(bytes);
         let decoded = decoded.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&decoded);
         // The last line may be incomplete.

@@ -4,29 +4,29 @@ use super::metadata;
 use super::skeleton::{JSON, closing_brackets, is_mark, marks_in_front};
 use super::split::{Parts, headers_key_and_numbers, only_numbers};
 use super::text::separator;
-use crate::pattern::{Pattern, What};
+use crate::pattern::{FieldKind, Pattern};
 
 /// The number of records to try as an example. The record whose pattern fits most others decides.
 const EXAMPLES: usize = 5;
 
 /// The words that tools write in front of a field.
-const LABELS: [(&str, What); 16] = [
-    ("topic", What::Topic),
-    ("partition", What::Partition),
-    ("part", What::Partition),
-    ("p", What::Partition),
-    ("offset", What::Offset),
-    ("o", What::Offset),
-    ("key", What::Key),
-    ("k", What::Key),
-    ("value", What::Value),
-    ("payload", What::Value),
-    ("message", What::Value),
-    ("v", What::Value),
-    ("timestamp", What::Timestamp),
-    ("time", What::Timestamp),
-    ("ts", What::Timestamp),
-    ("headers", What::Headers),
+const LABELS: [(&str, FieldKind); 16] = [
+    ("topic", FieldKind::Topic),
+    ("partition", FieldKind::Partition),
+    ("part", FieldKind::Partition),
+    ("p", FieldKind::Partition),
+    ("offset", FieldKind::Offset),
+    ("o", FieldKind::Offset),
+    ("key", FieldKind::Key),
+    ("k", FieldKind::Key),
+    ("value", FieldKind::Value),
+    ("payload", FieldKind::Value),
+    ("message", FieldKind::Value),
+    ("v", FieldKind::Value),
+    ("timestamp", FieldKind::Timestamp),
+    ("time", FieldKind::Timestamp),
+    ("ts", FieldKind::Timestamp),
+    ("headers", FieldKind::Headers),
 ];
 
 /// A field in an example record. Its places are offsets in bytes.
@@ -37,7 +37,7 @@ struct Found {
     start: usize,
     /// `None` for a text, which ends at the label of the next field.
     end: Option<usize>,
-    what: What,
+    what: FieldKind,
 }
 
 /// Finds the pattern of these records, which end with `end`; `None` if the records do not show their fields.
@@ -50,7 +50,7 @@ pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
 /// Returns whether the pattern finds only one key, with different numbers right behind it: `cart[1]`, `cart[2]`.
 fn splits_a_key(pattern: &Pattern, records: &[&str]) -> bool {
     let columns = columns(pattern, records);
-    let key = pattern.fields().position(|what| what == What::Key);
+    let key = pattern.fields().position(|what| what == FieldKind::Key);
     let Some([keys, numbers]) = key.and_then(|key| columns.get(key..key + 2)) else {
         return false;
     };
@@ -67,7 +67,7 @@ fn best_pattern(records: &[&str], end: &str, brackets_are_fields: bool) -> Optio
     let mut best = (0, None);
     for example in records.iter().take(EXAMPLES) {
         let mut found = found_in(example);
-        found.retain(|found| brackets_are_fields || found.what != What::Other);
+        found.retain(|found| brackets_are_fields || found.what != FieldKind::Other);
         if !is_telling(&found) {
             continue;
         }
@@ -81,7 +81,7 @@ fn best_pattern(records: &[&str], end: &str, brackets_are_fields: bool) -> Optio
                 .iter()
                 .filter(|record| pattern.cut(record.as_bytes()).is_some())
                 .count();
-            if pattern.fields().any(|what| what == What::Key) && fits > best.0 {
+            if pattern.fields().any(|what| what == FieldKind::Key) && fits > best.0 {
                 best = (fits, Some(pattern));
             }
         }
@@ -122,7 +122,7 @@ pub(super) fn record_end(skeleton: &str) -> Option<String> {
 
 /// Returns whether the fields are more than a label word that is a part of a key.
 fn is_telling(found: &[Found]) -> bool {
-    found.iter().any(|found| found.what == What::JsonValue) || found.len() > 1
+    found.iter().any(|found| found.what == FieldKind::JsonValue) || found.len() > 1
 }
 
 /// Finds the fields of an example that can be recognised alone: with a label, in brackets, or JSON.
@@ -142,13 +142,17 @@ fn found_in(example: &str) -> Vec<Found> {
                     ..
                 }) if *start == at => {
                     *open = end;
-                    *what = if *what == What::Key { What::Key } else { What::JsonValue };
+                    *what = if *what == FieldKind::Key {
+                        FieldKind::Key
+                    } else {
+                        FieldKind::JsonValue
+                    };
                 }
                 _ => found.push(Found {
                     label: at,
                     start: at,
                     end,
-                    what: What::JsonValue,
+                    what: FieldKind::JsonValue,
                 }),
             }
             at += JSON.len();
@@ -157,7 +161,7 @@ fn found_in(example: &str) -> Vec<Found> {
                 label: at,
                 start: at + 1,
                 end: Some(at + 1 + number),
-                what: What::Other,
+                what: FieldKind::Other,
             });
             at += 1 + number;
         } else if let Some((length, what)) = label(rest).filter(|_| !before.is_alphanumeric()) {
@@ -171,7 +175,7 @@ fn found_in(example: &str) -> Vec<Found> {
 }
 
 /// Finds a label at the start of a text. Returns its length, including the marks behind it, and its field.
-fn label(rest: &str) -> Option<(usize, What)> {
+fn label(rest: &str) -> Option<(usize, FieldKind)> {
     let word = rest.find(|char: char| !char.is_alphabetic()).unwrap_or(rest.len());
     let (_, what) = LABELS
         .into_iter()
@@ -183,16 +187,16 @@ fn label(rest: &str) -> Option<(usize, What)> {
 }
 
 /// Adds the field behind a label to `found`. Returns the place at which the search continues.
-fn labelled(example: &str, at: usize, length: usize, what: What, found: &mut Vec<Found>) -> usize {
+fn labelled(example: &str, at: usize, length: usize, what: FieldKind, found: &mut Vec<Found>) -> usize {
     let start = at + length;
     let number = digits(&example[start..]);
     let is_length = example[at..start].ends_with('(') && number > 0;
     if is_length {
         // `Key (6 bytes): cart-2`
-        let of = if what == What::Key {
-            What::KeyLength
+        let of = if what == FieldKind::Key {
+            FieldKind::KeyLength
         } else {
-            What::ValueLength
+            FieldKind::ValueLength
         };
         let end = start + number;
         found.push(Found {
@@ -212,7 +216,7 @@ fn labelled(example: &str, at: usize, length: usize, what: What, found: &mut Vec
         });
         return end + close + marks;
     }
-    let is_number = matches!(what, What::Partition | What::Offset | What::Timestamp) && number > 0;
+    let is_number = matches!(what, FieldKind::Partition | FieldKind::Offset | FieldKind::Timestamp) && number > 0;
     found.push(Found {
         label: at,
         start,
@@ -261,7 +265,7 @@ fn parts(example: &str, found: &[Found], records: &[&str], words_are_text: bool)
             };
             let has_words = start < field_end;
             if has_words && !(words_are_text && is_everywhere(gap)) {
-                parts.push((example[end..start].to_owned(), What::Key));
+                parts.push((example[end..start].to_owned(), FieldKind::Key));
                 literal = field_end;
             }
         }
@@ -278,16 +282,18 @@ fn parts(example: &str, found: &[Found], records: &[&str], words_are_text: bool)
 /// Builds the pattern, and finds out the meaning of fields without a label.
 fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
     name_json(&mut parts);
-    let columns = columns(&Pattern::of(parts.clone(), behind), records);
+    let columns = columns(&Pattern::from_parts(parts.clone(), behind), records);
     // The key is the last candidate in front of the value, else the first one behind it. The candidate before the key
     // is mostly the topic.
     let value = parts
         .iter()
-        .position(|(_, what)| matches!(what, What::Value | What::JsonValue));
-    let keys: Vec<usize> = (0..parts.len()).filter(|place| parts[*place].1 == What::Key).collect();
+        .position(|(_, what)| matches!(what, FieldKind::Value | FieldKind::JsonValue));
+    let keys: Vec<usize> = (0..parts.len())
+        .filter(|place| parts[*place].1 == FieldKind::Key)
+        .collect();
     let in_front = keys.iter().rfind(|place| value.is_none_or(|value| **place < value));
     let Some(key) = in_front.or(keys.first()).copied() else {
-        return Pattern::of(parts, behind);
+        return Pattern::from_parts(parts, behind);
     };
     // Numbers in brackets are partitions, unless their values show another meaning.
     let numbers = |place: usize| {
@@ -297,19 +303,22 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
             .collect::<Vec<i64>>()
     };
     let others: Vec<usize> = (0..parts.len())
-        .filter(|place| parts[*place].1 == What::Other)
+        .filter(|place| parts[*place].1 == FieldKind::Other)
         .collect();
     let values: Vec<Vec<i64>> = others.iter().map(|place| numbers(*place)).collect();
     for (place, what) in others.iter().zip(metadata::of_numbers(&values, &columns[key])) {
-        let has_partition = parts.iter().any(|(_, what)| *what == What::Partition);
+        let has_partition = parts.iter().any(|(_, what)| *what == FieldKind::Partition);
         let is_number = numbers(*place).iter().all(|number| *number >= 0);
         parts[*place].1 = what.unwrap_or(match has_partition {
-            _ if !is_number => What::Other,
-            true => What::Offset,
-            false => What::Partition,
+            _ if !is_number => FieldKind::Other,
+            true => FieldKind::Offset,
+            false => FieldKind::Partition,
         });
     }
-    let partitions = parts.iter().position(|(_, what)| *what == What::Partition).map(numbers);
+    let partitions = parts
+        .iter()
+        .position(|(_, what)| *what == FieldKind::Partition)
+        .map(numbers);
     // In reverse order, because one field may become several.
     for place in keys.into_iter().rev() {
         let (inside, behind_key) = if place == key {
@@ -317,7 +326,7 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
         } else {
             let numbers = only_numbers(&columns[place], &columns[key]);
             (
-                numbers.unwrap_or_else(|| vec![(String::new(), What::Topic)]),
+                numbers.unwrap_or_else(|| vec![(String::new(), FieldKind::Topic)]),
                 String::new(),
             )
         };
@@ -330,15 +339,15 @@ fn refined(mut parts: Parts, behind: &str, records: &[&str]) -> Pattern {
         parts.splice(place..place, inside.collect::<Vec<_>>());
     }
     with_text_value(&mut parts, &columns[key]);
-    Pattern::of(parts, behind)
+    Pattern::from_parts(parts, behind)
 }
 
 /// Adds a text value to a pattern that ends with the key, if all keys contain the same separator.
 fn with_text_value(parts: &mut Parts, keys: &[String]) {
-    let is_open = parts.last().is_some_and(|(_, what)| *what == What::Key);
+    let is_open = parts.last().is_some_and(|(_, what)| *what == FieldKind::Key);
     let keys: Vec<&str> = keys.iter().map(String::as_str).collect();
     if let Some(between) = separator(&keys).filter(|_| is_open) {
-        parts.push((between.to_owned(), What::Value));
+        parts.push((between.to_owned(), FieldKind::Value));
     }
 }
 
@@ -346,15 +355,15 @@ fn with_text_value(parts: &mut Parts, keys: &[String]) {
 /// the key.
 fn name_json(parts: &mut Parts) {
     let json: Vec<usize> = (0..parts.len())
-        .filter(|place| parts[*place].1 == What::JsonValue)
+        .filter(|place| parts[*place].1 == FieldKind::JsonValue)
         .collect();
-    let has_key = parts.iter().any(|(_, what)| *what == What::Key);
+    let has_key = parts.iter().any(|(_, what)| *what == FieldKind::Key);
     if let Some((_, others)) = json.split_last() {
         for (behind, place) in others.iter().rev().enumerate() {
             parts[*place].1 = if behind == 0 && !has_key {
-                What::Key
+                FieldKind::Key
             } else {
-                What::Other
+                FieldKind::Other
             };
         }
     }

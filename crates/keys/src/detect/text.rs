@@ -5,7 +5,7 @@ use super::skeleton::{closing_brackets, is_mark};
 use super::split::{Parts, key_and_numbers};
 use crate::distinct::distinct;
 use crate::layout::Format;
-use crate::pattern::{Pattern, What};
+use crate::pattern::{FieldKind, Pattern};
 
 /// Finds the pattern of these records, which end with `end`. Either numbers in them are metadata that a tool wrote, or
 /// all of them contain a text that can only be a separator.
@@ -17,7 +17,7 @@ pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
     let (mut parts, behind) = key_and_numbers(&texts, None);
     let end = &(behind + end);
     let between = if parts.len() > 1 {
-        behind_key(&parts, &Pattern::of(parts.clone(), end), records)
+        behind_key(&parts, &Pattern::from_parts(parts.clone(), end), records)
     } else {
         let between = separator(records)?;
         // Keys that contain the separator repeat; lines with a value do not.
@@ -28,9 +28,9 @@ pub(super) fn pattern(records: &[&str], end: &str) -> Option<Pattern> {
         Some(between.to_owned())
     };
     if let Some(between) = between {
-        parts.push((between, What::Value));
+        parts.push((between, FieldKind::Value));
     }
-    Some(Pattern::of(parts, end))
+    Some(Pattern::from_parts(parts, end))
 }
 
 /// Finds the separator between key and value, if there is a value. It is mostly the same as between the other fields.
@@ -51,7 +51,7 @@ fn behind_key(parts: &Parts, pattern: &Pattern, records: &[&str]) -> Option<Stri
     } else {
         separator(&keys)
     };
-    between.filter(|_| *last == What::Key).map(str::to_owned)
+    between.filter(|_| *last == FieldKind::Key).map(str::to_owned)
 }
 
 /// Finds a text that separates key and value in almost all texts, such as a tab, two colons or an arrow.
@@ -93,7 +93,10 @@ pub(super) fn unclear(records: &[&str]) -> Option<FormatDoubt> {
         let keys = records.iter().filter_map(|record| Some(record.split_once(between)?.0));
         keys.clone().count() * 20 >= count * 19 && (2..=count / 3).contains(&distinct(keys).len())
     })?;
-    let pattern = Pattern::of(vec![(String::new(), What::Key), (between.to_owned(), What::Value)], "");
+    let pattern = Pattern::from_parts(
+        vec![(String::new(), FieldKind::Key), (between.to_owned(), FieldKind::Value)],
+        "",
+    );
     (distinct(records.iter().copied()).len() * 10 >= count * 9).then(|| FormatDoubt {
         ask: Some("is the whole line the key, or only its start?"),
         assumed: "the whole line is the key".to_owned(),

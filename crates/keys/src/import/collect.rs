@@ -7,7 +7,7 @@ use super::{Import, Progress, TimeSpan, json};
 use crate::key_encoding::KeyEncoding;
 use crate::keys::{KeyAt, Keys, Tally, hash_of};
 use crate::layout::{Format, KeyForm, Layout};
-use crate::places::Places;
+use crate::places::KeyPartitions;
 use hashbrown::HashTable;
 use hashbrown::hash_table::Entry;
 use std::borrow::Cow;
@@ -26,7 +26,7 @@ pub(super) struct Collector {
     keys: Keys,
     /// Finds the place of a key by its hash. The table is never iterated, so its order has no effect.
     table: HashTable<KeyAt>,
-    places: Places,
+    places: KeyPartitions,
     without_key: Tally,
     bad: BadRows,
     rows: u64,
@@ -46,7 +46,7 @@ impl Collector {
             keys: Keys::written(layout.key_form.encoding),
             layout,
             table: HashTable::new(),
-            places: Places::default(),
+            places: KeyPartitions::default(),
             without_key: Tally::default(),
             bad: BadRows::default(),
             rows: 0,

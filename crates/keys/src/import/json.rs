@@ -117,7 +117,7 @@ enum Step<'p> {
 }
 
 impl<'p> Step<'p> {
-    fn of(name: &str, path: Option<&'p str>) -> Self {
+    fn new(name: &str, path: Option<&'p str>) -> Self {
         match path.and_then(|path| path.strip_prefix(name)) {
             Some("") => Step::There,
             Some(rest) => rest.strip_prefix('.').map_or(Step::Aside, Step::Inside),
@@ -187,7 +187,7 @@ impl<'p> Visitor<'_> for Name<'p> {
     }
 
     fn visit_str<E>(self, name: &str) -> Result<Self::Value, E> {
-        Ok(self.0.map(|path| Step::of(name, path)))
+        Ok(self.0.map(|path| Step::new(name, path)))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Rows that a tool wrote with a fixed pattern. A value may contain line ends, so a line is not always a record.
 
 use super::notice::is_notice;
-use crate::pattern::{Cells, Pattern, What};
+use crate::pattern::{Cells, FieldKind, Pattern};
 
 /// Separates records from lines that continue a value, and from messages of the tool.
 #[derive(Debug)]
@@ -30,10 +30,10 @@ pub(super) enum NoRecord {
 
 impl PatternRows {
     pub(crate) fn new(pattern: Pattern) -> Self {
-        let place = |wanted: What| pattern.fields().position(|what| what == wanted);
+        let place = |wanted: FieldKind| pattern.fields().position(|what| what == wanted);
         Self {
-            counted_key: place(What::Count).and_then(|_| place(What::Key)),
-            json_at_end: place(What::JsonValue).filter(|value| value + 1 == pattern.fields().len()),
+            counted_key: place(FieldKind::Count).and_then(|_| place(FieldKind::Key)),
+            json_at_end: place(FieldKind::JsonValue).filter(|value| value + 1 == pattern.fields().len()),
             pattern,
             after_record: false,
             unfinished_json: false,

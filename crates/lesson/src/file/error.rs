@@ -74,27 +74,27 @@ impl fmt::Display for ScenarioErrors {
 impl std::error::Error for ScenarioErrors {}
 
 /// Result of reading one value of a file. The error is boxed because it is rare and results should be small.
-pub(crate) type Reading<T> = Result<T, Box<ScenarioError>>;
+pub(crate) type FieldResult<T> = Result<T, Box<ScenarioError>>;
 
 /// A position in a file, for messages that are created later.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Place {
+pub struct FilePosition {
     /// Line number, from 1.
     pub line: usize,
     /// Number of the character in the line, from 1.
     pub column: usize,
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for FilePosition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.line, self.column)
     }
 }
 
-impl Place {
+impl FilePosition {
     /// Position of a byte of `text`.
     #[must_use]
-    pub(crate) fn of(text: &str, byte: usize) -> Self {
+    pub(crate) fn from_byte(text: &str, byte: usize) -> Self {
         let before = &text[..text.floor_char_boundary(byte.min(text.len()))];
         let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
         Self {
@@ -113,7 +113,7 @@ impl Place {
 /// Creates an error at the start of a span of `text`.
 #[cold]
 pub(crate) fn error_at(text: &str, span: &Range<usize>, message: String) -> Box<ScenarioError> {
-    Place::of(text, span.start).error(message)
+    FilePosition::from_byte(text, span.start).error(message)
 }
 
 #[cfg(test)]
@@ -123,13 +123,16 @@ mod tests {
     #[test]
     fn places_count_lines_and_characters_from_one() {
         let text = "é = 1\nfoo = [\n  7,\n]";
-        assert_eq!(Place::of(text, 0), Place { line: 1, column: 1 });
+        assert_eq!(FilePosition::from_byte(text, 0), FilePosition { line: 1, column: 1 });
         assert_eq!(
-            Place::of(text, 3),
-            Place { line: 1, column: 3 },
+            FilePosition::from_byte(text, 3),
+            FilePosition { line: 1, column: 3 },
             "é is two bytes and one character"
         );
-        assert_eq!(Place::of(text, text.find('7').unwrap()), Place { line: 3, column: 3 });
-        assert_eq!(Place::of(text, 999).line, 4);
+        assert_eq!(
+            FilePosition::from_byte(text, text.find('7').unwrap()),
+            FilePosition { line: 3, column: 3 }
+        );
+        assert_eq!(FilePosition::from_byte(text, 999).line, 4);
     }
 }

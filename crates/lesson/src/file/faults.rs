@@ -1,6 +1,6 @@
 //! Collects the mistakes in a file. Reading continues after each mistake, so that one run reports all of them.
 
-use super::error::{Reading, ScenarioError, ScenarioErrors};
+use super::error::{FieldResult, ScenarioError, ScenarioErrors};
 
 /// Proof that a mistake was reported. Values that are missing because of it need no report of their own.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -17,7 +17,7 @@ impl Faults {
     /// Maximum number of reported mistakes. A file with more is probably not a scenario.
     pub(crate) const MOST: usize = 1_000;
 
-    /// Adds a mistake from a [`Reading`].
+    /// Adds a mistake from a [`FieldResult`].
     #[expect(clippy::boxed_local, reason = "every mistake comes in a box: results stay small")]
     pub(crate) fn add(&mut self, error: Box<ScenarioError>) -> Told {
         if self.is_full() {
@@ -35,8 +35,8 @@ impl Faults {
         told
     }
 
-    /// Converts a [`Reading`], and adds its mistake if there is one.
-    pub(crate) fn take<T>(&mut self, read: Reading<T>) -> Result<T, Told> {
+    /// Converts a [`FieldResult`], and adds its mistake if there is one.
+    pub(crate) fn take<T>(&mut self, read: FieldResult<T>) -> Result<T, Told> {
         read.map_err(|error| self.add(error))
     }
 
@@ -76,10 +76,10 @@ impl Faults {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Place;
+    use crate::FilePosition;
 
     fn mistake(line: usize) -> Box<ScenarioError> {
-        Place { line, column: 1 }.error(format!("mistake {line}"))
+        FilePosition { line, column: 1 }.error(format!("mistake {line}"))
     }
 
     #[test]

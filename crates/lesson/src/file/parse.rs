@@ -1,7 +1,7 @@
 //! Converts a scenario's file to a [`Scenario`].
 
 use super::doubts::Doubts;
-use super::error::{Reading, ScenarioErrors};
+use super::error::{FieldResult, ScenarioErrors};
 use super::faults::{Faults, Told};
 use super::reader::{Table, Value, read_file};
 use super::{lists, script, settings, step};
@@ -159,14 +159,14 @@ fn read_glossary(root: &Table, faults: &mut Faults) -> Glossary {
     }
 }
 
-fn read_until(until: &Value) -> Reading<Micros> {
+fn read_until(until: &Value) -> FieldResult<Micros> {
     match until.seconds()? {
         0 => Err(until.error("until must be more than 0 seconds".to_owned())),
         until_us => Ok(until_us),
     }
 }
 
-fn read_id(value: &Value) -> Reading<String> {
+fn read_id(value: &Value) -> FieldResult<String> {
     let id = value.line()?;
     let legal = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
     if id.len() > 40 || !id.bytes().all(legal) {

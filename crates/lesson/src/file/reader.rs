@@ -1,7 +1,7 @@
 //! A TOML file as a tree of values with their positions, read field by field. Written by hand rather than derived, so
 //! that every message can name the field, its position and the allowed values, and so that no float is ever created.
 
-use super::error::{Place, Reading, ScenarioError, ScenarioErrors, error_at};
+use super::error::{FieldResult, FilePosition, ScenarioError, ScenarioErrors, error_at};
 use super::faults::{Faults, Told};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{decimal, meaning, nearest};
@@ -44,7 +44,8 @@ pub(crate) fn read_file<T>(
     let mut faults = Faults::default();
     if source.len() > MAX_FILE_BYTES {
         let most = decimal::grouped(MAX_FILE_BYTES as u64);
-        let told = faults.add(Place { line: 1, column: 1 }.error(format!("the file is larger than {most} bytes")));
+        let told =
+            faults.add(FilePosition { line: 1, column: 1 }.error(format!("the file is larger than {most} bytes")));
         return faults.end(Err(told));
     }
     let (root, errors) = DeTable::parse_recoverable(source);
@@ -83,8 +84,8 @@ fn tell_syntax(source: &str, errors: &[toml::de::Error], faults: &mut Faults) ->
 
 impl<'a> Table<'a> {
     /// Position of the table in the file.
-    pub(crate) fn place(&self) -> Place {
-        Place::of(self.source, self.span.start)
+    pub(crate) fn place(&self) -> FilePosition {
+        FilePosition::from_byte(self.source, self.span.start)
     }
 
     /// Reports all fields with other names than the known ones.
@@ -135,7 +136,7 @@ impl<'a> Table<'a> {
         &self,
         name: &str,
         faults: &mut Faults,
-        read: impl FnOnce(&Value<'a>) -> Reading<T>,
+        read: impl FnOnce(&Value<'a>) -> FieldResult<T>,
     ) -> Result<T, Told> {
         let value = self.need(name, faults)?;
         faults.take(read(&value))
@@ -146,7 +147,7 @@ impl<'a> Table<'a> {
         &self,
         name: &str,
         faults: &mut Faults,
-        read: impl FnOnce(&Value<'a>) -> Reading<T>,
+        read: impl FnOnce(&Value<'a>) -> FieldResult<T>,
     ) -> Result<Option<T>, Told> {
         match self.get(name) {
             Some(value) => faults.take(read(&value)).map(Some),
@@ -219,8 +220,8 @@ impl<'a> Value<'a> {
     }
 
     /// Position of the value in the file.
-    pub(crate) fn place(&self) -> Place {
-        Place::of(self.source, self.span.start)
+    pub(crate) fn place(&self) -> FilePosition {
+        FilePosition::from_byte(self.source, self.span.start)
     }
 
     /// Creates an error at the value.
@@ -254,7 +255,7 @@ impl<'a> Value<'a> {
     }
 
     /// Returns the value as a text.
-    pub(crate) fn text(&self) -> Reading<&'a str> {
+    pub(crate) fn text(&self) -> FieldResult<&'a str> {
         match self.value {
             DeValue::String(text) => Ok(text),
             _ => Err(self.wrong_type("a text in quotes")),
@@ -262,7 +263,7 @@ impl<'a> Value<'a> {
     }
 
     /// Returns the value as a text of one line that is not empty.
-    pub(crate) fn line(&self) -> Reading<&'a str> {
+    pub(crate) fn line(&self) -> FieldResult<&'a str> {
         let text = self.text()?.trim();
         if text.is_empty() {
             return Err(self.error(format!("{} is empty", self.name)));
@@ -274,7 +275,7 @@ impl<'a> Value<'a> {
     }
 
     /// Returns a number, a switch or a quoted text as a string.
-    pub(crate) fn scalar(&self) -> Reading<String> {
+    pub(crate) fn scalar(&self) -> FieldResult<String> {
         match self.value {
             DeValue::String(text) => Ok(text.to_string()),
             DeValue::Integer(n) if n.radix() == 10 => Ok(n.as_str().trim_start_matches('+').to_owned()),
@@ -290,7 +291,7 @@ impl<'a> Value<'a> {
     }
 
     /// Returns the value as a whole number.
-    pub(crate) fn integer(&self, range: RangeInclusive<u64>) -> Reading<u64> {
+    pub(crate) fn integer(&self, range: RangeInclusive<u64>) -> FieldResult<u64> {
         // TOML's integers end below 2⁶³, so other programs write a larger one in quotes.
         let is_large = |text: &str| text.parse::<u64>().is_ok_and(|n| i64::try_from(n).is_err());
         if !matches!(self.value, DeValue::Integer(_)) && !self.value.as_str().is_some_and(is_large) {
@@ -308,7 +309,7 @@ impl<'a> Value<'a> {
     }
 
     /// Returns the value as a number of seconds.
-    pub(crate) fn seconds(&self) -> Reading<Micros> {
+    pub(crate) fn seconds(&self) -> FieldResult<Micros> {
         /// Maximum of one day, so that sums of times cannot overflow.
         const MOST: Micros = 86_400_000_000;
         if !matches!(self.value, DeValue::Integer(_) | DeValue::Float(_)) {
@@ -323,7 +324,7 @@ impl<'a> Value<'a> {
     }
 
     /// Returns the value as a list.
-    pub(crate) fn list(&self) -> Reading<Vec<Value<'a>>> {
+    pub(crate) fn list(&self) -> FieldResult<Vec<Value<'a>>> {
         match self.value {
             DeValue::Array(items) => Ok(items
                 .iter()
@@ -348,7 +349,7 @@ impl<'a> Value<'a> {
     }
 
     /// Returns the value as a table. `what` describes the table in messages.
-    pub(crate) fn table(&self, what: &'static str) -> Reading<Table<'a>> {
+    pub(crate) fn table(&self, what: &'static str) -> FieldResult<Table<'a>> {
         match self.value {
             DeValue::Table(fields) => Ok(Table {
                 source: self.source,
@@ -362,7 +363,7 @@ impl<'a> Value<'a> {
     }
 
     /// Returns the value as a list of tables.
-    pub(crate) fn tables(&self, what: &'static str) -> Reading<Vec<Table<'a>>> {
+    pub(crate) fn tables(&self, what: &'static str) -> FieldResult<Vec<Table<'a>>> {
         self.list()?.iter().map(|value| value.table(what)).collect()
     }
 }

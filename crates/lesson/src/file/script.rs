@@ -1,7 +1,7 @@
 //! Reads the events of a scenario: bursts, listed records and actions.
 
 use super::doubts::Doubts;
-use super::error::Reading;
+use super::error::FieldResult;
 use super::faults::{Faults, Told};
 use super::lists::read_name;
 use super::parse::SCRIPT;
@@ -126,13 +126,13 @@ fn workload_of<'s>(
     Some(&mut setup.topics[topic].workload)
 }
 
-fn read_key(key: &Value) -> Reading<String> {
+fn read_key(key: &Value) -> FieldResult<String> {
     let text = key.line()?;
     check_key(text).map_err(|message| key.error(format!("an event {message}")))?;
     Ok(text.to_owned())
 }
 
-fn read_text(value: &Value) -> Reading<String> {
+fn read_text(value: &Value) -> FieldResult<String> {
     let text = value.text()?;
     if text.len() > Limits::MAX_VALUE_BYTES as usize {
         return Err(value.error(format!("a value must be at most {} bytes", Limits::MAX_VALUE_BYTES)));
@@ -194,7 +194,7 @@ pub(crate) fn read_actions(
 }
 
 /// An action of the file, and the value that defines it.
-type ReadAction<'a> = (Value<'a>, Reading<Command>);
+type ReadAction<'a> = (Value<'a>, FieldResult<Command>);
 
 /// Reads `do = "crash:b3"`.
 fn read_action<'a>(value: Value<'a>, setup: &Setup) -> ReadAction<'a> {

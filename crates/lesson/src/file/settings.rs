@@ -1,12 +1,14 @@
 //! Reads the settings of a scenario's file, of its variants and of its script.
 
 use super::doubts::Doubts;
-use super::error::{Place, Reading, ScenarioError};
+use super::error::{FieldResult, FilePosition, ScenarioError};
 use super::faults::{Faults, Told};
 use super::parse::{FIELDS, SCRIPT};
 use super::reader::{Table, Value};
 use partitura_engine::setup::decimal::shorten;
-use partitura_engine::setup::{Kind, ScopedSetting, Setting, Setup, SetupProblem, apply_all, check_key, problems};
+use partitura_engine::setup::{
+    ScopedSetting, Setting, SettingKind, Setup, SetupProblem, apply_all, check_key, problems,
+};
 
 /// Settings, with their values as text.
 pub(crate) type Settings = Vec<(ScopedSetting, String)>;
@@ -33,13 +35,13 @@ pub(crate) fn apply(values: &[Value], setup: &mut Setup, doubts: &mut Doubts, fa
     if let Err((place, message)) = apply_all(&settings, setup) {
         let name = settings[place].0.to_string();
         let value = values.iter().find(|value| value.name() == name);
-        faults.add(value.map_or_else(Place::default, Value::place).error(message));
+        faults.add(value.map_or_else(FilePosition::default, Value::place).error(message));
     }
     settings
 }
 
 /// Finds the setting that a field names.
-pub(crate) fn named(value: &Value) -> Reading<ScopedSetting> {
+pub(crate) fn named(value: &Value) -> FieldResult<ScopedSetting> {
     let name = value.name();
     ScopedSetting::named(name).map_err(|message| value.name_error(format!("{}: {message}", shorten(name))))
 }
@@ -69,15 +71,15 @@ pub(crate) fn take_misplaced(values: &mut Vec<Value>, faults: &mut Faults) -> Ve
 }
 
 /// Returns a setting's value as text if it is valid. Keys, topics and broker ids may be a list.
-pub(crate) fn text_of(setting: &Setting, value: &Value) -> Reading<String> {
-    let text = if (matches!(setting.kind, Kind::Keys) || setting.name.ends_with(".topics")) && value.is_list() {
+pub(crate) fn text_of(setting: &Setting, value: &Value) -> FieldResult<String> {
+    let text = if (matches!(setting.kind, SettingKind::Keys) || setting.name.ends_with(".topics")) && value.is_list() {
         keys_of(setting, value)?
     } else if setting.name == "broker.ids" && value.is_list() {
         value
             .list()?
             .iter()
             .map(Value::scalar)
-            .collect::<Reading<Vec<_>>>()?
+            .collect::<FieldResult<Vec<_>>>()?
             .join(",")
     } else {
         value.scalar()?
@@ -88,7 +90,7 @@ pub(crate) fn text_of(setting: &Setting, value: &Value) -> Reading<String> {
     }
 }
 
-fn keys_of(setting: &Setting, value: &Value) -> Reading<String> {
+fn keys_of(setting: &Setting, value: &Value) -> FieldResult<String> {
     let mut lines = String::new();
     for item in value.list()? {
         let key = item.line()?;

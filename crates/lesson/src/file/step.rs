@@ -1,6 +1,6 @@
 //! Reads the steps of a scenario's file.
 
-use super::error::Reading;
+use super::error::FieldResult;
 use super::faults::{Faults, Told};
 use super::parse::Context;
 use super::reader::{Table, Value};
@@ -51,7 +51,7 @@ pub(crate) fn read(root: &Table, most: usize, context: &Context, faults: &mut Fa
     })
 }
 
-fn read_moment(at: &Value, number: usize, allowed: std::ops::RangeInclusive<Micros>) -> Reading<Micros> {
+fn read_moment(at: &Value, number: usize, allowed: std::ops::RangeInclusive<Micros>) -> FieldResult<Micros> {
     let at_us = at.seconds()?;
     let (now, [earliest, end]) = (
         format_seconds(at_us),
@@ -138,8 +138,9 @@ fn read_highlight(
 fn read_pointer(item: &Value, known: &Known, clip: &Range<Micros>, faults: &mut Faults) -> Result<Pointer, Told> {
     /// Time range of a pointer without `from` and `until`.
     const ALWAYS: Range<Micros> = 0..Micros::MAX;
-    let read =
-        |item: &Value| -> Reading<Target> { Target::read(item.line()?, known).map_err(|message| item.error(message)) };
+    let read = |item: &Value| -> FieldResult<Target> {
+        Target::read(item.line()?, known).map_err(|message| item.error(message))
+    };
     if !item.is_table() {
         let target = faults.take(read(item))?;
         return Ok(Pointer {

@@ -4,7 +4,7 @@
 use crate::{Scenario, Span, Text};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::decimal::format_seconds;
-use partitura_engine::setup::{Kind, Scope, Setting, Setup, write_action_for};
+use partitura_engine::setup::{Scope, Setting, SettingKind, Setup, write_action_for};
 use partitura_engine::sim::Command;
 use std::fmt::Write as _;
 use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike, Value, value};
@@ -59,7 +59,10 @@ fn own_settings(setup: &Setup, scope: Scope) -> ArrayOfTables {
 
 /// Adds a setting under its name, as a dotted key if possible.
 fn insert(table: &mut dyn TableLike, setting: &Setting, text: &str) {
-    let is_bare = matches!(setting.kind, Kind::Number { .. } | Kind::Millis { .. } | Kind::Switch);
+    let is_bare = matches!(
+        setting.kind,
+        SettingKind::Number { .. } | SettingKind::Millis { .. } | SettingKind::Switch
+    );
     let item = value(if is_bare { bare(text) } else { text.into() });
     // In TOML, `a = 1` and `a.b = 2` cannot both exist, but `"a"` and `"a.b"` can.
     let continues = |other: &Setting| {

@@ -4,7 +4,7 @@ use crate::history::Mark;
 use crate::why::Words;
 use partitura_engine::base::TopicId;
 use partitura_engine::sim::Command;
-use partitura_engine::trace::{CommandFact, Event, Fact, MarkKind, Value, fill};
+use partitura_engine::trace::{CommandFact, Event, Fact, FieldValue, MarkKind, fill};
 use std::collections::VecDeque;
 
 /// The last milestones of a run.
@@ -55,7 +55,7 @@ pub fn mark_of(event: &Event, words: &Words, yours: bool) -> Option<Mark> {
         fact => {
             let (kind, label) = fact.mark().filter(|_| is_of_rows(&fact, words.topic))?;
             let label = fill(label, words, &mut |name| match name {
-                "node" => Some(Value::Node(event.node)),
+                "node" => Some(FieldValue::Node(event.node)),
                 _ => fact.field(name),
             });
             (kind, label)

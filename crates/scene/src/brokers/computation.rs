@@ -5,7 +5,7 @@ use partitura_engine::base::{Dictionary, KeyId, NodeId};
 use partitura_engine::client::producer::key_hash::{Algorithm, KeyHash, Sign};
 use partitura_engine::client::producer::keyless::Keyless;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
-use partitura_engine::observe::{LastSent, View};
+use partitura_engine::observe::{LastSentView, View};
 use partitura_engine::sim::Focus;
 use partitura_run::format::{grouped, shortened};
 
@@ -48,7 +48,7 @@ const IGNORED: &str = "the key is ignored";
 /// The last record sent, with the partition count at that time.
 #[derive(Clone, Copy)]
 struct Sent<'w> {
-    last: LastSent,
+    last: LastSentView,
     partitions: u32,
     texts: &'w Dictionary,
 }
@@ -63,7 +63,7 @@ impl Sent<'_> {
         };
         let follows = partition_of(self.last.key?) == Some(self.last.partition);
         let partition = partition_of(key).filter(|_| follows)?;
-        let last = LastSent {
+        let last = LastSentView {
             key: Some(key),
             partition,
             ..self.last
@@ -150,7 +150,7 @@ mod tests {
     fn said(class: &str, key: &str, partition: u32) -> Vec<String> {
         let mut texts = Dictionary::default();
         let key = texts.key(key);
-        let last = LastSent {
+        let last = LastSentView {
             at_us: 0,
             key,
             subject: key.unwrap(),

@@ -57,7 +57,7 @@ impl Comparison {
     #[must_use]
     pub fn of(left: &Run, right: &Run) -> Self {
         let worlds = [left.focus(), right.focus()];
-        let mut readings = worlds.map(Readings::of);
+        let mut readings = worlds.map(Readings::new);
         let mut groups: Vec<ComparedSection> = Vec::new();
         for (measure, compared) in Measure::all().filter_map(|measure| Some((measure, measure.compared?))) {
             let cells = readings

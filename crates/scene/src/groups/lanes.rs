@@ -3,7 +3,7 @@
 use super::chart::Axis;
 use super::scene::{Past, Person};
 use partitura_engine::base::{Micros, PartitionId};
-use partitura_engine::trace::{MemberDoes, Span, SpanEnd};
+use partitura_engine::trace::{MemberDoes, OwnershipSpan, SpanEnd};
 use partitura_run::format::lasted;
 
 /// A horizontal lane of the chart, for one member or one partition.
@@ -158,13 +158,13 @@ pub fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
     let height = bar_height(past.places.len()).max(10.0);
     let mut y = top;
     let lane = |(partition, name): &(PartitionId, String)| {
-        let mut spans: Vec<&Span> = past.spans.iter().filter(|span| span.partition == *partition).collect();
+        let mut spans: Vec<&OwnershipSpan> = past.spans.iter().filter(|span| span.partition == *partition).collect();
         spans.sort_by_key(|span| span.from_us);
         let mut bars = Vec::new();
         // Two members own a partition while one of them has not noticed its loss. Then their bars are below each other.
-        let mut rows: Vec<Vec<&Span>> = Vec::new();
+        let mut rows: Vec<Vec<&OwnershipSpan>> = Vec::new();
         for span in &spans {
-            let free = |row: &&mut Vec<&Span>| row.last().is_none_or(|last| last.until_us <= span.from_us);
+            let free = |row: &&mut Vec<&OwnershipSpan>| row.last().is_none_or(|last| last.until_us <= span.from_us);
             match rows.iter_mut().find(free) {
                 Some(row) => row.push(span),
                 None => rows.push(vec![span]),
@@ -172,7 +172,7 @@ pub fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
         }
         for (place, spans) in rows.iter().enumerate() {
             let at = y + place as f64 * (height + 2.0);
-            let ink = |span: &Span| (u16::from(span.consumer).wrapping_sub(1), format!("c{}", span.consumer));
+            let ink = |span: &OwnershipSpan| (u16::from(span.consumer).wrapping_sub(1), format!("c{}", span.consumer));
             row(&mut bars, spans.iter().copied(), axis, (at, height), ink);
         }
         let h = rows.len().max(1) as f64 * (height + 2.0) - 2.0;
@@ -226,10 +226,10 @@ fn strip(past: &Past, consumer: u8, axis: &Axis) -> Vec<Piece> {
 /// Bars in one row, which do not overlap.
 fn row<'s>(
     bars: &mut Vec<Bar>,
-    spans: impl Iterator<Item = &'s Span>,
+    spans: impl Iterator<Item = &'s OwnershipSpan>,
     axis: &Axis,
     (y, h): (f64, f64),
-    ink_of: impl Fn(&Span) -> (u16, String),
+    ink_of: impl Fn(&OwnershipSpan) -> (u16, String),
 ) {
     let first = bars.len();
     for span in spans {
@@ -262,13 +262,13 @@ fn row<'s>(
 }
 
 /// `P3: 2.9 s, generation 4, revoked: given up in a rebalance`.
-fn title(span: &Span, name: &str) -> String {
+fn title(span: &OwnershipSpan, name: &str) -> String {
     let (time, (end, meaning)) = (lasted(span.until_us - span.from_us), ending(span.end));
     format!("{name}: {time}, from generation {}, {end}: {meaning}", span.generation)
 }
 
 /// Times without an owner, from the first owner on.
-fn gaps(spans: &[&Span], axis: &Axis, (y, h): (f64, f64), name: &str) -> Vec<Gap> {
+fn gaps(spans: &[&OwnershipSpan], axis: &Axis, (y, h): (f64, f64), name: &str) -> Vec<Gap> {
     let mut gaps = Vec::new();
     let mut free_since = None;
     let mut add = |from: Micros, until: Micros| {

@@ -7,7 +7,7 @@ use crate::brokers::consumer_box::number;
 use crate::brokers::member::Member;
 use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::observe::{ConsumerView, GroupView, View};
-use partitura_engine::trace::{GroupHistory, MemberDoes, Rebalance, Span, SpanEnd, Spell, Style};
+use partitura_engine::trace::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Style};
 use partitura_run::Run;
 use partitura_run::account::reason::Reasons;
 use partitura_run::view_id::{ChartLanes, ChartWindow};
@@ -157,7 +157,7 @@ pub struct Past {
     /// Which member has owned which partition, ascending.
     pub rows: Vec<(u8, PartitionId)>,
     /// In the order of their ends.
-    pub spans: Vec<Span>,
+    pub spans: Vec<OwnershipSpan>,
     /// The states of each member in order, including times without a process.
     pub spells: Vec<Spell>,
     /// The oldest first.
@@ -177,7 +177,7 @@ impl Past {
         let (from_us, _) = window.at(now_us);
         let mut places = Vec::new();
         let mut rows = Vec::new();
-        let mut spans: Vec<Span> = Vec::new();
+        let mut spans: Vec<OwnershipSpan> = Vec::new();
         for span in history.spans() {
             insert(&mut places, span.partition);
             insert(&mut rows, (span.consumer, span.partition));
@@ -186,14 +186,14 @@ impl Past {
             } else {
                 span.until_us
             };
-            spans.push(Span { until_us, ..*span });
+            spans.push(OwnershipSpan { until_us, ..*span });
         }
         // The last period before the window says since when a partition has no owner.
         let spans = spans.iter().enumerate().filter(|(place, span)| {
             let is_last = || spans[place + 1..].iter().all(|later| later.partition != span.partition);
             span.until_us >= from_us || is_last()
         });
-        let spans: Vec<Span> = spans.map(|(_, span)| *span).collect();
+        let spans: Vec<OwnershipSpan> = spans.map(|(_, span)| *span).collect();
         let seen = history
             .rebalances()
             .filter(|one| one.until_us.is_none_or(|until| until >= from_us));

@@ -1,7 +1,7 @@
 //! The partition of a key in every client, and whether two services would separate its records.
 
 use super::words::percent;
-use partitura_keys::{Client, ClientHash, Keys, Place, disagreement, places, told_apart};
+use partitura_keys::{Client, ClientHash, ClientPlacement, Keys, disagreement, places, told_apart};
 use partitura_run::format::grouped;
 
 /// Clients that choose the same partition.
@@ -35,7 +35,7 @@ pub struct ClientRow {
 /// Java's partition is first. With `wanted`, only clients with this text in name, language, setting or hash.
 pub fn table(key: &[u8], partitions: u32, wanted: &str) -> Vec<PlaceRow> {
     let wanted = wanted.trim().to_ascii_lowercase();
-    let row = |place: Place| {
+    let row = |place: ClientPlacement| {
         let is_wanted = |client: &&Client| {
             let (library, rule) = (client.library, client.partitioner());
             let texts = [
@@ -114,7 +114,7 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
         return (false, "With one partition, all clients agree.".to_owned());
     }
     let mut java = None;
-    let mut others: Vec<Place> = Vec::new();
+    let mut others: Vec<ClientPlacement> = Vec::new();
     for mut place in places(key, partitions) {
         if place.is_javas {
             java = place.partition;
@@ -136,7 +136,7 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
     // The partition of most clients comes first.
     others.sort_by_key(|place| usize::MAX - place.clients.len());
     others.truncate(PLACES);
-    let other = |place: &Place| {
+    let other = |place: &ClientPlacement| {
         let where_to = place
             .partition
             .map_or("any partition".to_owned(), |partition| format!("P{partition}"));

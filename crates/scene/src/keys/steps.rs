@@ -20,7 +20,7 @@ const MOST_WORDS: usize = 16;
 
 /// All steps for that key and number of partitions.
 pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
-    let steps = Murmur2Steps::of(key, partitions);
+    let steps = Murmur2Steps::new(key, partitions);
     let mut lines = Vec::new();
     let mut part = |title: &str, of: &[(&str, String)]| {
         for (place, (what, value)) in of.iter().enumerate() {

@@ -1,7 +1,7 @@
 //! The person's own keys as the workload of a run, and messages about a file.
 
 use super::words::percent;
-use partitura_engine::setup::{Kind, Setting};
+use partitura_engine::setup::{Setting, SettingKind};
 use partitura_keys::{
     Doubt, Field, Format, Guess, Import, Layout, Placed, Workload, about_schema_id, schema_ids, workload,
 };
@@ -31,7 +31,7 @@ pub fn settings(import: &Import, partitions: Option<u32>) -> Vec<(&'static str, 
 /// Clamps a number to the limits of a setting.
 fn within(name: &str, n: u64) -> String {
     match Setting::find(name).map(|setting| &setting.kind) {
-        Some(Kind::Number { min, max }) => n.clamp(*min, *max),
+        Some(SettingKind::Number { min, max }) => n.clamp(*min, *max),
         _ => n,
     }
     .to_string()

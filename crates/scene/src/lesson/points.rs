@@ -64,7 +64,7 @@ pub fn pointed(
     partition_of: impl Fn(KeyId, u32) -> Option<u16>,
 ) -> Pointed {
     let partitions = u16::try_from(view.partitions.len()).unwrap_or(u16::MAX);
-    let row = |row: &lesson::Row| row.index(partitions);
+    let row = |row: &lesson::PartitionRef| row.index(partitions);
     let mut found = Pointed::default();
     for Pointer { target, label, during } in pointers {
         let on_stage = match target {

@@ -59,7 +59,7 @@ pub type ResultFigures = [u64; LINES.len()];
 /// The current ledger of a run.
 #[must_use]
 pub fn figures(world: Focus) -> ResultFigures {
-    let mut readings = Readings::of(world);
+    let mut readings = Readings::new(world);
     std::array::from_fn(|place| readings.named(LINES[place].id, None))
 }
 

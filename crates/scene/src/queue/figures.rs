@@ -62,7 +62,7 @@ fn until(left_us: Micros, otherwise: String) -> String {
 /// The rows of the comparison.
 #[must_use]
 pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> Vec<QueueFigureRow> {
-    let mut readings = Readings::of(run.focus());
+    let mut readings = Readings::new(run.focus());
     let mut read = |name| readings.named(name, None);
     let row = |id, name, why, figures: [QueueFigure; 3]| {
         let [queue, stream, share] = figures;

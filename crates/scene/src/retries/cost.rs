@@ -26,7 +26,7 @@ pub struct Cost {
 #[must_use]
 pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost> {
     let (world, tally, failed) = (run.focus(), &run.account().retries, &retries.counters);
-    let mut readings = Readings::of(world);
+    let mut readings = Readings::new(world);
     let [out_of_order, repeated, ignored, skipped] =
         ["out_of_order", "effects_repeated", "effects_ignored", "skipped"].map(|name| readings.named(name, None));
     let waiting: u64 = stands.iter().map(|stands| stands.behind).sum();

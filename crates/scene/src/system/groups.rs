@@ -3,7 +3,7 @@
 use super::card::{Card, CardTone};
 use super::topics;
 use crate::palette::Palette;
-use partitura_engine::apps::application::{Operation, Side};
+use partitura_engine::apps::application::{MigrationSide, Operation};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::GroupView;
@@ -96,7 +96,7 @@ fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
         .migration()
         .filter(|_| group.beside_other_brokers().group().name() == name)
     {
-        let is_in_charge = migration.step().in_charge() == Side::Kafka;
+        let is_in_charge = migration.step().in_charge() == MigrationSide::Kafka;
         card.say(
             if is_in_charge { CardTone::Good } else { CardTone::Plain },
             if is_in_charge {

@@ -2,8 +2,8 @@
 
 use super::card::{Card, CardTone};
 use crate::palette::Palette;
-use partitura_engine::apps::application::{MigrationStep, Side};
-use partitura_engine::apps::systems::{OtherBroker, SqsQueue, Subscription};
+use partitura_engine::apps::application::{MigrationSide, MigrationStep};
+use partitura_engine::apps::systems::{OtherBroker, PulsarSubscription, SqsQueue};
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::ProcessFault;
@@ -25,10 +25,10 @@ fn about(product: System, world: &World) -> (&'static str, &'static str) {
         (System::RabbitMq, ..) => ("queue", "no replay, and no order with several consumers"),
         (System::Sqs, Some(SqsQueue::Fifo), _) => ("FIFO queue", "no replay, no priorities, 300 per second"),
         (System::Sqs, ..) => ("standard queue", "no order, no replay, no priorities"),
-        (.., Some(Subscription::Shared)) => ("shared", "no order, no priorities"),
-        (.., Some(Subscription::KeyShared)) => ("key_shared", "no priorities, and no order after a failure"),
+        (.., Some(PulsarSubscription::Shared)) => ("shared", "no order, no priorities"),
+        (.., Some(PulsarSubscription::KeyShared)) => ("key_shared", "no priorities, and no order after a failure"),
         (.., subscription) => (
-            subscription.map_or("", Subscription::name),
+            subscription.map_or("", PulsarSubscription::name),
             "only one consumer works, no delay",
         ),
     }
@@ -41,7 +41,8 @@ fn broker(product: System, model: &OtherBroker, world: &World, palette: &Palette
         .migration()
         .filter(|_| product == System::RabbitMq)
         .map(|(migration, _)| migration.step());
-    card.is_fed = world.beside_other_brokers().rate() > 0 && step.is_none_or(|step| step.writes_to(Side::Queue));
+    card.is_fed =
+        world.beside_other_brokers().rate() > 0 && step.is_none_or(|step| step.writes_to(MigrationSide::Queue));
     card.show(model.waiting(), "waiting");
     card.hold(&mut model.queued().map(|item| (item.subject, item.sequence)), palette);
     card.say(CardTone::Plain, cannot);
@@ -81,8 +82,8 @@ fn broker(product: System, model: &OtherBroker, world: &World, palette: &Palette
     consumers.count(CardTone::Warn, figures.out_of_order, "out of order");
     consumers.count(CardTone::Warn, figures.repeated(), "processed again");
     match step.map(MigrationStep::in_charge) {
-        Some(Side::Queue) => consumers.say(CardTone::Good, "have the effects"),
-        Some(Side::Kafka) => consumers.say(CardTone::Plain, "in the shadow"),
+        Some(MigrationSide::Queue) => consumers.say(CardTone::Good, "have the effects"),
+        Some(MigrationSide::Kafka) => consumers.say(CardTone::Plain, "in the shadow"),
         None => {}
     }
     card.next.push(consumers);

@@ -5,10 +5,10 @@ use crate::clock::{START_MS, millis};
 use crate::thrown::{Outcome, Thrown, usage};
 use crate::tools::client::is_on;
 use crate::tools::uuid;
-use partitura_engine::apps::consumer_app::Printed;
+use partitura_engine::apps::consumer_app::PrintedRecords;
 use partitura_engine::base::{Offset, ValueId};
 use partitura_engine::log::{CoordinatorRecord, RetryHeaders};
-use partitura_engine::server::share::DeadLetter;
+use partitura_engine::server::share::ShareDeadLetter;
 use partitura_engine::trace::Fields;
 
 /// A record with its texts.
@@ -29,7 +29,7 @@ pub(super) struct Shown {
 }
 
 impl Shown {
-    pub(super) fn of(call: &Call, part: &Printed, place: usize) -> Self {
+    pub(super) fn from_printed(call: &Call, part: &PrintedRecords, place: usize) -> Self {
         let (batch, dictionary) = (&part.entry.batch, call.world().dictionary());
         let mut shown = Self {
             partition: part.partition.index,
@@ -82,7 +82,7 @@ impl Shown {
         shown
     }
 
-    pub(super) fn of_letter(call: &Call, letter: &DeadLetter, offset: Offset) -> Self {
+    pub(super) fn of_letter(call: &Call, letter: &ShareDeadLetter, offset: Offset) -> Self {
         let topic = call
             .name_of(letter.partition)
             .map(|partition| partition.topic)

@@ -12,7 +12,7 @@ use format::Formatter;
 use partitura_engine::base::Random;
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::check_topic_name;
-use reading::Reading;
+use reading::ConsoleReader;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-console-consumer",
@@ -128,7 +128,7 @@ fn run(call: &mut Call) -> Outcome {
         call.err("Processed a total of 0 messages");
         return Ok(());
     }
-    Err(Stop::Runs(Box::new(Reading::new(
+    Err(Stop::Runs(Box::new(ConsoleReader::new(
         call, group, fields, formatter, timeout_ms,
     ))))
 }

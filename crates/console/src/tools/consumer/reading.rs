@@ -24,7 +24,7 @@ pub(super) fn log_end(call: &Call, exception: &str) {
     call.err(exception);
 }
 
-pub(super) struct Reading {
+pub(super) struct ConsoleReader {
     group: String,
     fields: Fields,
     formatter: Formatter,
@@ -42,7 +42,7 @@ pub(super) struct Reading {
     end: Option<Stop>,
 }
 
-impl Reading {
+impl ConsoleReader {
     pub(super) fn new(
         call: &Call,
         group: String,
@@ -100,7 +100,7 @@ impl Reading {
             self.count = part.before;
             for place in part.places.clone() {
                 self.count += 1;
-                match self.formatter.print(call, &Shown::of(call, part, place)) {
+                match self.formatter.print(call, &Shown::from_printed(call, part, place)) {
                     Err(thrown) if self.skips_errors => {
                         call.log("ERROR", "Error processing message, skipping this message: ", LOGGER);
                         call.err(&thrown.trace());
@@ -154,7 +154,7 @@ impl Reading {
     }
 }
 
-impl Job for Reading {
+impl Job for ConsoleReader {
     fn poll(&mut self, call: &mut Call) -> Outcome {
         if self.end.is_none() {
             if self.consumer.is_none() {

@@ -21,17 +21,17 @@ pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Kind)
             Some("Empty") => call
                 .try_act(&Command::DeleteGroup { group: name.clone() })?
                 .err()
-                .map(Thrown::of),
+                .map(Thrown::from_error),
             Some(_) if kind == Kind::Share => Some(Thrown::api(
                 "GroupNotEmpty",
                 &format!("Share group '{name}' is not EMPTY."),
             )),
-            Some(_) => Some(Thrown::of(ErrorCode::NonEmptyGroup)),
+            Some(_) => Some(Thrown::from_error(ErrorCode::NonEmptyGroup)),
             None if kind == Kind::Share => Some(Thrown::api(
                 "GroupIdNotFound",
                 &format!("Group '{name}' is not a share group."),
             )),
-            None => Some(Thrown::of(ErrorCode::GroupIdNotFound)),
+            None => Some(Thrown::from_error(ErrorCode::GroupIdNotFound)),
         };
         match why {
             Some(why) => failures += &format!("\n* Group '{name}' could not be deleted due to: {why}"),
@@ -64,7 +64,7 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome
             rows.push(row(&[
                 &topic,
                 &"-",
-                &format!("Error: {}", Thrown::of(ErrorCode::UnknownTopicOrPartition)),
+                &format!("Error: {}", Thrown::from_error(ErrorCode::UnknownTopicOrPartition)),
             ]));
             call.screen.note_once(
                 "The request has not succeeded for a topic that does not exist. The exit status is still 0.",
@@ -82,12 +82,14 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome
             if why.is_none() {
                 fields.add(&partition.to_string());
             }
-            let status = why.map_or("Successful".to_owned(), |why| format!("Error: {}", Thrown::of(why)));
+            let status = why.map_or("Successful".to_owned(), |why| {
+                format!("Error: {}", Thrown::from_error(why))
+            });
             rows.push(row(&[&partition.topic, &partition.index, &status]));
         }
     }
     match group {
-        None => error(call, &Thrown::of(ErrorCode::GroupIdNotFound).message),
+        None => error(call, &Thrown::from_error(ErrorCode::GroupIdNotFound).message),
         Some(_) if has_failed => error(
             call,
             "Encountered some partition-level error, see the follow-up details.",
@@ -107,7 +109,7 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome
 fn delete_share_offsets(call: &mut Call, name: &str) -> Outcome {
     let why = match state(call.world(), name, Kind::Share) {
         Some("Empty") => None,
-        Some(_) => Some(Thrown::of(ErrorCode::NonEmptyGroup).message),
+        Some(_) => Some(Thrown::from_error(ErrorCode::NonEmptyGroup).message),
         None => Some(format!("Group {name} not found.")),
     };
     if let Some(why) = why {

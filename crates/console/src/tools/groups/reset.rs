@@ -150,12 +150,12 @@ fn scope(call: &Call, group: &str, kind: Kind, file: &[(TopicPartition, i64)]) -
                     return Err(Thrown::api("InvalidTopic", message).into());
                 }
                 let listed = Some(listed_partitions(call, &topic)?).filter(|listed| !listed.is_empty());
-                partitions.extend(listed.ok_or_else(|| Thrown::of(ErrorCode::UnknownTopicOrPartition))?);
+                partitions.extend(listed.ok_or_else(|| Thrown::from_error(ErrorCode::UnknownTopicOrPartition))?);
             }
         }
     }
     if partitions.iter().any(|one| call.partitions(&one.topic).is_empty()) {
-        return Err(runtime(Thrown::of(ErrorCode::UnknownTopicOrPartition).in_future()).into());
+        return Err(runtime(Thrown::from_error(ErrorCode::UnknownTopicOrPartition).in_future()).into());
     }
     let missing = joined(
         partitions.iter().filter(|partition| call.state(partition).is_none()),

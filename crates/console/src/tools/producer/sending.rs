@@ -202,7 +202,7 @@ impl Sending {
                     ),
                 )
             }
-            _ => Thrown::of(error),
+            _ => Thrown::from_error(error),
         }
     }
 

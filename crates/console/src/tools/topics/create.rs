@@ -137,11 +137,11 @@ fn refusal(call: &Call, error: ErrorCode, copies: i64) -> Thrown {
         ErrorCode::InvalidReplicaAssignment => {
             "All brokers specified in the manual partition assignment for partition 0 are fenced or in controlled shutdown.".to_owned()
         }
-        _ => return Thrown::of(error),
+        _ => return Thrown::from_error(error),
     };
     Thrown {
         message,
-        ..Thrown::of(error)
+        ..Thrown::from_error(error)
     }
 }
 

@@ -211,7 +211,7 @@ impl RetryDelays {
     }
 
     /// Like [`RetryDelays::after`], but repeats the last delay forever.
-    pub fn after_for_ever(&self, attempts: u32) -> Micros {
+    pub fn delay_repeating_last(&self, attempts: u32) -> Micros {
         let last = u32::from(self.count());
         self.after(attempts.clamp(1, last.max(1))).unwrap_or(1_000_000)
     }
@@ -258,7 +258,7 @@ mod tests {
         };
         let waits: Vec<Option<Micros>> = (0..6).map(|attempts| delays.after(attempts)).collect();
         assert_eq!(waits, [None, Some(1_000), Some(3_000), Some(9_000), Some(27_000), None]);
-        assert_eq!(delays.after_for_ever(99), 27_000);
+        assert_eq!(delays.delay_repeating_last(99), 27_000);
     }
 
     #[test]

@@ -7,7 +7,7 @@ use crate::log::{FailureWhy, Record};
 
 /// Result of an attempt to process a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Outcome {
+pub enum AttemptOutcome {
     /// The record is processed.
     Done,
     /// The attempt failed.
@@ -113,7 +113,7 @@ impl Downstream {
 
     /// Decides an attempt to process a record, given its original partition and offset. Draws a random number only if
     /// attempts can fail at random.
-    pub fn attempt(&self, record: &Record, first_at: (PartitionId, Offset), random: &mut Random) -> Outcome {
+    pub fn attempt(&self, record: &Record, first_at: (PartitionId, Offset), random: &mut Random) -> AttemptOutcome {
         let by_subject = self
             .poison_subjects
             .iter()
@@ -125,13 +125,13 @@ impl Downstream {
             .map(|(_, crash)| *crash)
             .or(by_place.map(|(.., crash)| *crash));
         match kills {
-            Some(true) => Outcome::Crash,
-            Some(false) => Outcome::Failed(FailureWhy::Poison),
-            None if self.down => Outcome::Failed(FailureWhy::Outage),
+            Some(true) => AttemptOutcome::Crash,
+            Some(false) => AttemptOutcome::Failed(FailureWhy::Poison),
+            None if self.down => AttemptOutcome::Failed(FailureWhy::Outage),
             None if self.failure_percent > 0 && random.below(100) < u32::from(self.failure_percent) => {
-                Outcome::Failed(FailureWhy::Transient)
+                AttemptOutcome::Failed(FailureWhy::Transient)
             }
-            None => Outcome::Done,
+            None => AttemptOutcome::Done,
         }
     }
 

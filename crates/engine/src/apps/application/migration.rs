@@ -23,7 +23,7 @@ named! {
 
 /// Who has delivered a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Side {
+pub enum MigrationSide {
     /// The old queue.
     Queue,
     /// Kafka.
@@ -32,16 +32,19 @@ pub enum Side {
 
 impl MigrationStep {
     /// Whether producers write to that side.
-    pub fn writes_to(self, side: Side) -> bool {
-        !matches!((self, side), (Self::Queue, Side::Kafka) | (Self::Kafka, Side::Queue))
+    pub fn writes_to(self, side: MigrationSide) -> bool {
+        !matches!(
+            (self, side),
+            (Self::Queue, MigrationSide::Kafka) | (Self::Kafka, MigrationSide::Queue)
+        )
     }
 
     /// The side whose consumers have the effects.
-    pub fn in_charge(self) -> Side {
+    pub fn in_charge(self) -> MigrationSide {
         if matches!(self, Self::Queue | Self::Shadow) {
-            Side::Queue
+            MigrationSide::Queue
         } else {
-            Side::Kafka
+            MigrationSide::Kafka
         }
     }
 }
@@ -85,9 +88,9 @@ impl Migration {
     }
 
     /// A consumer of one side has processed a message.
-    pub fn process(&mut self, side: Side, (subject, sequence): (KeyId, u32), sent_us: Micros) {
+    pub fn process(&mut self, side: MigrationSide, (subject, sequence): (KeyId, u32), sent_us: Micros) {
         let then = self.step_at(sent_us);
-        if then.writes_to(Side::Queue) && then.writes_to(Side::Kafka) {
+        if then.writes_to(MigrationSide::Queue) && then.writes_to(MigrationSide::Kafka) {
             self.compared[side as usize].apply(subject, sequence, false);
         }
         if side == if self.by_send_time { then } else { self.step() }.in_charge() {

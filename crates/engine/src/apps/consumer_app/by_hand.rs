@@ -25,7 +25,7 @@ type Outcome = Result<(PartitionId, Offset), Exception>;
 
 /// The results of the calls. The caller takes them out.
 #[derive(Debug, Clone, Default)]
-pub struct Results {
+pub struct CallResults {
     /// The records of all polls.
     pub records: Vec<PolledRecord>,
     /// The exception of the last call of the consumer.
@@ -43,7 +43,7 @@ pub struct Results {
 /// The state of an application that is driven from outside.
 #[derive(Debug, Clone, Default)]
 pub(super) struct ByHand {
-    results: Results,
+    results: CallResults,
     /// Whether the current call returns records.
     takes_records: bool,
 }
@@ -59,7 +59,7 @@ impl ConsumerApp {
     }
 
     /// The results of a consumer that is driven from outside.
-    pub fn results(&mut self) -> Option<&mut Results> {
+    pub fn results(&mut self) -> Option<&mut CallResults> {
         self.by_hand.as_mut().map(|hand| &mut hand.results)
     }
 

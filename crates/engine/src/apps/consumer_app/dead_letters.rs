@@ -17,7 +17,7 @@ const FULL_US: Micros = 10_000_000;
 
 /// A dead letter in hand.
 #[derive(Debug, Clone, Copy)]
-pub struct DeadLetter {
+pub struct HeldDeadLetter {
     /// Its partition of the dead-letter topic.
     pub partition: PartitionId,
     /// Its offset in that partition.
@@ -33,7 +33,7 @@ pub struct DeadLetter {
 /// The letters in hand, in order of arrival.
 #[derive(Debug, Clone, Default)]
 pub(super) struct DeadLetters {
-    letters: Vec<DeadLetter>,
+    letters: Vec<HeldDeadLetter>,
 }
 
 impl DeadLetters {
@@ -41,7 +41,7 @@ impl DeadLetters {
     const MOST: usize = 1_000;
 
     fn place(&self, partition: PartitionId, offset: Offset) -> Option<usize> {
-        let here = |letter: &DeadLetter| (letter.partition, letter.offset) == (partition, offset);
+        let here = |letter: &HeldDeadLetter| (letter.partition, letter.offset) == (partition, offset);
         self.letters.iter().position(here)
     }
 }
@@ -49,7 +49,7 @@ impl DeadLetters {
 impl ConsumerApp {
     /// The dead letters in hand.
     #[must_use]
-    pub fn dead_letters(&self) -> &[DeadLetter] {
+    pub fn dead_letters(&self) -> &[HeldDeadLetter] {
         &self.state.letters.letters
     }
 
@@ -73,7 +73,7 @@ impl ConsumerApp {
                 subject: hand.record.subject,
                 sequence: hand.record.sequence,
             });
-            self.state.letters.letters.push(DeadLetter {
+            self.state.letters.letters.push(HeldDeadLetter {
                 partition: hand.partition,
                 offset: hand.offset,
                 record: hand.record,
@@ -89,7 +89,7 @@ impl ConsumerApp {
         if self.config.role != Role::DeadLetter {
             return;
         }
-        let wanted = |letter: &DeadLetter| {
+        let wanted = |letter: &HeldDeadLetter| {
             !letter.is_leaving && only.is_none_or(|at| at == (letter.partition.index, letter.offset))
         };
         for place in 0..self.state.letters.letters.len() {

@@ -1,7 +1,7 @@
 //! The deserializer of records that name their schema. It asks the registry once for each id (`KafkaAvroDeserializer`).
 
 use super::ConsumerApp;
-use crate::apps::application::Outcome;
+use crate::apps::application::AttemptOutcome;
 use crate::base::{Micros, NodeId, System};
 use crate::log::{FailureWhy, Record};
 use crate::node::AppCtx;
@@ -13,16 +13,16 @@ const ASKS_AGAIN_US: Micros = 1_000_000;
 
 impl ConsumerApp {
     /// Reads a record's value. `None` while the application waits for the schema.
-    pub(super) fn deserialize(&mut self, record: &Record, ctx: &mut AppCtx) -> Option<Outcome> {
+    pub(super) fn deserialize(&mut self, record: &Record, ctx: &mut AppCtx) -> Option<AttemptOutcome> {
         let value = record
             .value
             .filter(|_| self.config.has_registry && !record.is_tombstone());
         let Some(id) = value.and_then(|value| Schema::id_in(ctx.dictionary().value_text(value))) else {
-            return Some(Outcome::Done);
+            return Some(AttemptOutcome::Done);
         };
         match self.state.schemas.iter().find(|(known, _)| *known == id) {
-            Some((_, writer)) if self.config.application.schema.reads(*writer) => Some(Outcome::Done),
-            Some(_) => Some(Outcome::Failed(FailureWhy::Unreadable)),
+            Some((_, writer)) if self.config.application.schema.reads(*writer) => Some(AttemptOutcome::Done),
+            Some(_) => Some(AttemptOutcome::Failed(FailureWhy::Unreadable)),
             None => {
                 ctx.record_as_cause(Fact::SchemaRequested { id });
                 ctx.work(NodeId::System(System::Registry), WorkMessage::FindSchema(id));

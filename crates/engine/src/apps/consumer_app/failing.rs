@@ -32,7 +32,7 @@ impl ConsumerApp {
             FailurePolicy::Skip => self.skip(&hand, ctx),
             FailurePolicy::Stop => {
                 self.state.stopped.failed(hand.partition, hand.offset, attempt);
-                let wait_us = self.config.application.delays.after_for_ever(attempt);
+                let wait_us = self.config.application.delays.delay_repeating_last(attempt);
                 let until_us = ctx.now() + self.jittered(wait_us, ctx);
                 self.pause_here(&hand, until_us, PauseWhy::Stopped, ctx);
             }

@@ -23,10 +23,10 @@ mod store;
 mod stream;
 mod transform;
 
-pub use by_hand::{PolledRecord, Results};
+pub use by_hand::{CallResults, PolledRecord};
 pub use config::ConsumerAppConfig;
-pub use dead_letters::DeadLetter;
-pub use printer::{Printed, Printer, Printing};
+pub use dead_letters::HeldDeadLetter;
+pub use printer::{PrintedRecords, Printer, Printing};
 pub use store::Store;
 
 use crate::apps::application::{Exception, Handover, ProducerCall, Role};

@@ -21,7 +21,7 @@ pub struct Printing {
 
 /// Consecutive records of a batch.
 #[derive(Debug, Clone)]
-pub struct Printed {
+pub struct PrintedRecords {
     /// Number of records that were printed before these.
     pub before: u64,
     /// Their partition.
@@ -36,7 +36,7 @@ pub struct Printed {
 #[derive(Debug, Clone, Default)]
 pub struct Printer {
     /// The last [`Printer::MOST_KEPT`] parts, the oldest first.
-    pub last: VecDeque<Printed>,
+    pub last: VecDeque<PrintedRecords>,
     /// Number of all records.
     pub count: u64,
 }
@@ -79,7 +79,7 @@ impl ConsumerApp {
             if self.printer.last.len() == Printer::MOST_KEPT {
                 self.printer.last.pop_front();
             }
-            self.printer.last.push_back(Printed {
+            self.printer.last.push_back(PrintedRecords {
                 before: self.printer.count,
                 partition: run.partition,
                 entry: run.entry.clone(),

@@ -2,7 +2,7 @@
 
 use super::ConsumerApp;
 use super::poll::Phase;
-use crate::apps::application::{CommitStrategy, Operation, Outcome, Role};
+use crate::apps::application::{AttemptOutcome, CommitStrategy, Operation, Role};
 use crate::base::{Micros, Offset, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::log::{Record, RetryHeaders};
@@ -140,11 +140,11 @@ impl ConsumerApp {
         let Some(hand) = self.in_hand() else { return true };
         let outcome = match self.deserialize(&hand.record, ctx) {
             None => return false,
-            Some(Outcome::Done) => ctx.attempt(&hand.record, hand.first_at()),
+            Some(AttemptOutcome::Done) => ctx.attempt(&hand.record, hand.first_at()),
             Some(failed) => failed,
         };
         match outcome {
-            Outcome::Done => {
+            AttemptOutcome::Done => {
                 self.state.failed = None;
                 self.state.stopped.passed(hand.partition);
                 if let Some(key) = hand.record.key.filter(|_| self.config.application.keep_order) {
@@ -158,8 +158,8 @@ impl ConsumerApp {
                 self.after_record();
                 true
             }
-            Outcome::Failed(why) => self.fail(hand, why, ctx),
-            Outcome::Crash => {
+            AttemptOutcome::Failed(why) => self.fail(hand, why, ctx),
+            AttemptOutcome::Crash => {
                 ctx.record_as_cause(Fact::ApplicationCrashed {
                     partition: hand.partition,
                     offset: hand.offset,

@@ -1,7 +1,7 @@
 //! What a stream application does with each record: it repartitions, counts or joins.
 
 use super::ConsumerApp;
-use crate::apps::application::{Operation, Partitioning, Side, StreamConfig};
+use crate::apps::application::{MigrationSide, Operation, Partitioning, StreamConfig};
 use crate::base::PartitionId;
 use crate::client::consumer::RecordRange;
 use crate::log::{Record, Timestamp};
@@ -32,7 +32,7 @@ impl ConsumerApp {
             let record = batch.records()[place];
             let (subject, sequence) = (record.subject, record.sequence);
             if let Some(migration) = &mut ctx.downstream.migration {
-                migration.process(Side::Kafka, (subject, sequence), batch.sent_us(place));
+                migration.process(MigrationSide::Kafka, (subject, sequence), batch.sent_us(place));
             }
             let time = event_time(&record, batch.timestamp_at(place), stream);
             let store = self.state.stores.iter_mut().find(|store| store.partition == partition);

@@ -1,7 +1,7 @@
 //! A worker of Kafka Connect with one source task. The task reads the outbox from the database's log, as Debezium does.
 
 use super::CONNECT_OFFSETS_TOPIC;
-use super::writer::{Client, Writer, keyed};
+use super::writer::{SystemClient, Writer, keyed};
 use crate::apps::application::{Destination, Partitioning};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, System};
 use crate::client::common::Reader;
@@ -15,7 +15,7 @@ const POLL_US: Micros = 100_000;
 /// The worker. It keeps nothing on its disk: its position is in `connect-offsets` (`KafkaOffsetBackingStore`).
 #[derive(Debug, Clone)]
 pub struct Connect {
-    client: Client,
+    client: SystemClient,
     /// The key of its position.
     name: KeyId,
     flush_interval_us: Micros,
@@ -38,7 +38,7 @@ enum Written {
 }
 
 impl Connect {
-    pub(crate) fn new(client: Client, name: KeyId, flush_interval_us: Micros) -> Self {
+    pub(crate) fn new(client: SystemClient, name: KeyId, flush_interval_us: Micros) -> Self {
         Self {
             writer: Writer::new(&client, Some(CONNECT_OFFSETS_TOPIC)),
             loader: Some(Reader::to_the_end_of(CONNECT_OFFSETS_TOPIC, client.bootstrap.clone())),

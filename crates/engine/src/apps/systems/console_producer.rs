@@ -1,6 +1,6 @@
 //! The process of `kafka-console-producer`.
 
-use super::writer::{Client, Writer};
+use super::writer::{SystemClient, Writer};
 use crate::apps::application::{Destination, Exception, Handover, Partitioning, ProducerCall};
 use crate::log::Record;
 use crate::node::{Ctx, Input};
@@ -21,7 +21,7 @@ impl ConsoleProducer {
     /// The most failures that are kept.
     pub const MOST_FAILED: usize = 1_000;
 
-    pub(crate) fn new(client: &Client) -> Self {
+    pub(crate) fn new(client: &SystemClient) -> Self {
         Self {
             writer: Writer::new(client, None),
             topic: client.config.topic.clone(),

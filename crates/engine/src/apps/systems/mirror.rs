@@ -1,7 +1,7 @@
 //! MirrorMaker 2 (KIP-382). It runs in the target region: it fetches over the long link, and writes nearby.
 
 use super::offset_syncs::OffsetSyncs;
-use super::writer::{Client, Writer};
+use super::writer::{SystemClient, Writer};
 use super::{RegionsConfig, SystemsConfig};
 use crate::apps::application::{Destination, Partitioning};
 use crate::base::{BrokerId, ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId, TopicId, grown};
@@ -17,7 +17,7 @@ const IN_TARGET: u32 = 2;
 /// `MirrorSourceConnector` and `MirrorCheckpointConnector` for one topic and one group.
 #[derive(Debug, Clone)]
 pub struct Mirror {
-    client: Client,
+    client: SystemClient,
     config: RegionsConfig,
     flush_interval_us: Micros,
     group: GroupId,
@@ -44,7 +44,7 @@ struct Copied {
 }
 
 impl Mirror {
-    pub(crate) fn new(client: Client, config: &SystemsConfig, group: GroupId) -> Self {
+    pub(crate) fn new(client: SystemClient, config: &SystemsConfig, group: GroupId) -> Self {
         Self {
             reader: Reader::remote(config.regions.topic.as_str().into(), client.bootstrap.clone()),
             writer: Writer::new(&client, None),

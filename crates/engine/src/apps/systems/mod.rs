@@ -21,10 +21,12 @@ pub use console_producer::ConsoleProducer;
 pub use database::Database;
 pub use mirror::Mirror;
 pub(crate) use other_brokers::other_brokers_settings;
-pub use other_brokers::{OtherBroker, OtherBrokerFigures, OtherBrokersConfig, OtherConsumer, SqsQueue, Subscription};
+pub use other_brokers::{
+    OtherBroker, OtherBrokerFigures, OtherBrokersConfig, OtherConsumer, PulsarSubscription, SqsQueue,
+};
 pub use registry::Registry;
 pub use service::Service;
-pub(crate) use writer::Client;
+pub(crate) use writer::SystemClient;
 
 use crate::base::{BrokerId, NodeId};
 use crate::node::{AppCtx, Ctx, Input, NodeCommand};

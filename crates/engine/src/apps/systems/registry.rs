@@ -1,7 +1,7 @@
 //! A schema registry with one subject. It keeps its schemas in a topic of Kafka, as Confluent's does.
 
 use super::SCHEMAS_TOPIC;
-use super::writer::{Client, Writer, keyed};
+use super::writer::{SystemClient, Writer, keyed};
 use crate::base::{BrokerId, KeyId, NodeId};
 use crate::client::common::Reader;
 use crate::node::{Ctx, Input};
@@ -11,7 +11,7 @@ use crate::wire::{Compatibility, Message, Schema, WorkMessage};
 /// The registry. It answers only after it has read `_schemas` to the end.
 #[derive(Debug, Clone)]
 pub struct Registry {
-    client: Client,
+    client: SystemClient,
     compatibility: Compatibility,
     /// The keys in `_schemas`, in the order of [`Schema::ALL`].
     keys: Vec<KeyId>,
@@ -22,7 +22,7 @@ pub struct Registry {
 }
 
 impl Registry {
-    pub(crate) fn new(client: Client, compatibility: Compatibility, keys: Vec<KeyId>) -> Self {
+    pub(crate) fn new(client: SystemClient, compatibility: Compatibility, keys: Vec<KeyId>) -> Self {
         Self {
             writer: Writer::new(&client, None),
             loader: Some(Reader::to_the_end_of(SCHEMAS_TOPIC, client.bootstrap.clone())),

@@ -1,6 +1,6 @@
 //! A service that takes requests. For each it writes a row to its database and an event to Kafka.
 
-use super::writer::{Client, Writer, keyed};
+use super::writer::{SystemClient, Writer, keyed};
 use super::{ServiceWrites, SystemsConfig};
 use crate::apps::workload::Subjects;
 use crate::base::{KeyId, Micros, NodeId, System, ValueId};
@@ -15,7 +15,7 @@ const REGISTRY_TIMEOUT_US: Micros = 1_000_000;
 /// The service.
 #[derive(Debug, Clone)]
 pub struct Service {
-    client: Client,
+    client: SystemClient,
     writes: ServiceWrites,
     keys: Vec<KeyId>,
     value_bytes: u32,
@@ -42,7 +42,7 @@ struct Memory {
 }
 
 impl Memory {
-    fn new(client: &Client) -> Self {
+    fn new(client: &SystemClient) -> Self {
         Self {
             writer: Writer::new(client, None),
             next_request: Alarm::default(),
@@ -56,7 +56,7 @@ impl Memory {
 
 impl Service {
     pub(crate) fn new(
-        client: Client,
+        client: SystemClient,
         config: &SystemsConfig,
         (keys, value_bytes): (Vec<KeyId>, u32),
         schema_values: Vec<ValueId>,

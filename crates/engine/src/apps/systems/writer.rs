@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 /// What a system needs to connect to Kafka.
 #[derive(Debug, Clone)]
-pub(crate) struct Client {
+pub(crate) struct SystemClient {
     /// Its `topic` is the first one that the system writes to.
     pub(crate) config: Arc<ProducerConfig>,
     pub(crate) bootstrap: Arc<[BrokerId]>,
@@ -32,7 +32,7 @@ impl<T> Writer<T> {
     pub(super) const MOST_PENDING: usize = 2_000;
 
     /// `also` is a second topic, for [`Destination::Output`].
-    pub(super) fn new(client: &Client, also: Option<&str>) -> Self {
+    pub(super) fn new(client: &SystemClient, also: Option<&str>) -> Self {
         let mut producer = Producer::new(1, client.config.clone(), client.bootstrap.clone());
         producer.make_relay(also.into_iter().map(Into::into).collect(), None);
         Self {

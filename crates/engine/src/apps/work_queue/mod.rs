@@ -15,6 +15,6 @@ mod worker;
 
 pub use config::WorkQueueConfig;
 pub(crate) use config::work_queue_settings;
-pub use queue::{InFlight, Waiting, WorkQueue};
+pub use queue::{InFlightMessage, WaitingMessage, WorkQueue};
 pub(crate) use worker::attempt;
 pub use worker::{Worker, WorkerState};

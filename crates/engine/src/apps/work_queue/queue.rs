@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 
 /// A waiting message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Waiting {
+pub struct WaitingMessage {
     /// The record.
     pub item: WorkItem,
     /// Number of deliveries so far.
@@ -18,7 +18,7 @@ pub struct Waiting {
 
 /// A delivered message that is not acknowledged.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct InFlight {
+pub struct InFlightMessage {
     /// The delivery.
     pub receipt: Receipt,
     /// The worker's number, from 1.
@@ -26,7 +26,7 @@ pub struct InFlight {
     /// End of the visibility timeout.
     pub visible_us: Micros,
     /// The message, with this delivery counted.
-    pub message: Waiting,
+    pub message: WaitingMessage,
 }
 
 /// The queue: waiting messages, delivered messages, and waiting workers.
@@ -34,13 +34,13 @@ pub struct InFlight {
 pub struct WorkQueue {
     config: WorkQueueConfig,
     /// In order of delivery.
-    ready: VecDeque<Waiting>,
+    ready: VecDeque<WaitingMessage>,
     /// By receipt, which is also the order of their visibility timeouts.
-    in_flight: VecDeque<InFlight>,
+    in_flight: VecDeque<InFlightMessage>,
     /// Waiting workers with the number of their process, longest wait first. Each at most once.
     asking: VecDeque<(u8, u32)>,
     /// The latest dead letters.
-    dead: VecDeque<Waiting>,
+    dead: VecDeque<WaitingMessage>,
     next_receipt: Receipt,
     alarm: Alarm,
 }
@@ -81,7 +81,7 @@ impl WorkQueue {
                         item,
                     },
                     NodeId::Worker(worker),
-                ) => self.acknowledge(receipt, worker, Waiting { item, receives }, ctx),
+                ) => self.acknowledge(receipt, worker, WaitingMessage { item, receives }, ctx),
                 _ => {}
             },
             Input::Message {
@@ -94,7 +94,7 @@ impl WorkQueue {
     }
 
     fn put(&mut self, item: WorkItem, ctx: &mut Ctx) {
-        let message = Waiting { item, receives: 0 };
+        let message = WaitingMessage { item, receives: 0 };
         if self.ready.len() + self.in_flight.len() >= Self::MOST {
             note(WorkStep::Refused, 0, &message, ctx);
             return;
@@ -120,7 +120,7 @@ impl WorkQueue {
             self.asking.pop_front();
             let (receipt, visible_us) = (self.next_receipt, ctx.now() + self.config.visibility_timeout_us);
             self.next_receipt += 1;
-            self.in_flight.push_back(InFlight {
+            self.in_flight.push_back(InFlightMessage {
                 receipt,
                 worker,
                 visible_us,
@@ -139,7 +139,7 @@ impl WorkQueue {
     }
 
     /// Deletes the message if this delivery is still valid.
-    fn acknowledge(&mut self, receipt: Receipt, worker: u8, message: Waiting, ctx: &mut Ctx) {
+    fn acknowledge(&mut self, receipt: Receipt, worker: u8, message: WaitingMessage, ctx: &mut Ctx) {
         let place = self.in_flight.binary_search_by_key(&receipt, |held| held.receipt);
         let held = place.ok().and_then(|place| self.in_flight.remove(place));
         let step = if held.is_some() {
@@ -174,7 +174,7 @@ impl WorkQueue {
         self.deliver(ctx);
     }
 
-    fn add_dead_letter(&mut self, message: Waiting) {
+    fn add_dead_letter(&mut self, message: WaitingMessage) {
         if self.dead.len() == Self::MOST_DEAD {
             self.dead.pop_front();
         }
@@ -182,22 +182,22 @@ impl WorkQueue {
     }
 
     /// Waiting messages, in order of delivery.
-    pub fn ready(&self) -> impl ExactSizeIterator<Item = &Waiting> {
+    pub fn ready(&self) -> impl ExactSizeIterator<Item = &WaitingMessage> {
         self.ready.iter()
     }
 
     /// Delivered messages, by the end of their visibility timeout.
-    pub fn in_flight(&self) -> impl ExactSizeIterator<Item = &InFlight> {
+    pub fn in_flight(&self) -> impl ExactSizeIterator<Item = &InFlightMessage> {
         self.in_flight.iter()
     }
 
     /// The latest dead letters, oldest first.
-    pub fn dead(&self) -> impl DoubleEndedIterator<Item = &Waiting> {
+    pub fn dead(&self) -> impl DoubleEndedIterator<Item = &WaitingMessage> {
         self.dead.iter()
     }
 }
 
-fn note(step: WorkStep, worker: u8, message: &Waiting, ctx: &mut Ctx) {
+fn note(step: WorkStep, worker: u8, message: &WaitingMessage, ctx: &mut Ctx) {
     ctx.record(Fact::Work(WorkFact {
         step,
         worker,

@@ -1,6 +1,6 @@
 //! A worker of the work queue: it requests a message, processes it, acknowledges it and requests the next one.
 
-use crate::apps::application::Outcome;
+use crate::apps::application::AttemptOutcome;
 use crate::base::{Micros, NodeId, Offset, PartitionId, TopicId};
 use crate::log::Record;
 use crate::node::{AppCtx, AppTimer, Ctx, Input, NodeCommand, Timer};
@@ -11,7 +11,7 @@ use crate::wire::{Channel, Message, Receipt, WorkItem, WorkMessage};
 const NOT_IN_THE_TOPIC: (PartitionId, Offset) = (TopicId(u16::MAX).partition_at(u16::MAX), Offset::MAX);
 
 /// Tries to process a message as the application of the topic's group would.
-pub(crate) fn attempt(item: &WorkItem, ctx: &mut AppCtx) -> Outcome {
+pub(crate) fn attempt(item: &WorkItem, ctx: &mut AppCtx) -> AttemptOutcome {
     let record = Record {
         key: None,
         subject: item.subject,
@@ -138,10 +138,10 @@ impl Worker {
             return;
         };
         let outcome = attempt(&item, ctx);
-        if outcome == Outcome::Crash {
+        if outcome == AttemptOutcome::Crash {
             return self.crash(ctx);
         }
-        let is_done = outcome == Outcome::Done;
+        let is_done = outcome == AttemptOutcome::Done;
         ctx.record_as_cause(Fact::Work(WorkFact {
             step: if is_done { WorkStep::Processed } else { WorkStep::Failed },
             worker: self.number,

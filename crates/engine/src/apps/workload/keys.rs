@@ -78,18 +78,18 @@ impl KeySampler {
         let weights = weights(keys.len(), distribution, given);
         let whole: u64 = weights.iter().sum();
         if dealing == Dealing::All {
-            let even = Self::of(keys.to_vec(), &weights, whole.saturating_mul(producers.into()));
+            let even = Self::from_weights(keys.to_vec(), &weights, whole.saturating_mul(producers.into()));
             return vec![even; producers.into()];
         }
         let dealt = |producer: usize| {
             let mine = || (0..keys.len()).filter(move |rank| Self::producer_of(keys[*rank], producers) == producer);
             let own: Vec<u64> = mine().map(|i| weights[i]).collect();
-            Self::of(mine().map(|i| keys[i]).collect(), &own, whole)
+            Self::from_weights(mine().map(|i| keys[i]).collect(), &own, whole)
         };
         (0..usize::from(producers)).map(dealt).collect()
     }
 
-    fn of(keys: Vec<KeyId>, weights: &[u64], whole: u64) -> Option<Self> {
+    fn from_weights(keys: Vec<KeyId>, weights: &[u64], whole: u64) -> Option<Self> {
         let part = weights.iter().sum();
         (part > 0).then(|| Self {
             keys,
@@ -106,7 +106,7 @@ impl KeySampler {
 
     /// The interval of this sampler's producer, given the rate of all producers together.
     pub fn interval(&self, per_second: u32) -> Option<Interval> {
-        Interval::of(per_second, self.part, self.whole)
+        Interval::from_rate(per_second, self.part, self.whole)
     }
 
     /// The keys, by rank.

@@ -81,7 +81,7 @@ pub struct Interval {
 
 impl Interval {
     /// The interval of a producer with `part` of `whole` of the rate; `None` if it sends nothing.
-    pub fn of(per_second: u32, part: u64, whole: u64) -> Option<Self> {
+    pub fn from_rate(per_second: u32, part: u64, whole: u64) -> Option<Self> {
         let mean_ns = (u128::from(whole) * 1_000_000_000).checked_div(u128::from(per_second) * u128::from(part))?;
         Some(Self {
             mean_ns: u64::try_from(mean_ns).unwrap_or(u64::MAX >> 2).clamp(1, u64::MAX >> 2),
@@ -102,14 +102,14 @@ mod tests {
     #[test]
     fn the_drawn_intervals_average_to_the_rate() {
         let mut random = Random::named(7, "p1");
-        let interval = Interval::of(300_000, 1, 4).unwrap();
+        let interval = Interval::from_rate(300_000, 1, 4).unwrap();
         let total: u64 = (0..100_000).map(|_| interval.draw_ns(&mut random)).sum();
         let expected = 100_000 * interval.mean_ns;
         assert!(
             total.abs_diff(expected) < expected / 100,
             "{total} is far from {expected}"
         );
-        assert_eq!(Interval::of(0, 1, 4), None);
-        assert_eq!(Interval::of(10, 0, 4), None);
+        assert_eq!(Interval::from_rate(0, 1, 4), None);
+        assert_eq!(Interval::from_rate(10, 0, 4), None);
     }
 }

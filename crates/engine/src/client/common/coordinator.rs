@@ -8,14 +8,14 @@ use crate::wire::{Api, Channel, FindCoordinatorResponse, RequestBody};
 
 /// The group's coordinator, and the backoff after failed requests.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Coordinator {
+pub(crate) struct CoordinatorLookup {
     broker: Option<BrokerId>,
     /// Consecutive refusals and lost connections.
     failures: u32,
     not_before: Micros,
 }
 
-impl Coordinator {
+impl CoordinatorLookup {
     pub(crate) fn broker(&self) -> Option<BrokerId> {
         self.broker
     }

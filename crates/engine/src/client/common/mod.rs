@@ -10,9 +10,9 @@ mod network;
 mod reader;
 
 pub(crate) use backoff::Backoff;
-pub(crate) use coordinator::Coordinator;
+pub(crate) use coordinator::CoordinatorLookup;
 pub(crate) use metadata::{Metadata, Refresh};
-pub(crate) use network::{InFlight, NetworkClient};
+pub(crate) use network::{InFlightRequest, NetworkClient};
 pub(crate) use reader::{Reader, is_of};
 
 use crate::base::Micros;

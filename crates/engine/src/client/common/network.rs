@@ -18,7 +18,7 @@ const JOIN_GROUP_LAPSE_US: Micros = 5_000_000;
 pub(crate) struct NetworkClient {
     config: ClientConfig,
     connections: ShortMap<(BrokerId, Channel), Connection>,
-    in_flight: Vec<InFlight>,
+    in_flight: Vec<InFlightRequest>,
     last_correlation: u32,
     timeout_alarm: Alarm,
     reconnect_alarm: Alarm,
@@ -52,7 +52,7 @@ enum ConnectionState {
 
 /// A request in flight.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct InFlight {
+pub(crate) struct InFlightRequest {
     pub(crate) correlation: u32,
     pub(crate) to: BrokerId,
     pub(crate) api: Api,
@@ -117,7 +117,7 @@ impl NetworkClient {
         }
         connection.was_written |= !has_response;
         if has_response {
-            let request = InFlight {
+            let request = InFlightRequest {
                 correlation,
                 to,
                 api,
@@ -136,8 +136,8 @@ impl NetworkClient {
     }
 
     /// Removes and returns the request whose response has arrived. Returns `None` if the request was given up before.
-    pub(crate) fn take(&mut self, correlation: u32) -> Option<InFlight> {
-        let is_it = |request: &InFlight| request.correlation == correlation;
+    pub(crate) fn take(&mut self, correlation: u32) -> Option<InFlightRequest> {
+        let is_it = |request: &InFlightRequest| request.correlation == correlation;
         let index = self.in_flight.iter().position(is_it)?;
         let asked = self.in_flight.swap_remove(index);
         let connection = self.connections.or_default((asked.to, asked.channel));
@@ -148,7 +148,7 @@ impl NetworkClient {
     /// Deadline for the response. It is shorter for a request that opens a connection
     /// (`ClusterConnectionStates.isConnectionSetupTimeout`): for a producer, as in Kafka, only until the connection is
     /// open; for a consumer always.
-    fn deadline(&self, request: &InFlight) -> Micros {
+    fn deadline(&self, request: &InFlightRequest) -> Micros {
         let is_open = self.connection(request.to, request.channel).state == ConnectionState::Open;
         let is_setup = request.opens && (self.config.kind == ClientKind::Consumer || !is_open);
         let most = if is_setup {
@@ -166,7 +166,7 @@ impl NetworkClient {
 
     /// A request whose response is overdue. The caller must close its connection
     /// (`NetworkClient.handleTimedOutRequests`). For a producer the oldest batch comes first.
-    pub(crate) fn overdue(&self, now: Micros) -> Option<InFlight> {
+    pub(crate) fn overdue(&self, now: Micros) -> Option<InFlightRequest> {
         let mut overdue = self.in_flight.iter().filter(|request| self.deadline(request) <= now);
         let found = match self.config.kind {
             ClientKind::Producer => overdue.min_by_key(|request| (request.api != Api::Produce, request.correlation)),
@@ -184,7 +184,7 @@ impl NetworkClient {
     }
 
     /// Closes all connections with overdue responses. Returns the requests that are lost with them.
-    pub(crate) fn close_overdue(&mut self, ctx: &mut Ctx) -> Vec<InFlight> {
+    pub(crate) fn close_overdue(&mut self, ctx: &mut Ctx) -> Vec<InFlightRequest> {
         let mut lost = Vec::new();
         if self.has_timed_out(ctx.now()) {
             while let Some(late) = self.overdue(ctx.now()) {
@@ -196,7 +196,7 @@ impl NetworkClient {
     }
 
     /// Closes a connection from this side. Returns the requests that are lost with it, the oldest first.
-    pub(crate) fn close(&mut self, to: BrokerId, channel: Channel, ctx: &mut Ctx) -> Vec<InFlight> {
+    pub(crate) fn close(&mut self, to: BrokerId, channel: Channel, ctx: &mut Ctx) -> Vec<InFlightRequest> {
         if self.connection(to, channel).state == ConnectionState::Closed {
             return Vec::new();
         }
@@ -206,7 +206,12 @@ impl NetworkClient {
 
     /// Handles a connection that the broker has closed, or that could not be opened. Returns the requests that are lost
     /// with it, the oldest first; `None` if there was no connection.
-    pub(crate) fn disconnected(&mut self, to: BrokerId, channel: Channel, ctx: &mut Ctx) -> Option<Vec<InFlight>> {
+    pub(crate) fn disconnected(
+        &mut self,
+        to: BrokerId,
+        channel: Channel,
+        ctx: &mut Ctx,
+    ) -> Option<Vec<InFlightRequest>> {
         if self.connection(to, channel).state == ConnectionState::Closed {
             return None;
         }
@@ -214,15 +219,15 @@ impl NetworkClient {
         Some(self.closed(to, channel, ctx))
     }
 
-    fn closed(&mut self, to: BrokerId, channel: Channel, ctx: &mut Ctx) -> Vec<InFlight> {
+    fn closed(&mut self, to: BrokerId, channel: Channel, ctx: &mut Ctx) -> Vec<InFlightRequest> {
         let connection = self.connections.or_default((to, channel));
         connection.state = ConnectionState::Closed;
         connection.not_before = ctx.now() + self.config.reconnect.after(connection.failures, ctx.random());
         connection.failures = connection.failures.saturating_add(1);
         self.reconnect_alarm
             .arm(connection.not_before, ClientTimer::Reconnect, ctx);
-        let is_lost = |request: &mut InFlight| request.to == to && request.channel == channel;
-        let mut lost: Vec<InFlight> = self.in_flight.extract_if(.., is_lost).collect();
+        let is_lost = |request: &mut InFlightRequest| request.to == to && request.channel == channel;
+        let mut lost: Vec<InFlightRequest> = self.in_flight.extract_if(.., is_lost).collect();
         lost.sort_by_key(|request| request.correlation);
         lost
     }
@@ -269,7 +274,7 @@ impl NetworkClient {
 
     /// Number of requests of this kind in flight to a broker.
     pub(crate) fn in_flight_to(&self, to: BrokerId, api: Api) -> usize {
-        let is_it = |request: &&InFlight| request.to == to && request.api == api;
+        let is_it = |request: &&InFlightRequest| request.to == to && request.api == api;
         self.in_flight.iter().filter(is_it).count()
     }
 

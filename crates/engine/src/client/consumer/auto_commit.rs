@@ -7,7 +7,7 @@
 
 use super::Consumer;
 use super::membership::MemberState;
-use super::owned::Place;
+use super::owned::PositionState;
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
@@ -98,7 +98,11 @@ impl Consumer {
 
     /// The positions of all owned partitions. Empty if the consumer is not a member.
     fn uncommitted_positions(&self) -> Vec<(PartitionId, Offset)> {
-        let owned = self.fetcher.owned.iter().filter(|owned| owned.place == Place::Known);
+        let owned = self
+            .fetcher
+            .owned
+            .iter()
+            .filter(|owned| owned.place == PositionState::Known);
         let owned = owned.filter(|_| self.membership.generation.is_some() || !self.is_subscribed);
         owned.map(|owned| (owned.id, owned.position)).collect()
     }

@@ -2,7 +2,7 @@
 
 use super::{Call, Consumer, ConsumerEvent};
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
-use crate::client::common::InFlight;
+use crate::client::common::InFlightRequest;
 use crate::node::Ctx;
 use crate::wire::{Api, OffsetCommitRequest, RequestBody};
 
@@ -114,7 +114,7 @@ impl Consumer {
         }
     }
 
-    pub(super) fn on_commit_answer(&mut self, asked: InFlight, error: ErrorCode, ctx: &mut Ctx) {
+    pub(super) fn on_commit_answer(&mut self, asked: InFlightRequest, error: ErrorCode, ctx: &mut Ctx) {
         if asked.round != self.membership.round {
             return;
         }

@@ -2,11 +2,11 @@
 //! `FetchBuffer`, `FetchCollector`).
 
 use super::gaps::Aborted;
-use super::owned::{Owned, Place};
+use super::owned::{Owned, PositionState};
 use super::poll::RecordRange;
 use super::{Consumer, ConsumerEvent};
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId};
-use crate::client::common::{InFlight, NetworkClient};
+use crate::client::common::{InFlightRequest, NetworkClient};
 use crate::log::LogEntry;
 use crate::node::{Alarm, Bug, ClientTimer, Ctx};
 use crate::trace::Fact;
@@ -96,7 +96,7 @@ impl Fetcher {
         for (slot, owned) in self.owned.iter_mut().enumerate() {
             if topic.is_none_or(|topic| topic == owned.id.topic) {
                 self.completed.retain(|fetch| fetch.slot != slot);
-                (owned.place, owned.reset) = (Place::Reset, Some(to));
+                (owned.place, owned.reset) = (PositionState::Reset, Some(to));
                 owned.fetched = owned.position;
             }
         }
@@ -176,7 +176,7 @@ impl Fetcher {
         // Before KIP-320, consumers did not send the epoch of the last fetched record.
         let says_epoch = !ctx.has_bug(Bug::NoFetchFencing);
         let idle = |owned: &&Owned| {
-            owned.place == Place::Known
+            owned.place == PositionState::Known
                 && owned.fetched == owned.position
                 && owned.retry_at <= now
                 && owned.paused_until <= now
@@ -230,7 +230,7 @@ impl Consumer {
         }
     }
 
-    pub(super) fn on_fetched(&mut self, asked: InFlight, response: FetchResponse, ctx: &mut Ctx) {
+    pub(super) fn on_fetched(&mut self, asked: InFlightRequest, response: FetchResponse, ctx: &mut Ctx) {
         if response.throttle_ms > 0 {
             self.requests.throttle(asked.to, response.throttle_ms, ctx);
         }
@@ -242,7 +242,7 @@ impl Consumer {
             // records (`FetchCollector`: "Discarding stale fetch response"). It is also stale if the application has
             // moved the position ("since it no longer has valid position").
             let owned = &self.fetcher.owned[slot];
-            let is_stale = owned.fetched != owned.position || owned.place != Place::Known;
+            let is_stale = owned.fetched != owned.position || owned.place != PositionState::Known;
             // Only a response for the present position may move it ("the fetched offset does not match the current offset").
             let moves_position = fetched.error == ErrorCode::OffsetOutOfRange || fetched.diverging.is_some();
             match fetched.error {
@@ -259,7 +259,7 @@ impl Consumer {
                             start,
                         });
                     }
-                    self.fetcher.owned[slot].place = Place::Reset;
+                    self.fetcher.owned[slot].place = PositionState::Reset;
                 }
                 error => {
                     self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);

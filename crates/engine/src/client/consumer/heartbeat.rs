@@ -4,7 +4,7 @@
 use super::Consumer;
 use super::membership::MemberState;
 use crate::base::ErrorCode;
-use crate::client::common::InFlight;
+use crate::client::common::InFlightRequest;
 use crate::node::{ClientTimer, Ctx};
 use crate::wire::{Api, HeartbeatRequest, RequestBody};
 
@@ -79,7 +79,7 @@ impl Consumer {
         }
     }
 
-    pub(super) fn on_heartbeat_answer(&mut self, asked: InFlight, error: ErrorCode, ctx: &mut Ctx) {
+    pub(super) fn on_heartbeat_answer(&mut self, asked: InFlightRequest, error: ErrorCode, ctx: &mut Ctx) {
         let same_generation = asked.round == self.membership.round;
         match error {
             ErrorCode::None => {

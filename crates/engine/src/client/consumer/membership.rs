@@ -78,7 +78,7 @@ impl Default for Membership {
 
 impl Membership {
     /// Like [`Membership::default`], for a static member if `instance` is set.
-    pub(super) fn of(instance: Option<InstanceId>) -> Self {
+    pub(super) fn new(instance: Option<InstanceId>) -> Self {
         Self {
             instance,
             ..Self::default()

@@ -38,7 +38,7 @@ pub(crate) use poll::{Call, RecordRange};
 pub use state::ConsumerState;
 
 use crate::base::{BrokerId, Micros, TopicId};
-use crate::client::common::{Coordinator, InFlight, Metadata, NetworkClient};
+use crate::client::common::{CoordinatorLookup, InFlightRequest, Metadata, NetworkClient};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{Api, Channel, MetadataImage, Response, ResponseBody, SeekTo};
@@ -59,7 +59,7 @@ pub struct Consumer {
     life: Life,
     requests: NetworkClient,
     metadata: Metadata,
-    coordinator: Coordinator,
+    coordinator: CoordinatorLookup,
     /// For the end of the coordinator's backoff.
     coordinator_alarm: Alarm,
     /// Whether it takes part in its group. Otherwise its partitions come from `assign()`.
@@ -94,10 +94,10 @@ impl Consumer {
             life: Life::Open,
             requests: NetworkClient::new(config.client()),
             metadata: Metadata::new(bootstrap),
-            coordinator: Coordinator::default(),
+            coordinator: CoordinatorLookup::default(),
             coordinator_alarm: Alarm::default(),
             is_subscribed: true,
-            membership: Membership::of(config.instance_of(id)),
+            membership: Membership::new(config.instance_of(id)),
             modern: (config.protocol == Protocol::Consumer).then(Modern::new),
             fetcher: Fetcher::default(),
             call: Some(Call::Poll),
@@ -233,7 +233,7 @@ impl Consumer {
     }
 
     /// Handles lost requests. They are repeated later, at the same broker or at another.
-    fn on_lost(&mut self, lost: &[InFlight], ctx: &mut Ctx) {
+    fn on_lost(&mut self, lost: &[InFlightRequest], ctx: &mut Ctx) {
         for request in lost {
             self.metadata.request_update();
             match request.api {

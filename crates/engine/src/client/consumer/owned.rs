@@ -5,7 +5,7 @@ use crate::wire::OffsetSpec;
 
 /// Whether the start position of a partition is known.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Place {
+pub(super) enum PositionState {
     /// Not looked up yet: the group may have a committed offset.
     Unknown,
     /// There is no committed offset, or it is not in the log: `auto.offset.reset` decides.
@@ -23,7 +23,7 @@ pub(super) struct Owned {
     pub(super) since: u32,
     pub(super) leader: Option<BrokerId>,
     pub(super) leader_epoch: LeaderEpoch,
-    pub(super) place: Place,
+    pub(super) place: PositionState,
     /// Whether it has ever had a position.
     pub(super) was_placed: bool,
     /// Reset position that the application has requested; `None` for that of `auto.offset.reset`.
@@ -58,7 +58,7 @@ impl Owned {
             since,
             leader: None,
             leader_epoch: 0,
-            place: Place::Unknown,
+            place: PositionState::Unknown,
             was_placed: false,
             reset: None,
             position: 0,
@@ -78,7 +78,7 @@ impl Owned {
 
     /// Continues to read at `offset`.
     pub(super) fn seek(&mut self, offset: Offset) {
-        (self.place, self.was_placed) = (Place::Known, true);
+        (self.place, self.was_placed) = (PositionState::Known, true);
         self.reset = None;
         self.position = offset;
         self.last_epoch = None;
@@ -122,7 +122,7 @@ impl From<&Owned> for OwnedPartition {
             last_epoch: owned.last_epoch,
             buffered: owned.fetched.saturating_sub(owned.processed),
             since: owned.since,
-            is_placed: owned.place == Place::Known,
+            is_placed: owned.place == PositionState::Known,
         }
     }
 }

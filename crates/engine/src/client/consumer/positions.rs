@@ -1,10 +1,10 @@
 //! Finds the start position of each partition: the committed offset, or else `auto.offset.reset`
 //! (`updateFetchPositions`).
 
-use super::owned::{Owned, Place};
+use super::owned::{Owned, PositionState};
 use super::{Consumer, ConsumerEvent};
 use crate::base::{BrokerId, ErrorCode, PartitionId};
-use crate::client::common::InFlight;
+use crate::client::common::InFlightRequest;
 use crate::node::Ctx;
 use crate::trace::Fact;
 use crate::wire::{
@@ -14,10 +14,19 @@ use crate::wire::{
 impl Consumer {
     /// Requests the positions that are missing. Fails with a partition that needs a reset and may not have one.
     pub(super) fn look_up_positions(&mut self, ctx: &mut Ctx) -> Result<(), PartitionId> {
-        if self.fetcher.owned.iter().all(|owned| owned.place == Place::Known) {
+        if self
+            .fetcher
+            .owned
+            .iter()
+            .all(|owned| owned.place == PositionState::Known)
+        {
             return Ok(());
         }
-        let unknown = self.fetcher.owned.iter().any(|owned| owned.place == Place::Unknown);
+        let unknown = self
+            .fetcher
+            .owned
+            .iter()
+            .any(|owned| owned.place == PositionState::Unknown);
         if unknown && self.ready_coordinator(ctx.now()).is_some() && !self.requests.is_waiting(Api::OffsetFetch) {
             let fetch = RequestBody::OffsetFetch(self.config.group.clone());
             self.ask_coordinator(fetch, ctx);
@@ -29,7 +38,7 @@ impl Consumer {
         Ok(())
     }
 
-    pub(super) fn on_committed_offsets(&mut self, asked: InFlight, answer: &OffsetFetchResponse, ctx: &mut Ctx) {
+    pub(super) fn on_committed_offsets(&mut self, asked: InFlightRequest, answer: &OffsetFetchResponse, ctx: &mut Ctx) {
         if answer.error != ErrorCode::None {
             if asked.round == self.membership.round {
                 self.on_group_error(Api::OffsetFetch, answer.error, ctx);
@@ -39,7 +48,7 @@ impl Consumer {
         self.coordinator.succeeded();
         self.events.push_back(ConsumerEvent::CommittedOffsets(answer.clone()));
         // An open transaction has offsets: the position is known only when it has ended (KIP-447).
-        let waits = |owned: &&Owned| owned.place == Place::Unknown && answer.unstable.contains(&owned.id);
+        let waits = |owned: &&Owned| owned.place == PositionState::Unknown && answer.unstable.contains(&owned.id);
         if let Some(partition) = self.fetcher.owned.iter().find(waits).map(|owned| owned.id) {
             ctx.record_as_cause(Fact::OffsetUnstable { partition });
             return self.back_off_coordinator(ctx);
@@ -48,7 +57,7 @@ impl Consumer {
             .fetcher
             .owned
             .iter_mut()
-            .filter(|owned| owned.place == Place::Unknown && owned.since <= asked.round)
+            .filter(|owned| owned.place == PositionState::Unknown && owned.since <= asked.round)
         {
             owned.committed = answer
                 .offsets
@@ -64,7 +73,7 @@ impl Consumer {
                         committed: true,
                     });
                 }
-                None => owned.place = Place::Reset,
+                None => owned.place = PositionState::Reset,
             }
         }
     }
@@ -73,7 +82,7 @@ impl Consumer {
     fn list_offsets(&mut self, ctx: &mut Ctx) {
         let spec = self.config.auto_offset_reset;
         let now = ctx.now();
-        let due = |place, retry_at| place == Place::Reset && retry_at <= now;
+        let due = |place, retry_at| place == PositionState::Reset && retry_at <= now;
         while let Some((leader, reset)) =
             self.fetcher
                 .owned
@@ -105,7 +114,7 @@ impl Consumer {
     fn refuse_to_reset(&self, ctx: &mut Ctx) -> Result<(), PartitionId> {
         // A reset that the application has requested (`seekToEnd`) is allowed.
         let mut owned = self.fetcher.owned.iter();
-        let lost = owned.find(|owned| owned.place == Place::Reset && owned.reset.is_none());
+        let lost = owned.find(|owned| owned.place == PositionState::Reset && owned.reset.is_none());
         let Some(partition) = lost.map(|owned| owned.id) else {
             return Ok(());
         };
@@ -117,16 +126,16 @@ impl Consumer {
     pub(crate) fn keep_position(&mut self, partition: PartitionId) -> bool {
         let mut owned = self.fetcher.owned.iter_mut();
         let placed = owned.find(|owned| owned.id == partition && owned.was_placed);
-        placed.map(|owned| owned.place = Place::Known).is_some()
+        placed.map(|owned| owned.place = PositionState::Known).is_some()
     }
 
-    pub(super) fn on_listed_offsets(&mut self, asked: InFlight, answer: &ListOffsetsResponse, ctx: &mut Ctx) {
+    pub(super) fn on_listed_offsets(&mut self, asked: InFlightRequest, answer: &ListOffsetsResponse, ctx: &mut Ctx) {
         for listed in &answer.partitions {
             let Some(slot) = self.fetcher.slot_since(listed.partition, asked.round) else {
                 continue;
             };
             let owned = &mut self.fetcher.owned[slot];
-            if owned.place != Place::Reset {
+            if owned.place != PositionState::Reset {
                 continue;
             }
             if listed.base_offset == UNKNOWN_OFFSET {

@@ -12,8 +12,8 @@ use crate::base::{ErrorCode, PartitionId, Subscription, TopicId};
 use crate::node::{Bug, Ctx};
 use crate::trace::Fact;
 use crate::wire::{
-    Api, Assignment, GroupProtocol, JoinGroupRequest, JoinGroupResponse, JoinedMember, LeaveGroupRequest, RequestBody,
-    SyncGroupRequest, SyncGroupResponse,
+    Api, GroupProtocol, JoinGroupRequest, JoinGroupResponse, JoinedMember, LeaveGroupRequest, MemberAssignment,
+    RequestBody, SyncGroupRequest, SyncGroupResponse,
 };
 use std::sync::Arc;
 
@@ -137,7 +137,7 @@ impl Consumer {
     }
 
     /// Computes the assignment as the group's leader, with the assignor that the coordinator has chosen.
-    fn share(&self, strategy: Strategy, members: &[JoinedMember], ctx: &mut Ctx) -> Vec<Assignment> {
+    fn share(&self, strategy: Strategy, members: &[JoinedMember], ctx: &mut Ctx) -> Vec<MemberAssignment> {
         let Some(image) = self.metadata.image() else {
             return Vec::new();
         };
@@ -180,14 +180,14 @@ impl Consumer {
         members
             .iter()
             .zip(shares)
-            .map(|(member, share)| Assignment {
+            .map(|(member, share)| MemberAssignment {
                 member: member.member.clone(),
                 partitions: share.into_iter().map(partition).collect(),
             })
             .collect()
     }
 
-    fn sync(&mut self, generation: u32, assignments: Vec<Assignment>, ctx: &mut Ctx) {
+    fn sync(&mut self, generation: u32, assignments: Vec<MemberAssignment>, ctx: &mut Ctx) {
         let group = self.config.group.clone();
         let sync = SyncGroupRequest {
             group,

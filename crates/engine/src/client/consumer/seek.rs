@@ -2,7 +2,7 @@
 //! `seekToEnd`). Committed offsets stay the same until the next commit.
 
 use super::Consumer;
-use super::owned::Place;
+use super::owned::PositionState;
 use crate::base::{Micros, Offset, PartitionId, TopicId};
 use crate::node::Ctx;
 use crate::trace::Fact;
@@ -66,7 +66,7 @@ impl Consumer {
             self.fetcher.drop_buffered(slot);
             let owned = &mut self.fetcher.owned[slot];
             owned.seek(owned.committed.unwrap_or(0));
-            (owned.place, owned.owes_commit) = (Place::Unknown, false);
+            (owned.place, owned.owes_commit) = (PositionState::Unknown, false);
         }
     }
 }

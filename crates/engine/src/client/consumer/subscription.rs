@@ -4,7 +4,7 @@
 //! will process.
 
 use super::Consumer;
-use super::owned::Place;
+use super::owned::PositionState;
 use crate::base::{Offset, PartitionId, TopicId};
 use crate::wire::IsolationLevel;
 use std::sync::Arc;
@@ -80,6 +80,6 @@ impl Consumer {
             IsolationLevel::ReadUncommitted => owned.high_watermark,
             IsolationLevel::ReadCommitted => owned.last_stable,
         };
-        (owned.place == Place::Known).then(|| end.saturating_sub(owned.position))
+        (owned.place == PositionState::Known).then(|| end.saturating_sub(owned.position))
     }
 }

@@ -2,7 +2,7 @@
 //! blocks.
 
 use super::Producer;
-use super::source::Limits;
+use super::source::SourceLimits;
 use crate::apps::application::Exception;
 use crate::apps::workload::{Interval, KeySampler, Keying, SourceKind, Subjects};
 use crate::base::{ErrorCode, EventId, KeyId, Micros, NodeId, ValueId};
@@ -58,7 +58,7 @@ pub(super) struct Application {
     source: Option<(Arc<KeySampler>, Interval)>,
     pub(super) keying: Keying,
     pub(super) kind: SourceKind,
-    pub(super) limits: Limits,
+    pub(super) limits: SourceLimits,
     pub(super) value_bytes: u32,
     /// Time of the next record, in nanoseconds, so that high rates are exact.
     next_ns: u64,

@@ -7,7 +7,7 @@
 
 mod list;
 
-use super::key_hash::{Agreement, KeyHash};
+use super::key_hash::{HashAgreement, KeyHash};
 use super::partitioner_class::NamedPartitioner;
 use list::LIBRARIES;
 
@@ -82,7 +82,7 @@ impl Client {
     /// For which numbers of partitions this client puts every key on the same partition as the Java client. `None` if
     /// the key does not decide.
     #[must_use]
-    pub fn agreement_with_java(self) -> Option<Agreement> {
+    pub fn agreement_with_java(self) -> Option<HashAgreement> {
         let hash = self.partitioner().by_key.hash()?;
         Some(hash.agreement(KeyHash::JAVA))
     }
@@ -128,8 +128,9 @@ mod tests {
             "rdkafka",
             "@confluentinc/kafka-javascript",
         ] {
-            let other = Client::all()
-                .find(|client| client.library.name == name && client.agreement_with_java() != Some(Agreement::Always));
+            let other = Client::all().find(|client| {
+                client.library.name == name && client.agreement_with_java() != Some(HashAgreement::Always)
+            });
             let cure = other.and_then(Client::to_agree_with_java);
             assert_eq!(
                 cure.map(|cure| cure.setting.text),

@@ -52,7 +52,7 @@ impl Sign {
 
 /// Numbers of partitions for which two rules agree about every key that is not empty.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Agreement {
+pub enum HashAgreement {
     /// Any number of partitions.
     Always,
     /// 1, 2, 4, 8, 16 and so on. The highest bit has no effect there.
@@ -63,15 +63,15 @@ pub enum Agreement {
     Never,
 }
 
-impl Agreement {
+impl HashAgreement {
     /// Returns whether the two rules agree for that number of partitions.
     #[must_use]
     pub fn holds_with(self, partitions: u32) -> bool {
         match self {
-            Agreement::Always => true,
-            Agreement::PowersOfTwo => partitions.is_power_of_two(),
-            Agreement::UpToTwo => partitions <= 2,
-            Agreement::Never => partitions <= 1,
+            HashAgreement::Always => true,
+            HashAgreement::PowersOfTwo => partitions.is_power_of_two(),
+            HashAgreement::UpToTwo => partitions <= 2,
+            HashAgreement::Never => partitions <= 1,
         }
     }
 }
@@ -127,9 +127,9 @@ impl KeyHash {
 
     /// Numbers of partitions for which the two rules agree about every key except the empty one.
     #[must_use]
-    pub fn agreement(self, other: Self) -> Agreement {
+    pub fn agreement(self, other: Self) -> HashAgreement {
         if self.algorithm != other.algorithm {
-            return Agreement::Never;
+            return HashAgreement::Never;
         }
         // Where the highest bit is set, each treatment gives the hash plus a constant, or a constant minus the hash. So
         // two rules that agree about two neighbouring hashes agree about all.
@@ -139,11 +139,11 @@ impl KeyHash {
                 .all(|hash| self.sign.of(hash) % partitions == other.sign.of(hash) % partitions)
         };
         if agree_with(3) {
-            Agreement::Always
+            HashAgreement::Always
         } else if agree_with(4) {
-            Agreement::PowersOfTwo
+            HashAgreement::PowersOfTwo
         } else {
-            Agreement::UpToTwo
+            HashAgreement::UpToTwo
         }
     }
 }
@@ -159,10 +159,10 @@ mod tests {
     fn an_unsigned_hash_agrees_with_java_for_powers_of_two() {
         let unsigned = KeyHash::new(Algorithm::Murmur2, Sign::Unsigned);
         let agreement = unsigned.agreement(KeyHash::JAVA);
-        assert_eq!(agreement, Agreement::PowersOfTwo);
+        assert_eq!(agreement, HashAgreement::PowersOfTwo);
         let agree = [1, 2, 4, 6, 8, 12].map(|partitions| agreement.holds_with(partitions));
         assert_eq!(agree, [true, true, true, false, true, false]);
-        assert_eq!(unsigned.agreement(unsigned), Agreement::Always);
+        assert_eq!(unsigned.agreement(unsigned), HashAgreement::Always);
     }
 
     proptest! {

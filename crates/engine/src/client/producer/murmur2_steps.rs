@@ -68,7 +68,7 @@ pub struct FinalSteps {
 impl Murmur2Steps {
     /// Computes the steps from a key to its partition.
     #[must_use]
-    pub fn of(key: &[u8], partitions: u32) -> Self {
+    pub fn new(key: &[u8], partitions: u32) -> Self {
         // The same cast as in murmur2. Java has no keys of 2³¹ bytes or more.
         let start = SEED ^ key.len() as u32;
         let (words, tail) = key.as_chunks::<4>();
@@ -133,7 +133,7 @@ mod tests {
 
     #[test]
     fn a_key_of_six_bytes_has_one_word_and_a_tail_of_two() {
-        let steps = Murmur2Steps::of(b"user-1", 6);
+        let steps = Murmur2Steps::new(b"user-1", 6);
         assert_eq!(steps.start, 0x9747_b28c ^ 6);
         assert_eq!((steps.words.len(), steps.words[0].bytes), (1, *b"user"));
         assert_eq!(steps.words[0].k, 0x7265_7375);
@@ -143,7 +143,7 @@ mod tests {
 
     #[test]
     fn an_empty_key_has_no_words() {
-        let steps = Murmur2Steps::of(b"", 6);
+        let steps = Murmur2Steps::new(b"", 6);
         assert!(steps.words.is_empty() && steps.tail.is_none());
         assert_eq!(steps.hash, murmur2(b""));
     }
@@ -151,7 +151,7 @@ mod tests {
     proptest! {
         #[test]
         fn the_steps_agree_with_murmur2(key in prop::collection::vec(any::<u8>(), 0..80), partitions in any::<u32>()) {
-            let steps = Murmur2Steps::of(&key, partitions);
+            let steps = Murmur2Steps::new(&key, partitions);
             prop_assert_eq!(steps.hash, murmur2(&key));
             prop_assert_eq!(steps.partition, partition_for_key(&key, partitions));
         }

@@ -3,13 +3,13 @@
 use super::Producer;
 use super::queued_batch::QueuedBatch;
 use crate::base::{ErrorCode, Offset};
-use crate::client::common::InFlight;
+use crate::client::common::InFlightRequest;
 use crate::node::Ctx;
 use crate::trace::Fact;
 use crate::wire::ProduceResponse;
 
 impl Producer {
-    pub(super) fn on_produced(&mut self, asked: InFlight, produced: &ProduceResponse, ctx: &mut Ctx) {
+    pub(super) fn on_produced(&mut self, asked: InFlightRequest, produced: &ProduceResponse, ctx: &mut Ctx) {
         if produced.throttle_ms > 0 {
             self.requests.throttle(asked.to, produced.throttle_ms, ctx);
         }

@@ -3,7 +3,7 @@
 use super::Producer;
 use super::idempotence::Identity;
 use crate::base::{BrokerId, ErrorCode};
-use crate::client::common::InFlight;
+use crate::client::common::InFlightRequest;
 use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{Api, Channel, InitProducerIdResponse, MetadataImage, RequestBody};
@@ -133,7 +133,7 @@ impl Producer {
     /// idempotence the newest ends up at the front (`InFlightRequests.clearAll`). Metadata is refreshed, because the
     /// broker may no longer lead any partition. That happens after a backoff if a metadata request was lost on an
     /// established connection (`Metadata.failedUpdate`), and at once otherwise.
-    fn on_lost(&mut self, lost: &[InFlight], was_connected: bool, error: ErrorCode, ctx: &mut Ctx) {
+    fn on_lost(&mut self, lost: &[InFlightRequest], was_connected: bool, error: ErrorCode, ctx: &mut Ctx) {
         for request in lost {
             self.on_transaction_response(request.correlation, None, ctx);
             for (partition, batch) in self.sender.take_batches(request.correlation) {

@@ -18,7 +18,7 @@ pub(super) const MOST_WAITING: u64 = 100_000;
 
 /// The rate limits, each with the records that wait for it.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Limits {
+pub(super) struct SourceLimits {
     limits: Vec<Limit>,
     waiting: u64,
     alarm: Alarm,
@@ -57,7 +57,7 @@ impl Limit {
     }
 }
 
-impl Limits {
+impl SourceLimits {
     /// Returns whether there are no limits.
     pub(super) fn is_empty(&self) -> bool {
         self.limits.is_empty()

@@ -42,7 +42,7 @@ pub struct Acknowledged {
 
 /// The state of an application that is driven from outside.
 #[derive(Debug, Clone, Default)]
-pub struct Hand {
+pub struct ShareByHand {
     pub(super) has_begun: bool,
     is_polling: bool,
     /// Returned records whose acknowledgements were not queued yet, each with its latest acknowledgement type.
@@ -63,7 +63,7 @@ pub struct Hand {
     pub thrown: Option<IllegalCall>,
 }
 
-impl Hand {
+impl ShareByHand {
     /// Whether acknowledgements are still to be sent, or in flight.
     #[must_use]
     pub fn is_committing(&self) -> bool {
@@ -89,12 +89,12 @@ impl Hand {
 impl ShareConsumer {
     /// The state of an application that is driven from outside; `None` for other applications.
     #[must_use]
-    pub fn hand(&self) -> Option<&Hand> {
+    pub fn hand(&self) -> Option<&ShareByHand> {
         self.hand.as_deref()
     }
 
     /// Like [`ShareConsumer::hand`], but mutable, so that the caller can remove results.
-    pub fn hand_mut(&mut self) -> Option<&mut Hand> {
+    pub fn hand_mut(&mut self) -> Option<&mut ShareByHand> {
         self.hand.as_deref_mut()
     }
 

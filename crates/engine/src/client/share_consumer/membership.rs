@@ -2,7 +2,7 @@
 
 use super::ShareConsumer;
 use crate::base::{BrokerId, ErrorCode, Micros, PartitionId};
-use crate::client::common::Coordinator;
+use crate::client::common::CoordinatorLookup;
 use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{
@@ -13,7 +13,7 @@ use std::sync::Arc;
 /// A consumer's membership of its share group.
 #[derive(Debug, Clone)]
 pub(super) struct Membership {
-    pub(super) coordinator: Coordinator,
+    pub(super) coordinator: CoordinatorLookup,
     /// Member epoch; 0 while the consumer is not a member.
     epoch: i32,
     /// Number of the current heartbeat timer. Older timers are ignored.
@@ -25,7 +25,7 @@ pub(super) struct Membership {
 impl Default for Membership {
     fn default() -> Self {
         Self {
-            coordinator: Coordinator::default(),
+            coordinator: CoordinatorLookup::default(),
             epoch: 0,
             timer: 0,
             is_due: true,

@@ -10,12 +10,12 @@ mod config;
 mod fetching;
 mod membership;
 
-pub use by_hand::{Acknowledged, Delivered, Hand, IllegalCall};
+pub use by_hand::{Acknowledged, Delivered, IllegalCall, ShareByHand};
 pub use config::ShareConsumerConfig;
 
-use crate::apps::application::Outcome;
+use crate::apps::application::AttemptOutcome;
 use crate::base::{BrokerId, KeyId, NodeId, Offset, PartitionId};
-use crate::client::common::{InFlight, Metadata, NetworkClient};
+use crate::client::common::{InFlightRequest, Metadata, NetworkClient};
 use crate::log::{FailureWhy, Record};
 use crate::node::{AppCtx, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
 use crate::server::share::AcknowledgementMode;
@@ -47,7 +47,7 @@ pub struct ShareConsumer {
     /// Number of the current record's timer. Older timers are ignored.
     round: u32,
     /// Set if the application is driven from outside.
-    hand: Option<Box<Hand>>,
+    hand: Option<Box<ShareByHand>>,
 }
 
 /// An acquired record.
@@ -167,7 +167,7 @@ impl ShareConsumer {
     }
 
     /// Handles lost requests. Their acknowledgements are lost too, and the broker delivers those records again.
-    fn on_lost(&mut self, lost: &[InFlight], ctx: &mut Ctx) {
+    fn on_lost(&mut self, lost: &[InFlightRequest], ctx: &mut Ctx) {
         for request in lost {
             self.metadata.request_update();
             match request.api {
@@ -252,7 +252,7 @@ impl ShareConsumer {
         };
         let first_at = (record.partition, record.offset);
         match ctx.attempt(&about, first_at) {
-            Outcome::Done => {
+            AttemptOutcome::Done => {
                 ctx.record_as_cause(Fact::ShareProcessed {
                     group: self.config.group_number,
                     partition: record.partition,
@@ -263,8 +263,8 @@ impl ShareConsumer {
                 });
                 self.settle(record, AcknowledgeType::Accept);
             }
-            Outcome::Failed(why) => self.fail(record, why, ctx),
-            Outcome::Crash => {
+            AttemptOutcome::Failed(why) => self.fail(record, why, ctx),
+            AttemptOutcome::Crash => {
                 ctx.record_as_cause(Fact::ApplicationCrashed {
                     partition: record.partition,
                     offset: record.offset,

@@ -1,6 +1,6 @@
 //! A comparison of a measure with a number, as a person types it: `lag > 100`, `lag P2 = 0`.
 
-use super::{Measure, Of};
+use super::{Measure, MeasureScope};
 use crate::setup::decimal;
 use crate::sim::Focus;
 use std::cmp::Ordering::{self, Equal, Greater, Less};
@@ -44,8 +44,8 @@ impl Condition {
         };
         if !measure.allows(partition.is_some(), false) {
             return Err(match measure.of {
-                Of::Key => format!("{name} is counted for each key, and a condition cannot name a key"),
-                Of::Partition => format!("{name} needs a partition, as in {name} P0"),
+                MeasureScope::Key => format!("{name} is counted for each key, and a condition cannot name a key"),
+                MeasureScope::Partition => format!("{name} needs a partition, as in {name} P0"),
                 _ => format!("{name} is not counted for each partition"),
             });
         }

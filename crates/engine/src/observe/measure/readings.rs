@@ -1,6 +1,6 @@
 //! The state of a run at one moment, as the measures read it.
 
-use super::{Measure, Of};
+use super::{Measure, MeasureScope};
 use crate::apps::application::NeverRead;
 use crate::apps::systems::{OtherBroker, OtherBrokerFigures};
 use crate::base::murmur2::partition_of;
@@ -17,7 +17,7 @@ use std::cell::OnceCell;
 /// The values of measures at one moment. Parts that several measures need are computed once.
 pub struct Readings<'w> {
     pub(super) world: Focus<'w>,
-    asked: Asked,
+    asked: MeasureSubject,
     view: OnceCell<View>,
     ledger: OnceCell<Vec<LedgerFigures>>,
     effects: OnceCell<EffectFigures>,
@@ -25,7 +25,7 @@ pub struct Readings<'w> {
 
 /// The subject whose value is read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Asked {
+enum MeasureSubject {
     Run,
     Partition(u16),
     /// A key; `None` if the run does not know it.
@@ -35,10 +35,10 @@ enum Asked {
 impl<'w> Readings<'w> {
     /// Creates the readings for the current state of a world.
     #[must_use]
-    pub fn of(world: Focus<'w>) -> Self {
+    pub fn new(world: Focus<'w>) -> Self {
         Self {
             world,
-            asked: Asked::Run,
+            asked: MeasureSubject::Run,
             view: OnceCell::new(),
             ledger: OnceCell::new(),
             effects: OnceCell::new(),
@@ -58,15 +58,18 @@ impl<'w> Readings<'w> {
     /// another unit.
     #[must_use]
     pub fn get(&mut self, measure: &Measure, partition: Option<u16>, key: Option<&str>) -> Option<u64> {
-        let by_key = matches!(measure.of, Of::Key | Of::RunOrKey | Of::Any);
+        let by_key = matches!(
+            measure.of,
+            MeasureScope::Key | MeasureScope::RunOrKey | MeasureScope::Any
+        );
         self.asked = match (partition, key) {
-            (Some(partition), _) => Asked::Partition(partition),
-            (None, Some(key)) if by_key => Asked::Key(self.world.dictionary().find_key(key)),
+            (Some(partition), _) => MeasureSubject::Partition(partition),
+            (None, Some(key)) if by_key => MeasureSubject::Key(self.world.dictionary().find_key(key)),
             (None, Some(key)) => {
                 let partitions = self.world.topic().partitions.max(self.world.partition_count());
-                Asked::Partition(partition_of(key, partitions))
+                MeasureSubject::Partition(partition_of(key, partitions))
             }
-            (None, None) => Asked::Run,
+            (None, None) => MeasureSubject::Run,
         };
         (measure.read)(self)
     }
@@ -91,9 +94,9 @@ impl Readings<'_> {
         key: fn(Focus, KeyId) -> u64,
     ) -> u64 {
         match self.asked {
-            Asked::Run => all,
-            Asked::Partition(index) => partition(self.world, index.into()).unwrap_or(0),
-            Asked::Key(known) => known.map_or(0, |known| key(self.world, known)),
+            MeasureSubject::Run => all,
+            MeasureSubject::Partition(index) => partition(self.world, index.into()).unwrap_or(0),
+            MeasureSubject::Key(known) => known.map_or(0, |known| key(self.world, known)),
         }
     }
 
@@ -114,8 +117,8 @@ impl Readings<'_> {
     /// Value for the selected key, 0 if the key is unknown, or `run` if no key is selected.
     pub(super) fn of_key(&self, of: impl FnOnce(KeyId) -> u64, run: impl FnOnce() -> u64) -> u64 {
         match self.asked {
-            Asked::Key(key) => key.map_or(0, of),
-            Asked::Run | Asked::Partition(_) => run(),
+            MeasureSubject::Key(key) => key.map_or(0, of),
+            MeasureSubject::Run | MeasureSubject::Partition(_) => run(),
         }
     }
 
@@ -124,12 +127,12 @@ impl Readings<'_> {
     }
 
     fn is_asked(&self, partition: u16) -> bool {
-        !matches!(self.asked, Asked::Partition(index) if index != partition)
+        !matches!(self.asked, MeasureSubject::Partition(index) if index != partition)
     }
 
     /// The selected partition.
     pub(super) fn partition(&self) -> Option<&PartitionView> {
-        let Asked::Partition(index) = self.asked else {
+        let MeasureSubject::Partition(index) = self.asked else {
             return None;
         };
         self.view().partitions.get(usize::from(index))
@@ -151,8 +154,8 @@ impl Readings<'_> {
                 .max()
         };
         let heat = match self.asked {
-            Asked::Run => hottest(),
-            Asked::Partition(_) | Asked::Key(_) => self.partition().and_then(|row| row.heat_permille),
+            MeasureSubject::Run => hottest(),
+            MeasureSubject::Partition(_) | MeasureSubject::Key(_) => self.partition().and_then(|row| row.heat_permille),
         };
         heat.map(u64::from)
     }
@@ -178,7 +181,7 @@ impl Readings<'_> {
         self.logs(|leader| {
             let (log, key) = (leader.log(), self.asked);
             let counts = |(offset, record): &(u64, &Record)| {
-                let is_asked = !matches!(key, Asked::Key(key) if key != Some(record.subject));
+                let is_asked = !matches!(key, MeasureSubject::Key(key) if key != Some(record.subject));
                 is_asked && *offset >= log.start() && record.is_tombstone() == tombstones
             };
             log.entries_from(log.start())
@@ -210,7 +213,7 @@ impl Readings<'_> {
 
     /// Records that the group will never read. Includes its retry topics if no partition is selected.
     pub(super) fn never_read(&self) -> NeverRead {
-        if let Asked::Partition(index) = self.asked {
+        if let MeasureSubject::Partition(index) = self.asked {
             let groups = self.world.group_reads();
             let own = groups
                 .iter()

@@ -4,7 +4,7 @@
 //! Entries with brackets are compared when two runs are side by side, in this order. `s` is the [`Readings`].
 
 use super::readings::runs;
-use super::{Better, Compared, Measure, Of, Readings, Unit};
+use super::{Better, Compared, Measure, MeasureScope, Readings, Unit};
 use crate::apps::systems::{OtherBroker, OtherBrokerFigures as Figures, Service};
 use crate::base::System;
 use crate::observe::Drains;
@@ -18,7 +18,7 @@ macro_rules! measures {
     )*) => {
         pub(super) static MEASURES: &[Measure] = &[$(Measure::new(
             stringify!($name),
-            (Of::$of, [$(Unit::$unit,)? Unit::Count][0]),
+            (MeasureScope::$of, [$(Unit::$unit,)? Unit::Count][0]),
             $about,
             [$(Some(Compared { section: $section, label: $label, better: Better::$better }),)? None][0],
             |$s: &Readings| Option::<u64>::from($read),

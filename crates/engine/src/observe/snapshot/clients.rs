@@ -3,7 +3,7 @@
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::NodeId;
 use crate::client::producer::Producer;
-use crate::observe::{ConsumerView, LastSent, OwnedView, ProducerView};
+use crate::observe::{ConsumerView, LastSentView, OwnedView, ProducerView};
 use crate::sim::{Focus, ProcessState};
 
 impl Focus<'_> {
@@ -21,7 +21,7 @@ impl Focus<'_> {
             in_flight: producer.in_flight(),
             blocked: producer.is_blocked(),
             backlog: producer.backlog(),
-            last: producer.last_sent().map(|last| LastSent {
+            last: producer.last_sent().map(|last| LastSentView {
                 at_us: last.at_us,
                 key: last.key,
                 subject: last.subject,

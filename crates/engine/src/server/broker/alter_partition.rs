@@ -2,7 +2,7 @@
 //! which carries one proposal per partition.
 
 use super::Broker;
-use super::isr::{Altered, IsrProposal};
+use super::isr::{IsrProposal, ProposalOutcome};
 use crate::base::{BrokerSet, ErrorCode, EventId, Micros, PartitionId};
 use crate::node::{Alarm, BrokerTimer, Ctx};
 use crate::trace::Fact;
@@ -124,9 +124,9 @@ impl Broker {
                 continue;
             };
             match replica.on_altered(&proposal, answer) {
-                Altered::Committed => self.on_isr_committed(partition, ctx),
-                Altered::Unchanged => {}
-                Altered::Retry => {
+                ProposalOutcome::Committed => self.on_isr_committed(partition, ctx),
+                ProposalOutcome::Unchanged => {}
+                ProposalOutcome::Retry => {
                     self.proposals.waiting.insert(partition, Proposed { proposal, cause });
                     again = true;
                 }

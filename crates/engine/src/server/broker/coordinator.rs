@@ -5,7 +5,9 @@ use super::Broker;
 use super::purgatory::Completion;
 use crate::base::{BrokerId, ErrorCode, GroupId, Offset, PartitionId};
 use crate::node::{Ctx, ReplyTo};
-use crate::server::coordinator::{CoordinatorEvent, Effect, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, partition_of};
+use crate::server::coordinator::{
+    CoordinatorEffect, CoordinatorEvent, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, partition_of,
+};
 use crate::wire::{Acks, FindCoordinatorResponse, RequestBody, ResponseBody};
 
 /// `offsets.commit.timeout.ms`.
@@ -91,12 +93,12 @@ impl Broker {
         self.carry_out(effects, ctx);
     }
 
-    fn carry_out(&mut self, effects: Vec<Effect>, ctx: &mut Ctx) {
+    fn carry_out(&mut self, effects: Vec<CoordinatorEffect>, ctx: &mut Ctx) {
         for effect in effects {
             match effect {
-                Effect::Reply(to, body) => self.answer(to, body, ctx),
-                Effect::Await(token, partition, until) => self.await_commit(token, partition, until, ctx),
-                Effect::Store(token, partition, batch) => {
+                CoordinatorEffect::Reply(to, body) => self.answer(to, body, ctx),
+                CoordinatorEffect::Await(token, partition, until) => self.await_commit(token, partition, until, ctx),
+                CoordinatorEffect::Store(token, partition, batch) => {
                     let records = u64::from(batch.len());
                     match self.append(partition, batch, Acks::All, ctx) {
                         Ok(base_offset) => {

@@ -42,7 +42,7 @@ pub struct Capacity {
 }
 
 impl Capacity {
-    fn of(config: &BrokerConfig) -> Self {
+    fn from_config(config: &BrokerConfig) -> Self {
         // With TLS a real broker needed 1.3 times the processor time for the same records (`tests/measured/tls-cost.sh`).
         let limit = |n: u64| (n > 0).then(|| if config.is_secured { (n * 10 / 13).max(1) } else { n });
         Self {
@@ -111,7 +111,7 @@ impl Disk {
     /// The disk of a new broker.
     pub(super) fn new(config: &BrokerConfig) -> Self {
         Self {
-            capacity: Capacity::of(config),
+            capacity: Capacity::from_config(config),
             ..Self::default()
         }
     }

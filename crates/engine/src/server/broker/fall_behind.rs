@@ -6,7 +6,7 @@
 
 use super::Broker;
 use super::isr::Follower;
-use super::replica::Role;
+use super::replica::ReplicaRole;
 use crate::base::{BrokerId, PartitionId};
 use crate::node::Ctx;
 
@@ -20,7 +20,7 @@ impl Broker {
         let Some(replica) = self.replicas.get_mut(partition) else {
             return;
         };
-        if let Role::Leader(leading) = &mut replica.role
+        if let ReplicaRole::Leader(leading) = &mut replica.role
             && let Some(known) = leading.followers.iter_mut().find(|known| known.broker == follower)
         {
             *known = Follower::new(follower);

@@ -18,7 +18,7 @@ pub(super) struct Fetcher {
     partitions: ShortMap<PartitionId, Following>,
     in_flight: Option<InFlight>,
     /// The partitions of the request in flight, in its order.
-    asked: Vec<Asked>,
+    asked: Vec<RequestedFetch>,
     correlation: u32,
     /// Rings when the next delayed partition is due.
     delayed: Alarm,
@@ -47,7 +47,7 @@ struct InFlight {
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Asked {
+struct RequestedFetch {
     partition: PartitionId,
     offset: Offset,
     leader_epoch: LeaderEpoch,
@@ -123,7 +123,7 @@ impl Broker {
             let Some(replica) = self.replicas.get(partition) else {
                 continue;
             };
-            let asked = Asked {
+            let asked = RequestedFetch {
                 partition,
                 offset: replica.log.end(),
                 leader_epoch: replica.leader_epoch,

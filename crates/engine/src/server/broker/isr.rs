@@ -1,6 +1,6 @@
 //! What a leader knows of its followers: their progress, the ISR, and open proposals to the controller (KIP-497).
 
-use super::replica::{Replica, Role, Surroundings};
+use super::replica::{Replica, ReplicaRole, Surroundings};
 use crate::base::{BrokerEpoch, BrokerId, BrokerSet, ErrorCode, EventId, LeaderEpoch, Micros, Offset, PartitionId};
 use crate::node::Bug;
 use crate::wire::{AlterPartition, AlteredPartition, FetchingReplica, LeaderRecovery};
@@ -55,7 +55,7 @@ pub struct IsrProposal {
 
 /// Effect of the controller's answer to a proposal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Altered {
+pub enum ProposalOutcome {
     /// The new ISR is committed.
     Committed,
     /// The proposal was refused, or the answer is out of date.
@@ -218,7 +218,7 @@ impl Replica {
         around: &Surroundings,
     ) -> Result<bool, ErrorCode> {
         let leader_end = self.log.end();
-        let Role::Leader(leading) = &mut self.role else {
+        let ReplicaRole::Leader(leading) = &mut self.role else {
             return Err(ErrorCode::NotLeaderOrFollower);
         };
         let follower = leading.followers.iter_mut().find(|f| f.broker == by.broker);
@@ -286,7 +286,7 @@ impl Replica {
     /// Sets a wrong ISR, for tests of the invariants.
     #[doc(hidden)]
     pub fn doctor_isr(&mut self, isr: &[BrokerId]) {
-        if let Role::Leader(leading) = &mut self.role {
+        if let ReplicaRole::Leader(leading) = &mut self.role {
             leading.commit(isr.into());
         }
     }
@@ -301,7 +301,7 @@ impl Replica {
             leader_epoch,
             partition_epoch,
         };
-        if let Role::Leader(leading) = &mut self.role {
+        if let ReplicaRole::Leader(leading) = &mut self.role {
             proposal.from = leading.committed;
             proposal.new_isr = members
                 .into_iter()
@@ -314,42 +314,42 @@ impl Replica {
 
     /// Handles the controller's answer to a proposal (`Partition.handleAlterPartitionUpdate`,
     /// `handleAlterPartitionError`). If the ISR has changed, the caller must advance the high watermark.
-    pub fn on_altered(&mut self, proposal: &IsrProposal, answer: &AlteredPartition) -> Altered {
+    pub fn on_altered(&mut self, proposal: &IsrProposal, answer: &AlteredPartition) -> ProposalOutcome {
         let (leader_epoch, partition_epoch) = (self.leader_epoch, self.partition_epoch);
-        let Role::Leader(leading) = &mut self.role else {
-            return Altered::Unchanged;
+        let ReplicaRole::Leader(leading) = &mut self.role else {
+            return ProposalOutcome::Unchanged;
         };
         if leading.pending.as_ref() != Some(proposal) {
-            return Altered::Unchanged; // An election or another change came first.
+            return ProposalOutcome::Unchanged; // An election or another change came first.
         }
         match answer.error {
             ErrorCode::None if answer.leader_epoch != leader_epoch || answer.partition_epoch < partition_epoch => {
-                Altered::Unchanged
+                ProposalOutcome::Unchanged
             }
             ErrorCode::None => {
                 leading.commit(answer.isr.as_slice().into());
                 self.partition_epoch = answer.partition_epoch;
-                Altered::Committed
+                ProposalOutcome::Committed
             }
             // Refused for certain: the ISR is unchanged, and the next fetch or check may propose again.
             ErrorCode::IneligibleReplica => {
                 leading.pending = None;
-                Altered::Unchanged
+                ProposalOutcome::Unchanged
             }
             // The leader's metadata is out of date. The proposed members count until newer metadata arrives.
             ErrorCode::FencedLeaderEpoch
             | ErrorCode::InvalidUpdateVersion
             | ErrorCode::InvalidRequest
             | ErrorCode::NewLeaderElected
-            | ErrorCode::UnknownTopicOrPartition => Altered::Unchanged,
-            _ => Altered::Retry,
+            | ErrorCode::UnknownTopicOrPartition => ProposalOutcome::Unchanged,
+            _ => ProposalOutcome::Retry,
         }
     }
 
     /// Drops a proposal that was never sent, because an earlier one for this partition is in flight
     /// (`OPERATION_NOT_ATTEMPTED`).
     pub(super) fn withdraw(&mut self, proposal: &IsrProposal) {
-        if let Role::Leader(leading) = &mut self.role
+        if let ReplicaRole::Leader(leading) = &mut self.role
             && leading.pending.as_ref() == Some(proposal)
         {
             leading.pending = None;

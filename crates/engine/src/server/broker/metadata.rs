@@ -1,7 +1,7 @@
 //! Applies metadata changes to a broker's replicas.
 
 use super::Broker;
-use super::replica::{Change, Replica};
+use super::replica::{Replica, ReplicaChange};
 use crate::base::{BrokerSet, EventId, PartitionId};
 use crate::node::Ctx;
 use crate::server::coordinator::CoordinatorEvent;
@@ -114,15 +114,15 @@ impl Broker {
         let isr_before: BrokerSet = replica.isr().into_iter().flatten().copied().collect();
         let epoch = state.leader_epoch;
         match replica.apply(state, &around) {
-            Change::None => return,
-            Change::BecameLeader => {
+            ReplicaChange::None => return,
+            ReplicaChange::BecameLeader => {
                 ctx.record_as_cause(Fact::BecameLeader { partition, epoch });
                 self.unfollow(partition);
                 if !was_leader {
                     self.load_coordinator(partition, ctx);
                 }
             }
-            Change::BecameFollower => {
+            ReplicaChange::BecameFollower => {
                 ctx.record_as_cause(match state.leader {
                     Some(leader) => Fact::BecameFollower {
                         partition,
@@ -134,13 +134,13 @@ impl Broker {
                 self.unfollow(partition);
                 self.start_following(partition, ctx);
             }
-            Change::Updated => {
+            ReplicaChange::Updated => {
                 let isr: BrokerSet = state.isr.iter().copied().collect();
                 if isr != isr_before {
                     ctx.record_as_cause(Fact::IsrUpdated { partition, isr });
                 }
             }
-            Change::SameLeader => {}
+            ReplicaChange::SameLeader => {}
         }
         // A broker that shuts down stops fetching partitions where it is not in the ISR.
         if self.controller.is_shutting_down() && (state.leader.is_none() || !state.isr.contains(&self.id)) {

@@ -50,8 +50,8 @@ mod verification;
 pub use config::BrokerConfig;
 pub(crate) use config::broker_settings;
 pub use disk::Capacity;
-pub use isr::{Altered, IsrProposal};
-pub use replica::{Change, Readable, Replica, Surroundings, Truncation};
+pub use isr::{IsrProposal, ProposalOutcome};
+pub use replica::{Readable, Replica, ReplicaChange, Surroundings, Truncation};
 
 use crate::base::{
     BrokerEpoch, BrokerId, ErrorCode, EventId, Micros, NodeId, PartitionId, PartitionMap, ShortMap, TopicId,

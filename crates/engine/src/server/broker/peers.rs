@@ -4,7 +4,7 @@ use super::markers::SentMarkers;
 use super::verification::Verifying;
 use super::{Broker, BrokerConfig};
 use crate::base::{BrokerId, ErrorCode, Micros};
-use crate::client::common::{Backoff, ClientConfig, ClientKind, InFlight, NetworkClient};
+use crate::client::common::{Backoff, ClientConfig, ClientKind, InFlightRequest, NetworkClient};
 use crate::node::{Alarm, BrokerTimer, ClientTimer, Ctx, Timer};
 use crate::wire::{Channel, ResponseBody};
 
@@ -97,7 +97,7 @@ impl Broker {
         self.on_requests_lost(&lost, ctx);
     }
 
-    fn on_requests_lost(&mut self, lost: &[InFlight], ctx: &mut Ctx) {
+    fn on_requests_lost(&mut self, lost: &[InFlightRequest], ctx: &mut Ctx) {
         for request in lost {
             self.on_peer_response(request.correlation, None, ctx);
         }

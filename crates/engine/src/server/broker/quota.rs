@@ -35,7 +35,7 @@ impl Broker {
     /// Counts transferred bytes and returns the throttle time.
     fn record_and_throttle_ms(&mut self, of: QuotaType, client: NodeId, bytes: u64, ctx: &Ctx) -> u64 {
         let Some(quota) = self.quota(of) else { return 0 };
-        let window = Window::of(&self.config);
+        let window = Window::from_config(&self.config);
         let quota = if quota == 0 { u64::MAX } else { quota };
         let rate = self.quotas.rates.or_default((of, client));
         rate.record_and_throttle_ms(bytes, quota, window, ctx.now() / 1_000)
@@ -71,7 +71,7 @@ impl Broker {
         let bytes = response.wire_bytes();
         let throttle_ms = self.record_and_throttle_ms(of, to.node, bytes, ctx);
         if throttle_ms > 0 {
-            let window = Window::of(&self.config);
+            let window = Window::from_config(&self.config);
             let rate = self.quotas.rates.or_default((of, to.node));
             let bytes = i64::try_from(bytes).unwrap_or(i64::MAX / 2);
             rate.record(-bytes, window, ctx.now() / 1_000);
@@ -86,7 +86,7 @@ impl Broker {
         let quota = self.quota(QuotaType::Fetch).filter(|quota| *quota > 0);
         match (request.replica, quota) {
             (None, Some(quota)) => {
-                let most = Window::of(&self.config).most_bytes(quota);
+                let most = Window::from_config(&self.config).most_bytes(quota);
                 request.max_bytes.min(u32::try_from(most).unwrap_or(u32::MAX))
             }
             _ => request.max_bytes,

@@ -20,7 +20,7 @@ pub struct Replica {
     /// The latest leader epoch that this replica knows.
     pub leader_epoch: LeaderEpoch,
     pub(super) partition_epoch: u32,
-    pub(super) role: Role,
+    pub(super) role: ReplicaRole,
     pub(super) truncation: Option<Truncation>,
     /// The high watermark on disk.
     checkpoint: Offset,
@@ -28,7 +28,7 @@ pub struct Replica {
 
 /// The broker's role for a partition.
 #[derive(Debug, Clone, Default)]
-pub(super) enum Role {
+pub(super) enum ReplicaRole {
     /// None yet: the replica is new or was found on disk, and waits for metadata.
     #[default]
     Waiting,
@@ -137,8 +137,8 @@ impl Replica {
     /// The leader that this replica follows.
     pub fn leader(&self) -> Option<BrokerId> {
         match self.role {
-            Role::Follower { leader } => leader,
-            Role::Leader(_) | Role::Waiting => None,
+            ReplicaRole::Follower { leader } => leader,
+            ReplicaRole::Leader(_) | ReplicaRole::Waiting => None,
         }
     }
 
@@ -165,8 +165,8 @@ impl Replica {
 
     pub(super) fn leading(&self) -> Option<&Leading> {
         match &self.role {
-            Role::Leader(leading) => Some(leading),
-            Role::Follower { .. } | Role::Waiting => None,
+            ReplicaRole::Leader(leading) => Some(leading),
+            ReplicaRole::Follower { .. } | ReplicaRole::Waiting => None,
         }
     }
 }
@@ -179,7 +179,7 @@ impl Surroundings<'_> {
 
 /// Effect of a new partition state on a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Change {
+pub enum ReplicaChange {
     /// None: the state is older than the known one.
     None,
     /// The replica leads in a new epoch.
@@ -195,10 +195,10 @@ pub enum Change {
 impl Replica {
     /// Applies a new partition state. A larger leader epoch changes the leadership; a larger partition epoch alone
     /// changes only the ISR (`Partition.makeLeader`, `Partition.makeFollower`).
-    pub fn apply(&mut self, state: &PartitionState, around: &Surroundings) -> Change {
-        let is_known = !matches!(self.role, Role::Waiting);
+    pub fn apply(&mut self, state: &PartitionState, around: &Surroundings) -> ReplicaChange {
+        let is_known = !matches!(self.role, ReplicaRole::Waiting);
         if is_known && state.partition_epoch < self.partition_epoch {
-            return Change::None;
+            return ReplicaChange::None;
         }
         let is_new_epoch = !is_known || state.leader_epoch > self.leader_epoch;
         // The answer to a proposal may have brought this state before the metadata.
@@ -208,21 +208,29 @@ impl Replica {
         if state.leader == Some(around.me) {
             self.lead(state, is_new_epoch, is_news, around)
         } else {
-            self.role = Role::Follower { leader: state.leader };
+            self.role = ReplicaRole::Follower { leader: state.leader };
             if is_new_epoch {
-                Change::BecameFollower
+                ReplicaChange::BecameFollower
             } else {
-                Change::SameLeader
+                ReplicaChange::SameLeader
             }
         }
     }
 
     /// Becomes leader, or updates the ISR. A new leader keeps its log and its high watermark, starts its epoch at the
     /// log's end, and does not know the followers' progress.
-    fn lead(&mut self, state: &PartitionState, is_new_epoch: bool, is_news: bool, around: &Surroundings) -> Change {
+    fn lead(
+        &mut self,
+        state: &PartitionState,
+        is_new_epoch: bool,
+        is_news: bool,
+        around: &Surroundings,
+    ) -> ReplicaChange {
         let (was_leader, mut leading) = match std::mem::take(&mut self.role) {
-            Role::Leader(leading) => (true, leading),
-            Role::Follower { .. } | Role::Waiting => (false, Leading::new(state.isr.clone(), self.log.end())),
+            ReplicaRole::Leader(leading) => (true, leading),
+            ReplicaRole::Follower { .. } | ReplicaRole::Waiting => {
+                (false, Leading::new(state.isr.clone(), self.log.end()))
+            }
         };
         if is_news {
             leading.commit(state.isr.clone());
@@ -244,12 +252,12 @@ impl Replica {
             }
             leading.epoch_start = epoch_start;
         }
-        self.role = Role::Leader(leading);
+        self.role = ReplicaRole::Leader(leading);
         self.log.producers_mut().on_high_watermark(self.high_watermark);
         if is_new_epoch || !was_leader {
-            Change::BecameLeader
+            ReplicaChange::BecameLeader
         } else {
-            Change::Updated
+            ReplicaChange::Updated
         }
     }
 }

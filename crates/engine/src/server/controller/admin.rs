@@ -1,7 +1,7 @@
 //! Requests of an administrator: elections, partitions, reassignments and settings.
 
 use super::Controller;
-use super::partition_change::{Changed, Leadership, PartitionChange};
+use super::partition_change::{Leadership, NextPartitionState, PartitionChange};
 use super::partitions::Occasion;
 use crate::base::{BrokerId, ErrorCode, PartitionId, TopicId};
 use crate::node::Ctx;
@@ -246,7 +246,7 @@ impl Controller {
             state.last_known_leader = None;
             state.partition_epoch += 1;
             let leadership = Leadership::Kept;
-            self.commit_change(partition, Changed { state, leadership }, ctx);
+            self.commit_change(partition, NextPartitionState { state, leadership }, ctx);
         }
     }
 }

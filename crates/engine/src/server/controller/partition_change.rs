@@ -47,7 +47,7 @@ pub enum Leadership {
 
 /// The next state of a partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Changed {
+pub struct NextPartitionState {
     /// The new state.
     pub state: PartitionState,
     /// Effect on the leadership.
@@ -145,7 +145,7 @@ impl<'a> PartitionChange<'a> {
     /// The next state, or `None` if nothing changes (`PartitionChangeBuilder.build`). `is_active` tells which brokers
     /// may lead: those that are neither fenced nor shutting down.
     #[must_use]
-    pub fn build(mut self, is_active: impl Fn(BrokerId) -> bool) -> Option<Changed> {
+    pub fn build(mut self, is_active: impl Fn(BrokerId) -> bool) -> Option<NextPartitionState> {
         self.complete_reassignment();
         self.keep_eligible();
         let elected = self.elect(&is_active);
@@ -203,7 +203,7 @@ impl<'a> PartitionChange<'a> {
             _ if renewed => Leadership::Renewed,
             _ => Leadership::Kept,
         };
-        Some(Changed {
+        Some(NextPartitionState {
             state: next,
             leadership,
         })

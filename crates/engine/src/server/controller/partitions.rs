@@ -1,7 +1,7 @@
 //! Changes of one or many partitions (`ReplicationControlManager`).
 
 use super::Controller;
-use super::partition_change::{Changed, ElectionRules, Leadership, PartitionChange};
+use super::partition_change::{ElectionRules, Leadership, NextPartitionState, PartitionChange};
 use crate::base::{BrokerId, PartitionId, TopicId};
 use crate::node::Ctx;
 use crate::trace::Fact;
@@ -101,8 +101,8 @@ impl Controller {
     }
 
     /// Records the effects of a change and writes the new state.
-    pub(super) fn commit_change(&mut self, partition: PartitionId, changed: Changed, ctx: &mut Ctx) {
-        let Changed { state, leadership } = changed;
+    pub(super) fn commit_change(&mut self, partition: PartitionId, changed: NextPartitionState, ctx: &mut Ctx) {
+        let NextPartitionState { state, leadership } = changed;
         let mut because = ctx.cause();
         if let Some(before) = self.image.partitions.get(&partition) {
             let is_reassigned = before.is_reassigning() || before.replicas != state.replicas;

@@ -11,7 +11,7 @@
 //! offsets. Everything that has to survive the coordinator is in the log (`records`), where the next one loads it
 //! (`load`). `consumer_protocol` is the protocol of KIP-848.
 //!
-//! **Invariant:** the coordinator neither sends nor stores. It returns [`Effect`]s to its broker, which owns the log
+//! **Invariant:** the coordinator neither sends nor stores. It returns [`CoordinatorEffect`]s to its broker, which owns the log
 //! and unmutes a connection with each response.
 
 mod config;
@@ -41,7 +41,8 @@ pub use config::GroupCoordinatorConfig;
 pub(crate) use config::coordinator_settings;
 pub use group::Group;
 pub use runtime::{
-    Coordinator, CoordinatorEvent, Effect, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal_topic, partition_of,
+    Coordinator, CoordinatorEffect, CoordinatorEvent, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal_topic,
+    partition_of,
 };
 pub use transactions::TransactionConfig;
 pub(crate) use transactions::transaction_settings;

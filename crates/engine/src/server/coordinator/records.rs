@@ -11,7 +11,7 @@ use crate::log::{
     TransactionMetadata,
 };
 use crate::node::ReplyTo;
-use crate::wire::{Assignment, ResponseBody, TransactionalId};
+use crate::wire::{MemberAssignment, ResponseBody, TransactionalId};
 use std::rc::Rc;
 
 /// Length of a topic name; the coordinator knows topics only by id.
@@ -37,7 +37,7 @@ impl Group {
     }
 
     /// The group's metadata record with these assignments, and its size.
-    pub(super) fn metadata_record(&self, assignments: &[Assignment]) -> (CoordinatorRecord, u32) {
+    pub(super) fn metadata_record(&self, assignments: &[MemberAssignment]) -> (CoordinatorRecord, u32) {
         let leader = self.leader().map(|leader| leader.id.clone());
         let partitions: usize = assignments.iter().map(|own| own.partitions.len()).sum();
         let mut bytes = GROUP + length(&self.id) + leader.as_deref().map_or(0, length);
@@ -133,7 +133,7 @@ pub(super) enum Stored {
     /// Send the assignments to the members of this generation.
     Metadata {
         generation: u32,
-        assignments: Vec<Assignment>,
+        assignments: Vec<MemberAssignment>,
     },
     /// Answer a static member that returned.
     Replacement { reply_to: ReplyTo, former: Former },

@@ -74,7 +74,7 @@ pub enum CoordinatorEvent<'a, 'log> {
 
 /// A request to the coordinator's broker. If it has a token, the broker answers with [`CoordinatorEvent::Stored`].
 #[derive(Debug, Clone)]
-pub enum Effect {
+pub enum CoordinatorEffect {
     /// Send a response.
     Reply(ReplyTo, ResponseBody),
     /// Append the batch with acks=all, and call [`Coordinator::appended`] with the token.
@@ -111,7 +111,7 @@ impl Coordinator {
     ///
     /// # Panics
     /// On a request that no shard handles.
-    pub fn on(&mut self, event: CoordinatorEvent, image: &MetadataImage, ctx: &mut Ctx) -> Vec<Effect> {
+    pub fn on(&mut self, event: CoordinatorEvent, image: &MetadataImage, ctx: &mut Ctx) -> Vec<CoordinatorEffect> {
         let shards: [&mut dyn Shard; _] = [&mut self.groups, &mut self.share_groups, &mut self.transactions];
         let mut shards = shards.into_iter();
         let uses = |shard: &dyn Shard, partition: PartitionId| {
@@ -183,7 +183,7 @@ impl Coordinator {
         turn.effects
     }
 
-    /// Reports that the batch of an [`Effect::Store`] is in the log and ends at `end`.
+    /// Reports that the batch of an [`CoordinatorEffect::Store`] is in the log and ends at `end`.
     pub fn appended(&mut self, token: u64, end: Offset) {
         if let Some(write) = self.writes.waiting.get_mut(&token) {
             write.end = end;
@@ -236,12 +236,12 @@ pub(super) struct Write {
 }
 
 impl Write {
-    fn reply(self, result: Result<(), ErrorCode>) -> Option<Effect> {
+    fn reply(self, result: Result<(), ErrorCode>) -> Option<CoordinatorEffect> {
         let (to, mut body) = self.response?;
         if let Err(error) = result {
             body = error_response(body.api(), as_group_error(error));
         }
-        Some(Effect::Reply(to, body))
+        Some(CoordinatorEffect::Reply(to, body))
     }
 }
 
@@ -274,12 +274,12 @@ pub(super) struct Turn<'a, 'w> {
     pub(super) image: &'a MetadataImage,
     pub(super) ctx: &'a mut Ctx<'w>,
     writes: &'a mut Writes,
-    effects: Vec<Effect>,
+    effects: Vec<CoordinatorEffect>,
 }
 
 impl Turn<'_, '_> {
     pub(super) fn reply(&mut self, to: ReplyTo, body: ResponseBody) {
-        self.effects.push(Effect::Reply(to, body));
+        self.effects.push(CoordinatorEffect::Reply(to, body));
     }
 
     /// Starts a write. Without a batch it only waits for earlier writes, because its response may depend on them
@@ -287,7 +287,7 @@ impl Turn<'_, '_> {
     pub(super) fn write(&mut self, mut write: Write, batch: Option<Rc<Batch>>) {
         let (token, partition) = (self.writes.last + 1, write.partition);
         if let Some(batch) = batch {
-            self.effects.push(Effect::Store(token, partition, batch));
+            self.effects.push(CoordinatorEffect::Store(token, partition, batch));
         } else {
             let batches = self
                 .writes(partition)
@@ -297,7 +297,7 @@ impl Turn<'_, '_> {
                 return self.effects.extend(write.reply(Ok(())));
             };
             write.end = end;
-            self.effects.push(Effect::Await(token, partition, end));
+            self.effects.push(CoordinatorEffect::Await(token, partition, end));
         }
         self.writes.last = token;
         self.writes.waiting.insert(token, write);

@@ -10,7 +10,7 @@ use super::session::Session;
 use crate::base::{ErrorCode, InstanceId, MemberId, Micros};
 use crate::node::ReplyTo;
 use crate::trace::{Fact, GroupStateName};
-use crate::wire::{Api, Assignment, GroupProtocol, JoinGroupRequest};
+use crate::wire::{Api, GroupProtocol, JoinGroupRequest, MemberAssignment};
 use std::sync::Arc;
 
 /// A static member's previous data, restored if the new id cannot be stored.
@@ -118,10 +118,10 @@ impl Group {
 
     /// Stores the new member id without a rebalance. The member gets its response once the record is committed.
     fn store_replacement(&self, reply_to: ReplyTo, former: Former, turn: &mut Turn) {
-        let assignments: Vec<Assignment> = self
+        let assignments: Vec<MemberAssignment> = self
             .members
             .iter()
-            .map(|member| Assignment {
+            .map(|member| MemberAssignment {
                 member: member.id.clone(),
                 partitions: member.assignment.clone(),
             })

@@ -7,7 +7,7 @@ use super::runtime::Turn;
 use crate::base::{ErrorCode, PartitionId};
 use crate::node::ReplyTo;
 use crate::trace::GroupStateName;
-use crate::wire::{Api, Assignment, ResponseBody, SyncGroupRequest, SyncGroupResponse};
+use crate::wire::{Api, MemberAssignment, ResponseBody, SyncGroupRequest, SyncGroupResponse};
 use std::sync::Arc;
 
 impl Group {
@@ -49,7 +49,7 @@ impl Group {
     }
 
     /// Stores the assignment before any member gets it, so that another coordinator would know it.
-    fn store_assignment(&self, assignments: Vec<Assignment>, turn: &mut Turn) {
+    fn store_assignment(&self, assignments: Vec<MemberAssignment>, turn: &mut Turn) {
         let record = self.metadata_record(&assignments);
         let then = Stored::Metadata {
             generation: self.generation,
@@ -63,7 +63,7 @@ impl Group {
     pub(super) fn assignment_stored(
         &mut self,
         generation: u32,
-        assignments: &[Assignment],
+        assignments: &[MemberAssignment],
         result: Result<(), ErrorCode>,
         turn: &mut Turn,
     ) {

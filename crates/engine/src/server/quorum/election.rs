@@ -48,7 +48,7 @@ impl Quorum {
 
     pub(super) fn become_prospective(&mut self, ctx: &mut Ctx) {
         let deadline_us = ctx.now() + self.random_election_timeout(ctx);
-        let votes = Votes::of(self.me);
+        let votes = Votes::new(self.me);
         self.become_state(State::Prospective { deadline_us, votes }, ctx);
         self.count_votes(ctx);
     }
@@ -57,7 +57,7 @@ impl Quorum {
         let deadline_us = ctx.now() + self.random_election_timeout(ctx);
         self.enter_epoch(self.epoch + 1);
         self.voted_for = Some(self.me);
-        let votes = Votes::of(self.me);
+        let votes = Votes::new(self.me);
         self.become_state(State::Candidate { deadline_us, votes }, ctx);
         self.count_votes(ctx);
     }

@@ -66,7 +66,7 @@ pub(super) struct Votes {
 }
 
 impl Votes {
-    pub(super) fn of(me: u8) -> Self {
+    pub(super) fn new(me: u8) -> Self {
         let mut votes = Self::default();
         votes.record(me, true);
         votes

@@ -18,12 +18,12 @@ struct DeadLetterTopic {
     name: Arc<str>,
     /// `errors.deadletterqueue.group.enable`.
     permits: bool,
-    letters: Vec<DeadLetter>,
+    letters: Vec<ShareDeadLetter>,
 }
 
 /// A record that a share group has given up.
 #[derive(Debug, Clone)]
-pub struct DeadLetter {
+pub struct ShareDeadLetter {
     /// The record's partition.
     pub partition: PartitionId,
     /// The record's offset.
@@ -61,7 +61,7 @@ impl GivenUp {
     }
 }
 
-impl DeadLetter {
+impl ShareDeadLetter {
     /// The letter's headers. `topic` is the topic of the record.
     pub fn headers(&self, topic: &str) -> [(&'static str, String); 6] {
         [
@@ -102,13 +102,13 @@ impl DeadLetterTopics {
     }
 
     /// The letters in the topic, from offset 0.
-    pub fn letters(&self, name: &str) -> &[DeadLetter] {
+    pub fn letters(&self, name: &str) -> &[ShareDeadLetter] {
         self.get(name).map_or(&[], |topic| &topic.letters)
     }
 
     /// Writes a letter to the group's dead-letter topic. Returns `false` if the topic does not exist or does not permit
     /// it. Then the record is lost, which only the broker's log reports.
-    pub fn write(&mut self, config: &ShareConfig, mut letter: DeadLetter, record: &Record) -> bool {
+    pub fn write(&mut self, config: &ShareConfig, mut letter: ShareDeadLetter, record: &Record) -> bool {
         let named = self.0.iter_mut().find(|topic| topic.name == config.dead_letter_topic);
         let Some(topic) = named.filter(|topic| topic.permits && topic.name.starts_with(DEAD_LETTER_PREFIX)) else {
             return false;

@@ -19,7 +19,7 @@ mod tests;
 
 pub use call::ShareCall;
 pub use config::{AcknowledgementMode, ShareGroupSetup};
-pub use dead_letters::{DEAD_LETTER_PREFIX, DeadLetter, DeadLetterTopics, GivenUp};
+pub use dead_letters::{DEAD_LETTER_PREFIX, DeadLetterTopics, GivenUp, ShareDeadLetter};
 pub use group::{ShareGroup, ShareGroupMember, simple_assignment};
 pub use partition::{AcquireLimits, RecordState, SharePartition, SharedRecord, Transition};
 pub use states::{ShareOffsets, ShareState, ShareStates};

@@ -2,7 +2,7 @@
 
 use super::Setting;
 use super::forms::{OPTIONAL_NAME, form};
-use super::kind::Kind::{Choice, Distribution, Keys, Millis, Name, Switch};
+use super::kind::SettingKind::{Choice, Distribution, Keys, Millis, Name, Switch};
 use super::kind::{Area, millis, number};
 use super::lists::{MoreGroup, MoreTopics};
 use crate::apps::application::{Poison, RetryDelays, application_settings, downstream_settings, stream_settings};
@@ -11,7 +11,7 @@ use crate::apps::work_queue::{WorkQueueConfig, work_queue_settings};
 use crate::apps::workload::{KeyRule, SendLimit, rate_settings, workload_settings};
 use crate::assignor::Strategy;
 use crate::base::limits_settings;
-use crate::base::{Assignment, BrokerIds};
+use crate::base::{BrokerIds, ReplicaAssignment};
 use crate::client::consumer::consumer_settings;
 use crate::client::producer::partitioner_class::PartitionerClass;
 use crate::client::producer::producer_settings;

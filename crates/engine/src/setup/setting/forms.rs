@@ -1,6 +1,6 @@
 //! Setting values with their own text form. Only this module reads and writes them.
 
-use super::kind::{Field, Form, Kind, Value, is_group_name, wrong};
+use super::kind::{Field, SettingForm, SettingKind, SettingValue, is_group_name, wrong};
 use crate::apps::application::{ApplicationConfig, Poison, PoisonWhat, RetryDelays};
 use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit, ZipfExponent};
 use crate::assignor::Strategy;
@@ -34,12 +34,12 @@ pub(super) trait Written: Sized {
 }
 
 impl<T: Written> Field for T {
-    fn get(&self) -> Value {
-        Value::Text(self.write())
+    fn get(&self) -> SettingValue {
+        SettingValue::Text(self.write())
     }
 
-    fn set(&mut self, value: &Value) {
-        if let Value::Text(text) = value
+    fn set(&mut self, value: &SettingValue) {
+        if let SettingValue::Text(text) = value
             && let Ok(value) = T::read(text)
         {
             *self = value;
@@ -47,9 +47,9 @@ impl<T: Written> Field for T {
     }
 }
 
-/// Returns the [`Kind`] of a setting whose values have this form.
-pub(super) const fn form<T: Written>() -> Kind {
-    Kind::Form(Form {
+/// Returns the [`SettingKind`] of a setting whose values have this form.
+pub(super) const fn form<T: Written>() -> SettingKind {
+    SettingKind::Form(SettingForm {
         allowed: T::ALLOWED,
         canonical: canonical::<T>,
     })
@@ -60,7 +60,7 @@ pub(super) fn canonical<T: Written>(text: &str) -> Result<String, String> {
 }
 
 /// An optional name. An empty text means none.
-pub(super) const OPTIONAL_NAME: Kind = Kind::Form(Form {
+pub(super) const OPTIONAL_NAME: SettingKind = SettingKind::Form(SettingForm {
     allowed: OPTIONAL_NAMES,
     canonical: |text| match text.trim() {
         "" => Ok(String::new()),

@@ -2,7 +2,7 @@
 
 use super::forms::{Written, canonical};
 use crate::apps::application::{CommitStrategy, FailurePolicy, Guarantee, MigrationStep, Operation, Restore};
-use crate::apps::systems::{MirrorDirection, RestartOrder, ServiceWrites, SqsQueue, Subscription};
+use crate::apps::systems::{MirrorDirection, PulsarSubscription, RestartOrder, ServiceWrites, SqsQueue};
 use crate::apps::workload::{Dealing, KeyDistribution, SourceKind};
 use crate::base::{Micros, ServerAssignor};
 use crate::client::consumer::Protocol;
@@ -45,7 +45,7 @@ pub enum Area {
 
 /// The kind of a setting's values.
 #[derive(Debug, Clone, Copy)]
-pub enum Kind {
+pub enum SettingKind {
     /// A whole number.
     Number {
         /// Minimum.
@@ -67,7 +67,7 @@ pub enum Kind {
     /// Distribution of keys: `uniform`, `zipf:1` or `hot:60`.
     Distribution,
     /// A text with its own form.
-    Form(Form),
+    Form(SettingForm),
     /// A list of keys, separated by line ends or commas.
     Keys,
     /// A valid name of a topic or a group.
@@ -76,7 +76,7 @@ pub enum Kind {
 
 /// A form of text, such as `salt:8` or `workers:3`.
 #[derive(Debug, Clone, Copy)]
-pub struct Form {
+pub struct SettingForm {
     /// Description of the allowed values, worded to follow *must be*.
     pub(super) allowed: &'static str,
     /// Reads a text and returns its canonical form. The error message continues a sentence that begins with the
@@ -84,12 +84,12 @@ pub struct Form {
     pub(super) canonical: fn(&str) -> Result<String, String>,
 }
 
-pub(super) const fn number(min: u64, max: u64) -> Kind {
-    Kind::Number { min, max }
+pub(super) const fn number(min: u64, max: u64) -> SettingKind {
+    SettingKind::Number { min, max }
 }
 
-pub(super) const fn millis(min: u64, max: u64) -> Kind {
-    Kind::Millis {
+pub(super) const fn millis(min: u64, max: u64) -> SettingKind {
+    SettingKind::Millis {
         min_us: min * 1000,
         max_us: max * 1000,
     }
@@ -97,65 +97,69 @@ pub(super) const fn millis(min: u64, max: u64) -> Kind {
 
 /// A value that is valid for its kind.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Value {
+pub(super) enum SettingValue {
     /// A number, microseconds, a switch (0 or 1), or the index of a choice.
     Number(u64),
     /// A text in its canonical form.
     Text(String),
 }
 
-impl Kind {
+impl SettingKind {
     /// Describes the allowed values, worded to follow *must be*.
     #[must_use]
     pub fn allowed(&self) -> String {
         match self {
-            Kind::Number { min, max } => format!("{} to {}", decimal::grouped(*min), decimal::grouped(*max)),
-            Kind::Millis { min_us, max_us } => format!("{} to {} ms", grouped_millis(*min_us), grouped_millis(*max_us)),
-            Kind::Switch => "true or false".to_owned(),
-            Kind::Choice(words) => match words {
+            SettingKind::Number { min, max } => format!("{} to {}", decimal::grouped(*min), decimal::grouped(*max)),
+            SettingKind::Millis { min_us, max_us } => {
+                format!("{} to {} ms", grouped_millis(*min_us), grouped_millis(*max_us))
+            }
+            SettingKind::Switch => "true or false".to_owned(),
+            SettingKind::Choice(words) => match words {
                 [head @ .., last] if !head.is_empty() => format!("{} or {last}", head.join(", ")),
                 _ => words.concat(),
             },
-            Kind::Distribution => KeyDistribution::ALLOWED.to_owned(),
-            Kind::Form(form) => form.allowed.to_owned(),
-            Kind::Keys => Vec::<String>::ALLOWED.to_owned(),
-            Kind::Name => "1 to 249 letters, digits, dots, underscores or hyphens".to_owned(),
+            SettingKind::Distribution => KeyDistribution::ALLOWED.to_owned(),
+            SettingKind::Form(form) => form.allowed.to_owned(),
+            SettingKind::Keys => Vec::<String>::ALLOWED.to_owned(),
+            SettingKind::Name => "1 to 249 letters, digits, dots, underscores or hyphens".to_owned(),
         }
     }
 
     /// Reads a value. The error message continues a sentence that begins with the setting's name.
-    pub(super) fn parse(&self, text: &str) -> Result<Value, String> {
+    pub(super) fn parse(&self, text: &str) -> Result<SettingValue, String> {
         let canonical: fn(&str) -> Result<String, String> = match self {
-            Kind::Distribution => canonical::<KeyDistribution>,
-            Kind::Form(form) => form.canonical,
-            Kind::Keys => canonical::<Vec<String>>,
+            SettingKind::Distribution => canonical::<KeyDistribution>,
+            SettingKind::Form(form) => form.canonical,
+            SettingKind::Keys => canonical::<Vec<String>>,
             _ => {
                 let text = text.trim();
                 return self.parse_one(text).ok_or_else(|| wrong(&self.allowed(), text));
             }
         };
-        canonical(text).map(Value::Text)
+        canonical(text).map(SettingValue::Text)
     }
 
-    fn parse_one(&self, text: &str) -> Option<Value> {
+    fn parse_one(&self, text: &str) -> Option<SettingValue> {
         let (number, min, max) = match *self {
-            Kind::Number { min, max } => (decimal::parse(text, 0).ok()?, min, max),
-            Kind::Millis { min_us, max_us } => (decimal::parse(text, 3).ok()?, min_us, max_us),
-            Kind::Switch => (place(&["false", "true"], text)?, 0, 1),
-            Kind::Choice(words) => (place(words, text)?, 0, u64::MAX),
-            _ => return is_legal_name(text).then(|| Value::Text(text.to_owned())),
+            SettingKind::Number { min, max } => (decimal::parse(text, 0).ok()?, min, max),
+            SettingKind::Millis { min_us, max_us } => (decimal::parse(text, 3).ok()?, min_us, max_us),
+            SettingKind::Switch => (place(&["false", "true"], text)?, 0, 1),
+            SettingKind::Choice(words) => (place(words, text)?, 0, u64::MAX),
+            _ => return is_legal_name(text).then(|| SettingValue::Text(text.to_owned())),
         };
-        (min..=max).contains(&number).then_some(Value::Number(number))
+        (min..=max).contains(&number).then_some(SettingValue::Number(number))
     }
 
-    /// Writes a value, so that [`Kind::parse`] reads it again.
-    pub(super) fn write(&self, value: Value) -> String {
+    /// Writes a value, so that [`SettingKind::parse`] reads it again.
+    pub(super) fn write(&self, value: SettingValue) -> String {
         match (self, value) {
-            (_, Value::Text(text)) => text,
-            (Kind::Millis { .. }, Value::Number(us)) => decimal::format(us, 3),
-            (Kind::Switch, Value::Number(n)) => (n != 0).to_string(),
-            (Kind::Choice(words), Value::Number(n)) => words.get(n as usize).copied().unwrap_or_default().to_owned(),
-            (_, Value::Number(n)) => n.to_string(),
+            (_, SettingValue::Text(text)) => text,
+            (SettingKind::Millis { .. }, SettingValue::Number(us)) => decimal::format(us, 3),
+            (SettingKind::Switch, SettingValue::Number(n)) => (n != 0).to_string(),
+            (SettingKind::Choice(words), SettingValue::Number(n)) => {
+                words.get(n as usize).copied().unwrap_or_default().to_owned()
+            }
+            (_, SettingValue::Number(n)) => n.to_string(),
         }
     }
 }
@@ -197,9 +201,9 @@ pub(crate) fn is_group_name(name: &str) -> bool {
 /// A field of the setup that can be a setting.
 pub(super) trait Field {
     /// Returns the field's value.
-    fn get(&self) -> Value;
+    fn get(&self) -> SettingValue;
     /// Sets the field. The value must be valid for the setting's kind.
-    fn set(&mut self, value: &Value);
+    fn set(&mut self, value: &SettingValue);
 }
 
 /// Implements [`Field`] for numbers. The casts lose nothing, because the range of each kind fits its type; a test sets
@@ -207,12 +211,12 @@ pub(super) trait Field {
 macro_rules! numbers {
     ($($type:ty: $number:ident => $from:expr),+) => {$(
         impl Field for $type {
-            fn get(&self) -> Value {
-                Value::Number(u64::from(*self))
+            fn get(&self) -> SettingValue {
+                SettingValue::Number(u64::from(*self))
             }
 
-            fn set(&mut self, value: &Value) {
-                if let Value::Number($number) = *value {
+            fn set(&mut self, value: &SettingValue) {
+                if let SettingValue::Number($number) = *value {
                     *self = $from;
                 }
             }
@@ -225,12 +229,12 @@ numbers!(u8: n => n as u8, u16: n => n as u16, u32: n => n as u32, u64: n => n, 
 macro_rules! texts {
     ($($type:ty),+) => {$(
         impl Field for $type {
-            fn get(&self) -> Value {
-                Value::Text(String::from(&**self))
+            fn get(&self) -> SettingValue {
+                SettingValue::Text(String::from(&**self))
             }
 
-            fn set(&mut self, value: &Value) {
-                if let Value::Text(text) = value {
+            fn set(&mut self, value: &SettingValue) {
+                if let SettingValue::Text(text) = value {
                     *self = text.as_str().into();
                 }
             }
@@ -243,13 +247,13 @@ texts!(String, Arc<str>);
 macro_rules! choices {
     ($($type:ty: $($value:expr),+;)+) => {$(
         impl Field for $type {
-            fn get(&self) -> Value {
+            fn get(&self) -> SettingValue {
                 let place = [$($value),+].iter().position(|value| value == self);
-                Value::Number(place.unwrap_or(0) as u64)
+                SettingValue::Number(place.unwrap_or(0) as u64)
             }
 
-            fn set(&mut self, value: &Value) {
-                if let Value::Number(place) = *value
+            fn set(&mut self, value: &SettingValue) {
+                if let SettingValue::Number(place) = *value
                     && let Some(value) = [$($value),+].get(place as usize)
                 {
                     *self = *value;
@@ -276,20 +280,20 @@ choices! {
     AcknowledgementMode: AcknowledgementMode::Implicit, AcknowledgementMode::Explicit;
     AcquireMode: AcquireMode::BatchOptimized, AcquireMode::RecordLimit;
     Option<SqsQueue>: None, Some(SqsQueue::Standard), Some(SqsQueue::Fifo);
-    Option<Subscription>: None, Some(Subscription::Exclusive), Some(Subscription::Failover), Some(Subscription::Shared),
-        Some(Subscription::KeyShared);
+    Option<PulsarSubscription>: None, Some(PulsarSubscription::Exclusive), Some(PulsarSubscription::Failover), Some(PulsarSubscription::Shared),
+        Some(PulsarSubscription::KeyShared);
 }
 
 /// Implements [`Field`] for choices whose words are the names of all variants, in their order.
 macro_rules! variants {
     ($($type:ty),+) => {$(
         impl Field for $type {
-            fn get(&self) -> Value {
-                Value::Number(*self as u64)
+            fn get(&self) -> SettingValue {
+                SettingValue::Number(*self as u64)
             }
 
-            fn set(&mut self, value: &Value) {
-                if let Value::Number(place) = *value {
+            fn set(&mut self, value: &SettingValue) {
+                if let SettingValue::Number(place) = *value {
                     *self = Self::ALL.get(place as usize).copied().unwrap_or(*self);
                 }
             }
@@ -312,11 +316,11 @@ variants!(
 macro_rules! optional {
     ($($type:ty),+) => {$(
         impl Field for Option<$type> {
-            fn get(&self) -> Value {
-                self.map_or(Value::Text(String::new()), |own| own.get())
+            fn get(&self) -> SettingValue {
+                self.map_or(SettingValue::Text(String::new()), |own| own.get())
             }
 
-            fn set(&mut self, value: &Value) {
+            fn set(&mut self, value: &SettingValue) {
                 self.get_or_insert_default().set(value);
             }
         }

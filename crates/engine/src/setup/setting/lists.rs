@@ -1,8 +1,8 @@
 //! Settings that list brokers, topics or groups.
 
 use super::forms::{Written, are_distinct, each, lines, list};
-use super::kind::{Field, Value, is_group_name, is_legal_name, wrong};
-use crate::base::{Assignment, BrokerIds, Micros};
+use super::kind::{Field, SettingValue, is_group_name, is_legal_name, wrong};
+use crate::base::{BrokerIds, Micros, ReplicaAssignment};
 use crate::server::share::ShareGroupSetup;
 use crate::setup::{GroupSetup, Limits, List, TopicSetup, decimal};
 use std::sync::Arc;
@@ -26,7 +26,7 @@ impl Written for BrokerIds {
     }
 }
 
-impl Written for Assignment {
+impl Written for ReplicaAssignment {
     const ALLOWED: &'static str = "different ids with colons between, and commas between partitions, as 1:2,2:3";
 
     fn read(text: &str) -> Result<Self, String> {
@@ -81,11 +81,11 @@ impl Written for MoreTopics {
 
 /// All topics but the first. A topic that stays in the list keeps its settings.
 impl Field for List<TopicSetup> {
-    fn get(&self) -> Value {
-        Value::Text(list(&mut self[1..].iter().map(|topic| topic.name.clone())))
+    fn get(&self) -> SettingValue {
+        SettingValue::Text(list(&mut self[1..].iter().map(|topic| topic.name.clone())))
     }
 
-    fn set(&mut self, value: &Value) {
+    fn set(&mut self, value: &SettingValue) {
         let mut names = MoreTopics(Vec::new());
         names.set(value);
         let before = self.split_off(1);
@@ -108,7 +108,7 @@ pub(super) struct MoreGroup {
 
 /// All groups but the first. A group that stays in the list keeps its other settings.
 impl Field for List<GroupSetup> {
-    fn get(&self) -> Value {
+    fn get(&self) -> SettingValue {
         let entries = self[1..].iter().map(|group| MoreGroup {
             name: group.name().to_owned(),
             consumers: group.consumers,
@@ -120,7 +120,7 @@ impl Field for List<GroupSetup> {
         entries.collect::<Vec<_>>().get()
     }
 
-    fn set(&mut self, value: &Value) {
+    fn set(&mut self, value: &SettingValue) {
         let mut entries: Vec<MoreGroup> = Vec::new();
         entries.set(value);
         let before = self.split_off(1);

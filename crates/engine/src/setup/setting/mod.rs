@@ -14,14 +14,14 @@ mod spelling;
 pub use forms::check_key;
 pub use forms::{MAX_KEY_BYTES, MAX_KEYS};
 pub(super) use kind::is_group_name;
-pub use kind::{Area, Form, Kind};
+pub use kind::{Area, SettingForm, SettingKind};
 pub use scoped::{ScopedSetting, apply_all};
 
 use super::{meaning, nearest};
 use crate::client::consumer::Protocol;
 use crate::setup::{Scope, Setup};
 use crate::trace::Command;
-use kind::{Field, Value};
+use kind::{Field, SettingValue};
 use std::fmt;
 
 /// A configurable value of a run.
@@ -31,7 +31,7 @@ pub struct Setting {
     /// The part of the system that the setting affects.
     pub area: Area,
     /// The allowed values.
-    pub kind: Kind,
+    pub kind: SettingKind,
     /// Description, with the cost of changing the setting.
     pub about: &'static str,
     /// Position in lists.
@@ -72,7 +72,7 @@ struct Live {
 
 impl Setting {
     const fn new(
-        (place, name, area, kind, about): (u16, &'static str, Area, Kind, &'static str),
+        (place, name, area, kind, about): (u16, &'static str, Area, SettingKind, &'static str),
         home: Scope,
         field: FieldOf,
         field_mut: FieldOfMut,
@@ -186,7 +186,7 @@ impl Setting {
     /// Sets the value for the topic or group with that index, or else as [`Setting::apply`] does.
     fn apply_to(&self, only: Option<usize>, value: &str, setup: &mut Setup) -> Result<(), String> {
         match (self.via, self.parse(value)?, only.zip(self.per_topic)) {
-            (Some(via), Value::Number(n), _) => (via.write)(setup, n),
+            (Some(via), SettingValue::Number(n), _) => (via.write)(setup, n),
             (_, value, Some((topic, (_, own)))) => own(setup, Some(topic)).set(&value),
             (_, value, None) => {
                 for index in self.reached(only, setup) {
@@ -232,8 +232,8 @@ impl Setting {
             .zip(self.per_topic)
             .map(|(topic, (own, _))| own(setup, Some(topic)).get());
         self.kind.write(match (self.via, own) {
-            (Some(via), _) => Value::Number((via.read)(setup)),
-            (_, Some(own @ Value::Number(_))) => own,
+            (Some(via), _) => SettingValue::Number((via.read)(setup)),
+            (_, Some(own @ SettingValue::Number(_))) => own,
             _ => (self.field)(setup, self.reached(index, setup).first().copied()).get(),
         })
     }
@@ -321,7 +321,7 @@ impl Setting {
         }
     }
 
-    fn parse(&self, value: &str) -> Result<Value, String> {
+    fn parse(&self, value: &str) -> Result<SettingValue, String> {
         self.kind
             .parse(&spelling::usual(self, value))
             .map_err(|message| format!("{} {message}", self.name))

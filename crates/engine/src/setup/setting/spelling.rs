@@ -1,7 +1,7 @@
 //! Values in the notation of other programs: `acks=-1`, Kafka's class names, and the sizes and durations of Spring
 //! Boot. They are accepted and converted to the notation of the catalogue.
 
-use super::{Kind, Setting};
+use super::{Setting, SettingKind};
 use crate::setup::decimal::{self, parse_duration};
 use std::borrow::Cow;
 
@@ -29,11 +29,11 @@ const SIZES: [(&str, u64); 5] = [
 /// Converts `text` to the notation of the catalogue. Returns other texts unchanged.
 pub(super) fn usual<'a>(setting: &Setting, text: &'a str) -> Cow<'a, str> {
     let other = match setting.kind {
-        Kind::Choice(words) => choice(words, text.trim()).map(str::to_owned),
-        Kind::Switch => choice(&["true", "false"], text.trim()).map(str::to_owned),
-        Kind::Number { .. } if is_in_bytes(setting.name) => size(text.trim()),
-        Kind::Millis { .. } => millis(text.trim()),
-        Kind::Form(_) if setting.name.starts_with("partition") && text.contains(PACKAGE) => Some(classes(text)),
+        SettingKind::Choice(words) => choice(words, text.trim()).map(str::to_owned),
+        SettingKind::Switch => choice(&["true", "false"], text.trim()).map(str::to_owned),
+        SettingKind::Number { .. } if is_in_bytes(setting.name) => size(text.trim()),
+        SettingKind::Millis { .. } => millis(text.trim()),
+        SettingKind::Form(_) if setting.name.starts_with("partition") && text.contains(PACKAGE) => Some(classes(text)),
         _ => None,
     };
     other.map_or(Cow::Borrowed(text), Cow::Owned)

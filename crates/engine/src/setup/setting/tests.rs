@@ -30,11 +30,13 @@ fn every_setting_has_a_different_place() {
 fn both_ends_of_every_range_fit_their_field() {
     for setting in Setting::all() {
         let ends = match setting.kind {
-            Kind::Number { min, max } => vec![min.to_string(), max.to_string()],
-            Kind::Millis { min_us, max_us } => [min_us, max_us].map(|us| crate::setup::decimal::format(us, 3)).into(),
-            Kind::Switch => vec!["true".to_owned(), "false".to_owned()],
-            Kind::Choice(words) => words.iter().map(ToString::to_string).collect(),
-            Kind::Distribution | Kind::Keys | Kind::Name | Kind::Form(_) => vec![],
+            SettingKind::Number { min, max } => vec![min.to_string(), max.to_string()],
+            SettingKind::Millis { min_us, max_us } => {
+                [min_us, max_us].map(|us| crate::setup::decimal::format(us, 3)).into()
+            }
+            SettingKind::Switch => vec!["true".to_owned(), "false".to_owned()],
+            SettingKind::Choice(words) => words.iter().map(ToString::to_string).collect(),
+            SettingKind::Distribution | SettingKind::Keys | SettingKind::Name | SettingKind::Form(_) => vec![],
         };
         for value in ends {
             // There must be at least one broker per rack.

@@ -22,7 +22,7 @@ pub struct Outage {
 /// For each partition: the current outage and the longest one.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Availability {
-    rows: PartitionMap<Row>,
+    rows: PartitionMap<PartitionOutages>,
     /// The active controller and the metadata offset at the last update.
     seen: Option<(Option<u8>, Offset)>,
     /// [`Counters::leader_changes`](crate::trace::Counters::leader_changes) at the last update.
@@ -30,7 +30,7 @@ pub(crate) struct Availability {
 }
 
 #[derive(Debug, Clone, Copy, Default)]
-struct Row {
+struct PartitionOutages {
     since: Option<Micros>,
     longest: Option<Outage>,
     /// Whether the first leader has taken over. Before that, the partition is being created, which is no outage.
@@ -46,7 +46,7 @@ struct Writable {
     is_taken_over: bool,
 }
 
-impl Row {
+impl PartitionOutages {
     fn note(&mut self, now: Micros, writable: Writable) {
         self.is_made |= writable.is_taken_over;
         if writable.is_possible && (writable.is_taken_over || !self.is_made) {
@@ -180,7 +180,7 @@ mod tests {
 
     #[test]
     fn the_longest_outage_is_remembered_with_its_times() {
-        let mut row = Row::default();
+        let mut row = PartitionOutages::default();
         for (now, is_available) in [
             (10, true),
             (20, false),
@@ -205,7 +205,7 @@ mod tests {
 
     #[test]
     fn a_partition_is_unavailable_until_a_new_leader_takes_over_but_not_while_it_is_created() {
-        let mut row = Row::default();
+        let mut row = PartitionOutages::default();
         row.note(10, writable(true, false));
         row.note(12, writable(true, true));
         assert_eq!(row.longest(20), None);

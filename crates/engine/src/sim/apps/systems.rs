@@ -1,8 +1,9 @@
 //! The systems around Kafka in the world: their nodes, their topics, and the commands for them.
 
-use crate::apps::application::{Migration, MigrationStep, Side};
+use crate::apps::application::{Migration, MigrationSide, MigrationStep};
 use crate::apps::systems::{
-    CONNECT_OFFSETS_TOPIC, Client, Connect, Database, Mirror, OtherBroker, Registry, SCHEMAS_TOPIC, Service, SystemNode,
+    CONNECT_OFFSETS_TOPIC, Connect, Database, Mirror, OtherBroker, Registry, SCHEMAS_TOPIC, Service, SystemClient,
+    SystemNode,
 };
 use crate::base::{EventId, KeyId, NodeId, Random, System};
 use crate::client::producer::ProducerConfig;
@@ -60,7 +61,7 @@ impl World {
         let topic = setup.find_topic(&config.service_topic).unwrap_or(0);
         let own = &setup.topics[topic];
         // Only the service has the settings of its topic's producers.
-        let client = |topic: &str, like: &ProducerConfig| Client {
+        let client = |topic: &str, like: &ProducerConfig| SystemClient {
             config: Arc::new(ProducerConfig {
                 topic: topic.into(),
                 acks: Acks::All,
@@ -259,7 +260,8 @@ impl World {
             .as_ref()
             .map(|migration| migration.step());
         let is_written = |product: &System| {
-            let is_left = *product == System::RabbitMq && step.is_some_and(|step| !step.writes_to(Side::Queue));
+            let is_left =
+                *product == System::RabbitMq && step.is_some_and(|step| !step.writes_to(MigrationSide::Queue));
             self.setup.systems.has(*product) && !is_left
         };
         let mut others: Vec<NodeId> = System::OTHER_BROKERS
@@ -268,7 +270,7 @@ impl World {
             .map(NodeId::System)
             .collect();
         others.extend((self.setup.work_queue.workers > 0).then_some(NodeId::Queue));
-        let skips_kafka = step.is_some_and(|step| !step.writes_to(Side::Kafka));
+        let skips_kafka = step.is_some_and(|step| !step.writes_to(MigrationSide::Kafka));
         for number in self.setup.producers_of(topic) {
             let command = NodeCommand::SetDestinations(others.as_slice().into(), skips_kafka);
             self.order(NodeId::Producer(number), command, cause);

@@ -1,6 +1,6 @@
 //! The work queue beside the topic: its nodes, their faults, and its views.
 
-use crate::apps::work_queue::{Waiting, WorkQueue, Worker, WorkerState};
+use crate::apps::work_queue::{WaitingMessage, WorkQueue, Worker, WorkerState};
 use crate::base::{EventId, Micros, NodeId, Random};
 use crate::node::{Input, NodeCommand};
 use crate::setup::Setup;
@@ -62,7 +62,7 @@ impl QueueView<'_> {
 }
 
 impl WorkNodes {
-    pub(crate) fn of(setup: &Setup) -> Option<Box<Self>> {
+    pub(crate) fn from_setup(setup: &Setup) -> Option<Box<Self>> {
         let config = &setup.work_queue;
         let random = |node: NodeId| Random::named(setup.seed, &node.to_string());
         let group = setup.groups_of(setup.topic_of_work_queue()).next().unwrap_or(0);
@@ -83,7 +83,7 @@ impl World {
     pub fn work_queue(&self) -> Option<QueueView<'_>> {
         let work = self.nodes.work.as_ref()?;
         let queue = &work.queue.0;
-        let nobodys = |message: &Waiting| QueuedView {
+        let nobodys = |message: &WaitingMessage| QueuedView {
             item: message.item,
             receives: message.receives,
             held: None,

@@ -2,7 +2,7 @@
 //! controller at once, and are repeated while there is none.
 
 use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId};
-use crate::client::admin::{API_TIMEOUT_US, Call, RETRY_BACKOFF_US, Work};
+use crate::client::admin::{API_TIMEOUT_US, AdminTask, RETRY_BACKOFF_US, Work};
 use crate::node::NodeCommand;
 use crate::sim::queue::Due;
 use crate::sim::{Command, Node, World};
@@ -22,7 +22,7 @@ pub(crate) struct ControllerCall {
 impl World {
     /// Makes a call about a group.
     pub(crate) fn ask_coordinator(&mut self, group: &str, work: Work, command: &Command, cause: EventId) {
-        let call = Call {
+        let call = AdminTask {
             group: group.into(),
             work,
             command: command.clone(),

@@ -1,7 +1,7 @@
 //! The processes of `kafka-console-producer` and `kafka-console-consumer`.
 
 use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig, Printing};
-use crate::apps::systems::{Client, ConsoleProducer, SystemNode};
+use crate::apps::systems::{ConsoleProducer, SystemClient, SystemNode};
 use crate::assignor::Strategy;
 use crate::base::{ErrorCode, EventId, NodeId, Random, System, ValueId};
 use crate::client::consumer::{Consumer, ConsumerConfig, Protocol};
@@ -87,7 +87,7 @@ impl World {
     }
 
     fn start_console(&mut self, config: ProducerConfig, cause: EventId) {
-        let client = Client {
+        let client = SystemClient {
             config: Arc::new(config),
             bootstrap: bootstrap(&self.setup),
         };

@@ -2,9 +2,9 @@
 //! operations of `kafka-share-groups.sh`.
 
 use crate::base::{BrokerId, ErrorCode, GroupId, NodeId, Offset, PartitionId};
-use crate::client::share_consumer::Hand;
+use crate::client::share_consumer::ShareByHand;
 use crate::node::NodeCommand;
-use crate::server::share::{DeadLetter, ShareCall, ShareOffsets};
+use crate::server::share::{ShareCall, ShareDeadLetter, ShareOffsets};
 use crate::sim::World;
 use crate::wire::{AdminRequest, ShareConfig};
 use std::sync::Arc;
@@ -30,7 +30,7 @@ impl World {
     }
 
     /// The results that a driven application has received.
-    pub fn share_hand(&mut self, consumer: u8) -> Option<&mut Hand> {
+    pub fn share_hand(&mut self, consumer: u8) -> Option<&mut ShareByHand> {
         let place = usize::from(consumer).checked_sub(1)?;
         self.nodes.share_consumers.get_mut(place)?.0.hand_mut()
     }
@@ -63,7 +63,7 @@ impl World {
 
     /// The records of a dead-letter topic.
     #[must_use]
-    pub fn dead_letters(&self, topic: &str) -> &[DeadLetter] {
+    pub fn dead_letters(&self, topic: &str) -> &[ShareDeadLetter] {
         self.share_states.letters.letters(topic)
     }
 

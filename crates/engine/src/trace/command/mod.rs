@@ -20,7 +20,7 @@ mod table;
 pub use admin_call::{AdminCall, Fields, Resource};
 pub use table::{Command, CommandFact};
 
-use super::text::{Style, Value, fill};
+use super::text::{FieldValue, Style, fill};
 use crate::apps::workload::KeyRule;
 use crate::base::{BrokerId, BrokerList, KeyId, NodeId, named};
 use std::ops::RangeInclusive;
@@ -208,11 +208,11 @@ fn written(template: &str, arguments: &Arguments) -> String {
 impl CommandFact {
     /// Fills in one of the texts.
     pub fn text(&self, which: fn(&CommandTexts) -> &'static str, style: &dyn Style) -> String {
-        let mut values: Vec<(&str, Value)> = Vec::new();
+        let mut values: Vec<(&str, FieldValue)> = Vec::new();
         let texts = self.texts(&mut |name, value| values.push((name, value)));
         fill(which(texts), style, &mut |name| match (name, values.last()) {
-            ("s", Some((_, Value::Number(1)))) => Some(Value::Text("")),
-            ("s", _) => Some(Value::Text("s")),
+            ("s", Some((_, FieldValue::Number(1)))) => Some(FieldValue::Text("")),
+            ("s", _) => Some(FieldValue::Text("s")),
             _ => values.iter().find(|(known, _)| *known == name).map(|(_, value)| *value),
         })
     }
@@ -230,7 +230,7 @@ impl CommandFact {
         let values = |command: &Self| {
             let mut values = Vec::new();
             let texts = command.texts(&mut |_, value| {
-                if !matches!(value, Value::Key(_)) {
+                if !matches!(value, FieldValue::Key(_)) {
                     values.push(value);
                 }
             });

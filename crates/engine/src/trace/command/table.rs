@@ -8,7 +8,7 @@ use crate::apps::application::{CallName, MigrationStep, Poison};
 use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit};
 use crate::base::{BrokerId, BrokerList, KeyId, Limits, Micros, NodeId, NodeSet, Offset, Scope};
 use crate::log::{CleanupPolicy, MaxMillis};
-use crate::trace::text::{Field, Value};
+use crate::trace::text::{Field, FieldValue};
 use crate::wire::{OffsetSpec, QuotaType, ResetTo, Schema, SeekTo};
 use std::hash::{Hash, Hasher};
 
@@ -125,7 +125,7 @@ macro_rules! commands {
             }
 
             /// Its texts. Calls `tell` with the name and the value of each part.
-            pub(super) fn texts(&self, tell: &mut dyn FnMut(&'static str, Value)) -> &'static CommandTexts {
+            pub(super) fn texts(&self, tell: &mut dyn FnMut(&'static str, FieldValue)) -> &'static CommandTexts {
                 match self {
                     $($($(Self::$name $shape => {
                         tell!(tell $values);

@@ -41,7 +41,7 @@ pub(super) struct Clients {
 
 impl Clients {
     /// Creates all consumers of the story at the start. A consumer is idle until its first `poll()`.
-    pub(super) fn of(story: &Value, mut setup: Setup) -> Result<Self, String> {
+    pub(super) fn from_story(story: &Value, mut setup: Setup) -> Result<Self, String> {
         let steps = story["steps"].as_array().into_iter().flatten();
         let mut opened: Vec<(String, &Value)> = Vec::new();
         let mut has_producer = false;

@@ -77,7 +77,7 @@ fn the_faults_of_a_task_still_happen_after_the_reader_acts() {
     let mut run = Run::open(link.plan(link.lesson())).unwrap();
     run.act(parse_action("rate:10").unwrap()).unwrap();
     run.advance_to(9_000_000, || true);
-    assert_eq!(Readings::of(run.focus()).named("live_brokers", None), 2);
+    assert_eq!(Readings::new(run.focus()).named("live_brokers", None), 2);
 }
 
 #[test]

@@ -205,7 +205,7 @@ fn spans_narrower_than_a_pixel_are_joined() {
     // A thousand changes of owner in a second, of an axis of ten minutes.
     past.now_us = 600 * SECOND;
     past.spans = (0..1_000)
-        .map(|n| partitura_engine::trace::Span {
+        .map(|n| partitura_engine::trace::OwnershipSpan {
             from_us: 20 * SECOND + n * 1_000,
             until_us: 20 * SECOND + n * 1_000 + 900,
             end: SpanEnd::Revoked,

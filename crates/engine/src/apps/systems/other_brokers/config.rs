@@ -17,7 +17,7 @@ named! {
 named! {
     /// The type of a subscription of Pulsar.
     #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-    pub enum Subscription {
+    pub enum PulsarSubscription {
         /// One consumer. Others are refused.
         Exclusive = "exclusive",
         /// One consumer works, and the next one takes over.
@@ -68,7 +68,7 @@ config! {
         pub in_flight_max: u32 = 120_000,
         /// A model of Apache Pulsar that gets the same records, with one subscription of this type.
         #[setting(2050, "pulsar.subscription", OtherBrokers, Choice(&["off", "exclusive", "failover", "shared", "key_shared"]))]
-        pub pulsar: Option<Subscription> = None,
+        pub pulsar: Option<PulsarSubscription> = None,
         /// How many messages a consumer of Pulsar takes in advance. Those wait for it if it is slow.
         #[setting(2055, "pulsar.receiver.queue.size", OtherBrokers, number(1, 10_000))]
         pub receiver_queue_size: u32 = 1_000,

@@ -1,7 +1,7 @@
 //! The consumers of a model. Each processes its messages one after the other, as the application of the Kafka group does.
 
 use super::{Delivery, OtherBroker};
-use crate::apps::application::{Outcome, Side};
+use crate::apps::application::{AttemptOutcome, MigrationSide};
 use crate::apps::work_queue::attempt;
 use crate::base::Micros;
 use crate::node::{AppCtx, AppTimer, Ctx};
@@ -49,7 +49,7 @@ impl OtherBroker {
             return;
         };
         match attempt(&item, ctx) {
-            Outcome::Done => {
+            AttemptOutcome::Done => {
                 let (subject, sequence, consumer) = (item.subject, item.sequence, place as u8 + 1);
                 if let Some(delivery) = self.in_flight.get(&number) {
                     ctx.set_cause(delivery.message.cause);
@@ -61,21 +61,21 @@ impl OtherBroker {
                 });
                 self.figures.add(&item, ctx.now());
                 if let Some(migration) = ctx.downstream.migration.as_mut().filter(|_| self.is_migrated) {
-                    migration.process(Side::Queue, (subject, sequence), item.sent_us);
+                    migration.process(MigrationSide::Queue, (subject, sequence), item.sent_us);
                 }
                 // An acknowledgement after the visibility timeout has no effect.
                 if let Some(delivery) = self.in_flight.remove(&number).filter(|_| self.rules.retains) {
                     self.retain(delivery.message);
                 }
             }
-            Outcome::Failed(_) if self.rules.visibility_us.is_some() => {}
-            Outcome::Failed(_) => {
+            AttemptOutcome::Failed(_) if self.rules.visibility_us.is_some() => {}
+            AttemptOutcome::Failed(_) => {
                 let due_us = ctx.now() + self.rules.redelivery_us;
                 if let Some(Delivery { message, .. }) = self.in_flight.remove(&number) {
                     self.take_back(message, due_us, "its consumer rejects it", ctx);
                 }
             }
-            Outcome::Crash => self.kill(place, ctx),
+            AttemptOutcome::Crash => self.kill(place, ctx),
         }
     }
 

@@ -10,7 +10,7 @@ mod figures;
 mod rules;
 
 pub(crate) use config::other_brokers_settings;
-pub use config::{OtherBrokersConfig, SqsQueue, Subscription};
+pub use config::{OtherBrokersConfig, PulsarSubscription, SqsQueue};
 pub use consumer::OtherConsumer;
 pub use figures::OtherBrokerFigures;
 
@@ -77,7 +77,7 @@ impl OtherBroker {
         let is_rabbitmq = product == System::RabbitMq;
         let routing = is_rabbitmq.then(|| (config.binding_key.clone(), config.priority_key.clone()));
         Self {
-            rules: Rules::of(product, config),
+            rules: Rules::for_product(product, config),
             routing: routing.unwrap_or_default(),
             is_migrated: is_rabbitmq,
             processing_us,

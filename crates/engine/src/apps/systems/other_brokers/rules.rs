@@ -1,6 +1,6 @@
 //! How each product delivers its messages.
 
-use super::{OtherBrokersConfig, SqsQueue, Subscription};
+use super::{OtherBrokersConfig, PulsarSubscription, SqsQueue};
 use crate::base::{Micros, System};
 
 /// Which consumer may get a message.
@@ -42,7 +42,7 @@ pub(super) struct Rules {
 }
 
 impl Rules {
-    pub(super) fn of(product: System, config: &OtherBrokersConfig) -> Self {
+    pub(super) fn for_product(product: System, config: &OtherBrokersConfig) -> Self {
         let rabbitmq = Self {
             dispatch: Dispatch::Any,
             prefetch: if config.prefetch == 0 {
@@ -59,7 +59,10 @@ impl Rules {
             retains: false,
         };
         let is_fifo = config.sqs == Some(SqsQueue::Fifo);
-        let is_shared = matches!(config.pulsar, Some(Subscription::Shared | Subscription::KeyShared));
+        let is_shared = matches!(
+            config.pulsar,
+            Some(PulsarSubscription::Shared | PulsarSubscription::KeyShared)
+        );
         match product {
             System::Sqs => Self {
                 dispatch: if is_fifo {
@@ -81,10 +84,10 @@ impl Rules {
             },
             System::Pulsar => Self {
                 dispatch: match config.pulsar {
-                    Some(Subscription::Exclusive) => Dispatch::First,
-                    Some(Subscription::Failover) => Dispatch::FirstRunning,
-                    Some(Subscription::KeyShared) => Dispatch::ByKey,
-                    Some(Subscription::Shared) | None => Dispatch::Any,
+                    Some(PulsarSubscription::Exclusive) => Dispatch::First,
+                    Some(PulsarSubscription::Failover) => Dispatch::FirstRunning,
+                    Some(PulsarSubscription::KeyShared) => Dispatch::ByKey,
+                    Some(PulsarSubscription::Shared) | None => Dispatch::Any,
                 },
                 prefetch: config.receiver_queue_size as usize,
                 redelivery_us: config.negative_ack_delay_us,

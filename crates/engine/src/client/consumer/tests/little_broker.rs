@@ -5,7 +5,7 @@ use crate::base::{BrokerId, ErrorCode, LeaderEpoch, NodeId, PartitionId};
 use crate::log::{EpochEnd, Log};
 use crate::node::{Ctx, Outbox, ReplyTo, Timer};
 use crate::server::coordinator::tests::harness::{coordinator, image_with};
-use crate::server::coordinator::{CoordinatorEvent, Effect, GroupCoordinatorConfig};
+use crate::server::coordinator::{CoordinatorEffect, CoordinatorEvent, GroupCoordinatorConfig};
 use crate::wire::{
     Channel, FetchPartition, FetchResponse, FetchedPartition, FindCoordinatorResponse, ListOffsetsResponse, Message,
     OffsetSpec, PartitionState, ProducedPartition, Request, RequestBody, Response, ResponseBody,
@@ -175,7 +175,7 @@ impl LittleWorld {
         }
         for effect in effects {
             match effect {
-                Effect::Reply(to, body) => {
+                CoordinatorEffect::Reply(to, body) => {
                     let response = Response {
                         correlation: to.correlation,
                         channel: to.channel,
@@ -183,14 +183,14 @@ impl LittleWorld {
                     };
                     self.respond(self.coordinating, to.node, response);
                 }
-                Effect::Store(token, _, batch) => {
+                CoordinatorEffect::Store(token, _, batch) => {
                     self.offsets_log.extend_from_slice(batch.coordinator_records());
                     self.coordinator.appended(token, self.offsets_log.len() as u64);
                     if !self.hold_stores {
                         self.coordinate(CoordinatorEvent::Stored(token, Ok(())));
                     }
                 }
-                Effect::Await(token, ..) => {
+                CoordinatorEffect::Await(token, ..) => {
                     self.coordinate(CoordinatorEvent::Stored(token, Ok(())));
                 }
             }

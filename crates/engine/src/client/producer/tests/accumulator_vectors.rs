@@ -39,7 +39,7 @@ fn batches_are_built_and_drained_as_in_kafka() {
     assert!(!cases.is_empty());
     let (mut steps, mut failed) = (0, Vec::new());
     for case in &cases {
-        match Replay::of(case).run(list(&case["ops"])) {
+        match Replay::from_case(case).run(list(&case["ops"])) {
             Ok(count) => steps += count,
             Err(message) => failed.push(format!("{}: {message}", case["id"])),
         }
@@ -67,7 +67,7 @@ struct Replay {
 }
 
 impl Replay {
-    fn of(case: &Value) -> Self {
+    fn from_case(case: &Value) -> Self {
         let settings = &case["config"];
         let mut config = ProducerConfig::new("orders");
         config.batch_size = small(&settings["batch.size"]);

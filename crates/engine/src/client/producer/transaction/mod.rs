@@ -10,7 +10,7 @@ use super::Producer;
 use super::idempotence::Idempotence;
 use crate::apps::application::{Exception, Handover, ProducerCall, Thrown};
 use crate::base::{ErrorCode, Micros, NodeId, named};
-use crate::client::common::Coordinator;
+use crate::client::common::CoordinatorLookup;
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{OffsetCommitRequest, TransactionalId};
@@ -61,8 +61,8 @@ pub(super) struct Transactions {
     /// Whether a batch has failed, so that only a new epoch makes the sequence numbers safe again (KIP-360).
     needs_new_epoch: bool,
     /// The transaction coordinator and the group coordinator.
-    coordinators: [Coordinator; 2],
-    in_flight: Option<requests::Asked>,
+    coordinators: [CoordinatorLookup; 2],
+    in_flight: Option<requests::TransactionRequest>,
     retry_alarm: Alarm,
 }
 

@@ -14,7 +14,7 @@ use crate::wire::{
 
 /// The request in flight.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Asked {
+pub(super) struct TransactionRequest {
     pub(super) correlation: u32,
     /// The place of its coordinator in [`Transactions::coordinators`].
     coordinator: usize,
@@ -140,7 +140,7 @@ impl Producer {
             }
         };
         if let Some(transactions) = &mut self.transactions {
-            transactions.in_flight = correlation.map(|correlation| Asked {
+            transactions.in_flight = correlation.map(|correlation| TransactionRequest {
                 correlation,
                 coordinator: place,
                 adds,

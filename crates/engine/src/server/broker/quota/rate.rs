@@ -16,7 +16,7 @@ pub(super) struct Window {
 }
 
 impl Window {
-    pub(super) fn of(config: &BrokerConfig) -> Self {
+    pub(super) fn from_config(config: &BrokerConfig) -> Self {
         Self {
             samples: u64::from(config.quota_window_num.max(1)),
             size_ms: u64::from(config.quota_window_size_s.max(1)) * 1_000,

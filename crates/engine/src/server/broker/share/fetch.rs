@@ -5,7 +5,7 @@ use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId};
 use crate::log::Record;
 use crate::node::{BrokerTimer, Bug, Ctx, ReplyTo};
 use crate::server::broker::Broker;
-use crate::server::share::{AcquireLimits, DeadLetter, GivenUp, SharePartition, Transition};
+use crate::server::share::{AcquireLimits, GivenUp, ShareDeadLetter, SharePartition, Transition};
 use crate::trace::{Fact, ShareFact, ShareStep};
 use crate::wire::{
     AcknowledgementBatch, AcquiredRecords, Channel, IsolationLevel, ResponseBody, ShareFetchRequest,
@@ -407,7 +407,7 @@ impl Broker {
                 let Some(record) = self.record_at(partition, offset) else {
                     continue;
                 };
-                let letter = DeadLetter {
+                let letter = ShareDeadLetter {
                     at_us: ctx.now(),
                     partition,
                     offset,

@@ -2,7 +2,7 @@
 
 use super::{SECOND, around, batch, registered, state, wanted};
 use crate::base::{BrokerId, BrokerSet, ErrorCode, Offset};
-use crate::server::broker::{Altered, IsrProposal, Replica, Surroundings};
+use crate::server::broker::{IsrProposal, ProposalOutcome, Replica, Surroundings};
 use crate::wire::{AlteredPartition, FetchingReplica, LeaderRecovery};
 
 fn leader(isr: &[u8]) -> Replica {
@@ -63,7 +63,10 @@ fn below_the_minimum_the_high_watermark_stands_still_and_then_jumps() {
     let proposal = fetch(&mut replica, 2, 5, &now).expect("2 has reached the high watermark");
     assert_eq!(replica.high_watermark(), 0); // what is proposed does not count for the minimum
     let committed = replica.on_altered(&proposal, &answer(ErrorCode::None, 1, &[1, 2]));
-    assert_eq!((committed, replica.advance(&now)), (Altered::Committed, Some(5)));
+    assert_eq!(
+        (committed, replica.advance(&now)),
+        (ProposalOutcome::Committed, Some(5))
+    );
 }
 
 #[test]
@@ -134,7 +137,7 @@ fn a_refusal_keeps_or_drops_the_proposal() {
     // Certainly not applied: back to the committed ISR.
     assert_eq!(
         refused(ErrorCode::IneligibleReplica),
-        (Altered::Unchanged, set(&[1, 2]))
+        (ProposalOutcome::Unchanged, set(&[1, 2]))
     );
     // The leader's metadata is out of date, so the larger set counts until newer metadata arrives.
     for error in [
@@ -144,9 +147,9 @@ fn a_refusal_keeps_or_drops_the_proposal() {
         ErrorCode::NewLeaderElected,
         ErrorCode::UnknownTopicOrPartition,
     ] {
-        assert_eq!(refused(error), (Altered::Unchanged, set(&[1, 2, 3])), "{error}");
+        assert_eq!(refused(error), (ProposalOutcome::Unchanged, set(&[1, 2, 3])), "{error}");
     }
-    assert_eq!(refused(ErrorCode::NetworkException).0, Altered::Retry);
+    assert_eq!(refused(ErrorCode::NetworkException).0, ProposalOutcome::Retry);
 }
 
 #[test]
@@ -158,7 +161,7 @@ fn an_answer_after_another_change_is_ignored() {
     let late = replica.on_altered(&proposal, &answer(ErrorCode::None, 1, &[1, 2, 3]));
     assert_eq!(
         (late, replica.isr().unwrap()),
-        (Altered::Unchanged, [BrokerId(1)].as_slice())
+        (ProposalOutcome::Unchanged, [BrokerId(1)].as_slice())
     );
 }
 

@@ -3,7 +3,7 @@
 use super::harness::{brokers, ids};
 use crate::base::BrokerId;
 use crate::node::Bug;
-use crate::server::controller::partition_change::{Changed, ElectionRules, Leadership, PartitionChange};
+use crate::server::controller::partition_change::{ElectionRules, Leadership, NextPartitionState, PartitionChange};
 use crate::trace::Election;
 use crate::wire::{LeaderRecovery, PartitionState};
 use proptest::prelude::*;
@@ -35,7 +35,7 @@ fn active(ids: &'static [u8]) -> impl Fn(BrokerId) -> bool {
     move |broker| ids.contains(&broker.0)
 }
 
-fn elected(changed: &Changed) -> (u8, Election) {
+fn elected(changed: &NextPartitionState) -> (u8, Election) {
     match changed.leadership {
         Leadership::Elected(leader, how) => (leader.0, how),
         other => panic!("{other:?}"),
@@ -261,7 +261,7 @@ proptest! {
                 5 => change.reassign(&brokers(&[broker.0, broker.0 % 4 + 1])).build(is_active),
                 _ => change.build(is_active),
             };
-            let Some(Changed { state: next, leadership }) = changed else { continue };
+            let Some(NextPartitionState { state: next, leadership }) = changed else { continue };
             prop_assert_eq!(next.partition_epoch, state.partition_epoch + 1);
             let bumped = u32::from(leadership != Leadership::Kept);
             prop_assert_eq!(next.leader_epoch, state.leader_epoch + bumped);

@@ -116,7 +116,7 @@ impl Harness {
             channel: Channel::Data,
             body,
         });
-        let sent = Fact::Sent(Sent::of(NodeId::Controller(1), &message, 0));
+        let sent = Fact::Sent(Sent::from_message(NodeId::Controller(1), &message, 0));
         let cause = self.bench.trace.record(self.now, from, 0, sent);
         self.turn(cause, |controller, ctx| {
             controller.on(Input::Message { from, message }, ctx);

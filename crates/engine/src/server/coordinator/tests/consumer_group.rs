@@ -9,7 +9,7 @@ use serde_json::{Map, Value, json};
 
 #[test]
 fn the_coordinator_leads_members_as_kafkas_does() {
-    replay("consumer_group_kip848", |case| Replay::of(case).run(case));
+    replay("consumer_group_kip848", |case| Replay::from_case(case).run(case));
 }
 
 struct Replay {
@@ -20,7 +20,7 @@ struct Replay {
 }
 
 impl Replay {
-    fn of(case: &Value) -> Self {
+    fn from_case(case: &Value) -> Self {
         let config = &case["config"];
         let millis = |name: &str| config[name].as_u64().expect("a setting") * 1000;
         let config = GroupCoordinatorConfig {

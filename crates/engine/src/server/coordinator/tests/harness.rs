@@ -4,10 +4,12 @@ use crate::base::{ErrorCode, MemberId, Micros, NodeId, Offset, PartitionId, Rand
 use crate::log::CoordinatorRecord;
 use crate::node::{Bench, CoordinatorTimer, ReplyTo, Timer};
 use crate::server::coordinator::partition_for::partition_for;
-use crate::server::coordinator::{Coordinator, CoordinatorEvent, Effect, GroupCoordinatorConfig, OFFSETS_TOPIC};
+use crate::server::coordinator::{
+    Coordinator, CoordinatorEffect, CoordinatorEvent, GroupCoordinatorConfig, OFFSETS_TOPIC,
+};
 use crate::trace::Fact;
 use crate::wire::{
-    Assignment, Channel, GroupProtocol, HeartbeatRequest, JoinGroupRequest, JoinGroupResponse, LeaveGroupRequest,
+    Channel, GroupProtocol, HeartbeatRequest, JoinGroupRequest, JoinGroupResponse, LeaveGroupRequest, MemberAssignment,
     MetadataImage, OffsetCommitRequest, RequestBody, ResponseBody, ShareConfig, SyncGroupRequest, TopicState,
 };
 use serde_json::Value;
@@ -104,8 +106,8 @@ impl Harness {
         }
         for effect in effects {
             match effect {
-                Effect::Reply(to, body) => drop(self.answers.insert(to.correlation, body)),
-                Effect::Store(token, partition, batch) => {
+                CoordinatorEffect::Reply(to, body) => drop(self.answers.insert(to.correlation, body)),
+                CoordinatorEffect::Store(token, partition, batch) => {
                     assert_eq!(batch.records().len(), batch.coordinator_records().len());
                     assert_eq!(partition, offsets_partition());
                     if matches!(self.log_says, Ok(()) | Err(ErrorCode::RequestTimedOut)) {
@@ -114,7 +116,7 @@ impl Harness {
                     }
                     self.settle(token);
                 }
-                Effect::Await(token, ..) => self.settle(token),
+                CoordinatorEffect::Await(token, ..) => self.settle(token),
             }
         }
     }
@@ -194,7 +196,7 @@ impl Harness {
     ) -> u32 {
         let assignments = shares
             .iter()
-            .map(|(member, indexes)| Assignment {
+            .map(|(member, indexes)| MemberAssignment {
                 member: (*member).clone(),
                 partitions: partitions(indexes).into(),
             })

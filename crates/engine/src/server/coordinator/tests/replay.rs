@@ -6,14 +6,17 @@ use crate::base::{ErrorCode, InstanceId, MemberId, Micros, Subscription, TopicId
 use crate::node::CoordinatorTimer;
 use crate::server::coordinator::GroupCoordinatorConfig;
 use crate::wire::{
-    Assignment, HeartbeatRequest, JoinGroupRequest, LeaveGroupRequest, RequestBody, ResponseBody, SyncGroupRequest,
+    HeartbeatRequest, JoinGroupRequest, LeaveGroupRequest, MemberAssignment, RequestBody, ResponseBody,
+    SyncGroupRequest,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;
 
 #[test]
 fn the_coordinator_answers_as_kafkas_does() {
-    replay("classic_group", |case| Replay::of(case).run(list(&case["events"])));
+    replay("classic_group", |case| {
+        Replay::from_case(case).run(list(&case["events"]))
+    });
 }
 
 struct Replay {
@@ -25,7 +28,7 @@ struct Replay {
 }
 
 impl Replay {
-    fn of(case: &Value) -> Self {
+    fn from_case(case: &Value) -> Self {
         let config = GroupCoordinatorConfig {
             max_size: u32::try_from(number(&case["config"]["group.max.size"])).unwrap_or(u32::MAX),
             initial_rebalance_delay_us: number(&case["config"]["group.initial.rebalance.delay.ms"]) * 1000,
@@ -191,7 +194,7 @@ impl Replay {
                 let assignments = list(&event["assignment_for"])
                     .iter()
                     .zip(1..)
-                    .map(|(name, index)| Assignment {
+                    .map(|(name, index)| MemberAssignment {
                         member: self.id(name),
                         partitions: [TopicId(0).partition_at(index)].into(),
                     })
