@@ -151,7 +151,7 @@ impl Shell {
             let has_changed = self.poll(page, is_interrupted);
             ((), has_changed.then_some(DuePart::All))
         });
-        let (output, prompt) = (self.terminal.take_output(), self.terminal.prompt());
+        let (output, prompt) = (self.terminal.take_output(), self.terminal.prompt().text());
         if std::mem::replace(&mut self.prompt, prompt) != prompt || !output.is_empty() {
             let parts = output
                 .into_iter()

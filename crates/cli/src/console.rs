@@ -2,7 +2,7 @@
 
 use crate::end::Failure;
 use crate::input::{fragment_of, read_link, read_scenario, read_text};
-use partitura_console::{Run as _, Stream, Terminal};
+use partitura_console::{Prompt, Run as _, Stream, Terminal};
 use partitura_engine::base::Micros;
 use partitura_run::console::ConsoleRun;
 use rustyline::error::ReadlineError;
@@ -78,7 +78,9 @@ pub(crate) fn console(args: &Args) -> Result<(), Failure> {
     let mut console = console.borrow_mut();
     console.take(None)?;
     match console.terminal.status() {
-        _ if console.terminal.prompt() != "$ " => Err(Failure::BadInput("the input ends inside a command".to_owned())),
+        _ if console.terminal.prompt() != Prompt::Command => {
+            Err(Failure::BadInput("the input ends inside a command".to_owned()))
+        }
         0 => Ok(()),
         status => Err(Failure::Status(u8::try_from(status).unwrap_or(1))),
     }
@@ -179,7 +181,7 @@ fn interact(console: &Rc<RefCell<Console>>) -> Result<(), Failure> {
     println!("The first broker is localhost:9092. Type help for the commands. Ctrl-D ends the console.");
     loop {
         let prompt = console.borrow().terminal.prompt();
-        let typed = editor.readline(prompt);
+        let typed = editor.readline(prompt.text());
         let console = &mut *console.borrow_mut();
         match typed {
             Ok(line) => console.take(Some(&line))?,

@@ -12,6 +12,7 @@ mod hash_order;
 mod job;
 mod old_posts;
 mod options;
+mod prompt;
 mod run;
 mod screen;
 mod shell;
@@ -20,9 +21,14 @@ mod table;
 mod terminal;
 mod thrown;
 mod tools;
+mod window;
 
 pub use clock::START_MS;
 pub use complete::Completion;
+pub use prompt::Prompt;
 pub use run::Run;
 pub use screen::Stream;
 pub use terminal::Terminal;
+pub use window::{
+    AfterLine, CommandHistory, OutputKind, OutputPart, Scrollback, TerminalWindow, examples, whole_lines,
+};

@@ -3,6 +3,7 @@
 mod process;
 
 use crate::complete::{self, Completion};
+use crate::prompt::Prompt;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
 use crate::shell::{Files, MOST_BYTES, MOST_FILES, Stage, Then, Unparsed, first_pipeline};
@@ -82,14 +83,14 @@ impl Terminal {
         self.process.as_ref().is_some_and(Process::is_endless)
     }
 
-    /// What stands before the next line; empty while a command runs that reads nothing.
+    /// What the next line is for.
     #[must_use]
-    pub fn prompt(&self) -> &'static str {
+    pub fn prompt(&self) -> Prompt {
         match &self.process {
-            Some(process) if process.reads_input() => ">",
-            Some(_) => "",
-            None if self.begun.is_some() => "> ",
-            None => "$ ",
+            Some(process) if process.reads_input() => Prompt::Record,
+            Some(_) => Prompt::Running,
+            None if self.begun.is_some() => Prompt::Continuation,
+            None => Prompt::Command,
         }
     }
 
@@ -128,7 +129,7 @@ impl Terminal {
     /// Does all that is possible at this moment of the run.
     pub fn poll(&mut self, run: &mut dyn Run) {
         loop {
-            let prompt = self.prompt();
+            let prompt = self.prompt().text();
             if let Some(process) = &mut self.process {
                 if process.reads_input()
                     && let Some(line) = self.typed.pop_front()

@@ -1,5 +1,9 @@
 //! Attaches the console's terminal to a run.
 
+mod playback;
+
+pub use playback::{ConsoleEffects, LinkWriter, PlaybackConsole};
+
 use crate::link::{Link, Origin};
 use crate::{Plan, Run};
 use partitura_console::Run as TerminalRun;

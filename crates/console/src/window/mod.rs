@@ -1,0 +1,155 @@
+//! The window around a terminal. On the command line, the person's own terminal and `rustyline` do this work.
+
+mod examples;
+mod history;
+mod scrollback;
+
+pub use examples::examples;
+pub use history::CommandHistory;
+pub use scrollback::{OutputKind, OutputPart, Scrollback};
+
+use crate::prompt::Prompt;
+use crate::screen::Stream;
+use crate::shell::MOST_BYTES;
+use crate::terminal::Terminal;
+use partitura_engine::sim::World;
+
+const GREETING: &str = "Kafka's own tools work here, on the cluster above. Type help, or begin with an example.\n";
+
+/// A terminal with the output that is still shown, and with the earlier commands.
+#[derive(Default)]
+pub struct TerminalWindow {
+    /// Runs the commands. After a poll, [`TerminalWindow::collect_output`] shows what they have printed.
+    pub terminal: Terminal,
+    /// What is shown.
+    pub output: Scrollback,
+    /// What the arrow keys recall.
+    pub history: CommandHistory,
+}
+
+/// What a line means for the window.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum AfterLine {
+    /// It stays open.
+    Stay,
+    /// The line was `exit`.
+    Close,
+}
+
+impl TerminalWindow {
+    /// Says what the console is for, if the window is empty.
+    pub fn greet(&mut self) {
+        if self.output.parts().next().is_none() {
+            self.note(GREETING);
+        }
+    }
+
+    /// Takes a typed line. `clear` and `exit` are commands of the window. A record is no command, and is not recalled.
+    #[must_use]
+    pub fn enter(&mut self, line: &str) -> AfterLine {
+        let is_command = self.terminal.prompt() == Prompt::Command;
+        if is_command {
+            self.history.add(line);
+        }
+        self.history.rewind();
+        match line.trim() {
+            "clear" if is_command => self.output.clear(),
+            "exit" if is_command => return AfterLine::Close,
+            _ => self.terminal.enter(line),
+        }
+        AfterLine::Stay
+    }
+
+    /// Answers Tab: returns what the text before the cursor becomes. If nothing more is certain, it shows the choices.
+    pub fn complete(&mut self, before_cursor: &str, world: &World) -> String {
+        let completion = self.terminal.complete(before_cursor, world);
+        if completion.line == before_cursor && !completion.choices.is_empty() {
+            self.output
+                .add(OutputKind::Choices, &(completion.choices.join("  ") + "\n"));
+        }
+        completion.line
+    }
+
+    /// Whether a dropped file of this size is worth reading. Says so if it is not.
+    pub fn admits_file(&mut self, name: &str, bytes: u64) -> bool {
+        let fits = bytes <= MOST_BYTES as u64;
+        if !fits {
+            self.note(&format!("{name} is larger than 2 MB.\n"));
+        }
+        fits
+    }
+
+    /// Gives a dropped file to the commands, and says whether that has worked. `None` is a file that could not be read.
+    pub fn add_file(&mut self, name: &str, text: Option<String>) {
+        let Some(text) = text else {
+            return self.note(&format!("{name} could not be read.\n"));
+        };
+        self.terminal.write_file(name, text);
+        self.collect_output();
+        if self.terminal.has_file(name) {
+            self.note(&format!("Commands can read {name} now.\n"));
+        }
+    }
+
+    /// Shows what the terminal has printed. Returns whether there was anything.
+    pub fn collect_output(&mut self) -> bool {
+        let printed = self.terminal.take_output();
+        for (stream, text) in &printed {
+            self.output.add(OutputKind::Printed(*stream), text);
+        }
+        !printed.is_empty()
+    }
+
+    fn note(&mut self, text: &str) {
+        self.output.add(OutputKind::Printed(Stream::Note), text);
+    }
+}
+
+/// Splits a text into its whole lines, which a paste runs, and the rest, which stays in the field.
+#[must_use]
+pub fn whole_lines(text: &str) -> (Vec<&str>, &str) {
+    let (whole, rest) = text.split_at(text.rfind('\n').map_or(0, |end| end + 1));
+    (whole.lines().collect(), rest)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shown(window: &TerminalWindow) -> String {
+        window.output.parts().map(|part| &*part.text).collect()
+    }
+
+    #[test]
+    fn clear_and_exit_belong_to_the_window() {
+        let mut window = TerminalWindow::default();
+        window.greet();
+        window.greet();
+        assert_eq!(shown(&window), GREETING);
+        assert_eq!(window.enter(" clear "), AfterLine::Stay);
+        assert_eq!(window.enter("exit"), AfterLine::Close);
+        assert_eq!((shown(&window).as_str(), window.terminal.is_busy()), ("", false));
+        assert_eq!(window.history.earlier(""), "exit");
+    }
+
+    #[test]
+    fn a_paste_runs_only_its_whole_lines() {
+        assert_eq!(whole_lines("ls\r\n\ndate\nech"), (vec!["ls", "", "date"], "ech"));
+        assert_eq!(whole_lines("ls\n"), (vec!["ls"], ""));
+        assert_eq!(whole_lines("ls"), (vec![], "ls"));
+    }
+
+    #[test]
+    fn the_window_says_what_became_of_a_dropped_file() {
+        let mut window = TerminalWindow::default();
+        assert!(window.admits_file("a.txt", 2_000_000));
+        window.add_file("a.txt", Some("a".to_owned()));
+        assert!(!window.admits_file("b.txt", 2_000_001));
+        window.add_file("folder", None);
+        let said = "Commands can read a.txt now.\nb.txt is larger than 2 MB.\nfolder could not be read.\n";
+        assert_eq!(shown(&window), said);
+
+        (0..100).for_each(|number| window.add_file(&number.to_string(), Some(String::new())));
+        assert!(shown(&window).ends_with("99 was not written: this terminal keeps 100 files of up to 2 MB.\n"));
+    }
+}

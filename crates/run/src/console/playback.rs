@@ -1,0 +1,114 @@
+//! Attaches the console's window to the run on the screen.
+
+use crate::Plan;
+use crate::intent::Intent;
+use crate::playback::{Answer, Playback};
+use partitura_console::{Run as TerminalRun, TerminalWindow};
+use partitura_engine::base::Micros;
+use partitura_engine::sim::{Command, Selection, World};
+
+/// Makes the address that plays a run again, or a sentence on why there is none.
+pub type LinkWriter<'w> = &'w dyn Fn(&Playback) -> Result<String, String>;
+
+/// The console of the page. It works on the left run of a [`Playback`], whose time the player lets pass.
+#[derive(Default)]
+pub struct PlaybackConsole {
+    /// Takes what the person types. It has an effect at the next [`PlaybackConsole::poll`].
+    pub window: TerminalWindow,
+    /// The run as the running command last saw it.
+    seen: Option<(Micros, Plan)>,
+    is_interrupted: bool,
+}
+
+/// What a poll of the console has done.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct ConsoleEffects {
+    /// Whether the window has new output or another prompt.
+    pub has_printed: bool,
+    /// Whether a command has added an action to the run.
+    pub has_acted: bool,
+    /// The topic and the group that a command is about, if the picture shows others.
+    pub wanted: Option<Selection>,
+}
+
+impl PlaybackConsole {
+    /// Ctrl-C, at the next poll.
+    pub fn interrupt(&mut self) {
+        self.is_interrupted = true;
+    }
+
+    /// Whether a poll may have something to do.
+    #[must_use]
+    pub fn is_active(&self) -> bool {
+        self.is_interrupted || self.window.terminal.is_running() || self.window.terminal.is_busy()
+    }
+
+    /// Does all that is possible at this moment, and nothing on the way to another moment.
+    ///
+    /// A command ends if its run has gone back in time, or if what the command has seen is no longer its past.
+    pub fn poll(&mut self, playback: &mut Playback, link: LinkWriter) -> ConsoleEffects {
+        if playback.seek().is_some() {
+            return ConsoleEffects::default();
+        }
+        let terminal = &mut self.window.terminal;
+        let (prompt, now, plan) = (terminal.prompt(), playback.run().now(), playback.run().plan());
+        if let Some((at_us, seen)) = &self.seen
+            && (now < *at_us || plan.parts_from(seen).is_some_and(|from| from < *at_us))
+        {
+            terminal.abandon();
+        }
+        let mut run = AttachedPlayback {
+            playback,
+            link,
+            effects: ConsoleEffects::default(),
+        };
+        if std::mem::take(&mut self.is_interrupted) {
+            terminal.interrupt(&mut run);
+        }
+        terminal.poll(&mut run);
+        self.seen = terminal.is_running().then(|| (now, run.playback.run().plan().clone()));
+        let has_other_prompt = terminal.prompt() != prompt;
+        ConsoleEffects {
+            has_printed: self.window.collect_output() || has_other_prompt,
+            ..run.effects
+        }
+    }
+}
+
+/// The playback during one poll of the terminal.
+struct AttachedPlayback<'p> {
+    playback: &'p mut Playback,
+    link: LinkWriter<'p>,
+    effects: ConsoleEffects,
+}
+
+impl TerminalRun for AttachedPlayback<'_> {
+    fn world(&self) -> &World {
+        self.playback.run().world()
+    }
+
+    fn act(&mut self, command: Command) -> Result<(), String> {
+        self.effects.has_acted = true;
+        match self.playback.execute(Intent::Act(command)) {
+            Answer::Refused(why) => Err(why),
+            Answer::Done | Answer::Said(_) => Ok(()),
+        }
+    }
+
+    fn show(&mut self, topic: &str, group: Option<&str>) {
+        let (setup, shown) = (self.world().setup(), self.playback.run().focus());
+        let group = group.filter(|group| setup.find_group(group).is_some());
+        let is_shown = shown.topic().name == topic && group.is_none_or(|group| shown.group().name() == group);
+        if setup.find_topic(topic).is_some() && !is_shown {
+            let (topic, group) = (Some(topic.to_owned()), group.map(str::to_owned));
+            self.effects.wanted = Some(Selection { topic, group });
+        }
+    }
+
+    fn link(&self) -> Result<String, String> {
+        (self.link)(self.playback)
+    }
+}
+
+#[cfg(test)]
+mod tests;
