@@ -11,6 +11,7 @@ mod clip;
 mod figure;
 mod file;
 mod glossary;
+pub mod practice;
 mod scenario;
 mod shown_event;
 mod speed;

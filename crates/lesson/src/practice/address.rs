@@ -1,0 +1,160 @@
+//! The addresses of the practice and the cheat sheet. `docs/practice.md` lists them.
+
+use super::Proof;
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// The two parts of the site that use the questions.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum PracticeSection {
+    /// `#practice`.
+    Practice,
+    /// `#cheat-sheet`.
+    CheatSheet,
+}
+
+/// A page of the practice or the cheat sheet. It is displayed as its fragment, with the `#`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum PracticePage {
+    /// The choices for a round, and all questions.
+    Home,
+    /// The current question of the round, or its result.
+    Round,
+    /// The question with that id.
+    Question(String),
+    /// The cheat sheet, at the line of the question with that id.
+    CheatSheet(Option<String>),
+}
+
+impl PracticePage {
+    /// The part of the site that it belongs to.
+    #[must_use]
+    pub fn section(&self) -> PracticeSection {
+        match self {
+            Self::Home | Self::Round | Self::Question(_) => PracticeSection::Practice,
+            Self::CheatSheet(_) => PracticeSection::CheatSheet,
+        }
+    }
+}
+
+impl fmt::Display for PracticePage {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Home => write!(f, "#practice"),
+            Self::Round => write!(f, "#practice;round"),
+            Self::Question(id) => write!(f, "#practice;question={id}"),
+            Self::CheatSheet(None) => write!(f, "#cheat-sheet"),
+            Self::CheatSheet(Some(id)) => write!(f, "#cheat-sheet;line={id}"),
+        }
+    }
+}
+
+/// What an address of the practice or the cheat sheet asks for. It is displayed as its fragment, with the `#`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum PracticeAddress {
+    /// A page.
+    Page(PracticePage),
+    /// *Show me*: the run of a question.
+    Show(Proof),
+}
+
+impl PracticeAddress {
+    /// Reads a fragment, with its `#`. Returns `None` for any other address, such as that of a run. Unknown parts are
+    /// ignored.
+    #[must_use]
+    pub fn parse(fragment: &str) -> Option<Self> {
+        let (name, rest) = fragment.split_once(';').unwrap_or((fragment, ""));
+        let section = match name {
+            "#practice" => PracticeSection::Practice,
+            "#cheat-sheet" => PracticeSection::CheatSheet,
+            _ => return None,
+        };
+        let query = rest.replace(';', "&");
+        let part = |wanted: &str| {
+            let mut parts = form_urlencoded::parse(query.as_bytes());
+            parts.find_map(|(name, value)| (name == wanted).then(|| value.into_owned()))
+        };
+        let in_round = part("round").is_some();
+        if let Some(id) = part("show") {
+            return Some(Self::Show(Proof { id, section, in_round }));
+        }
+        Some(Self::Page(match (section, part("question")) {
+            (PracticeSection::CheatSheet, _) => PracticePage::CheatSheet(part("line")),
+            (PracticeSection::Practice, Some(id)) => PracticePage::Question(id),
+            (PracticeSection::Practice, None) if in_round => PracticePage::Round,
+            (PracticeSection::Practice, None) => PracticePage::Home,
+        }))
+    }
+
+    /// The id of the question that it names. There may be no such question.
+    #[must_use]
+    pub fn question_id(&self) -> Option<&str> {
+        match self {
+            Self::Page(PracticePage::Question(id) | PracticePage::CheatSheet(Some(id))) => Some(id),
+            Self::Page(_) => None,
+            Self::Show(proof) => Some(&proof.id),
+        }
+    }
+
+    /// The page that it names. For a run, that is the page which stands in if the question does not exist.
+    #[must_use]
+    pub fn page(&self) -> PracticePage {
+        match self {
+            Self::Page(page) => page.clone(),
+            Self::Show(proof) => proof.way_back(),
+        }
+    }
+}
+
+impl fmt::Display for PracticeAddress {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Page(page) => page.fmt(f),
+            Self::Show(Proof { id, section, in_round }) => {
+                let page = match section {
+                    PracticeSection::CheatSheet => PracticePage::CheatSheet(None),
+                    PracticeSection::Practice if *in_round => PracticePage::Round,
+                    PracticeSection::Practice => PracticePage::Home,
+                };
+                write!(f, "{page};show={id}")
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_address_is_read_and_written_and_names_its_page() {
+        for (fragment, page, id) in [
+            ("#practice", "#practice", None),
+            ("#practice;round", "#practice;round", None),
+            ("#practice;question=acks", "#practice;question=acks", Some("acks")),
+            ("#practice;show=acks", "#practice;question=acks", Some("acks")),
+            ("#practice;round;show=acks", "#practice;round", Some("acks")),
+            ("#cheat-sheet", "#cheat-sheet", None),
+            ("#cheat-sheet;line=acks", "#cheat-sheet;line=acks", Some("acks")),
+            ("#cheat-sheet;show=acks", "#cheat-sheet;line=acks", Some("acks")),
+        ] {
+            let address = PracticeAddress::parse(fragment).unwrap();
+            assert_eq!(address.to_string(), fragment);
+            assert_eq!((address.page().to_string().as_str(), address.question_id()), (page, id));
+        }
+    }
+
+    #[test]
+    fn other_addresses_are_not_those_of_the_practice() {
+        for fragment in ["", "#", "#practices", "#v1;scenario=practice", "#v1;practice"] {
+            assert_eq!(PracticeAddress::parse(fragment), None, "{fragment}");
+        }
+    }
+
+    #[test]
+    fn escapes_are_read_and_unknown_parts_are_ignored() {
+        let address = PracticeAddress::parse("#practice;;from=mail;question=a%20b").unwrap();
+        assert_eq!(address.question_id(), Some("a b"));
+    }
+}

@@ -1,0 +1,217 @@
+//! What a person has practised, and which questions come next.
+
+use super::{QuestionBank, Round, RoundOptions};
+use partitura_engine::base::Random;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+/// A missed question comes back until it was known this often in a row.
+const TIMES_TO_KNOW: u32 = 2;
+
+/// What the answers so far say about a question. A round takes the questions in this order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum QuestionStatus {
+    /// It was missed, and has not been known twice in a row since.
+    Missed,
+    /// It was never answered.
+    New,
+    /// It does not have to come back.
+    Known,
+}
+
+/// The open question, as the person has left it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct OpenCard {
+    /// The id of the question. Empty if none is open.
+    pub id: String,
+    /// What the person has written.
+    pub notes: String,
+    /// The time for which the question was in sight without its answer.
+    pub used_ms: u64,
+    /// Whether the model answer is shown.
+    pub revealed: bool,
+}
+
+impl OpenCard {
+    /// The used time, rounded to whole seconds.
+    #[must_use]
+    pub fn used_seconds(&self) -> u64 {
+        self.used_ms.saturating_add(500) / 1000
+    }
+}
+
+/// A person's progress. Browsers keep it as JSON, so the names of its fields must not change.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct PracticeMemory {
+    /// The choices for the next round.
+    pub options: RoundOptions,
+    /// For the id of each answered question: how often it must still be known.
+    owed: BTreeMap<String, u32>,
+    round: Option<Round>,
+    card: OpenCard,
+}
+
+impl PracticeMemory {
+    /// Reads what [`PracticeMemory::to_json`] has written. A damaged field gets its usual value, and the others stay.
+    /// Questions that no longer exist are left out.
+    #[must_use]
+    pub fn from_json(text: &str, bank: &QuestionBank) -> Self {
+        let stored: Value = serde_json::from_str(text).unwrap_or_default();
+        let owed = stored["owed"].as_object().into_iter().flatten();
+        let owed = owed.filter_map(|(id, times)| Some((bank.find(id)?.id.clone(), read(times)?)));
+        let (round, card) = (&stored["round"], &stored["card"]);
+        Self {
+            options: read_options(&stored["options"], bank),
+            owed: owed.collect(),
+            round: round.is_object().then(|| Round {
+                waiting: read_ids(&round["waiting"], bank),
+                known: read_ids(&round["known"], bank),
+                missed: read_ids(&round["missed"], bank),
+            }),
+            card: OpenCard {
+                id: read(&card["id"]).unwrap_or_default(),
+                notes: read(&card["notes"]).unwrap_or_default(),
+                // Earlier versions have stored fractions.
+                used_ms: card["usedMs"].as_f64().unwrap_or_default() as u64,
+                revealed: read(&card["revealed"]).unwrap_or_default(),
+            },
+        }
+    }
+
+    /// The text that a browser keeps.
+    #[must_use]
+    pub fn to_json(&self) -> String {
+        serde_json::json!(self).to_string()
+    }
+
+    /// Takes the answers that were given in another tab. The round and the open question of this tab stay.
+    pub fn take_answers(&mut self, other: Self) {
+        self.owed = other.owed;
+    }
+
+    /// The status of the question with that id.
+    #[must_use]
+    pub fn status(&self, id: &str) -> QuestionStatus {
+        match self.owed.get(id) {
+            None => QuestionStatus::New,
+            Some(0) => QuestionStatus::Known,
+            Some(_) => QuestionStatus::Missed,
+        }
+    }
+
+    /// Whether any question was answered.
+    #[must_use]
+    pub fn has_answers(&self) -> bool {
+        !self.owed.is_empty()
+    }
+
+    /// The ids of the questions that have to come back.
+    pub fn missed(&self) -> impl Iterator<Item = &str> {
+        self.owed
+            .iter()
+            .filter(|(_, times)| **times > 0)
+            .map(|(id, _)| id.as_str())
+    }
+
+    /// The last round that was started.
+    #[must_use]
+    pub fn round(&self) -> Option<&Round> {
+        self.round.as_ref()
+    }
+
+    /// Starts a round with the chosen options. It takes missed questions first, then new ones, then known ones, and
+    /// asks them in a random order.
+    pub fn start_round(&mut self, bank: &QuestionBank, random: &mut Random) {
+        let mut ids: Vec<String> = self.options.matching(bank).map(|one| one.id.clone()).collect();
+        ids.sort_by_cached_key(|id| (self.status(id), random.bits()));
+        ids.truncate(self.options.round_size(bank));
+        self.start_round_of(ids, random);
+    }
+
+    /// Starts a round of all missed questions, whatever the options are.
+    pub fn repeat_missed(&mut self, random: &mut Random) {
+        self.start_round_of(self.missed().map(str::to_owned).collect(), random);
+    }
+
+    fn start_round_of(&mut self, mut waiting: Vec<String>, random: &mut Random) {
+        waiting.sort_by_cached_key(|_| random.bits());
+        self.round = Some(Round {
+            waiting,
+            ..Round::default()
+        });
+        self.card = OpenCard::default();
+    }
+
+    /// The card of the question with that id. It is empty, unless this question was the last open one.
+    #[must_use]
+    pub fn card(&self, id: &str) -> OpenCard {
+        if self.card.id == id {
+            return self.card.clone();
+        }
+        OpenCard {
+            id: id.to_owned(),
+            ..OpenCard::default()
+        }
+    }
+
+    /// Like [`PracticeMemory::card`], to change it. The card of another question is dropped.
+    pub fn card_mut(&mut self, id: &str) -> &mut OpenCard {
+        self.card = self.card(id);
+        &mut self.card
+    }
+
+    /// Answers a question outside the round.
+    pub fn answer(&mut self, id: &str, is_known: bool) {
+        let owed = self.owed.entry(id.to_owned()).or_default();
+        *owed = if is_known {
+            owed.saturating_sub(1)
+        } else {
+            TIMES_TO_KNOW
+        };
+        self.card = OpenCard::default();
+    }
+
+    /// Answers the current question of the round, and moves to the next one.
+    pub fn answer_in_round(&mut self, is_known: bool) {
+        if let Some(id) = self.round.as_mut().and_then(|round| round.answer(is_known)) {
+            self.answer(&id, is_known);
+        }
+    }
+
+    /// Forgets all but the options.
+    pub fn forget(&mut self) {
+        self.restore(Self::default());
+    }
+
+    /// Goes back to an earlier state, to undo [`PracticeMemory::forget`]. Options that were chosen since then stay.
+    pub fn restore(&mut self, earlier: Self) {
+        (self.owed, self.round, self.card) = (earlier.owed, earlier.round, earlier.card);
+    }
+}
+
+fn read<T: DeserializeOwned>(value: &Value) -> Option<T> {
+    T::deserialize(value).ok()
+}
+
+fn read_ids(list: &Value, bank: &QuestionBank) -> Vec<String> {
+    let ids = list.as_array().into_iter().flatten().filter_map(Value::as_str);
+    ids.filter(|id| bank.find(id).is_some()).map(str::to_owned).collect()
+}
+
+fn read_options(stored: &Value, bank: &QuestionBank) -> RoundOptions {
+    let usual = RoundOptions::default();
+    // Earlier versions have stored an empty text for all levels or all subjects.
+    let options = RoundOptions {
+        level: read(&stored["level"]),
+        subject: read(&stored["subject"]).filter(|id: &String| !id.is_empty()),
+        size: read(&stored["size"]).unwrap_or(usual.size),
+        seconds: read(&stored["seconds"]).unwrap_or(usual.seconds),
+    };
+    if options.round_size(bank) == 0 { usual } else { options }
+}
+
+#[cfg(test)]
+mod tests;

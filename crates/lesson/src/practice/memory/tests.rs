@@ -1,0 +1,164 @@
+use super::super::{Level, sample};
+use super::*;
+
+fn read_memory(text: &str) -> PracticeMemory {
+    PracticeMemory::from_json(text, &sample::bank())
+}
+
+fn drawn(memory: &mut PracticeMemory, seed: u64) -> Vec<String> {
+    memory.start_round(&sample::bank(), &mut Random::named(seed, "practice"));
+    memory.round().unwrap().waiting.clone()
+}
+
+#[test]
+fn a_missed_question_must_be_known_twice_in_a_row() {
+    use QuestionStatus::{Known, Missed, New};
+    let mut memory = PracticeMemory::default();
+    assert_eq!(memory.status("a1"), New);
+    let statuses = [true, false, true, false, true, true].map(|is_known| {
+        memory.answer("a1", is_known);
+        memory.status("a1")
+    });
+    assert_eq!(statuses, [Known, Missed, Missed, Missed, Missed, Known]);
+}
+
+#[test]
+fn a_round_takes_missed_questions_first_and_known_ones_last() {
+    let mut memory = PracticeMemory::default();
+    memory.options.subject = Some("a".to_owned());
+    for (id, is_known) in [("a1", true), ("a2", true), ("a3", true), ("a6", false), ("b1", false)] {
+        memory.answer(id, is_known);
+    }
+    for seed in 0..20 {
+        for (size, expected) in [(1, "a6"), (3, "a4 a5 a6"), (0, "a1 a2 a3 a4 a5 a6")] {
+            memory.options.size = size;
+            let mut ids = drawn(&mut memory, seed);
+            ids.sort();
+            assert_eq!(ids.join(" "), expected);
+        }
+    }
+}
+
+#[test]
+fn the_choice_and_the_order_are_random() {
+    let mut memory = PracticeMemory::default();
+    memory.options.size = 2;
+    memory.answer("a1", false);
+    let firsts: std::collections::BTreeSet<String> = (0..400).map(|seed| drawn(&mut memory, seed).remove(0)).collect();
+    assert_eq!(firsts.len(), 12);
+}
+
+#[test]
+fn all_missed_questions_are_repeated_whatever_the_options_are() {
+    let mut memory = PracticeMemory::default();
+    (memory.options.subject, memory.options.size) = (Some("a".to_owned()), 1);
+    for (id, is_known) in [("a1", false), ("a2", true), ("b1", false)] {
+        memory.answer(id, is_known);
+    }
+    memory.repeat_missed(&mut Random::named(1, "practice"));
+    for _ in 0..2 {
+        memory.answer_in_round(true);
+    }
+    let mut round = memory.round().unwrap().clone();
+    round.known.sort();
+    assert_eq!((round.current(), round.known.join(" ")), (None, "a1 b1".to_owned()));
+    assert_eq!(memory.missed().count(), 2, "once is not enough");
+}
+
+#[test]
+fn a_card_lasts_until_it_is_answered_or_another_one_is_used() {
+    let mut memory = PracticeMemory::default();
+    memory.card_mut("a1").notes = "mine".to_owned();
+    assert_eq!([memory.card("a1").notes, memory.card("a2").notes], ["mine", ""]);
+    memory.card_mut("a2").revealed = true;
+    assert_eq!(memory.card("a1").notes, "");
+    memory.answer("a2", true);
+    assert!(!memory.card("a2").revealed);
+}
+
+#[test]
+fn progress_that_earlier_versions_have_stored_is_read() {
+    let memory = read_memory(
+        r#"{"options":{"level":"senior","subject":"","size":5,"seconds":0},"owed":{"a2":2,"b2":0},
+        "round":{"waiting":["a5","a2"],"known":["b2"],"missed":["a2"]},
+        "card":{"id":"a5","notes":"hm","usedMs":2503.699999999255,"revealed":true}}"#,
+    );
+    let options = RoundOptions {
+        level: Some(Level::Senior),
+        subject: None,
+        size: 5,
+        seconds: 0,
+    };
+    assert_eq!(memory.options, options);
+    assert_eq!(memory.missed().collect::<Vec<_>>(), ["a2"]);
+    assert_eq!(memory.status("b2"), QuestionStatus::Known);
+    let (round, card) = (memory.round().unwrap(), memory.card("a5"));
+    assert_eq!(
+        (round.current(), round.current_number(), round.size()),
+        (Some("a5"), Some(3), 3)
+    );
+    assert_eq!(
+        (card.notes.as_str(), card.used_seconds(), card.revealed),
+        ("hm", 3, true)
+    );
+    assert_eq!(read_memory(&memory.to_json()), memory);
+}
+
+#[test]
+fn damaged_progress_loses_only_what_is_damaged() {
+    for text in [
+        "",
+        "null",
+        "7",
+        "[]",
+        "{",
+        r#"{"options":[],"owed":3,"round":null,"card":"x"}"#,
+    ] {
+        assert_eq!(read_memory(text), PracticeMemory::default(), "{text}");
+    }
+    let memory = read_memory(
+        r#"{"options":{"level":"chief","size":-1,"seconds":30},"owed":{"a1":2,"gone":1,"a2":"x"},
+        "round":{"waiting":7,"known":["gone",3,"b1"]},"card":{"id":"a1","usedMs":1e99}}"#,
+    );
+    assert_eq!(
+        (memory.options.level, memory.options.size, memory.options.seconds),
+        (None, 10, 30)
+    );
+    assert_eq!(memory.missed().collect::<Vec<_>>(), ["a1"]);
+    assert_eq!(memory.round().unwrap().known, ["b1"]);
+    assert_eq!(memory.round().unwrap().current(), None);
+    assert_eq!(memory.card("a1").used_seconds(), u64::MAX / 1000);
+    assert_eq!(
+        read_memory(r#"{"options":{"subject":"gone"}}"#).options,
+        RoundOptions::default()
+    );
+}
+
+#[test]
+fn another_tab_brings_its_answers_but_not_its_round() {
+    let (mut here, mut there) = (PracticeMemory::default(), PracticeMemory::default());
+    let waiting = drawn(&mut here, 1);
+    drawn(&mut there, 2);
+    there.answer("b3", false);
+    here.take_answers(there);
+    assert_eq!(here.status("b3"), QuestionStatus::Missed);
+    assert_eq!(here.round().unwrap().waiting, waiting);
+}
+
+#[test]
+fn forgetting_keeps_the_options_and_can_be_undone() {
+    let mut memory = PracticeMemory::default();
+    memory.options.size = 5;
+    drawn(&mut memory, 1);
+    memory.answer_in_round(false);
+    let mut before = memory.clone();
+    memory.forget();
+    assert_eq!(
+        (memory.has_answers(), memory.round(), memory.options.size),
+        (false, None, 5)
+    );
+    memory.options.size = 20;
+    memory.restore(before.clone());
+    before.options.size = 20;
+    assert_eq!(memory, before);
+}

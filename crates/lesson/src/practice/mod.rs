@@ -1,0 +1,22 @@
+//! Interview practice and the cheat sheet: the questions, which of them comes next, and the addresses of the pages.
+//! `docs/practice.md` describes the files in `scenarios/questions`.
+//!
+//! **Invariant:** nothing here reads a file, a clock or a browser's storage. The caller brings the texts and the time.
+
+mod address;
+mod bank;
+mod cheat_sheet;
+mod memory;
+mod proof;
+mod question;
+mod round;
+#[cfg(test)]
+mod sample;
+
+pub use address::{PracticeAddress, PracticePage, PracticeSection};
+pub use bank::{QuestionBank, QuestionSubject};
+pub use cheat_sheet::CheatSheet;
+pub use memory::{OpenCard, PracticeMemory, QuestionStatus};
+pub use proof::Proof;
+pub use question::{InterviewQuestion, Level, ProofCheckpoint, prose};
+pub use round::{Round, RoundOptions};

@@ -1,0 +1,164 @@
+//! One interview question, as its file has it.
+
+use crate::{Span, Text};
+use serde::{Deserialize, Serialize};
+
+/// A question with its model answer, its line on the cheat sheet, and the run that proves both.
+///
+/// In its texts, Kafka's names stand between backticks ([`prose`]).
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct InterviewQuestion {
+    /// Its name in addresses, in stored progress and on paper.
+    pub id: String,
+    /// The level of the job that it is asked for.
+    pub level: Level,
+    /// What the interviewer asks.
+    pub question: String,
+    /// The paragraphs of the model answer.
+    pub answer: Vec<String>,
+    /// Its line on the cheat sheet.
+    pub line: String,
+    /// The fragment of the run that proves the answer, with its `#`.
+    pub link: String,
+    /// What to look for in that run.
+    pub see: String,
+    /// What holds in that run, at the end of the step's clip or at the link's moment.
+    pub expect: Vec<ProofCheckpoint>,
+}
+
+impl InterviewQuestion {
+    /// The measures that show the answer, if two runs are compared. Their table shows only these at first.
+    #[must_use]
+    pub fn compared_measures(&self) -> Option<Vec<String>> {
+        let compares = self.expect.iter().any(|checkpoint| checkpoint.right);
+        compares.then(|| self.expect.iter().map(|one| one.observe.clone()).collect())
+    }
+
+    /// Whether the run is about a share group.
+    #[must_use]
+    pub fn is_about_share_groups(&self) -> bool {
+        self.expect.first().is_some_and(|one| one.observe.starts_with("share_"))
+    }
+}
+
+/// The level of a job.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Level {
+    /// Uses Kafka.
+    Junior,
+    /// Knows what fails, and why.
+    Senior,
+    /// Designs and runs systems on it.
+    Staff,
+}
+
+impl Level {
+    /// All levels, the lowest first.
+    pub const ALL: [Self; 3] = [Self::Junior, Self::Senior, Self::Staff];
+
+    /// Its name in files and within a line.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Junior => "junior",
+            Self::Senior => "senior",
+            Self::Staff => "staff",
+        }
+    }
+
+    /// Its name in a list of choices.
+    #[must_use]
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Junior => "Junior",
+            Self::Senior => "Senior",
+            Self::Staff => "Staff",
+        }
+    }
+}
+
+/// A figure that the run of a question must show.
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ProofCheckpoint {
+    /// The name of a measure.
+    pub observe: String,
+    /// The topic, if it is not the one that the link shows.
+    pub topic: Option<String>,
+    /// The partition, for a measure of one partition.
+    pub partition: Option<u16>,
+    /// The key, for a measure of one key.
+    pub key: Option<String>,
+    /// Whether it is about the right one of two runs.
+    #[serde(default)]
+    pub right: bool,
+    /// Whether it counts only what the clip of the step adds.
+    #[serde(default)]
+    pub in_clip: bool,
+    /// The exact value.
+    pub equals: Option<u64>,
+    /// The smallest value that holds.
+    pub at_least: Option<u64>,
+    /// The largest value that holds.
+    pub at_most: Option<u64>,
+}
+
+impl ProofCheckpoint {
+    /// Whether the measure may have this value. A checkpoint without a bound never holds.
+    #[must_use]
+    pub fn holds(&self, value: u64) -> bool {
+        match (self.equals.or(self.at_least), self.equals.or(self.at_most)) {
+            (None, None) => false,
+            (least, most) => (least.unwrap_or(0)..=most.unwrap_or(u64::MAX)).contains(&value),
+        }
+    }
+}
+
+/// Reads a text of a question. Only backticks are marks: unlike in a lesson, `[` and `*` are ordinary characters.
+#[must_use]
+pub fn prose(text: &str) -> Text {
+    let parts = text.split('`').enumerate().filter(|(_, part)| !part.is_empty());
+    let span = |(index, part): (usize, &str)| match index % 2 {
+        0 => Span::Text(part.to_owned()),
+        _ => Span::Code(part.to_owned()),
+    };
+    Text(parts.map(span).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::sample;
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn only_backticks_mark_a_text() {
+        let spans = [Span::Code("acks=all".into()), Span::Text(" waits for [1, *]".into())];
+        assert_eq!(prose("`acks=all` waits for [1, *]").0, spans);
+    }
+
+    #[test]
+    fn a_checkpoint_holds_within_its_bounds() {
+        let values = |checkpoint| -> Vec<u64> {
+            let checkpoint: ProofCheckpoint = serde_json::from_value(checkpoint).unwrap();
+            (0..5).filter(|value| checkpoint.holds(*value)).collect()
+        };
+        assert_eq!(values(json!({ "observe": "lost", "equals": 2 })), [2]);
+        assert_eq!(values(json!({ "observe": "lost", "at_least": 3 })), [3, 4]);
+        assert_eq!(
+            values(json!({ "observe": "lost", "at_least": 1, "at_most": 2 })),
+            [1, 2]
+        );
+        assert_eq!(values(json!({ "observe": "lost" })), [0; 0]);
+    }
+
+    #[test]
+    fn only_a_question_with_two_runs_chooses_figures() {
+        let mut question = sample::bank().find("a1").unwrap().clone();
+        assert_eq!(question.compared_measures(), None);
+        question.expect[0].right = true;
+        assert_eq!(question.compared_measures().unwrap(), ["lost"]);
+    }
+}

@@ -1,0 +1,22 @@
+//! Questions for the tests.
+
+use super::{Level, QuestionBank, QuestionSubject};
+use serde_json::json;
+
+/// The subjects `a` and `b`, with the questions `a1` to `a6` and `b1` to `b6`. The levels take turns, junior first.
+pub(super) fn bank() -> QuestionBank {
+    let subject = |id: &str| {
+        let questions = (1..=6).zip(Level::ALL.iter().cycle()).map(|(number, level)| {
+            json!({
+                "id": format!("{id}{number}"), "level": level, "question": "Why?", "answer": ["So."], "line": "So.",
+                "link": format!("#v1;scenario=about-{id};step={number}"), "see": "This.",
+                "expect": [{ "observe": "lost", "equals": 1 }],
+            })
+        });
+        let file = json!({ "title": id, "questions": questions.collect::<Vec<_>>() });
+        QuestionSubject::parse(id, &file.to_string()).unwrap()
+    };
+    QuestionBank {
+        subjects: vec![subject("a"), subject("b")],
+    }
+}
