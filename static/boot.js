@@ -9,9 +9,9 @@ const address = (id) => inSite(document.getElementById(id).getAttribute("href"))
 /** The name of the list of this build's files. A page that `trunk serve` has built has none. */
 const release = document.querySelector("meta[name=release]")?.content;
 
-/** The address of `FOLDER/NAME`. The page knows the hash in the folder's name. */
+/** The address of `FOLDER/NAME`, where the name may have subfolders. The page knows the hash in the folder's name. */
 function locate(path) {
-  const [folder, name] = path.split("/");
+  const [, folder, name] = /^([^/]+)\/(.*)/.exec(path);
   const hashed = document.querySelector(`meta[name="${folder}"]`)?.content ?? `./${folder}/`;
   if (!release && folder === "scenarios") reloadOnChange(hashed + name);
   return inSite(hashed + name);

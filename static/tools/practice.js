@@ -10,10 +10,10 @@ let leaving = new AbortController();
 let loaded;
 
 async function load() {
-  const read = async (name) => JSON.parse(await partitura.file(`tools/${name}.json`));
-  const subject = async (id) => ({ id, ...(await read(`questions-${id}`)) });
+  const read = async (name) => JSON.parse(await partitura.file(`scenarios/questions/${name}.json`));
+  const subject = async (id) => ({ id, ...(await read(id)) });
   const [subjects, dom, memory, home, card, sheet, proof] = await Promise.all([
-    read("questions").then((ids) => Promise.all(ids.map(subject))),
+    read("index").then((ids) => Promise.all(ids.map(subject))),
     ...["dom", "memory", "home", "card", "sheet", "proof"].map((name) => partitura.tool(`practice-${name}`)),
     partitura.style("practice"),
   ]);

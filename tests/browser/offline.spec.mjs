@@ -41,7 +41,7 @@ const expectKept = (tab) => expect(tab.getByText("Works offline")).toBeVisible()
 /** Fails unless the page can load each lesson and tool of the project. */
 async function expectAllFiles(tab) {
   for (const [folder, source] of [["scenarios", "scenarios"], ["tools", "static/tools"]]) {
-    const names = (await readdir(project(source))).filter((name) => name !== "README.md");
+    const names = (await readdir(project(source), { recursive: true })).filter((name) => /\.(?!md$)/.test(name));
     const paths = names.map((name) => `${folder}/${name}`);
     const texts = await tab.evaluate((paths) => Promise.all(paths.map(partitura.file)), paths);
     expect(texts).toEqual(await Promise.all(names.map((name) => readFile(project(`${source}/${name}`), "utf8"))));

@@ -3,8 +3,8 @@
 import { readFileSync } from "node:fs";
 import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, id, pass, playUntil, test, visit } from "./support.mjs";
 
-const read = (name) => JSON.parse(readFileSync(new URL(`../../static/tools/${name}.json`, import.meta.url), "utf8"));
-const questions = read("questions").flatMap((subject) => read(`questions-${subject}`).questions);
+const read = (name) => JSON.parse(readFileSync(new URL(`../../scenarios/questions/${name}.json`, import.meta.url), "utf8"));
+const questions = read("index").flatMap((subject) => read(subject).questions);
 
 const link = (page, name) => page.getByRole("link", { name });
 const button = (page, name) => page.getByRole("button", { name });
@@ -115,7 +115,7 @@ test.describe("on a phone", () => {
 
     await page.getByLabel("Subject").selectOption("When brokers fail");
     await page.emulateMedia({ media: "print" });
-    await expect(lines).toHaveCount(read("questions-failures").questions.length);
+    await expect(lines).toHaveCount(read("failures").questions.length);
     await expect(line).toHaveCSS("color", "rgb(0, 0, 0)");
     await expect(line.getByText("split-brain")).toBeVisible();
     await expect(button(page, "Print")).toBeHidden();
@@ -126,10 +126,10 @@ test.describe("on a phone", () => {
 
 test("a missing file, an unknown question and damaged answers do not stop the practice", async ({ page, complaints }) => {
   complaints.allow(/Failed to load resource/);
-  await page.route(/questions-keys/, (route) => route.abort());
+  await page.route(/questions\/keys/, (route) => route.abort());
   await visit(page, "./#practice;question=nothing");
   await expect(page.getByRole("alert")).toContainText("The questions could not be opened");
-  await page.unroute(/questions-keys/);
+  await page.unroute(/questions\/keys/);
   const damaged = { options: { level: "chief" }, owed: { acks: 2, gone: 1 }, round: { waiting: 7 }, card: null };
   await page.evaluate((text) => localStorage.setItem("partitura.practice", text), JSON.stringify(damaged));
   await button(page, "Try again").click();

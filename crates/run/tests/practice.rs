@@ -4,91 +4,44 @@
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{Measure, MeasureScope};
 use partitura_engine::sim::Selection;
+use partitura_lesson::practice::{InterviewQuestion, Level, ProofCheckpoint, QuestionBank, QuestionSubject};
 use partitura_lesson::{BUILT_IN, EMPTY, Scenario};
 use partitura_run::Run;
 use partitura_run::link::Link;
-use serde::Deserialize;
-use serde::de::DeserializeOwned;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Subject {
-    title: String,
-    questions: Vec<Question>,
+fn bank() -> QuestionBank {
+    let read =
+        |path: &str| std::fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).expect(path);
+    let ids = QuestionBank::parse_index(&read(QuestionBank::INDEX)).unwrap();
+    let subject = |id: &String| QuestionSubject::parse(id, &read(&QuestionSubject::path(id))).unwrap();
+    let subjects = ids.iter().map(subject).collect();
+    QuestionBank { subjects }
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Question {
-    id: String,
-    level: String,
-    question: String,
-    answer: Vec<String>,
-    line: String,
-    link: String,
-    see: String,
-    expect: Vec<Checkpoint>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Checkpoint {
-    observe: String,
-    topic: Option<String>,
-    partition: Option<u16>,
-    key: Option<String>,
-    /// Whether it is about the right one of two runs.
-    #[serde(default)]
-    right: bool,
-    /// Whether it counts only what the clip of the step adds.
-    #[serde(default)]
-    in_clip: bool,
-    equals: Option<u64>,
-    at_least: Option<u64>,
-    at_most: Option<u64>,
-}
-
-impl Checkpoint {
-    fn read(&self, sides: &[Run], shown: &Selection) -> Result<u64, String> {
-        let run = sides.get(usize::from(self.right)).ok_or("there is no right run")?;
-        let measure = Measure::named(&self.observe)?;
-        if matches!(measure.of, MeasureScope::Partition | MeasureScope::Key)
-            && self.partition.is_none()
-            && self.key.is_none()
-        {
-            return Err(format!("{} needs a partition or a key", self.observe));
-        }
-        let mut selection = shown.clone();
-        selection.topic = self.topic.clone().or(selection.topic);
-        Ok(measure.read(run.world().focus(&selection), self.partition, self.key.as_deref()))
+/// The value of the measure that a checkpoint is about.
+fn measure(checkpoint: &ProofCheckpoint, sides: &[Run], shown: &Selection) -> Result<u64, String> {
+    let ProofCheckpoint {
+        observe,
+        partition,
+        key,
+        ..
+    } = checkpoint;
+    let run = sides
+        .get(usize::from(checkpoint.right))
+        .ok_or("there is no right run")?;
+    let measure = Measure::named(observe)?;
+    if matches!(measure.of, MeasureScope::Partition | MeasureScope::Key) && partition.is_none() && key.is_none() {
+        return Err(format!("{observe} needs a partition or a key"));
     }
-
-    fn holds(&self, value: u64) -> bool {
-        match (self.equals.or(self.at_least), self.equals.or(self.at_most)) {
-            (None, None) => false,
-            (least, most) => (least.unwrap_or(0)..=most.unwrap_or(u64::MAX)).contains(&value),
-        }
-    }
-}
-
-fn read<T: DeserializeOwned>(name: &str) -> T {
-    let path = format!("{}/../../static/tools/{name}.json", env!("CARGO_MANIFEST_DIR"));
-    serde_json::from_str(&std::fs::read_to_string(&path).expect(&path)).expect(&path)
-}
-
-fn subjects() -> Vec<Subject> {
-    let ids: Vec<String> = read("questions");
-    ids.iter().map(|id| read(&format!("questions-{id}"))).collect()
-}
-
-fn questions() -> Vec<Question> {
-    subjects().into_iter().flat_map(|subject| subject.questions).collect()
+    let mut selection = shown.clone();
+    selection.topic = checkpoint.topic.clone().or(selection.topic);
+    Ok(measure.read(run.world().focus(&selection), *partition, key.as_deref()))
 }
 
 /// Plays a link as far as the page does: to its moment, or to the end of its step's clip. Returns what is wrong there.
-fn prove(link: &str, expect: &[Checkpoint]) -> Result<(), String> {
+fn prove(link: &str, expect: &[ProofCheckpoint]) -> Result<(), String> {
     let (link, problems) = Link::parse(link);
     if let Some(problem) = problems.first() {
         return Err(problem.to_string());
@@ -105,7 +58,7 @@ fn prove(link: &str, expect: &[Checkpoint]) -> Result<(), String> {
         for side in &mut sides {
             assert!(side.advance_to(at_us, || true));
         }
-        expect.iter().map(|one| one.read(&sides, &link.selection)).collect()
+        expect.iter().map(|one| measure(one, &sides, &link.selection)).collect()
     };
     let (at_start, before, after) = (values_at(0)?, values_at(from)?, values_at(until)?);
     if expect.iter().zip(at_start).all(|(one, value)| one.holds(value)) {
@@ -128,8 +81,8 @@ fn prove(link: &str, expect: &[Checkpoint]) -> Result<(), String> {
 #[test]
 fn the_run_of_every_question_meets_its_checkpoints() {
     let mut wrong = Vec::new();
-    for Question { id, link, expect, .. } in questions() {
-        if let Err(problem) = prove(&link, &expect) {
+    for InterviewQuestion { id, link, expect, .. } in bank().questions() {
+        if let Err(problem) = prove(link, expect) {
             wrong.push(format!("{id}: {problem}"));
         }
     }
@@ -151,23 +104,23 @@ fn a_run_that_does_not_show_the_answer_is_found() {
 
 #[test]
 fn the_questions_cover_every_lesson_and_every_level() {
-    let questions = questions();
-    assert!(questions.len() >= 80);
+    let bank = bank();
+    assert!(bank.questions().count() >= 80);
     for (id, _) in BUILT_IN.iter().filter(|(id, _)| *id != EMPTY) {
-        let is_asked = questions.iter().any(|one| Link::scenario_of(&one.link) == *id);
+        let is_asked = bank.questions().any(|one| Link::scenario_of(&one.link) == *id);
         assert!(is_asked, "no question leads to {id}");
     }
     // So that no choice of a level and a subject gives an empty round.
-    for Subject { title, questions } in subjects() {
-        let levels: BTreeSet<&str> = questions.iter().map(|one| one.level.as_str()).collect();
-        assert_eq!(levels, BTreeSet::from(["junior", "senior", "staff"]), "{title}");
+    for QuestionSubject { title, questions, .. } in &bank.subjects {
+        let levels: BTreeSet<Level> = questions.iter().map(|one| one.level).collect();
+        assert_eq!(levels, BTreeSet::from(Level::ALL), "{title}");
     }
 }
 
 #[test]
 fn ids_fit_in_an_address_and_texts_are_short() {
     let mut ids = BTreeSet::new();
-    for one in questions() {
+    for one in bank().questions().cloned() {
         let id = one.id;
         let is_plain = id.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
         assert!(is_plain && ids.insert(id.clone()), "{id}");
