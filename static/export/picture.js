@@ -42,7 +42,7 @@ export function svg() {
   const file = add(null, "svg", { width, height, viewBox: `${x} ${y} ${width} ${height}` });
   add(file, "rect", { x, y, width, height, fill: getComputedStyle(document.body).backgroundColor });
   drawElement(file, place);
-  views.forEach((view, index) => (view.scrollTop = scrolled[index]));
+  for (const [index, view] of views.entries()) view.scrollTop = scrolled[index];
   return new XMLSerializer().serializeToString(file);
 }
 

@@ -36,7 +36,10 @@ async function unpack(archive) {
   const bytes = new Uint8Array(await new Response(unpacked).arrayBuffer());
   let at = bytes.indexOf(10) + 1;
   const sizes = JSON.parse(new TextDecoder().decode(bytes.subarray(0, at)));
-  const file = (name, size) => new Blob([bytes.subarray(at, (at += size))], { type: TYPES[name.split(".").pop()] });
+  const file = (name, size) => {
+    at += size;
+    return new Blob([bytes.subarray(at - size, at)], { type: TYPES[name.split(".").pop()] });
+  };
   return new Map(sizes.map(([name, size]) => [`./${name}`, file(name, size)]));
 }
 

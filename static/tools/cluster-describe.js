@@ -31,47 +31,67 @@ export function readOutput(text) {
   let configsOf;
   let isInOther = false;
 
-  text.split("\n").forEach((whole, place) => {
-    const line = whole.trim();
-    let match;
-    isInOther &&= Boolean(line);
-    if ((match = PARTITION.exec(line))) {
-      const [, topic, index, leader, replicas, isr] = match;
-      const elr = numbers(/\sElr: ([\d,]+)/.exec(line)?.[1]);
-      // During a reassignment the list has the old and the new replicas. A new one is no copy yet.
-      const adding = numbers(/\sAdding Replicas: ([\d,]+)/.exec(line)?.[1]);
-      const own = numbers(replicas).filter((broker) => !adding.includes(broker));
-      found.partitions.push({ topic, index: Number(index), leader: offset(leader), replicas: own, isr: numbers(isr), elr, isMoving: adding.length > 0 });
-    } else if ((match = TOPIC.exec(line))) {
-      found.topics.push({ name: match[1], size: Number(match[2]) });
-      // A value can have commas: `cleanup.policy=compact,delete`.
-      for (const pair of match[3].split(/,(?=[a-z.]+=)/).filter(Boolean)) {
-        const [name, value] = pair.split("=");
-        found.settings.push({ topic: match[1], name, value });
-      }
-    } else if (GROUP_HEADER.test(line)) {
-      [columns, isInOther] = [line.split(/\s+/), false];
-    } else if (OTHER_HEADER.test(line)) {
-      [columns, isInOther, found.hasOthers] = [undefined, true, true];
-    } else if ((match = CONFIGS_HEADER.exec(line))) {
-      configsOf = match[1];
-    } else if ((match = CONFIG.exec(line))) {
-      found.settings.push({ topic: configsOf, name: match[1], value: match[2] });
-    } else if ((match = QUOTA.exec(line))) {
-      for (const [, name, bytes] of match[2].matchAll(/\b((?:producer|consumer)_byte_rate)=([\d.E]+)/g)) {
-        if (Number(bytes) > 0) found.quotas.push({ name, bytes: Number(bytes), isDefault: Boolean(match[1]) });
-      }
-    } else if ((match = VOTERS.exec(line))) {
-      const ids = [...match[1].matchAll(/"id": ?(\d+)/g)].map(([, id]) => Number(id));
-      found.voters = ids.length ? ids : numbers(match[1].replace(/[[\]\s]/g, ""));
-    } else if ((match = columns && offsetsIn(line, columns, members))) {
-      found.offsets.push(match);
-    } else if ((match = /\bsleep (\d+)([mh]?)/.exec(line))) {
-      found.seconds = match[1] * ({ m: 60, h: 3600 }[match[2]] ?? 1);
-    } else if (line && !isInOther && !NOISE.test(line)) {
-      found.unread.push(place + 1);
+  function addPartition([, topic, index, leader, replicas, isr], line) {
+    const elr = numbers(/\sElr: ([\d,]+)/.exec(line)?.[1]);
+    // During a reassignment the list has the old and the new replicas. A new one is no copy yet.
+    const adding = numbers(/\sAdding Replicas: ([\d,]+)/.exec(line)?.[1]);
+    const own = numbers(replicas).filter((broker) => !adding.includes(broker));
+    found.partitions.push({ topic, index: Number(index), leader: offset(leader), replicas: own, isr: numbers(isr), elr, isMoving: adding.length > 0 });
+  }
+  function addTopic([, topic, size, configs]) {
+    found.topics.push({ name: topic, size: Number(size) });
+    // A value can have commas: `cleanup.policy=compact,delete`.
+    for (const pair of configs.split(/,(?=[a-z.]+=)/).filter(Boolean)) {
+      const [name, value] = pair.split("=");
+      found.settings.push({ topic, name, value });
     }
-  });
+  }
+  function beginOffsets(_, line) {
+    [columns, isInOther] = [line.split(/\s+/), false];
+  }
+  function beginOther() {
+    [columns, isInOther, found.hasOthers] = [undefined, true, true];
+  }
+  function beginConfigs([, topic]) {
+    configsOf = topic;
+  }
+  function addConfig([, name, value]) {
+    found.settings.push({ topic: configsOf, name, value });
+  }
+  function addQuotas([, theDefault, quotas]) {
+    for (const [, name, bytes] of quotas.matchAll(/\b((?:producer|consumer)_byte_rate)=([\d.E]+)/g)) {
+      if (Number(bytes) > 0) found.quotas.push({ name, bytes: Number(bytes), isDefault: Boolean(theDefault) });
+    }
+  }
+  function setVoters([, voters]) {
+    const ids = [...voters.matchAll(/"id": ?(\d+)/g)].map(([, id]) => Number(id));
+    found.voters = ids.length ? ids : numbers(voters.replace(/[[\]\s]/g, ""));
+  }
+  const readers = [
+    [PARTITION, addPartition],
+    [TOPIC, addTopic],
+    [GROUP_HEADER, beginOffsets],
+    [OTHER_HEADER, beginOther],
+    [CONFIGS_HEADER, beginConfigs],
+    [CONFIG, addConfig],
+    [QUOTA, addQuotas],
+    [VOTERS, setVoters],
+  ];
+
+  for (const [place, whole] of text.split("\n").entries()) {
+    const line = whole.trim();
+    isInOther &&= Boolean(line);
+    const [form, read] = readers.find(([form]) => form.test(line)) ?? [];
+    if (form) {
+      read(form.exec(line), line);
+      continue;
+    }
+    const row = columns && offsetsIn(line, columns, members);
+    const sleep = /\bsleep (\d+)([mh]?)/.exec(line);
+    if (row) found.offsets.push(row);
+    else if (sleep) found.seconds = sleep[1] * ({ m: 60, h: 3600 }[sleep[2]] ?? 1);
+    else if (line && !isInOther && !NOISE.test(line)) found.unread.push(place + 1);
+  }
   return found;
 }
 

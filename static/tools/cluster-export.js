@@ -5,7 +5,8 @@ const [{ roleOf }, { RUNS, withCopies }] = await Promise.all(["cluster-settings"
 const SERVER = '--bootstrap-server "$BOOTSTRAP"';
 /** Bytes per second for the copying of a reassignment. */
 const THROTTLE = 20_000_000;
-const block = (language, ...lines) => ["```" + language, ...lines, "```"].join("\n");
+const FENCE = "```";
+const block = (language, ...lines) => [FENCE + language, ...lines, FENCE].join("\n");
 
 export const verdict = ({ rule }, { harmed, cured }) => `${harmed} of ${RUNS} runs ${rule.harm[2]}. With the cure: ${cured} of ${RUNS}.`;
 
@@ -23,7 +24,10 @@ export function fix(cluster, suspect, proof, address) {
   return markdown(rule.title, why, [...all("change"), rule.remark], all("check"), all("undo", parts.toReversed()));
 }
 
-const markdown = (title, why, change, check, undo) => [`# ${title}`, "Nothing here was run on your cluster.", "## Why", why, "## Do", change, "## Check", check, "## Undo", undo].flat().filter(Boolean).join("\n\n") + "\n";
+function markdown(title, why, change, check, undo) {
+  const parts = [`# ${title}`, "Nothing here was run on your cluster.", "## Why", why, "## Do", change, "## Check", check, "## Undo", undo];
+  return `${parts.flat().filter(Boolean).join("\n\n")}\n`;
+}
 
 /** The same for the answer to a question, `{ sentence, link }`, that has `partitions` or `consumers`. */
 export function follow(cluster, topic, { label, partitions, consumers }, { sentence, link }, address) {

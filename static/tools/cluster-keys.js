@@ -24,7 +24,7 @@ export async function readKeys(bytes) {
 /** The share of each partition, from 0 to 1, with the Java client's hash. */
 export function sharesOf({ hashes, weights, total }, partitions) {
   const shares = Array(partitions).fill(0);
-  hashes.forEach((hash, place) => (shares[hash % partitions] += weights[place] / total));
+  for (const [place, hash] of hashes.entries()) shares[hash % partitions] += weights[place] / total;
   return shares;
 }
 

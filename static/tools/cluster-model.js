@@ -1,6 +1,6 @@
 // All that is known about a person's cluster. Several pastes add up, and a later one replaces what it names again.
 
-const [{ isOutput, readOutput }, { readSettings, roleOf, valueOf }, { readKeys }] = await Promise.all(["cluster-describe", "cluster-settings", "cluster-keys"].map((name) => partitura.tool(name)));
+const [{ isOutput, readOutput }, { readSettings, roleOf, settingValue }, { readKeys }] = await Promise.all(["cluster-describe", "cluster-settings", "cluster-keys"].map((name) => partitura.tool(name)));
 
 const MOST_CHARACTERS = 8_000_000;
 const FORMATS = { properties: "properties", spring: "Spring's settings", compose: "a compose file", strimzi: "Strimzi resources" };
@@ -114,7 +114,7 @@ export class Cluster {
     for (const { topic, name, key = name, value: given } of settings) {
       if (topic && format === "strimzi") this.#topic(topic).isStrimzi = true;
       if (key === undefined) continue;
-      const value = valueOf(name, given);
+      const value = settingValue(name, given);
       if (!roleOf(name) || (topic && roleOf(name) !== "topic")) others.add(key);
       else if (value === undefined) wrong.add(name);
       else {

@@ -83,7 +83,9 @@ export function mostTroubled(topic, most, lags) {
 
 /** Brings pasted values into the simulator's ranges, and gives them partners that fit. */
 function fit(settings) {
-  const clamp = (name, least, most) => name in settings && (settings[name] = Math.min(Math.max(settings[name], least), most));
+  const clamp = (name, least, most) => {
+    if (name in settings) settings[name] = Math.min(Math.max(settings[name], least), most);
+  };
   for (const name of Object.keys(settings).filter((name) => roleOf(name) && name.endsWith(".ms"))) clamp(name, name === "linger.ms" ? 0 : 1, 3_600_000);
   clamp("fetch.min.bytes", 1, 2 ** 31 - 1);
   clamp("session.timeout.ms", 6000, 1_800_000);

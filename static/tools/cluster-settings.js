@@ -36,7 +36,7 @@ const UNITS = { b: 1, kb: 1024, mb: 1024 ** 2, gb: 1024 ** 3, ms: 1, s: 1000, m:
 export const roleOf = (name) => Object.keys(ROLES).find((role) => Object.hasOwn(ROLES[role], name));
 
 /** The value as the simulator writes it. Undefined if the setting does not matter here, or the value is none of its. */
-export function valueOf(name, given) {
+export function settingValue(name, given) {
   let value = String(given).trim();
   if (name === "partition.assignment.strategy") value = value.split(",").map((one) => STRATEGIES[one.trim().split(".").pop()] ?? one.trim()).join();
   value = value.toLowerCase().replace("read-", "read_");

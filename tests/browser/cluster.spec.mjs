@@ -101,7 +101,10 @@ test("each file of keys gives its weights and partitions, and a stray text gives
   const answers = Object.entries(JSON.parse(keyFile("answers.json")));
   const found = await page.evaluate(async (files) => {
     const { Cluster } = await partitura.tool("cluster-model");
-    const read = async (input, cluster = new Cluster()) => (await cluster.add(input), [...(cluster.keys?.hashes ?? [])].map((hash, key) => `${hash % 6}: ${cluster.keys.weights[key]}`).sort());
+    const read = async (input, cluster = new Cluster()) => {
+      await cluster.add(input);
+      return [...(cluster.keys?.hashes ?? [])].map((hash, key) => `${hash % 6}: ${cluster.keys.weights[key]}`).sort();
+    };
     // A paste has the text of a file, and a drop its bytes.
     const text = (bytes) => new TextDecoder(bytes[0] === 255 ? "utf-16le" : "utf-8").decode(bytes);
     return Promise.all(files.map((list) => Uint8Array.from(list)).map(async (bytes) => [await read(bytes), await read(text(bytes))]));

@@ -22,7 +22,9 @@ function countWork() {
   canvas.arc = counting("records", canvas.arc);
 
   let changed = new Set();
-  const see = (changes) => changes.forEach(({ target }) => changed.add(target));
+  const see = (changes) => {
+    for (const { target } of changes) changed.add(target);
+  };
   const observer = new MutationObserver(see);
   observer.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
   globalThis.takeCount = () => {

@@ -18,6 +18,7 @@ const test = base.extend({
   },
 
   /** A host with a copy of the build. `remote` is an address that the worker does not take for this computer. */
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from the pattern which fixtures this one needs.
   host: async ({}, use, info) => {
     const root = info.outputPath("site");
     await cp(dist, root, { recursive: true });

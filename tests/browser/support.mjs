@@ -20,6 +20,7 @@ export { expect };
 export const test = base.extend({
   /** The build, in a subfolder of a static host: `{ origin, url }`. */
   site: [
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from the pattern which fixtures this one needs.
     async ({}, use) => {
       const site = await serve();
       await use(site);
@@ -31,6 +32,7 @@ export const test = base.extend({
   baseURL: ({ site }, use) => use(site.url),
 
   /** The errors of this test's pages. A test that causes an error must allow it: `complaints.allow(/…/)`. */
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from the pattern which fixtures this one needs.
   complaints: async ({}, use) => use(new Complaints()),
 
   context: async ({ context, site, complaints }, use) => {
