@@ -224,15 +224,6 @@ addEventListener(
   },
   { capture: true },
 );
-// The app opens the link's run first, and says so by drawing the page.
-document.getElementById("to-console")?.addEventListener("click", () => {
-  const watch = new MutationObserver(() => {
-    if (!document.querySelector("#app .page")) return;
-    watch.disconnect();
-    dispatchEvent(new Event("console"));
-  });
-  watch.observe(document.getElementById("app"), { childList: true, subtree: true });
-});
 /** The functions that the app exports (`src/dialogs/your_cluster.rs`), once it has started. */
 if (location.protocol === "file:" && !window.packedFiles) {
   root.dataset.place = "run";

@@ -3,7 +3,7 @@
 use super::Problems;
 use crate::browser::file_text;
 use partitura_engine::sim::Selection;
-use partitura_lesson::{BUILT_IN, Scenario, Speed};
+use partitura_lesson::{BUILT_IN, EMPTY, Scenario, Speed};
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, LinkProblem};
 use partitura_run::playback::Playback;
@@ -25,6 +25,21 @@ pub(super) fn is_start() -> bool {
     fragment().len() <= 1 || super::proof::is_practice_open()
 }
 
+/// Whether the address is that of the console, which the start page links to.
+pub fn is_console() -> bool {
+    fragment() == "#console"
+}
+
+/// The link of the run that the address names.
+fn run_fragment() -> String {
+    if is_console() {
+        // At 3 s its brokers have started.
+        format!("#v1;scenario={EMPTY};at=3")
+    } else {
+        fragment()
+    }
+}
+
 /// The scenario that the address needs. Its file has to be loaded ([`load_lesson`]) before anything else here
 /// is called.
 pub fn scenario() -> &'static str {
@@ -33,7 +48,7 @@ pub fn scenario() -> &'static str {
     if is_start() {
         LIVE
     } else {
-        Link::scenario_of(&fragment())
+        Link::scenario_of(&run_fragment())
     }
 }
 
@@ -59,7 +74,7 @@ pub(super) fn open(is_first: bool) -> Opened {
     } else {
         "the run that was open stays."
     };
-    let fragment = fragment();
+    let fragment = run_fragment();
     let (link, problems) = Link::parse(&fragment);
     let names_a_run = fragment.split([';', '#']).any(|part| part.starts_with("scenario="));
     let says_nothing = || link.scenario == BUILT_IN[0].0 && link == Link::parse("").0;

@@ -10,7 +10,7 @@ use partitura_keys::KeyEncoding;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, Origin, Task};
 use partitura_run::playback::{Answer, Playback};
-use partitura_run::view_id::ViewId;
+use partitura_run::view_id::{PagePlace, ViewId};
 use partitura_run::{RecordName, Run, Side};
 use partitura_scene::shown::ShownRun;
 use std::rc::Rc;
@@ -147,19 +147,24 @@ impl PageState {
 
     /// The link of this moment.
     pub fn link(&self) -> Link {
+        self.place().link(&self.playback)
+    }
+
+    /// What a link says besides its run.
+    pub fn place(&self) -> PagePlace {
         let layout = &self.layout;
         let (key, encoding) = layout.key.clone().unwrap_or_default();
-        Link {
+        PagePlace {
             origin: self.origin.clone(),
             view_id: layout.view,
-            view_key: match layout.view {
+            key: match layout.view {
                 ViewId::Keys => key,
                 ViewId::Retries => layout.record.as_ref().map(RecordName::to_link).unwrap_or_default(),
                 _ => String::new(),
             },
-            view_as: encoding,
+            encoding,
             before_interview: layout.before_interview,
-            ..self.playback.link()
+            ..PagePlace::default()
         }
     }
 

@@ -37,6 +37,55 @@ test("a topic is created, written and read, and the link has all of it", async (
   await prints(other, "a; b & <c>");
 });
 
+test("a click on Console before the app is there opens it, and Back leads to the start page", async ({ page }) => {
+  let release;
+  const held = new Promise((done) => {
+    release = done;
+  });
+  await page.route(/\.wasm$/, (route) => held.then(() => route.continue()));
+  await page.goto("./", { waitUntil: "domcontentloaded" });
+  await page.getByRole("link", { name: "Console" }).click();
+  await expect(page.locator("#loading")).toBeVisible();
+  release();
+  await expect(input(page)).toBeFocused();
+  await expect(page).toHaveURL(/scenario=empty-cluster/);
+  await page.goBack();
+  await expect(page.getByRole("link", { name: "Console" })).toBeVisible();
+  await expect(input(page)).toBeHidden();
+});
+
+test("pasted lines run, a dropped file can be read, the screen follows, and all outlasts exit", async ({ page }) => {
+  await visit(page, "./#console");
+  const output = page.getByRole("log", { name: "Output" });
+  const dataTransfer = await page.evaluateHandle(() => {
+    const transfer = new DataTransfer();
+    transfer.setData("text/plain", "ho first\r\nseq 300\ncat ");
+    transfer.items.add(new File(["from the file"], "notes.toml"));
+    return transfer;
+  });
+  await input(page).fill("ec");
+  await input(page).evaluate((field, clipboardData) => {
+    field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  }, dataTransfer);
+  await expect(output).toContainText(/\$ echo first\nfirst\n\$ seq 300\n1\n/);
+  await expect(input(page)).toHaveValue("cat ");
+  await expect(input(page)).toBeInViewport();
+
+  await output.dispatchEvent("drop", { dataTransfer });
+  await expect(output).toContainText("Commands can read notes.toml now.");
+  await input(page).press("Tab");
+  await input(page).press("Enter");
+  await expect(output).toContainText("from the file");
+
+  await type(page, "exit");
+  await expect(id(page, "more")).toBeFocused();
+  await openFromMenu(page);
+  await expect(input(page)).toBeFocused();
+  await expect(output).toContainText("from the file");
+  await input(page).press("Control+l");
+  await expect(output).toBeEmpty();
+});
+
 test("Tab completes, the arrows recall, Ctrl-C ends a consumer, and an old command gets its successor", async ({ page }) => {
   await open(page);
   await openFromMenu(page);

@@ -30,5 +30,5 @@ pub use run::Run;
 pub use screen::Stream;
 pub use terminal::Terminal;
 pub use window::{
-    AfterLine, CommandHistory, OutputKind, OutputPart, Scrollback, TerminalWindow, examples, whole_lines,
+    AfterLine, CommandHistory, DroppedFile, OutputKind, OutputPart, Scrollback, TerminalWindow, examples, whole_lines,
 };

@@ -18,6 +18,7 @@ use crate::intent::Intent;
 use crate::link::Link;
 use crate::outlook::Outlook;
 use crate::player::Player;
+use crate::view_id::PagePlace;
 use crate::{On, Run, RunChange, Sides, pair};
 use partitura_engine::base::Micros;
 use partitura_lesson::{Speed, Step};
@@ -90,6 +91,21 @@ pub enum Answer {
     Said(String),
     /// Refused, with the reason.
     Refused(String),
+}
+
+impl PagePlace {
+    /// The link of the playback's moment, with this place of the page.
+    #[must_use]
+    pub fn link(&self, playback: &Playback) -> Link {
+        Link {
+            origin: self.origin.clone(),
+            view_id: self.view_id,
+            view_key: self.key.clone(),
+            view_as: self.encoding,
+            before_interview: self.before_interview,
+            ..playback.link()
+        }
+    }
 }
 
 impl Playback {

@@ -36,6 +36,22 @@ pub enum AfterLine {
     Close,
 }
 
+/// A file that was dropped on the window.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum DroppedFile {
+    /// Its content.
+    Text(String),
+    /// It has more than [`DroppedFile::MOST_BYTES`], and was not read.
+    TooLarge,
+    /// The browser could not read it, as happens with a folder.
+    Unreadable,
+}
+
+impl DroppedFile {
+    /// The size of the largest file that a terminal keeps.
+    pub const MOST_BYTES: u64 = MOST_BYTES as u64;
+}
+
 impl TerminalWindow {
     /// Says what the console is for, if the window is empty.
     pub fn greet(&mut self) {
@@ -70,19 +86,12 @@ impl TerminalWindow {
         completion.line
     }
 
-    /// Whether a dropped file of this size is worth reading. Says so if it is not.
-    pub fn admits_file(&mut self, name: &str, bytes: u64) -> bool {
-        let fits = bytes <= MOST_BYTES as u64;
-        if !fits {
-            self.note(&format!("{name} is larger than 2 MB.\n"));
-        }
-        fits
-    }
-
-    /// Gives a dropped file to the commands, and says whether that has worked. `None` is a file that could not be read.
-    pub fn add_file(&mut self, name: &str, text: Option<String>) {
-        let Some(text) = text else {
-            return self.note(&format!("{name} could not be read.\n"));
+    /// Gives a dropped file to the commands, and says whether that has worked.
+    pub fn add_file(&mut self, name: &str, file: DroppedFile) {
+        let text = match file {
+            DroppedFile::Text(text) => text,
+            DroppedFile::TooLarge => return self.note(&format!("{name} is larger than 2 MB.\n")),
+            DroppedFile::Unreadable => return self.note(&format!("{name} could not be read.\n")),
         };
         self.terminal.write_file(name, text);
         self.collect_output();
@@ -142,14 +151,13 @@ mod tests {
     #[test]
     fn the_window_says_what_became_of_a_dropped_file() {
         let mut window = TerminalWindow::default();
-        assert!(window.admits_file("a.txt", 2_000_000));
-        window.add_file("a.txt", Some("a".to_owned()));
-        assert!(!window.admits_file("b.txt", 2_000_001));
-        window.add_file("folder", None);
+        window.add_file("a.txt", DroppedFile::Text("a".to_owned()));
+        window.add_file("b.txt", DroppedFile::TooLarge);
+        window.add_file("folder", DroppedFile::Unreadable);
         let said = "Commands can read a.txt now.\nb.txt is larger than 2 MB.\nfolder could not be read.\n";
         assert_eq!(shown(&window), said);
 
-        (0..100).for_each(|number| window.add_file(&number.to_string(), Some(String::new())));
+        (0..100).for_each(|number| window.add_file(&number.to_string(), DroppedFile::Text(String::new())));
         assert!(shown(&window).ends_with("99 was not written: this terminal keeps 100 files of up to 2 MB.\n"));
     }
 }

@@ -41,6 +41,12 @@ impl Scrollback {
         self.parts.iter()
     }
 
+    /// A value that changes whenever the parts do.
+    #[must_use]
+    pub fn revision(&self) -> (u64, usize) {
+        (self.added, self.parts.len())
+    }
+
     /// Adds a text. Of a long one only the end stays, so that the command above it is still there.
     pub(super) fn add(&mut self, kind: OutputKind, text: &str) {
         let start = text.ceil_char_boundary(text.len().saturating_sub(MOST_BYTES / 2));

@@ -1,0 +1,119 @@
+//! The line that the person types, and the keys that work in it.
+
+use super::state::ConsoleMsg;
+use partitura_console::Prompt;
+use wasm_bindgen::JsCast;
+use web_sys::{ClipboardEvent, FocusOptions, HtmlInputElement};
+use yew::prelude::*;
+
+/// Reads and writes the field. The browser keeps its text, because completing and pasting depend on its cursor.
+#[derive(Clone, Default, PartialEq)]
+pub struct FieldHandle(NodeRef);
+
+impl FieldHandle {
+    fn input(&self) -> Option<HtmlInputElement> {
+        self.0.cast()
+    }
+
+    pub fn line(&self) -> String {
+        self.input().map(|input| input.value()).unwrap_or_default()
+    }
+
+    /// Start and end of the selection, in UTF-16 units. Without one, both are the cursor.
+    fn selection(&self) -> Option<(usize, usize)> {
+        let input = self.input()?;
+        Some((
+            input.selection_start().ok()?? as usize,
+            input.selection_end().ok()?? as usize,
+        ))
+    }
+
+    /// The text before and the text after the cursor or the selection.
+    pub fn around_selection(&self) -> (String, String) {
+        let units: Vec<u16> = self.line().encode_utf16().collect();
+        let (start, end) = self.selection().unwrap_or((units.len(), units.len()));
+        let text = |part: Option<&[u16]>| String::from_utf16_lossy(part.unwrap_or_default());
+        (text(units.get(..start)), text(units.get(end..)))
+    }
+
+    /// Replaces the line, and puts the cursor between its two parts.
+    pub fn set_line(&self, before: &str, after: &str) {
+        if let Some(input) = self.input() {
+            let cursor = before.encode_utf16().count() as u32;
+            input.set_value(&format!("{before}{after}"));
+            let _ = input.set_selection_range(cursor, cursor);
+        }
+    }
+
+    /// Moves the focus into the field, and leaves the output where the person has scrolled it.
+    pub fn focus(&self) {
+        let options = FocusOptions::new();
+        options.set_prevent_scroll(true);
+        if let Some(input) = self.input() {
+            let _ = input.focus_with_options(&options);
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct CommandFieldProps {
+    pub prompt: Prompt,
+    pub field: FieldHandle,
+    pub send: Callback<ConsoleMsg>,
+}
+
+#[component]
+pub fn CommandField(CommandFieldProps { prompt, field, send }: &CommandFieldProps) -> Html {
+    let onkeydown = send.filter_reform({
+        let (prompt, field) = (*prompt, field.clone());
+        move |event: KeyboardEvent| take_key(&event, prompt, &field).inspect(|_| event.prevent_default())
+    });
+    let onpaste = send.filter_reform(|event: Event| {
+        let text = event
+            .dyn_ref::<ClipboardEvent>()?
+            .clipboard_data()?
+            .get_data("text")
+            .ok()?;
+        let msg = text.contains('\n').then_some(ConsoleMsg::Paste(text));
+        msg.inspect(|_| event.prevent_default())
+    });
+    html! {
+        <label class="console-line">
+            <span class="console-prompt" aria-hidden="true">{ prompt.text() }</span>
+            <input
+                ref={&field.0}
+                aria-label="Command"
+                autocapitalize="off"
+                autocomplete="off"
+                spellcheck="false"
+                placeholder={prompt.hint()}
+                onkeydown={move |event| _ = onkeydown.emit(event)}
+                onpaste={move |event| _ = onpaste.emit(event)}
+            />
+        </label>
+    }
+}
+
+/// The message of a key; `None` if the key is the browser's. Ctrl-C also drops the typed line.
+fn take_key(event: &KeyboardEvent, prompt: Prompt, field: &FieldHandle) -> Option<ConsoleMsg> {
+    if event.is_composing() {
+        return None;
+    }
+    Some(match (event.ctrl_key(), event.key().as_str()) {
+        // With a selection, it copies.
+        (true, "c" | "C") if field.selection().is_none_or(|(start, end)| start == end) => {
+            field.set_line("", "");
+            ConsoleMsg::Interrupt
+        }
+        (true, "d" | "D") => ConsoleMsg::EndInput,
+        (true, "l" | "L") => ConsoleMsg::Clear,
+        (false, "Enter") => ConsoleMsg::Enter,
+        (false, "ArrowUp") => ConsoleMsg::Earlier,
+        (false, "ArrowDown") => ConsoleMsg::Later,
+        // On an empty line Tab leaves the field, so that the keyboard is not trapped.
+        (false, "Tab") if !event.shift_key() && prompt == Prompt::Command && !field.line().is_empty() => {
+            ConsoleMsg::Complete
+        }
+        _ => return None,
+    })
+}

@@ -1,0 +1,201 @@
+//! What the console knows, and what each message does to it.
+
+use super::ConsoleSwitch;
+use super::field::FieldHandle;
+use crate::context::{PageState, RunContext};
+use gloo::utils::{document, window};
+use partitura_console::{AfterLine, DroppedFile, Prompt, whole_lines};
+use partitura_run::console::PlaybackConsole;
+use partitura_run::intent::Intent;
+use partitura_run::link::Link;
+use partitura_run::playback::Playback;
+use partitura_run::turns::DuePart;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::NodeRef;
+
+/// New output scrolls the screen unless the person has scrolled further up than this.
+const NEAR_THE_END_PX: i32 = 40;
+
+pub enum ConsoleMsg {
+    /// The console is on the screen, because the person has asked for it.
+    Opened,
+    /// The console was drawn, and the run may have advanced.
+    Drawn,
+    Enter,
+    /// A text with line ends. Its whole lines are run.
+    Paste(String),
+    /// Tab.
+    Complete,
+    /// ↑.
+    Earlier,
+    /// ↓.
+    Later,
+    /// Ctrl-C.
+    Interrupt,
+    /// Ctrl-D.
+    EndInput,
+    /// Ctrl-L.
+    Clear,
+    /// Puts this line into the field.
+    Example(String),
+    /// A dropped file, with its name.
+    File(String, DroppedFile),
+    ScreenClicked,
+    Resize,
+    Close,
+}
+
+#[derive(Default)]
+pub struct ConsoleState {
+    pub console: PlaybackConsole,
+    pub is_large: bool,
+    pub field: FieldHandle,
+    /// The element that scrolls.
+    pub screen: NodeRef,
+    /// What the field had when the console was closed.
+    unsent: String,
+    /// Whether the screen scrolls to its end when it is drawn next.
+    wants_end: bool,
+}
+
+impl ConsoleState {
+    /// Returns whether the console has to be drawn again.
+    pub fn update(&mut self, msg: ConsoleMsg, context: &RunContext) -> bool {
+        let (window, field) = (&mut self.console.window, self.field.clone());
+        match msg {
+            ConsoleMsg::Drawn => return self.follow_run(context),
+            ConsoleMsg::Opened => {
+                window.greet();
+                let line = field.line() + &std::mem::take(&mut self.unsent);
+                self.show_line(&line);
+            }
+            ConsoleMsg::Enter => {
+                let line = field.line();
+                field.set_line("", "");
+                self.enter(&[&line], context);
+            }
+            ConsoleMsg::Paste(pasted) => {
+                let (before, after) = field.around_selection();
+                let text = before + &pasted;
+                let (lines, rest) = whole_lines(&text);
+                field.set_line(rest, &after);
+                self.enter(&lines, context);
+            }
+            ConsoleMsg::Complete => {
+                let (before, after) = field.around_selection();
+                field.set_line(&window.complete(&before, context.read().playback.run().world()), &after);
+                self.wants_end = true;
+                field.focus();
+            }
+            ConsoleMsg::Earlier => field.set_line(window.history.earlier(&field.line()), ""),
+            ConsoleMsg::Later => field.set_line(window.history.later(&field.line()), ""),
+            ConsoleMsg::Interrupt => {
+                self.console.interrupt();
+                self.run_typed(context);
+            }
+            ConsoleMsg::EndInput => {
+                window.terminal.end_input();
+                self.run_typed(context);
+            }
+            ConsoleMsg::Clear => window.output.clear(),
+            ConsoleMsg::Example(line) => self.show_line(&line),
+            ConsoleMsg::File(name, file) => {
+                window.add_file(&name, file);
+                self.wants_end = true;
+            }
+            ConsoleMsg::ScreenClicked if is_text_selected() => return false,
+            ConsoleMsg::ScreenClicked => field.focus(),
+            ConsoleMsg::Resize => self.is_large = !self.is_large,
+            ConsoleMsg::Close => self.close(context),
+        }
+        true
+    }
+
+    fn show_line(&mut self, line: &str) {
+        self.field.set_line(line, "");
+        self.field.focus();
+        self.wants_end = true;
+    }
+
+    fn enter(&mut self, lines: &[&str], context: &RunContext) {
+        let closes = lines
+            .iter()
+            .any(|line| self.console.window.enter(line) == AfterLine::Close);
+        if closes {
+            self.close(context);
+        }
+        self.run_typed(context);
+    }
+
+    fn close(&mut self, context: &RunContext) {
+        if self.console.window.terminal.prompt() != Prompt::Command {
+            self.console.interrupt();
+        }
+        self.unsent = self.field.line();
+        context
+            .dispatch()
+            .reduce_mut(|switch: &mut ConsoleSwitch| switch.is_open = false);
+        if let Ok(Some(more)) = document().query_selector("[data-testid=more]") {
+            let _ = more.unchecked_into::<HtmlElement>().focus();
+        }
+    }
+
+    /// Carries out what the person has just typed.
+    fn run_typed(&mut self, context: &RunContext) {
+        self.poll(context);
+        self.wants_end = true;
+        if context.dispatch::<ConsoleSwitch>().get().is_open {
+            self.field.focus();
+        }
+        // A command that waits needs the time of the run.
+        if self.console.window.terminal.is_busy() {
+            context.change(PageState::play);
+        }
+    }
+
+    /// Lets the running command continue. Returns whether it has printed.
+    fn follow_run(&mut self, context: &RunContext) -> bool {
+        let screen = self.screen.cast::<Element>();
+        if let Some(screen) = screen.as_ref().filter(|_| std::mem::take(&mut self.wants_end)) {
+            screen.set_scroll_top(screen.scroll_height());
+        }
+        let has_printed = self.console.is_active() && self.poll(context);
+        let below_px = |screen: Element| screen.scroll_height() - screen.scroll_top() - screen.client_height();
+        self.wants_end = has_printed && screen.is_some_and(|screen| below_px(screen) < NEAR_THE_END_PX);
+        has_printed
+    }
+
+    /// Returns whether the terminal has printed.
+    fn poll(&mut self, context: &RunContext) -> bool {
+        context.advance(|page| {
+            if page.layout.is_at_start {
+                self.console.window.terminal.abandon();
+            }
+            let place = page.place();
+            let effects = self.console.poll(&mut page.playback, &|playback: &Playback| {
+                address_of(&place.link(playback))
+            });
+            let has_changed = effects.has_acted || effects.wanted.is_some();
+            if let Some(selection) = effects.wanted {
+                page.execute(Intent::Show(selection));
+            }
+            if effects.has_acted {
+                page.open_lab();
+                page.is_touched = true;
+            }
+            (effects.has_printed, has_changed.then_some(DuePart::All))
+        })
+    }
+}
+
+/// The whole address of a link, or a sentence on why it has none.
+fn address_of(link: &Link) -> Result<String, String> {
+    let fragment = link.to_fragment().map_err(|why| format!("There is no link: {why}."))?;
+    let here = window().location().href().unwrap_or_default();
+    Ok(format!("{}#{fragment}", here.split('#').next().unwrap_or_default()))
+}
+
+fn is_text_selected() -> bool {
+    matches!(window().get_selection(), Ok(Some(selection)) if !selection.is_collapsed())
+}
