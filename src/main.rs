@@ -6,6 +6,7 @@
 
 mod app;
 mod browser;
+mod cheat_sheet;
 mod compare;
 mod components;
 mod console;
@@ -13,6 +14,7 @@ mod context;
 mod dialogs;
 mod lesson;
 mod panel;
+mod practice;
 mod slides;
 mod start;
 mod timeline;

@@ -64,14 +64,14 @@ const partitura = (window.partitura = {
 
 // The start page can be read before the app is there. From then on the app says what is open (`src/app/mod.rs`).
 function showPlace() {
-  root.dataset.place = location.hash.length > 1 && !isPractice() ? "run" : "start";
+  root.dataset.place = location.hash.length > 1 ? "run" : "start";
   markProgress();
 }
 
 /** What the app has kept in this browser (`src/lesson/progress.rs`). */
-function kept(name, storage = "localStorage") {
+function kept(name) {
   try {
-    return window[storage].getItem(name) ?? "";
+    return localStorage.getItem(name) ?? "";
   } catch {
     return ""; // A browser that keeps nothing is no error.
   }
@@ -181,32 +181,7 @@ async function reloadOnChange(name) {
   location.reload();
 }
 
-const isPractice = () => /^#(practice|cheat-sheet)(;|$)/.test(location.hash);
-/** Once the practice was open in this tab, it has to know each new address. */
-let followsPractice = Boolean(kept("partitura.proof", "sessionStorage"));
-
-/** The practice and the cheat sheet take the place of the start page. They work before the app is there. */
-async function showPractice() {
-  if (root.toggleAttribute("data-practice", isPractice())) followsPractice = true;
-  if (!followsPractice) return;
-  try {
-    await partitura.call("tools/practice", "follow", []);
-  } catch (error) {
-    followsPractice = false;
-    if (!isPractice()) return;
-    root.removeAttribute("data-practice");
-    const trouble = document.querySelector("#start .loading-trouble");
-    trouble.querySelector("p").textContent = `The questions could not be opened. ${error.message}`;
-    trouble.querySelector("button").onclick = () => location.reload();
-    trouble.hidden = false;
-    trouble.querySelector("button").focus();
-    addEventListener("hashchange", () => (trouble.hidden = true), { once: true });
-  }
-}
-
 showPlace();
-showPractice();
-addEventListener("hashchange", showPractice);
 addEventListener("lesson-missing", () => explain(new Error("The lesson did not arrive. Check the connection, then try again.")));
 addEventListener("hashchange", () => (document.getElementById("loading") ? showPlace() : markProgress()));
 document.getElementById("your-cluster")?.addEventListener("click", () => partitura.call("tools/cluster", "open", []).catch(({ message }) => alert(message)));

@@ -18,6 +18,7 @@ use crate::context::{Pace, RunProvider, address, use_run};
 use crate::dialogs::legend::Legend;
 use crate::lesson::editor::use_editor;
 use crate::lesson::progress::use_progress;
+use crate::practice::Practice;
 use crate::slides::SlideWindow;
 use crate::start::StartPage;
 use address_bar::AddressBar;
@@ -77,7 +78,12 @@ fn App() -> Html {
     });
     html! {
         <>
-            if layout.is_at_start { <StartPage /> } else { <Page /><Paper /><Menus /> }
+            <Practice />
+            if !layout.is_at_start {
+                <Page /><Paper /><Menus />
+            } else if layout.practice().is_none() {
+                <StartPage />
+            }
             <FileField />
             <Banner />
             <Toast />

@@ -58,6 +58,10 @@ pub(super) fn listen(context: &RunContext) -> Keyboard {
             if event.key() == "Tab" {
                 is_clicked.set(false);
             }
+            // The practice has keys of its own, and Space and the arrows scroll there.
+            if context.read().layout.practice().is_some() {
+                return;
+            }
             if let Some(key) = key_of(event, is_clicked.get()) {
                 event.prevent_default();
                 if key == Key::TogglePlay {

@@ -4,4 +4,4 @@ mod pair;
 mod table;
 
 pub use pair::Pair;
-pub use table::ComparisonTable;
+pub use table::{ChosenFigures, ComparisonTable};

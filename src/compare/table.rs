@@ -5,13 +5,25 @@ use crate::context::{Pace, use_run};
 use partitura_run::Side;
 use partitura_scene::compare::table::{ComparedRow, ComparedSection, ComparedValue, Comparison};
 use yew::{Html, component, html};
+use yewdux::{Store, use_store_value};
+
+/// The ids of the only measures that the table shows. `None` means all.
+#[derive(Default, Clone, PartialEq, Store)]
+pub struct ChosenFigures(pub Option<Vec<String>>);
 
 /// One row for each measure, with the values of both runs. A sign marks the better one.
 #[component]
 pub fn ComparisonTable() -> Html {
     let context = use_run(Pace::Table);
+    let chosen = use_store_value::<ChosenFigures>();
     let page = context.read();
-    let table = Comparison::of(page.run(Side::Left), page.run(Side::Right));
+    let mut table = Comparison::of(page.run(Side::Left), page.run(Side::Right));
+    if let Some(measures) = &chosen.0 {
+        table.keep_only(measures);
+    }
+    if table.groups.is_empty() {
+        return Html::default();
+    }
     html! {
         <section class="compared" aria-label="Comparison" data-testid="compared" tabindex="0">
             { for table.groups.iter().map(group) }

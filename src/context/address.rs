@@ -3,6 +3,7 @@
 use super::Problems;
 use crate::browser::file_text;
 use partitura_engine::sim::Selection;
+use partitura_lesson::practice::PracticeAddress;
 use partitura_lesson::{BUILT_IN, EMPTY, Scenario, Speed};
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, LinkProblem};
@@ -22,7 +23,12 @@ pub(super) struct Opened {
 
 /// Whether the address names no run, so that the start page or the practice is shown.
 pub(super) fn is_start() -> bool {
-    fragment().len() <= 1 || super::proof::is_practice_open()
+    fragment().len() <= 1 || practice().is_some()
+}
+
+/// What the address asks of the practice or the cheat sheet.
+pub(super) fn practice() -> Option<PracticeAddress> {
+    PracticeAddress::parse(&fragment())
 }
 
 /// Whether the address is that of the console, which the start page links to.

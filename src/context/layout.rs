@@ -2,6 +2,7 @@
 
 use partitura_engine::base::KeyId;
 use partitura_keys::KeyEncoding;
+use partitura_lesson::practice::PracticeAddress;
 use partitura_run::view_id::ViewId;
 use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
@@ -11,6 +12,8 @@ use partitura_scene::menu::Submenu;
 pub struct Layout {
     /// Whether the start page is shown, and no run.
     pub is_at_start: bool,
+    /// The page of the practice or the cheat sheet that takes the place of the start page.
+    pub(super) practice: Option<PracticeAddress>,
     /// Whether everything can be changed, and not only a lesson is shown.
     pub is_lab: bool,
     /// Whether runs are shown as slides.
@@ -42,6 +45,13 @@ pub struct Layout {
     pub pane: Pane,
     /// The open menu, and its place in the window.
     pub menu: Option<(MenuOf, (f64, f64))>,
+}
+
+impl Layout {
+    /// What is shown of the practice or the cheat sheet.
+    pub fn practice(&self) -> Option<&PracticeAddress> {
+        self.practice.as_ref().filter(|_| self.is_at_start)
+    }
 }
 
 partitura_run::table! {

@@ -17,7 +17,6 @@ mod state;
 pub use layout::{Layout, MenuOf, Pane, PanelTab};
 pub use notices::{Notices, Problems};
 pub use pace::Pace;
-pub use proof::{is_practice_open, is_proof};
 pub use state::PageState;
 
 use pace::Revisions;

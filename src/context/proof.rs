@@ -1,21 +1,73 @@
-//! The app's part in the interview practice. The pages themselves are in `static/tools/practice*.js`.
+//! *Show me*: opens the run that proves an answer of the practice, and knows for how long that run is open.
 
-use gloo::utils::{document, window};
+use super::{RunContext, address};
+use gloo::storage::{SessionStorage, Storage};
+use gloo::utils::window;
+use partitura_lesson::practice::OpenedProof;
 
-/// Whether the address is one of the practice or the cheat sheet. `static/boot.js` has the same rule.
-pub fn is_practice_open() -> bool {
-    let fragment = window().location().hash().unwrap_or_default();
-    matches!(fragment.split(';').next(), Some("#practice" | "#cheat-sheet"))
+/// In the storage of this tab, so that the way back outlasts a reload.
+const STORAGE_KEY: &str = "partitura.proof";
+
+#[derive(Default)]
+pub struct ProofState {
+    /// It stays when its run is left, because the browser can go forward to that run again.
+    last: Option<OpenedProof>,
+    is_open: bool,
 }
 
-/// Whether the address is the link that *Show me* has opened.
-pub fn is_proof() -> bool {
-    let root = document().document_element();
-    let link = root.and_then(|root| root.get_attribute("data-proof"));
-    link.is_some() && link == window().location().hash().ok()
+impl ProofState {
+    /// What this tab had before it was reloaded.
+    pub(super) fn restore() -> Self {
+        let kept = has_storage().then(|| SessionStorage::get::<OpenedProof>(STORAGE_KEY).ok());
+        let last = kept.flatten().filter(|last| last.has_lesson_of(&address::fragment()));
+        let is_open = last.is_some();
+        let restored = Self { last, is_open };
+        restored.store();
+        restored
+    }
+
+    /// Notes that the page has opened what the address names.
+    pub(super) fn follow_address(&mut self) {
+        self.is_open = self.is_unchanged();
+        self.store();
+    }
+
+    /// Without a storage, the browser's Back button is the way back after a reload.
+    fn store(&self) {
+        match self.open() {
+            _ if !has_storage() => {}
+            Some(proof) => _ = SessionStorage::set(STORAGE_KEY, proof),
+            None => SessionStorage::delete(STORAGE_KEY),
+        }
+    }
+
+    /// The proof whose run is on the screen. The person may have changed that run.
+    pub fn open(&self) -> Option<&OpenedProof> {
+        self.last.as_ref().filter(|_| self.is_open)
+    }
+
+    /// Whether the address is exactly the link that *Show me* has opened.
+    pub fn is_unchanged(&self) -> bool {
+        self.last.as_ref().is_some_and(|last| last.link == address::fragment())
+    }
+
+    /// Whether that link is to a moment. What the first step of the lesson points at has nothing to do with it.
+    pub(super) fn is_at_a_moment(&self) -> bool {
+        self.last.as_ref().is_some_and(OpenedProof::is_of_a_moment) && self.is_unchanged()
+    }
 }
 
-/// Whether that link is to a moment. What the first step of the lesson points at has nothing to do with it.
-pub(super) fn is_proof_at_a_moment() -> bool {
-    is_proof() && window().location().hash().is_ok_and(|link| link.contains(";at="))
+/// `gloo` throws if the browser refuses its storage.
+fn has_storage() -> bool {
+    matches!(window().session_storage(), Ok(Some(_)))
+}
+
+impl RunContext {
+    /// Opens the run of a question. Its link replaces the address that has asked for it, so that Back skips that one.
+    pub fn show_proof(&self, proof: OpenedProof) {
+        let here = window().location().href().unwrap_or_default();
+        let there = format!("{}{}", here.split('#').next().unwrap_or_default(), proof.link);
+        self.change(|page| page.proof.last = Some(proof));
+        let _ = window().location().replace(&there);
+    }
 }

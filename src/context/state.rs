@@ -5,7 +5,7 @@ mod lesson;
 mod opening;
 
 use super::layout::{Layout, PanelTab};
-use super::proof;
+use super::proof::ProofState;
 use partitura_keys::KeyEncoding;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, Origin, Task};
@@ -21,6 +21,8 @@ pub struct PageState {
     /// The file or the task that the run starts from.
     pub origin: Option<Rc<Origin>>,
     pub layout: Layout,
+    /// Whether the run proves an answer of the practice.
+    pub proof: ProofState,
     pub counts: ChangeCounts,
     /// Whether the person has changed anything since a link was opened. Before that, the address bar stays as it is.
     pub is_touched: bool,
@@ -169,7 +171,7 @@ impl PageState {
     }
 
     pub(super) fn shown(&self, side: Side, before: &ShownRun) -> ShownRun {
-        ShownRun::from_playback(&self.playback, side, !proof::is_proof_at_a_moment(), before)
+        ShownRun::from_playback(&self.playback, side, !self.proof.is_at_a_moment(), before)
     }
 
     /// Forgets what names partitions and keys of the topic before.

@@ -2,7 +2,7 @@
 //! because the start page is shown before the app is loaded.
 
 use crate::browser::storage;
-use crate::context::{Pace, is_proof, use_run};
+use crate::context::{Pace, use_run};
 use yew::prelude::*;
 
 /// The ids of the lessons that are done, separated by spaces.
@@ -16,7 +16,7 @@ pub fn use_progress() {
     let context = use_run(Pace::Still);
     let page = context.read();
     let (playback, layout) = (&page.playback, &page.layout);
-    let is_own = page.origin.is_some() || layout.is_at_start || layout.is_embedded || is_proof();
+    let is_own = page.origin.is_some() || layout.is_at_start || layout.is_embedded || page.proof.is_unchanged();
     let step = playback
         .step()
         .filter(|_| !is_own)

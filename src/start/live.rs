@@ -2,7 +2,7 @@
 //! there.
 
 use crate::browser::media;
-use crate::context::{Pace, PageState, is_practice_open, use_run};
+use crate::context::{Pace, PageState, use_run};
 use gloo::timers::callback::Timeout;
 use partitura_run::Side;
 use partitura_run::guess::Given;
@@ -36,7 +36,7 @@ pub(super) fn Live() -> Html {
         (is_at_rest, playback.step_number(), page.counts.subjects),
         move |(is_at_rest, ..)| {
             let prefers_stillness = media("(prefers-reduced-motion: reduce)").is_some_and(|query| query.matches());
-            let may_move = *is_at_rest && !prefers_stillness && !is_practice_open();
+            let may_move = *is_at_rest && !prefers_stillness;
             let timer = may_move.then(|| Timeout::new(PAUSE_MS, move || play_next.emit(())));
             move || drop(timer)
         },

@@ -88,6 +88,21 @@ test("Show me plays the run without another guess, and leads back to the answer,
   await expect(title(page)).toHaveText("Kafka cheat sheet");
 });
 
+test("answers count in another tab, and the keys of a run do nothing here", async ({ page, context }) => {
+  await visit(page, "./#practice");
+  await expect(page).toHaveTitle(/interview practice/);
+  await expect(title(page)).toBeFocused();
+  await page.keyboard.press("Space");
+  await expect(title(page)).not.toBeInViewport();
+
+  const other = await context.newPage();
+  await visit(other, "./#practice;question=acks");
+  await answer(other, false);
+  await expect(button(page, "Repeat the 1 you missed")).toBeVisible();
+  await link(page, "Partitura").click();
+  await expect(page).toHaveTitle(/see how Kafka works/);
+});
+
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, colorScheme: "dark" });
 

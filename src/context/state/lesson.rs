@@ -1,7 +1,7 @@
 //! A lesson leads the page: it opens the view and the tab that a step points at. In the lab, the person does.
 
 use super::PageState;
-use crate::context::{Pane, PanelTab, proof};
+use crate::context::{Pane, PanelTab};
 use partitura_run::Side;
 use partitura_run::account::reading::ProcessedRecords;
 use partitura_run::guess::Given;
@@ -35,7 +35,7 @@ impl PageState {
 
     /// Shows a lesson only if it runs as written. Runs without steps, changed runs and single moments open the lab.
     pub(super) fn choose_mode(&mut self, is_moment: bool) {
-        if proof::is_proof() {
+        if self.proof.is_unchanged() {
             self.show_proof(is_moment);
         }
         let is_unchanged = !self.playback.is_comparing() && self.playback.run().plan().changes() == 0;

@@ -3,6 +3,7 @@
 use super::{ChangeCounts, PageState};
 use crate::browser::{is_narrower, storage};
 use crate::context::address::{self, Opened};
+use crate::context::proof::ProofState;
 use crate::context::{Layout, Problems};
 use partitura_run::RecordName;
 use partitura_run::link::Origin;
@@ -31,11 +32,13 @@ impl PageState {
             origin: opened.place.origin.clone(),
             layout: Layout {
                 is_at_start,
+                practice: address::practice(),
                 is_embedded,
                 is_presenting: is_embedded || presents.as_deref() == Some("on"),
                 is_panel_folded: is_narrower(TWO_PANELS_PX),
                 ..Layout::default()
             },
+            proof: ProofState::restore(),
             counts: ChangeCounts::default(),
             is_touched: false,
             is_dragged: false,
@@ -67,6 +70,7 @@ impl PageState {
     pub(in crate::context) fn open_start(&mut self) {
         self.replace(address::live(), None);
         (self.layout.is_at_start, self.layout.before_interview) = (true, false);
+        self.layout.practice = address::practice();
         self.is_touched = false;
     }
 
@@ -95,6 +99,7 @@ impl PageState {
     fn replace(&mut self, playback: Playback, origin: Option<Rc<Origin>>) {
         self.playback = playback.after(&self.playback);
         self.origin = origin;
+        self.proof.follow_address();
         self.counts.intents += 1;
         self.change_subject();
         (self.layout.menu, self.layout.side, self.layout.pane) = Default::default();

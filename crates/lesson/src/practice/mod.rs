@@ -17,6 +17,6 @@ pub use address::{PracticeAddress, PracticePage, PracticeSection};
 pub use bank::{QuestionBank, QuestionSubject};
 pub use cheat_sheet::CheatSheet;
 pub use memory::{OpenCard, PracticeMemory, QuestionStatus};
-pub use proof::Proof;
+pub use proof::{OpenedProof, Proof};
 pub use question::{InterviewQuestion, Level, ProofCheckpoint, prose};
 pub use round::{Round, RoundOptions};

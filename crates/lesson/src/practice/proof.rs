@@ -1,10 +1,9 @@
 //! *Show me*: the run that proves an answer, and the way back from it.
 
-use super::{InterviewQuestion, PracticePage, PracticeSection};
+use super::{PracticePage, PracticeSection, QuestionBank};
 use serde::{Deserialize, Serialize};
 
-/// The question whose run is open, and where the person came from. A tab keeps it as JSON across a reload, so the
-/// names of its fields must not change.
+/// The question whose run is asked for, and where the person came from.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Proof {
@@ -29,9 +28,32 @@ impl Proof {
     }
 }
 
-impl InterviewQuestion {
-    /// Whether the fragment opens the lesson of this question's run. The page writes into the address what the person
-    /// does in a run. So after a reload only the lesson is the same as in the question's link.
+/// A proof with the run that it has opened. A tab keeps it as JSON across a reload.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OpenedProof {
+    /// The question, and the way back.
+    #[serde(flatten)]
+    pub proof: Proof,
+    /// The question's link. With it, a reloaded page knows the run before the questions have arrived.
+    pub link: String,
+}
+
+impl OpenedProof {
+    /// `None` if there is no such question.
+    #[must_use]
+    pub fn new(proof: Proof, bank: &QuestionBank) -> Option<Self> {
+        let link = bank.find(&proof.id)?.link.clone();
+        Some(Self { proof, link })
+    }
+
+    /// Whether the link names a moment, and no step.
+    #[must_use]
+    pub fn is_of_a_moment(&self) -> bool {
+        self.link.contains(";at=")
+    }
+
+    /// Whether the fragment opens the lesson of this run. The page writes into the address what the person does in a
+    /// run. So after a reload only the lesson is the same as in the question's link.
     #[must_use]
     pub fn has_lesson_of(&self, fragment: &str) -> bool {
         fragment.split(';').nth(1) == self.link.split(';').nth(1)
@@ -40,24 +62,30 @@ impl InterviewQuestion {
 
 #[cfg(test)]
 mod tests {
-    use super::super::sample;
+    use super::super::{CheatSheet, PracticeAddress, sample};
     use super::*;
 
+    fn opened(id: &str) -> Option<OpenedProof> {
+        let PracticeAddress::Show(proof) = CheatSheet::link(id) else {
+            panic!("a line leads to a run");
+        };
+        OpenedProof::new(proof, &sample::bank())
+    }
+
     #[test]
-    fn the_proof_that_a_tab_has_kept_is_read() {
-        let kept = r#"{"id":"acks","place":"cheat-sheet","inRound":false}"#;
-        let proof: Proof = serde_json::from_str(kept).unwrap();
-        assert_eq!(proof.way_back().to_string(), "#cheat-sheet;line=acks");
-        assert_eq!(serde_json::to_string(&proof).unwrap(), kept);
+    fn a_tab_keeps_the_link_and_the_way_back() {
+        let kept = r##"{"id":"a1","place":"cheat-sheet","inRound":false,"link":"#v1;scenario=about-a;step=1"}"##;
+        assert_eq!(serde_json::from_str(kept).ok(), opened("a1"));
+        assert_eq!(serde_json::to_string(&opened("a1")).unwrap(), kept);
+        assert_eq!(opened("gone"), None);
     }
 
     #[test]
     fn a_changed_run_is_still_that_of_the_question() {
-        let bank = sample::bank();
-        let question = bank.find("a1").unwrap();
-        assert!(question.has_lesson_of("#v1;scenario=about-a;at=12.000;acks=1"));
+        let opened = opened("a1").unwrap();
+        assert!(opened.has_lesson_of("#v1;scenario=about-a;at=12.000;acks=1"));
         for other in ["#v1;scenario=about-b;step=1", "#practice;round", ""] {
-            assert!(!question.has_lesson_of(other), "{other}");
+            assert!(!opened.has_lesson_of(other), "{other}");
         }
     }
 }

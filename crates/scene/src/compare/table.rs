@@ -53,6 +53,14 @@ pub struct ComparedValue {
 }
 
 impl Comparison {
+    /// Removes the rows of all other measures than those with these ids, and the sections that are empty then.
+    pub fn keep_only(&mut self, measures: &[String]) {
+        self.groups.retain_mut(|section| {
+            section.rows.retain(|row| measures.iter().any(|id| id == row.id));
+            !section.rows.is_empty()
+        });
+    }
+
     /// Compares the current figures of two runs.
     #[must_use]
     pub fn of(left: &Run, right: &Run) -> Self {
@@ -194,6 +202,14 @@ mod tests {
     fn find<'a>(table: &'a Comparison, id: &str) -> &'a ComparedRow {
         let mut rows = table.groups.iter().flat_map(|group| &group.rows);
         rows.find(|row| row.id == id).unwrap_or_else(|| panic!("no row {id}"))
+    }
+
+    #[test]
+    fn a_table_of_chosen_measures_has_no_empty_section() {
+        let mut table = Comparison::of(&run(&[]), &run(&[]));
+        table.keep_only(&["lost".to_owned(), "no_such_measure".to_owned()]);
+        let ids = |section: &ComparedSection| section.rows.iter().map(|row| row.id).collect::<Vec<_>>();
+        assert_eq!(table.groups.iter().map(ids).collect::<Vec<_>>(), [["lost"]]);
     }
 
     #[test]

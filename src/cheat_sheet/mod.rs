@@ -1,0 +1,131 @@
+//! The cheat sheet: one line for each question of the practice, by subject.
+
+use crate::practice::parts::{ChoiceList, prose, subject_options, use_first_focus};
+use gloo::events::EventListener;
+use gloo::utils::{history, window};
+use partitura_lesson::practice::{CheatSheet, InterviewQuestion, PracticePage, QuestionBank};
+use std::rc::Rc;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::Element;
+use yew::prelude::*;
+use yewdux::prelude::*;
+
+/// The chosen subject stays while the person looks at a run.
+#[derive(Clone, Default, PartialEq, Store)]
+struct ChosenSheet(CheatSheet);
+
+#[derive(PartialEq, Properties)]
+pub struct CheatSheetProps {
+    pub bank: Rc<QuestionBank>,
+    /// The id of the question whose line gets the focus.
+    pub line: Option<String>,
+    /// What is wrong with the address.
+    pub notice: Html,
+}
+
+/// The page. Its parent gives it a new key for another `line`.
+#[component]
+pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) -> Html {
+    let chosen = use_dispatch::<ChosenSheet>();
+    let sheet = use_state(|| {
+        let mut sheet = chosen.get().0.clone();
+        if let Some(id) = line {
+            sheet.include_line(bank, id);
+        }
+        sheet
+    });
+    use_effect_with((*sheet).clone(), move |sheet| chosen.set(ChosenSheet(sheet.clone())));
+    let first = use_first_focus(());
+    let subjects = use_links_in_print();
+    let on_choose = {
+        let sheet = sheet.setter();
+        Callback::from(move |subject| sheet.set(CheatSheet { subject }))
+    };
+    let here = window().location().href().unwrap_or_default();
+    let page = here.split('#').next().unwrap_or_default();
+    let marked = |question: &InterviewQuestion| (line.as_ref() == Some(&question.id)).then_some(&first);
+    html! {
+        <main class="cheat-sheet">
+            { notice.clone() }
+            <h1 ref={if line.is_none() { first.clone() } else { NodeRef::default() }} tabindex="-1">
+                { "Kafka cheat sheet" }
+            </h1>
+            <p class="practice-lead">
+                { "For Kafka 4 and its Java clients. " }
+                <span class="on-screen">{ "Each line opens the run that shows it." }</span>
+                <span class="on-paper">
+                    { "To see a line happen, add its grey name to " }
+                    <code>{ format!("{page}{}", CheatSheet::link("")) }</code>
+                </span>
+            </p>
+            <div class="practice-buttons on-screen">
+                <ChoiceList<Option<String>>
+                    label="Subject"
+                    options={subject_options(bank)}
+                    chosen={sheet.subject.clone()}
+                    {on_choose}
+                />
+                <button class="strong" onclick={|_| drop(window().print())}>{ "Print" }</button>
+            </div>
+            <div class="cheat-subjects" ref={subjects}>
+                for subject in sheet.subjects(bank) {
+                    <section key={subject.id.as_str()}>
+                        <h2>{ &subject.title }</h2>
+                        <ul>{ for subject.questions.iter().map(|question| sheet_line(question, marked(question))) }</ul>
+                    </section>
+                }
+            </div>
+        </main>
+    }
+}
+
+/// `marked` is there for the line that the address names.
+fn sheet_line(question: &InterviewQuestion, marked: Option<&NodeRef>) -> Html {
+    let here = PracticePage::CheatSheet(Some(question.id.clone())).to_string();
+    // The browser's Back button then returns to this line.
+    let onclick = move |_| drop(history().replace_state_with_url(&JsValue::NULL, "", Some(&here)));
+    html! {
+        <li>
+            <a
+                class={classes!(marked.is_some().then_some("marked"))}
+                ref={marked.cloned().unwrap_or_default()}
+                href={CheatSheet::link(&question.id).to_string()}
+                {onclick}
+            >
+                { prose(&question.line) }{ " " }
+                <small class="on-screen">{ "Show me" }</small>
+                <small class="on-paper">{ &question.id }</small>
+            </a>
+        </li>
+    }
+}
+
+/// Keeps the links inside an element in a PDF, which drops all links to the page that it was printed from. With another
+/// query they count as links to another page.
+///
+/// It changes the elements itself, because the browser prints before Yew could draw.
+#[hook]
+fn use_links_in_print() -> NodeRef {
+    let parent = use_node_ref();
+    use_effect_with(parent.clone(), |parent| {
+        let is_taken = window().location().search().is_ok_and(|query| query == "?sheet");
+        let in_print = if is_taken { "?" } else { "?sheet" };
+        let listeners = [("beforeprint", in_print), ("afterprint", "")].map(|(event, query)| {
+            let parent = parent.clone();
+            EventListener::new(&window(), event, move |_| set_query(&parent, query))
+        });
+        move || drop(listeners)
+    });
+    parent
+}
+
+fn set_query(parent: &NodeRef, query: &str) {
+    let Some(Ok(links)) = parent.cast::<Element>().map(|parent| parent.query_selector_all("a")) else {
+        return;
+    };
+    for link in (0..links.length()).filter_map(|index| links.get(index)?.dyn_into::<Element>().ok()) {
+        let href = link.get_attribute("href").unwrap_or_default();
+        let fragment = &href[href.find('#').unwrap_or_default()..];
+        let _ = link.set_attribute("href", &format!("{query}{fragment}"));
+    }
+}

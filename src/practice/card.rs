@@ -1,0 +1,146 @@
+//! One question: think against the timer, reveal the model answer, and say whether you knew it.
+
+use super::parts::{go_to, prose, use_first_focus};
+use super::progress::{ProgressHandle, ProgressMsg};
+use super::shortcut::ShortcutButton;
+use super::timer::{Countdown, minutes_and_seconds};
+use partitura_lesson::practice::{
+    InterviewQuestion, OpenCard, PracticeAddress, PracticePage, PracticeSection, Proof, QuestionSubject,
+};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// The most characters that the notes take.
+const MOST_NOTES: &str = "4000";
+
+#[derive(PartialEq, Properties)]
+pub struct QuestionCardProps {
+    pub progress: ProgressHandle,
+    /// The id of the question.
+    pub id: AttrValue,
+    /// Whether it is the current question of the round. Otherwise it leads to the next one of its subject.
+    pub in_round: bool,
+}
+
+#[component]
+pub fn QuestionCard(props: &QuestionCardProps) -> Html {
+    let QuestionCardProps { progress, id, .. } = props;
+    let card = progress.memory.card(id);
+    let first = use_first_focus((id.clone(), card.revealed));
+    let Some((question, subject)) = progress.bank.find(id).zip(progress.bank.subject_of(id)) else {
+        return Html::default();
+    };
+    let seconds = progress.memory.options.seconds;
+    let on_tick = send(props, |id, ms| ProgressMsg::Think { id, ms });
+    html! {
+        <main class="practice-card" data-question={id}>
+            <div class="practice-about">
+                <p>{ format!("{} · {} · {}", position(props, subject), subject.title, question.level.name()) }</p>
+                if seconds > 0 && card.revealed {
+                    <p>{ format!("You took {}", minutes_and_seconds(card.used_seconds())) }</p>
+                } else if seconds > 0 {
+                    <Countdown key={id.as_str()} {seconds} used_seconds={card.used_seconds()} {on_tick} />
+                }
+            </div>
+            if card.revealed {
+                <h1>{ prose(&question.question) }</h1>
+                { model_answer(props, question, &card, first) }
+                { grades(props, subject) }
+            } else {
+                <h1 ref={first} tabindex="-1">{ prose(&question.question) }</h1>
+                { notes(props, &card) }
+            }
+        </main>
+    }
+}
+
+/// A callback that sends a message about this question.
+fn send<T: 'static>(props: &QuestionCardProps, msg: fn(String, T) -> ProgressMsg) -> Callback<T> {
+    let (progress, id) = (props.progress.dispatcher(), props.id.clone());
+    Callback::from(move |value| progress.dispatch(msg(id.to_string(), value)))
+}
+
+fn position(props: &QuestionCardProps, subject: &QuestionSubject) -> String {
+    let (number, size) = match props.progress.memory.round().filter(|_| props.in_round) {
+        Some(round) => (round.current_number(), round.size()),
+        None => (
+            subject.position(&props.id).map(|index| index + 1),
+            subject.questions.len(),
+        ),
+    };
+    number.map_or("Second try".to_owned(), |number| format!("Question {number} of {size}"))
+}
+
+fn notes(props: &QuestionCardProps, card: &OpenCard) -> Html {
+    let oninput = send(props, |id, event: InputEvent| {
+        let notes = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+        ProgressMsg::Write { id, notes }
+    });
+    let onclick = send(props, |id, _| ProgressMsg::Reveal { id });
+    html! {
+        <>
+            <label>
+                { "Say your answer aloud, or write it here." }
+                <textarea class="field" rows="4" maxlength={MOST_NOTES} value={card.notes.clone()} {oninput} />
+            </label>
+            <div class="practice-buttons">
+                <ShortcutButton shortcut="Enter" class="strong" text="Reveal the answer" {onclick} />
+            </div>
+        </>
+    }
+}
+
+fn model_answer(props: &QuestionCardProps, question: &InterviewQuestion, card: &OpenCard, heading: NodeRef) -> Html {
+    let show = PracticeAddress::Show(Proof {
+        id: question.id.clone(),
+        section: PracticeSection::Practice,
+        in_round: props.in_round,
+    });
+    html! {
+        <>
+            if !card.notes.trim().is_empty() {
+                <section class="practice-notes"><h2>{ "You wrote" }</h2><p>{ &card.notes }</p></section>
+            }
+            <section class="practice-box">
+                <h2 ref={heading} tabindex="-1">{ "You could say" }</h2>
+                for paragraph in &question.answer {
+                    <p>{ prose(paragraph) }</p>
+                }
+                <div class="practice-show">
+                    <ShortcutButton shortcut="S" class="strong" text="Show me" href={show.to_string()} />
+                    <p>{ prose(&question.see) }</p>
+                </div>
+            </section>
+        </>
+    }
+}
+
+fn grades(props: &QuestionCardProps, subject: &QuestionSubject) -> Html {
+    let next = subject.after(&props.id);
+    let next = next.map_or(PracticePage::Home, |next| PracticePage::Question(next.id.clone()));
+    let grade = |is_known: bool| {
+        let (progress, id, in_round) = (props.progress.dispatcher(), props.id.to_string(), props.in_round);
+        let next = next.clone();
+        Callback::from(move |event: MouseEvent| {
+            // The second half of a double click on Reveal must not count as an answer.
+            if event.detail() > 1 {
+                return;
+            }
+            if in_round {
+                progress.dispatch(ProgressMsg::AnswerInRound { is_known });
+            } else {
+                progress.dispatch(ProgressMsg::Answer {
+                    id: id.clone(),
+                    is_known,
+                });
+                go_to(&next);
+            }
+        })
+    };
+    html! {
+        <div class="practice-buttons practice-grade">
+            <ShortcutButton shortcut="1" class="quiet" text="I missed it" onclick={grade(false)} />
+            <ShortcutButton shortcut="2" class="quiet" text="I knew it" onclick={grade(true)} />
+        </div>
+    }
+}

@@ -1,0 +1,185 @@
+//! The first page of the practice: the choices for a round, and all questions.
+
+use super::list::question_list;
+use super::parts::{ChoiceList, go_to, subject_options, use_first_focus};
+use super::progress::{ProgressHandle, ProgressMsg};
+use partitura_lesson::practice::{Level, PracticeMemory, PracticePage, QuestionStatus, QuestionSubject, RoundOptions};
+use partitura_run::format::counted;
+use std::collections::BTreeSet;
+use web_sys::Element;
+use yew::prelude::*;
+use yewdux::prelude::*;
+
+/// The ids of the subjects whose lists are open. They stay open while the person looks at a question.
+#[derive(Clone, Default, PartialEq, Store)]
+struct OpenSubjects(BTreeSet<String>);
+
+#[derive(PartialEq, Properties)]
+pub struct HomeProps {
+    pub progress: ProgressHandle,
+    /// What is wrong with the address.
+    pub notice: Html,
+}
+
+#[component]
+pub fn PracticeHome(HomeProps { progress, notice }: &HomeProps) -> Html {
+    let heading = use_first_focus(());
+    let (open, dispatch) = use_store::<OpenSubjects>();
+    let subject = |QuestionSubject { id, title, questions }: &QuestionSubject| {
+        let statuses = questions.iter().map(|question| progress.memory.status(&question.id));
+        let known = statuses.filter(|status| *status == QuestionStatus::Known).count();
+        let (is_open, id) = (open.0.contains(id), id.clone());
+        let ontoggle = dispatch.reduce_mut_callback_with(move |open, event: Event| {
+            if event.target_unchecked_into::<Element>().has_attribute("open") {
+                open.0.insert(id.clone());
+            } else {
+                open.0.remove(&id);
+            }
+        });
+        html! {
+            <details open={is_open} {ontoggle}>
+                <summary>{ title }<small>{ format!("{known} of {} known", questions.len()) }</small></summary>
+                { question_list(questions.iter(), &progress.memory) }
+            </details>
+        }
+    };
+    html! {
+        <main>
+            { notice.clone() }
+            <h1 ref={heading} tabindex="-1">{ "Practise for a Kafka interview" }</h1>
+            <p class="practice-lead">
+                { "Answer aloud, compare with a model answer, and watch the run that proves it." }
+            </p>
+            <div class="practice-box">{ round_options(progress) }{ round_buttons(progress) }</div>
+            <h2>{ format!("All {} questions", progress.bank.questions().count()) }</h2>
+            { for progress.bank.subjects.iter().map(subject) }
+            <ForgetAnswers progress={progress.clone()} />
+        </main>
+    }
+}
+
+fn round_options(progress: &ProgressHandle) -> Html {
+    fn choose<T: 'static>(progress: &ProgressHandle, set: fn(&mut RoundOptions, T)) -> Callback<T> {
+        let progress = progress.clone();
+        Callback::from(move |value| {
+            let mut options = progress.memory.options.clone();
+            set(&mut options, value);
+            progress.dispatch(ProgressMsg::Choose(options));
+        })
+    }
+    fn listed<T>(options: impl IntoIterator<Item = (T, &'static str)>) -> Vec<(T, String)> {
+        options
+            .into_iter()
+            .map(|(value, text)| (value, text.to_owned()))
+            .collect()
+    }
+    let chosen = &progress.memory.options;
+    let levels = Level::ALL.map(|level| (Some(level), level.title()));
+    html! {
+        <div class="practice-options">
+            <ChoiceList<Option<Level>>
+                label="Level"
+                options={listed([(None, "All levels")].into_iter().chain(levels))}
+                chosen={chosen.level}
+                on_choose={choose(progress, |options, level| options.level = level)}
+            />
+            <ChoiceList<Option<String>>
+                label="Subject"
+                options={subject_options(&progress.bank)}
+                chosen={chosen.subject.clone()}
+                on_choose={choose(progress, |options, subject| options.subject = subject)}
+            />
+            <ChoiceList<usize>
+                label="Questions"
+                options={listed([(5, "5"), (10, "10"), (20, "20"), (0, "All")])}
+                chosen={chosen.size}
+                on_choose={choose(progress, |options, size| options.size = size)}
+            />
+            <ChoiceList<u64>
+                label="Time for each"
+                options={listed([(30, "30 seconds"), (60, "1 minute"), (120, "2 minutes"), (0, "No timer")])}
+                chosen={chosen.seconds}
+                on_choose={choose(progress, |options, seconds| options.seconds = seconds)}
+            />
+        </div>
+    }
+}
+
+fn round_buttons(progress: &ProgressHandle) -> Html {
+    let is_in_round = progress.memory.round().is_some_and(|round| round.current().is_some());
+    let size = progress.memory.options.round_size(&progress.bank);
+    html! {
+        <div class="practice-buttons">
+            if is_in_round {
+                <a class="strong" href={PracticePage::Round.to_string()}>{ "Continue your round" }</a>
+            }
+            <button
+                class={if is_in_round { "quiet" } else { "strong" }}
+                onclick={start_round(progress, || ProgressMsg::StartRound)}
+            >
+                { format!("Start a round of {}", counted(size as u64, "question")) }
+            </button>
+            { repeat_button(progress) }
+        </div>
+    }
+}
+
+/// Starts a round with that message, and shows its first question.
+pub fn start_round(progress: &ProgressHandle, msg: fn() -> ProgressMsg) -> Callback<MouseEvent> {
+    let progress = progress.dispatcher();
+    Callback::from(move |_| {
+        progress.dispatch(msg());
+        go_to(&PracticePage::Round);
+    })
+}
+
+/// Offers a round of the missed questions, if there are any.
+pub fn repeat_button(progress: &ProgressHandle) -> Html {
+    let missed = progress.memory.missed().count();
+    html! {
+        if missed > 0 {
+            <button class="quiet" onclick={start_round(progress, || ProgressMsg::RepeatMissed)}>
+                { format!("Repeat the {missed} you missed") }
+            </button>
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ForgetProps {
+    progress: ProgressHandle,
+}
+
+/// Forgets the answers. That can be undone until the page is left.
+#[component]
+fn ForgetAnswers(ForgetProps { progress }: &ForgetProps) -> Html {
+    let forgotten = use_state(|| None::<PracticeMemory>);
+    let (text, button) = match *forgotten {
+        Some(_) => ("Your answers are forgotten.", Some("Undo")),
+        None => (
+            "Only this browser remembers your answers.",
+            progress.memory.has_answers().then_some("Forget my answers"),
+        ),
+    };
+    let progress = progress.clone();
+    // The second half of a double click must not undo the first.
+    let onclick = move |event: MouseEvent| match (*forgotten).clone() {
+        _ if event.detail() > 1 => {}
+        Some(earlier) => {
+            progress.dispatch(ProgressMsg::Restore(earlier));
+            forgotten.set(None);
+        }
+        None => {
+            forgotten.set(Some(progress.memory.clone()));
+            progress.dispatch(ProgressMsg::Forget);
+        }
+    };
+    html! {
+        <p class="practice-foot">
+            { text }
+            if let Some(button) = button {
+                <button class="quiet" {onclick}>{ button }</button>
+            }
+        </p>
+    }
+}

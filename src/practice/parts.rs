@@ -1,0 +1,79 @@
+//! What the pages of the practice and the cheat sheet have in common.
+
+use gloo::utils::window;
+use partitura_lesson::Span;
+use partitura_lesson::practice::{self, PracticePage, QuestionBank};
+use web_sys::{HtmlElement, HtmlSelectElement};
+use yew::prelude::*;
+
+/// A text in which Kafka's names stand between backticks.
+pub fn prose(text: &str) -> Html {
+    let span = |span| match span {
+        Span::Code(name) => html! { <code>{ name }</code> },
+        Span::Text(words) | Span::Emphasis(words) | Span::Term { shown: words, .. } => words.into(),
+    };
+    practice::prose(text).0.into_iter().map(span).collect()
+}
+
+/// Opens a page by its address, so that the browser can go back.
+pub fn go_to(page: &PracticePage) {
+    let _ = window().location().set_hash(&page.to_string());
+}
+
+/// The element that a reader begins at. Whenever `content` changes, the page scrolls to its top, and that element
+/// gets the focus, so that a screen reader says it.
+#[hook]
+pub fn use_first_focus<T: PartialEq + 'static>(content: T) -> NodeRef {
+    let first = use_node_ref();
+    let element = first.clone();
+    use_effect_with(content, move |_| {
+        window().scroll_to_with_x_and_y(0.0, 0.0);
+        if let Some(element) = element.cast::<HtmlElement>() {
+            let _ = element.focus();
+        }
+    });
+    first
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ChoiceListProps<T: PartialEq> {
+    pub label: AttrValue,
+    /// The values, each with its text.
+    pub options: Vec<(T, String)>,
+    pub chosen: T,
+    pub on_choose: Callback<T>,
+}
+
+/// A labelled list to choose from.
+#[component]
+pub fn ChoiceList<T: Clone + PartialEq + 'static>(props: &ChoiceListProps<T>) -> Html {
+    let (options, on_choose) = (props.options.clone(), props.on_choose.clone());
+    let onchange = move |event: Event| {
+        let index = usize::try_from(event.target_unchecked_into::<HtmlSelectElement>().selected_index());
+        if let Some((value, _)) = index.ok().and_then(|index| options.get(index)) {
+            on_choose.emit(value.clone());
+        }
+    };
+    html! {
+        <label>
+            { &props.label }
+            <select class="field" {onchange}>
+                for (value, text) in &props.options {
+                    <option selected={*value == props.chosen}>{ text }</option>
+                }
+            </select>
+        </label>
+    }
+}
+
+/// The options of a [`ChoiceList`] of the subjects: all of them, or the id of one.
+pub fn subject_options(bank: &QuestionBank) -> Vec<(Option<String>, String)> {
+    let subjects = bank
+        .subjects
+        .iter()
+        .map(|one| (Some(one.id.clone()), one.title.clone()));
+    [(None, "All subjects".to_owned())]
+        .into_iter()
+        .chain(subjects)
+        .collect()
+}

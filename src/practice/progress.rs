@@ -1,0 +1,111 @@
+//! The person's progress as the pages share it, and its place in the browser's storage.
+
+use crate::browser::storage;
+use gloo::events::EventListener;
+use gloo::utils::window;
+use partitura_engine::base::Random;
+use partitura_lesson::practice::{PracticeMemory, QuestionBank, RoundOptions};
+use std::rc::Rc;
+use web_sys::js_sys::Math;
+use yew::prelude::*;
+
+const STORAGE_KEY: &str = "partitura.practice";
+
+/// The questions, and what the person has made of them.
+#[derive(Clone)]
+pub struct PracticeProgress {
+    pub bank: Rc<QuestionBank>,
+    pub memory: PracticeMemory,
+}
+
+impl PartialEq for PracticeProgress {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.bank, &other.bank) && self.memory == other.memory
+    }
+}
+
+pub type ProgressHandle = UseReducerHandle<PracticeProgress>;
+
+/// A change of the progress. `id` is that of a question.
+pub enum ProgressMsg {
+    Choose(RoundOptions),
+    StartRound,
+    RepeatMissed,
+    Write {
+        id: String,
+        notes: String,
+    },
+    /// The question was in sight for this time.
+    Think {
+        id: String,
+        ms: u64,
+    },
+    Reveal {
+        id: String,
+    },
+    Answer {
+        id: String,
+        is_known: bool,
+    },
+    AnswerInRound {
+        is_known: bool,
+    },
+    Forget,
+    Restore(PracticeMemory),
+    /// Another tab has changed the storage.
+    TakeStoredAnswers,
+}
+
+impl Reducible for PracticeProgress {
+    type Action = ProgressMsg;
+
+    fn reduce(mut self: Rc<Self>, msg: ProgressMsg) -> Rc<Self> {
+        // Only what the person does is stored. Otherwise an idle tab would overwrite the round of a used one.
+        let is_stored = !matches!(msg, ProgressMsg::Think { .. } | ProgressMsg::TakeStoredAnswers);
+        let Self { bank, memory } = Rc::make_mut(&mut self);
+        let random = || Random::named(Math::random().to_bits(), "practice");
+        match msg {
+            ProgressMsg::Choose(options) => memory.options = options,
+            ProgressMsg::StartRound => memory.start_round(bank, &mut random()),
+            ProgressMsg::RepeatMissed => memory.repeat_missed(&mut random()),
+            ProgressMsg::Write { id, notes } => memory.card_mut(&id).notes = notes,
+            ProgressMsg::Think { id, ms } => {
+                let card = memory.card_mut(&id);
+                card.used_ms = card.used_ms.saturating_add(ms);
+            }
+            ProgressMsg::Reveal { id } => memory.card_mut(&id).revealed = true,
+            ProgressMsg::Answer { id, is_known } => memory.answer(&id, is_known),
+            ProgressMsg::AnswerInRound { is_known } => memory.answer_in_round(is_known),
+            ProgressMsg::Forget => memory.forget(),
+            ProgressMsg::Restore(earlier) => memory.restore(earlier),
+            ProgressMsg::TakeStoredAnswers => memory.take_answers(stored_memory(bank)),
+        }
+        // Without a storage, the progress lasts until the page is closed.
+        if let Some(storage) = storage().filter(|_| is_stored) {
+            let _ = storage.set_item(STORAGE_KEY, &memory.to_json());
+        }
+        self
+    }
+}
+
+fn stored_memory(bank: &QuestionBank) -> PracticeMemory {
+    let text = storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok().flatten());
+    PracticeMemory::from_json(&text.unwrap_or_default(), bank)
+}
+
+/// The progress that this browser has stored. It follows the answers that are given in other tabs.
+#[hook]
+pub fn use_progress(bank: &Rc<QuestionBank>) -> ProgressHandle {
+    let progress = use_reducer_eq(|| PracticeProgress {
+        bank: bank.clone(),
+        memory: stored_memory(bank),
+    });
+    let dispatcher = progress.dispatcher();
+    use_effect_with((), move |()| {
+        let listener = EventListener::new(&window(), "storage", move |_| {
+            dispatcher.dispatch(ProgressMsg::TakeStoredAnswers);
+        });
+        move || drop(listener)
+    });
+    progress
+}

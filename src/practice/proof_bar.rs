@@ -1,0 +1,47 @@
+//! The bar above the run of a question. It says what to look for, and leads back.
+
+use super::parts::{prose, use_first_focus};
+use crate::compare::ChosenFigures;
+use partitura_lesson::practice::{InterviewQuestion, PracticePage, PracticeSection};
+use yew::prelude::*;
+use yewdux::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct ProofBarProps {
+    pub question: InterviewQuestion,
+    pub way_back: PracticePage,
+}
+
+/// The table of two runs has only the figures that the answer is about, until *All figures* is pressed.
+#[component]
+pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
+    let bar = use_first_focus(());
+    let shows_all = use_state(|| false);
+    let measures = question.compared_measures();
+    let has_few = measures.is_some() && !*shows_all;
+    let chosen = use_dispatch::<ChosenFigures>();
+    use_effect_with(measures.clone().filter(|_| has_few), move |measures| {
+        chosen.set(ChosenFigures(measures.clone()));
+        move || chosen.set(ChosenFigures(None))
+    });
+    let back = match way_back.section() {
+        PracticeSection::Practice => "Back to the question",
+        PracticeSection::CheatSheet => "Back to the cheat sheet",
+    };
+    let class = classes!(
+        "proof",
+        has_few.then_some("few"),
+        question.is_about_share_groups().then_some("of-shares")
+    );
+    html! {
+        <aside {class} ref={bar} aria-label="What to look for" tabindex="-1">
+            <a class="strong" href={way_back.to_string()}>{ back }</a>
+            <p>{ prose(&question.see) }</p>
+            if measures.is_some() {
+                <button class="quiet" onclick={move |_| shows_all.set(has_few)}>
+                    { if has_few { "All figures" } else { "Fewer figures" } }
+                </button>
+            }
+        </aside>
+    }
+}

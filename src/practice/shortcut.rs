@@ -1,0 +1,62 @@
+//! A button or a link that a key presses.
+
+use gloo::events::{EventListener, EventListenerOptions};
+use gloo::utils::document;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct ShortcutProps {
+    /// As `KeyboardEvent.key` names it.
+    pub shortcut: &'static str,
+    pub class: &'static str,
+    pub text: &'static str,
+    /// With an address it is a link.
+    #[prop_or_default]
+    pub href: Option<AttrValue>,
+    #[prop_or_default]
+    pub onclick: Callback<MouseEvent>,
+}
+
+#[component]
+pub fn ShortcutButton(props: &ShortcutProps) -> Html {
+    let node = use_node_ref();
+    use_effect_with((props.shortcut, node.clone()), |(shortcut, node)| {
+        let (shortcut, node) = (*shortcut, node.clone());
+        let options = EventListenerOptions::enable_prevent_default();
+        let listener = EventListener::new_with_options(&document(), "keydown", options, move |event| {
+            if event.dyn_ref().is_some_and(|event| is_pressed(shortcut, event))
+                && let Some(button) = node.cast::<HtmlElement>()
+            {
+                event.prevent_default();
+                button.click();
+            }
+        });
+        move || drop(listener)
+    });
+    html! {
+        <@{if props.href.is_some() { "a" } else { "button" }}
+            ref={node}
+            class={props.class}
+            href={&props.href}
+            aria-keyshortcuts={props.shortcut}
+            onclick={&props.onclick}
+        >
+            { props.text }
+            <kbd aria-hidden="true">{ props.shortcut }</kbd>
+        </@>
+    }
+}
+
+/// Enter belongs to a focused link, button or text field. There, Ctrl+Enter is the shortcut.
+fn is_pressed(shortcut: &str, event: &KeyboardEvent) -> bool {
+    let has_control = event.ctrl_key() || event.meta_key();
+    let is_taken = if shortcut == "Enter" {
+        let target = event.target_dyn_into::<Element>();
+        !has_control && target.is_some_and(|target| matches!(target.closest("a, button, textarea"), Ok(Some(_))))
+    } else {
+        has_control
+    };
+    event.key().eq_ignore_ascii_case(shortcut) && !is_taken && !event.alt_key() && !event.repeat()
+}

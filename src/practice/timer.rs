@@ -1,0 +1,51 @@
+//! The timer of a question.
+
+use crate::browser::now_ms;
+use gloo::events::EventListener;
+use gloo::timers::callback::Interval;
+use gloo::utils::document;
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Writes whole seconds as `1:05`.
+pub fn minutes_and_seconds(seconds: u64) -> String {
+    format!("{}:{:02}", seconds / 60, seconds % 60)
+}
+
+#[derive(PartialEq, Properties)]
+pub struct CountdownProps {
+    pub seconds: u64,
+    pub used_seconds: u64,
+    /// Gets the milliseconds that have passed, once a second. The first callback stays in use.
+    pub on_tick: Callback<u64>,
+}
+
+/// Counts down while the page is in sight. At zero it reveals nothing, so that one can finish a sentence.
+#[component]
+pub fn Countdown(props: &CountdownProps) -> Html {
+    let on_tick = props.on_tick.clone();
+    use_effect_with((), move |()| {
+        let last_ms = Rc::new(Cell::new(now_ms()));
+        let shown_ms = last_ms.clone();
+        let listener = EventListener::new(&document(), "visibilitychange", move |_| shown_ms.set(now_ms()));
+        let ticking = Interval::new(1_000, move || {
+            let now = now_ms();
+            let passed_ms = now - last_ms.replace(now);
+            if !document().hidden() {
+                on_tick.emit(passed_ms.round() as u64);
+            }
+        });
+        move || drop((listener, ticking))
+    });
+    let left = props.seconds.saturating_sub(props.used_seconds);
+    html! {
+        <>
+            <p class="practice-timer">
+                <span role="status">if left == 0 { { "Time is up" } }</span>
+                <b role="timer" aria-label="Time left">{ minutes_and_seconds(left) }</b>
+            </p>
+            <progress max={props.seconds.to_string()} value={left.to_string()} aria-hidden="true" />
+        </>
+    }
+}
