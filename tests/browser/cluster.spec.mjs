@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { arrive, expect, expectAccessibleEverywhere, id, open, test, visit } from "./support.mjs";
 
 const file = (name) => readFileSync(new URL(`harbour/${name}`, import.meta.url), "utf8");
-const keyFile = (name) => readFileSync(new URL(`../../keys/tests/files/${name}`, import.meta.url));
+const keyFile = (name) => readFileSync(new URL(`../../crates/keys/tests/files/${name}`, import.meta.url));
 const GROUP = ["group-describe-1.txt", "group-describe-2-after-60s.txt"];
 const ALL = ["topics-describe-all.txt", ...GROUP, "quorum-status.txt", "configs-describe.txt", "docker-compose.yml", "server.properties", "billing-producer.properties", "application.yml"];
 const SECRETS = /not-a-real-password|KAFKA_PASSWORD|harbour\.example|10\.40\.|consumer-tracking|scan-gateway/;
