@@ -68,7 +68,7 @@ pub enum Solution {
 }
 
 const FIELDS: [&str; 7] = ["question", "hint", "choices", "number", "unit", "within", "why"];
-const MOST_CHOICES: usize = 5;
+pub(crate) const MOST_CHOICES: usize = 5;
 
 impl Ask {
     /// Reads `[step.ask]` of the step with that number, from 1.

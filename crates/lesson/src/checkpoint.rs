@@ -8,6 +8,9 @@ use partitura_engine::observe::{Measure, MeasureScope, Readings, Unit};
 use partitura_engine::sim::{Selection, World};
 use std::fmt;
 
+/// The message for a checkpoint without bounds, or with both kinds.
+pub(crate) const NEEDS_BOUNDS: &str = "a checkpoint has either equals, or at_least, at_most or both of these";
+
 /// A condition on the run at one moment. Scenario files contain them, and a test checks them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Checkpoint {
@@ -110,8 +113,7 @@ impl Checkpoint {
         });
         let (equals, at_least, at_most) = (equals?, at_least?, at_most?);
         if equals.is_some() == (at_least.is_some() || at_most.is_some()) {
-            let message = "a checkpoint has either equals, or at_least, at_most or both of these";
-            return Err(faults.add(place.error(message.to_owned())));
+            return Err(faults.add(place.error(NEEDS_BOUNDS.to_owned())));
         }
         if at_least.zip(at_most).is_some_and(|(least, most)| least > most) {
             let message = "at_least is above at_most: that is never true";

@@ -1,5 +1,5 @@
 //! Lessons as data. A [`Scenario`] has the initial setup of a run, the events in it, and the [`Step`]s that explain it.
-//! All scenarios use one file format, described in `scenarios/README.md`.
+//! All scenarios use one file format, described in `scenarios/README.md`. A [`Draft`] is a file in the editor.
 //!
 //! **Invariant:** an invalid file is rejected with all of its mistakes, each with line and column, and no file can
 //! cause a panic.
@@ -8,6 +8,7 @@ mod ask;
 mod built_in;
 mod checkpoint;
 mod clip;
+mod draft;
 mod figure;
 mod file;
 mod glossary;
@@ -25,6 +26,9 @@ pub use ask::{Answers, Ask, Choice, Number, Solution};
 pub use built_in::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, SUBJECTS, question_of};
 pub use checkpoint::Checkpoint;
 pub use clip::LEAST_VIEWING_US;
+pub use draft::{
+    Counted, Draft, DraftMistake, DraftStorage, DraftStore, FieldPath, ScriptEntry, StepRecording, StoredDraft,
+};
 pub use figure::Figure;
 pub use file::error::{FilePosition, ScenarioError, ScenarioErrors};
 pub use glossary::Glossary;

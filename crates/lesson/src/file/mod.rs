@@ -9,4 +9,4 @@ pub(crate) mod reader;
 pub(crate) mod script;
 pub(crate) mod settings;
 pub(crate) mod step;
-mod write;
+pub(crate) mod write;

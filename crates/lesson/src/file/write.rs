@@ -136,7 +136,7 @@ fn action(at: Micros, command: &Command, ids: &BrokerIds) -> Option<InlineTable>
     Some(InlineTable::from_iter([("at", seconds(at)), (name, action)]))
 }
 
-fn one_per_line(mut list: Array) -> Array {
+pub(crate) fn one_per_line(mut list: Array) -> Array {
     list.iter_mut().for_each(|entry| entry.decor_mut().set_prefix("\n  "));
     list.set_trailing_comma(true);
     list.set_trailing("\n");
@@ -144,7 +144,7 @@ fn one_per_line(mut list: Array) -> Array {
 }
 
 /// A number or a switch with exactly these digits, which no float rounds. Any other text becomes a string.
-fn bare(text: &str) -> Value {
+pub(crate) fn bare(text: &str) -> Value {
     text.parse().unwrap_or_else(|_| text.into())
 }
 
@@ -157,21 +157,25 @@ fn marked(text: &Text) -> String {
     let mut marked = String::new();
     for span in &text.0 {
         let _ = match span {
-            Span::Text(words) => {
-                for letter in words.chars() {
-                    if matches!(letter, '`' | '*' | '[' | '\\') {
-                        marked.push('\\');
-                    }
-                    marked.push(letter);
-                }
-                Ok(())
-            }
+            Span::Text(words) => marked.write_str(&escape_marks(words)),
             Span::Code(words) => write!(marked, "`{words}`"),
             Span::Emphasis(words) => write!(marked, "*{words}*"),
             Span::Term { term, shown } => write!(marked, "[{shown}]({term})"),
         };
     }
     marked
+}
+
+/// Writes plain words as a text of a lesson, in which some characters are marks.
+pub(crate) fn escape_marks(words: &str) -> String {
+    let mut escaped = String::new();
+    for letter in words.chars() {
+        if matches!(letter, '`' | '*' | '[' | '\\') {
+            escaped.push('\\');
+        }
+        escaped.push(letter);
+    }
+    escaped
 }
 
 #[cfg(test)]

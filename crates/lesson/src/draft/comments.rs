@@ -1,0 +1,55 @@
+//! Keeps the comments of a part that is removed. `toml_edit` would remove them with it.
+
+use toml_edit::DocumentMut;
+use toml_parser::Source;
+use toml_parser::lexer::TokenKind;
+
+/// The comments of a TOML text, each with its `#`.
+pub(super) fn in_text(text: &str) -> Vec<&str> {
+    let tokens = Source::new(text)
+        .lex()
+        .filter(|token| token.kind() == TokenKind::Comment);
+    tokens
+        .map(|token| &text[token.span().start()..token.span().end()])
+        .collect()
+}
+
+/// Makes a change. Comments that it removes are put back, above the first line that has changed.
+pub(super) fn keep(document: &mut DocumentMut, change: impl FnOnce(&mut DocumentMut)) {
+    let before = document.to_string();
+    change(document);
+    let mut after = document.to_string();
+    let mut lost = in_text(&before);
+    for kept in in_text(&after) {
+        if let Some(index) = lost.iter().position(|comment| *comment == kept) {
+            lost.remove(index);
+        }
+    }
+    if lost.is_empty() {
+        return;
+    }
+    let same_bytes = before.bytes().zip(after.bytes()).take_while(|(a, b)| a == b).count();
+    // The empty line shows that they are not about what follows.
+    after.insert_str(line_start(&after, same_bytes), &format!("{}\n\n", lost.join("\n")));
+    if let Ok(with_comments) = after.parse() {
+        *document = with_comments;
+    }
+}
+
+/// The start of the line with that byte, outside of strings. Below a `[[header]]` it is the start of the header, which
+/// only looks like the removed one.
+fn line_start(text: &str, byte: usize) -> usize {
+    let line_ends = Source::new(text)
+        .lex()
+        .filter(|token| token.kind() == TokenKind::Newline);
+    let starts = line_ends.map(|token| token.span().end());
+    let (mut previous, mut start) = (0, 0);
+    for next in starts.take_while(|next| *next <= byte) {
+        (previous, start) = (start, next);
+    }
+    if text[previous..].starts_with("[[") {
+        previous
+    } else {
+        start
+    }
+}

@@ -1,0 +1,73 @@
+//! Keeps the order of settings.
+//!
+//! `toml_edit` reads `group.id` and `group.protocol` as one table, and writes them side by side. So a draft holds the
+//! name of a setting as one quoted key, which means the same in a lesson, and writes it with its dots again.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+use toml::de::DeTable;
+use toml_edit::{Document, Item, Key};
+
+/// How the author wrote each name of a setting.
+pub(super) type KeySpellings = BTreeMap<String, String>;
+
+/// Quotes the names of settings. `None` if the text is not TOML.
+pub(super) fn quote(text: &str) -> Option<(String, KeySpellings)> {
+    let mut spellings = KeySpellings::new();
+    let quoted = respell(&quote_large_seed(text), |name, written| {
+        spellings.entry(name.to_owned()).or_insert_with(|| written.to_owned());
+        Key::new(name).to_string()
+    })?;
+    Some((quoted, spellings))
+}
+
+/// The reverse of [`quote`]. A new setting gets dots.
+pub(super) fn unquote(text: &str, spellings: &KeySpellings) -> String {
+    let dotted = respell(text, |name, _| {
+        spellings.get(name).map_or(name, String::as_str).to_owned()
+    });
+    // In TOML, `a = 1` and `a.b = 2` cannot both exist, but `"a"` and `"a.b"` can.
+    let valid = dotted.filter(|dotted| DeTable::parse(dotted).is_ok());
+    valid.unwrap_or_else(|| text.to_owned())
+}
+
+/// Replaces the key of each setting. `spell` gets its name, and the key as it is written.
+fn respell(text: &str, mut spell: impl FnMut(&str, &str) -> String) -> Option<String> {
+    let document = Document::parse(text).ok()?;
+    let lists = ["topic", "group"].map(|name| document.get(name).and_then(Item::as_array_of_tables));
+    let settings = document.get("settings").and_then(Item::as_table);
+    let tables = lists.into_iter().flatten().flatten().chain(settings);
+    let mut keys: Vec<(Range<usize>, String)> = Vec::new();
+    for (path, _) in tables
+        .filter(|table| !table.is_dotted())
+        .flat_map(|table| table.get_values())
+    {
+        // Only the last part of a key has its own span, and a key is the first thing in its line.
+        let end = path.last()?.span()?.end;
+        let line = text[..end].rsplit('\n').next()?;
+        let parts: Vec<&str> = path.iter().map(|key| key.get()).collect();
+        keys.push((end - line.trim_start().len()..end, parts.join(".")));
+    }
+    keys.sort_by_key(|(span, _)| span.start);
+    let (mut respelled, mut done) = (String::new(), 0);
+    for (span, name) in keys {
+        respelled += &text[done..span.start];
+        done = span.end;
+        respelled += &spell(&name, &text[span]);
+    }
+    Some(respelled + &text[done..])
+}
+
+/// `toml_edit` refuses integers from 2⁶³ on. A lesson may have such a seed, with or without quotes.
+fn quote_large_seed(text: &str) -> String {
+    let mut quoted = text.to_owned();
+    if let Ok(root) = DeTable::parse(text)
+        && let Some(seed) = root.get_ref().get("seed")
+        && let Some(digits) = seed.get_ref().as_integer()
+        && let Ok(large) = u64::from_str_radix(digits.as_str(), digits.radix())
+        && i64::try_from(large).is_err()
+    {
+        quoted.replace_range(seed.span(), &format!("\"{large}\""));
+    }
+    quoted
+}

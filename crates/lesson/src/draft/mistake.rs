@@ -1,0 +1,94 @@
+//! The mistakes of a draft, each with the field that has to change.
+
+use super::path::walk;
+use super::{Draft, FieldPath};
+use crate::Scenario;
+use crate::checkpoint::NEEDS_BOUNDS;
+use std::fmt;
+use toml_edit::Document;
+
+/// A mistake in a draft. Displays as `step 2, choice 1: why is empty`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DraftMistake {
+    /// The field that is wrong or missing, or the table that it is about.
+    pub path: FieldPath,
+    /// What is wrong.
+    pub message: String,
+}
+
+impl Draft {
+    /// The mistakes of [`Draft::file`], except those that only its run shows.
+    #[must_use]
+    pub fn mistakes(&self) -> Vec<DraftMistake> {
+        let file = self.file();
+        let Err(errors) = Scenario::parse(&file) else {
+            return Vec::new();
+        };
+        DraftMistake::locate(&file, errors.iter().map(|e| (e.line, e.column, e.message.clone())))
+    }
+}
+
+impl DraftMistake {
+    /// Finds the fields for messages about `file`. Each has a line and a column, from 1.
+    pub fn locate(file: &str, messages: impl IntoIterator<Item = (usize, usize, String)>) -> Vec<Self> {
+        let starts = field_starts(file);
+        let locate = |(line, column, message): (usize, usize, String)| {
+            let line_start: usize = file
+                .split_inclusive('\n')
+                .take(line.saturating_sub(1))
+                .map(str::len)
+                .sum();
+            let letters = file[line_start..].chars().take(column.saturating_sub(1));
+            let byte = line_start + letters.map(char::len_utf8).sum::<usize>();
+            let before = starts.iter().filter(|(start, _)| *start <= byte);
+            let path = before.max_by_key(|(start, _)| *start).map(|(_, path)| path.clone());
+            Self::new(path.unwrap_or_default(), message)
+        };
+        messages.into_iter().map(locate).collect()
+    }
+
+    fn new(mut path: FieldPath, mut message: String) -> Self {
+        if message == NEEDS_BOUNDS && path.passes("choices") {
+            // The form has other words for bounds than a file has.
+            message = "say for which numbers it is right".to_owned();
+            path = path.parent().unwrap_or_default().key("at_least");
+        } else if let Some((_, missing)) = message.strip_suffix('"').and_then(|rest| rest.split_once(" needs \"")) {
+            path = path.key(missing);
+            if path.starts_with("step") {
+                // The author sees the field, although the file does not have it.
+                message = format!("{missing} is empty");
+            }
+        }
+        Self { path, message }
+    }
+}
+
+/// The byte at which each field, table and entry of a file starts.
+fn field_starts(file: &str) -> Vec<(usize, FieldPath)> {
+    let mut starts = Vec::new();
+    let Ok(document) = Document::parse(file) else {
+        return starts;
+    };
+    walk(document.as_item(), &FieldPath::default(), &mut |path, item| {
+        starts.extend(item.span().map(|span| (span.start, path.clone())));
+        // A message about an unknown field points at its name.
+        let Some(table) = item.as_table_like() else { return };
+        for (name, _) in table.iter().filter(|(_, inner)| inner.is_value()) {
+            let span = table.key(name).and_then(|key| key.span());
+            starts.extend(span.map(|span| (span.start, path.key(name))));
+        }
+    });
+    starts
+}
+
+impl fmt::Display for DraftMistake {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let numbered = |name, list| self.path.index_in(list).map(|index| format!("{name} {}", index + 1));
+        let question = self.path.passes("ask").then(|| "question".to_owned());
+        let outer = numbered("step", "step").or(numbered("variant", "variant"));
+        match (outer, numbered("choice", "choices").or(question)) {
+            (Some(outer), Some(inner)) => write!(f, "{outer}, {inner}: {}", self.message),
+            (outer, _) => write!(f, "{}: {}", outer.as_deref().unwrap_or("lesson"), self.message),
+        }
+    }
+}

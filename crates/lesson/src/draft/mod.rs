@@ -1,0 +1,199 @@
+//! A lesson that an author is still writing: its file, and the changes that the editor can make to it.
+//!
+//! **Invariant:** no change loses a comment, and a field that no form shows stays as it is. The comments of a removed
+//! part stay where that part was.
+
+mod comments;
+mod field;
+mod keys;
+mod list;
+mod mistake;
+mod path;
+mod question;
+mod run;
+mod steps;
+mod store;
+mod stored_json;
+
+pub use mistake::DraftMistake;
+pub use path::FieldPath;
+pub use question::Counted;
+pub use run::ScriptEntry;
+pub use steps::StepRecording;
+pub use store::{DraftStorage, DraftStore, StoredDraft};
+
+use crate::Scenario;
+use crate::file::parse::SCRIPT;
+use crate::file::write::escape_marks;
+use keys::KeySpellings;
+use partitura_engine::base::Micros;
+use std::fmt;
+use toml_edit::{DocumentMut, Item};
+use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::is_combining_mark;
+
+const SECOND_US: Micros = 1_000_000;
+const LONGEST_ID: usize = 40;
+
+/// The file of a lesson, which may be unfinished. `Display` writes it as it is, and [`Draft::file`] completes it.
+#[derive(Debug, Clone)]
+pub struct Draft {
+    document: DocumentMut,
+    spellings: KeySpellings,
+    /// `toml_edit` writes only `\n`.
+    has_crlf: bool,
+}
+
+impl Default for Draft {
+    /// A lesson without a run and without steps.
+    fn default() -> Self {
+        let mut document = DocumentMut::new();
+        document["format"] = toml_edit::value(1);
+        Self {
+            document,
+            spellings: KeySpellings::default(),
+            has_crlf: false,
+        }
+    }
+}
+
+impl Draft {
+    /// The title of a lesson that has none yet.
+    pub const UNTITLED: &str = "My lesson";
+
+    /// Opens a lesson's file. It may have mistakes, as long as the forms can show its fields.
+    ///
+    /// # Errors
+    ///
+    /// The mistakes of the file, one a line, as `Line 2: …`.
+    pub fn open(file: &str) -> Result<Self, String> {
+        Self::parse(file).filter(Self::fits_forms).ok_or_else(|| {
+            let Err(errors) = Scenario::parse(file) else {
+                return "The editor cannot read how this file is written.".to_owned();
+            };
+            let lines = errors.iter().map(|e| format!("Line {}: {}", e.line, e.message));
+            let lines: Vec<String> = lines.chain(errors.unread().map(str::to_owned)).collect();
+            lines.join("\n")
+        })
+    }
+
+    fn parse(file: &str) -> Option<Self> {
+        let (text, spellings) = keys::quote(&file.replace("\r\n", "\n"))?;
+        Some(Self {
+            document: text.parse().ok()?,
+            spellings,
+            has_crlf: file.contains("\r\n"),
+        })
+    }
+
+    /// Whether the lists and tables that the forms walk through are lists and tables.
+    fn fits_forms(&self) -> bool {
+        let is_table = |path: &FieldPath| self.item(path).is_none_or(Item::is_table_like);
+        let is_list = |path: &FieldPath| self.item(path).is_none_or(|item| list::len(item).is_some());
+        let has_tables = |path: &FieldPath| is_list(path) && self.entries(path).iter().all(is_table);
+        let question_fits = |ask: FieldPath| {
+            let choices = ask.key("choices");
+            (is_table(&ask) && is_table(&ask.key("number")) && has_tables(&choices))
+                && (self.entries(&choices).iter()).all(|choice| has_tables(&choice.key("when")))
+        };
+        let (steps, script) = (FieldPath::new("step"), FieldPath::new("script"));
+        self.text(&FieldPath::new("format")) == "1"
+            && is_list(&FieldPath::new("remember"))
+            && has_tables(&steps)
+            && self.entries(&steps).iter().all(|step| question_fits(step.key("ask")))
+            && is_table(&script)
+            && SCRIPT.iter().all(|name| has_tables(&script.key(name)))
+    }
+
+    /// The title, or [`Draft::UNTITLED`].
+    #[must_use]
+    pub fn title(&self) -> String {
+        match self.text(&FieldPath::new("title")).trim() {
+            "" => Self::UNTITLED.to_owned(),
+            title => title.to_owned(),
+        }
+    }
+
+    /// Sets the title, and the id that follows from it.
+    pub fn set_title(&mut self, title: &str) {
+        self.set_text(&FieldPath::new("title"), title);
+        self.set_text(&FieldPath::new("id"), &id_from_title(&self.title()));
+    }
+
+    fn id(&self) -> String {
+        match self.text(&FieldPath::new("id")) {
+            id if id.is_empty() => id_from_title(&self.title()),
+            id => id,
+        }
+    }
+
+    /// The name for a download: `my-lesson.toml`.
+    #[must_use]
+    pub fn file_name(&self) -> String {
+        format!("{}.toml", self.id())
+    }
+
+    /// The file to play or to save. It leaves out the fields that the author has emptied. It has a title, an id and a
+    /// summary, and its run lasts until the end of the last step.
+    #[must_use]
+    pub fn file(&self) -> String {
+        let mut draft = self.clone();
+        draft.remove_empty_fields();
+        let title = self.title();
+        for (name, text) in [("id", self.id()), ("summary", escape_marks(&title)), ("title", title)] {
+            let path = FieldPath::new(name);
+            if draft.text(&path).trim().is_empty() {
+                draft.set_text(&path, &text);
+            }
+        }
+        let (until, end_us) = (FieldPath::new("until"), self.end_of_steps());
+        if !self.has(&until) || self.micros(&until).is_some_and(|until_us| until_us < end_us) {
+            draft.set_micros(&until, end_us.div_ceil(SECOND_US).max(1).saturating_mul(SECOND_US));
+        }
+        draft.to_string()
+    }
+
+    fn remove_empty_fields(&mut self) {
+        let mut empty = Vec::new();
+        path::walk(self.document.as_item(), &FieldPath::default(), &mut |path, item| {
+            let has_form = path.len() == 1 || path.starts_with("step") || path.starts_with("remember");
+            if has_form && item.as_str() == Some("") {
+                empty.push(path.clone());
+            }
+        });
+        // From the end, so that the indexes stay valid.
+        empty.iter().rev().for_each(|path| self.remove(path));
+        let remember = FieldPath::new("remember");
+        if self.entries(&remember).is_empty() {
+            self.remove(&remember);
+        }
+    }
+}
+
+impl fmt::Display for Draft {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let text = keys::unquote(&self.document.to_string(), &self.spellings);
+        f.write_str(&if self.has_crlf {
+            text.replace('\n', "\r\n")
+        } else {
+            text
+        })
+    }
+}
+
+/// `Übung 3: acks` gives `ubung-3-acks`.
+fn id_from_title(title: &str) -> String {
+    let letters: String = title.nfd().filter(|letter| !is_combining_mark(*letter)).collect();
+    let words = letters.split(|letter: char| !letter.is_ascii_alphanumeric());
+    let mut id = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-");
+    id.truncate(LONGEST_ID);
+    match id.is_empty() {
+        true => "lesson".to_owned(),
+        false => id.to_ascii_lowercase(),
+    }
+}
+
+#[cfg(test)]
+mod properties;
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,77 @@
+//! Reads a draft that an earlier version of the editor has stored: the fields of its file as JSON.
+
+use super::{Draft, FieldPath};
+use crate::file::parse::FIELDS;
+use crate::file::write::{bare, one_per_line};
+use serde_json::Value as Json;
+use toml_edit::{Array, InlineTable, Item, Value};
+
+/// JSON has lost the order of the fields. These come first in their tables.
+const LEADING: [&str; 10] = [
+    "name", "at", "from", "title", "question", "answer", "observe", "target", "text", "hint",
+];
+
+/// `None` if the fields do not have the shape of a lesson.
+pub(super) fn read(lesson: &Json) -> Option<Draft> {
+    lesson["step"].as_array()?;
+    let mut draft = Draft::default();
+    let fields = lesson.as_object()?.iter();
+    for (name, json) in fields.filter(|(name, json)| *name != "format" && !json.is_null()) {
+        let item = match name.as_str() {
+            "settings" | "topic" | "group" => with_headers(value(json, true)),
+            "step" if json.as_array().is_some_and(Vec::is_empty) => continue,
+            _ if FIELDS.contains(&name.as_str()) => with_headers(value(json, false)),
+            _ => Item::Value(value(json, false)),
+        };
+        draft.add(&FieldPath::default(), name, item);
+    }
+    for step in 0..draft.step_count() {
+        if let Some(Item::Table(step)) = draft.item_mut(&FieldPath::step(step))
+            && let Some(Item::Value(ask)) = step.remove("ask")
+        {
+            step.insert("ask", with_headers(ask));
+        }
+    }
+    // That editor made the id only when it wrote the file.
+    draft.document.remove("id");
+    draft.fits_forms().then_some(draft)
+}
+
+/// `[name]` for a table, and `[[name]]` for a list of tables.
+fn with_headers(value: Value) -> Item {
+    let item = Item::Value(value).into_table().map(Item::Table);
+    let item = item.or_else(|item| item.into_array_of_tables().map(Item::ArrayOfTables));
+    item.unwrap_or_else(|item| item)
+}
+
+/// With `has_settings`, `{"group": {"id": …}}` becomes the one key `group.id`.
+fn value(json: &Json, has_settings: bool) -> Value {
+    match json {
+        // A gap in `remember`.
+        Json::Null => "".into(),
+        Json::Bool(switch) => (*switch).into(),
+        Json::Number(number) => bare(&number.to_string()),
+        Json::String(text) => text.into(),
+        Json::Array(entries) => {
+            let list: Array = entries.iter().map(|entry| value(entry, has_settings)).collect();
+            let has_tables = list.iter().any(Value::is_inline_table);
+            if has_tables { one_per_line(list) } else { list }.into()
+        }
+        // A number that JavaScript would have rounded.
+        Json::Object(_) if json["#"].is_string() => bare(json["#"].as_str().unwrap_or_default()),
+        Json::Object(fields) => {
+            let mut fields: Vec<_> = fields.iter().filter(|(_, field)| !field.is_null()).collect();
+            fields.sort_by_key(|(name, _)| LEADING.iter().position(|first| first == name).unwrap_or(usize::MAX));
+            let mut table = InlineTable::new();
+            for (name, field) in fields {
+                match value(field, has_settings) {
+                    Value::InlineTable(inner) if has_settings => {
+                        table.extend(inner.into_iter().map(|(rest, value)| (format!("{name}.{rest}"), value)));
+                    }
+                    value => _ = table.insert(name, value),
+                }
+            }
+            table.into()
+        }
+    }
+}
