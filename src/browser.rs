@@ -24,6 +24,11 @@ pub fn storage() -> Option<Storage> {
     window().local_storage().ok().flatten()
 }
 
+/// Whether the page was opened from a disk, so that others cannot open its address.
+pub fn is_local_file() -> bool {
+    window().location().protocol().is_ok_and(|protocol| protocol == "file:")
+}
+
 pub fn media(query: &str) -> Option<MediaQueryList> {
     window().match_media(query).ok().flatten()
 }
@@ -67,10 +72,13 @@ extern "C" {
 /// `Err` has a sentence for the visitor: the module did not arrive, or the message of the error that it threw.
 pub async fn call_tool(name: &str, function: &str, arguments: &[JsValue]) -> Result<JsValue, String> {
     let called = call(name, function, &arguments.iter().collect());
-    JsFuture::from(called).await.map_err(|thrown| {
-        let message = thrown.dyn_ref::<Error>().and_then(|error| error.message().as_string());
-        message.unwrap_or_else(|| "That did not work.".to_owned())
-    })
+    JsFuture::from(called).await.map_err(|thrown| thrown_message(&thrown))
+}
+
+/// The message of an error that a script has thrown.
+pub fn thrown_message(thrown: &JsValue) -> String {
+    let message = thrown.dyn_ref::<Error>().and_then(|error| error.message().as_string());
+    message.unwrap_or_else(|| "That did not work.".to_owned())
 }
 
 /// The text of `tools/NAME` or `scenarios/NAME`; `None` if it did not arrive.

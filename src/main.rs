@@ -19,6 +19,7 @@ mod slides;
 mod start;
 mod timeline;
 mod views;
+mod worker;
 
 fn main() {
     app::mount();

@@ -45,9 +45,35 @@ function addStyle(href) {
   });
 }
 
+/** The code of the Web Worker. The page loads it, so that the worker starts wherever the page does: also offline and from a disk. */
+async function loadWorker() {
+  const [glue, wasm] = await arrived([".js", "_bg.wasm"].map((ending) => fetch(locate(`worker/partitura-worker${ending}`))));
+  return arrived([glue.text(), wasm.arrayBuffer()]);
+}
+
+/** Starts a worker with that code, and returns it. During `spawn`, `new Worker` gives this one (`src/worker/mod.rs` says why). */
+function startWorker([glue, wasm], spawn) {
+  const start = "\n;onmessage = ({ data }) => wasm_bindgen.initSync({ module: data });";
+  const script = URL.createObjectURL(new Blob([glue, start], { type: "text/javascript" }));
+  const [worker, original] = [new Worker(script), Worker];
+  for (const sign of ["message", "error"]) worker.addEventListener(sign, () => URL.revokeObjectURL(script), { once: true });
+  worker.postMessage(wasm, [wasm]);
+  window.Worker = function () {
+    return worker;
+  };
+  try {
+    spawn();
+  } finally {
+    window.Worker = original;
+  }
+  return worker;
+}
+
 /** Loads what only some visitors need. Each function returns a promise, whose error has a sentence for the visitor. */
 const partitura = (window.partitura = {
   locate,
+  loadWorker,
+  startWorker,
   /** The text of `FOLDER/NAME`. */
   file: async (path) => (await arrived([fetch(locate(path))]))[0].text(),
   /** Any file of the site as a Blob, by its name with the hash. */

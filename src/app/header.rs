@@ -8,6 +8,7 @@ use crate::components::theme::ThemeButton;
 use crate::components::transport::{self, ClockNodes};
 use crate::context::{MenuOf, Pace, PageState, RunContext, use_run};
 use crate::dialogs::{legend, share};
+use crate::lesson::editor;
 use partitura_run::view_id::ViewId;
 use yew::prelude::*;
 
@@ -84,7 +85,7 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
     let share = button(class, "share")
         .label("Share")
         .title(title)
-        .on(context.callback(|context, _| share::open(context)))
+        .on(context.callback(|context, _| hand_out(context)))
         .html(with_icon(Icon::Link, "Share"));
     let theme = html! { <ThemeButton class={square} on_change={context.callback(|context, ()| context.redraw())} /> };
     let legend = html! {
@@ -138,4 +139,13 @@ fn try_it(context: &RunContext) -> Html {
         .title("Crash brokers, change settings, read every event")
         .on(open_lab)
         .text("Try it yourself")
+}
+
+/// Opens *Share*. The editor first checks its draft, and hands out that.
+fn hand_out(context: &RunContext) {
+    if context.read().layout.is_editing {
+        editor::hand_out(context);
+    } else {
+        share::open(context, false);
+    }
 }

@@ -15,7 +15,10 @@ use crate::browser::announce;
 use crate::components::theme::{SystemWatch, Theme};
 use crate::console::Console;
 use crate::context::{Pace, RunProvider, address, use_run};
+use crate::dialogs::embed::EmbedDialog;
+use crate::dialogs::export::ExportDialog;
 use crate::dialogs::legend::Legend;
+use crate::dialogs::share::ShareDialog;
 use crate::lesson::editor::use_editor;
 use crate::lesson::progress::use_progress;
 use crate::practice::Practice;
@@ -88,6 +91,9 @@ fn App() -> Html {
             <Banner />
             <Toast />
             <Legend />
+            <ShareDialog />
+            <ExportDialog />
+            <EmbedDialog />
             <Console />
             <AddressBar />
             if layout.is_presenting { <SlideWindow /> }

@@ -1,13 +1,26 @@
 //! The parts that only paper has.
 
+use crate::browser::announce;
 use crate::compare::ComparisonTable;
 use crate::components::theme::Theme;
-use crate::context::{Pace, use_run};
+use crate::context::{Pace, RunContext, use_run};
 use crate::lesson::{LessonText, Task};
 use gloo::events::EventListener;
 use partitura_run::format::moment;
+use yew::platform::spawn_local;
 use yew::prelude::*;
-use yewdux::use_dispatch;
+use yewdux::{Store, use_dispatch, use_store};
+
+/// Whether the browser's print dialog opens as soon as the paper is drawn.
+#[derive(Default, Clone, PartialEq, Store)]
+struct PrintWish(bool);
+
+/// Opens the browser's print dialog.
+pub(super) fn print(context: &RunContext) {
+    // The app cannot draw while it waits for the dialog, so it draws the paper first.
+    announce("beforeprint");
+    context.dispatch().set(PrintWish(true));
+}
 
 /// Title, step and figures while the browser prints. `static/css/print.css` puts them around the picture.
 #[component]
@@ -25,6 +38,13 @@ pub(super) fn Paper() -> Html {
             })
         });
         move || drop(listeners)
+    });
+    let (wish, wishes) = use_store::<PrintWish>();
+    use_effect_with(wish.0, move |is_wished| {
+        if *is_wished {
+            wishes.set(PrintWish(false));
+            spawn_local(async { _ = gloo::utils::window().print() });
+        }
     });
     let page = context.read();
     if !*is_printing || !page.layout.view.is_of_the_run() {

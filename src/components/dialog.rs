@@ -15,6 +15,9 @@ pub struct DialogProps {
     /// The text of the button that closes it.
     #[prop_or("Close")]
     pub closing: &'static str,
+    /// Whether a click beside the dialog does nothing, because closing it would end some work.
+    #[prop_or_default]
+    pub ignores_backdrop: bool,
     /// Called after the button, Escape, or a click beside the dialog.
     pub on_close: Callback<()>,
     pub children: Html,
@@ -24,29 +27,38 @@ pub struct DialogProps {
 pub fn Dialog(props: &DialogProps) -> Html {
     let dialog = use_node_ref();
     use_effect_with(dialog.clone(), |dialog| {
-        if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-            let _ = dialog.show_modal();
-        }
+        let dialog = dialog.cast::<HtmlDialogElement>();
+        let _ = dialog.as_ref().map(HtmlDialogElement::show_modal);
+        // Only a dialog that is closed returns the focus to where it was.
+        move || dialog.iter().for_each(HtmlDialogElement::close)
     });
-    // The browser then returns the focus to where it was.
-    let close = {
+    let close = Callback::from({
         let dialog = dialog.clone();
-        Callback::from(move |()| {
-            dialog
-                .cast::<HtmlDialogElement>()
-                .iter()
-                .for_each(HtmlDialogElement::close)
-        })
+        move |()| dialog.cast().iter().for_each(HtmlDialogElement::close)
+    });
+    // The backdrop belongs to the dialog itself; what is in it are its children. A selection of text that ends on the
+    // backdrop is a click on it, too, so the press decides.
+    let is_backdrop_pressed = use_mut_ref(|| false);
+    let onpointerdown = {
+        let (dialog, is_pressed, closes) = (dialog.clone(), is_backdrop_pressed.clone(), !props.ignores_backdrop);
+        move |event: PointerEvent| _ = is_pressed.replace(closes && event.target_dyn_into() == dialog.get())
     };
-    // The backdrop belongs to the dialog itself; what is in it are its children.
-    let on_backdrop = close.filter_reform(|event: MouseEvent| event.target_dyn_into::<HtmlDialogElement>().map(drop));
+    let onclick = {
+        let close = close.clone();
+        move |_| {
+            if is_backdrop_pressed.take() {
+                close.emit(());
+            }
+        }
+    };
     html! {
         <dialog
             ref={dialog}
             class={classes!("help", props.class.clone())}
             aria-label={&props.title}
             data-testid={props.id.clone()}
-            onclick={move |event| _ = on_backdrop.emit(event)}
+            {onpointerdown}
+            {onclick}
             onclose={props.on_close.reform(drop)}
         >
             <div class="help-inside">

@@ -2,6 +2,7 @@
 
 pub mod button;
 pub mod dialog;
+pub mod form;
 pub mod icon;
 pub mod menu;
 pub mod number;

@@ -1,7 +1,8 @@
 //! Scenarios from files: chosen in a dialog, or dropped on the page.
 
 use super::{Problems, RunContext};
-use partitura_lesson::{ScenarioError, ScenarioErrors};
+use crate::browser::{file_text, save};
+use partitura_lesson::{Draft, ScenarioError, ScenarioErrors};
 use partitura_run::link::Origin;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
@@ -37,7 +38,37 @@ pub fn read(context: &RunContext, files: Option<FileList>) {
     spawn_local(async move { context.open_file(&file.name(), text_of(&file).await) });
 }
 
-async fn text_of(file: &File) -> Result<String, String> {
+/// The text of a built-in lesson. `Err` has a sentence for the visitor.
+pub async fn built_in(id: &str) -> Result<String, String> {
+    let file = file_text(&format!("scenarios/{id}.toml")).await;
+    file.ok_or_else(|| "The lesson did not arrive. Check the connection, then try again.".to_owned())
+}
+
+impl RunContext {
+    /// The text of the open lesson, without the person's changes. `Err` has a sentence for the visitor.
+    pub async fn lesson_file(&self) -> Result<String, String> {
+        loop {
+            let run = self.read().open_run();
+            let file = match run.own_file() {
+                Some(file) => return Ok(file.to_string()),
+                None => built_in(run.lesson_id()).await?,
+            };
+            // Another lesson may have been opened meanwhile.
+            let now = self.read().open_run();
+            if now.own_file().is_none() && now.lesson_id() == run.lesson_id() {
+                return Ok(file);
+            }
+        }
+    }
+}
+
+/// Gives a lesson to the person, as a download.
+pub fn save_lesson(draft: &Draft) {
+    save(&draft.file_name(), "application/toml", draft.file().as_str());
+}
+
+/// The text of a chosen file, or why it is no lesson.
+pub async fn text_of(file: &File) -> Result<String, String> {
     if file.size() > MOST_BYTES {
         return Err("it is too large for a scenario".to_owned());
     }

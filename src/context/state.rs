@@ -7,6 +7,7 @@ mod opening;
 use super::layout::{Layout, PanelTab};
 use super::proof::ProofState;
 use partitura_keys::KeyEncoding;
+use partitura_run::handout::OpenRun;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, Origin, Task};
 use partitura_run::playback::{Answer, Playback};
@@ -145,6 +146,11 @@ impl PageState {
     /// Whether there is anything to read beside the run.
     pub fn has_text(&self) -> bool {
         self.playback.step().is_some() || self.task().is_some() || self.layout.is_editing
+    }
+
+    /// The run at this moment, to be handed out or edited.
+    pub fn open_run(&self) -> OpenRun {
+        OpenRun::new(&self.playback, self.origin.clone())
     }
 
     /// The link of this moment.

@@ -1,5 +1,7 @@
 //! The dialogs. Each has a file or a folder with its name on the screen.
 
+pub mod embed;
+pub mod export;
 pub mod legend;
 pub mod share;
 pub mod sizing;

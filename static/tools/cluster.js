@@ -22,7 +22,7 @@ let proofs = new Map();
 
 /** Shows the dialog, and reads the files that were dropped on the page. */
 export async function open(files = []) {
-  await Promise.all(["author", "cluster"].map(partitura.style));
+  await partitura.style("cluster");
   if (document.querySelector(".cluster[open]")) return;
   const report = element("div", { role: "status", "data-testid": "cluster-read" });
   const results = element("div", { className: "cluster-results" });

@@ -1,4 +1,4 @@
-// Builds the forms of the Share dialog and of the editor. Texts become text nodes, never HTML.
+// Builds the forms of Your cluster and of the calculator. Texts become text nodes, never HTML.
 
 /** An element. Names with a hyphen are attributes, the others properties. Empty children are left out. */
 export function element(tag, properties = {}, ...children) {

@@ -36,7 +36,7 @@ const cite = ([text, href]) => element("a", { href, target: "_blank", rel: "nore
 
 /** Opens the dialog with the figures of the run. A retention of 0 has no limit. */
 export async function open(rate, valueBytes, copies, groups, processingUs, retentionUs) {
-  await Promise.all(["author", "sizing"].map(partitura.style));
+  await partitura.style("sizing");
   if (document.querySelector(".sizing[open]")) return;
   const days = retentionUs ? Math.min(36_500, Number((retentionUs / 86_400e6).toPrecision(3))) : 365;
   const given = { ...sizing.ASSUMED, rate: rate || 1000, recordBytes: valueBytes || 1, days, copies, groups: groups || 1, workMs: processingUs / 1000 };

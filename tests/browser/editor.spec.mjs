@@ -124,3 +124,43 @@ test("a draft outlasts a wrong click, a second tab and a full storage", async ({
   await press(page, "Delete this draft");
   await expect(field(page, "Title of the lesson")).toHaveValue("There");
 });
+
+test("the comments of a file outlast changes of its steps and of its run", async ({ page }) => {
+  const comments = (text) => text.match(/# .*/g).sort();
+  const steps = ["One", "Two", "Three"].map((title, index) => `# About ${title}.\n[[step]]\nat = ${index + 4}\ntitle = "${title}" # Beside ${title}.\ntext = "Text."\n`);
+  const head = '# My notes.\nformat = 1\nid = "notes"\ntitle = "Notes"\nsummary = "A run."\nuntil = 9\n\n[settings]\n# Few.\nbrokers = 3 # Enough.\n';
+  const text = [head, ...steps].join("\n");
+  await write(page);
+  await editFile(page, { name: "notes.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
+  await expect(field(page, "Title of the lesson")).toHaveValue("Notes");
+  await arrive(page);
+  expect(readFileSync(await saved(page), "utf8")).toBe(text);
+
+  await set(page, "brokers", 4);
+  await unfold(page, "1. One");
+  await field(page, "Title of the step").fill("Last");
+  await field(page, "Starts at (s)").clear();
+  await page.keyboard.type("7.05");
+  await page.keyboard.press("Tab");
+  await unfold(page, "3. Last");
+  await unfold(page, "1. Two");
+  await press(page, "Remove the step");
+  await page.reload();
+  await expect(editorOf(page)).toContainText("2. Last");
+  const changed = readFileSync(await saved(page), "utf8");
+  expect(comments(changed)).toEqual(comments(text));
+  expect(changed).toContain('# About One.\n[[step]]\nat = 7.05\ntitle = "Last" # Beside One.');
+  expect(changed).toContain("brokers = 4 # Enough.");
+});
+
+test("a draft that an earlier version has stored opens", async ({ page }) => {
+  const lesson = { until: 60, settings: { topic: "old", min: { insync: { replicas: 2 } } }, title: "Earlier", step: [{ at: 4.5, title: "Look", text: "Here." }] };
+  await visit(page);
+  await page.evaluate((entry) => localStorage.setItem("partitura.draft:k3j", entry), JSON.stringify({ lesson, turn: 7 }));
+  await press(page, "Write a lesson");
+  await expect(editorOf(page)).toContainText("1. Look4.5 s");
+  expect(partitura("check", await saved(page))).toContain("earlier is well: 1 steps");
+  await press(editorOf(page), "Close");
+  await expect(id(page, "step-title")).toHaveText("Look");
+  await expect(id(page, "lessons")).toBeFocused();
+});

@@ -67,3 +67,23 @@ test("picture, step and figures print on one page, dark on white", async ({ page
   await expect(page.locator(".panel.right")).toBeHidden();
   await page.emulateMedia({ media: null });
 });
+
+test("Print opens the browser's dialog when the paper is drawn", async ({ page }) => {
+  await open(page, "./#v1;scenario=broker-dies");
+  await page.evaluate(() => void (window.print = () => (window.printed = document.querySelector(".paper h1")?.textContent)));
+  await id(page, "more").click();
+  await page.getByRole("menuitem", { name: /^Print/ }).click();
+  await expect.poll(() => page.evaluate("window.printed")).toContain("What happens when a leader dies?");
+});
+
+test("a dialog shows the embed code if the browser does not copy it", async ({ page }) => {
+  await open(page, "./#v1;scenario=empty-cluster;title=A%22%3E");
+  await page.evaluate(() => void (navigator.clipboard.writeText = () => Promise.reject(new Error("refused"))));
+  await id(page, "more").click();
+  await page.getByRole("menuitem", { name: "embed code" }).click();
+  const code = page.getByRole("textbox", { name: "Embed code" });
+  await expect(code).toBeFocused();
+  await expect(code).toHaveValue(/^<iframe src="http.*\?embed#v1.*" title="A&quot;(>|&gt;)" width="800" height="450"><\/iframe>$/);
+  await page.keyboard.press("Escape");
+  await expect(code).toHaveCount(0);
+});

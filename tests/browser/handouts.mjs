@@ -1,6 +1,7 @@
-// Shared by the specs of handouts and of the editor.
+// Shared by the specs of handouts, of the editor and of the worker.
 
 import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -15,4 +16,11 @@ export const field = (within, name) => within.getByLabel(name, { exact: true }).
 export async function saved(page, name = "Save as a file") {
   const [download] = await Promise.all([page.waitForEvent("download"), press(page, name)]);
   return download.path();
+}
+
+/** Chooses an entry of the menu More that saves a file. Returns the file's text. */
+export async function exported(page, name) {
+  await page.getByTestId("more").click();
+  const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("menuitem", { name }).click()]);
+  return readFileSync(await download.path(), "utf8");
 }

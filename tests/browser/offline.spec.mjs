@@ -6,6 +6,7 @@ import { cp, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { test as base } from "@playwright/test";
+import { exported } from "./handouts.mjs";
 import { dist, serve } from "./server.mjs";
 import { Complaints, expect, expectAccessible, id, stopTime, visit } from "./support.mjs";
 
@@ -48,6 +49,9 @@ async function expectAllFiles(tab) {
     expect(texts).toEqual(await Promise.all(names.map((name) => readFile(project(`${source}/${name}`), "utf8"))));
   }
 }
+
+/** Fails unless the Web Worker can play the open run. */
+const expectWorker = async (tab) => expect(await exported(tab, "CSV")).toMatch(/^now_us,.*\n0,.*\n1000000,/);
 
 /** Lets the host lose each request for the file `name`. */
 const lose = (host, name) => (host.intercept = (request, response) => request.url.endsWith(name) && response.destroy());
@@ -95,6 +99,7 @@ test("after one visit on bad Wi-Fi, everything works with a silent host and with
   await visit(tab, `${host.remote}index.html?from=mail${LESSON}`);
   await expectLesson(tab);
   await expectAllFiles(tab);
+  await expectWorker(tab);
   await visit(tab, (await saveAsOneFile(tab, info.outputPath("saved.html"))) + LESSON);
   await expectLesson(tab);
 });
@@ -158,6 +163,7 @@ test("the single file opens from a disk without any request, and saves itself ag
   await tab.getByRole("link", { name: /Do more consumers/ }).click();
   await expectLesson(tab);
   await expectAllFiles(tab);
+  await expectWorker(tab);
   await tab.evaluate(() => partitura.style("cluster"));
   const copy = await saveAsOneFile(tab, info.outputPath("copy.html"));
   await visit(tab, `${copy}#v1;scenario=broker-dies`);

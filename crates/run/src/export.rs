@@ -4,21 +4,40 @@
 //! pieces.
 
 mod event_json;
-
+use crate::Plan;
 pub use event_json::event_json;
-
-use crate::{Plan, Run};
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::observe::{Measure, MeasureScope};
 use partitura_engine::sim::{Selection, World};
+use serde::{Deserialize, Serialize};
 
 /// What the file of an export holds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ExportFormat {
     /// One event a line, as `partitura run --trace` writes them.
     Trace,
     /// A column for each measure. A line for each second, for the moment on the page, and for the end.
     Figures,
+}
+
+impl ExportFormat {
+    /// The ending of a file's name, without the dot.
+    #[must_use]
+    pub fn extension(self) -> &'static str {
+        match self {
+            Self::Trace => "jsonl",
+            Self::Figures => "csv",
+        }
+    }
+
+    /// The media type of a download.
+    #[must_use]
+    pub fn media_type(self) -> &'static str {
+        match self {
+            Self::Trace => "application/jsonl",
+            Self::Figures => "text/csv",
+        }
+    }
 }
 
 /// A file in the making.
@@ -43,17 +62,23 @@ const LINE_EVERY_US: Micros = 1_000_000;
 
 impl Export {
     /// From the start to the end of the scenario, or further if the person has played or acted beyond that.
+    /// `shown_us` is the moment on the page, and `selection` what the figures are about.
     /// `Err` says why the run cannot be played.
-    pub fn of(run: &Run, furthest_us: Micros, format: ExportFormat) -> Result<Self, String> {
-        let plan = run.plan().clone();
+    pub fn new(
+        plan: Plan,
+        selection: Selection,
+        shown_us: Micros,
+        furthest_us: Micros,
+        format: ExportFormat,
+    ) -> Result<Self, String> {
         let acted_us = plan.actions.last().map_or(0, |action| action.at_us);
         Ok(Self {
             format,
-            selection: run.selection().clone(),
+            selection,
             world: World::new(&plan.setup()?),
             done: 0,
             written: 0,
-            shown_us: run.now(),
+            shown_us,
             end_us: plan.scenario.until_us.max(furthest_us).max(acted_us),
             line_us: Some(0),
             plan,
@@ -117,6 +142,7 @@ impl Export {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::Run;
     use partitura_engine::setup::parse_action;
     use partitura_lesson::Scenario;
     use std::rc::Rc;
@@ -131,7 +157,14 @@ mod tests {
     }
 
     fn file(run: &Run, format: ExportFormat) -> String {
-        let mut export = Export::of(run, run.now(), format).unwrap();
+        let mut export = Export::new(
+            run.plan().clone(),
+            run.selection().clone(),
+            run.now(),
+            run.now(),
+            format,
+        )
+        .unwrap();
         std::iter::from_fn(|| export.piece()).collect()
     }
 

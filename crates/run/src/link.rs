@@ -141,6 +141,16 @@ impl Link {
         }
     }
 
+    /// The parts of a link whose origin has a file, in any length. It is a message for a worker, and no address.
+    pub(crate) fn to_unpacked(&self) -> String {
+        write::parts(self)
+    }
+
+    /// Reads [`Link::to_unpacked`], without any built-in lesson. Fails with the first problem.
+    pub(crate) fn from_unpacked(parts: &str) -> Result<Self, LinkProblem> {
+        read::read_unpacked(parts)
+    }
+
     /// The scenario that a fragment is about. In a browser it must be there before the fragment can be read
     /// ([`Scenario::take_in`]).
     #[must_use]

@@ -162,12 +162,14 @@ mod tests {
 
     /// The modules of the app, in the same way.
     const APP: &[&str] = &[
+        "bin",
         "browser",
+        "worker",
         "components",
         "context",
         "panel",
-        "lesson",
         "dialogs",
+        "lesson",
         "views",
         "compare",
         "timeline",

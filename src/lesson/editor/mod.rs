@@ -1,77 +1,107 @@
-//! The place of the editor on the page. Its forms are in `static/tools/editor.js`.
+//! The editor for lessons. While it is open, the page plays the run of a draft without its steps. Each change of that
+//! run and each typed letter goes into the draft at once. The rules are those of `partitura_lesson::Draft`.
 
-mod author;
+mod checks;
+mod drafts;
+mod fields;
+mod focus;
+mod forms;
+mod handle;
+mod messages;
+mod opening;
+mod question;
+mod recording;
+mod state;
+mod storage;
 
-use crate::browser::{announce, call_tool};
-use crate::context::{Pace, Problems, RunContext, use_run};
-use author::Author;
-use web_sys::{Node, Storage};
-use yew::platform::spawn_local;
+pub use checks::hand_out;
+pub use opening::{open, open_copy};
+
+use crate::components::button::button;
+use crate::context::{Pace, use_run};
+use drafts::DraftsForm;
+use fields::Fields;
+use gloo::events::{EventListener, EventListenerOptions};
+use handle::EditorHandle;
+use state::EditorState;
 use yew::prelude::*;
-use yewdux::{Store, use_store_value};
+use yewdux::use_store_value;
 
-/// Set for this tab while the editor is open, so that it is back after a reload.
-const EDITING: &str = "partitura.editing";
-
-#[derive(Default, Clone, PartialEq, Store)]
-struct EditorNode(Option<Node>);
-
-fn of_tab() -> Option<Storage> {
-    gloo::utils::window().session_storage().ok()?
-}
-
-/// Opens the editor with the person's draft.
-pub fn open(context: &RunContext) {
-    call(context, "tools/editor", "open");
-}
-
-/// Opens the editor with a copy of the open lesson.
-pub fn open_copy(context: &RunContext) {
-    call(context, "tools/editor", "copy");
-}
-
-/// Calls a function of a script, with the page as an [`Author`].
-pub fn call(context: &RunContext, script: &'static str, function: &'static str) {
-    let context = context.clone();
-    spawn_local(async move {
-        if let Err(problem) = call_tool(script, function, &[Author::new(context.clone()).into()]).await {
-            context.report(Problems::beside_the_run("This did not open.", vec![problem]));
-        }
-    });
-}
-
-/// Opens the editor again after a reload, and tells it of each change of the run.
+/// What the editor does also while it is out of sight: it follows the run, comes back after a reload, and warns before
+/// a draft is lost.
 #[hook]
 pub fn use_editor() {
     let context = use_run(Pace::Still);
     use_effect_with(context.clone(), |context| {
-        if of_tab().and_then(|tab| tab.get_item(EDITING).ok()?).is_some() {
-            call(context, "tools/editor", "resume");
+        if storage::was_editing_before_reload() {
+            open(context);
         }
-    });
-    let page = context.read();
-    let is_editing = page.layout.is_editing;
-    use_effect_with(is_editing, |is_editing| {
-        let _ = of_tab().map(|tab| {
-            if *is_editing {
-                tab.set_item(EDITING, "")
-            } else {
-                tab.remove_item(EDITING)
+        let (editor, options) = (
+            EditorHandle::new(context),
+            EventListenerOptions::enable_prevent_default(),
+        );
+        let warn = EventListener::new_with_options(&gloo::utils::window(), "beforeunload", options, move |event| {
+            if editor.state().drafts.has_refused() {
+                event.prevent_default();
             }
         });
+        move || drop(warn)
     });
-    use_effect_with(page.counts.intents, move |_| {
-        if is_editing {
-            announce("run-changed");
-        }
+    let (editor, page) = (EditorHandle::new(&context), context.read());
+    use_effect_with(page.layout.is_editing, |is_editing| {
+        storage::remember_editing(*is_editing)
     });
+    use_effect_with(page.counts.intents, move |_| editor.follow_run());
 }
 
 #[component]
 pub fn Editor() -> Html {
-    use_store_value::<EditorNode>()
-        .0
-        .clone()
-        .map(Html::VRef)
-        .unwrap_or_default()
+    let (editor, state) = (
+        EditorHandle::new(&use_run(Pace::Still)),
+        use_store_value::<EditorState>(),
+    );
+    let root = use_node_ref();
+    use_effect({
+        let (editor, root) = (editor.clone(), root.clone());
+        move || editor.move_focus(&root)
+    });
+    let Some(open) = &state.open else {
+        return Html::default();
+    };
+    let fields = Fields {
+        editor: &editor,
+        state: &state,
+        draft: &open.draft,
+    };
+    let head = |title: &'static str, action: Html| {
+        html! { <div class="editor-head"><h2 class="eyebrow">{ title }</h2>{ action }</div> }
+    };
+    let action = |class, text: &'static str, act: fn(&EditorHandle)| button(class, "").on(editor.on(act)).text(text);
+    let record = match state.recorded {
+        Some(_) => action("strong recording", "End the step", EditorHandle::end_step),
+        None => action("strong", "Record a step", EditorHandle::begin_step),
+    };
+    html! {
+        <section ref={root} class="editor" aria-label="Editor">
+            if state.is_preview {
+                { head("Preview", action("strong", "Back to the editor", EditorHandle::show_forms)) }
+            } else {
+                { head("Write a lesson", action("ghost", "Close", EditorHandle::close)) }
+                <div class="editor-body stack">
+                    { fields.lesson_forms() }
+                    { fields.script_form() }
+                    <DraftsForm />
+                </div>
+                <div class="editor-foot stack">
+                    <div class="editor-messages" role="status">{ messages::view(&editor, &state) }</div>
+                    { record }
+                    <div class="stack-row">
+                        { action("quiet", "Preview", EditorHandle::preview) }
+                        { action("quiet", "Save as a file", EditorHandle::save) }
+                        { action("quiet", "Hand out", EditorHandle::hand_out) }
+                    </div>
+                </div>
+            }
+        </section>
+    }
 }

@@ -42,7 +42,7 @@ impl Origin {
         })
     }
 
-    fn of(scenario: Rc<Scenario>) -> Self {
+    pub(crate) fn of(scenario: Rc<Scenario>) -> Self {
         Self {
             scenario,
             file: None,

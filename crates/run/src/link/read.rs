@@ -2,6 +2,8 @@
 
 mod own;
 
+pub(super) use own::read_unpacked;
+
 use super::{Link, LinkProblem, Versus, agree, packing, versus};
 use crate::plan::with_script;
 use crate::view_id::ViewId;
@@ -89,18 +91,7 @@ struct Right {
 pub(super) fn read(fragment: &str) -> (Link, Vec<LinkProblem>) {
     let scenario = Scenario::built_in(scenario_of(fragment));
     let scenario = scenario.expect("invariant scenario-is-valid: the scenario of a link is there");
-    let mut reader = Reader {
-        link: Link::of_scenario(&scenario),
-        chosen: Vec::new(),
-        wanted: Vec::new(),
-        seen: Vec::new(),
-        ids: BrokerIds::default(),
-        seed: None,
-        right: None,
-        record: String::new(),
-        tasks: 0,
-        problems: Vec::new(),
-    };
+    let mut reader = Reader::new(&scenario);
     let fragment = fragment.trim();
     let fragment = reader.cut(fragment.strip_prefix('#').unwrap_or(fragment));
     if !fragment.is_empty() {
@@ -133,6 +124,21 @@ fn number_of(version: &str) -> Option<&str> {
 }
 
 impl Reader {
+    fn new(scenario: &Scenario) -> Self {
+        Self {
+            link: Link::of_scenario(scenario),
+            chosen: Vec::new(),
+            wanted: Vec::new(),
+            seen: Vec::new(),
+            ids: BrokerIds::default(),
+            seed: None,
+            right: None,
+            record: String::new(),
+            tasks: 0,
+            problems: Vec::new(),
+        }
+    }
+
     fn tell(&mut self, problem: LinkProblem) {
         // One extra entry tells that there are more problems.
         if self.problems.len() < MOST_PROBLEMS {

@@ -85,6 +85,7 @@ fn policy_problems(policy: &str) -> Vec<String> {
         ("script-src", "'self' 'wasm-unsafe-eval'"),
         ("style-src", "'self'"),
         ("connect-src", "'self'"),
+        ("worker-src", "'self' blob:"),
         ("base-uri", "'none'"),
         ("form-action", "'none'"),
     ];
@@ -125,7 +126,7 @@ fn values_of<'t>(text: &'t str, attribute: &str) -> impl Iterator<Item = &'t str
 mod tests {
     use super::*;
 
-    const POLICY: &str = r#"<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'">"#;
+    const POLICY: &str = r#"<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; worker-src 'self' blob:; base-uri 'none'; form-action 'none'">"#;
 
     #[test]
     fn a_hash_in_a_name_is_recognised() {

@@ -1,7 +1,7 @@
 //! Reads the parts that make a lesson one's own: `file`, `title` and `task`.
 
 use super::{Part, Reader, decoded};
-use crate::link::{LinkProblem, Origin, Task};
+use crate::link::{Link, LinkProblem, Origin, Task};
 use std::rc::Rc;
 
 /// A handout that is changed and handed out again gets one more title. Each one copies the scenario.
@@ -9,6 +9,22 @@ const MOST_TASKS: usize = 40;
 
 pub(super) fn is_task(part: &Part) -> bool {
     part.text.starts_with("title=") || part.text.starts_with("task=")
+}
+
+/// Reads parts of which the first is `file=…`.
+pub(in crate::link) fn read_unpacked(parts: &str) -> Result<Link, LinkProblem> {
+    let (file, rest) = parts.split_once(';').unwrap_or((parts, ""));
+    let origin = read_file(1, file.strip_prefix("file=").unwrap_or_default())?;
+    let mut reader = Reader::new(&origin.scenario);
+    reader.link.origin = Some(Rc::new(origin));
+    reader.parts(rest, 2);
+    let (link, problems) = reader.finish();
+    problems.into_iter().next().map_or(Ok(link), Err)
+}
+
+fn read_file(number: usize, encoded: &str) -> Result<Origin, LinkProblem> {
+    let origin = decoded(encoded).and_then(|text| Origin::of_file(&text).map_err(|errors| format!("line {errors}")));
+    origin.map_err(|message| LinkProblem::of_part(number, "file=…", message))
 }
 
 impl Reader {
@@ -21,8 +37,7 @@ impl Reader {
         else {
             return Ok(());
         };
-        let origin = decoded(text).and_then(|text| Origin::of_file(&text).map_err(|errors| format!("line {errors}")));
-        let origin = origin.map_err(|message| LinkProblem::of_part(part.number, "file=…", message))?;
+        let origin = read_file(part.number, text)?;
         self.link.scenario.clone_from(&origin.scenario.id);
         self.link.origin = Some(Rc::new(origin));
         Ok(())

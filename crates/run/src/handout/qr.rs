@@ -1,0 +1,95 @@
+//! A link as a QR code that a class can scan. `docs/handouts.md` has the calculation behind the two limits.
+
+use qrcode::bits::Bits;
+use qrcode::{Color, EcLevel, QrCode, Version};
+use std::fmt::Write as _;
+
+/// The white margin that the standard asks for, in squares.
+const QUIET_ZONE: usize = 4;
+
+/// From where a projected code can be scanned.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum QrReach {
+    /// The back row can scan it.
+    BackRow,
+    /// The back row has to zoom to 2×.
+    WithZoom,
+}
+
+/// A QR code, ready for an SVG.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct QrPicture {
+    /// Width and height in squares, with the margin.
+    pub size: usize,
+    /// The dark squares as the `d` of a `<path>`, with one unit for each square.
+    pub path: String,
+    /// From where it can be scanned.
+    pub reach: QrReach,
+}
+
+impl QrPicture {
+    /// The longest link for the back row, in bytes: a code of 77 × 77 squares.
+    const MOST_FOR_BACK_ROW: usize = 520;
+    /// The longest link that gets a code, in bytes: 117 × 117 squares.
+    pub const MOST_BYTES: usize = 1273;
+
+    /// The smallest code for a link. `None` if the link is longer than [`QrPicture::MOST_BYTES`].
+    #[must_use]
+    pub fn new(link: &str) -> Option<Self> {
+        if link.len() > Self::MOST_BYTES {
+            return None;
+        }
+        // A screen has no stains, so larger squares help more than error correction does.
+        let levels = [EcLevel::H, EcLevel::Q, EcLevel::M, EcLevel::L];
+        let code = (1..=40).find_map(|version| levels.iter().find_map(|level| encode(link, version, *level)))?;
+        let mut path = String::new();
+        for (y, row) in (QUIET_ZONE..).zip(code.to_colors().chunks(code.width())) {
+            let mut x = QUIET_ZONE;
+            for squares in row.chunk_by(Color::eq) {
+                let width = squares.len();
+                if squares[0] == Color::Dark {
+                    let _ = write!(path, "M{x} {y}h{width}v1h-{width}z");
+                }
+                x += width;
+            }
+        }
+        let is_short = link.len() <= Self::MOST_FOR_BACK_ROW;
+        Some(Self {
+            size: code.width() + 2 * QUIET_ZONE,
+            path,
+            reach: if is_short { QrReach::BackRow } else { QrReach::WithZoom },
+        })
+    }
+}
+
+/// All as bytes, so that the size of a code depends only on the length of its link.
+fn encode(link: &str, version: i16, level: EcLevel) -> Option<QrCode> {
+    let mut bits = Bits::new(Version::Normal(version));
+    bits.push_byte_data(link.as_bytes()).ok()?;
+    bits.push_terminator(level).ok()?;
+    QrCode::with_bits(bits, level).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_limit_is_the_longest_link_for_its_size() {
+        let code = |length| QrPicture::new(&"aB1".repeat(500)[..length]).map(|code| (code.size - 8, code.reach));
+        assert_eq!(code(520), Some((77, QrReach::BackRow)));
+        assert_eq!(code(521), Some((81, QrReach::WithZoom)));
+        assert_eq!(code(1273), Some((117, QrReach::WithZoom)));
+        assert_eq!(code(1274), None);
+    }
+
+    #[test]
+    fn the_path_starts_with_the_corner_mark_inside_the_margin() {
+        assert!(
+            QrPicture::new("https://example.org")
+                .unwrap()
+                .path
+                .starts_with("M4 4h7v1h-7z")
+        );
+    }
+}

@@ -1,0 +1,182 @@
+//! The dialog *Share*: the link to the open run, a title and a task for it, its QR code, and the same as a file.
+//! Its rules are in `partitura_run::handout`.
+
+mod qr;
+
+use crate::browser::copy_text;
+use crate::components::button::button;
+use crate::components::dialog::Dialog;
+use crate::components::form::{TextField, checkbox, note};
+use crate::context::{Pace, PageState, RunContext, files, use_run};
+use partitura_run::handout::HandoutForm;
+use partitura_run::link::Task;
+use qr::QrOffer;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlInputElement, Url};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+use yewdux::{Store, use_store};
+
+#[derive(Default, Clone, PartialEq, Store)]
+struct ShareState {
+    /// What was typed for each lesson and task, so that it is still there after a look at the run.
+    forms: Vec<((String, Task), HandoutForm)>,
+    /// The index of the form that is shown.
+    open: Option<usize>,
+}
+
+/// Opens the dialog for the run on the page. With `from_start`, the link opens the start of its lesson.
+pub fn open(context: &RunContext, from_start: bool) {
+    // The link is that of this moment, so the run waits while the dialog is open.
+    context.change(PageState::pause);
+    let run = context.read().open_run();
+    let subject = (run.lesson_id().to_owned(), run.task());
+    context.dispatch().reduce_mut(|state: &mut ShareState| {
+        let index = state.forms.iter().position(|(known, _)| *known == subject);
+        let index = index.unwrap_or_else(|| {
+            let task = run.task();
+            state.forms.push((subject, HandoutForm { task, from_start }));
+            state.forms.len() - 1
+        });
+        state.forms[index].1.from_start |= from_start;
+        state.open = Some(index);
+    });
+}
+
+#[component]
+pub fn ShareDialog() -> Html {
+    let (state, dispatch) = use_store::<ShareState>();
+    let Some(index) = state.open else {
+        return Html::default();
+    };
+    let on_edit = dispatch.reduce_mut_callback_with(move |state, form| state.forms[index].1 = form);
+    let on_close = dispatch.reduce_mut_callback(|state| state.open = None);
+    html! { <OpenDialog form={state.forms[index].1.clone()} {on_edit} {on_close} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct OpenDialogProps {
+    form: HandoutForm,
+    on_edit: Callback<HandoutForm>,
+    on_close: Callback<()>,
+}
+
+#[component]
+fn OpenDialog(props: &OpenDialogProps) -> Html {
+    let (context, form) = (use_run(Pace::Still), &props.form);
+    let (status, field, actions) = (use_state(String::new), use_node_ref(), use_node_ref());
+    use_effect_with(actions.clone(), |actions| {
+        let copy = actions.cast::<HtmlElement>().and_then(|row| row.first_element_child());
+        let _ = copy.map(|copy| copy.unchecked_into::<HtmlElement>().focus());
+    });
+    let address = form
+        .fragment(context.read().link())
+        .map(|fragment| address_with(&fragment));
+    let link = AttrValue::from(address.clone().unwrap_or_default());
+
+    let on_edit = props.on_edit.reform({
+        let status = status.setter();
+        move |form| {
+            status.set(String::new());
+            form
+        }
+    });
+    let on_title = edit(form, &on_edit, |form, title| form.task.title = title);
+    let on_task = edit(form, &on_edit, |form, text| form.task.text = text);
+    let on_start = edit(form, &on_edit, |form, from_start| form.from_start = from_start);
+    let on_copy = Callback::from({
+        let (link, field, status) = (link.clone(), field.clone(), status.setter());
+        move |_| spawn_local(copy_link(link.clone(), field.clone(), status.clone()))
+    });
+    let on_save = context.callback({
+        let (form, status) = (form.clone(), status.setter());
+        move |context, _| {
+            let (context, form, status) = (context.clone(), form.clone(), status.clone());
+            spawn_local(async move {
+                let saved = save_file(&context, &form).await;
+                status.set(saved.unwrap_or_else(|problem| format!("No file: {problem}")));
+            });
+        }
+    });
+    let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
+    html! {
+        <Dialog title="Share" class="sharing" on_close={&props.on_close}>
+            <div class="share-parts">
+                <div class="stack">
+                    <label class="form-field">
+                        <span>{ "Link" }</span>
+                        <input ref={field} class="field mono" readonly=true value={&link} onfocus={select} />
+                    </label>
+                    <div class="stack-row" ref={actions}>
+                        { button("strong", "").disabled(link.is_empty()).on(on_copy).text("Copy link") }
+                        if !link.is_empty() {
+                            <a class="quiet" target="_blank" href={&link}>{ "Try it in a new tab" }</a>
+                        }
+                    </div>
+                    <p class="form-note" role="status">{ status.as_str() }</p>
+                    <h3>{ "For a class" }</h3>
+                    <TextField
+                        label="Title"
+                        value={form.task.title.clone()}
+                        max_length={Task::MOST_TITLE}
+                        on_input={on_title}
+                    />
+                    <TextField
+                        label="Task"
+                        value={form.task.text.clone()}
+                        max_length={Task::MOST_TEXT}
+                        rows=3
+                        placeholder="What should they find out?"
+                        on_input={on_task}
+                    />
+                    { checkbox("Open at the start, not at this moment", form.from_start, &on_start) }
+                    { note(context.read().open_run().effect_of(form)) }
+                </div>
+                <div class="share-code">
+                    if let Err(problem) = address {
+                        { note(format!("This run does not fit in a link: {problem}. Hand out the file instead.")) }
+                    } else {
+                        <QrOffer {link} task={form.task.clone()} />
+                    }
+                    { button("quiet", "").on(on_save).text("Save as a file") }
+                </div>
+            </div>
+        </Dialog>
+    }
+}
+
+/// The callback of a field, which changes its part of the form.
+fn edit<T: 'static>(form: &HandoutForm, on_edit: &Callback<HandoutForm>, set: fn(&mut HandoutForm, T)) -> Callback<T> {
+    let form = form.clone();
+    on_edit.reform(move |value| {
+        let mut form = form.clone();
+        set(&mut form, value);
+        form
+    })
+}
+
+/// The address of this page with another fragment, and without a query.
+fn address_with(fragment: &str) -> String {
+    let Ok(address) = gloo::utils::window().location().href().and_then(|href| Url::new(&href)) else {
+        return format!("#{fragment}");
+    };
+    address.set_search("");
+    address.set_hash(fragment);
+    address.href()
+}
+
+async fn copy_link(link: AttrValue, field: NodeRef, status: UseStateSetter<String>) {
+    if copy_text(&link).await {
+        return status.set("Link copied.".to_owned());
+    }
+    let _ = field.cast::<HtmlElement>().map(|field| field.focus());
+    status.set("The browser does not allow copying. The link is selected: copy it by hand.".to_owned());
+}
+
+/// Saves the run as a lesson whose first step is the task. Returns what to tell the person.
+async fn save_file(context: &RunContext, form: &HandoutForm) -> Result<String, String> {
+    let file = context.lesson_file().await?;
+    let (draft, said) = context.read().open_run().handout_file(&file, form)?;
+    files::save_lesson(&draft);
+    Ok(said)
+}

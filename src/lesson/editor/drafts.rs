@@ -1,0 +1,89 @@
+//! The part *Drafts*: opens another draft, a new one or a file, and deletes the open one.
+
+use super::fields::Fields;
+use super::handle::EditorHandle;
+use super::state::EditorState;
+use crate::components::button::button;
+use crate::components::form::{SelectField, note};
+use crate::context::{Pace, files, use_run};
+use partitura_lesson::StoredDraft;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+use yewdux::use_store_value;
+
+const PART: &str = "drafts";
+
+/// The key of a draft, and its name in the list.
+fn option(stored: &StoredDraft) -> (String, String) {
+    let steps = stored.draft.step_count();
+    let name = format!(
+        "{} ({steps} {})",
+        stored.draft.title(),
+        if steps == 1 { "step" } else { "steps" }
+    );
+    (stored.key().to_owned(), name)
+}
+
+#[component]
+pub(super) fn DraftsForm() -> Html {
+    let (editor, state) = (
+        EditorHandle::new(&use_run(Pace::Still)),
+        use_store_value::<EditorState>(),
+    );
+    let field = use_node_ref();
+    // To read all drafts takes too long for each typed letter.
+    let key = state.open.as_ref().map(|open| open.key().to_owned());
+    let visible = state
+        .open
+        .as_ref()
+        .filter(|_| state.unfolded.contains(PART))
+        .map(option);
+    let options = use_memo((key.clone(), visible), |_| {
+        state.drafts.all().iter().map(option).collect::<Vec<_>>()
+    });
+    let Some(open) = &state.open else {
+        return Html::default();
+    };
+
+    let on_choose = editor.callback(|editor, key: String| {
+        let chosen = editor
+            .state()
+            .drafts
+            .all()
+            .into_iter()
+            .find(|stored| stored.key() == key);
+        chosen.into_iter().for_each(|stored| editor.open_stored(stored));
+    });
+    let on_file = editor.callback(|editor, event: Event| {
+        let file = files::chosen(&event).and_then(|files| files.get(0));
+        file.into_iter().for_each(|file| editor.open_file(file));
+    });
+    let ask_for_file = Callback::from({
+        let field = field.clone();
+        move |_| {
+            if let Some(field) = field.cast::<HtmlInputElement>() {
+                // The same file may be chosen again, after it was changed.
+                field.set_value("");
+                field.click();
+            }
+        }
+    });
+    let content = html! {
+        <>
+            { note("This browser keeps each draft while you type.") }
+            <SelectField label="Open draft" options={(*options).clone()} value={key.unwrap_or_default()} {on_choose} />
+            <div class="stack-row">
+                { button("quiet", "").on(editor.on(EditorHandle::start_new)).text("New lesson") }
+                { button("quiet", "").on(ask_for_file).text("Edit a file…") }
+                { button("ghost", "").on(editor.on(EditorHandle::discard)).text("Delete this draft") }
+            </div>
+            <input ref={field} type="file" accept=".toml" hidden=true onchange={on_file} />
+        </>
+    };
+    let fields = Fields {
+        editor: &editor,
+        state: &state,
+        draft: &open.draft,
+    };
+    fields.part(PART, "Drafts", &options.len().to_string(), content)
+}

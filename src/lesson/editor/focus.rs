@@ -1,0 +1,49 @@
+//! Moves the keyboard to a field or a button of the editor.
+
+use super::handle::EditorHandle;
+use super::state::FocusTarget;
+use partitura_lesson::FieldPath;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::NodeRef;
+
+impl EditorHandle {
+    /// Carries out the wish in the state. Call it after the forms are drawn.
+    pub(super) fn move_focus(&self, root: &NodeRef) {
+        let (Some(target), Some(root)) = (self.state().focus.clone(), root.cast::<Element>()) else {
+            return;
+        };
+        self.update(|state| state.focus = None);
+        let control = match target {
+            FocusTarget::MainButton => find(&root, ".strong"),
+            FocusTarget::Field(path) => nearest_field(&root, path).inspect(|field| unfold_only(&root, field)),
+        };
+        let _ = control.map(|control| control.unchecked_into::<HtmlElement>().focus());
+    }
+}
+
+fn find(root: &Element, selector: &str) -> Option<Element> {
+    root.query_selector(selector).ok()?
+}
+
+/// The field at that path. If there is none, the first one of the nearest table around it.
+fn nearest_field(root: &Element, path: FieldPath) -> Option<Element> {
+    let near = std::iter::successors(Some(path), FieldPath::parent).find_map(|path| {
+        find(root, &format!(r#"[data-field="{path}"], [data-field^="{path}."]"#))
+            .or_else(|| find(root, &format!(r#"[data-part="{path}"] > summary"#)))
+    });
+    near.or_else(|| find(root, ".field"))
+}
+
+/// Unfolds the parts around a field, and folds all others. Each part then reports its new state.
+fn unfold_only(root: &Element, field: &Element) {
+    let Ok(parts) = root.query_selector_all("details") else {
+        return;
+    };
+    for part in (0..parts.length()).filter_map(|index| parts.item(index)) {
+        let has_field = part.contains(Some(field));
+        let _ = part
+            .unchecked_into::<Element>()
+            .toggle_attribute_with_force("open", has_field);
+    }
+}

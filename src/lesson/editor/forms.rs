@@ -1,0 +1,134 @@
+//! The forms of a lesson: its title, its steps, its summary, and the list of what happens in its run.
+
+use super::fields::Fields;
+use crate::components::button::button;
+use crate::components::form::{NumberField, SelectField, TextField, note};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::decimal;
+use partitura_lesson::{Draft, FieldPath, ScriptEntry};
+use partitura_run::link::Task;
+use yew::prelude::*;
+
+const SPEEDS: [&str; 11] = [
+    "1/100", "1/50", "1/20", "1/10", "1/5", "1/2", "1×", "2×", "5×", "10×", "100×",
+];
+
+/// With at most two decimals: `4.25 s`.
+fn seconds(at_us: Micros) -> String {
+    format!("{} s", decimal::format(at_us.saturating_add(5_000) / 10_000, 2))
+}
+
+impl Fields<'_> {
+    pub(super) fn lesson_forms(&self) -> Html {
+        let remember = (0..3).map(|index| {
+            let label = format!("To remember, {} of 3", index + 1);
+            self.lines(&label, &FieldPath::new("remember").index(index), 2)
+        });
+        let about = html! {
+            <>
+                { self.line("The question that the lesson answers", &FieldPath::new("question")) }
+                { self.lines("What it is about", &FieldPath::new("summary"), 2) }
+                { for remember }
+            </>
+        };
+        let steps: Html = (0..self.draft.step_count()).map(|step| self.step_form(step)).collect();
+        html! {
+            <>
+                <TextField
+                    placeholder={Draft::UNTITLED}
+                    max_length={Task::MOST_TITLE}
+                    on_input={self.editor.on_edit(|draft, title: String| draft.set_title(&title))}
+                    ..self.text_props("Title of the lesson", &FieldPath::new("title"))
+                />
+                if self.draft.step_count() == 0 {
+                    <ol class="editor-help">
+                        <li>{ "Build your cluster in Settings: brokers, partitions, a rate." }</li>
+                        <li>{ "Press Record a step, and do something: click a broker to crash it." }</li>
+                        <li>{ "End the step. Write its text, and add a question." }</li>
+                    </ol>
+                }
+                { steps }
+                { self.part("about", "Summary", "optional", about) }
+            </>
+        }
+    }
+
+    fn step_form(&self, index: usize) -> Html {
+        let (editor, step, start_us) = (self.editor, FieldPath::step(index), self.draft.step_start(index));
+        let more = html! {
+            <>
+                { self.lines("Behind “Why?”", &step.key("why"), 3) }
+                { self.lines("One sentence to say", &step.key("say"), 2) }
+            </>
+        };
+        let remove_checks = button("ghost", "").title("They may not fit a run that you have changed.");
+        let remove_checks = remove_checks.on(editor.on(move |editor| {
+            editor.remove("Each mark and check of the step", |draft| {
+                draft.remove_marks_and_checks(index)
+            });
+        }));
+        let go_to = button("quiet", "").on(editor.on(move |editor| editor.go_to(start_us)));
+        let remove = button("ghost", "").on(editor.on(move |editor| editor.remove_step(index)));
+        let text = self.text_props("Text", &step.key("text"));
+        let content = html! {
+            <>
+                { self.line("Title of the step", &step.key("title")) }
+                <TextField rows=5 placeholder="What happens here, and why?" ..text />
+                { note("Marks: `acks=all`, *important*, and [leader] for a term with its explanation.") }
+                <div class="stack-row">
+                    <NumberField
+                        has_decimals=true
+                        on_change={editor.on(move |editor| editor.sort_steps(index))}
+                        ..self.number_props("Starts at (s)", &step.key("at"))
+                    />
+                    <NumberField has_decimals=true ..self.number_props("Plays for (s)", &step.key("run")) />
+                    { self.speed_field(&step.key("speed")) }
+                </div>
+                { self.part(&format!("more.{index}"), "More text", "optional", more) }
+                { self.question_form(index) }
+                if self.draft.has_marks_and_checks(index) {
+                    <div class="stack-row">{ remove_checks.text("Remove marks and checks") }</div>
+                }
+                <div class="stack-row">{ go_to.text("Go to its start") }{ remove.text("Remove the step") }</div>
+            </>
+        };
+        let title = self.draft.text(&step.key("title"));
+        let title = format!(
+            "{}. {}",
+            index + 1,
+            if title.is_empty() { "Without a title" } else { &title }
+        );
+        self.part(&step.to_string(), &title, &seconds(start_us), content)
+    }
+
+    fn speed_field(&self, path: &FieldPath) -> Html {
+        let field = self.text_props("Speed", path);
+        let own = Some(field.value.as_str()).filter(|speed| !speed.is_empty() && !SPEEDS.contains(speed));
+        let speeds = SPEEDS.into_iter().chain(own).map(|speed| (speed, speed));
+        let options = speeds
+            .chain([("", "as before")])
+            .map(|(value, text)| (value.to_owned(), text.to_owned()));
+        let options: Vec<_> = options.collect();
+        let (label, value, name) = (field.label, field.value, field.name);
+        html! { <SelectField {label} {options} {value} {name} on_choose={field.on_input} /> }
+    }
+
+    /// The list of all that happens in the run.
+    pub(super) fn script_form(&self) -> Html {
+        let script = self.draft.script();
+        let item = |entry: &ScriptEntry| {
+            let ScriptEntry { path, text, .. } = entry.clone();
+            let remove = button("ghost square", "").label(format!("Remove {text}"));
+            let remove = remove.on(self.editor.on(move |editor| {
+                editor.remove(&text, |draft| draft.remove(&path));
+                editor.replay();
+            }));
+            html! { <li><small>{ seconds(entry.at_us) }</small><code>{ &entry.text }</code>{ remove.text("×") }</li> }
+        };
+        let content = match script.is_empty() {
+            true => note("All that you do to the cluster is listed here."),
+            false => html! { <ul>{ for script.iter().map(item) }</ul> },
+        };
+        self.part("script", "What happens in the run", &script.len().to_string(), content)
+    }
+}

@@ -1,0 +1,103 @@
+//! The way from a button or a field to the editor's state and to the run.
+
+use super::state::{EditorState, FocusTarget, Message};
+use crate::context::RunContext;
+use partitura_lesson::{Draft, FieldPath};
+use std::rc::Rc;
+use yew::Callback;
+
+/// All that the editor can do is a method of this.
+#[derive(Clone, PartialEq)]
+pub(super) struct EditorHandle {
+    pub context: RunContext,
+}
+
+impl EditorHandle {
+    pub(super) fn new(context: &RunContext) -> Self {
+        let context = context.clone();
+        Self { context }
+    }
+
+    pub(super) fn state(&self) -> Rc<EditorState> {
+        self.context.dispatch().get()
+    }
+
+    /// Changes the state. `change` must not use this handle.
+    pub(super) fn update(&self, change: impl FnOnce(&mut EditorState)) {
+        self.context.dispatch().reduce_mut(change);
+    }
+
+    /// Reads the open draft. `None` before the first one is opened.
+    pub(super) fn with_draft<R>(&self, read: impl FnOnce(&Draft) -> R) -> Option<R> {
+        self.state().open.as_ref().map(|open| read(&open.draft))
+    }
+
+    /// A callback that gets this handle and its event.
+    pub(super) fn callback<E>(&self, act: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let editor = self.clone();
+        Callback::from(move |event| act(&editor, event))
+    }
+
+    /// A callback that needs nothing of its event.
+    pub(super) fn on<E>(&self, act: impl Fn(&Self) + 'static) -> Callback<E> {
+        self.callback(move |editor, _| act(editor))
+    }
+
+    /// A callback that changes the draft.
+    pub(super) fn on_edit<E>(&self, change: impl Fn(&mut Draft, E) + 'static) -> Callback<E> {
+        self.callback(move |editor, event| editor.update(|state| _ = state.edit(|draft| change(draft, event))))
+    }
+
+    /// A callback that adds a part to the draft, and puts the cursor into the field that `add` returns.
+    pub(super) fn on_add<E>(&self, add: impl Fn(&mut Draft) -> FieldPath + 'static) -> Callback<E> {
+        self.on(move |editor| editor.update(|state| state.focus = state.edit(&add).map(FocusTarget::Field)))
+    }
+
+    pub(super) fn say(&self, message: Message) {
+        self.update(|state| state.message = message);
+    }
+
+    /// Removes a part of the lesson. It can be put back until the next change.
+    pub(super) fn remove(&self, what: &str, remove: impl FnOnce(&mut Draft)) {
+        self.update(|state| {
+            let before = state.edit(|draft| {
+                let before = Box::new(draft.clone());
+                remove(draft);
+                before
+            });
+            if let Some(before) = before {
+                let what = what.to_owned();
+                state.message = Message::Removed { what, before };
+            }
+            state.focus = Some(FocusTarget::MainButton);
+        });
+    }
+
+    pub(super) fn remove_step(&self, step: usize) {
+        self.update(|state| {
+            let others = state.recorded.filter(|recorded| *recorded != step);
+            state.recorded = others.map(|recorded| recorded - usize::from(recorded > step));
+        });
+        self.remove("The step", |draft| draft.remove_step(step));
+    }
+
+    pub(super) fn put_back(&self, before: &Draft) {
+        self.update(|state| {
+            state.edit(|draft| draft.clone_from(before));
+            (state.recorded, state.focus) = (None, Some(FocusTarget::MainButton));
+        });
+        self.replay();
+    }
+
+    /// Moves a step whose start was changed to its place. The cursor follows it.
+    pub(super) fn sort_steps(&self, changed: usize) {
+        self.update(|state| {
+            let Some(indexes) = state.edit(Draft::sort_steps).filter(|indexes| !indexes.is_sorted()) else {
+                return;
+            };
+            state.recorded = state.recorded.and_then(|step| indexes.get(step).copied());
+            let start = indexes.get(changed).map(|step| FieldPath::step(*step).key("at"));
+            state.focus = start.map(FocusTarget::Field);
+        });
+    }
+}

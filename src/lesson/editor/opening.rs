@@ -1,0 +1,136 @@
+//! Opens and closes the editor, and changes to another draft.
+
+use super::handle::EditorHandle;
+use super::state::Message;
+use crate::context::{Problems, RunContext, address, files};
+use partitura_lesson::{Draft, EMPTY, StoredDraft};
+use wasm_bindgen::JsCast;
+use web_sys::{File, HtmlElement};
+use yew::platform::spawn_local;
+
+/// Continues the newest draft, or starts a lesson.
+pub fn open(context: &RunContext) {
+    let editor = EditorHandle::new(context);
+    match editor.state().drafts.all().into_iter().next() {
+        Some(newest) => editor.open_stored(newest),
+        None => editor.start_new(),
+    }
+}
+
+/// Starts a draft from the open lesson, with the person's changes.
+pub fn open_copy(context: &RunContext) {
+    let editor = EditorHandle::new(context);
+    spawn_local(async move {
+        match editor.copy().await {
+            Ok((draft, warning)) => {
+                editor.open_new(draft);
+                warning.into_iter().for_each(|text| editor.say(Message::Warning(text)));
+            }
+            Err(problem) => editor.did_not_open(problem),
+        }
+    });
+}
+
+impl EditorHandle {
+    async fn copy(&self) -> Result<(Draft, Option<String>), String> {
+        let is_editing = self.context.read().layout.is_editing;
+        if let Some(mut draft) = self.with_draft(Draft::clone).filter(|_| is_editing) {
+            let run = self.context.read().open_run();
+            let warning = if run.is_changed() {
+                run.record_in(&mut draft)?
+            } else {
+                None
+            };
+            return Ok((draft, warning));
+        }
+        let file = self.context.lesson_file().await?;
+        self.context.read().open_run().copy_to_edit(&file)
+    }
+
+    fn did_not_open(&self, problem: String) {
+        if self.context.read().layout.is_editing {
+            self.say(Message::Warning(problem));
+        } else {
+            let problems = Problems::beside_the_run("This did not open.", vec![problem]);
+            self.context.report(problems);
+        }
+    }
+
+    pub(super) fn open_stored(&self, stored: StoredDraft) {
+        self.update(|state| {
+            (state.open, state.recorded, state.checks) = (Some(stored), None, state.checks + 1);
+            state.edit(|_| {});
+        });
+        if !self.context.read().layout.is_editing {
+            // The browser's Back button leads to what was open before.
+            address::keep();
+        }
+        self.context.change(|page| page.set_editing(true));
+        self.show_forms();
+    }
+
+    fn open_new(&self, draft: Draft) {
+        let mut stored = None;
+        self.update(|state| stored = Some(state.drafts.create(draft)));
+        stored.into_iter().for_each(|stored| self.open_stored(stored));
+    }
+
+    /// Starts a lesson with the empty cluster.
+    pub(super) fn start_new(&self) {
+        let editor = self.clone();
+        spawn_local(async move {
+            let file = files::built_in(EMPTY).await;
+            match file.and_then(|file| Draft::open(&file)?.new_with_same_run()) {
+                Ok(draft) => editor.open_new(draft),
+                Err(problem) => editor.did_not_open(problem),
+            }
+        });
+    }
+
+    pub(super) fn open_file(&self, file: File) {
+        let editor = self.clone();
+        spawn_local(async move {
+            let name = file.name();
+            let opened = match files::text_of(&file).await {
+                Ok(text) => Draft::open(&text).map_err(|mistakes| format!("{name} cannot be edited. {mistakes}")),
+                Err(problem) => Err(format!("{name} cannot be edited: {problem}.")),
+            };
+            match opened {
+                Ok(draft) => editor.open_new(draft),
+                Err(problem) => editor.did_not_open(problem),
+            }
+        });
+    }
+
+    /// Deletes the open draft, if the person confirms it.
+    pub(super) fn discard(&self) {
+        let Some(stored) = self.state().open.clone() else {
+            return;
+        };
+        let question = format!(
+            "Delete the draft “{}”? Files that you saved stay.",
+            stored.draft.title()
+        );
+        if gloo::dialogs::confirm(&question) {
+            self.update(|state| state.drafts.remove(&stored));
+            open(&self.context);
+        }
+    }
+
+    /// Closes the editor. The page then shows the lesson with its steps, if it is finished.
+    pub(super) fn close(&self) {
+        self.end_step();
+        self.update(|state| (state.followed, state.focus) = (None, None));
+        // A file with mistakes is not shown, and the run stays.
+        if let Some(file) = self.with_draft(Draft::file) {
+            self.show(file, 0, None);
+        }
+        self.context.change(|page| page.set_editing(false));
+        // The header may be drawn again first.
+        spawn_local(async {
+            if let Ok(Some(lessons)) = gloo::utils::document().query_selector(".lessons") {
+                let _ = lessons.unchecked_into::<HtmlElement>().focus();
+            }
+        });
+    }
+}

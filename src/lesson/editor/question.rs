@@ -1,0 +1,216 @@
+//! The form of a question. The author says what is counted, and the run decides which answer is right.
+
+use super::fields::Fields;
+use super::handle::EditorHandle;
+use crate::components::button::button;
+use crate::components::form::{NumberField, SelectField, TextField, checkbox, note};
+use crate::worker;
+use partitura_engine::observe::Measure;
+use partitura_lesson::{Counted, Draft, FieldPath};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+impl Fields<'_> {
+    /// The question of a step, or the buttons that add one.
+    pub(super) fn question_form(&self, step: usize) -> Html {
+        let ask = FieldPath::step(step).key("ask");
+        if !self.draft.has(&ask) {
+            let adder = |text: &'static str, add: fn(&mut Draft, usize)| {
+                let question = ask.key("question");
+                let add = self.editor.on_add(move |draft| {
+                    add(draft, step);
+                    question.clone()
+                });
+                button("quiet", "").on(add).text(text)
+            };
+            return html! {
+                <div class="stack-row">
+                    { adder("Ask with choices", Draft::ask_with_choices) }
+                    { adder("Ask for a number", Draft::ask_for_number) }
+                </div>
+            };
+        }
+        let question = self.text_props("Question", &ask.key("question"));
+        html! {
+            <div class="stack editor-question">
+                <TextField rows=2 placeholder="It is asked before the step plays." ..question />
+                { self.line("Hint (optional)", &ask.key("hint")) }
+                if self.draft.has(&ask.key("choices")) {
+                    { self.choices_form(step) }
+                } else {
+                    { self.measure_form(step, vec![ask.key("number")]) }
+                    <div class="stack-row">
+                        { self.line("Unit", &ask.key("unit")) }
+                        { self.number("May be off by", &ask.key("within")) }
+                    </div>
+                    { self.lines("Why it is this number", &ask.key("why"), 2) }
+                }
+                { self.remover("Remove the question", "The question", &ask) }
+            </div>
+        }
+    }
+
+    fn choices_form(&self, step: usize) -> Html {
+        let is_shared = self.draft.choices_count_the_same(step);
+        let condition_form = |condition: FieldPath| {
+            html! {
+                <>
+                    if !is_shared { { self.measure_form(step, vec![condition.clone()]) } }
+                    <div class="stack-row">
+                        { self.bound_field("Right if at least", &condition, "at_least") }
+                        { self.bound_field("and at most", &condition, "at_most") }
+                    </div>
+                </>
+            }
+        };
+        let choice_form = |(choice, number): (FieldPath, usize)| {
+            let conditions: Html = self
+                .draft
+                .entries(&choice.key("when"))
+                .into_iter()
+                .map(condition_form)
+                .collect();
+            html! {
+                <fieldset class="stack">
+                    <legend>{ format!("Choice {number}") }</legend>
+                    { self.line("Answer", &choice.key("answer")) }
+                    { conditions }
+                    { self.lines("Why it is right or wrong", &choice.key("why"), 2) }
+                    if self.draft.can_remove_choice(step) {
+                        { self.remover("Remove the choice", "The choice", &choice) }
+                    }
+                </fieldset>
+            }
+        };
+        let choices: Html = self.draft.choices(step).into_iter().zip(1..).map(choice_form).collect();
+        let add = self.editor.on_add(move |draft| draft.add_choice(step).key("answer"));
+        html! {
+            <>
+                if is_shared { { self.measure_form(step, self.draft.conditions(step)) } }
+                { choices }
+                if self.draft.can_add_choice(step) {
+                    <div class="stack-row">{ button("quiet", "").on(add).text("Add a choice") }</div>
+                }
+            </>
+        }
+    }
+
+    fn bound_field(&self, label: &str, condition: &FieldPath, bound: &'static str) -> Html {
+        let (field, value) = (
+            self.number_props(label, &condition.key(bound)),
+            self.draft.bound(condition, bound),
+        );
+        let condition = condition.clone();
+        let on_input = self
+            .editor
+            .on_edit(move |draft, typed: String| draft.set_bound(&condition, bound, &typed));
+        html! { <NumberField {value} {on_input} ..field /> }
+    }
+
+    fn measure_form(&self, step: usize, checkpoints: Vec<FieldPath>) -> Html {
+        let counted = checkpoints
+            .first()
+            .map(|first| self.draft.counted(first))
+            .unwrap_or_default();
+        html! { <MeasureForm editor={self.editor.clone()} {step} {checkpoints} {counted} /> }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct MeasureFormProps {
+    editor: EditorHandle,
+    step: usize,
+    checkpoints: Vec<FieldPath>,
+    counted: Counted,
+}
+
+/// Chooses what all these checkpoints count, and shows its value.
+#[component]
+fn MeasureForm(props: &MeasureFormProps) -> Html {
+    let (step, counted) = (props.step, &props.counted);
+    // A result is shown for as long as the form asks the same.
+    let result = use_state(|| (step, Counted::default(), String::new()));
+    let shown = if (result.0, &result.1) == (step, counted) {
+        result.2.as_str()
+    } else {
+        ""
+    };
+    let on_show = props.editor.on({
+        let (counted, result) = (counted.clone(), result.setter());
+        move |editor| {
+            let Some(file) = editor.with_draft(|draft| draft.file_asking_for(step, &counted)) else {
+                return;
+            };
+            let (counted, result) = (counted.clone(), result.clone());
+            result.set((step, counted.clone(), "Playing the step …".to_owned()));
+            spawn_local(async move {
+                let answer = worker::answer_question(file).await;
+                let text = answer.map_or_else(|problem| problem, |number| format!("The run gives {number}."));
+                result.set((step, counted, text));
+            });
+        }
+    });
+    let on_field = |set: fn(&mut Counted, String)| {
+        let (checkpoints, counted) = (props.checkpoints.clone(), counted.clone());
+        props.editor.on_edit(move |draft, text| {
+            let mut counted = counted.clone();
+            set(&mut counted, text);
+            checkpoints.iter().for_each(|path| draft.set_counted(path, &counted));
+        })
+    };
+    let on_since = on_field(|counted, since| counted.since = since);
+    let on_since = on_since.reform(move |is_on| if is_on { (step + 1).to_string() } else { String::new() });
+
+    let mut options: Vec<_> = Measure::all()
+        .map(|m| (m.name.to_owned(), m.name.replace('_', " ")))
+        .collect();
+    options.sort();
+    let name = |field| {
+        props
+            .checkpoints
+            .first()
+            .map(|first| AttrValue::from(first.key(field).to_string()))
+    };
+    let placeholder = counted.allows_whole_run().then_some("all");
+    let about = counted
+        .measure()
+        .map(|measure| measure.about)
+        .filter(|about| !about.is_empty());
+    html! {
+        <div class="stack">
+            <SelectField
+                label="The number that decides, at the end of the step"
+                {options}
+                value={counted.observe.clone()}
+                name={name("observe")}
+                on_choose={on_field(|counted, name| *counted = counted.with_measure(&name))}
+            />
+            { about.map(note) }
+            <div class="stack-row">
+                if counted.offers_partition() {
+                    <NumberField
+                        label="Partition"
+                        value={counted.partition.clone()}
+                        name={name("partition")}
+                        {placeholder}
+                        on_input={on_field(|counted, partition| counted.partition = partition)}
+                    />
+                }
+                if counted.offers_key() {
+                    <TextField
+                        label="Key"
+                        value={counted.key.clone()}
+                        name={name("key")}
+                        {placeholder}
+                        on_input={on_field(|counted, key| counted.key = key)}
+                    />
+                }
+            </div>
+            { checkbox("Count only during this step", !counted.since.is_empty(), &on_since) }
+            <div class="stack-row">
+                { button("quiet", "").on(on_show).text("Show the number") }
+                <output>{ shown }</output>
+            </div>
+        </div>
+    }
+}

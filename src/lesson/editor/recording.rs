@@ -1,0 +1,130 @@
+//! Plays the run of the draft on the page, and records what the author does to it.
+
+use super::handle::EditorHandle;
+use super::state::{FocusTarget, Message};
+use crate::context::{PageState, files};
+use partitura_engine::base::Micros;
+use partitura_lesson::{Draft, FieldPath, Speed, StepRecording};
+use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
+use partitura_run::view_id::ViewId;
+
+/// A new cluster has its topic and its group after this time.
+const READY_US: Micros = 4_000_000;
+
+fn recording(page: &PageState) -> StepRecording {
+    let (link, view) = (page.playback.link(), page.layout.view);
+    StepRecording {
+        now_us: link.at_us.unwrap_or(0),
+        speed: page.playback.speed(),
+        selection: link.selection,
+        view: (view != ViewId::Brokers && view.is_of_the_run()).then(|| view.name()),
+    }
+}
+
+impl EditorHandle {
+    /// Plays a file from a step. A file without steps waits at `at_us`. Returns `false` if the file has mistakes.
+    pub(super) fn show(&self, file: String, step: usize, at_us: Option<Micros>) -> bool {
+        let Ok((run, origin)) = files::open("", Ok(file)) else {
+            return false;
+        };
+        let mut playback = Playback::at(run, Some(step), at_us);
+        if playback.step().is_none() {
+            playback.execute(Intent::Speed(Speed::Permille(1_000)));
+        }
+        self.context.change(|page| {
+            page.open_own(playback, origin);
+            page.set_editing(true);
+        });
+        self.context.report(None);
+        self.context.write_address();
+        true
+    }
+
+    /// Plays the run of the draft until that moment. What was done so far is its script from now on.
+    pub(super) fn go_to(&self, at_us: Micros) {
+        let Some(run) = self.with_draft(Draft::only_run) else {
+            return;
+        };
+        let is_shown = self.show(run.file(), 0, Some(at_us));
+        let followed = is_shown.then(|| self.context.read().playback.run().plan().clone());
+        self.update(|state| state.followed = followed);
+        if !is_shown {
+            self.say(Message::Mistakes {
+                mistakes: self.with_draft(Draft::mistakes).unwrap_or_default(),
+                warning: Some("The run of this draft cannot be played, so nothing is recorded.".to_owned()),
+                offers_saving: false,
+            });
+        }
+    }
+
+    /// Plays the run of the draft again, until the moment on the page.
+    pub(super) fn replay(&self) {
+        let now_us = recording(&self.context.read()).now_us;
+        self.go_to(now_us);
+    }
+
+    /// Shows the forms, and the run where the next step would start.
+    pub(super) fn show_forms(&self) {
+        self.update(|state| {
+            (state.is_preview, state.message) = (false, Message::None);
+            state.focus = Some(FocusTarget::MainButton);
+        });
+        self.go_to(self.with_draft(Draft::end_of_steps).unwrap_or(0).max(READY_US));
+    }
+
+    /// Puts the changes of the run into the draft, and lets the recorded step last until now.
+    pub(super) fn follow_run(&self) {
+        let (page, state) = (self.context.read(), self.state());
+        let Some(followed) = state.followed.as_ref().filter(|_| page.layout.is_editing) else {
+            return;
+        };
+        let plan = page.playback.run().plan();
+        if plan != followed {
+            self.update(|state| {
+                state.followed = Some(plan.clone());
+                match state.edit(|draft| page.open_run().record_in(draft)) {
+                    Some(Ok(Some(warning))) => state.message = Message::Warning(warning),
+                    Some(Err(problem)) => {
+                        state.message = Message::Warning(format!("The last change is not recorded: {problem}."));
+                    }
+                    Some(Ok(None)) | None => {}
+                }
+            });
+        }
+        if let Some(step) = state.recorded {
+            self.update(|state| {
+                // The warning about a change outlasts the next click.
+                let message = std::mem::take(&mut state.message);
+                state.edit(|draft| draft.record_step(step, &recording(&page)));
+                if matches!(message, Message::Warning(_)) {
+                    state.message = message;
+                }
+            });
+        }
+    }
+
+    pub(super) fn begin_step(&self) {
+        if self.state().followed.is_none() {
+            return self.replay();
+        }
+        let now_us = recording(&self.context.read()).now_us;
+        self.update(|state| {
+            (state.message, state.checks) = (Message::None, state.checks + 1);
+            state.recorded = state.edit(|draft| draft.add_step(now_us));
+        });
+        self.context.change(PageState::play);
+    }
+
+    /// Ends the recorded step, if there is one, and puts the cursor into its title.
+    pub(super) fn end_step(&self) {
+        let Some(step) = self.state().recorded else { return };
+        let page = recording(&self.context.read());
+        self.update(|state| {
+            state.edit(|draft| draft.record_step(step, &page));
+            state.recorded = None;
+            state.focus = Some(FocusTarget::Field(FieldPath::step(step).key("title")));
+        });
+        self.go_to(self.with_draft(|draft| draft.step_end(step)).unwrap_or(0));
+    }
+}

@@ -1,0 +1,87 @@
+// The Web Worker that plays runs without a picture. offline.spec.mjs has it without a network and in the single file.
+
+import { readFileSync } from "node:fs";
+import { exported, field, press, saved } from "./handouts.mjs";
+import { arrive, expect, id, open, test } from "./support.mjs";
+
+const RUN = "./#v1;scenario=empty-cluster;rate=5;at=5.000";
+const WASM = /partitura-worker_bg\.wasm$/;
+
+async function choose(page, menu, name) {
+  await id(page, menu).click();
+  await page.getByRole("menuitem", { name }).click();
+}
+
+/** Lets the next worker run `instead` of taking its job with that number, from 1. */
+const onJob = (page, number, instead) =>
+  page.route(
+    /partitura-worker\.js$/,
+    async (route) => {
+      // The code and the greeting of gloo-worker come first.
+      const trap = `let jobs = -2; addEventListener("message", (event) => { if (++jobs === ${number}) { event.stopImmediatePropagation(); ${instead} } });`;
+      await route.fulfill({ body: `${trap}\n${await (await route.fetch()).text()}` });
+    },
+    { times: 1 },
+  );
+
+test("the worker is loaded on first use, and ends with its job", async ({ page }) => {
+  const asked = [];
+  page.on("request", (request) => asked.push(request.url()));
+  await open(page, RUN);
+  await choose(page, "lessons", "Edit a copy");
+  await field(page, "Title of the lesson").fill("Mine");
+  expect(asked.filter((url) => url.includes("worker"))).toEqual([]);
+
+  const started = page.waitForEvent("worker");
+  expect(await exported(page, "CSV")).toMatch(/^now_us,/);
+  await started;
+  expect(asked.filter((url) => WASM.test(url))).toHaveLength(1);
+  await expect.poll(() => page.workers()).toEqual([]);
+});
+
+test("a worker that does not arrive or dies is reported, and the next use tries again", async ({ page, complaints }) => {
+  complaints.allow(/ERR_FAILED|out of order|WebAssembly/);
+  await open(page, RUN);
+  const failures = [
+    [() => page.route(WASM, (route) => route.abort(), { times: 1 }), "did not arrive"],
+    [() => page.route(WASM, (route) => route.fulfill({ body: "<!doctype html>" }), { times: 1 }), "has stopped"],
+    [() => onJob(page, 2, 'throw new Error("out of order")'), "has stopped"],
+  ];
+  for (const [fail, message] of failures) {
+    await fail();
+    const failed = page.waitForRequest(WASM);
+    await choose(page, "more", "CSV");
+    await failed;
+    await expect(page.getByRole("dialog")).toHaveCount(0);
+    await expect(id(page, "toast")).toContainText(message);
+  }
+  expect((await exported(page, "CSV")).trimEnd().split("\n")).toHaveLength(62);
+});
+
+test("a lesson that cannot be checked can be saved unfinished, and is checked the next time", async ({ page, complaints }) => {
+  complaints.allow(/ERR_FAILED/);
+  await open(page, RUN);
+  await choose(page, "lessons", "Edit a copy");
+  await arrive(page);
+  await page.route(WASM, (route) => route.abort(), { times: 1 });
+  await press(page, "Save as a file");
+  await expect(page.getByRole("region", { name: "Editor" })).toContainText(/not checked.*did not arrive/);
+  const unchecked = readFileSync(await saved(page, "Save it unfinished"), "utf8");
+  expect(unchecked).toContain("rate = 5");
+  expect(readFileSync(await saved(page), "utf8")).toBe(unchecked);
+});
+
+test("an export shows its progress, and Cancel stops its worker", async ({ page }) => {
+  const downloads = [];
+  page.on("download", (download) => downloads.push(download.suggestedFilename()));
+  await open(page, RUN);
+  await onJob(page, 2, "");
+  await choose(page, "more", "JSON Lines");
+  const dialog = page.getByRole("dialog", { name: "Writing empty-cluster.jsonl" });
+  await expect.poll(() => dialog.getByRole("progressbar").evaluate((bar) => bar.position)).toBeGreaterThan(0);
+  await press(dialog, "Cancel");
+  await expect(dialog).toHaveCount(0);
+  await expect.poll(() => page.workers()).toEqual([]);
+  await exported(page, "CSV");
+  expect(downloads).toEqual(["empty-cluster.csv"]);
+});
