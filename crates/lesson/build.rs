@@ -67,7 +67,7 @@ fn generate() -> Outcome<()> {
     }
 
     let code = format!(
-        "/// Ids and files of the built-in scenarios, in the recommended reading order. In a browser the files are empty.
+        "/// Ids and files of the built-in scenarios, in reading order. In a browser the files are empty.
         pub const BUILT_IN: [(&str, &str); {count}] = [{files}];
         /// The question of each scenario, or its title if it has none.
         const QUESTIONS: [&str; {count}] = {questions:?};

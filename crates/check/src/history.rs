@@ -425,7 +425,8 @@ impl PartitionHistory {
             return;
         }
         if leader.log.may_have_removed(end) {
-            // A broker that was paused can commit records and delete them in one step, so that they are never seen here.
+            // A broker that was paused can commit records and delete them in one step, so that they are never seen
+            // here.
             self.has_unseen = true;
             self.promise.break_off();
         }

@@ -17,8 +17,8 @@ use partitura_engine::trace::{Election, Event, Fact};
 /// topic's first partition (`getTopicEffectiveMinIsr`). Brokers and controller learn of a change at different
 /// times, and disagree until then on whether the high watermark may advance. So the promise is suspended after
 /// a change until all replicas are caught up. It is also suspended when a leader withdraws a proposed ISR
-/// change ([`partitura_engine::server::broker::Replica::taken_back`]), and when a broker leads again that never learned of the
-/// leader in between ([`crate::snapshot::Change::missed_a_leader`]).
+/// change ([`partitura_engine::server::broker::Replica::taken_back`]), and when a broker leads again that never learned
+/// of the leader in between ([`crate::snapshot::Change::missed_a_leader`]).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Promise {
     eligible_leaders: bool,

@@ -32,8 +32,8 @@ fn storms_that_once_failed_pass() {
         // A new coordinator confirmed a partition from a state that was never committed. The next coordinator did not
         // know the transaction, and a later one committed its record.
         include_str!("storms/a-loaded-transaction-that-was-never-committed.toml"),
-        // A paused broker answered OFFSET_OUT_OF_RANGE to an old fetch. The consumer reset its position a second time, and
-        // committed results twice.
+        // A paused broker answered OFFSET_OUT_OF_RANGE to an old fetch. The consumer reset its position a second time,
+        // and committed results twice.
         include_str!("storms/out-of-range-for-an-earlier-position.toml"),
         // An unclean election cut `__consumer_offsets` where it was compacted, so a group had lost a part of its state.
         include_str!("storms/a-compacted-log-of-groups-was-truncated.toml"),

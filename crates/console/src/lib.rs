@@ -3,7 +3,7 @@
 //!
 //! **Invariant:** a tool only reads the world. Whatever it changes is an action of the [`Run`], so a link has it.
 //!
-//! Start at [`Terminal`]. Each tool is a [`tools::Tool`] in a file of its own.
+//! Start at [`Terminal`]. Each tool is a `tools::Tool` in a file of its own.
 
 mod call;
 mod clock;

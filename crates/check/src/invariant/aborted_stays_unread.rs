@@ -3,8 +3,8 @@
 use crate::{Broken, Moment};
 use partitura_engine::trace::Fact;
 
-/// **No aborted record reaches a `read_committed` consumer** (KIP-98), and a consumer drops no other record. Holds as long
-/// as no committed record is lost.
+/// **No aborted record reaches a `read_committed` consumer** (KIP-98), and a consumer drops no other record. Holds as
+/// long as no committed record is lost.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     let transactions = moment.history.transactions();
     for event in moment.events().filter(|_| !transactions.is_void) {

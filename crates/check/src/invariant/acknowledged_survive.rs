@@ -83,7 +83,8 @@ impl Rule {
         if history.promise().is_void() || moment.producer(event.node).acks != Acks::All {
             return Ok(());
         }
-        // A coordinator that has lost its log gives an epoch out again. The leader then takes new batches for duplicates.
+        // A coordinator that has lost its log gives an epoch out again. The leader then takes new batches for
+        // duplicates.
         let is_transactional = !moment.producer(event.node).transactional_id.is_empty();
         let mut internal = moment
             .history

@@ -2,9 +2,9 @@
 
 use crate::{Broken, Moment};
 
-/// **No write of a fenced producer is committed** (KIP-98): a commit marker ends only batches of the epoch that has asked
-/// for the commit. With `transaction.version` 2 the marker has the epoch after that. Holds as long as no committed record
-/// is lost.
+/// **No write of a fenced producer is committed** (KIP-98): a commit marker ends only batches of the epoch that has
+/// asked for the commit. With `transaction.version` 2 the marker has the epoch after that. Holds as long as no
+/// committed record is lost.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     let bump = u16::from(moment.world.setup().broker.groups.transactions.version >= 2);
     let mut ended = moment.history.transactions().ended.iter();

@@ -26,8 +26,8 @@ pub(super) struct Rule {
 }
 
 impl Rule {
-    /// Excludes a partition whose records are read again. A retry topic may have fewer partitions than the original topic,
-    /// so one of its partitions can hold records of several.
+    /// Excludes a partition whose records are read again. A retry topic may have fewer partitions than the original
+    /// topic, so one of its partitions can hold records of several.
     fn disturb(&mut self, partition: PartitionId, moment: &Moment) {
         let topics = &moment.world.authoritative_image().topics;
         let count = topics.get(&partition.topic).map_or(0, |topic| topic.partitions).max(1);

@@ -6,9 +6,9 @@ use partitura_engine::base::{GroupId, KeyId, NodeId, Offset, PartitionId};
 use partitura_engine::trace::{Event, Fact};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// **With `exactly_once_v2` no result is committed twice** (KIP-447), whichever member of the group wrote it. Holds with
-/// `transaction.version` 2, for input that is written in transactions and read with `read_committed`, as long as no
-/// committed record is lost. No storm moves the offsets of such a group back.
+/// **With `exactly_once_v2` no result is committed twice** (KIP-447), whichever member of the group wrote it. Holds
+/// with `transaction.version` 2, for input that is written in transactions and read with `read_committed`, as long as
+/// no committed record is lost. No storm moves the offsets of such a group back.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     committed: BTreeSet<(GroupId, KeyId, u32)>,

@@ -3,8 +3,8 @@
 use crate::{Broken, Moment};
 use partitura_engine::trace::Fact;
 
-/// **The last stable offset never passes an open transaction** (KIP-98), and so no `read_committed` consumer does. Holds as
-/// long as no committed record is lost, and until retention deletes the transaction's first record.
+/// **The last stable offset never passes an open transaction** (KIP-98), and so no `read_committed` consumer does.
+/// Holds as long as no committed record is lost, and until retention deletes the transaction's first record.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     for part in moment.history.transactions().open() {
         let (id, first) = (part.partition, part.first_offset());

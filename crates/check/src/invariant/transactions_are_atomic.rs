@@ -3,9 +3,9 @@
 use crate::{Broken, Moment};
 use partitura_engine::log::TransactionState::{CompleteAbort, CompleteCommit};
 
-/// **A committed transaction is visible in all its partitions in the end** (KIP-98): each marker says what the coordinator
-/// has decided, and a transaction is complete only when every partition with its records has a marker. That each
-/// transaction becomes complete is a part of a storm's recovery.
+/// **A committed transaction is visible in all its partitions in the end** (KIP-98): each marker says what the
+/// coordinator has decided, and a transaction is complete only when every partition with its records has a marker. That
+/// each transaction becomes complete is a part of a storm's recovery.
 ///
 /// Holds with `transaction.version` 2, as long as no committed record is lost. Before that version a late marker or a
 /// late batch can end up in the next transaction (KIP-890).

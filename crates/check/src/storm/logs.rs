@@ -1,5 +1,5 @@
-//! Transactions, retention and compaction in a storm. Drawn from a random stream of its own, so that the rest of the storm
-//! does not change.
+//! Transactions, retention and compaction in a storm. Drawn from a random stream of its own, so that the rest of the
+//! storm does not change.
 
 use super::aim;
 use super::aim::StormTarget;

@@ -1,5 +1,5 @@
-//! More topics in a storm, with settings, groups and faults of their own. Drawn from a random stream of its own, so that
-//! the rest of the storm does not change.
+//! More topics in a storm, with settings, groups and faults of their own. Drawn from a random stream of its own, so
+//! that the rest of the storm does not change.
 
 use super::aim;
 use super::applications::consumers;

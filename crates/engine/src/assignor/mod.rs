@@ -1,9 +1,9 @@
 //! Kafka's partition assignors, as pure functions.
 //!
 //! Four run in the leader of a classic group (`partition.assignment.strategy`): `range`, `roundrobin`, `sticky` and
-//! `cooperative-sticky`. Two run in the coordinator for groups of the consumer protocol (KIP-848): `range`, which is the
-//! same since 4.0, and `server_uniform`. Where Kafka's result depends on the order of a hash map, members are sorted by
-//! id here, topics by their order, and partitions ascending. Racks (KIP-881) are ignored.
+//! `cooperative-sticky`. Two run in the coordinator for groups of the consumer protocol (KIP-848): `range`, which is
+//! the same since 4.0, and `server_uniform`. Where Kafka's result depends on the order of a hash map, members are
+//! sorted by id here, topics by their order, and partitions ascending. Racks (KIP-881) are ignored.
 //!
 //! **Invariant:** each partition of a subscribed topic gets one owner that subscribes to it. Only `cooperative-sticky`
 //! holds back partitions that change their owner.

@@ -1,5 +1,5 @@
-//! The assignor `partition.assignment.strategy=range`, Kafka's default. Also `group.remote.assignor=range`: since 4.0 the
-//! server's is no longer sticky, and assigns like the client's (KIP-848, `assignor.RangeAssignor`).
+//! The assignor `partition.assignment.strategy=range`, Kafka's default. Also `group.remote.assignor=range`: since 4.0
+//! the server's is no longer sticky, and assigns like the client's (KIP-848, `assignor.RangeAssignor`).
 
 use super::{MemberSubscription, Shares, numbered};
 

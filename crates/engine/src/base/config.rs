@@ -8,9 +8,9 @@
 /// pub linger_us: Micros = 5_000,
 /// ```
 ///
-/// The doc comment is also the help text, on the page and in `scenarios/README.md`. The attribute has the place in lists and
-/// links, the name (Kafka's, if there is one), the [area](crate::setup::Area) and the [values](crate::setup::SettingKind). After
-/// them may follow:
+/// The doc comment is also the help text, on the page and in `scenarios/README.md`. The attribute has the place in
+/// lists and links, the name (Kafka's, if there is one), the [area](crate::setup::Area) and the
+/// [values](crate::setup::SettingKind). After them may follow:
 ///
 /// - `live(n => Command::Rate(n))`: the command that changes the setting during a run;
 /// - `then(function)`: runs after a change of the field, for what depends on it;
@@ -18,8 +18,8 @@
 /// - `inherited(false)`: without a name in front, it sets only the first topic or group, and not the others;
 /// - `per_topic(field)`: a default of the cluster, which a topic overrides with that field of its own.
 ///
-/// Only `scenario::setting::catalogue` reads the attribute, so names in it are those of that module. It gets the lines from the
-/// macro that is named after `as`. A field without the attribute cannot be set.
+/// Only `scenario::setting::catalogue` reads the attribute, so names in it are those of that module. It gets the lines
+/// from the macro that is named after `as`. A field without the attribute cannot be set.
 macro_rules! config {
     (
         $(#[$of_struct:meta])+

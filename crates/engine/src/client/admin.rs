@@ -1,4 +1,5 @@
-//! The client behind `kafka-consumer-groups --reset-offsets` and `--delete` (`ConsumerGroupCommand`, `KafkaAdminClient`).
+//! The client behind `kafka-consumer-groups --reset-offsets` and `--delete` (`ConsumerGroupCommand`,
+//! `KafkaAdminClient`).
 //!
 //! A reset asks the leaders for the offsets of their logs, and commits them for the group. The commit has no
 //! generation, so the coordinator accepts it only for a group without members.
@@ -196,7 +197,8 @@ impl AdminClient {
         }
     }
 
-    /// Sends the requests that the call needs next, if they are not in flight. An error code, even `NONE`, ends the call.
+    /// Sends the requests that the call needs next, if they are not in flight. An error code, even `NONE`, ends the
+    /// call.
     fn send_next(&mut self, call: &AdminTask, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let now = ctx.now();
         if now >= self.deadline_us {
@@ -240,7 +242,7 @@ impl AdminClient {
         let mut missing: BTreeMap<BrokerId, Vec<PartitionId>> = BTreeMap::new();
         for (topic, _) in topics.iter().filter_map(|name| image.topic(name)) {
             for (id, state) in image.partitions_of(topic) {
-                if only.is_none_or(|only| only == id.index) && self.offsets.get(&id).is_none() {
+                if only.is_none_or(|only| only == id.index) && !self.offsets.contains_key(&id) {
                     missing
                         .entry(state.leader.ok_or(ErrorCode::LeaderNotAvailable)?)
                         .or_default()
@@ -251,7 +253,7 @@ impl AdminClient {
         if missing.is_empty() && self.offsets.is_empty() {
             return Err(ErrorCode::UnknownTopicOrPartition);
         }
-        for (leader, partitions) in missing.iter() {
+        for (leader, partitions) in &missing {
             if self.requests.can_ask(*leader, Api::ListOffsets, ctx.now()) {
                 let partitions = partitions.clone();
                 let body = RequestBody::ListOffsets(ListOffsetsRequest {

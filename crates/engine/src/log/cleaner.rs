@@ -173,8 +173,8 @@ struct Pass<'a> {
 }
 
 impl Pass<'_> {
-    /// What is left of a batch (`Cleaner.cleanInto`, `MemoryRecords.filterTo`). A tombstone, or a marker without records,
-    /// needs two passes: the first sets the batch's delete horizon, and a later one removes it (KIP-534).
+    /// What is left of a batch (`Cleaner.cleanInto`, `MemoryRecords.filterTo`). A tombstone, or a marker without
+    /// records, needs two passes: the first sets the batch's delete horizon, and a later one removes it (KIP-534).
     fn filter(&mut self, entry: &LogEntry, removed: &mut dyn FnMut(RemovedRecord)) -> Option<LogEntry> {
         let batch = &*entry.batch;
         let can_discard = self.transactions.can_discard(entry);

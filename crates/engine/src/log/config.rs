@@ -17,8 +17,8 @@ config! {
         /// not matter whether a consumer has read them.
         #[setting(1310, "retention.ms", Log, form::<MaxMillis>(), live(time => Command::Retention(time)))]
         pub retention: MaxMillis = MaxMillis(Some(7 * DAY_US)),
-        /// How many bytes of each partition stay at least; -1 for no limit. The oldest segment goes if the rest is still
-        /// that large.
+        /// How many bytes of each partition stay at least; -1 for no limit. The oldest segment goes if the rest is
+        /// still that large.
         #[setting(1320, "retention.bytes", Log, form::<MaxBytes>())]
         pub retention_bytes: MaxBytes = MaxBytes(None),
         /// Size of a segment, which is one file of the log. Smaller segments are deleted and compacted sooner, but need
@@ -46,8 +46,8 @@ config! {
         /// How long a record stays at least, although its key has a newer one.
         #[setting(1390, "min.compaction.lag.ms", Log, millis(0, YEARS_MS))]
         pub min_compaction_lag_us: Micros = 0,
-        /// After this time the cleaner starts, however little is dirty; -1 for never. It still needs a new record, which
-        /// ends the segment.
+        /// After this time the cleaner starts, however little is dirty; -1 for never. It still needs a new record,
+        /// which ends the segment.
         #[setting(1400, "max.compaction.lag.ms", Log, form::<MaxMillis>())]
         pub max_compaction_lag: MaxMillis = MaxMillis(None),
         /// How long a tombstone stays after the cleaner has first seen it. A reader that needs longer for the log can

@@ -205,8 +205,8 @@ impl Log {
         base_offset
     }
 
-    /// Appends fetched batches with the leader's offsets, all to one segment. A compacted leader leaves gaps. Stops at a
-    /// batch that begins before the log end, which a correct leader never sends. Returns the number of offsets.
+    /// Appends fetched batches with the leader's offsets, all to one segment. A compacted leader leaves gaps. Stops at
+    /// a batch that begins before the log end, which a correct leader never sends. Returns the number of offsets.
     pub fn append_as_follower(&mut self, entries: Vec<LogEntry>) -> u32 {
         let Some(first) = entries.first().map(|entry| entry.base_offset) else {
             return 0;

@@ -41,8 +41,8 @@ pub struct AbortedTransaction {
     pub marker_offset: Offset,
 }
 
-/// A question to the coordinator whether a transaction may write here (KIP-890, `VerificationStateEntry`). A marker ends
-/// it, so that a late answer cannot open a transaction that has ended.
+/// A question to the coordinator whether a transaction may write here (KIP-890, `VerificationStateEntry`). A marker
+/// ends it, so that a late answer cannot open a transaction that has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Verification {
     guard: u64,

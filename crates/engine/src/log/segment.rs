@@ -8,8 +8,8 @@ const OFFSET_ENTRY_BYTES: u32 = 8;
 /// Size of an entry of the time index.
 const TIME_ENTRY_BYTES: u32 = 12;
 
-/// A stretch of a log that is deleted or compacted as a whole. It has the batches from its base offset up to that of the
-/// next segment.
+/// A stretch of a log that is deleted or compacted as a whole. It has the batches from its base offset up to that of
+/// the next segment.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Segment {
     /// Its first possible offset, which names its files.

@@ -38,7 +38,8 @@ impl Alarm {
         due
     }
 
-    /// Handles the timer for a list of items with deadlines: removes those that are due, and arms the alarm for the next.
+    /// Handles the timer for a list of items with deadlines: removes those that are due, and arms the alarm for the
+    /// next.
     pub(crate) fn take_due<T>(
         &mut self,
         items: &mut Vec<T>,

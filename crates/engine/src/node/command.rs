@@ -64,7 +64,8 @@ pub enum NodeCommand {
     Slow(Option<Micros>),
     /// Consumer: its application calls `seek()` before its next `poll()`. The topic matters only if it reads several.
     Seek(SeekTo, Option<TopicId>),
-    /// Broker and controller: shut down cleanly (SIGTERM). The node calls [`Ctx::exit`](super::Ctx::exit) when it is done.
+    /// Broker and controller: shut down cleanly (SIGTERM). The node calls [`Ctx::exit`](super::Ctx::exit) when it is
+    /// done.
     ShutDown,
     /// Broker: limit the disk to that many bytes per second; `None` means no limit.
     SetDisk(Option<u64>),

@@ -111,8 +111,8 @@ impl<'w> Ctx<'w> {
             .acknowledged(self.me, partition.index, sent_us, self.now);
     }
 
-    /// Reports records of a batch that a log has removed as its settings say, so that they do not count as lost. `places`
-    /// are those before any compaction.
+    /// Reports records of a batch that a log has removed as its settings say, so that they do not count as lost.
+    /// `places` are those before any compaction.
     pub fn expired(&mut self, partition: PartitionId, batch: &Batch, places: Range<u32>) {
         let ordinals = batch.ordinal.saturating_add(places.start)..batch.ordinal.saturating_add(places.end);
         self.trace.accounts.expired(batch.producer, partition, ordinals);

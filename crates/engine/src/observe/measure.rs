@@ -21,7 +21,7 @@ pub struct Measure {
     pub of: MeasureScope,
     /// Unit of the value in files.
     pub unit: Unit,
-    /// Description, without a capital letter and a full stop. Empty in a browser, unless the page compares the measure.
+    /// Description, without a capital letter and a full stop.
     pub about: &'static str,
     /// Place in the comparison of two runs. `None` if the measure is not compared.
     pub compared: Option<Compared>,
@@ -96,7 +96,6 @@ impl Measure {
         compared: Option<Compared>,
         read: fn(&Readings) -> Option<u64>,
     ) -> Self {
-        let about = if compared.is_some() { about } else { about };
         Self {
             name,
             of,

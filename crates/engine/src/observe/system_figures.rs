@@ -23,8 +23,8 @@ pub struct DatabaseAgreement {
 }
 
 impl World {
-    /// Compares the rows of the service's database with the records that its topic has now, after retention and compaction.
-    /// `None` without a service.
+    /// Compares the rows of the service's database with the records that its topic has now, after retention and
+    /// compaction. `None` without a service.
     #[must_use]
     pub fn agreement(&self) -> Option<DatabaseAgreement> {
         let topic = self.on_topic(self.setup.find_topic(&self.setup.systems.service_topic)?);

@@ -118,8 +118,8 @@ impl Setup {
         name
     }
 
-    /// The topic that a group's consumers with that role read: `orders`, `orders-retry-1`, `orders-dlq`. Groups must not
-    /// read each other's failed records, so later groups on a topic add their name: `orders-billing-dlq`.
+    /// The topic that a group's consumers with that role read: `orders`, `orders-retry-1`, `orders-dlq`. Groups must
+    /// not read each other's failed records, so later groups on a topic add their name: `orders-billing-dlq`.
     #[must_use]
     pub fn topic_for(&self, group: usize, role: Role) -> String {
         let topic = self.topics_of(group)[0];

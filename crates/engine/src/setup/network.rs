@@ -40,7 +40,8 @@ config! {
 }
 
 impl LinkConfig {
-    /// Shortest latency. Without any, a fetch that is never held would be answered and sent again forever in one moment.
+    /// Shortest latency. Without any, a fetch that is never held would be answered and sent again forever in one
+    /// moment.
     pub(crate) const LEAST_LATENCY_US: Micros = 10;
 }
 

@@ -1,6 +1,6 @@
 //! The world: virtual time, the event queue, the network, and the loop that hands inputs to nodes.
 //!
-//! **Invariant:** only `observe` depends on the world; a node sees only a [`Ctx`](crate::node::Ctx).
+//! **Invariant:** only `observe` depends on the world; a node sees only a [`Ctx`].
 
 pub(crate) mod accounts;
 mod apps;

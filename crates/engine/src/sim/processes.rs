@@ -29,8 +29,8 @@ pub enum ProcessState {
 /// void. A producer has only one life.
 pub(super) type Life = u32;
 
-/// All processes that can have faults, in this order: the brokers, the controllers with their own process, the systems, the share
-/// consumers, and all consumers that ever started.
+/// All processes that can have faults, in this order: the brokers, the controllers with their own process, the systems,
+/// the share consumers, and all consumers that ever started.
 #[derive(Debug, Clone)]
 pub(crate) struct Processes {
     all: Vec<Process>,

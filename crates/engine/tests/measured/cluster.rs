@@ -65,8 +65,8 @@ impl Cluster {
         }
     }
 
-    /// With a leader that is not the active controller as well: the first seed from this one on that makes it so. Where the
-    /// active controller dies, too, another one has to be elected first, and gives every broker a fresh session.
+    /// With a leader that is not the active controller as well: the first seed from this one on that makes it so. Where
+    /// the active controller dies, too, another one has to be elected first, and gives every broker a fresh session.
     pub(crate) fn apart(mut self) -> Self {
         let together = |cluster: &Self| {
             let view = cluster.before().first().view();

@@ -1,5 +1,5 @@
-//! Rebalances as they were measured, and the same told by the simulation (`rebalances.json`): six partitions, A, B and C
-//! come, C goes, A goes, B goes, and the only record is the one at which B hangs.
+//! Rebalances as they were measured, and the same told by the simulation (`rebalances.json`): six partitions, A, B and
+//! C come, C goes, A goes, B goes, and the only record is the one at which B hangs.
 
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::setup::Setup;

@@ -12,8 +12,8 @@ use partitura_engine::wire::{AdminRequest, IsolationLevel, LogChange, OffsetSpec
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The brokers check their logs every second, and the recording does not say at which moment of the second. So a story may
-/// begin at each of these.
+/// The brokers check their logs every second, and the recording does not say at which moment of the second. So a story
+/// may begin at each of these.
 const PHASES_US: [Micros; 4] = [0, 250 * MS, 500 * MS, 750 * MS];
 
 pub(crate) fn play(story: &Value) -> Played {

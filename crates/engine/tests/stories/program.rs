@@ -1,5 +1,5 @@
-//! A program with Java clients and an administrator, on the simulated cluster. Stories about logs and about transactions
-//! were recorded by such a program.
+//! A program with Java clients and an administrator, on the simulated cluster. Stories about logs and about
+//! transactions were recorded by such a program.
 
 mod consumers;
 mod exceptions;

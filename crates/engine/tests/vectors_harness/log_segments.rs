@@ -1,7 +1,7 @@
 //! Segments: rolls, indexes, retention, reads and offsets by timestamp.
 //!
-//! `bytes_returned` of a read is not compared. It includes the start of a batch that does not fit, which clients drop, and
-//! which the simulation does not send.
+//! `bytes_returned` of a read is not compared. It includes the start of a batch that does not fit, which clients drop,
+//! and which the simulation does not send.
 
 use partitura_engine::base::{Dictionary, Micros, NodeId};
 use partitura_engine::log::{BatchBuilder, Breach, Log, LogConfig, Record};

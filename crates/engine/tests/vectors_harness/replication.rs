@@ -1,7 +1,7 @@
 //! The replicas of one partition: leader, followers, ISR and high watermark.
 //!
-//! The replicas are the engine's. What the controller decides is read from the case, and told to the brokers that it can
-//! reach.
+//! The replicas are the engine's. What the controller decides is read from the case, and told to the brokers that it
+//! can reach.
 
 use std::collections::{BTreeMap, VecDeque};
 

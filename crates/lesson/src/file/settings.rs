@@ -46,8 +46,8 @@ pub(crate) fn named(value: &Value) -> FieldResult<ScopedSetting> {
     ScopedSetting::named(name).map_err(|message| value.name_error(format!("{}: {message}", shorten(name))))
 }
 
-/// Removes fields below `[settings]` that belong elsewhere, with one mistake for each place where they belong. In TOML a field
-/// belongs to the table above it, even after an empty line.
+/// Removes fields below `[settings]` that belong elsewhere, with one mistake for each place where they belong. In TOML
+/// a field belongs to the table above it, even after an empty line.
 pub(crate) fn take_misplaced(values: &mut Vec<Value>, faults: &mut Faults) -> Vec<(&'static str, Told)> {
     let mut misplaced: Vec<(&'static str, Told)> = Vec::new();
     for (home, fields) in [

@@ -79,8 +79,8 @@ config! {
         /// first, and are published from there, at least once.
         #[setting(1710, "processing.guarantee", Transactions, Choice(&["at_least_once", "exactly_once_v2", "outbox"]))]
         pub guarantee: Guarantee = Guarantee::AtLeastOnce,
-        /// Whether a restarted application keeps its transactional.id. With the same id it aborts its old transaction at
-        /// once. With a new one, readers wait until that has timed out.
+        /// Whether a restarted application keeps its transactional.id. With the same id it aborts its old transaction
+        /// at once. With a new one, readers wait until that has timed out.
         #[setting(1720, "restart.transactional.id", Transactions, Choice(&["same", "new"]))]
         pub has_new_id_at_restart: bool = false,
         /// Its state, and what it does with it.

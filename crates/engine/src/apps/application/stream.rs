@@ -52,8 +52,8 @@ config! {
         /// How long a window accepts late records after its end. Longer loses fewer, but the result is final later.
         #[setting(1770, "window.grace.ms", Streams, millis(0, 24 * HOUR_MS))]
         pub grace_us: Micros = 0,
-        /// Percentage of the application's input whose event has happened late.ms before it was sent, as on a phone that
-        /// was offline.
+        /// Percentage of the application's input whose event has happened late.ms before it was sent, as on a phone
+        /// that was offline.
         #[setting(1775, "late.percent", Streams, number(0, 100), inherited(false))]
         pub late_percent: u8 = 0,
         /// How late these records are.

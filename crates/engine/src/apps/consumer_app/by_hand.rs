@@ -124,7 +124,8 @@ impl ConsumerApp {
         true
     }
 
-    /// Throws because a partition needs a reset that `auto.offset.reset` forbids. A position that is out of range stays.
+    /// Throws because a partition needs a reset that `auto.offset.reset` forbids. A position that is out of range
+    /// stays.
     pub(super) fn throw_for_reset(&mut self, partition: PartitionId, ctx: &mut AppCtx) {
         let exception = if self.consumer.keep_position(partition) {
             Exception::Of(ErrorCode::OffsetOutOfRange)

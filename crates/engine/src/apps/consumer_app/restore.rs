@@ -127,8 +127,8 @@ impl ConsumerApp {
         }
     }
 
-    /// Kafka Streams throws if the topics of a join have different numbers of partitions (`CopartitionedTopicsEnforcer`),
-    /// or an input and its changelog (`InternalTopicManager`).
+    /// Kafka Streams throws if the topics of a join have different numbers of partitions
+    /// (`CopartitionedTopicsEnforcer`), or an input and its changelog (`InternalTopicManager`).
     fn refuses_topics(&mut self, ctx: &mut AppCtx) -> bool {
         let (application, inputs) = (&self.config.application, &self.consumer.config().topics);
         let stream = &application.stream;

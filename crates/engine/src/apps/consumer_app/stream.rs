@@ -11,8 +11,8 @@ use crate::trace::Fact;
 /// The size of a count.
 const COUNT_BYTES: u32 = 8;
 
-/// The time of a record's event, as a `TimestampExtractor` reads it. Whether a record is late follows from its identity,
-/// so it is the same each time that it is read.
+/// The time of a record's event, as a `TimestampExtractor` reads it. Whether a record is late follows from its
+/// identity, so it is the same each time that it is read.
 pub(super) fn event_time(record: &Record, timestamp: Timestamp, config: &StreamConfig) -> Timestamp {
     let mixed = (record.subject.index() as u32 * 7_919)
         .wrapping_add(record.sequence)

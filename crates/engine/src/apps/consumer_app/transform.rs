@@ -1,7 +1,8 @@
 //! An application that consumes, transforms and produces: it writes a result to `output.topic` for each record.
 //!
 //! Its thread makes one call of its producer after the other. With exactly-once these are `beginTransaction`, `send`,
-//! `sendOffsetsToTransaction` and `commitTransaction` for each poll. Otherwise it flushes, and then commits its offsets.
+//! `sendOffsetsToTransaction` and `commitTransaction` for each poll. Otherwise it flushes, and then commits its
+//! offsets.
 
 use super::ConsumerApp;
 use super::poll::Phase;
@@ -92,7 +93,8 @@ impl ConsumerApp {
         ctx.hand_over(relay, Handover::Send(Box::new(result)));
     }
 
-    /// A result that its topic never takes ends the application, as in Kafka Streams. After other errors it tries again.
+    /// A result that its topic never takes ends the application, as in Kafka Streams. After other errors it tries
+    /// again.
     pub(super) fn on_result_failed(&mut self, exception: Exception, ctx: &mut AppCtx) {
         let transform = &mut self.state.transform;
         transform.has_failed = true;

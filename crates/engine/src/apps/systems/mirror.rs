@@ -151,7 +151,8 @@ impl Mirror {
     }
 
     /// Takes the next step of a sync. After an error, the next sync tries again. The coordinator refuses the commit
-    /// while the group has members, and MirrorMaker never moves an offset back (`MirrorCheckpointTask.syncGroupOffset`).
+    /// while the group has members, and MirrorMaker never moves an offset back
+    /// (`MirrorCheckpointTask.syncGroupOffset`).
     fn sync_group(&mut self, from: NodeId, response: Response, ctx: &mut Ctx) {
         let group = self.group.clone();
         let (to, request) = match (response.correlation, response.body) {

@@ -92,7 +92,7 @@ impl Service {
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Timer(Timer::App(AppTimer::Request)) if self.memory.next_request.rang(ctx.now()) => {
-                self.take_request(ctx)
+                self.take_request(ctx);
             }
             Input::Timer(Timer::App(AppTimer::Registry)) if self.memory.registry_alarm.rang(ctx.now()) => {
                 self.fail_unserialized("the registry does not answer", ctx);

@@ -243,7 +243,8 @@ impl Consumer {
             // moved the position ("since it no longer has valid position").
             let owned = &self.fetcher.owned[slot];
             let is_stale = owned.fetched != owned.position || owned.place != PositionState::Known;
-            // Only a response for the present position may move it ("the fetched offset does not match the current offset").
+            // Only a response for the present position may move it ("the fetched offset does not match the current
+            // offset").
             let moves_position = fetched.error == ErrorCode::OffsetOutOfRange || fetched.diverging.is_some();
             match fetched.error {
                 ErrorCode::None | ErrorCode::OffsetOutOfRange if is_stale => {}

@@ -2,7 +2,7 @@
 //!
 //! In Kafka the application's thread calls the consumer, and a second thread sends heartbeats. Most things therefore
 //! happen *inside* `poll()`, and none of them while the application works: a rebalance waits until the records in hand
-//! are processed. Here no call blocks. The application says which [`Call`] its thread is in, and continues that call
+//! are processed. Here no call blocks. The application says which call its thread is in, and continues that call
 //! after every input.
 //!
 //! **Invariant:** the consumer knows no application. It assigns and revokes partitions only during `poll()`.

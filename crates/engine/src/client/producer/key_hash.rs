@@ -2,8 +2,8 @@
 //! different clients may put them on different partitions.
 //!
 //! Sources: librdkafka `src/rdkafka_msg.c` (`rd_kafka_msg_partitioner_*`), `src/rdcrc32.h`, `src/rdfnv1a.c`; IBM/sarama
-//! (formerly Shopify) `partitioner.go`; segmentio/kafka-go `balancer.go`; twmb/franz-go `pkg/kgo/partitioner.go`; kafkajs
-//! `src/producer/partitioners`; kafka-node `lib/partitioner.js`; pykafka `partitioners.py`.
+//! (formerly Shopify) `partitioner.go`; segmentio/kafka-go `balancer.go`; twmb/franz-go `pkg/kgo/partitioner.go`;
+//! kafkajs `src/producer/partitioners`; kafka-node `lib/partitioner.js`; pykafka `partitioners.py`.
 
 mod algorithm;
 mod client_hash;

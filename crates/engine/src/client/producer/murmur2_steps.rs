@@ -1,5 +1,5 @@
-//! murmur2 step by step, for display. The result equals that of [`murmur2`](super::murmur2::murmur2); a test compares
-//! the two.
+//! murmur2 step by step, for display. The result equals that of [`murmur2`](crate::base::murmur2::murmur2); a test
+//! compares the two.
 
 use crate::base::murmur2::{M, R, SEED};
 

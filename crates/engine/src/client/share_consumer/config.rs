@@ -16,7 +16,8 @@ pub struct ShareConsumerConfig {
     pub acknowledgement_mode: AcknowledgementMode,
     /// `share.acquire.mode`.
     pub acquire_mode: AcquireMode,
-    /// Whether the application is driven from outside, call by call: see [`ShareCall`](super::ShareCall).
+    /// Whether the application is driven from outside, call by call: see
+    /// [`ShareCall`](crate::server::share::ShareCall).
     pub is_led: bool,
     /// Index of its group among the run's share groups, from 0.
     pub group_number: u8,

@@ -43,7 +43,8 @@ pub struct Capacity {
 
 impl Capacity {
     fn from_config(config: &BrokerConfig) -> Self {
-        // With TLS a real broker needed 1.3 times the processor time for the same records (`tests/measured/tls-cost.sh`).
+        // With TLS a real broker needed 1.3 times the processor time for the same records
+        // (`tests/measured/tls-cost.sh`).
         let limit = |n: u64| (n > 0).then(|| if config.is_secured { (n * 10 / 13).max(1) } else { n });
         Self {
             records_per_s: limit(config.records_per_s),
@@ -230,8 +231,8 @@ impl Broker {
         }
     }
 
-    /// The cost of compressing batches again, counted in records. A real broker needs about 1.4 times the processor time
-    /// where its topic compresses what came plain.
+    /// The cost of compressing batches again, counted in records. A real broker needs about 1.4 times the processor
+    /// time where its topic compresses what came plain.
     fn recompression(&self, work: &Work) -> u64 {
         let Work::Produce(_, request, _) = work else { return 0 };
         let is_compressed = |partition| {

@@ -86,8 +86,8 @@ impl Broker {
         }
     }
 
-    /// Handles a leader's results; none if the request was lost. A marker with an old epoch is done, too: a later one has
-    /// ended its transaction.
+    /// Handles a leader's results; none if the request was lost. A marker with an old epoch is done, too: a later one
+    /// has ended its transaction.
     pub(super) fn on_markers_written(&mut self, mut sent: SentMarkers, results: &[ProducedPartition], ctx: &mut Ctx) {
         let is_done = |result: &&ProducedPartition| {
             matches!(result.error, ErrorCode::None | ErrorCode::InvalidProducerEpoch)
@@ -155,8 +155,8 @@ impl Broker {
         self.answer(to, ResponseBody::WriteTxnMarkers(results), ctx);
     }
 
-    /// `kafka-transactions abort`: ends the transaction that begins at an offset, in this partition only. The coordinator
-    /// does not learn of it (KIP-664).
+    /// `kafka-transactions abort`: ends the transaction that begins at an offset, in this partition only. The
+    /// coordinator does not learn of it (KIP-664).
     pub(super) fn abort_transaction(&mut self, partition: PartitionId, from: u64, ctx: &mut Ctx) {
         let marker = self.leader_of(partition).and_then(|replica| {
             let found = replica

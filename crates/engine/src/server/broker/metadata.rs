@@ -84,7 +84,7 @@ impl Broker {
         let cause = ctx.cause();
         let image = self.image.clone();
         let mut led = Vec::new();
-        for (partition, because) in changed.iter() {
+        for (partition, because) in changed {
             ctx.set_cause(*because);
             match image.partitions.get(partition) {
                 Some(state) if state.replicas.contains(&self.id) => {

@@ -45,7 +45,7 @@ impl super::Broker {
 
     /// Applies changed settings of a share group to its next locks.
     pub(super) fn configure_share_group(&mut self, group: &GroupId, config: &ShareConfig) {
-        for ((_, known), shared) in self.sharing.partitions.iter_mut() {
+        for ((_, known), shared) in &mut self.sharing.partitions {
             if known == group {
                 shared.configure(config.clone());
             }

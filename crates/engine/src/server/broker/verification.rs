@@ -17,7 +17,8 @@ const RETRIES_FOR_US: Micros = 100_000;
 /// For each partition of a write: the guard of its verification, if it needed one, or the reason to refuse it.
 pub(super) type Guards = Vec<Result<Option<u64>, ErrorCode>>;
 
-/// A Produce or TxnOffsetCommit that waits for the coordinator. Its connection is muted, so there is one per connection.
+/// A Produce or TxnOffsetCommit that waits for the coordinator. Its connection is muted, so there is one per
+/// connection.
 #[derive(Debug, Clone)]
 pub(super) struct Verifying {
     to: ReplyTo,

@@ -1,7 +1,7 @@
 //! The controllers: they hold the metadata log, register brokers, and decide about partitions.
 //!
-//! Controllers are voters of a [`crate::server::quorum`]. Its leader is the active controller, the only one that answers
-//! brokers and writes. The others apply committed records and are ready to take over.
+//! Controllers are voters of a [`crate::server::quorum`]. Its leader is the active controller, the only one that
+//! answers brokers and writes. The others apply committed records and are ready to take over.
 
 mod active;
 mod admin;

@@ -11,8 +11,8 @@
 //! offsets. Everything that has to survive the coordinator is in the log (`records`), where the next one loads it
 //! (`load`). `consumer_protocol` is the protocol of KIP-848.
 //!
-//! **Invariant:** the coordinator neither sends nor stores. It returns [`CoordinatorEffect`]s to its broker, which owns the log
-//! and unmutes a connection with each response.
+//! **Invariant:** the coordinator neither sends nor stores. It returns [`CoordinatorEffect`]s to its broker, which owns
+//! the log and unmutes a connection with each response.
 
 mod config;
 mod consumer_protocol;

@@ -21,8 +21,8 @@ pub(super) struct PendingOffset {
 }
 
 impl Group {
-    /// `commitTransactionalOffset`. The group checks the member and its generation, but not its assignment. A producer that
-    /// names no member is not checked at all.
+    /// `commitTransactionalOffset`. The group checks the member and its generation, but not its assignment. A producer
+    /// that names no member is not checked at all.
     pub(super) fn commit_in_transaction(
         &mut self,
         reply_to: ReplyTo,

@@ -8,7 +8,7 @@ use crate::wire::AcknowledgeType;
 pub enum ShareCall {
     /// `poll()` begins. The first one joins the group.
     Poll,
-    /// `poll()` returns: with what [has come](Hand::has_come), or with nothing.
+    /// `poll()` returns: with what [has come](crate::client::share_consumer::ShareByHand::has_come), or with nothing.
     Return,
     /// `acknowledge(record, type)`.
     Acknowledge {
@@ -19,6 +19,7 @@ pub enum ShareCall {
         /// What became of it.
         kind: AcknowledgeType,
     },
-    /// `commitSync()` or `commitAsync()`: it is over when nothing [is under way](Hand::is_committing).
+    /// `commitSync()` or `commitAsync()`: it is over when nothing [is under
+    /// way](crate::client::share_consumer::ShareByHand::is_committing).
     Commit,
 }

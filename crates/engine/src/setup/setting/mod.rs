@@ -342,8 +342,8 @@ impl PartialEq for Setting {
 
 impl Eq for Setting {}
 
-/// Settings of classic groups that a consumer with `group.protocol=consumer` refuses, and the settings that replace them
-/// (`ConsumerConfig.CONSUMER_PROTOCOL_UNSUPPORTED_CONFIGS`).
+/// Settings of classic groups that a consumer with `group.protocol=consumer` refuses, and the settings that replace
+/// them (`ConsumerConfig.CONSUMER_PROTOCOL_UNSUPPORTED_CONFIGS`).
 pub const OF_CLASSIC_GROUPS: [(&str, &str); 3] = [
     ("session.timeout.ms", "group.consumer.session.timeout.ms"),
     ("heartbeat.interval.ms", "group.consumer.heartbeat.interval.ms"),

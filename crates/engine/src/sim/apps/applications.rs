@@ -15,8 +15,8 @@ use crate::wire::{Acks, Credentials, OffsetSpec};
 use std::sync::Arc;
 
 impl World {
-    /// Requests that create the topics as soon as all brokers are up. Retry topics and dead-letter topics come last, and
-    /// have the settings of the topic that their records come from.
+    /// Requests that create the topics as soon as all brokers are up. Retry topics and dead-letter topics come last,
+    /// and have the settings of the topic that their records come from.
     pub(crate) fn topics_wanted(&self) -> Vec<NewTopic> {
         let setup = &self.setup;
         let new = |name: &str, like: &TopicSetup| NewTopic {

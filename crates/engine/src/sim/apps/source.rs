@@ -215,7 +215,8 @@ impl World {
         self.resample(topic, cause);
     }
 
-    /// Creates the keys of a rule, for the subjects of the rate and of the listed records. Returns whether there was room.
+    /// Creates the keys of a rule, for the subjects of the rate and of the listed records. Returns whether there was
+    /// room.
     fn make_keys(&mut self, topic: usize, rule: &KeyRule) -> bool {
         let dictionary = Arc::make_mut(&mut self.dictionary);
         let mut subjects = Vec::new();

@@ -1,5 +1,5 @@
-//! Requests of an administrator. Those about groups go through the [client](crate::client::admin). The others reach the active
-//! controller at once, and are repeated while there is none.
+//! Requests of an administrator. Those about groups go through the [client](crate::client::admin). The others reach the
+//! active controller at once, and are repeated while there is none.
 
 use crate::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId};
 use crate::client::admin::{API_TIMEOUT_US, AdminTask, RETRY_BACKOFF_US, Work};
@@ -66,8 +66,8 @@ impl World {
     /// Asks the leader of a partition to move its log start offset. `cause` is the event of the command, or 0.
     ///
     /// # Errors
-    /// `LEADER_NOT_AVAILABLE`, `OFFSET_OUT_OF_RANGE` above the high watermark, and `POLICY_VIOLATION` for a topic that is
-    /// only compacted.
+    /// `LEADER_NOT_AVAILABLE`, `OFFSET_OUT_OF_RANGE` above the high watermark, and `POLICY_VIOLATION` for a topic that
+    /// is only compacted.
     pub fn delete_records(&mut self, partition: PartitionId, before: Offset, cause: EventId) -> Result<(), ErrorCode> {
         let leader = self.running_leader(partition)?;
         self.ask_at_once(leader, NodeCommand::DeleteRecords(partition, before), cause)

@@ -14,8 +14,8 @@ use std::sync::Arc;
 
 impl World {
     /// Starts a process with a consumer and a producer that do nothing until they are called. The producer can write to
-    /// `topics`, as [`Destination::Output`](crate::apps::application::Destination::Output) of their place; its own topic must
-    /// exist. Returns the consumer's number, or `None` if there is no room.
+    /// `topics`, as [`Destination::Output`](crate::apps::application::Destination::Output) of their place; its own
+    /// topic must exist. Returns the consumer's number, or `None` if there is no room.
     pub fn open_client(
         &mut self,
         consumer: ConsumerConfig,

@@ -49,7 +49,7 @@ pub struct ActionForm {
     pub(crate) pattern: &'static str,
     /// An example; empty where another form of the same name has one.
     pub example: &'static str,
-    /// A description for the reference; empty in a browser, which does not show it.
+    /// A description for the reference.
     pub about: &'static str,
     pub(crate) limits: &'static [Limit],
     /// Label and hint.

@@ -147,7 +147,7 @@ macro_rules! commands {
         pub(super) static FORMS: &[ActionForm] = &[$($($(ActionForm {
             pattern: $pattern,
             example: concat!($($example)?),
-            about: if cfg!(target_arch = "wasm32") { "" } else { concat!($($about)?) },
+            about: concat!($($about)?),
             limits: &[$(Limit { value: stringify!($limited), range: $range, message: $beyond }),*],
             button: (concat!($($label)?), concat!($($hint)?)),
             read: |parts| {
@@ -306,8 +306,8 @@ commands! {
                 "stops messages from the first list to the second"
             trace "cut {from} → {to}" page "cut the network from {from} to {to}" fault "cut the network";
 
-    /// Delays messages between these nodes, one way by `delay_us`. Of a thousand messages, `loss_permille` are lost the first
-    /// time. As TCP does, the network sends them again: they come later, in order.
+    /// Delays messages between these nodes, one way by `delay_us`. Of a thousand messages, `loss_permille` are lost the
+    /// first time. As TCP does, the network sends them again: they come later, in order.
     8 Impair { from: NodeSet, to: NodeSet, delay_us: Micros, loss_permille: u16 }
         | { from, to, delay_us, loss_permille } [from, to, delay_us, loss_permille]
             file "impair:{from}:{to}:{delay_us}:{loss_permille}" "impair:b1:b2:50:20"
@@ -334,8 +334,8 @@ commands! {
 
     // Administrators.
 
-    /// Runs `kafka-leader-election` for all partitions of the topic. An unclean election may choose a leader outside the
-    /// ISR, where no replica in it is alive.
+    /// Runs `kafka-leader-election` for all partitions of the topic. An unclean election may choose a leader outside
+    /// the ISR, where no replica in it is alive.
     10 ElectLeaders { unclean: bool } for Topic
         | { unclean: false } []
             file "elect:preferred" "elect:preferred"

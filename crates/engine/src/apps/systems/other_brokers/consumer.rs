@@ -1,4 +1,5 @@
-//! The consumers of a model. Each processes its messages one after the other, as the application of the Kafka group does.
+//! The consumers of a model. Each processes its messages one after the other, as the application of the Kafka group
+//! does.
 
 use super::{Delivery, OtherBroker};
 use crate::apps::application::{AttemptOutcome, MigrationSide};

@@ -301,8 +301,8 @@ impl OtherBroker {
         }
     }
 
-    /// Pulsar's broker dies. The messages and the acknowledgements are in BookKeeper, so the next broker copies nothing.
-    /// Producers keep their messages until it is there.
+    /// Pulsar's broker dies. The messages and the acknowledgements are in BookKeeper, so the next broker copies
+    /// nothing. Producers keep their messages until it is there.
     fn lose_broker(&mut self, ctx: &mut Ctx) {
         ctx.record_as_cause(Fact::ProcessCrashed);
         self.down_until_us = ctx.now() + PULSAR_SESSION_US;

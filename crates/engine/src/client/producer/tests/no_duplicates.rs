@@ -171,8 +171,8 @@ proptest! {
         let told = acknowledged.iter().chain(&failed).map(Vec::len).sum::<usize>();
         prop_assert_eq!(told, sent, "the application is told once of each record");
         prop_assert_eq!((brokers.producer.waiting(), brokers.producer.in_flight()), (0, 0));
-        // After a gap, the producer bumps its epoch and renumbers a batch that is in doubt. If a copy of it waits in a closed
-        // connection, the broker stores both. Kafka does the same.
+        // After a gap, the producer bumps its epoch and renumbers a batch that is in doubt. If a copy of it waits in a
+        // closed connection, the broker stores both. Kafka does the same.
         let renumbers = brokers.count(|fact| matches!(fact, Fact::ProducerEpochBumped { .. })) > 0;
         let may_repeat = renumbers && !course.strays.is_empty();
         for index in 0..3u16 {

@@ -1,5 +1,5 @@
-//! The transactions of a producer (`TransactionManager`): its state, and the calls that change it. `requests` has what the
-//! sender does for them, and `source` an application that writes in transactions.
+//! The transactions of a producer (`TransactionManager`): its state, and the calls that change it. `requests` has what
+//! the sender does for them, and `source` an application that writes in transactions.
 
 mod requests;
 mod source;
@@ -285,8 +285,9 @@ impl Producer {
         }
     }
 
-    /// Makes a partition a part of the transaction (`maybeAddPartition`). Kafka's `send()` does this after it has appended
-    /// the record. So a record stays in the buffer although `send()` throws, and goes out with a later transaction.
+    /// Makes a partition a part of the transaction (`maybeAddPartition`). Kafka's `send()` does this after it has
+    /// appended the record. So a record stays in the buffer although `send()` throws, and goes out with a later
+    /// transaction.
     pub(super) fn add_to_transaction(&mut self, partition: u32, ctx: &mut Ctx) -> Result<(), Thrown> {
         let Some(transactions) = &mut self.transactions else {
             return Ok(());

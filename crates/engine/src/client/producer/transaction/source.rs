@@ -1,5 +1,5 @@
-//! An application that sends its records in transactions: it commits some time after the first record of each, and begins
-//! the next one at once. Without that time, a person makes the calls.
+//! An application that sends its records in transactions: it commits some time after the first record of each, and
+//! begins the next one at once. Without that time, a person makes the calls.
 
 use super::State;
 use crate::apps::application::{ProducerCall, Thrown};

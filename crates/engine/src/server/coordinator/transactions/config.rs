@@ -17,7 +17,8 @@ config! {
         /// How often a coordinator looks for transactions that have timed out. They stay open up to this much longer.
         #[setting(1620, "transaction.abort.timed.out.transaction.cleanup.interval.ms", Transactions, millis(100, HOUR_MS))]
         pub abort_interval_us: Micros = 10_000_000,
-        /// How long a coordinator remembers a transactional id that is not used. Its producer cannot continue after that.
+        /// How long a coordinator remembers a transactional id that is not used. Its producer cannot continue after
+        /// that.
         #[setting(1630, "transactional.id.expiration.ms", Transactions, millis(1, YEARS_MS))]
         pub id_expiration_us: Micros = 604_800_000_000,
         /// How often a coordinator looks for transactional ids that have expired.

@@ -1,8 +1,8 @@
 //! The transaction coordinator (KIP-98, `TransactionStateManager`): it decides whether a transaction commits.
 //!
-//! A transaction ends in two steps. The coordinator writes its decision to `__transaction_state` and answers the producer.
-//! Only then does its broker send a marker to each partition, and when all have it, the coordinator writes that the
-//! transaction is complete. So a commit returns before any record of it can be read.
+//! A transaction ends in two steps. The coordinator writes its decision to `__transaction_state` and answers the
+//! producer. Only then does its broker send a marker to each partition, and when all have it, the coordinator writes
+//! that the transaction is complete. So a commit returns before any record of it can be read.
 
 mod config;
 mod rules;

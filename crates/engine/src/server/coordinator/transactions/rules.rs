@@ -75,8 +75,8 @@ pub(super) fn add_partitions(known: &TransactionMetadata, request: &AddPartition
 
 /// EndTxn (`endTransaction`, `endTransactionWithTV1`).
 ///
-/// With `transaction.version` 2, a request with the epoch before the current one is a retry. After a timeout it looks like
-/// one, too: so a late abort succeeds, and a late commit gets `INVALID_TXN_STATE`.
+/// With `transaction.version` 2, a request with the epoch before the current one is a retry. After a timeout it looks
+/// like one, too: so a late abort succeeds, and a late commit gets `INVALID_TXN_STATE`.
 pub(super) fn end(
     known: &TransactionMetadata,
     request: &EndTransactionRequest,
