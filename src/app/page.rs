@@ -92,7 +92,7 @@ fn seeking(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let (done, whole) = (playback.run().now().saturating_sub(seek.from), seek.to - seek.from);
     let stop = on_intent.reform(|_| Intent::StopSeeking);
     html! {
-        <div class="seeking" role="status">
+        <div class="seeking" role="status" data-screen-only="">
             if let Some(sought) = playback.sought() {
                 <span>{ format!("Looking for {sought}") }</span>
             } else {

@@ -21,7 +21,9 @@ pub fn Pair() -> Html {
             <div class="panes">{ choice("View", "pane", &panes) }</div>
             <OneSide side={Side::Left} />
             <OneSide side={Side::Right} />
-            <details class="fold-figures" open=true><summary data-testid="fold-figures">{ "Figures" }</summary></details>
+            <details class="fold-figures" open=true data-screen-only="">
+                <summary data-testid="fold-figures">{ "Figures" }</summary>
+            </details>
             <ComparisonTable />
         </div>
     }
@@ -37,6 +39,7 @@ fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
         .unwrap_or_default();
     let keep = format!("Stop comparing, and keep the {} run", side.word());
     let keep = button("ghost", format!("keep-{}", side.word()))
+        .screen_only()
         .title(keep.clone())
         .label(keep)
         .on(context.on_intent().reform(move |_| Intent::Keep(side)));

@@ -1,5 +1,6 @@
 //! Renders the comparison table.
 
+use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, use_run};
 use partitura_run::Side;
@@ -25,48 +26,36 @@ pub fn ComparisonTable() -> Html {
         return Html::default();
     }
     html! {
-        <section class="compared" aria-label="Comparison" data-testid="compared" tabindex="0">
+        <section class="compared" aria-label="Comparison" data-screen-only="" data-testid="compared" tabindex="0">
             { for table.groups.iter().map(group) }
         </section>
     }
 }
 
 fn group(group: &ComparedSection) -> Html {
-    html! {
-        <table>
-            <thead>
-                <tr>
-                    <th scope="col">{ group.title }</th>
-                    <th scope="col">{ Side::Left.word() }</th>
-                    <th scope="col">{ Side::Right.word() }</th>
-                </tr>
-            </thead>
-            <tbody>{ for group.rows.iter().map(row) }</tbody>
-        </table>
-    }
+    let head = headings([group.title, Side::Left.word(), Side::Right.word()]);
+    html! { <DataTable {head} rows={group.rows.iter().map(row).collect::<Vec<_>>()} /> }
 }
 
-fn row(row: &ComparedRow) -> Html {
-    html! {
-        <tr>
-            <th scope="row" title={row.about.clone()}>{ row.name }</th>
-            { cell(row, Side::Left, &row.left) }
-            { cell(row, Side::Right, &row.right) }
-        </tr>
-    }
+fn row(row: &ComparedRow) -> TableRow {
+    TableRow::new([
+        TableCell::heading(row.name).title(row.about.clone()),
+        cell(row, Side::Left, &row.left),
+        cell(row, Side::Right, &row.right),
+    ])
 }
 
-fn cell(row: &ComparedRow, side: Side, cell: &ComparedValue) -> Html {
-    let better = row.better == Some(side);
-    html! {
-        <td
-            class={if better { "mono better" } else { "mono" }}
-            data-testid={format!("{}-{}", side.word(), row.id)}
-            title={cell.of.as_ref().unwrap_or(&cell.text).clone()}
-            data-value={cell.value.map(|value| value.to_string())}
-        >
-            if better { { sign(Icon::Check) }<span class="visually-hidden">{ "better: " }</span> }
-            { cell.text.clone() }
-        </td>
-    }
+fn cell(row: &ComparedRow, side: Side, cell: &ComparedValue) -> TableCell {
+    let is_better = row.better == Some(side);
+    let content = html! {
+        <>
+            if is_better { { sign(Icon::Check) }<span class="visually-hidden">{ "better: " }</span> }
+            { &cell.text }
+        </>
+    };
+    TableCell::new(content)
+        .class(if is_better { "mono better" } else { "mono" })
+        .test_id(format!("{}-{}", side.word(), row.id))
+        .title(cell.of.as_ref().unwrap_or(&cell.text).clone())
+        .exact(cell.value)
 }

@@ -16,6 +16,7 @@ pub struct Button {
     menu: bool,
     expanded: Option<bool>,
     disabled: bool,
+    screen_only: bool,
     onclick: Callback<MouseEvent>,
 }
 
@@ -72,6 +73,12 @@ impl Button {
         self
     }
 
+    /// A picture that is saved as a file leaves it out.
+    pub fn screen_only(mut self) -> Self {
+        self.screen_only = true;
+        self
+    }
+
     pub fn on(mut self, onclick: Callback<MouseEvent>) -> Self {
         self.onclick = onclick;
         self
@@ -97,6 +104,7 @@ impl Button {
                 aria-haspopup={self.menu.then_some("menu")}
                 aria-expanded={self.expanded.map(word)}
                 data-testid={(!self.id.is_empty()).then_some(self.id)}
+                data-screen-only={self.screen_only.then_some("")}
                 disabled={self.disabled}
                 onclick={self.onclick}
             >
@@ -112,5 +120,9 @@ pub fn choice(label: &'static str, id: &str, choices: &[(&'static str, bool, Cal
         let button = button("choice", format!("{id}-{name}"));
         button.pressed(*on).on(onclick.clone()).text(*name)
     };
-    html! { <div class="choices" role="group" aria-label={label}>{ for choices.iter().map(button) }</div> }
+    html! {
+        <div class="choices" role="group" aria-label={label} data-screen-only="">
+            { for choices.iter().map(button) }
+        </div>
+    }
 }

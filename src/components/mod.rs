@@ -1,11 +1,18 @@
-//! What all parts of the page share: icons, buttons, tabs, explained terms, the theme.
+//! What all parts of the page share. A record, a process's state, a figure, a table and a band are each drawn by one
+//! component here. Their styles are in `static/css/components.css` and `static/css/record-chip.css`.
 
+pub mod band;
 pub mod button;
+pub mod data_table;
 pub mod dialog;
+pub mod figure;
 pub mod form;
 pub mod icon;
 pub mod menu;
-pub mod number;
+pub mod process_badge;
+pub mod record_chip;
+pub mod step_label;
+pub mod svg;
 pub mod term;
 pub mod theme;
 pub mod topics;

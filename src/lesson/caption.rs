@@ -1,6 +1,7 @@
 //! The line above the picture: what is happening, the figure of the step, and what a change will lead to.
 
 use crate::components::button::button;
+use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::{Icon, sign};
 use partitura_engine::base::Micros;
 use partitura_run::format::short_moment;
@@ -48,22 +49,25 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
                 if let Some(headline) = headline { <small class="mono">{ short_moment(headline.at_us) }</small> }
             </p>
             if let Some((name, value)) = playback.figure() {
-                <p class="figure" data-testid="figure">{ name.to_owned() }<b>{ value }</b></p>
+                <p class="step-figure" data-testid="figure">
+                    <Figure form={FigureForm::NameFirst} name={name.to_owned()} {value} />
+                </p>
             }
             if let Some(ahead) = ahead {
-                <p class="ahead" data-testid="ahead">
+                <p class="ahead" data-screen-only="" data-testid="ahead">
                     { ahead }
                     { button("quiet", "go-there").on(on_intent.reform(|_| Intent::GoToOutlook)).text("Go there") }
                 </p>
             }
             // Wide windows have this button on the timeline.
             if is_watched && !is_over || !playback.is_lesson() {
-                { button("quiet square phone-play", "caption-play").label(label).on(play).icon(icon) }
+                { button("quiet square phone-play", "caption-play").screen_only().label(label).on(play).icon(icon) }
             } else if is_watched {
-                { button("quiet", "watch-again").on(play).html(html! { <>{ sign(Icon::Replay) }{ "Watch again" }</> }) }
+                { button("quiet", "watch-again").screen_only().on(play)
+                    .html(html! { <>{ sign(Icon::Replay) }{ "Watch again" }</> }) }
             }
             if let Some(later) = playback.later().map(Later::words) {
-                <p class="later" role="status" data-testid="later">{ later }</p>
+                <p class="later" role="status" data-screen-only="" data-testid="later">{ later }</p>
             }
         </div>
     }

@@ -2,6 +2,7 @@
 
 use super::Msg;
 use crate::components::button::button;
+use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::Icon;
 use crate::components::transport;
 use crate::lesson::{caption, text};
@@ -34,9 +35,9 @@ pub(super) fn caption(playback: &Playback) -> Html {
 
 /// The number. A click shows another one, unless the step has chosen it.
 pub(super) fn number((name, value): (&str, String), is_fixed: bool, on: &Callback<Msg>) -> Html {
-    let figure = button("figure", "figure").disabled(is_fixed);
+    let figure = button("step-figure", "figure").disabled(is_fixed);
     let figure = figure.on(on.reform(|_| Msg::NextNumber));
-    figure.html(html! { <>{ name.to_owned() }<b>{ value }</b></> })
+    figure.html(html! { <Figure form={FigureForm::NameFirst} name={name.to_owned()} {value} /> })
 }
 
 /// The words of a lesson: its question, the point of its step, or its summary. Nothing while a clip is watched.
@@ -100,7 +101,8 @@ pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Ht
             }
             <p data-testid="slide-place">{ place }</p>
             if playback.ahead().is_some() {
-                { button("ghost", "go-there").on(on.reform(|_| Msg::Intent(Intent::GoToOutlook))).text("Go to the result") }
+                { button("ghost", "go-there").on(on.reform(|_| Msg::Intent(Intent::GoToOutlook)))
+                    .text("Go to the result") }
             }
             if !playback.is_lesson() && playback.step().is_some() {
                 { button("ghost", "lesson").on(on.reform(|_| Msg::BackToLesson)).text("Back to the lesson") }

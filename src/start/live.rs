@@ -2,6 +2,8 @@
 //! there.
 
 use crate::browser::media;
+use crate::components::process_badge::ProcessBadge;
+use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, PageState, use_run};
 use gloo::timers::callback::Timeout;
 use partitura_run::Side;
@@ -10,6 +12,7 @@ use partitura_run::headline::Headline;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Later;
 use partitura_scene::lesson::live::{LiveCopy, LivePicture};
+use partitura_scene::process::ProcessStatus;
 use yew::{Html, classes, component, html, use_effect_with};
 
 /// The pause between two clips.
@@ -58,12 +61,12 @@ fn play_next_clip(PageState { playback, .. }: &mut PageState) {
 /// `later` is waiting that is skipped.
 fn view(picture: &LivePicture, headline: Option<&Headline>, later: Option<Later>) -> Html {
     let columns = format!("--brokers: {}", picture.brokers.len());
-    let broker = |(number, lives): &(u8, bool)| {
+    let broker = |&(number, status): &(u8, ProcessStatus)| {
         let name = format!("Broker {number}");
-        if *lives {
+        if status.runs() {
             html! { <b>{ name }</b> }
         } else {
-            html! { <b class="dead">{ name }<small>{ " · crashed" }</small></b> }
+            html! { <b class="dead">{ name }<small>{ " · " }<ProcessBadge {status} detailed=true /></small></b> }
         }
     };
     let partition = |(index, copies): (usize, &Vec<LiveCopy>)| {
@@ -81,7 +84,12 @@ fn view(picture: &LivePicture, headline: Option<&Headline>, later: Option<Later>
     };
     html! {
         <>
-            <div class="live-grid" style={columns} role="img" aria-label="Partitions by brokers: the outlined copy leads">
+            <div
+                class="live-grid"
+                style={columns}
+                role="img"
+                aria-label="Partitions by brokers: the outlined copy leads"
+            >
                 <span></span>
                 { for picture.brokers.iter().map(broker) }
                 { for picture.partitions.iter().enumerate().map(partition) }
@@ -99,7 +107,7 @@ fn copy(copy: &LiveCopy) -> Html {
     );
     html! {
         <span {class}>
-            { for copy.records.iter().map(|(letter, colour)| html! { <i class={colour.class()}>{ letter.clone() }</i> }) }
+            { for copy.records.iter().map(|key| html! { <RecordChip mark={key.clone()} /> }) }
         </span>
     }
 }

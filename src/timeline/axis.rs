@@ -3,6 +3,7 @@
 use super::{Playhead, lanes, tools};
 use crate::browser::{clear, context_of, theme_values};
 use crate::components::button::button;
+use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::{Icon, sign};
 use crate::components::transport::play;
 use gloo::events::EventListener;
@@ -190,7 +191,12 @@ fn scrubber(props: &AxisProps) -> Html {
 
 fn head(figures: &TimelineScene, tools: Html) -> Html {
     let curve = |class: &'static str, name: &'static str, value: String| {
-        html! { <><span {class} aria-hidden="true"></span>{ name }<span class="mono figure">{ value }</span></> }
+        html! {
+            <>
+                <span {class} aria-hidden="true"></span>
+                <Figure form={FigureForm::NameFirst} {name} {value} mono=true />
+            </>
+        }
     };
     html! {
         <div class="timeline-head">
@@ -200,14 +206,14 @@ fn head(figures: &TimelineScene, tools: Html) -> Html {
             <p class="legend">
                 { curve("key area", "throughput ", rate(figures.per_second) + "/s") }
                 { curve("key line", "lag ", grouped(figures.lag)) }
-                if figures.beside.is_some() { <span class="key broken" aria-hidden="true"></span><span>{ "right" }</span> }
+                if figures.beside.is_some() {
+                    <span class="key broken" aria-hidden="true"></span><span>{ "right" }</span>
+                }
             </p>
             <p class="identity mono">
                 <span>{ "seed " }<b data-testid="seed">{ figures.seed }</b></span>
                 <span>
-                    <b class="count" data-testid="events" data-value={figures.events.to_string()}>
-                        { grouped(figures.events) }
-                    </b>{ " events" }
+                    <Figure form={FigureForm::ValueFirst} value={figures.events} name="events" value_id="events" />
                 </span>
                 <b
                     data-testid="digest"

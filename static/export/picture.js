@@ -1,11 +1,10 @@
 // The picture on the screen as a file. The SVG has only shapes, text and images, with no styles and no `foreignObject`,
 // because programs for slides and drawings do not show HTML.
 
-/** Controls, and what only a pointer or a screen reader needs. */
-const LEFT_OUT = `.visually-hidden, .stage-tip, .seeking, .later, .ahead, .choices, button.quiet, .side-title button, .q-hand button,
-  .fold-figures, .compared, .groups-rivals, .retries-compare, title`;
-/** These scroll on the screen, and are whole in the file. */
-const VIEWS = ".stage, .groups, .retries, .queues";
+/** The app marks the controls in a picture with this attribute. */
+const LEFT_OUT = "[data-screen-only]";
+/** And each view with this one. It may scroll on the screen, and is whole in the file. */
+const VIEWS = "[data-picture]";
 const PAINT = ["fill", "stroke", "stroke-width", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "opacity"];
 const FONT = ["font-family", "font-size", "font-weight", "font-style"];
 const SHAPE = ["d", "x", "y", "width", "height", "rx", "cx", "cy", "r", "transform", "viewBox", "text-anchor"];
@@ -72,7 +71,9 @@ function add(parent, name, attributes) {
 
 function drawElement(parent, element) {
   const style = getComputedStyle(element);
-  if (style.display === "none" || element.matches(LEFT_OUT)) return;
+  // Text for screen readers is clipped away, and an SVG `title` is a tooltip.
+  const isUnseen = style.display === "none" || style.clipPath === "inset(50%)" || element.localName === "title";
+  if (isUnseen || element.matches(LEFT_OUT)) return;
   if (element instanceof SVGElement) return drawShape(parent, element, style);
   const box = boxOf(element);
   if (element.localName === "canvas") return add(parent, "image", { ...box, href: element.toDataURL() });

@@ -46,6 +46,8 @@ test("the picture is an SVG that parses, and a PNG with the colours of the keys"
     }, files);
     expect(found.errors).toBe(0);
     expect(found.texts).toContain(words);
+    // Buttons, and text for screen readers.
+    expect(found.texts.join("\n")).not.toMatch(/^(Crash|Add it to this run)$|the same records three times|^At 15/m);
     expect(found.ofKeyA).toBeGreaterThan(500);
   }
 });

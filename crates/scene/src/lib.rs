@@ -12,6 +12,7 @@ pub mod log;
 pub mod menu;
 pub mod palette;
 pub mod panel;
+pub mod process;
 pub mod queue;
 pub mod retries;
 pub mod shown;

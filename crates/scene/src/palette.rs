@@ -65,9 +65,12 @@ impl Palette {
         }
     }
 
-    /// Letters and colour of the key of that rank, from 0.
-    pub fn by_rank(rank: usize) -> (String, Colour) {
-        (letters(rank), Colour::of_rank(rank))
+    /// The letters and the colour of a key together.
+    pub fn mark(&self, key: KeyId) -> KeyMark {
+        KeyMark {
+            letters: self.label(key).to_owned(),
+            colour: self.colour(key),
+        }
     }
 
     /// One letter for the first 26 keys, then two.
@@ -162,13 +165,38 @@ pub fn said(records: &[RecordView], palette: &Palette) -> String {
     named.join(", ")
 }
 
+/// How a key and its records look, everywhere on the page.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct KeyMark {
+    /// `A` to `Z`, then `AA`.
+    pub letters: String,
+    /// It repeats after eight keys.
+    pub colour: Colour,
+}
+
+impl KeyMark {
+    /// Neutral and without letters, for an offset that has no record.
+    pub fn blank() -> Self {
+        Self {
+            letters: String::new(),
+            colour: Colour::NONE,
+        }
+    }
+
+    /// Of the key with that rank, from 0, as in a run of its own.
+    pub fn from_rank(rank: usize) -> Self {
+        Self {
+            letters: letters(rank),
+            colour: Colour::of_rank(rank),
+        }
+    }
+}
+
 /// A record in a list, with letter and colour of its subject.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RecordMark {
-    /// `A` to `Z`, then `AA`.
-    pub letter: String,
-    /// The CSS class of the colour: see [`Colour::class`].
-    pub colour: &'static str,
+    /// The letters and the colour of its subject.
+    pub key: KeyMark,
     /// Identifies the record, in all topics.
     pub name: RecordName,
 }
@@ -177,8 +205,7 @@ impl RecordMark {
     /// `sequence` is its number within the subject, from 1.
     pub fn of(palette: &Palette, subject: KeyId, sequence: u32) -> Self {
         Self {
-            letter: palette.label(subject).to_owned(),
-            colour: palette.colour(subject).class(),
+            key: palette.mark(subject),
             name: RecordName {
                 subject: palette.text(subject).to_owned(),
                 sequence,

@@ -38,6 +38,7 @@ fn questions() -> String {
 }
 
 /// The picture of the cluster after another broker has taken over, drawn as in `src/start/live.rs`.
+/// `tests/browser/components.spec.mjs` checks that the records of both have the same markup.
 fn live() -> String {
     let mut world = World::new(&Scenario::built_in("broker-dies").unwrap().setup);
     world.run_until(14_650_000);
@@ -47,11 +48,12 @@ fn live() -> String {
         "          <div class=\"live-grid\" style=\"--brokers: {}\" role=\"img\" aria-label=\"Partitions by brokers: the outlined copy leads\">\n            <span></span>",
         picture.brokers.len()
     );
-    for (number, lives) in &picture.brokers {
-        let (class, more) = if *lives {
-            ("", "")
+    for (number, status) in &picture.brokers {
+        let (class, more) = if status.runs() {
+            ("", String::new())
         } else {
-            (" class=\"dead\"", "<small> · crashed</small>")
+            let badge = format!("<span class=\"process-badge bad\">{}</span>", status.words());
+            (" class=\"dead\"", format!("<small> · {badge}</small>"))
         };
         let _ = write!(html, "<b{class}>Broker {number}{more}</b>");
     }
@@ -68,7 +70,7 @@ fn cell(copy: &LiveCopy) -> String {
     let records: String = copy
         .records
         .iter()
-        .map(|(letter, colour)| format!("<i class=\"{}\">{letter}</i>", colour.class()))
+        .map(|key| format!("<i class=\"record-chip {}\">{}</i>", key.colour.class(), key.letters))
         .collect();
     format!("<span class=\"live-copy{leads}{dead}\">{records}</span>")
 }

@@ -1,7 +1,9 @@
 //! Renders the table of lags.
 
+use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use partitura_engine::observe::Drain;
 use partitura_scene::panel::lag::{LagRow, cures, rows, sum};
+use std::iter::once;
 use yew::{Html, html};
 
 /// Renders the table, folded to its sum at first because it can be long.
@@ -10,6 +12,12 @@ pub fn lag_table(drains: &[Drain]) -> Html {
         return Html::default();
     }
     let sum = sum(drains);
+    let mut head = headings(["lag", "in/s", "out/s", "done in"]);
+    head.insert(
+        0,
+        TableCell::heading(html! { <span class="visually-hidden">{ "Partition" }</span> }),
+    );
+    let rows: Vec<_> = rows(drains).iter().chain([&sum]).flat_map(lines).collect();
     html! {
         <details class="lag" data-testid="lag">
             <summary>
@@ -23,39 +31,20 @@ pub fn lag_table(drains: &[Drain]) -> Html {
                     } }
                 </span>
             </summary>
-            <table class="figures">
-                <thead>
-                    <tr>
-                        <th scope="col"><span class="visually-hidden">{ "Partition" }</span></th>
-                        <th scope="col">{ "lag" }</th>
-                        <th scope="col">{ "in/s" }</th>
-                        <th scope="col">{ "out/s" }</th>
-                        <th scope="col">{ "done in" }</th>
-                    </tr>
-                </thead>
-                <tbody>
-                    { for rows(drains).iter().map(line) }
-                    { line(&sum) }
-                </tbody>
-            </table>
+            <DataTable ruled=true {head} {rows} />
             { for cures(drains).iter().map(|cure| html! { <p class="lag-cure">{ *cure }</p> }) }
         </details>
     }
 }
 
-fn line(row: &LagRow) -> Html {
-    html! {
-        <>
-            <tr class={if row.reason.is_some() { "never" } else { "" }} data-testid={format!("lag-{}", row.name)}>
-                <th scope="row">{ &row.name }</th>
-                <td>{ &row.lag }</td>
-                <td>{ &row.in_per_s }</td>
-                <td>{ &row.out_per_s }</td>
-                <td>{ &row.gone }</td>
-            </tr>
-            if let Some(reason) = row.reason {
-                <tr class="reason"><td colspan="5">{ reason }</td></tr>
-            }
-        </>
-    }
+/// The figures, and below them the reason why the lag is never gone.
+fn lines(row: &LagRow) -> impl Iterator<Item = TableRow> + use<> {
+    let figures = [&row.lag, &row.in_per_s, &row.out_per_s, &row.gone].map(TableCell::new);
+    let figures = TableRow::new(once(TableCell::heading(&row.name)).chain(figures))
+        .class(row.reason.map(|_| "never"))
+        .test_id(format!("lag-{}", row.name));
+    let reason = row
+        .reason
+        .map(|reason| TableRow::new([TableCell::new(reason).span(5)]).class("reason"));
+    once(figures).chain(reason)
 }

@@ -2,11 +2,12 @@
 
 mod lag;
 
+use crate::components::figure::Figure;
+use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, use_run};
 use lag::lag_table;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::Drain;
-use partitura_run::format::grouped;
 use partitura_scene::panel::read::{ReadRow, read_rows, subjects};
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
@@ -68,12 +69,8 @@ fn view(shown: &Shown) -> Html {
         <div class="panel-body reading" data-testid="reading" role="group" aria-label="Records read">
             <p class="panel-lead">{ "The records that the consumers have read, newest last." }</p>
             <dl class="totals">
-                <div>
-                    <dt>{ "Read" }</dt><dd class="mono" data-testid="read-count">{ grouped(shown.processed) }</dd>
-                </div>
-                <div class={if shown.late > 0 { "bad" } else { "" }}>
-                    <dt>{ "Out of order" }</dt><dd class="mono" data-testid="late-count">{ grouped(shown.late) }</dd>
-                </div>
+                <Figure name="Read" value={shown.processed} mono=true value_id="read-count" />
+                <Figure name="Out of order" value={shown.late} mono=true warns={shown.late > 0} value_id="late-count" />
             </dl>
             { lag_table(&shown.drains) }
             { narrow(shown) }
@@ -113,15 +110,15 @@ fn row(row: &ReadRow, shown: &Shown) -> Html {
         <li key={row.id} class={classes!("read-row", row.after.map(|_| "late"), row.written.then_some("written"))}>
             <button
                 type="button"
-                class={format!("tile {}", row.colour)}
+                class="record-button"
                 title="Show where it goes"
                 aria-label={format!("Show where {} goes", row.subject)}
                 onclick={on_where}
-            >{ row.letter.clone() }</button>
+            >
+                <RecordChip mark={row.key.clone()} round=true />
+            </button>
             <div class="read-text">
-                <p
-                    class="read-head"
-                >
+                <p class="read-head">
                     <span class="read-body">{ row.text.clone() }</span><span class="mono">{ row.source.clone() }</span>
                 </p>
                 if with_subject || row.after.is_some() {

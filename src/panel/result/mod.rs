@@ -1,7 +1,10 @@
 //! The panel *Result*: counts, the records behind them, and trials with one changed setting.
 
 use super::events::show_causes_by_id;
+use crate::components::button::button;
+use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::icon::{Icon, sign};
+use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, PageState, RunContext, use_run};
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::trace::LedgerColumn;
@@ -110,14 +113,14 @@ struct Shown {
 fn view(props: &Shown) -> Html {
     let lines = || LINES.iter().zip(props.figures);
     let opened = lines().find(|(line, _)| line.column.is_some() && line.column == props.open);
+    let rows: Vec<_> = lines()
+        .enumerate()
+        .map(|(place, (line, now))| row(props, place, line, now))
+        .collect();
+    let class = classes!(props.kept.is_some().then_some("two"));
     html! {
         <div class="panel-body ledger" data-testid="ledger">
-            <table class={if props.kept.is_some() { "figures two" } else { "figures" }}>
-                { head(props) }
-                <tbody>
-                    { for lines().enumerate().map(|(place, (line, now))| row(props, place, line, now)) }
-                </tbody>
-            </table>
+            <DataTable ruled=true {class} head={head(props)} {rows} />
             <Trials
                 trials={props.trials.clone()}
                 on_try={props.on_try.clone()}
@@ -129,72 +132,57 @@ fn view(props: &Shown) -> Html {
     }
 }
 
-fn head(props: &Shown) -> Html {
+fn head(props: &Shown) -> Vec<TableCell> {
     let Some((kept, trial)) = &props.kept else {
-        return html! { <thead><tr><th scope="col">{ "Records" }</th><th scope="col">{ "so far" }</th></tr></thead> };
+        return headings(["Records", "so far"]);
     };
-    html! {
-        <thead>
-            <tr>
-                <th scope="col">
-                    <button
-                        type="button"
-                        class="ghost square"
-                        title="Close the first result"
-                        aria-label="Close the first result"
-                        data-testid="ledger-close"
-                        onclick={props.on_close.reform(|_| ())}
-                    >
-                        { sign(Icon::Close) }
-                    </button>
-                </th>
-                <th scope="col">{ &trial.before }<small class="mono">{ moment(kept.at_us) }</small></th>
-                <th scope="col">{ &trial.title }<small class="mono">{ moment(props.now_us) }</small></th>
-                <th scope="col" aria-label="Difference">{ "±" }</th>
-            </tr>
-        </thead>
-    }
+    let close = button("ghost square", "ledger-close")
+        .title("Close the first result")
+        .label("Close the first result")
+        .on(props.on_close.reform(|_| ()));
+    let run =
+        |name: &str, at_us| TableCell::heading(html! { <>{ name }<small class="mono">{ moment(at_us) }</small></> });
+    vec![
+        TableCell::heading(close.icon(Icon::Close)),
+        run(&trial.before, kept.at_us),
+        run(&trial.title, props.now_us),
+        TableCell::heading("±").label("Difference"),
+    ]
 }
 
-fn row(props: &Shown, place: usize, line: &'static ResultLine, now: u64) -> Html {
-    let bad = (line.is_bad && now > 0).then_some("bad");
-    let (id, value) = (["ledger-", line.id].concat(), now.to_string());
+fn row(props: &Shown, place: usize, line: &'static ResultLine, now: u64) -> TableRow {
+    let id = format!("ledger-{}", line.id);
     let count = match line.column {
         Some(column) => {
             let is_open = props.open == Some(column);
-            html! {
-                <td class={bad}>
-                    <button
-                        type="button"
-                        class="tally mono"
-                        aria-expanded={is_open.to_string()}
-                        title={["List records: ", line.name].concat()}
-                        data-testid={id}
-                        data-value={value}
-                        onclick={props.on_open.reform(move |_| (!is_open).then_some(column))}
-                    >
-                        { grouped(now) }
-                    </button>
-                </td>
-            }
+            TableCell::new(html! {
+                <button
+                    type="button"
+                    class="tally mono"
+                    aria-expanded={is_open.to_string()}
+                    title={format!("List records: {}", line.name)}
+                    data-testid={id}
+                    data-value={now.to_string()}
+                    onclick={props.on_open.reform(move |_| (!is_open).then_some(column))}
+                >
+                    { grouped(now) }
+                </button>
+            })
         }
-        None => html! {
-            <td class={classes!("mono", "plain", bad)} data-testid={id} data-value={value}>{ grouped(now) }</td>
-        },
+        None => TableCell::count(now).class("plain").test_id(id),
     };
-    let before = props.kept.as_ref().map(|(kept, _)| kept.figures[place]);
-    html! {
-        <tr>
-            <th scope="row">{ line.name }<small>{ line.about }</small></th>
-            if let Some(before) = before {
-                <td class="mono" data-testid={["ledger-first-", line.id].concat()}>{ grouped(before) }</td>
-                { count }
-                <td class="mono">{ difference(before, now) }</td>
-            } else {
-                { count }
-            }
-        </tr>
-    }
+    let count = count.class((line.is_bad && now > 0).then_some("bad"));
+    let name = TableCell::heading(html! { <>{ line.name }<small>{ line.about }</small></> });
+    let Some(before) = props.kept.as_ref().map(|(kept, _)| kept.figures[place]) else {
+        return TableRow::new([name, count]);
+    };
+    let first = TableCell::count(before).test_id(format!("ledger-first-{}", line.id));
+    TableRow::new([
+        name,
+        first,
+        count,
+        TableCell::new(difference(before, now)).class("mono"),
+    ])
 }
 
 /// Renders the merged totals beside the number of records sent.
@@ -202,34 +190,25 @@ fn merged(rows: &[MergedRow]) -> Html {
     if rows.is_empty() {
         return Html::default();
     }
-    let column = |name: &'static str, about: &'static str| html! { <th scope="col" title={about}>{ name }</th> };
-    html! {
-        <table class="figures merged" data-testid="merged">
-            <thead>
-                <tr>
-                    <th scope="col">{ "Totals" }</th>
-                    { column("sent", "Records sent") }
-                    { column("counted", "Processed by all consumers together") }
-                    { column("late", "Processed after a newer record") }
-                </tr>
-            </thead>
-            <tbody>{ for rows.iter().map(total) }</tbody>
-        </table>
-    }
+    let head = vec![
+        TableCell::heading("Totals"),
+        TableCell::heading("sent").title("Records sent"),
+        TableCell::heading("counted").title("Processed by all consumers together"),
+        TableCell::heading("late").title("Processed after a newer record"),
+    ];
+    let rows: Vec<_> = rows.iter().map(total).collect();
+    html! { <DataTable ruled=true class="merged" test_id="merged" {head} {rows} /> }
 }
 
-fn total(row: &MergedRow) -> Html {
-    html! {
-        <tr>
-            <th scope="row">
-                <span class={format!("tile {}", row.tile.1)} aria-hidden="true">{ &row.tile.0 }</span>
-                <span>{ &row.subject }<small>{ counted(row.partitions.into(), "partition") }</small></span>
-            </th>
-            <td class="mono">{ grouped(row.sent) }</td>
-            <td class="mono">{ grouped(row.counted) }</td>
-            <td class="mono">{ grouped(row.late) }</td>
-        </tr>
-    }
+fn total(row: &MergedRow) -> TableRow {
+    let subject = TableCell::heading(html! {
+        <>
+            <RecordChip mark={row.key.clone()} round=true decorative=true />
+            <span>{ &row.subject }<small>{ counted(row.partitions.into(), "partition") }</small></span>
+        </>
+    });
+    let [sent, counted, late] = [row.sent, row.counted, row.late].map(TableCell::count);
+    TableRow::new([subject, sent, counted, late])
 }
 
 fn difference(before: u64, now: u64) -> String {
@@ -312,7 +291,7 @@ fn record(row: &LedgerRow, on_why: &Callback<EventId>) -> Html {
     html! {
         <li>
             <button type="button" title="Why?" onclick={on_why.reform(move |_| event)}>
-                <span class={format!("tile {}", row.colour)}>{ &row.letter }</span>
+                <RecordChip mark={row.key.clone()} round=true />
                 <span class="ledger-what">
                     <strong>{ &row.subject }</strong>
                     if let Some(value) = &row.value { { " " }{ value } }

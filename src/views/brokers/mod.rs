@@ -4,7 +4,6 @@ mod flights;
 mod parts;
 mod picture;
 
-pub use parts::px;
 pub use picture::use_size;
 
 use super::ViewProps;

@@ -1,7 +1,9 @@
 //! The parts of a layout as SVG. However many records a cell has, they are one path for each colour and one text.
 
+use crate::components::record_chip::svg::{key_dot, tiles};
+use crate::components::svg::{boxes, outline, path, px, rect};
 use partitura_scene::brokers::aside::Aside;
-use partitura_scene::brokers::cells::{RecordTile, ReplicaCell, Role};
+use partitura_scene::brokers::cells::{ReplicaCell, Role};
 use partitura_scene::brokers::columns::{BrokerHead, ControllerSeat};
 use partitura_scene::brokers::consumer_box::ConsumerBox;
 use partitura_scene::brokers::consumers::GroupHead;
@@ -78,7 +80,7 @@ pub(super) fn Part(props: &PartProps) -> Html {
     let has_menu = props.target.has_menu();
     let (class, title, id, inner) = match thing {
         Thing::Broker(it) => (
-            classes!("broker", it.standing.class()),
+            classes!("broker", it.status.outline_class()),
             &it.title,
             format!("broker-B{}", it.broker.0),
             broker(it),
@@ -114,7 +116,7 @@ pub(super) fn Part(props: &PartProps) -> Html {
         ),
         Thing::Consumer(it) => {
             let marks = (it.behind.then_some("behind"), it.idle.then_some("idle"));
-            let class = classes!("consumer", marks.0, marks.1, it.member.class());
+            let class = classes!("consumer", marks.0, marks.1, it.status.outline_class());
             (class, &it.title, format!("consumer-{}", it.number), consumer(it))
         }
         Thing::Producers(it) => (classes!("producers"), &it.title, "producers".to_owned(), strip(it)),
@@ -149,16 +151,6 @@ fn broker(broker: &BrokerHead) -> Html {
 }
 
 fn row(row: &RowHead) -> Html {
-    let chips = row.chips.iter().map(|chip| {
-        let size = if chip.radius > 7.5 { 10.0 } else { 9.0 };
-        let (x, y) = (chip.centre.x, chip.centre.y);
-        html! {
-            <>
-                <circle class={chip.colour.class()} cx={px(x)} cy={px(y)} r={px(chip.radius)} />
-                <text class="on-key" x={px(x)} y={px(y + size * 0.36)} font-size={px(size)} text-anchor="middle">{ &chip.label }</text>
-            </>
-        }
-    });
     html! {
         <>
             { rect("outline", &row.rect.inset(-3.0), 7.0) }
@@ -171,7 +163,7 @@ fn row(row: &RowHead) -> Html {
                 { heat_bar(&heat.bar) }
                 <g data-testid={format!("heat-P{}", row.partition)}>{ for heat.label.iter().map(text) }</g>
             }
-            { for chips }
+            { for row.chips.iter().map(key_dot) }
             { for row.badges.iter().map(badge) }
         </>
     }
@@ -306,81 +298,12 @@ fn fallen(cell: &ReplicaCell) -> Html {
     }
     html! {
         <>
-            <g class="fallen" key={truncated.at_us.to_string()} aria-hidden="true">{ tiles(&truncated.tiles, cell.letters) }</g>
+            <g class="fallen" key={truncated.at_us.to_string()} aria-hidden="true">
+                { tiles(&truncated.tiles, cell.letters) }
+            </g>
             { path("jag", teeth) }
         </>
     }
-}
-
-/// The tiles below the high watermark are filled, those above it are outlines.
-fn tiles(all: &[RecordTile], letters: Option<f64>) -> Html {
-    html! { <>{ tiles_if(all, letters, true) }{ tiles_if(all, letters, false) }</> }
-}
-
-fn tiles_if(all: &[RecordTile], size: Option<f64>, committed: bool) -> Html {
-    const INDEX_SIZE: f64 = 7.5;
-    let open = (!committed).then_some("open");
-    let tiles = || all.iter().filter(|tile| tile.committed == committed);
-    let Some(first) = tiles().next() else {
-        return Html::default();
-    };
-    let mut paths: [String; Colour::COUNT + 1] = Default::default();
-    tiles().for_each(|tile| rounded(&mut paths[tile.colour.index()], tile, committed));
-    let paths = Colour::all().into_iter().zip(paths);
-    let paths = paths.map(|(colour, d)| path(classes!("record", colour.class(), open), d));
-    // If one tile has an index beneath its letter, all letters make space for it.
-    let lift = if all.iter().any(|tile| tile.shard.is_some()) {
-        3.0
-    } else {
-        0.0
-    };
-    let letters = size.map(|size| {
-        let step = |tile: &RecordTile| size.min(tile.rect.w / (0.62 * tile.label.chars().count() as f64)) * 0.62;
-        let mut words = tiles().map(|tile| (tile.label.as_str(), tile.rect.centre().x, step(tile)));
-        let baseline = first.rect.centre().y - lift + size * 0.36;
-        let mut indices = tiles().filter_map(|tile| {
-            let shard = tile.shard.as_deref()?;
-            Some((shard, tile.rect.centre().x, INDEX_SIZE * 0.6))
-        });
-        html! {
-            <>
-                { spaced(classes!("letters", open), &mut words, baseline, size) }
-                { spaced(classes!("letters", "index", open), &mut indices, first.rect.bottom() - 2.5, INDEX_SIZE) }
-            </>
-        }
-    });
-    html! { <>{ for paths }{ for letters }</> }
-}
-
-/// Words in one element, each with its centre and the distance of its letters.
-fn spaced(class: Classes, words: &mut dyn Iterator<Item = (&str, f64, f64)>, baseline: f64, size: f64) -> Html {
-    let (mut all, mut places) = (String::new(), String::new());
-    for (word, centre, step) in words {
-        let middle = (word.chars().count() as f64 - 1.0) / 2.0;
-        for (i, letter) in word.chars().enumerate() {
-            let _ = write!(places, "{} ", px(centre + (i as f64 - middle) * step));
-            all.push(letter);
-        }
-    }
-    if all.is_empty() {
-        return Html::default();
-    }
-    html! { <text {class} x={places} y={px(baseline)} font-size={px(size)} text-anchor="middle">{ all }</text> }
-}
-
-/// An outline is drawn within the edge of the tile.
-fn rounded(path: &mut String, tile: &RecordTile, filled: bool) {
-    let inset = if filled { 0.0 } else { 0.5_f64.min(tile.rect.w / 4.0) };
-    let rect = tile.rect.inset(inset);
-    let r = (rect.w / 4.0).min(rect.h / 4.0).min(3.0);
-    let (w, h) = (rect.w - 2.0 * r, rect.h - 2.0 * r);
-    let _ = write!(
-        path,
-        "M{} {}h{w:.1}a{r:.1} {r:.1} 0 0 1 {r:.1} {r:.1}v{h:.1}a{r:.1} {r:.1} 0 0 1 -{r:.1} {r:.1}h-{w:.1}\
-         a{r:.1} {r:.1} 0 0 1 -{r:.1} -{r:.1}v-{h:.1}a{r:.1} {r:.1} 0 0 1 {r:.1} -{r:.1}z",
-        px(rect.x + r),
-        px(rect.y),
-    );
 }
 
 /// The records of all heat strips together: at most three paths for each colour, even for hundreds of cells.
@@ -475,12 +398,6 @@ fn producer_line(layout: &Layout) -> String {
     }
 }
 
-/// A length to a tenth of a pixel, without trailing zeros.
-pub fn px(value: f64) -> AttrValue {
-    let rounded = (value * 10.0).round() / 10.0;
-    rounded.to_string().into()
-}
-
 pub(super) fn text(label: &Label) -> Html {
     let class = classes!(
         label.tone.class(),
@@ -508,30 +425,4 @@ pub(super) fn badge(badge: &Badge) -> Html {
             { text(&badge.label) }
         </g>
     }
-}
-
-pub(super) fn rect(class: impl Into<Classes>, rect: &Rect, corner: f64) -> Html {
-    html! {
-        <rect class={class.into()} x={px(rect.x)} y={px(rect.y)} width={px(rect.w)} height={px(rect.h)} rx={px(corner)} />
-    }
-}
-
-/// A rectangle with a hairline, moved by half a pixel so that the line is sharp.
-pub(super) fn outline(class: impl Into<Classes>, around: &Rect, corner: f64) -> Html {
-    let whole = Rect::new(around.x.round(), around.y.round(), around.w.round(), around.h.round());
-    rect(class, &whole.inset(0.5), corner)
-}
-
-/// A path; nothing if it is empty.
-pub(super) fn path(class: impl Into<Classes>, d: String) -> Html {
-    if d.is_empty() {
-        return Html::default();
-    }
-    html! { <path class={class.into()} {d} /> }
-}
-
-/// Adds a rectangle to a path: many in one element.
-pub(super) fn boxes(path: &mut String, rect: &Rect) {
-    let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(px);
-    let _ = write!(path, "M{x} {y}h{w}v{h}h-{w}z");
 }

@@ -1,7 +1,8 @@
 //! The picture as SVG, with the canvas of the flights above it.
 
 use super::flights::FlightHandle;
-use super::parts::{Part, backdrop, heat, px, rect, text};
+use super::parts::{Part, backdrop, heat, text};
+use crate::components::svg::{px, rect};
 use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
 use partitura_engine::observe::View;
@@ -142,7 +143,7 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
     };
 
     html! {
-        <div class="stage" ref={host} data-testid="stage">
+        <div class="stage" ref={host} data-picture="" data-testid="stage">
             <p id={props.summary} class="visually-hidden" data-testid="stage-summary">{ &*summary }</p>
             if let Some(layout) = &*layout {
                 <div class="stage-sheet" style={format!("height:{}px", layout.size().1)}>
@@ -177,7 +178,9 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
 fn drawing(layout: &Rc<Layout>, props: &PictureProps, current: Target) -> Html {
     let part = |(index, target): (usize, Target)| {
         let selected = props.selected == Some(target) && !matches!(target, Target::Controller(_));
-        html! { <Part key={target.hook()} layout={layout.clone()} {target} {index} {selected} tab={current == target} /> }
+        html! {
+            <Part key={target.hook()} layout={layout.clone()} {target} {index} {selected} tab={current == target} />
+        }
     };
     let parts = |targets: Vec<Target>| -> Html { targets.into_iter().enumerate().map(part).collect() };
     let rings = layout.pointers(&props.highlights);
@@ -250,7 +253,7 @@ fn tip(layout: &Layout, target: Target) -> Html {
     let top = if above { near.y * scale - 8.0 } else { end * scale + 8.0 };
     let class = classes!("stage-tip", above.then_some("above"));
     let style = format!("left:{left:.0}px;top:{top:.0}px;width:{}px", TIP.0);
-    html! { <div {class} {style} aria-hidden="true">{ text.to_owned() }</div> }
+    html! { <div {class} {style} aria-hidden="true" data-screen-only="">{ text.to_owned() }</div> }
 }
 
 /// The picture in words. It changes seldom, because it is read aloud.

@@ -2,13 +2,15 @@
 
 use super::Msg;
 use crate::browser::under;
-use crate::views::brokers::{px, use_size};
+use crate::components::svg::px;
+use crate::views::brokers::use_size;
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_scene::brokers::Target;
 use partitura_scene::groups::chart::{Chart, ROW, RebalanceBand};
-use partitura_scene::groups::lanes::{Bar, ChartLane, Gap, Piece, STRIP, ending, state};
+use partitura_scene::groups::lanes::{Bar, ChartLane, Gap, Piece, STRIP, ending};
 use partitura_scene::groups::scene::GroupsScene;
 use partitura_scene::palette::Colour;
+use partitura_scene::process::history::member_state;
 use std::rc::Rc;
 use yew::html;
 use yew::prelude::*;
@@ -47,7 +49,7 @@ fn drawn(chart: &Chart, props: &Props) -> Html {
         let (reason, on) = (band.reason, &props.on);
         html! {
             <rect
-                class={if band.is_open { "band open" } else { "band" }}
+                class={if band.is_open { "rebalance open" } else { "rebalance" }}
                 x={px(band.x)}
                 y={px(chart.top - 4.0)}
                 width={px(band.w)}
@@ -71,7 +73,9 @@ fn drawn(chart: &Chart, props: &Props) -> Html {
                 { for chart.bands.iter().map(band) }
                 { for chart.lanes.iter().map(|lane| in_lane(lane, chart)) }
                 if chart.lanes.is_empty() {
-                    <text class="soft" x={px(chart.axis.x0 + 8.0)} y={px(chart.top + 22.0)}>{ "No consumer has owned a partition yet." }</text>
+                    <text class="soft" x={px(chart.axis.x0 + 8.0)} y={px(chart.top + 22.0)}>
+                        { "No consumer has owned a partition yet." }
+                    </text>
                 }
                 <path class="now" d={format!("M{} {}V{}", px(now), px(chart.top - 4.0), px(chart.bottom))} />
             </svg>
@@ -102,7 +106,7 @@ fn name(lane: &ChartLane, chart: &Chart, props: &Props) -> Html {
             type="button"
             class={classes!(
                 "lane-name",
-                lane.does.map(|does| state(does).0),
+                lane.does.map(|does| member_state(does).0),
                 lane.is_crashed.then_some("crashed"),
                 props.scene.pointed.contains(&consumer).then_some("pointed"),
             )}
@@ -158,9 +162,13 @@ fn in_lane(lane: &ChartLane, chart: &Chart) -> Html {
 }
 
 fn in_strip(one: &Piece, y: f64) -> Html {
-    let title = format!("{} {}", state(one.does).0, partitura_run::format::lasted(one.long_us));
+    let title = format!(
+        "{} {}",
+        member_state(one.does).0,
+        partitura_run::format::lasted(one.long_us)
+    );
     html! {
-        <g class={state(one.does).0} data-does={state(one.does).0}>
+        <g class={member_state(one.does).0} data-does={member_state(one.does).0}>
             { piece(one.x, y, one.w, one.does) }
             <title>{ title }</title>
         </g>
@@ -174,7 +182,15 @@ pub(super) fn piece(x: f64, y: f64, w: f64, does: MemberDoes) -> Html {
     match does {
         MemberDoes::Working => html! { <rect class="piece" x={px(x)} y={px(y)} width={px(w)} height={px(STRIP)} /> },
         MemberDoes::Idle => {
-            html! { <rect class="piece hollow" x={px(x + 0.5)} y={px(y + 1.0)} width={px((w - 1.0).max(0.5))} height={px(STRIP - 2.0)} /> }
+            html! {
+                <rect
+                    class="piece hollow"
+                    x={px(x + 0.5)}
+                    y={px(y + 1.0)}
+                    width={px((w - 1.0).max(0.5))}
+                    height={px(STRIP - 2.0)}
+                />
+            }
         }
         MemberDoes::Paused => html! { <path class="piece line" d={line(y + 1.0) + &line(y + STRIP - 1.0)} /> },
         MemberDoes::Waiting | MemberDoes::Stalled | MemberDoes::Gone => {
@@ -187,7 +203,14 @@ fn bar(bar: &Bar) -> Html {
     let ink = Colour::of_rank(usize::from(bar.ink)).class();
     html! {
         <g data-end={ending(bar.end).0}>
-            <rect class={classes!("owned", ink)} x={px(bar.x)} y={px(bar.y)} width={px(bar.w.max(0.75))} height={px(bar.h)} rx="2" />
+            <rect
+                class={classes!("owned", ink)}
+                x={px(bar.x)}
+                y={px(bar.y)}
+                width={px(bar.w.max(0.75))}
+                height={px(bar.h)}
+                rx="2"
+            />
             if let Some(label) = &bar.label {
                 <text class="on-key" x={px(bar.x + 4.0)} y={px(bar.y + bar.h / 2.0 + 3.5)}>{ label }</text>
             }
@@ -227,7 +250,9 @@ fn gap(gap: &Gap) -> Html {
         <g data-gap="">
             <rect class="gap" x={px(gap.x)} y={px(gap.y + 0.5)} width={px(gap.w)} height={px(gap.h - 1.0)} />
             if let Some(label) = &gap.label {
-                <text class="warn" x={px(gap.x + gap.w / 2.0)} y={px(gap.y + gap.h / 2.0 + 3.5)} text-anchor="middle">{ label }</text>
+                <text class="warn" x={px(gap.x + gap.w / 2.0)} y={px(gap.y + gap.h / 2.0 + 3.5)} text-anchor="middle">
+                    { label }
+                </text>
             }
             <title>{ &gap.title }</title>
         </g>

@@ -5,6 +5,8 @@ mod chart;
 use super::ViewProps;
 use crate::browser::under;
 use crate::components::button::{button, choice};
+use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
+use crate::components::figure::Figure;
 use crate::components::icon::{Icon, sign};
 use crate::context::{MenuOf, Pace, RunContext, use_run};
 use crate::panel::events::show_causes_by_id;
@@ -15,9 +17,10 @@ use partitura_run::view_id::{ChartLanes, ChartWindow};
 use partitura_scene::brokers::Target;
 use partitura_scene::groups::described::{Printed, command};
 use partitura_scene::groups::head::{GroupFigure, Rival};
-use partitura_scene::groups::lanes::{ENDS, SPELLS, ending, state};
+use partitura_scene::groups::lanes::{ENDS, SPELLS, ending};
 use partitura_scene::groups::scene::GroupsScene;
 use partitura_scene::panel::result::Trial;
+use partitura_scene::process::history::member_state;
 use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, component, html};
 use yewdux::{Store, use_store_value};
@@ -76,7 +79,14 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
 
 fn picture(scene: &Rc<GroupsScene>, on: &Callback<Msg>) -> Html {
     html! {
-        <section class="groups" role="group" aria-label="Consumer groups" data-testid="groups" tabindex="0">
+        <section
+            class="groups"
+            role="group"
+            aria-label="Consumer groups"
+            data-picture=""
+            data-testid="groups"
+            tabindex="0"
+        >
             <header class="groups-head">
                 { groups(scene, on) }
                 { figures(&scene.figures) }
@@ -118,9 +128,11 @@ fn chart(scene: &Rc<GroupsScene>, on: &Callback<Msg>) -> Html {
 fn legend(reading: ChartLanes) -> Html {
     let spell = |does| {
         html! {
-            <li title={state(does).1}>
-                <svg width="22" height="8" aria-hidden="true"><g class={state(does).0}>{ chart::piece(0.0, 0.5, 22.0, does) }</g></svg>
-                { state(does).0 }
+            <li title={member_state(does).1}>
+                <svg width="22" height="8" aria-hidden="true">
+                    <g class={member_state(does).0}>{ chart::piece(0.0, 0.5, 22.0, does) }</g>
+                </svg>
+                { member_state(does).0 }
             </li>
         }
     };
@@ -164,7 +176,9 @@ fn groups(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
             <div class="groups-title">
                 <h2>{ name.html(html! { <><small>{ "Group" }</small>{ &scene.group }{ sign(Icon::Chevron) }</> }) }</h2>
                 if scene.groups.len() > 1 {
-                    <div class="choices" role="group" aria-label="Groups">{ for scene.groups.iter().map(group) }</div>
+                    <div class="choices" role="group" aria-label="Groups" data-screen-only="">
+                        { for scene.groups.iter().map(group) }
+                    </div>
                 }
             </div>
     }
@@ -173,11 +187,13 @@ fn groups(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
 fn figures(figures: &[GroupFigure]) -> Html {
     let one = |figure: &GroupFigure| {
         html! {
-            <div data-testid={format!("groups-{}", figure.id)}>
-                <dt>{ figure.name }</dt>
-                <dd class={if figure.is_bad { "warn" } else { "" }}>{ &figure.value }</dd>
-                <dd class="note">{ &figure.note }</dd>
-            </div>
+            <Figure
+                name={figure.name}
+                value={figure.value.clone()}
+                note={figure.note.clone()}
+                warns={figure.is_bad}
+                test_id={format!("groups-{}", figure.id)}
+            />
         }
     };
     html! { <dl class="groups-figures">{ for figures.iter().map(one) }</dl> }
@@ -195,7 +211,7 @@ fn rivals(all: &[Rival], on: &Callback<Msg>) -> Html {
             .text(rival.name)
     };
     html! {
-        <div class="groups-rivals" role="group" aria-label="Compare with another assignor">
+        <div class="groups-rivals" role="group" aria-label="Compare with another assignor" data-screen-only="">
             <span>{ "Compare with" }</span>
             { for all.iter().map(one) }
         </div>
@@ -218,38 +234,29 @@ fn tables(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
 /// A table below its command line.
 fn table(command: String, id: &'static str, printed: &Printed, lags: Option<&Vec<String>>, on: &Callback<Msg>) -> Html {
     let copied = printed.clone();
+    let copy = button("quiet", format!("groups-copy-{id}"))
+        .screen_only()
+        .on(on.reform(move |_| Msg::Copy(copied.text())));
+    let mut head = headings(printed.columns.iter().copied());
+    let cells = |row: &Vec<String>| row.iter().map(TableCell::new).collect();
+    let mut rows: Vec<Vec<TableCell>> = printed.rows.iter().map(cells).collect();
     // The lag in time is beside the tool's own lag.
-    let with_ours = |column: &'static str, cell: Html, ours: Option<Html>| {
-        let ours = ours.filter(|_| column == "LAG");
-        html! { <>{ cell }{ ours.unwrap_or_default() }</> }
-    };
-    let row = |(place, cells): (usize, &Vec<String>)| {
-        let lag = lags.and_then(|lags| lags.get(place));
-        let cells = printed.columns.iter().zip(cells).map(|(column, cell)| {
-            let ours = lag.map(|lag| html! { <td class="ours">{ lag }</td> });
-            with_ours(column, html! { <td>{ cell }</td> }, ours)
-        });
-        html! { <tr>{ for cells }</tr> }
-    };
-    let names = printed.columns.iter().map(|column| {
+    if let Some((lags, place)) = lags.zip(printed.columns.iter().position(|column| *column == "LAG")) {
         let about = "Age of the oldest record that is not committed. Kafka's tool does not show it";
-        let ours = lags.map(|_| html! { <th scope="col" class="ours" title={about}>{ "lag in time" }</th> });
-        with_ours(column, html! { <th scope="col">{ *column }</th> }, ours)
-    });
+        head.insert(place + 1, TableCell::heading("lag in time").class("ours").title(about));
+        for (row, lag) in rows.iter_mut().zip(lags) {
+            row.insert(place + 1, TableCell::new(lag).class("ours"));
+        }
+    }
     html! {
         <section class="groups-table" data-testid={format!("groups-{id}")}>
             <div class="groups-bar">
                 <h3 class="mono">{ command }</h3>
-                { button("quiet", format!("groups-copy-{id}")).on(on.reform(move |_| Msg::Copy(copied.text()))).text("Copy") }
+                { copy.text("Copy") }
             </div>
             if let Some(warning) = &printed.warning { <p class="mono warn">{ warning }</p> }
             <div class="groups-scroll" tabindex="0" role="region" aria-label={format!("Table of {id}")}>
-                <table class="mono">
-                    <thead>
-                        <tr>{ for names }</tr>
-                    </thead>
-                    <tbody>{ for printed.rows.iter().enumerate().map(row) }</tbody>
-                </table>
+                <DataTable class="mono" {head} rows={rows.into_iter().map(TableRow::new).collect::<Vec<_>>()} />
             </div>
         </section>
     }

@@ -93,7 +93,9 @@ fn one_topic_part(n: u32) -> Html {
             <dl>{ for cures.iter().map(|cured| html! {
                 <><dt>{ cure(cured.setting) }</dt><dd>{ by_language(&cured.clients) }</dd></>
             }) }</dl>
-            { for sometimes.iter().map(|(agreement, clients)| html! { <p>{ about_sometimes(*agreement, clients, n) }</p> }) }
+            { for sometimes.iter().map(|(agreement, clients)| html! {
+                <p>{ about_sometimes(*agreement, clients, n) }</p>
+            }) }
         </details>
     }
 }

@@ -5,9 +5,10 @@ use partitura_engine::sim::Command;
 use partitura_keys::{Guess, Import, KeyAt, KeyEncoding, Keys, Layout, placed};
 use partitura_run::intent::Intent;
 use partitura_scene::keys::change::{PartitionCountChange, change};
-use partitura_scene::keys::figures::{KeyTile, LoadFigures, figures};
+use partitura_scene::keys::figures::{LoadFigures, figures};
 use partitura_scene::keys::run_load::RunLoad;
 use partitura_scene::keys::{MOST_PARTITIONS, use_own};
+use partitura_scene::palette::KeyMark;
 use std::rc::Rc;
 use yew::{Callback, Component, Context, DragEvent, Html, Properties, html};
 
@@ -123,7 +124,7 @@ impl Explorer {
         let is_own = self.is_own && self.own.is_some();
         let tile = |at: KeyAt, rank: usize| {
             let of_run = || props.run.tiles.get(at as usize).cloned();
-            if is_own { None } else { of_run() }.unwrap_or_else(|| KeyTile::of_rank(rank))
+            if is_own { None } else { of_run() }.unwrap_or_else(|| KeyMark::from_rank(rank))
         };
         let keys = self.keys(props);
         let (figures, change) = (figures(keys, n, &tile), change(keys, n, m, &tile));
@@ -269,7 +270,12 @@ impl Component for Explorer {
         }
         let over = Callback::from(|event: DragEvent| event.prevent_default());
         html! {
-            <div class="keys-view" data-testid="keys-view" ondragover={over} ondrop={ctx.link().batch_callback(|event: DragEvent| dropped(&event))}>
+            <div
+                class="keys-view"
+                data-testid="keys-view"
+                ondragover={over}
+                ondrop={ctx.link().batch_callback(|event: DragEvent| dropped(&event))}
+            >
                 { self.one(ctx) }
                 { self.middle(ctx) }
                 { self.load(ctx) }

@@ -2,6 +2,7 @@
 
 use super::explorer::{Explorer, Msg};
 use super::own_keys::encoding_names;
+use crate::components::data_table::{DataTable, TableCell, TableRow};
 use crate::components::icon::{Icon, sign};
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_keys::{KeyEncoding, about_schema_id, schema_id};
@@ -48,13 +49,17 @@ impl Explorer {
                             <>
                                 { self.hash_steps(&key, n) }
                                 <details class="keys-steps">
-                                    <summary data-testid="keys-steps">{ sign(Icon::Chevron) }{ "Step by step" }</summary>
+                                    <summary data-testid="keys-steps">
+                                        { sign(Icon::Chevron) }{ "Step by step" }
+                                    </summary>
                                     { table_of_steps(&key, n) }
                                 </details>
                                 { self.clients(ctx, &key, n) }
                             </>
                         },
-                        Err(problem) => html! { <p class="keys-verdict warns" role="alert" data-testid="keys-no-key">{ problem }</p> },
+                        Err(problem) => html! {
+                            <p class="keys-verdict warns" role="alert" data-testid="keys-no-key">{ problem }</p>
+                        },
                     } }
                 </div>
             </section>
@@ -71,7 +76,9 @@ impl Explorer {
                 { "Type" }
                 <select class="field" data-testid="keys-as" onchange={chosen}>
                     { for KeyEncoding::ALL.map(|encoding| html! {
-                        <option value={encoding.name()} selected={encoding == self.encoding}>{ encoding_names(encoding)[0] }</option>
+                        <option value={encoding.name()} selected={encoding == self.encoding}>
+                            { encoding_names(encoding)[0] }
+                        </option>
                     }) }
                 </select>
             </label>
@@ -104,13 +111,18 @@ impl Explorer {
                         <small>{ if is_text { "the key in UTF-8" } else { "the key" } }</small>
                     </p>
                     if key.is_empty() {
-                        <p class="empty">{ "Even an empty key is a key, and has its partition. Only a record without a key has none." }</p>
+                        <p class="empty">
+                            { "Even an empty key is a key, and has its partition. " }
+                            { "Only a record without a key has none." }
+                        </p>
                     }
                     <ol class="keys-bytes" data-testid="keys-bytes" aria-label="Bytes">
                         { for shown.into_iter().map(glyph) }
                         if more > 0 { <li class="keys-more">{ format!("+{more}") }</li> }
                     </ol>
-                    if let Some(id) = schema { <p class="keys-said" data-testid="keys-schema">{ about_schema_id(id) }</p> }
+                    if let Some(id) = schema {
+                        <p class="keys-said" data-testid="keys-schema">{ about_schema_id(id) }</p>
+                    }
                 </li>
                 <li>
                     <p class="keys-what">{ "murmur2" }<small>{ "seed 0x9747b28c" }</small></p>
@@ -120,8 +132,13 @@ impl Explorer {
                     </p>
                 </li>
                 <li>
-                    <p class="keys-what">{ "toPositive" }<small>{ if hash < 0 { "without the sign bit" } else { "already positive" } }</small></p>
-                    <p class="mono keys-value"><span>{ grouped(u64::from(positive)) }</span><small>{ word(positive) }</small></p>
+                    <p class="keys-what">
+                        { "toPositive" }
+                        <small>{ if hash < 0 { "without the sign bit" } else { "already positive" } }</small>
+                    </p>
+                    <p class="mono keys-value">
+                        <span>{ grouped(u64::from(positive)) }</span><small>{ word(positive) }</small>
+                    </p>
                 </li>
                 <li class="keys-end" aria-live="polite">
                     <p class="keys-what">{ format!("mod {n}") }<small>{ "the partition" }</small></p>
@@ -133,13 +150,16 @@ impl Explorer {
 }
 
 fn table_of_steps(key: &[u8], n: u32) -> Html {
-    let line = |line: steps::HashStep| {
-        html! {
-            <>
-                if let Some(title) = line.title { <tr><th colspan="2" scope="colgroup">{ title }</th></tr> }
-                <tr><td>{ line.what }</td><td class="mono">{ line.value }</td></tr>
-            </>
-        }
-    };
-    html! { <table class="keys-table"><tbody>{ for steps::lines(key, n).into_iter().map(line) }</tbody></table> }
+    let mut rows = Vec::new();
+    for step in steps::lines(key, n) {
+        rows.extend(
+            step.title
+                .map(|title| TableRow::new([TableCell::heading(title).span(2)])),
+        );
+        rows.push(TableRow::new([
+            TableCell::new(step.what),
+            TableCell::new(step.value).class("mono"),
+        ]));
+    }
+    html! { <DataTable class="keys-table" {rows} /> }
 }

@@ -4,6 +4,7 @@ use super::explorer::{Explorer, Msg, Own};
 use super::feed::{LayoutChoice, RowSource};
 use super::rows::megabytes;
 use crate::components::button::button;
+use crate::components::data_table::{DataTable, TableCell, TableRow};
 use crate::components::icon::{Icon, sign};
 use partitura_keys::{Field, FieldGuess, Format, KeyEncoding, Layout, Pattern};
 use partitura_run::format::{counted, grouped, shortened};
@@ -23,7 +24,9 @@ impl Explorer {
                 { self.asking(ctx) }
                 if self.reading.is_some() { { self.progress(ctx) } }
                 if let Some(problem) = &self.problem {
-                    <p class="keys-verdict warns" role="alert" data-testid="keys-problem">{ sign(Icon::Alert) }<span>{ problem }</span></p>
+                    <p class="keys-verdict warns" role="alert" data-testid="keys-problem">
+                        { sign(Icon::Alert) }<span>{ problem }</span>
+                    </p>
                 }
                 if let Some(own) = &self.own {
                     { self.layout(ctx, own) }
@@ -83,7 +86,9 @@ impl Explorer {
             <div class="keys-progress" role="status">
                 <progress max={whole.max(1).to_string()} value={done.to_string()} aria-label="Progress"></progress>
                 <p>
-                    <span class="mono">{ format!("{} of {}, {}", megabytes(done), megabytes(whole), counted(rows, "row")) }</span>
+                    <span class="mono">
+                        { format!("{} of {}, {}", megabytes(done), megabytes(whole), counted(rows, "row")) }
+                    </span>
                     { button("quiet", "").on(ctx.link().callback(|_| Msg::Stop)).text("Stop") }
                 </p>
             </div>
@@ -136,7 +141,9 @@ impl Explorer {
                 <label>
                     { "Format" }
                     <select class="field" data-testid="keys-format" onchange={on_format}>
-                        { for FORMATS.iter().map(|(_, name)| *name).chain([OF_A_TOOL]).enumerate().map(|(place, name)| html! { <option selected={place == format}>{ name }</option> }) }
+                        { for format_names().enumerate().map(|(place, name)| html! {
+                            <option selected={place == format}>{ name }</option>
+                        }) }
                     </select>
                 </label>
                 if let Format::Pattern(pattern) = &layout.format {
@@ -155,19 +162,34 @@ impl Explorer {
                     </label>
                 }
                 if layout.format != Format::List {
-                    { picker("Key", "keys-column", Some(&layout.key), false, |layout, field| if let Some(field) = field { layout.key = field }) }
-                    { picker("Weight", "keys-weight", layout.weight.as_ref(), true, |layout, field| layout.weight = field) }
-                    { picker("Time", "keys-time", layout.timestamp.as_ref(), true, |layout, field| layout.timestamp = field) }
+                    { picker("Key", "keys-column", Some(&layout.key), false, |layout, field| {
+                        if let Some(field) = field { layout.key = field }
+                    }) }
+                    { picker("Weight", "keys-weight", layout.weight.as_ref(), true, |layout, field| {
+                        layout.weight = field;
+                    }) }
+                    { picker("Time", "keys-time", layout.timestamp.as_ref(), true, |layout, field| {
+                        layout.timestamp = field;
+                    }) }
                 }
                 <label>
                     { "Type of the keys" }
                     <select class="field" data-testid="keys-encoding" onchange={on_encoding}>
-                        { for KeyEncoding::ALL.into_iter().map(|encoding| html! { <option selected={encoding == layout.key_form.encoding}>{ encoding_names(encoding)[1] }</option> }) }
+                        { for KeyEncoding::ALL.into_iter().map(|encoding| html! {
+                            <option selected={encoding == layout.key_form.encoding}>
+                                { encoding_names(encoding)[1] }
+                            </option>
+                        }) }
                     </select>
                 </label>
                 if !layout.format.is_json() {
                     <label class="keys-check">
-                        <input type="checkbox" checked={layout.has_header} onchange={header} data-testid="keys-header" />
+                        <input
+                            type="checkbox"
+                            checked={layout.has_header}
+                            onchange={header}
+                            data-testid="keys-header"
+                        />
                         { "First row: names" }
                     </label>
                 }
@@ -239,22 +261,28 @@ fn pasting(ctx: &Context<Explorer>, text: &str) -> Html {
 
 fn summary(own: &Own) -> Html {
     let bad = &own.import.bad;
+    let rows = bad.shown().iter().map(|row| {
+        let line = TableCell::new(format!("line {}", grouped(row.line))).class("mono");
+        TableRow::new([line, TableCell::new(html! { <code>{ &row.excerpt }</code> })])
+    });
     html! {
         <>
             <p class="keys-said" data-testid="keys-summary">{ use_own::summary(&own.import) }{ "." }</p>
-            { for own.writers.iter().map(|line| html! { <p class="keys-said" data-testid="keys-writers">{ line }</p> }) }
+            { for own.writers.iter().map(|line| html! {
+                <p class="keys-said" data-testid="keys-writers">{ line }</p>
+            }) }
             if bad.total() > 0 {
                 <details class="keys-bad" data-testid="keys-bad">
                     <summary>
                         { sign(Icon::Chevron) }
                         { counted(bad.total(), "bad row") }{ ", not counted" }
                     </summary>
-                    <ul>{ for bad.kinds().map(|(kind, count)| html! { <li>{ grouped(count) }{ " × " }{ kind.reason() }</li> }) }</ul>
-                    <table class="keys-table"><tbody>
-                        { for bad.shown().iter().map(|row| html! {
-                            <tr><td class="mono">{ "line " }{ grouped(row.line) }</td><td><code>{ &row.excerpt }</code></td></tr>
+                    <ul>
+                        { for bad.kinds().map(|(kind, count)| html! {
+                            <li>{ grouped(count) }{ " × " }{ kind.reason() }</li>
                         }) }
-                    </tbody></table>
+                    </ul>
+                    <DataTable class="keys-table" rows={rows.collect::<Vec<_>>()} />
                 </details>
             }
         </>
@@ -272,6 +300,10 @@ const FORMATS: [(Format, &str); 7] = [
 ];
 /// The last one of the formats.
 const OF_A_TOOL: &str = "output of a tool";
+
+fn format_names() -> impl Iterator<Item = &'static str> {
+    FORMATS.iter().map(|(_, name)| *name).chain([OF_A_TOOL])
+}
 
 fn place_of(format: &Format) -> usize {
     let is_same = |known: &Format| match (known, format) {

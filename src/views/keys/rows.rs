@@ -2,14 +2,18 @@
 
 use super::explorer::{Explorer, Msg};
 use crate::components::button::button;
+use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
+use crate::components::figure::Figure;
 use crate::components::icon::{Icon, sign};
+use crate::components::record_chip::RecordChip;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_run::format::{counted, grouped};
 use partitura_scene::keys::MOST_PARTITIONS;
 use partitura_scene::keys::change::{self, MoveRow};
-use partitura_scene::keys::figures::{KeyTile, LoadFigures, PartitionLoad, TopKey};
+use partitura_scene::keys::figures::{Heat, LoadFigures, PartitionLoad, TopKey};
 use partitura_scene::keys::words::both_ends;
-use web_sys::HtmlInputElement;
+use partitura_scene::palette::KeyMark;
+use web_sys::{Event, HtmlInputElement};
 use yew::{Callback, Context, Html, InputEvent, TargetCast, classes, html};
 
 /// With more partitions, rows have no space for the names of their keys.
@@ -39,7 +43,8 @@ impl Explorer {
                             if n == run {
                                 { "as in the run" }
                             } else {
-                                { button("", "keys-as-in-run").on(ctx.link().callback(|_| Msg::AsInRun)).text(format!("Use the run’s {run}")) }
+                                { button("", "keys-as-in-run").on(ctx.link().callback(|_| Msg::AsInRun))
+                                    .text(format!("Use the run’s {run}")) }
                             }
                         </p>
                     </div>
@@ -52,15 +57,14 @@ impl Explorer {
     }
 }
 
+/// The number in the field of that event; 1 if it has none.
+fn typed(event: &Event) -> u32 {
+    let field: HtmlInputElement = event.target_unchecked_into();
+    field.value().trim().parse().unwrap_or(1)
+}
+
 /// A number with a slider and two buttons.
 pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, most: u32, set: &Callback<u32>) -> Html {
-    let typed = |event: InputEvent| {
-        event
-            .target_unchecked_into::<HtmlInputElement>()
-            .value()
-            .parse()
-            .unwrap_or(1)
-    };
     let by = |to: u32| set.reform(move |_| to);
     let slider = most.min(64);
     let at = n.min(slider).saturating_sub(1) * 100 / (slider - 1);
@@ -74,7 +78,7 @@ pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, most: u32, 
                 aria-label={label}
                 style={format!("--at: {at}%")}
                 value={n.min(slider).to_string()}
-                oninput={set.reform(typed)}
+                oninput={set.reform(|event: InputEvent| typed(&event))}
             />
             { button("quiet square", "").label("One fewer").disabled(n <= 1).on(by(n.saturating_sub(1))).text("−") }
             <input
@@ -84,15 +88,15 @@ pub(super) fn stepper(label: &'static str, id: &'static str, n: u32, most: u32, 
                 aria-label={label}
                 data-testid={id}
                 value={n.to_string()}
-                onchange={set.reform(|event: web_sys::Event| event.target_unchecked_into::<HtmlInputElement>().value().trim().parse().unwrap_or(1))}
+                onchange={set.reform(|event: Event| typed(&event))}
             />
             { button("quiet square", "").label("One more").disabled(n >= most).on(by(n + 1)).text("+") }
         </div>
     }
 }
 
-pub(super) fn tile(tile: &KeyTile, title: &str) -> Html {
-    html! { <span class={classes!("tile", tile.class)} title={title.to_owned()}>{ &tile.letters }</span> }
+pub(super) fn tile(tile: &KeyMark, title: &str) -> Html {
+    html! { <RecordChip mark={tile.clone()} round=true title={title.to_owned()} /> }
 }
 
 /// `here` is the partition of the key. `before` is its partition in the run, with the number of partitions there.
@@ -117,9 +121,9 @@ fn rows(figures: &LoadFigures, key: &str, here: Option<u32>, before: Option<(u32
 
 fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>, many: bool) -> Html {
     let word = match row.heat {
-        partitura_scene::keys::figures::Heat::Fair => "",
-        partitura_scene::keys::figures::Heat::Warm => "warm",
-        partitura_scene::keys::figures::Heat::Hot => "hot",
+        Heat::Fair => "",
+        Heat::Warm => "warm",
+        Heat::Hot => "hot",
     };
     html! {
         <li
@@ -139,7 +143,9 @@ fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>,
                     if let Some(of) = was { <span class="keys-was">{ format!("was here with {of}") }</span> }
                     { for row.tiles.iter().map(|(sign, text)| tile(sign, text)) }
                 </span>
-                <span class="keys-of mono">{ if row.keys == 0 { "no key".to_owned() } else { counted(row.keys, "key") } }</span>
+                <span class="keys-of mono">
+                    { if row.keys == 0 { "no key".to_owned() } else { counted(row.keys, "key") } }
+                </span>
             }
         </li>
     }
@@ -176,33 +182,30 @@ impl Explorer {
     fn figures_part(&self, ctx: &Context<Self>) -> Html {
         let figures = &self.figures;
         let more = figures.keys.saturating_sub(figures.top.len() as u64);
-        let heat = if figures.heat == partitura_scene::keys::figures::Heat::Fair {
-            ""
-        } else {
-            "bad"
-        };
+        let warns = figures.heat != Heat::Fair;
+        let head = headings(["Key", "Share", "Partition"]);
+        let rows: Vec<_> = figures.top.iter().map(|key| top_key(ctx, key)).collect();
         html! {
             <>
                 <dl class="totals keys-totals">
-                    <div class={heat}><dt>{ "Max ÷ mean" }</dt><dd class="mono" data-testid="keys-skew">{ &figures.skew }</dd></div>
-                    <div><dt>{ "Gini" }</dt><dd class="mono" data-testid="keys-gini">{ &figures.gini }</dd></div>
+                    <Figure name="Max ÷ mean" value={figures.skew.clone()} mono=true {warns} value_id="keys-skew" />
+                    <Figure name="Gini" value={figures.gini.clone()} mono=true value_id="keys-gini" />
                 </dl>
                 if let Some(busiest) = &figures.busiest {
                     <p class="keys-said">{ busiest }{ " A fair share is " }{ &figures.fair }{ "." }</p>
                 }
-                if let Some(hottest) = &figures.hottest { <p class="keys-said strong-said" data-testid="keys-hottest">{ hottest }</p> }
+                if let Some(hottest) = &figures.hottest {
+                    <p class="keys-said strong-said" data-testid="keys-hottest">{ hottest }</p>
+                }
                 <h3 class="keys-title">{ "Busiest keys" }</h3>
-                <table class="keys-top" data-testid="keys-top">
-                    <thead class="visually-hidden"><tr><th>{ "Key" }</th><th>{ "Share" }</th><th>{ "Partition" }</th></tr></thead>
-                    <tbody>{ for figures.top.iter().map(|key| top_key(ctx, key)) }</tbody>
-                </table>
+                <DataTable class="keys-top" test_id="keys-top" hides_head=true {head} {rows} />
                 if more > 0 { <p class="empty">{ format!("and {}", counted(more, "more key")) }</p> }
             </>
         }
     }
 }
 
-fn top_key(ctx: &Context<Explorer>, key: &TopKey) -> Html {
+fn top_key(ctx: &Context<Explorer>, key: &TopKey) -> TableRow {
     let text = key.text.clone();
     let asked = ctx.link().callback(move |_| Msg::Key(text.clone()));
     let name = if key.text.is_empty() {
@@ -211,15 +214,12 @@ fn top_key(ctx: &Context<Explorer>, key: &TopKey) -> Html {
         both_ends(&key.text)
     };
     let name = html! { <span class="keys-name">{ name }<i style={format!("width: {}%", key.bar)}></i></span> };
-    html! {
-        <tr>
-            <td>
-                { button("", "").title("Show its partition").on(asked).html(html! { <>{ tile(&key.tile, &key.text) }{ name }</> }) }
-            </td>
-            <td class="mono">{ &key.share }</td>
-            <td class="mono">{ "P" }{ key.partition }</td>
-        </tr>
-    }
+    let show = button("", "").title("Show its partition").on(asked);
+    TableRow::new([
+        TableCell::new(show.html(html! { <>{ tile(&key.tile, &key.text) }{ name }</> })),
+        TableCell::new(&key.share).class("mono"),
+        TableCell::new(format!("P{}", key.partition)).class("mono"),
+    ])
 }
 
 fn of_run(ctx: &Context<Explorer>) -> Html {
@@ -227,10 +227,13 @@ fn of_run(ctx: &Context<Explorer>) -> Html {
     html! {
         <div class="keys-source">
             <p class="keys-said">
-                { "This run sends " }{ counted(run.keys.len() as u64, "key") }{ ", keys = " }<code>{ &run.distribution }</code>{ "." }
+                { "This run sends " }
+                { counted(run.keys.len() as u64, "key") }{ ", keys = " }<code>{ &run.distribution }</code>{ "." }
             </p>
             if let Some(note) = &run.note { <p class="keys-verdict warns"><span>{ note }</span></p> }
-            if run.keys.is_empty() { <p class="empty">{ "This run only sends the records that its scenario lists." }</p> }
+            if run.keys.is_empty() {
+                <p class="empty">{ "This run only sends the records that its scenario lists." }</p>
+            }
         </div>
     }
 }
@@ -244,7 +247,11 @@ impl Explorer {
     pub(super) fn changing(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let (n, m, change) = (self.n(props), self.m(props), &self.change);
-        let way = self.bytes().ok().map(|key| change::way(&key, n, m));
+        let way = match self.bytes().ok().map(|key| change::way(&key, n, m)) {
+            None => "–".to_owned(),
+            Some((from, to)) if from == to => format!("stays in P{from}"),
+            Some((from, to)) => format!("P{from} → P{to}"),
+        };
         let set = ctx.link().callback(Msg::To);
         html! {
             <section class="keys-change" aria-label="Another number of partitions" data-testid="keys-change">
@@ -253,25 +260,23 @@ impl Explorer {
                     { stepper("to", "keys-m", m, 2 * MOST_PARTITIONS, &set) }
                 </header>
                 <dl class="totals keys-totals">
-                    <div><dt>{ "Keys that move" }</dt><dd data-testid="keys-moved">{ &change.keys_part }<small>{ &change.keys }</small></dd></div>
-                    <div><dt>{ "Load that moves" }</dt><dd>{ &change.load_part }</dd></div>
-                    <div>
-                        <dt>{ "Your key" }</dt>
-                        <dd data-testid="keys-yours">
-                            { match way {
-                                None => "–".to_owned(),
-                                Some((from, to)) if from == to => format!("stays in P{from}"),
-                                Some((from, to)) => format!("P{from} → P{to}"),
-                            } }
-                        </dd>
-                    </div>
+                    <Figure
+                        name="Keys that move"
+                        value={change.keys_part.clone()}
+                        note={change.keys.clone()}
+                        value_id="keys-moved"
+                    />
+                    <Figure name="Load that moves" value={change.load_part.clone()} />
+                    <Figure name="Your key" value={way} value_id="keys-yours" />
                 </dl>
                 <p>{ &change.breaks }</p>
                 if let Some(why) = &change.why { <p class="keys-why">{ why }</p> }
                 if !change.rows.is_empty() {
                     <ol class="keys-moves" data-testid="keys-moves" aria-label="Keys that move, the busiest first">
                         { for change.rows.iter().map(moving) }
-                        if change.more > 0 { <li class="keys-more">{ format!("and {} more", partitura_run::format::grouped(change.more)) }</li> }
+                        if change.more > 0 {
+                            <li class="keys-more">{ format!("and {} more", grouped(change.more)) }</li>
+                        }
                     </ol>
                 }
                 { self.play(ctx, m) }
@@ -292,11 +297,12 @@ impl Explorer {
         } else {
             None
         };
+        let effect = format!("The run continues with {m} partitions, in the view Brokers.");
         html! {
             <p class="keys-do">
                 { button("strong", "keys-play").disabled(refused.is_some()).on(ctx.link().callback(|_| Msg::Play))
                     .html(html! { <>{ sign(Icon::Play) }{ "Add the partitions" }</> }) }
-                <span>{ refused.unwrap_or_else(|| format!("The run continues with {m} partitions, in the view Brokers.")) }</span>
+                <span>{ refused.unwrap_or(effect) }</span>
             </p>
         }
     }
@@ -331,7 +337,8 @@ pub(super) fn without_key() -> Html {
                 ) }
                 { beside(
                     "without-adaptive",
-                    "replication.factor=1;min.insync.replicas=1;@5.000=slow-disk:b2:60000;at=20.000;vs.partitioner.class=uniform-sticky",
+                    "replication.factor=1;min.insync.replicas=1;@5.000=slow-disk:b2:60000;at=20.000;\
+                     vs.partitioner.class=uniform-sticky",
                     "Adaptive and uniform",
                     "One broker is slow. Kafka’s partitioner since 3.3 (KIP-794) sends it less. That of 2.4 (KIP-480) \
                      does not, and records pile up in the producer: see “acknowledged”.",

@@ -3,7 +3,10 @@
 mod strip;
 
 use super::ViewProps;
+use crate::components::band::{Band, BandView};
 use crate::components::button::button;
+use crate::components::process_badge::ProcessBadge;
+use crate::components::step_label::step_label;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_engine::base::NodeId;
 use partitura_run::format::counted;
@@ -11,9 +14,9 @@ use partitura_run::intent::Intent;
 use partitura_run::view_id::ViewId;
 use partitura_scene::log::scene::{LogScene, OpenedCopy, Topic};
 use partitura_scene::log::strip::ColumnContent;
-use partitura_scene::log::writers::Writer;
-use strip::{copy, tag};
-use yew::{Callback, Html, component, html};
+use partitura_scene::log::writers::{Writer, WriterState};
+use strip::copy;
+use yew::{Callback, Html, classes, component, html};
 use yewdux::{Store, use_store_value};
 
 #[derive(Default, Clone, PartialEq, Store)]
@@ -49,32 +52,42 @@ pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
 }
 
 fn picture(scene: &LogScene, on: &Callback<Intent>, on_open: &Callback<Option<OpenedCopy>>) -> Html {
-    let topic = |topic: &Topic| {
-        html! {
-            <section class={if topic.is_shown { "q-band shown" } else { "q-band" }} role="group" aria-label={format!("Topic {}", topic.name)}>
-                <header><h3>{ "Topic " }{ &topic.name }</h3><p class={if topic.is_usual { "l-usual" } else { "" }}>{ &topic.policy }</p></header>
-                { for topic.copies.iter().map(|one| copy(one, &topic.name, on_open)) }
-                if topic.copies.is_empty() { <p class="q-note">{ "The topic does not exist." }</p> }
-                if topic.hidden > 0 {
-                    <p class="q-note">{ counted(topic.hidden as u64, "more partition") }{ ". Open one from its cell in the view Brokers." }</p>
-                }
-                { for topic.applications.iter().map(|one| writer(one, scene, on)) }
-            </section>
-        }
-    };
+    let has_applications = scene.topics.iter().any(|topic| !topic.applications.is_empty());
+    let copies: usize = scene.topics.iter().map(|topic| topic.copies.len()).sum();
     html! {
-        <section class="queues logs" role="group" aria-label="Logs" data-testid="logs" tabindex="0">
-            <h2 class="visually-hidden">{ "The logs of the partitions" }</h2>
-            <div class={if scene.topics.iter().any(|topic| !topic.applications.is_empty()) { "q-bands l-flow" } else { "q-bands" }} data-copies={scene.topics.iter().map(|topic| topic.copies.len()).sum::<usize>().to_string()}>
-                { for scene.topics.iter().map(topic) }
+        <BandView name="logs" label="Logs" heading="The logs of the partitions">
+            <div class={classes!("bands", has_applications.then_some("l-flow"))} data-copies={copies.to_string()}>
+                { for scene.topics.iter().map(|one| topic(one, scene, on, on_open)) }
                 if !scene.transactions.is_empty() {
-                    <section class="q-band" role="group" aria-label="Transactions" data-testid="transactions">
+                    <Band label="Transactions" test_id="transactions">
                         { for scene.transactions.iter().map(|one| writer(one, scene, on)) }
-                    </section>
+                    </Band>
                 }
                 { legend(scene) }
             </div>
-        </section>
+        </BandView>
+    }
+}
+
+fn topic(topic: &Topic, scene: &LogScene, on: &Callback<Intent>, on_open: &Callback<Option<OpenedCopy>>) -> Html {
+    let name = format!("Topic {}", topic.name);
+    html! {
+        <Band
+            class={classes!(topic.is_shown.then_some("shown"))}
+            label={name.clone()}
+            title={Html::from(name)}
+            after_title={html! { <p class={topic.is_usual.then_some("l-usual")}>{ &topic.policy }</p> }}
+        >
+            { for topic.copies.iter().map(|one| copy(one, &topic.name, on_open)) }
+            if topic.copies.is_empty() { <p class="band-note">{ "The topic does not exist." }</p> }
+            if topic.hidden > 0 {
+                <p class="band-note">
+                    { counted(topic.hidden as u64, "more partition") }
+                    { ". Open one from its cell in the view Brokers." }
+                </p>
+            }
+            { for topic.applications.iter().map(|one| writer(one, scene, on)) }
+        </Band>
     }
 }
 
@@ -85,15 +98,19 @@ fn writer(writer: &Writer, scene: &LogScene, on: &Callback<Intent>) -> Html {
     };
     let commands = writer.commands.iter().cloned().map(|(text, command)| {
         button("quiet", "")
+            .screen_only()
             .on(on.reform(move |_| Intent::Act(command.clone())))
             .text(text)
     });
     html! {
         <p class="l-writer" data-testid={format!("writer-{}", writer.name)}>
             <b>{ if writer.details.is_empty() { "" } else { "Transactions of " } }{ &writer.name }</b>
-            <code class={writer.state.0}>{ writer.state.1 }</code>
+            { match writer.state {
+                WriterState::Transaction { class, name } => html! { <code {class}>{ name }</code> },
+                WriterState::Process(status) => html! { <ProcessBadge {status} /> },
+            } }
             <span class="tabular">{ &writer.sentence }</span>
-            { for scene.tags.iter().filter(|(node, _)| is_own(node)).map(|(_, label)| tag(label)) }
+            { for scene.tags.iter().filter(|(node, _)| is_own(node)).map(|(_, label)| step_label(label)) }
             <small class="tabular">{ &writer.details }</small>
             { for commands }
         </p>
@@ -113,7 +130,8 @@ fn legend(scene: &LogScene) -> Html {
     let signs = [
         (
             true,
-            "A frame is a segment, a tile is a record, and the number is its offset. A dot is a record that the group has got.",
+            "A frame is a segment, a tile is a record, and the number is its offset. A dot is a record that the \
+             group has got.",
         ),
         (
             has(|content| matches!(content, ColumnContent::Marker { .. })),
@@ -128,5 +146,6 @@ fn legend(scene: &LogScene) -> Html {
             " A dashed tile was removed by the cleaner.",
         ),
     ];
-    html! { <p class="q-legend">{ for signs.into_iter().filter(|(is_there, _)| *is_there).map(|(_, words)| Html::from(words)) }</p> }
+    let shown = signs.into_iter().filter(|(is_there, _)| *is_there);
+    html! { <p class="band-legend">{ for shown.map(|(_, words)| words) }</p> }
 }

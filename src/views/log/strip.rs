@@ -1,6 +1,9 @@
 //! Renders one replica's log. All parts lie in one grid, with a column for each column of the strip.
 
 use crate::components::button::button;
+use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
+use crate::components::record_chip::RecordChip;
+use crate::components::step_label::step_label;
 use partitura_run::format::grouped;
 use partitura_scene::log::files::HEADS;
 use partitura_scene::log::readers::Reader;
@@ -18,15 +21,11 @@ fn at(row: usize, columns: &Range<usize>) -> String {
     format!("grid-area:{row}/{}/{}/{}", columns.start + 1, row + 1, columns.end + 1)
 }
 
-pub(super) fn tag(label: &str) -> Html {
-    html! { <b class="l-tag">{ label.to_owned() }</b> }
-}
-
 fn tags(copy: &LogCopy, wanted: CopyPlace) -> Html {
     copy.tags
         .iter()
         .filter(|(place, _)| *place == wanted)
-        .map(|(_, label)| tag(label))
+        .map(|(_, label)| step_label(label))
         .collect()
 }
 
@@ -43,18 +42,24 @@ pub(super) fn copy(copy: &LogCopy, topic: &str, on_open: &Callback<Option<Opened
     html! {
         <div {class} data-testid={format!("log-{name}")}>
             <p class="l-head">
-                <b>{ "P" }{ id.0.index }</b><span>{ &copy.place }</span><span class="l-figures tabular">{ &copy.figures }</span>
-                <span class="l-batch tabular">{ &copy.last_batch }</span>{ tags(copy, CopyPlace::Copy) }<span class="l-next tabular">{ &copy.next }</span>{ files.text("Files") }
+                <b>{ "P" }{ id.0.index }</b>
+                <span>{ &copy.place }</span>
+                <span class="l-figures tabular">{ &copy.figures }</span>
+                <span class="l-batch tabular">{ &copy.last_batch }</span>
+                { tags(copy, CopyPlace::Copy) }
+                <span class="l-next tabular">{ &copy.next }</span>
+                { files.text("Files") }
             </p>
             { strip(copy) }
-            if is_open {
-                <table class="l-files" data-testid="files">
-                    <tr>{ for HEADS.map(|head| html! { <th scope="col">{ head }</th> }) }</tr>
-                    { for copy.files.iter().map(|line| html! { <tr>{ for line.iter().map(|text| html! { <td>{ text }</td> }) }</tr> }) }
-                </table>
-            }
+            if is_open { { files_table(copy) } }
         </div>
     }
+}
+
+fn files_table(copy: &LogCopy) -> Html {
+    let row = |line: &[String; 4]| TableRow::new(line.iter().map(TableCell::new));
+    let rows: Vec<_> = copy.files.iter().map(row).collect();
+    html! { <DataTable class="l-files" test_id="files" head={headings(HEADS)} {rows} /> }
 }
 
 fn strip(copy: &LogCopy) -> Html {
@@ -78,11 +83,17 @@ fn strip(copy: &LogCopy) -> Html {
         .filter(|_| !copy.last_batch.is_empty() && !copy.reserves[1]);
     let batches = batches.map(|columns| {
         let words = if columns.len() > 4 { "one batch" } else { "" };
-        html! { <span class="l-bracket batch" style={at(SEGMENTS_ROW - 1, &columns)} title="One batch">{ words }</span> }
+        let style = at(SEGMENTS_ROW - 1, &columns);
+        html! { <span class="l-bracket batch" {style} title="One batch">{ words }</span> }
     });
     let lines = copy.lines.iter().enumerate().map(|(place, (border, name))| {
         let style = at(SEGMENTS_ROW, &(*border..border + 1));
-        html! { <span class={classes!("l-line", (place > 0).then_some("second"), is_right(*border).then_some("right"))} {style}><small>{ *name }</small></span> }
+        let class = classes!(
+            "l-line",
+            (place > 0).then_some("second"),
+            is_right(*border).then_some("right")
+        );
+        html! { <span {class} {style}><small>{ *name }</small></span> }
     });
     let pointers = copy.tags.iter().filter_map(|(place, label)| {
         let CopyPlace::Column(place) = *place else { return None };
@@ -91,15 +102,22 @@ fn strip(copy: &LogCopy) -> Html {
         } else {
             "l-pointer"
         };
-        Some(html! { <span {class} style={format!("grid-area:1/{}/{SEGMENTS_ROW}", place + 1)}>{ tag(label) }</span> })
+        let style = format!("grid-area:1/{}/{SEGMENTS_ROW}", place + 1);
+        Some(html! { <span {class} {style}>{ step_label(label) }</span> })
     });
     let readers = copy
         .readers
         .iter()
         .enumerate()
         .map(|(place, one)| reader(one, place, copy));
+    let class = classes!(
+        "l-strip",
+        (strip.columns.len() > LONG).then_some("long"),
+        copy.reserves[0].then_some("labelled"),
+        copy.reserves[1].then_some("bracketed"),
+    );
     html! {
-        <div class={classes!("l-strip", (strip.columns.len() > LONG).then_some("long"), copy.reserves[0].then_some("labelled"), copy.reserves[1].then_some("bracketed"))} style={format!("--columns:{}", strip.columns.len())}>
+        <div {class} style={format!("--columns:{}", strip.columns.len())}>
             { for frames }{ for brackets }{ for batches }
             { for strip.columns.iter().enumerate().map(|(place, one)| column(one, place, copy)) }
             { for lines }{ for pointers }{ for readers }
@@ -110,26 +128,32 @@ fn strip(copy: &LogCopy) -> Html {
 fn column(column: &StripColumn, place: usize, copy: &LogCopy) -> Html {
     let (first, last) = (column.offsets.start, column.offsets.end.saturating_sub(1));
     let outcome = copy.outcomes[place].map_or("", |outcome| outcome.class());
+    let no_record = |class: &str, sign: &str, what: &str| {
+        (
+            format!("l-tile {class}"),
+            html! { <i class="l-sign">{ sign }</i> },
+            what.to_owned(),
+        )
+    };
     let (class, sign, what) = match &column.content {
         ColumnContent::Nothing => return Html::default(),
         ColumnContent::Record {
-            letter,
-            colour,
+            key,
             text,
             is_tombstone,
         } => {
             let kind = if *is_tombstone { "tombstone" } else { outcome };
             (
-                format!("l-tile {colour} {kind}"),
-                letter.as_str(),
+                format!("l-tile {kind}"),
+                html! { <RecordChip mark={key.clone()} /> },
                 format!("{text} {kind}"),
             )
         }
-        ColumnContent::Marker { commit: true } => ("l-tile commit".to_owned(), "✓", "commit marker".to_owned()),
-        ColumnContent::Marker { commit: false } => ("l-tile abort".to_owned(), "✕", "abort marker".to_owned()),
-        ColumnContent::Gap => ("l-tile gap".to_owned(), "", "removed by compaction".to_owned()),
-        ColumnContent::Deleted => ("l-tile gap".to_owned(), "", "deleted".to_owned()),
-        ColumnContent::More => ("l-tile more".to_owned(), "…", "not shown".to_owned()),
+        ColumnContent::Marker { commit: true } => no_record("commit", "✓", "commit marker"),
+        ColumnContent::Marker { commit: false } => no_record("abort", "✕", "abort marker"),
+        ColumnContent::Gap => no_record("gap", "", "removed by compaction"),
+        ColumnContent::Deleted => no_record("gap", "", "deleted"),
+        ColumnContent::More => no_record("more", "…", "not shown"),
     };
     let (title, number) = match (first == last, last < 1_000) {
         (true, true) => (format!("Offset {first}, {what}"), first.to_string()),
@@ -152,7 +176,7 @@ fn column(column: &StripColumn, place: usize, copy: &LogCopy) -> Html {
     };
     html! {
         <span {class} style={at(SEGMENTS_ROW, &(place..place + 1))} role="img" aria-label={title.clone()} {title}>
-            <i>{ sign.to_owned() }</i><small>{ number }</small>
+            { sign }<small>{ number }</small>
         </span>
     }
 }
@@ -161,11 +185,16 @@ fn column(column: &StripColumn, place: usize, copy: &LogCopy) -> Html {
 fn reader(reader: &Reader, place: usize, copy: &LogCopy) -> Html {
     let row = SEGMENTS_ROW + 1 + 2 * place;
     let class = if reader.reach == 0 { "l-reach none" } else { "l-reach" };
+    let got = |column: &usize| html! { <span class="l-got" style={at(row, &(*column..column + 1))}></span> };
     html! {
         <>
             <span {class} style={at(row, &(0..reader.reach.max(1)))}></span>
-            { for reader.got.iter().map(|column| html! { <span class="l-got" style={at(row, &(*column..column + 1))}></span> }) }
-            <p class="l-reader tabular" style={format!("grid-row:{}", row + 1)} data-testid={format!("reader-{}", reader.group)}>
+            { for reader.got.iter().map(got) }
+            <p
+                class="l-reader tabular"
+                style={format!("grid-row:{}", row + 1)}
+                data-testid={format!("reader-{}", reader.group)}
+            >
                 <b>{ &reader.group }</b>
                 if !reader.level.is_empty() { <code>{ reader.level }</code> }
                 <span>{ &reader.figures }{ if reader.owner.is_none() { " · no consumer" } else { "" } }</span>

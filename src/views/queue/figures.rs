@@ -1,38 +1,36 @@
 //! Renders the comparison.
 
+use crate::components::band::Band;
+use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
+use crate::components::figure::{Figure, FigureForm};
 use partitura_scene::queue::figures::{QueueFigure, QueueFigureRow};
+use std::iter::once;
 use yew::{Html, html};
 
 pub(super) fn figures(rows: &[QueueFigureRow]) -> Html {
-    let columns = QueueFigureRow::columns();
+    let head: Vec<_> = once(TableCell::default())
+        .chain(headings(QueueFigureRow::columns()))
+        .collect();
+    let title = Html::from("This run in figures");
     html! {
-        <section class="q-band q-compare" role="group" aria-label="Comparison" data-testid="queue-figures">
-            <header><h3>{ "This run in figures" }</h3></header>
-            <table class="figures">
-                <thead>
-                    <tr><td></td>{ for columns.iter().map(|name| html! { <th scope="col">{ *name }</th> }) }</tr>
-                </thead>
-                <tbody>
-                    { for rows.iter().map(|row| html! {
-                        <tr data-testid={format!("figure-{}", row.id)}>
-                            <th scope="row">{ row.name }<small>{ row.why }</small></th>
-                            { for row.figures.iter().zip(columns).map(|(one, name)| figure(one.as_ref(), name)) }
-                        </tr>
-                    }) }
-                </tbody>
-            </table>
-        </section>
+        <Band class="q-compare" label="Comparison" {title} test_id="queue-figures">
+            <DataTable ruled=true {head} rows={rows.iter().map(row).collect::<Vec<_>>()} />
+        </Band>
     }
 }
 
-fn figure(figure: Option<&QueueFigure>, column: &'static str) -> Html {
-    match figure {
-        None => html! { <td data-column={column}><span class="q-none">{ "not in this run" }</span></td> },
-        Some(figure) => html! {
-            <td data-column={column} class={if figure.warns { "warns" } else { "" }}>
-                <b>{ &figure.text }</b>
-                <small>{ &figure.note }</small>
-            </td>
-        },
+fn row(row: &QueueFigureRow) -> TableRow {
+    let name = TableCell::heading(html! { <>{ row.name }<small>{ row.why }</small></> });
+    let figures = row.figures.iter().zip(QueueFigureRow::columns());
+    let figures = figures.map(|(one, column)| TableCell::new(figure(one.as_ref())).column_name(column));
+    TableRow::new(once(name).chain(figures)).test_id(format!("figure-{}", row.id))
+}
+
+fn figure(figure: Option<&QueueFigure>) -> Html {
+    match figure.cloned() {
+        None => html! { <span class="q-none">{ "not in this run" }</span> },
+        Some(QueueFigure { text, note, warns }) => {
+            html! { <Figure form={FigureForm::ValueFirst} value={text} {note} {warns} /> }
+        }
     }
 }

@@ -7,6 +7,7 @@ mod topic;
 mod work;
 
 use super::ViewProps;
+use crate::components::band::BandView;
 use crate::context::{Pace, use_run};
 use figures::figures;
 use partitura_run::On;
@@ -36,17 +37,16 @@ pub fn QueueView(&ViewProps { side }: &ViewProps) -> Html {
 /// Renders the view. `points` is `true` if the current step of the lesson points at the share groups.
 fn picture(scene: &QueueScene, points: bool, on: &Callback<Intent>) -> Html {
     html! {
-        <section class="queues" role="group" aria-label="Queue or stream" data-testid="queues" tabindex="0">
-            <h2 class="visually-hidden">{ "Queue or stream: the same records three times" }</h2>
+        <BandView name="queues" label="Queue or stream" heading="Queue or stream: the same records three times">
             <p class="visually-hidden" data-testid="queue-summary">{ &scene.summary }</p>
             <div class="q-view">
-                <div class="q-bands">
+                <div class="bands">
                     { work(scene.work.as_ref(), on) }
                     { topic(scene, on) }
                     { shares(&scene.shares, points, on) }
                 </div>
                 { figures(&scene.rows) }
             </div>
-        </section>
+        </BandView>
     }
 }

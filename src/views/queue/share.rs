@@ -7,6 +7,15 @@ use partitura_scene::queue::sharing::{ShareBand, ShareCell, ShareDoes, ShareRow}
 use yew::{Callback, Html, html};
 
 const ABOUT: &str = "KIP-932: members share partitions, and acknowledge record by record.";
+const NOTHING_READ: &str = "It has read nothing yet. A new group gets its partitions after 5 s, with the second \
+                            heartbeat of its first member.";
+const LEGEND: [&str; 5] = [
+    "s1 acquired",
+    "✓ acknowledged",
+    "✕ archived",
+    "no mark: available",
+    "×2 delivered twice",
+];
 
 pub(super) fn shares(bands: &[ShareBand], points: bool, on: &Callback<Intent>) -> Html {
     if bands.is_empty() {
@@ -27,12 +36,11 @@ fn share(group: &ShareBand, points: bool, on: &Callback<Intent>) -> Html {
         <>
             if points { <Here /> }
             { for group.rows.iter().map(row) }
-            if group.rows.is_empty() { <p class="q-note">{ "It has read nothing yet. A new group gets its partitions after 5 s, with the second heartbeat of its first member." }</p> }
+            if group.rows.is_empty() { <p class="band-note">{ NOTHING_READ }</p> }
             { more_partitions(group.partitions - group.rows.len()) }
             { hands("Members of the share group", &group.hands, on) }
-            <p class="q-legend" aria-hidden="true">
-                <span>{ "s1 acquired" }</span><span>{ "✓ acknowledged" }</span><span>{ "✕ archived" }</span><span>{ "no mark: available" }</span>
-                <span>{ "×2 delivered twice" }</span>
+            <p class="band-legend" aria-hidden="true">
+                { for LEGEND.map(|sign| html! { <span>{ sign }</span> }) }
             </p>
         </>
     };
@@ -44,7 +52,9 @@ fn row(row: &ShareRow) -> Html {
     html! {
         <div class="q-row" data-testid={format!("share-P{}", row.index)} data-start={row.start.to_string()}>
             <span class="visually-hidden">{ row.words() }</span>
-            <span class="q-p" aria-hidden="true"><b>{ "P" }{ row.index }</b><small class="tabular">{ "start " }{ grouped(row.start) }</small></span>
+            <span class="q-p" aria-hidden="true">
+                <b>{ "P" }{ row.index }</b><small class="tabular">{ "start " }{ grouped(row.start) }</small>
+            </span>
             <span class="q-cells" aria-hidden="true">{ for row.cells.iter().map(|one| record(one, row.start)) }</span>
             <span class="q-end tabular" aria-hidden="true">
                 <span>{ grouped(waits) }{ " available" }</span><span>{ grouped(out.into()) }{ " acquired" }</span>

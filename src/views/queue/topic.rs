@@ -1,7 +1,8 @@
 //! Renders the band of the topic.
 
-use super::band::{band, cell, hands, more_partitions, sum, without};
+use super::band::{band, cell, hands, more_partitions, without};
 use crate::components::button::button;
+use crate::components::figure::Figure;
 use partitura_engine::sim::Command;
 use partitura_run::format::grouped;
 use partitura_run::intent::Intent;
@@ -35,16 +36,22 @@ fn partition(row: &PartitionRow, topic: &TopicBand) -> Html {
     html! {
         <div class="q-row" data-testid={format!("log-P{}", row.index)}>
             <span class="visually-hidden">{ row.words(&topic.groups) }</span>
-            <span class="q-p" aria-hidden="true"><b>{ "P" }{ row.index }</b><small class="tabular">{ grouped(row.from) }{ "…" }</small></span>
+            <span class="q-p" aria-hidden="true">
+                <b>{ "P" }{ row.index }</b><small class="tabular">{ grouped(row.from) }{ "…" }</small>
+            </span>
             <span class="q-cells" aria-hidden="true">
                 { for row.cells.iter().map(|tile| {
                     let title = tile.as_ref().map(|tile| tile.name.words()).unwrap_or_default();
                     cell(tile.as_ref(), "", title, Html::default())
                 }) }
             </span>
-            <span class="q-end tabular" aria-hidden="true">{ grouped(row.end.saturating_sub(row.start)) }{ " kept" }</span>
+            <span class="q-end tabular" aria-hidden="true">
+                { grouped(row.end.saturating_sub(row.start)) }{ " kept" }
+            </span>
             <div class="q-reaches" aria-hidden="true">
-                { for row.reaches.iter().zip(&topic.groups).map(|(one, (group, _))| reach(one, group, row.cells.len())) }
+                { for row.reaches.iter().zip(&topic.groups).map(|(one, (group, _))| {
+                    reach(one, group, row.cells.len())
+                }) }
             </div>
         </div>
     }
@@ -78,6 +85,7 @@ fn groups(scene: &QueueScene, on: &Callback<Intent>) -> Html {
             consumers: 3,
         };
         button("quiet", "second-group")
+            .screen_only()
             .title(format!("group:{name}:3, with offsets of its own"))
             .on(on.reform(move |_| Intent::Act(group.clone())))
             .text(format!("Add group {name}"))
@@ -85,9 +93,9 @@ fn groups(scene: &QueueScene, on: &Callback<Intent>) -> Html {
     html! {
         <div class="q-foot">
             <dl class="q-sums">
-                { sum("log-kept", "kept", scene.topic.kept, None) }
-                { for scene.topic.groups.iter().map(|(group, processed)| {
-                    sum(&format!("group-{group}"), &format!("{group} processed"), *processed, None)
+                <Figure name="kept" value={scene.topic.kept} value_id="log-kept" />
+                { for scene.topic.groups.iter().map(|(group, count)| html! {
+                    <Figure name={format!("{group} processed")} value={*count} value_id={format!("group-{group}")} />
                 }) }
             </dl>
             if one { { without("One group only. For a second one from the start:", "more.groups", "billing:3", on) } }

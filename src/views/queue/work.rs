@@ -1,6 +1,7 @@
 //! Renders the band of the work queue.
 
-use super::band::{band, cell, hands, lane, sum, times, without};
+use super::band::{band, cell, hands, lane, times, without};
+use crate::components::figure::Figure;
 use partitura_run::format::{grouped, seconds};
 use partitura_run::intent::Intent;
 use partitura_scene::queue::work::{Held, Queued, WorkBand};
@@ -31,20 +32,36 @@ fn lanes(queue: &WorkBand, on: &Callback<Intent>) -> Html {
                 <>{ for queue.held.iter().map(in_flight) }{ more(queue.in_flight, queue.held.len()) }</>
             }) }
             <div class="q-foot">
-            { hands("Workers", &queue.hands, on) }
-            <dl class="q-sums">
-                { sum("queue-deleted", "deleted", queue.deleted, Some("they cannot be read again")) }
-                { sum("queue-reappeared", "came back", queue.reappeared, Some("not acknowledged within the visibility timeout")) }
-                <div title="queue.visibility.timeout.ms"><dt>{ "visibility timeout" }</dt><dd>{ seconds(queue.timeout_us) }</dd></div>
-                if queue.max_receives > 0 || queue.dead_all > 0 {
-                    { sum("queue-dead", "dead letters", queue.dead_all, Some("delivered too often: queue.max.receives")) }
-                }
-            </dl>
+                { hands("Workers", &queue.hands, on) }
+                { sums(queue) }
             </div>
             if !queue.dead.is_empty() {
                 <span class="q-cells q-dead" aria-hidden="true">{ for queue.dead.iter().map(queued) }</span>
             }
         </>
+    }
+}
+
+fn sums(queue: &WorkBand) -> Html {
+    html! {
+        <dl class="q-sums">
+            <Figure name="deleted" value={queue.deleted} value_id="queue-deleted" title="they cannot be read again" />
+            <Figure
+                name="came back"
+                value={queue.reappeared}
+                value_id="queue-reappeared"
+                title="not acknowledged within the visibility timeout"
+            />
+            <Figure name="visibility timeout" value={seconds(queue.timeout_us)} title="queue.visibility.timeout.ms" />
+            if queue.max_receives > 0 || queue.dead_all > 0 {
+                <Figure
+                    name="dead letters"
+                    value={queue.dead_all}
+                    value_id="queue-dead"
+                    title="delivered too often: queue.max.receives"
+                />
+            }
+        </dl>
     }
 }
 

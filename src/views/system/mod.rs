@@ -1,14 +1,19 @@
 //! The view *System*: Kafka with all that stands around it.
 
 use super::ViewProps;
+use crate::components::band::{Band, BandView};
 use crate::components::button::button;
+use crate::components::figure::{Figure, FigureForm};
+use crate::components::process_badge::{ProcessBadge, ProcessButton};
+use crate::components::record_chip::RecordChip;
+use crate::components::step_label::step_label;
 use crate::context::{Pace, RunContext, use_run};
 use crate::dialogs::sizing;
 use crate::panel::events::show_causes_by_id;
 use partitura_engine::base::EventId;
 use partitura_engine::sim::Command;
-use partitura_run::format::grouped;
 use partitura_run::intent::Intent;
+use partitura_scene::process::ProcessSwitch;
 use partitura_scene::system::card::Card;
 use partitura_scene::system::operations::Lamp;
 use partitura_scene::system::scene::{CardTrees, SystemScene};
@@ -40,35 +45,44 @@ pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
 fn picture(scene: &SystemScene, on: &Callback<Msg>) -> Html {
     let rolls = [("Rolling restart", false), ("Upgrade", true)];
     let rolls = rolls.map(|(label, is_upgrade)| (label, Command::Roll { is_upgrade }));
-    let sizing = button("quiet", "sizing").on(on.reform(|_| Msg::Sizing));
+    let sizing = button("quiet", "sizing").screen_only().on(on.reform(|_| Msg::Sizing));
     html! {
-        <section class="queues system" role="group" aria-label="System" data-testid="system" tabindex="0">
-            <h2 class="visually-hidden">{ "The system as a whole. Each part feeds the parts in its list." }</h2>
-            <div class="q-bands">
+        <BandView name="system" label="System" heading="The system as a whole. Each part feeds the parts in its list.">
+            <div class="bands">
                 if !scene.lamps.is_empty() {
                     <ul class="s-lamps" aria-label="Alerts">{ for scene.lamps.iter().map(|one| lamp(one, on)) }</ul>
                 }
-                <section class={if scene.brokers_matter { "s-band s-brokers matter" } else { "s-band s-brokers" }} role="group" aria-label="Brokers">
-                    <header><h3>{ "Brokers" }</h3>{ actions("brokers", &rolls, on) }{ sizing.text("How big?") }</header>
+                <Band
+                    plain=true
+                    class={classes!("s-band", "s-brokers", scene.brokers_matter.then_some("matter"))}
+                    label="Brokers"
+                    title={Html::from("Brokers")}
+                    after_title={html! { <>{ actions("brokers", None, &rolls, on) }{ sizing.text("How big?") }</> }}
+                >
                     <div>{ for scene.brokers.iter().map(|broker| card(broker, scene, on)) }</div>
-                </section>
+                </Band>
                 { for scene.bands.iter().map(|one| band(one, scene, on)) }
             </div>
-        </section>
+        </BandView>
     }
 }
 
 fn lamp(lamp: &Lamp, on: &Callback<Msg>) -> Html {
     let why = |event| {
         button("quiet s-why", format!("why-{}", lamp.metric))
+            .screen_only()
             .on(on.reform(move |_| Msg::WhyOf(event)))
             .text("Why?")
     };
     html! {
-        <li class={if lamp.fired.is_some() { "s-lamp fires" } else { "s-lamp" }} data-testid={format!("alert-{}", lamp.metric)}>
+        <li
+            class={if lamp.fired.is_some() { "s-lamp fires" } else { "s-lamp" }}
+            data-testid={format!("alert-{}", lamp.metric)}
+        >
             <code>{ lamp.metric }</code>
             if let Some(event) = lamp.fired {
-                <span><b class="tabular">{ grouped(lamp.value) }</b>{ " " }{ lamp.meaning }</span>{ why(event) }
+                <span><Figure form={FigureForm::ValueFirst} value={lamp.value} name={lamp.meaning} /></span>
+                { why(event) }
             } else {
                 <span>{ "quiet" }</span>
             }
@@ -78,13 +92,19 @@ fn lamp(lamp: &Lamp, on: &Callback<Msg>) -> Html {
 
 fn band(band: &CardTrees, scene: &SystemScene, on: &Callback<Msg>) -> Html {
     let pointer = pointer(band.id, scene);
+    let region = Some(band.title.clone()).filter(|title| !title.is_empty());
+    let actions = actions(band.id, None, &band.actions, on);
     html! {
-        <section class={classes!("s-band", (!band.title.is_empty()).then_some("s-region"), pointer.map(|_| "pointed"))} role="group" aria-label={if band.title.is_empty() { "Flow of records".to_owned() } else { band.title.clone() }} data-testid={format!("band-{}", band.id)}>
-            if !band.title.is_empty() {
-                <header><h3>{ &band.title }</h3><em>{ band.note }</em>{ tag(pointer) }{ actions(band.id, &band.actions, on) }</header>
-            }
+        <Band
+            plain=true
+            class={classes!("s-band", region.is_some().then_some("s-region"), pointer.map(|_| "pointed"))}
+            label={region.clone().unwrap_or_else(|| "Flow of records".to_owned())}
+            title={region.map(Html::from)}
+            after_title={html! { <><em>{ band.note }</em>{ tag(pointer) }{ actions }</> }}
+            test_id={format!("band-{}", band.id)}
+        >
             <ul class="s-trees">{ for band.trees.iter().map(|root| tree(root, scene, on)) }</ul>
-        </section>
+        </Band>
     }
 }
 
@@ -106,10 +126,7 @@ fn pointer<'s>(id: &str, scene: &'s SystemScene) -> Option<&'s Option<String>> {
 }
 
 fn tag(pointer: Option<&Option<String>>) -> Html {
-    let label = pointer.cloned().flatten();
-    label
-        .map(|label| html! { <b class="l-tag">{ label }</b> })
-        .unwrap_or_default()
+    pointer.and_then(Option::as_deref).map(step_label).unwrap_or_default()
 }
 
 fn card(card: &Card, scene: &SystemScene, on: &Callback<Msg>) -> Html {
@@ -125,23 +142,40 @@ fn card(card: &Card, scene: &SystemScene, on: &Callback<Msg>) -> Html {
             { tag(pointer) }
             <p class="s-title"><b>{ &card.title }</b>{ " " }<small>{ card.kind }</small></p>
             if let Some((number, what)) = &card.figure {
-                <p class="s-figure"><b class="tabular">{ number }</b>{ " " }{ *what }</p>
+                <p class="s-figure"><Figure form={FigureForm::ValueFirst} value={number.clone()} name={*what} /></p>
             }
             if !card.tiles.is_empty() {
-                <p class="s-tiles" aria-hidden="true">{ for card.tiles.iter().map(|tile| html! { <i class={tile.colour}>{ &tile.letter }</i> }) }</p>
+                <p class="s-tiles" aria-hidden="true">
+                    { for card.tiles.iter().map(|tile| html! { <RecordChip mark={tile.key.clone()} /> }) }
+                </p>
             }
             if let Some(percent) = card.bar { <p class="s-bar" style={format!("--part:{}%", percent.min(100))}></p> }
-            { for card.lines.iter().map(|(tone, text)| html! { <p class={format!("s-line tabular {}", tone.class())}>{ text }</p> }) }
-            { actions(&card.id, &card.actions, on) }
+            if let Some(status) = card.status { <p class="s-line"><ProcessBadge {status} /></p> }
+            { for card.lines.iter().map(|(tone, text)| html! {
+                <p class={format!("s-line tabular {}", tone.class())}>{ text }</p>
+            }) }
+            { actions(&card.id, card.switch.clone(), &card.actions, on) }
         </div>
     }
 }
 
-fn actions(of: &str, actions: &[(&'static str, Command)], on: &Callback<Msg>) -> Html {
+fn actions(of: &str, switch: Option<ProcessSwitch>, actions: &[(&'static str, Command)], on: &Callback<Msg>) -> Html {
     let one = |(label, command): &(&'static str, Command)| {
         let command = command.clone();
         let act = on.reform(move |_| Msg::Act(command.clone()));
-        button("quiet", "").label(format!("{label}: {of}")).on(act).text(*label)
+        button("quiet", "")
+            .screen_only()
+            .label(format!("{label}: {of}"))
+            .on(act)
+            .text(*label)
     };
-    html! { if !actions.is_empty() { <p class="s-actions">{ for actions.iter().map(one) }</p> } }
+    let switch = switch.map(|switch| {
+        let label = format!("{}: {of}", switch.label);
+        html! { <ProcessButton {switch} {label} class="quiet" on_command={on.reform(Msg::Act)} /> }
+    });
+    html! {
+        if switch.is_some() || !actions.is_empty() {
+            <p class="s-actions">{ switch }{ for actions.iter().map(one) }</p>
+        }
+    }
 }

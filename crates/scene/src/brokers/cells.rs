@@ -5,9 +5,9 @@ use super::face::Face;
 use super::geometry::{Point, Rect};
 use super::grid::{Detail, Grid};
 use super::label::{Label, LabelTone};
-use super::standing::Standing;
 use super::warmth::{Warmth, load};
 use crate::palette::{self, Colour, Palette};
+use crate::process::ProcessStatus;
 use partitura_engine::base::{BrokerId, BrokerIds, KeyId, LeaderEpoch, Micros};
 use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
 
@@ -219,7 +219,7 @@ impl ReplicaCell {
             watermark,
             cursors,
             truncated,
-            faded: view.standing.is_gone(),
+            faded: view.status.is_gone(),
             title: view.title(role, palette),
         }
     }
@@ -245,7 +245,7 @@ pub struct ReplicaInCluster<'v> {
     /// Log end of the leader.
     pub leader_end: Option<u64>,
     /// The state of its broker.
-    pub standing: Standing,
+    pub status: ProcessStatus,
     /// Whether its broker is registered and unfenced.
     pub unfenced: bool,
     /// Whether brokers have a capacity, so that load is shown.
@@ -269,8 +269,8 @@ impl ReplicaInCluster<'_> {
         } = *self.replica;
         let behind = self.leader_end.unwrap_or(log_end).saturating_sub(log_end);
         let is_chosen = self.partition.leader == Some(broker);
-        let absent = self.standing.is_gone() || self.standing == Standing::Paused || !self.unfenced;
-        match (self.standing.is_gone(), is_leader) {
+        let absent = !self.status.runs() || !self.unfenced;
+        match (self.status.is_gone(), is_leader) {
             _ if is_chosen && absent => Role::Absent(self.partition.leader_epoch),
             (true, _) => Role::Offline(behind),
             _ if !self.unfenced && !is_leader => Role::Fenced(behind),

@@ -4,11 +4,11 @@ use super::aside::Aside;
 use super::geometry::{Point, Rect};
 use super::grid::Grid;
 use super::label::{Badge, Kind, Label, LabelTone, seconds};
-use super::standing::{Standing, controller_title, offices, place_badges};
+use super::offices::{controller_title, offices, place_badges};
 use super::warmth::{HeatBar, load};
+use crate::process::ProcessStatus;
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{BrokerView, ControllerView, View};
-use partitura_engine::sim::ProcessState;
 use partitura_run::format::counted;
 
 /// The column of a broker, with its head.
@@ -19,7 +19,7 @@ pub struct BrokerHead {
     /// The whole column, from the head to below the last row.
     pub rect: Rect,
     /// Decides the style of the column.
-    pub standing: Standing,
+    pub status: ProcessStatus,
     /// Name, state, rack, silence.
     pub labels: Vec<Label>,
     /// Controller, coordinator, slow disk.
@@ -48,7 +48,7 @@ const FIRST_PAUSE_US: Micros = 2_000_000;
 impl BrokerHead {
     /// Lays out the head at the top of `rect`: in three lines if the grid is spacious, and else in two.
     pub fn new(broker: &BrokerView, view: &View, grid: &Grid, rect: Rect) -> Self {
-        let standing = Standing::of(broker, view);
+        let status = ProcessStatus::from_broker(broker, view);
         let silence = silence(broker, view.now_us);
         let pad = if rect.w >= 108.0 {
             14.0
@@ -58,13 +58,13 @@ impl BrokerHead {
         let mut head = Self {
             broker: broker.id,
             rect,
-            standing,
+            status,
             labels: Vec::new(),
             badges: Vec::new(),
             beats: Vec::new(),
             beat_line: None,
             heat: None,
-            title: title(broker, view, standing, silence),
+            title: title(broker, view, status, silence),
         };
         let space = (rect.x + pad, rect.right() - pad);
         if grid.spacious {
@@ -82,7 +82,7 @@ impl BrokerHead {
     /// moves.
     fn asked(&mut self, broker: &BrokerView, grid: &Grid, (left, right): (f64, f64)) {
         let bottom = self.rect.y + grid.header;
-        let permille = broker.heat_permille.filter(|_| !self.standing.is_gone());
+        let permille = broker.heat_permille.filter(|_| !self.status.is_gone());
         let bar = HeatBar::new(Rect::new(left, bottom - 5.0, right - left, 4.0), permille);
         let size = if grid.spacious { 10.5 } else { 9.0 };
         let characters = (right - left) / Label::new(0.0, 0.0, size, LabelTone::Soft, "0").mono().width();
@@ -104,10 +104,9 @@ impl BrokerHead {
     }
 
     fn tone(&self) -> LabelTone {
-        match self.standing {
-            Standing::Up => LabelTone::Ink,
-            Standing::ShuttingDown | Standing::CutOff | Standing::Paused => LabelTone::Warn,
-            _ => LabelTone::Bad,
+        match self.status {
+            ProcessStatus::Running => LabelTone::Ink,
+            status => status.tone(),
         }
     }
 
@@ -130,10 +129,10 @@ impl BrokerHead {
             LabelTone::Bad
         };
         let line = |tone: LabelTone, text: String| Label::new(left, y + 41.0, 11.0, tone, text);
-        let second = match (self.standing.word(), &broker.rack) {
-            (Some(word), _) => line(tone, self.said(word, broker))
+        let second = match (self.status.notice(), &broker.rack) {
+            (Some(word), _) => line(tone, self.said(&word, broker))
                 .strong()
-                .or(line(tone, word.to_owned()).strong(), right - left),
+                .or(line(tone, word).strong(), right - left),
             (None, Some(rack)) if rack.starts_with("rack") => line(LabelTone::Soft, rack.clone()),
             (None, Some(rack)) => line(LabelTone::Soft, format!("rack {rack}")),
             (None, None) => line(LabelTone::Soft, format!("leads {}", broker.leads)),
@@ -151,7 +150,7 @@ impl BrokerHead {
                     self.labels.push(beside);
                 }
             }
-            None if self.standing.is_gone() && self.badges.is_empty() => {
+            None if self.status.is_gone() && self.badges.is_empty() => {
                 let known = if broker.unfenced { "not noticed yet" } else { "fenced" };
                 self.labels
                     .push(below(LabelTone::Soft, known.to_owned()).fit(right - left));
@@ -163,7 +162,7 @@ impl BrokerHead {
 
     /// The controller fences a dead broker only when it notices.
     fn said(&self, word: &str, broker: &BrokerView) -> String {
-        if !broker.unfenced && self.standing != Standing::Fenced {
+        if !broker.unfenced && self.status != ProcessStatus::Fenced {
             format!("{word}, fenced")
         } else {
             word.to_owned()
@@ -179,7 +178,7 @@ impl BrokerHead {
         self.badges = place_badges(&offices, name.bounds().right() + 4.0, right, y + 17.5);
         self.labels.push(name);
         let line = Label::new(left, y + 33.0, 10.0, tone, String::new());
-        match (self.standing.word(), silence) {
+        match (self.status.notice(), silence) {
             (Some(word), _) => self.labels.push(line.text(word).fit(right - left)),
             (None, Some(us)) if right - left >= 40.0 => {
                 self.labels.push(line.text(seconds(us)).tone(LabelTone::Warn).mono());
@@ -232,7 +231,7 @@ fn silence(view: &BrokerView, now: Micros) -> Option<Micros> {
     (is_long || (!view.unfenced && silent > 0)).then_some(silent)
 }
 
-fn title(broker: &BrokerView, view: &View, standing: Standing, silence: Option<Micros>) -> String {
+fn title(broker: &BrokerView, view: &View, status: ProcessStatus, silence: Option<Micros>) -> String {
     let mut text = format!("Broker {}", view.broker_ids.of(broker.id));
     if let Some(rack) = &broker.rack {
         text += &format!(" in {}{rack}", if rack.starts_with("rack") { "" } else { "rack " });
@@ -244,16 +243,16 @@ fn title(broker: &BrokerView, view: &View, standing: Standing, silence: Option<M
     if broker.parked_produces > 0 {
         text += &format!(", {} produce requests wait for followers", broker.parked_produces);
     }
-    if let Some(word) = standing.word() {
+    if let Some(word) = status.notice() {
         text += &format!(", {word}");
-        if standing.is_gone() || standing == Standing::Paused {
+        if !status.runs() {
             text += &format!(
                 " since {}",
                 seconds(view.now_us.saturating_sub(broker.process_since_us))
             );
         }
     }
-    if !broker.unfenced && standing != Standing::Fenced {
+    if !broker.unfenced && status != ProcessStatus::Fenced {
         text += ", fenced";
     }
     if let Some(us) = silence {
@@ -350,7 +349,7 @@ impl Quorum {
 
 fn seat(view: &View, controller: &ControllerView, x: f64, y: f64) -> ControllerSeat {
     let number = controller.number;
-    let down = !matches!(controller.process, ProcessState::Running | ProcessState::ShuttingDown);
+    let down = !ProcessStatus::from(controller.process).runs();
     let kind = match (down, view.active_controller == Some(number)) {
         (true, _) => Kind::Bad,
         (false, true) => Kind::Active,
@@ -380,7 +379,12 @@ mod tests {
         assert_eq!(silence(&view, 9_900_000), None);
         assert_eq!(silence(&view, 11_000_000), Some(5_000_000));
         assert_eq!(
-            title(&view, &View::default(), Standing::Up, silence(&view, 11_000_000)),
+            title(
+                &view,
+                &View::default(),
+                ProcessStatus::Running,
+                silence(&view, 11_000_000)
+            ),
             "Broker 3 in rack c: leads 1 partition, no heartbeat for 5.0\u{a0}s."
         );
     }

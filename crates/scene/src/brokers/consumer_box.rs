@@ -5,8 +5,8 @@ use super::drains;
 use super::geometry::Rect;
 use super::label::{Label, LabelTone, brief, grouped};
 use super::layout::Captions;
-use super::member::Member;
 use super::warmth::{Warmth, load};
+use crate::process::ProcessStatus;
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, Drain, Drains, GroupView};
 
@@ -33,7 +33,7 @@ pub struct ConsumerBox {
     /// Owns no partition.
     pub idle: bool,
     /// Decides the style of the box.
-    pub member: Member,
+    pub status: ProcessStatus,
     /// Text for the tooltip and for screen readers.
     pub title: String,
 }
@@ -46,8 +46,8 @@ impl ConsumerBox {
         rect: Rect,
         also: Vec<Rect>,
     ) -> Self {
-        let (number, member) = (number(view), Member::of(view));
-        let gone = member.is_gone();
+        let (number, status) = (number(view), ProcessStatus::from_consumer(view));
+        let gone = status.is_gone();
         let idle = view.owned.is_empty() && view.owned_elsewhere == 0 && !gone;
         let behind = view.lag >= LAG_TO_WATCH && !gone;
         let pad = if rect.w >= 90.0 { 12.0 } else { 6.0 };
@@ -92,8 +92,8 @@ impl ConsumerBox {
         });
         // Its state, if that is unusual.
         let notice = |y: f64| {
-            let label = |words: String| soft(y, &words).tone(member.tone()).strong_if(gone);
-            Some(label(member.words()?).or(label(member.short()?), space))
+            let label = |words: String| soft(y, &words).tone(status.tone()).strong_if(gone);
+            Some(label(status.notice()?).or(label(status.short_notice()?), space))
         };
         let owned_or_notice = |y: f64| notice(y).unwrap_or_else(|| owned(y));
         let mut labels = Vec::with_capacity(4);
@@ -148,8 +148,8 @@ impl ConsumerBox {
                 beside(&mut labels, when, right);
             }
             h if h >= 33.0 => {
-                let second = match member {
-                    Member::Well | Member::Slow(_) => idle.then(|| owned(28.0)),
+                let second = match status {
+                    ProcessStatus::Running | ProcessStatus::Slow(_) => idle.then(|| owned(28.0)),
                     _ => notice(28.0),
                 };
                 let has_lag = second.is_none();
@@ -164,8 +164,8 @@ impl ConsumerBox {
             h if h >= 13.0 => {
                 let y = h / 2.0 + 3.6;
                 let mut tail = lag(y, 10.0).text(brief(view.lag)).at(right, rect.y + y).end();
-                if let Some(word) = member.sign().or(idle.then_some("idle")) {
-                    tail = tail.text(word).tone(member.tone()).strong_if(false);
+                if let Some(word) = status.sign().or(idle.then_some("idle")) {
+                    tail = tail.text(word).tone(status.tone()).strong_if(false);
                     tail.mono = false;
                 }
                 let name = name(y, 10.0, space - tail.width() - 4.0);
@@ -191,7 +191,7 @@ impl ConsumerBox {
             busy: view.busy,
             behind,
             idle,
-            member,
+            status,
             title,
         }
     }
@@ -216,18 +216,20 @@ fn beside(labels: &mut Vec<Label>, when: Drains, right: f64) {
 }
 
 fn title(view: &ConsumerView, drains: &[Drain]) -> String {
-    let (number, owns, member) = (number(view), owns(view), Member::of(view));
+    let (number, owns, status) = (number(view), owns(view), ProcessStatus::from_consumer(view));
     let mut title = format!("Consumer {number}: {owns}, lag {}, ", grouped(view.lag));
-    match member {
-        Member::Stalled => title += "stalled",
+    match status {
+        ProcessStatus::Stalled => title += "stalled",
         _ => title += view.state,
     }
-    if let Some(generation) = view.generation.filter(|_| !member.is_gone()) {
+    if let Some(generation) = view.generation.filter(|_| !status.is_gone()) {
         title += &format!(", generation {generation}");
     }
     title.push('.');
-    title += member.meaning();
-    if let Member::Slow(us) = member {
+    if let Some(meaning) = status.consumer_meaning() {
+        title += &format!(" {meaning}");
+    }
+    if let ProcessStatus::Slow(us) = status {
         title += &format!(" Slowed to {} ms per record (set by you).", us / 1_000);
     }
     for drain in drains.iter().filter(|drain| drain.when != Drains::Empty) {

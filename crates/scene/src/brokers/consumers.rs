@@ -6,7 +6,7 @@ use super::geometry::Rect;
 use super::grid::Grid;
 use super::label::{Label, LabelTone, brief};
 use super::layout::Captions;
-use super::member::Member;
+use crate::process::ProcessStatus;
 use partitura_engine::observe::{ConsumerView, View};
 use std::ops::Range;
 
@@ -59,7 +59,10 @@ fn rows_of(view: &View) -> Vec<Vec<usize>> {
     let mut owned: Vec<Vec<usize>> = view.consumers.iter().map(own_rows).collect();
     for (place, consumer) in view.consumers.iter().enumerate() {
         let is_passed = |other: &ConsumerView| {
-            let (one, other) = (Member::of(consumer), (Member::of(other), other.generation));
+            let (one, other) = (
+                ProcessStatus::from_consumer(consumer),
+                (ProcessStatus::from_consumer(other), other.generation),
+            );
             !other.0.is_gone() && (one.is_gone() || consumer.generation < other.1)
         };
         let mut rows = std::mem::take(&mut owned[place]);
@@ -270,7 +273,7 @@ pub fn show_group(view: &mut View, group: &str) {
                 .consumers
                 .iter()
                 .find(|consumer| Some(number(consumer)) == of_group.owner && *consumer.group == *shown.id);
-            let owned = owner.filter(|consumer| !Member::of(consumer).is_gone());
+            let owned = owner.filter(|consumer| !ProcessStatus::from_consumer(consumer).is_gone());
             let owned = owned.and_then(|consumer| consumer.owned.iter().find(|owned| owned.partition == row.index));
             row.committed = of_group.committed;
             row.position = owned.map(|owned| owned.processed);

@@ -4,10 +4,10 @@ use super::label::{grouped, seconds};
 use super::layout::Captions;
 use super::metrics::metrics;
 use super::rows::{is_hot, percent};
-use super::standing::Standing;
 use super::strip::producers;
 use super::warmth::{Warmth, load};
 use super::{consumer_box as consumers, drains};
+use crate::process::ProcessStatus;
 use partitura_engine::observe::{BrokerView, Drains, PartitionView, View};
 use partitura_run::format::counted;
 use partitura_run::format::time_left;
@@ -25,8 +25,8 @@ pub fn describe(view: &View, captions: &Captions) -> String {
         counted(view.brokers.len() as u64, "broker"),
     )];
     for broker in &view.brokers {
-        let standing = Standing::of(broker, view);
-        if let Some(word) = standing.word().filter(|_| standing != Standing::Fenced) {
+        let status = ProcessStatus::from_broker(broker, view);
+        if let Some(word) = status.notice().filter(|_| status != ProcessStatus::Fenced) {
             said.push(format!("Broker {}: {word}.", view.broker_ids.of(broker.id)));
         }
     }

@@ -9,9 +9,9 @@ use super::geometry::{Point, Rect};
 use super::grid::{Counts, Detail, Grid};
 use super::label::{Label, LabelTone};
 use super::rows::{RowFacts, RowHead};
-use super::standing::Standing;
 use super::strip::ProducerStrip;
 use crate::palette::Palette;
+use crate::process::ProcessStatus;
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{Drain, ReplicaView, View};
 
@@ -225,7 +225,7 @@ fn cell(view: &View, replica: &ReplicaView, grid: &Grid, palette: &Palette) -> O
         replica,
         partition,
         leader_end: view.replicas.iter().find(leads).map(|leader| leader.log_end),
-        standing: Standing::of(&view.brokers[column], view),
+        status: ProcessStatus::from_broker(&view.brokers[column], view),
         unfenced: view.brokers[column].unfenced,
         limited: grid.limited,
         now_us: view.now_us,

@@ -23,12 +23,11 @@ pub mod grid;
 pub mod journey;
 pub mod label;
 pub mod layout;
-pub mod member;
 mod metrics;
+mod offices;
 pub mod rows;
 #[cfg(test)]
-mod sample;
-pub mod standing;
+pub(crate) mod sample;
 pub mod strip;
 pub mod tags;
 pub mod warmth;

@@ -18,7 +18,7 @@ pub(super) fn keys() -> (Dictionary, Vec<KeyId>) {
 
 /// Broker `1 + p mod brokers` leads partition `p`, and the next ones follow; in every third row, one of them is a
 /// record behind. The last row is hot. Consumers own ranges.
-pub(super) fn view(partitions: u16, brokers: u8, consumers: u8, factor: u8) -> View {
+pub(crate) fn view(partitions: u16, brokers: u8, consumers: u8, factor: u8) -> View {
     let keys = keys().1;
     let hot = |p: u16| p + 1 == partitions;
     let share = |p: u16| {

@@ -40,7 +40,7 @@ pub struct Piece {
     pub x: f64,
     /// Its width, in pixels.
     pub w: f64,
-    /// Decides its colour: see [`state`].
+    /// Decides its colour: see [`member_state`](crate::process::history::member_state).
     pub does: MemberDoes,
     /// Duration.
     pub long_us: Micros,
@@ -297,18 +297,6 @@ fn gaps(spans: &[&OwnershipSpan], axis: &Axis, (y, h): (f64, f64), name: &str) -
         add(free, axis.now_us);
     }
     gaps
-}
-
-/// The state of a member as a word, which is also its CSS class, and its meaning.
-pub fn state(does: MemberDoes) -> (&'static str, &'static str) {
-    match does {
-        MemberDoes::Gone => ("gone", "not running"),
-        MemberDoes::Waiting => ("waiting", "waits for its partitions: it joins, or the group rebalances"),
-        MemberDoes::Working => ("working", "reads its partitions"),
-        MemberDoes::Idle => ("idle", "has no partition: there are more members than partitions"),
-        MemberDoes::Paused => ("paused", "its process is frozen: no heartbeats"),
-        MemberDoes::Stalled => ("stalled", "its application hangs: heartbeats, but no poll()"),
-    }
 }
 
 /// How an ownership ended, in a word, and the meaning.

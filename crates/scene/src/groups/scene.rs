@@ -2,9 +2,9 @@
 
 use super::described::{self, Printed};
 use super::head::{self, GroupFigure, Rival, rivals};
-use super::lanes::state;
 use crate::brokers::consumer_box::number;
-use crate::brokers::member::Member;
+use crate::process::ProcessStatus;
+use crate::process::history::member_state;
 use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::observe::{ConsumerView, GroupView, View};
 use partitura_engine::trace::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Style};
@@ -101,18 +101,18 @@ fn members_elsewhere(group: &GroupView, past: &Past, words: &Words) -> Printed {
 
 fn person(consumer: u8, does: MemberDoes, view: Option<&ConsumerView>, group: &GroupView) -> Person {
     let member = group.member_list.iter().find(|member| member.consumer == consumer);
-    let standing = view
-        .map(Member::of)
-        .filter(|member| !matches!(member, Member::Waiting(_)));
+    let status = view
+        .map(ProcessStatus::from_consumer)
+        .filter(|status| !matches!(status, ProcessStatus::Joining(_)));
     Person {
         consumer,
         instance: member
             .and_then(|member| member.instance_id.as_ref())
             .map(ToString::to_string),
-        is_crashed: standing == Some(Member::Crashed),
-        state: standing
-            .and_then(Member::words)
-            .unwrap_or_else(|| state(does).0.to_owned()),
+        is_crashed: status == Some(ProcessStatus::Crashed),
+        state: status
+            .and_then(ProcessStatus::notice)
+            .unwrap_or_else(|| member_state(does).0.to_owned()),
         does,
     }
 }

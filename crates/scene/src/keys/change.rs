@@ -1,7 +1,7 @@
 //! Another number of partitions: which keys move, and what that breaks.
 
-use super::figures::KeyTile;
 use super::words::{part, percent};
+use crate::palette::KeyMark;
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_keys::{KeyAt, Keys, moved};
 use partitura_run::format::{counted, grouped};
@@ -10,7 +10,7 @@ use partitura_run::format::{counted, grouped};
 #[derive(Debug, Clone, PartialEq)]
 pub struct MoveRow {
     /// Its letters and colour.
-    pub tile: KeyTile,
+    pub tile: KeyMark,
     /// The whole key.
     pub text: String,
     /// Its share of the load, formatted in percent.
@@ -42,7 +42,7 @@ const LISTED: usize = 8;
 const LOOKED_AT: usize = 400;
 
 /// What happens to the keys when a topic with `from` partitions gets `to`.
-pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyAt, usize) -> KeyTile) -> PartitionCountChange {
+pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyAt, usize) -> KeyMark) -> PartitionCountChange {
     let moved = moved(keys, from, to);
     let all = keys.len() as u64;
     let total = keys.total().weight.max(1);
@@ -116,7 +116,7 @@ mod tests {
     }
 
     fn of(from: u32, to: u32) -> PartitionCountChange {
-        change(&users(1000), from, to, &|_, rank| KeyTile::of_rank(rank))
+        change(&users(1000), from, to, &|_, rank| KeyMark::from_rank(rank))
     }
 
     #[test]

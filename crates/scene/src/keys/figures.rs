@@ -1,38 +1,9 @@
 //! The load of each partition as bars, and the heaviest keys.
 
 use super::words::{self, percent, ratio};
-use crate::palette::Palette;
-use partitura_engine::base::KeyId;
+use crate::palette::KeyMark;
 use partitura_keys::{KeyAt, Keys, Skew, shares};
 use partitura_run::format::counted;
-
-/// Letters and colour of a key.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct KeyTile {
-    /// `A` to `Z`, then `AA`.
-    pub letters: String,
-    /// The CSS class of its colour.
-    pub class: &'static str,
-}
-
-impl KeyTile {
-    /// Of a key of the run.
-    pub fn of(palette: &Palette, key: KeyId) -> Self {
-        Self {
-            letters: palette.label(key).to_owned(),
-            class: palette.colour(key).class(),
-        }
-    }
-
-    /// Of the key with that rank, from 0, as in a run of its own.
-    pub fn of_rank(rank: usize) -> Self {
-        let (letters, colour) = Palette::by_rank(rank);
-        Self {
-            letters,
-            class: colour.class(),
-        }
-    }
-}
 
 /// The share of a partition compared with a fair one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
@@ -79,14 +50,14 @@ pub struct PartitionLoad {
     /// Number of different keys in it.
     pub keys: u64,
     /// The heaviest keys.
-    pub tiles: Vec<(KeyTile, String)>,
+    pub tiles: Vec<(KeyMark, String)>,
 }
 
 /// One of the heaviest keys.
 #[derive(Debug, Clone, PartialEq)]
 pub struct TopKey {
     /// Its letters and colour.
-    pub tile: KeyTile,
+    pub tile: KeyMark,
     /// The whole key.
     pub text: String,
     /// Its share of the load, formatted in percent.
@@ -129,7 +100,7 @@ const PLACED: usize = 400;
 const NAMED: usize = 6;
 
 /// `tile` is the sign of a key, given its place and its rank.
-pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> KeyTile) -> LoadFigures {
+pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> KeyMark) -> LoadFigures {
     let shares = shares(keys, partitions);
     let Skew {
         max_over_mean_permille,
@@ -205,7 +176,7 @@ mod tests {
 
     fn of(list: &[(&str, u128)], partitions: u32) -> LoadFigures {
         let keys = Keys::weighted(list.iter().map(|(key, weight)| (*key, weight * ONE)));
-        figures(&keys, partitions, &|_, rank| KeyTile::of_rank(rank))
+        figures(&keys, partitions, &|_, rank| KeyMark::from_rank(rank))
     }
 
     #[test]

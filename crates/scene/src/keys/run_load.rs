@@ -1,6 +1,6 @@
 //! The load of the open run: its keys with their weights.
 
-use super::figures::KeyTile;
+use crate::palette::KeyMark;
 use crate::palette::Palette;
 use partitura_engine::base::KeyId;
 use partitura_engine::setup::Setting;
@@ -31,7 +31,7 @@ pub struct RunLoad {
     /// Weighted by the setting `keys`, and not by the records that were sent so far.
     pub keys: Keys,
     /// Colour and letter of each key.
-    pub tiles: Vec<KeyTile>,
+    pub tiles: Vec<KeyMark>,
     /// The setting `keys`.
     pub distribution: String,
     /// A difference between this run and what the view shows.
@@ -70,7 +70,7 @@ impl RunLoad {
         let texts = made_for.keys.iter().map(|key| palette.text(*key));
         Self {
             keys: Keys::weighted(texts.zip(weights)),
-            tiles: made_for.keys.iter().map(|key| KeyTile::of(palette, *key)).collect(),
+            tiles: made_for.keys.iter().map(|key| palette.mark(*key)).collect(),
             partitions: made_for.partitions,
             note: note(&key, &partitioner),
             distribution,

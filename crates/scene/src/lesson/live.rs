@@ -1,14 +1,14 @@
 //! The small picture on the start page: partitions by brokers, with the last records of each copy.
 
-use crate::palette::{Colour, Palette};
+use crate::palette::{KeyMark, Palette};
+use crate::process::ProcessStatus;
 use partitura_engine::observe::{BrokerView, ReplicaView, View};
-use partitura_engine::sim::ProcessState;
 
 /// The picture of one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct LivePicture {
-    /// Number of each broker, and whether it runs.
-    pub brokers: Vec<(u8, bool)>,
+    /// Number of each broker, and the state of its process.
+    pub brokers: Vec<(u8, ProcessStatus)>,
     /// For each partition, its copies in the order of the brokers.
     pub partitions: Vec<Vec<LiveCopy>>,
 }
@@ -21,7 +21,7 @@ pub struct LiveCopy {
     /// Whether its broker runs.
     pub lives: bool,
     /// Letters and colours of its last records, the oldest first.
-    pub records: Vec<(String, Colour)>,
+    pub records: Vec<KeyMark>,
 }
 
 /// Most records of a copy.
@@ -30,7 +30,7 @@ const RECORDS: usize = 6;
 impl LivePicture {
     /// The picture of that view.
     pub fn of(view: &View, palette: &Palette) -> Self {
-        let runs = |id, broker: &BrokerView| broker.id == id && broker.process == ProcessState::Running;
+        let runs = |id, broker: &BrokerView| broker.id == id && ProcessStatus::from(broker.process).runs();
         let lives = |id| view.brokers.iter().any(|broker| runs(id, broker));
         let copy = |partition: u16, broker| {
             let is_here = |replica: &&ReplicaView| (replica.partition, replica.broker) == (partition, broker);
@@ -44,10 +44,7 @@ impl LivePicture {
             LiveCopy {
                 leads: leader == Some(broker) && lives(broker),
                 lives: lives(broker),
-                records: last
-                    .iter()
-                    .map(|record| (palette.label(record.subject).to_owned(), palette.colour(record.subject)))
-                    .collect(),
+                records: last.iter().map(|record| palette.mark(record.subject)).collect(),
             }
         };
         let partitions = view.partitions.iter().map(|partition| {
@@ -55,7 +52,7 @@ impl LivePicture {
             brokers.map(|broker| copy(partition.index, broker.id)).collect()
         });
         Self {
-            brokers: view.brokers.iter().map(|b| (b.id.0, lives(b.id))).collect(),
+            brokers: view.brokers.iter().map(|b| (b.id.0, b.process.into())).collect(),
             partitions: partitions.collect(),
         }
     }

@@ -1,5 +1,6 @@
 //! A log as a strip of columns. A short log has a column for each offset. A long one shows the ends of its segments.
 
+use crate::palette::KeyMark;
 use crate::palette::Palette;
 use partitura_engine::base::{Offset, ProducerId};
 use partitura_engine::log::{Log, LogEntry};
@@ -34,10 +35,8 @@ pub struct StripColumn {
 pub enum ColumnContent {
     /// `text` has the key and the value.
     Record {
-        /// The letters of its subject: `A`.
-        letter: String,
-        /// The CSS class of its subject's colour.
-        colour: &'static str,
+        /// The letters and the colour of its subject.
+        key: KeyMark,
         /// For the tooltip: `match-7: update 12`.
         text: String,
         /// Its value is null, so compaction deletes its key.
@@ -146,8 +145,7 @@ impl LogStrip {
 pub fn describe(record: &partitura_engine::log::Record, palette: &Palette, value: Option<&str>) -> ColumnContent {
     let value = value.map_or_else(|| format!("update {}", record.sequence), str::to_owned);
     ColumnContent::Record {
-        letter: palette.label(record.subject).to_owned(),
-        colour: palette.colour(record.subject).class(),
+        key: palette.mark(record.subject),
         text: format!("{}: {value}", palette.text(record.subject)),
         is_tombstone: record.is_tombstone(),
     }

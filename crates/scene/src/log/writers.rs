@@ -1,11 +1,11 @@
 //! The writers that matter in a log: transactional ids, and applications that write results.
 
+use crate::process::ProcessStatus;
 use partitura_engine::apps::application::{CallName, Guarantee};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::{TransactionMetadata, TransactionState};
 use partitura_engine::observe::View;
-use partitura_engine::sim::{Command, Focus, ProcessState};
-use partitura_engine::trace::ProcessFault;
+use partitura_engine::sim::{Command, Focus};
 use partitura_run::format::{capitalised, counted, time_left};
 use partitura_run::why::node;
 
@@ -19,14 +19,28 @@ pub struct Writer {
     pub name: String,
     /// Its process; `None` for a transactional id that is not used any more.
     pub node: Option<NodeId>,
-    /// The CSS class of its state, and the state's name.
-    pub state: (&'static str, &'static str),
+    /// The word behind its name.
+    pub state: WriterState,
     /// The state in a sentence.
     pub sentence: String,
     /// Details for those who know Kafka.
     pub details: String,
     /// The commands that a person can give it, each with the text of its button.
     pub commands: Vec<(String, Command)>,
+}
+
+/// The state of a [`Writer`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum WriterState {
+    /// Of a transactional id, as its coordinator has it.
+    Transaction {
+        /// The CSS class of its colour.
+        class: &'static str,
+        /// Kafka's name for it: `Ongoing`.
+        name: &'static str,
+    },
+    /// Of an application.
+    Process(ProcessStatus),
 }
 
 /// The transactional ids of the run, as their coordinators have them.
@@ -59,7 +73,10 @@ pub fn transactions(world: Focus, views: &[View]) -> Vec<Writer> {
         Writer {
             name: id.to_string(),
             node: owner,
-            state: (class, state.state.name()),
+            state: WriterState::Transaction {
+                class,
+                name: state.state.name(),
+            },
             sentence,
             details: format!(
                 "producer id {} · epoch {} · coordinator: broker {coordinator}",
@@ -122,10 +139,7 @@ pub fn applications(topic: Focus, view: &View) -> Vec<Writer> {
         let (group, application) = (focus.group().name(), &focus.group().application);
         let members = view.consumers.iter().filter(|consumer| *consumer.group == *group);
         for consumer in members.filter(|_| !application.output_topic.is_empty()).take(LISTED) {
-            let is_up = matches!(
-                consumer.process,
-                ProcessState::Running | ProcessState::ShuttingDown | ProcessState::Paused
-            );
+            let status = ProcessStatus::from_application(consumer);
             let kill = |call: CallName| {
                 let command = Command::CrashAfter {
                     consumer: consumer.node.number(),
@@ -141,29 +155,20 @@ pub fn applications(topic: Focus, view: &View) -> Vec<Writer> {
                     counted(focus.outbox_rows() as u64, "row")
                 ),
             };
-            let start = Command::Process {
-                node: consumer.node,
-                fault: ProcessFault::Start,
-            };
             lines.push(Writer {
                 name: capitalised(&node(consumer.node)),
                 node: Some(consumer.node),
-                state: match consumer.process {
-                    ProcessState::Paused => ("aborted", "paused"),
-                    _ if !is_up => ("aborted", "down"),
-                    _ if consumer.owned.is_empty() => ("open", "has no partition"),
-                    _ => ("committed", "runs"),
-                },
+                state: WriterState::Process(status),
                 sentence: format!(
                     "It reads {} and writes {}, {how}.",
                     topic.topic().name,
                     application.output_topic
                 ),
                 details: String::new(),
-                commands: if is_up {
+                commands: if !status.is_gone() {
                     application.calls().iter().copied().map(kill).collect()
                 } else {
-                    vec![("Start again".to_owned(), start)]
+                    vec![("Start again".to_owned(), status.switch(consumer.node).command)]
                 },
             });
         }

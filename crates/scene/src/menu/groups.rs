@@ -4,7 +4,7 @@ use super::{Entry, Menu, MenuAction, Submenu, act, entry};
 use crate::brokers::Target;
 use crate::brokers::consumer_box::number;
 use crate::brokers::label::{brief, grouped};
-use crate::brokers::member::Member;
+use crate::process::ProcessStatus;
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, GroupView, PartitionView, View};
 use partitura_engine::setup::{Limits, Setup};
@@ -12,8 +12,6 @@ use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
 
-const NOT_RUNNING: &str = "It is not running.";
-const PAUSED: &str = "It is paused. Resume it first.";
 const HAS_MEMBERS: &str =
     "The group has members. Close all consumers first. A crashed one counts until session.timeout.ms is over.";
 /// As `HAS_MEMBERS`, for the entries below the first one.
@@ -24,10 +22,10 @@ const NOT_EMPTY: &str = "Only an empty group can be deleted.";
 pub(super) fn consumer_menu(wanted: u8, view: &View, world: Focus) -> Option<Menu> {
     let consumer = view.consumers.iter().find(|consumer| number(consumer) == wanted)?;
     let node = NodeId::Consumer(wanted);
-    let (gone, paused) = (Member::of(consumer).is_gone(), consumer.process == ProcessState::Paused);
+    let status = ProcessStatus::from_consumer(consumer);
     let id = instance(consumer, view);
     let fault = |fault| Command::Process { node, fault };
-    let first = if gone {
+    let first = if status.is_gone() {
         let note = match &id {
             Some(id) => format!("It keeps group.instance.id {id}. Within session.timeout.ms it is the same member."),
             None => "It joins as a new member, and the group rebalances.".to_owned(),
@@ -41,7 +39,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &View, world: Focus) -> Option<Men
     } else {
         "close(): it commits and leaves. The group rebalances at once."
     };
-    let pause = if paused {
+    let pause = if status == ProcessStatus::Paused {
         act(fault(ProcessFault::Resume))
     } else {
         let note = "The whole process stops. After session.timeout.ms the group removes it.";
@@ -51,7 +49,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &View, world: Focus) -> Option<Men
             MenuAction::Act(fault(ProcessFault::Pause)),
         )
     };
-    let unable = |entry: Entry| entry.unless(paused, PAUSED).unless(gone, NOT_RUNNING);
+    let unable = |entry: Entry| entry.if_it_runs(status);
     let mut entries = vec![
         first,
         unable(entry(
@@ -59,7 +57,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &View, world: Focus) -> Option<Men
             leave,
             MenuAction::Act(fault(ProcessFault::Stop)),
         )),
-        pause.unless(gone, NOT_RUNNING),
+        pause.if_it_is_there(status),
         unable(act(Command::Stall {
             consumer: wanted,
             stalled: !consumer.stalled,
@@ -70,7 +68,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &View, world: Focus) -> Option<Men
     let nothing = consumer.owned.is_empty();
     entries.push(
         unable(entry("Seek…", note, MenuAction::More(Submenu::Seek(wanted))))
-            .unless(nothing && !gone, "No partitions."),
+            .unless(nothing && !status.is_gone(), "No partitions."),
     );
     let events = MenuAction::Events(Target::Consumer(wanted));
     entries.push(entry("Show events", "What happened at this consumer.", events));

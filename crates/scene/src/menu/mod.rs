@@ -5,7 +5,7 @@ mod groups;
 pub mod more;
 
 use crate::brokers::Target;
-use crate::brokers::standing::{Standing, is_cut_off};
+use crate::process::{ProcessStatus, is_cut_off};
 use partitura_engine::base::{BrokerId, NodeId, NodeSet, PartitionId};
 use partitura_engine::observe::{PartitionView, View};
 use partitura_engine::sim::{Command, Focus, ProcessState};
@@ -107,6 +107,23 @@ impl Entry {
         self
     }
 
+    /// Disables the entry while the process is paused or gone.
+    pub(super) fn if_it_runs(self, status: ProcessStatus) -> Self {
+        Self {
+            refused: status.refusal().or(self.refused),
+            ..self
+        }
+    }
+
+    /// Disables the entry while the process is gone.
+    pub(super) fn if_it_is_there(self, status: ProcessStatus) -> Self {
+        if status.is_gone() {
+            self.if_it_runs(status)
+        } else {
+            self
+        }
+    }
+
     pub(super) fn unless(self, refused: bool, why: &'static str) -> Self {
         Self {
             refused: if refused { Some(why) } else { self.refused },
@@ -148,28 +165,21 @@ fn slow_disk(world: Focus) -> u64 {
     (all / u64::from(setup.brokers.max(1)) / 4).clamp(1_000, 10_000_000)
 }
 
-const NOT_RUNNING: &str = "It is not running.";
-const PAUSED: &str = "It is paused. Resume it first.";
-
 /// Crash, stop and pause, or their opposites. The order is the same in every state of the process.
-fn process_entries(node: NodeId, gone: bool, paused: bool, what: &str) -> Vec<Entry> {
+fn process_entries(node: NodeId, status: ProcessStatus, what: &str) -> Vec<Entry> {
     let fault = |fault| act(Command::Process { node, fault });
-    let first = if gone {
+    let first = if status.is_gone() {
         fault(ProcessFault::Start)
     } else {
         fault(ProcessFault::Crash).also(what)
     };
     let stop = fault(ProcessFault::Stop);
-    let pause = fault(if paused {
+    let pause = fault(if status == ProcessStatus::Paused {
         ProcessFault::Resume
     } else {
         ProcessFault::Pause
     });
-    vec![
-        first,
-        stop.unless(paused, PAUSED).unless(gone, NOT_RUNNING),
-        pause.unless(gone, NOT_RUNNING),
-    ]
+    vec![first, stop.if_it_runs(status), pause.if_it_is_there(status)]
 }
 
 /// Cuts a node off from all others, or heals the network.
@@ -188,13 +198,11 @@ fn cut_entry(node: NodeId, is_cut: bool) -> Entry {
 fn broker_menu(id: BrokerId, view: &View, slow: u64) -> Option<Menu> {
     let broker = view.brokers.iter().find(|broker| broker.id == id)?;
     let node = NodeId::from(id);
-    let gone = Standing::of(broker, view).is_gone();
-    let paused = broker.process == ProcessState::Paused;
     let what = match broker.controller {
         Some(_) => "The controller in the same process dies, too.",
         None => "The controller only notices missing heartbeats.",
     };
-    let mut entries = process_entries(node, gone, paused, what);
+    let mut entries = process_entries(node, broker.process.into(), what);
     entries.push(cut_entry(node, is_cut_off(view, id)));
     let disk = |bytes_per_s| Command::SlowDisk {
         broker: id,
@@ -230,14 +238,9 @@ fn broker_menu(id: BrokerId, view: &View, slow: u64) -> Option<Menu> {
 fn controller_menu(number: u8, view: &View) -> Option<Menu> {
     let controller = view.controllers.iter().find(|controller| controller.number == number)?;
     let node = NodeId::Controller(number);
-    let gone = !matches!(
-        controller.process,
-        ProcessState::Running | ProcessState::ShuttingDown | ProcessState::Paused
-    );
     let mut entries = process_entries(
         node,
-        gone,
-        controller.process == ProcessState::Paused,
+        controller.process.into(),
         "The others can replace it while they are a majority.",
     );
     let is_cut = view
@@ -311,8 +314,13 @@ fn partition_menu(index: u16, view: &View, world: Focus) -> Option<Menu> {
 
 /// Moves the replica in the worst state to a broker without a replica of the partition.
 fn moves(partition: &PartitionView, view: &View) -> Option<Entry> {
-    let standing = |id: BrokerId| view.brokers.iter().find(|b| b.id == id).map(|b| Standing::of(b, view));
-    let is_up = |id: BrokerId| standing(id) == Some(Standing::Up);
+    let status = |id: BrokerId| {
+        view.brokers
+            .iter()
+            .find(|b| b.id == id)
+            .map(|b| ProcessStatus::from_broker(b, view))
+    };
+    let is_up = |id: BrokerId| status(id) == Some(ProcessStatus::Running);
     let (replicas, brokers) = (&partition.replicas, view.brokers.iter().map(|broker| broker.id));
     let from = replicas
         .iter()

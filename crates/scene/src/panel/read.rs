@@ -1,5 +1,6 @@
 //! The rows of the panel *Read*.
 
+use crate::palette::KeyMark;
 use crate::palette::Palette;
 use partitura_engine::base::KeyId;
 use partitura_run::Run;
@@ -11,10 +12,8 @@ use std::rc::Rc;
 pub struct ReadRow {
     /// The id of the `RecordProcessed` event.
     pub id: u64,
-    /// The letter of its subject.
-    pub letter: String,
-    /// The CSS class for the colour of its subject.
-    pub colour: &'static str,
+    /// The letters and the colour of its subject.
+    pub key: KeyMark,
     /// The name of its subject.
     pub subject: String,
     /// The text of the record.
@@ -39,8 +38,7 @@ pub fn read_rows(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[Read
             .map(|value| texts.value_text(value).to_string());
         ReadRow {
             id: read.event,
-            letter: palette.label(read.subject).to_owned(),
-            colour: palette.colour(read.subject).class(),
+            key: palette.mark(read.subject),
             subject: texts.key_text(read.subject).to_string(),
             written: value.is_some(),
             text: value.unwrap_or_else(|| format!("update {}", read.sequence)),

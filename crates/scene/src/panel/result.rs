@@ -1,5 +1,6 @@
 //! The outcome of the records, and trials of the same run with other settings.
 
+use crate::palette::KeyMark;
 use crate::palette::Palette;
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::observe::{MergedSubject, Readings};
@@ -69,10 +70,8 @@ pub const LISTED: usize = 200;
 /// A record in the list of a column.
 #[derive(Debug, Clone, PartialEq)]
 pub struct LedgerRow {
-    /// The letter of its key.
-    pub letter: String,
-    /// The CSS class for the colour of its key.
-    pub colour: &'static str,
+    /// The letters and the colour of its subject.
+    pub key: KeyMark,
     /// The record's subject and its sequence number.
     pub subject: String,
     /// The record's own text, if it has one.
@@ -88,8 +87,8 @@ pub struct LedgerRow {
 /// The count for one subject, merged from all consumers.
 #[derive(Debug, Clone, PartialEq)]
 pub struct MergedRow {
-    /// The subject's letter and the CSS class of its colour.
-    pub tile: (String, &'static str),
+    /// The subject's letters and colour.
+    pub key: KeyMark,
     /// The subject's name.
     pub subject: String,
     /// Records sent about the subject.
@@ -116,10 +115,7 @@ pub fn merged(run: &Run, palette: &Palette) -> Rc<[MergedRow]> {
         return Rc::new([]);
     }
     let row = |merged: &MergedSubject| MergedRow {
-        tile: (
-            palette.label(merged.subject).to_owned(),
-            palette.colour(merged.subject).class(),
-        ),
+        key: palette.mark(merged.subject),
         subject: palette.text(merged.subject).to_owned(),
         sent: merged.sent,
         counted: merged.aggregate,
@@ -138,8 +134,7 @@ pub fn rows(run: &Run, column: LedgerColumn, palette: &Palette) -> Rc<[LedgerRow
     let row = |line: &partitura_engine::trace::LedgerLine| {
         let record = line.offset.and_then(|offset| world.record_at(line.partition, offset));
         LedgerRow {
-            letter: palette.label(line.subject).to_owned(),
-            colour: palette.colour(line.subject).class(),
+            key: palette.mark(line.subject),
             subject: format!("{} #{}", texts.key_text(line.subject), line.sequence),
             value: record
                 .and_then(|record| record.value)

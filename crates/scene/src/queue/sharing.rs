@@ -1,8 +1,9 @@
 //! The band of a share group (KIP-932), with the state of each record.
 
-use super::hand::{Hand, Stands};
+use super::hand::Hand;
 use super::work::delivered;
 use crate::palette::{Palette, RecordMark};
+use crate::process::ProcessStatus;
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::observe::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
 use partitura_engine::server::share::RecordState;
@@ -97,7 +98,7 @@ fn band(world: Focus, palette: &Palette, group: &ShareGroupView) -> ShareBand {
     let is_gone = |node: NodeId| {
         let mut members = group.members.iter();
         let member = members.find(|member| member.node == node);
-        member.is_some_and(|member| matches!(stands(member), Stands::Down | Stands::Paused))
+        member.is_some_and(|member| !status(member).runs())
     };
     let has_reader = |index: u16| {
         let mut running = group.members.iter().filter(|member| !is_gone(member.node));
@@ -160,14 +161,14 @@ fn row(world: Focus, palette: &Palette, shared: &SharePartitionView) -> ShareRow
     }
 }
 
-fn stands(member: &ShareMemberView) -> Stands {
-    Stands::of(member.process, member.busy || member.holds > 0)
+fn status(member: &ShareMemberView) -> ProcessStatus {
+    ProcessStatus::from_work(member.process, member.busy || member.holds > 0)
 }
 
 fn hand(member: &ShareMemberView) -> Hand {
-    let stands = stands(member);
+    let status = status(member);
     let note = match (member.is_member, member.holds) {
-        _ if matches!(stands, Stands::Down) => String::new(),
+        _ if status.is_gone() => String::new(),
         (false, _) => "joins".to_owned(),
         (true, holds) => {
             let partitions = member.partitions.iter().take(3).map(|index| format!("P{index} "));
@@ -176,7 +177,7 @@ fn hand(member: &ShareMemberView) -> Hand {
     };
     Hand {
         node: member.node,
-        stands,
+        status,
         note,
         has: None,
     }

@@ -1,7 +1,8 @@
 //! The band of the topic: the last records of each partition and the progress of each group.
 
-use super::hand::{Hand, Stands};
+use super::hand::Hand;
 use crate::palette::{Palette, RecordMark};
+use crate::process::ProcessStatus;
 use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::observe::{ConsumerView, GroupPartitionView, GroupView, PartitionView, View};
 use partitura_engine::setup::Setup;
@@ -113,7 +114,7 @@ fn is_read(part: &GroupPartitionView, view: &View) -> bool {
     part.owner.is_some_and(|owner| {
         let mut consumers = view.consumers.iter();
         let owner = consumers.find(|consumer| consumer.node == NodeId::Consumer(owner));
-        owner.is_some_and(|owner| !owner.stalled && matches!(Stands::of(owner.process, true), Stands::Busy))
+        owner.is_some_and(|owner| !owner.stalled && ProcessStatus::from(owner.process).runs())
     })
 }
 
@@ -173,8 +174,8 @@ fn hand(consumer: &ConsumerView) -> Hand {
     if consumer.owned.len() > 3 {
         note.push('…');
     }
-    let stands = Stands::of(consumer.process, consumer.busy);
-    if consumer.owned.is_empty() && stands != Stands::Down {
+    let status = ProcessStatus::from_work(consumer.process, consumer.busy);
+    if consumer.owned.is_empty() && !status.is_gone() {
         note.push_str(if consumer.state == "stable" {
             "owns nothing"
         } else {
@@ -183,7 +184,7 @@ fn hand(consumer: &ConsumerView) -> Hand {
     }
     Hand {
         node: consumer.node,
-        stands,
+        status,
         note,
         has: None,
     }

@@ -1,6 +1,6 @@
 //! The band of the plain work queue.
 
-use super::hand::{Hand, Stands};
+use super::hand::Hand;
 use crate::palette::{Palette, RecordMark};
 use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::Micros;
@@ -133,11 +133,7 @@ fn hands(queue: &QueueView, palette: &Palette) -> Vec<Hand> {
         };
         Hand {
             node: worker.node,
-            stands: match worker.state {
-                WorkerState::Down => Stands::Down,
-                WorkerState::Idle => Stands::Idle,
-                WorkerState::Working => Stands::Busy,
-            },
+            status: worker.state.into(),
             note: String::new(),
             has: works_on.map(|item| (tile(palette, &item), receives(&item))),
         }

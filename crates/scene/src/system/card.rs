@@ -1,9 +1,9 @@
 //! A card: one part of the system, with its figures and with the parts that it feeds.
 
 use crate::palette::{Palette, RecordMark};
+use crate::process::{ProcessStatus, ProcessSwitch};
 use partitura_engine::base::{KeyId, NodeId};
-use partitura_engine::sim::{Command, ProcessState, World};
-use partitura_engine::trace::ProcessFault;
+use partitura_engine::sim::{Command, World};
 use partitura_run::format::grouped;
 
 /// The most records on a card.
@@ -51,7 +51,11 @@ pub struct Card {
     pub is_down: bool,
     /// Whether records flow into it.
     pub is_fed: bool,
-    /// Its buttons: the text, and the command of a click.
+    /// The state of its process, while that is paused or gone.
+    pub status: Option<ProcessStatus>,
+    /// The button for its process. For a group, that is the first consumer.
+    pub switch: Option<ProcessSwitch>,
+    /// Its other buttons: the text, and the command of a click.
     pub actions: Vec<(&'static str, Command)>,
     /// The cards that it feeds.
     pub next: Vec<Card>,
@@ -95,16 +99,10 @@ impl Card {
 
     /// Adds the state of a process, and the button that changes it.
     pub fn run_by(&mut self, node: NodeId, world: &World) {
-        let (words, label, fault) = match world.process_of(node) {
-            Some(ProcessState::Running | ProcessState::ShuttingDown) => ("", "Crash", ProcessFault::Crash),
-            Some(ProcessState::Paused) => ("paused", "Resume", ProcessFault::Resume),
-            _ => ("down", "Start", ProcessFault::Start),
-        };
-        self.is_down = !words.is_empty();
-        if self.is_down {
-            self.say(CardTone::Bad, words);
-        }
-        self.actions.push((label, Command::Process { node, fault }));
+        let status = status_of(node, world);
+        self.is_down = !status.runs();
+        self.status = self.is_down.then_some(status);
+        self.switch = Some(status.switch(node));
     }
 
     /// This card and all that it feeds.
@@ -114,4 +112,11 @@ impl Card {
             .chain(self.next.iter().flat_map(Self::all))
             .collect()
     }
+}
+
+/// A node that has never started counts as stopped.
+pub(super) fn status_of(node: NodeId, world: &World) -> ProcessStatus {
+    world
+        .process_of(node)
+        .map_or(ProcessStatus::Stopped, ProcessStatus::from)
 }

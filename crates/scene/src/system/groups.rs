@@ -107,9 +107,8 @@ fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
         );
     }
     if let Some(first) = consumers.first().filter(|_| !group.setup().systems.regions.is_west) {
-        let mut process = Card::default();
-        process.run_by(NodeId::Consumer(*first), &group);
-        card.actions = process.actions;
+        let node = NodeId::Consumer(*first);
+        card.switch = Some(super::card::status_of(node, &group).switch(node));
     }
     let output = group
         .topics()

@@ -76,6 +76,7 @@ fn set_apart(topic_of_west: &mut Card) {
 /// Commands reach only the processes of east, and only its parts have the names of the setup.
 fn place_in(region: Region, card: &mut Card) {
     if region == Region::West {
+        card.switch = None;
         card.actions.clear();
         card.id.insert_str(0, "west ");
     }

@@ -276,10 +276,20 @@ fn nothing_moves_when_something_breaks() {
 fn a_dead_broker_a_fenced_one_and_a_paused_one_can_be_told_apart() {
     let layout = on(Day::Combined, 4, 5, 3, 3, SIZES[1]);
     let said = |column: usize| -> Vec<&str> { layout.columns[column].labels.iter().map(|l| l.text.as_str()).collect() };
-    let classes: Vec<_> = layout.columns.iter().map(|column| column.standing.class()).collect();
+    let classes: Vec<_> = layout
+        .columns
+        .iter()
+        .map(|column| column.status.outline_class())
+        .collect();
     assert_eq!(
         classes,
-        [None, Some("gone"), Some("fenced"), Some("paused"), Some("gone")]
+        [
+            None,
+            Some("gone crashed"),
+            Some("fenced"),
+            Some("paused"),
+            Some("gone crashed")
+        ]
     );
     assert!(said(1).contains(&"crashed") && said(2).contains(&"fenced") && said(3).contains(&"paused"));
     assert!(said(4).contains(&"disk lost"), "{:?}", said(4));

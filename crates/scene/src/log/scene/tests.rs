@@ -33,11 +33,11 @@ fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> LogScene {
 fn drawn(copy: &LogCopy) -> String {
     let sign = |column: &crate::log::strip::StripColumn| match &column.content {
         ColumnContent::Record {
-            letter,
+            key,
             is_tombstone: true,
             ..
-        } => letter.to_lowercase(),
-        ColumnContent::Record { letter, .. } => letter.clone(),
+        } => key.letters.to_lowercase(),
+        ColumnContent::Record { key, .. } => key.letters.clone(),
         ColumnContent::Marker { commit } => if *commit { "✓" } else { "✕" }.to_owned(),
         ColumnContent::Gap | ColumnContent::Deleted => "_".to_owned(),
         ColumnContent::More => "…".to_owned(),

@@ -1,7 +1,7 @@
 //! The data of the view *Queue or stream* in runs of the built-in match.
 
 use super::*;
-use crate::queue::hand::Stands;
+use crate::process::ProcessStatus;
 use crate::queue::sharing::ShareDoes;
 use partitura_engine::base::NodeId;
 use partitura_engine::setup::Setting;
@@ -79,8 +79,8 @@ fn a_dead_workers_message_is_delivered_again_after_its_visibility_timeout() {
     played.fault(NodeId::Worker(2), ProcessFault::Crash);
     let after = played.at_ms(4_500);
     let work = after.work.as_ref().unwrap();
-    assert_eq!(work.hands[1].stands, Stands::Down);
-    assert_eq!(work.hands[1].fault(), ProcessFault::Start);
+    assert_eq!(work.hands[1].status, ProcessStatus::Crashed);
+    assert_eq!(work.hands[1].status.switch(NodeId::Worker(2)).label, "Start");
     let (stuck, left_us) = work.stuck();
     assert_eq!(stuck, 1);
     assert!((1..3 * SECOND).contains(&left_us), "{left_us}");
@@ -149,7 +149,7 @@ fn each_record_of_a_share_group_shows_its_state() {
     assert!(out.clone().all(|cell| cell.delivered == 1));
     played.fault(NodeId::ShareConsumer(1), ProcessFault::Crash);
     let after = played.at_ms(8_100);
-    assert_eq!(after.shares[0].hands[0].stands, Stands::Down);
+    assert_eq!(after.shares[0].hands[0].status, ProcessStatus::Crashed);
     assert_eq!(figure(&after, "who", 2), "2 of 3 members");
     // Records of partitions that only this member reads wait for its session timeout of 45 s.
     let later = played.at_ms(12_000);

@@ -25,7 +25,10 @@ fn said(lesson: &str, seconds: u64, part: &str) -> String {
     let scene = at(&mut run(lesson), seconds * 1_000_000);
     let card = cards(&scene).into_iter().find(|card| card.id == part).unwrap();
     let figure = card.figure.iter().map(|(number, what)| format!("{number} {what}"));
-    let lines: Vec<String> = figure.chain(card.lines.iter().map(|(_, line)| line.clone())).collect();
+    let lines: Vec<String> = figure
+        .chain(card.status.map(crate::process::ProcessStatus::simple_words))
+        .chain(card.lines.iter().map(|(_, line)| line.clone()))
+        .collect();
     lines.join("; ")
 }
 

@@ -1,0 +1,15 @@
+//! The states of a group's member over time, in the chart of the view *Groups*.
+
+use partitura_engine::trace::MemberDoes;
+
+/// The state of a member as a word, which is also its CSS class, and its meaning.
+pub fn member_state(does: MemberDoes) -> (&'static str, &'static str) {
+    match does {
+        MemberDoes::Gone => ("gone", "not running"),
+        MemberDoes::Waiting => ("waiting", "waits for its partitions: it joins, or the group rebalances"),
+        MemberDoes::Working => ("working", "reads its partitions"),
+        MemberDoes::Idle => ("idle", "has no partition: there are more members than partitions"),
+        MemberDoes::Paused => ("paused", "its process is frozen: no heartbeats"),
+        MemberDoes::Stalled => ("stalled", "its application hangs: heartbeats, but no poll()"),
+    }
+}

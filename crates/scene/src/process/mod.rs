@@ -1,0 +1,280 @@
+//! The state of a process, as words, colours and buttons. Every view and menu takes them from here.
+
+pub mod history;
+
+use crate::brokers::label::LabelTone;
+use partitura_engine::apps::work_queue::WorkerState;
+use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet};
+use partitura_engine::observe::{BrokerView, ConsumerView, View};
+use partitura_engine::sim::{Command, ProcessState};
+use partitura_engine::trace::ProcessFault;
+
+/// The most important thing to report about a broker, a consumer or any other process. A process that is paused or
+/// gone is always reported as that.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ProcessStatus {
+    /// It runs, and there is nothing to report.
+    Running,
+    /// It processes a record now.
+    Working,
+    /// It waits for a record.
+    Idle,
+    /// An application whose consumer owns no partition.
+    Unassigned,
+    /// A consumer that starts, or whose group rebalances, with the state of its membership.
+    Joining(&'static str),
+    /// A consumer that the user has slowed down to this time per record.
+    Slow(Micros),
+    /// A consumer whose application hangs: heartbeats, but no `poll()`.
+    Stalled,
+    /// A consumer that commits what it has processed, and leaves the group.
+    Leaving,
+    /// In a controlled shutdown.
+    Stopping,
+    /// A broker that a network cut separates from most other brokers.
+    CutOff,
+    /// A broker that runs, but that the controller has fenced.
+    Fenced,
+    /// Its process is frozen, and does not notice that.
+    Paused,
+    /// A consumer that has left the group, and whose process has ended.
+    Closed,
+    /// Its process has ended after a controlled shutdown.
+    Stopped,
+    /// Its process was killed.
+    Crashed,
+    /// Its process was killed, and its log directories are lost.
+    DiskLost,
+}
+
+/// The button that starts, resumes or kills a process.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ProcessSwitch {
+    /// `Start`, `Resume` or `Crash`.
+    pub label: &'static str,
+    /// What a click does.
+    pub command: Command,
+}
+
+impl From<ProcessState> for ProcessStatus {
+    fn from(process: ProcessState) -> Self {
+        match process {
+            ProcessState::Running => Self::Running,
+            ProcessState::ShuttingDown => Self::Stopping,
+            ProcessState::Paused => Self::Paused,
+            ProcessState::Stopped => Self::Stopped,
+            ProcessState::Crashed => Self::Crashed,
+            ProcessState::DiskLost => Self::DiskLost,
+        }
+    }
+}
+
+impl From<WorkerState> for ProcessStatus {
+    fn from(worker: WorkerState) -> Self {
+        match worker {
+            WorkerState::Working => Self::Working,
+            WorkerState::Idle => Self::Idle,
+            WorkerState::Down => Self::Crashed,
+        }
+    }
+}
+
+impl ProcessStatus {
+    /// The process comes first, then the network, then the registration. `view` has the cuts of the network.
+    pub fn from_broker(broker: &BrokerView, view: &View) -> Self {
+        match Self::from(broker.process) {
+            status if !status.runs() => status,
+            _ if is_cut_off(view, broker.id) => Self::CutOff,
+            _ if !broker.unfenced => Self::Fenced,
+            status => status,
+        }
+    }
+
+    /// The process comes first, then the application, then the membership.
+    pub fn from_consumer(consumer: &ConsumerView) -> Self {
+        match consumer.process {
+            ProcessState::Crashed | ProcessState::DiskLost => Self::Crashed,
+            ProcessState::Stopped => Self::Closed,
+            ProcessState::Paused => Self::Paused,
+            ProcessState::ShuttingDown => Self::Leaving,
+            ProcessState::Running if consumer.stalled => Self::Stalled,
+            ProcessState::Running => match (consumer.state, consumer.slow_us) {
+                ("closing" | "closed", _) => Self::Leaving,
+                ("stable", None) => Self::Running,
+                ("stable", Some(us)) => Self::Slow(us),
+                (state, _) => Self::Joining(state),
+            },
+        }
+    }
+
+    /// For a picture of who works. `is_busy` says whether the process has a record.
+    pub fn from_work(process: ProcessState, is_busy: bool) -> Self {
+        match Self::from(process) {
+            status if !status.runs() => status,
+            _ if is_busy => Self::Working,
+            _ => Self::Idle,
+        }
+    }
+
+    /// For a consumer that is shown as an application, without the state of its group.
+    pub fn from_application(consumer: &ConsumerView) -> Self {
+        match Self::from(consumer.process) {
+            status if !status.runs() => status,
+            _ if consumer.owned.is_empty() => Self::Unassigned,
+            _ => Self::Running,
+        }
+    }
+
+    /// Whether there is no process. A paused one is still there.
+    pub fn is_gone(self) -> bool {
+        matches!(self, Self::Closed | Self::Stopped | Self::Crashed | Self::DiskLost)
+    }
+
+    /// Whether the process is there, and is not paused.
+    pub fn runs(self) -> bool {
+        !self.is_gone() && self != Self::Paused
+    }
+
+    /// The state in a word or two: `crashed`, `200 ms each`.
+    pub fn words(self) -> String {
+        let words = match self {
+            Self::Running => "runs",
+            Self::Working => "works",
+            Self::Idle => "waits",
+            Self::Unassigned => "has no partition",
+            Self::Joining(state) => state,
+            Self::Slow(us) => return format!("{} ms each", us / 1_000),
+            Self::Stalled => "no poll()",
+            Self::Leaving => "leaving",
+            Self::Stopping => "stopping",
+            Self::CutOff => "cut off",
+            Self::Fenced => "fenced",
+            Self::Paused => "paused",
+            Self::Closed => "closed",
+            Self::Stopped => "stopped",
+            Self::Crashed => "crashed",
+            Self::DiskLost => "disk lost",
+        };
+        words.to_owned()
+    }
+
+    /// The same where it does not matter how a process has ended: `down`.
+    pub fn simple_words(self) -> String {
+        if self.is_gone() {
+            "down".to_owned()
+        } else {
+            self.words()
+        }
+    }
+
+    /// Its [words](Self::words); `None` if there is nothing to report.
+    pub fn notice(self) -> Option<String> {
+        (self != Self::Running).then(|| self.words())
+    }
+
+    /// The same for a narrow box.
+    pub(crate) fn short_notice(self) -> Option<String> {
+        match self {
+            Self::Stalled => Some("hangs".to_owned()),
+            Self::Joining(state) if state.len() > 8 => Some("waiting".to_owned()),
+            Self::Slow(us) => Some(format!("{} ms", us / 1_000)),
+            _ => self.notice(),
+        }
+    }
+
+    /// One character for a box without space for a word; `None` if the process does its work.
+    pub(crate) fn sign(self) -> Option<&'static str> {
+        match self {
+            Self::Crashed | Self::DiskLost => Some("✕"),
+            Self::Closed | Self::Stopped => Some("■"),
+            Self::Paused => Some("‖"),
+            Self::Joining(_) | Self::Stalled | Self::Leaving | Self::Stopping => Some("…"),
+            _ => None,
+        }
+    }
+
+    /// What the state means for a consumer, in sentences; `None` if it does its work.
+    pub(crate) fn consumer_meaning(self) -> Option<&'static str> {
+        Some(match self {
+            Self::Crashed => "Its partitions wait until session.timeout.ms is over.",
+            Self::Closed => "It can be started again.",
+            Self::Leaving => "It commits what it has processed, and leaves the group.",
+            Self::Paused => "Its process is frozen, and sends no heartbeats.",
+            Self::Stalled => {
+                "Its application hangs in a record. It sends heartbeats until max.poll.interval.ms is over."
+            }
+            Self::Joining(_) => "It waits for its partitions.",
+            _ => return None,
+        })
+    }
+
+    /// The colour of its words in the view *Brokers*.
+    pub(crate) fn tone(self) -> LabelTone {
+        match self {
+            Self::Running | Self::Working | Self::Idle | Self::Closed => LabelTone::Soft,
+            Self::Fenced | Self::Stopped | Self::Crashed | Self::DiskLost => LabelTone::Bad,
+            _ => LabelTone::Warn,
+        }
+    }
+
+    /// The CSS classes of its outline in the view *Brokers*; `None` for a plain one.
+    pub fn outline_class(self) -> Option<&'static str> {
+        Some(match self {
+            Self::Running | Self::Working | Self::Idle | Self::Unassigned | Self::Slow(_) => return None,
+            Self::Joining(_) | Self::Leaving => "waiting",
+            Self::Stalled => "stalled",
+            Self::Stopping => "leaving",
+            Self::CutOff => "cut",
+            Self::Fenced => "fenced",
+            Self::Paused => "paused",
+            Self::Closed | Self::Stopped => "gone",
+            Self::Crashed | Self::DiskLost => "gone crashed",
+        })
+    }
+
+    /// The CSS class for the colour of its badge; `None` for a plain one.
+    pub fn badge_class(self) -> Option<&'static str> {
+        match self {
+            Self::Idle => None,
+            Self::Running | Self::Working => Some("good"),
+            _ if self.runs() => Some("warn"),
+            _ => Some("bad"),
+        }
+    }
+
+    /// Starts a process that is gone, resumes one that is paused, and kills one that runs.
+    pub fn switch(self, node: NodeId) -> ProcessSwitch {
+        let (label, fault) = match self {
+            Self::Paused => ("Resume", ProcessFault::Resume),
+            _ if self.is_gone() => ("Start", ProcessFault::Start),
+            _ => ("Crash", ProcessFault::Crash),
+        };
+        let command = Command::Process { node, fault };
+        ProcessSwitch { label, command }
+    }
+
+    /// Why a process cannot be stopped cleanly, or given any other order; `None` if it runs.
+    pub(crate) fn refusal(self) -> Option<&'static str> {
+        match self {
+            Self::Paused => Some("It is paused. Resume it first."),
+            _ if self.is_gone() => Some("It is not running."),
+            _ => None,
+        }
+    }
+}
+
+/// Whether the broker is on the smaller side of a network cut.
+pub(crate) fn is_cut_off(view: &View, id: BrokerId) -> bool {
+    let count = |set: NodeSet| view.brokers.iter().filter(|b| set.contains(b.id.into())).count();
+    view.cuts.iter().any(|cut| {
+        let fewer = if count(cut.to) < count(cut.from) {
+            cut.to
+        } else {
+            cut.from
+        };
+        fewer.contains(id.into())
+    })
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,108 @@
+use super::*;
+use crate::brokers::sample;
+use partitura_engine::sim::CutView;
+
+fn statuses(view: &View) -> Vec<ProcessStatus> {
+    view.brokers
+        .iter()
+        .map(|broker| ProcessStatus::from_broker(broker, view))
+        .collect()
+}
+
+#[test]
+fn the_process_state_comes_before_the_fencing() {
+    let mut view = sample::view(2, 4, 0, 3);
+    assert_eq!(statuses(&view)[2], ProcessStatus::Fenced);
+    view.brokers[2].process = ProcessState::Crashed;
+    view.brokers[0].process = ProcessState::Paused;
+    assert_eq!(
+        statuses(&view),
+        [
+            ProcessStatus::Paused,
+            ProcessStatus::Running,
+            ProcessStatus::Crashed,
+            ProcessStatus::Running
+        ]
+    );
+}
+
+#[test]
+fn brokers_on_the_smaller_side_of_a_cut_are_cut_off() {
+    let mut view = sample::view(2, 3, 0, 3);
+    view.brokers[2].unfenced = true;
+    let set = |ids: &[u8]| ids.iter().map(|id| NodeId::Broker(*id)).collect::<NodeSet>();
+    for (from, to) in [(&[3][..], &[1, 2][..]), (&[1, 2], &[3])] {
+        view.cuts = vec![CutView {
+            from: set(from),
+            to: set(to),
+        }];
+        assert_eq!(
+            statuses(&view),
+            [ProcessStatus::Running, ProcessStatus::Running, ProcessStatus::CutOff]
+        );
+    }
+    view.cuts = vec![CutView {
+        from: NodeSet::ALL,
+        to: set(&[2]),
+    }];
+    assert_eq!(
+        statuses(&view),
+        [ProcessStatus::Running, ProcessStatus::CutOff, ProcessStatus::Running]
+    );
+    view.cuts = vec![CutView {
+        from: set(&[1]),
+        to: set(&[2]),
+    }];
+    assert_eq!(
+        statuses(&view),
+        [ProcessStatus::CutOff, ProcessStatus::Running, ProcessStatus::Running]
+    );
+}
+
+#[test]
+fn the_process_comes_first_then_the_application_then_the_group() {
+    let mut one = sample::view(2, 2, 1, 2).consumers.remove(0);
+    assert_eq!(ProcessStatus::from_consumer(&one), ProcessStatus::Running);
+    one.slow_us = Some(200_000);
+    assert_eq!(
+        ProcessStatus::from_consumer(&one).notice().as_deref(),
+        Some("200 ms each")
+    );
+    one.state = "joining";
+    assert_eq!(ProcessStatus::from_consumer(&one), ProcessStatus::Joining("joining"));
+    one.stalled = true;
+    assert_eq!(ProcessStatus::from_consumer(&one), ProcessStatus::Stalled);
+    one.process = ProcessState::Paused;
+    assert_eq!(ProcessStatus::from_consumer(&one), ProcessStatus::Paused);
+    one.process = ProcessState::Crashed;
+    assert!(ProcessStatus::from_consumer(&one).is_gone());
+}
+
+#[test]
+fn the_switch_starts_what_is_gone_resumes_what_is_paused_and_kills_the_rest() {
+    let node = NodeId::Broker(1);
+    for (process, label, fault) in [
+        (ProcessState::Running, "Crash", ProcessFault::Crash),
+        (ProcessState::ShuttingDown, "Crash", ProcessFault::Crash),
+        (ProcessState::Paused, "Resume", ProcessFault::Resume),
+        (ProcessState::Stopped, "Start", ProcessFault::Start),
+        (ProcessState::Crashed, "Start", ProcessFault::Start),
+        (ProcessState::DiskLost, "Start", ProcessFault::Start),
+    ] {
+        let command = Command::Process { node, fault };
+        assert_eq!(
+            ProcessStatus::from(process).switch(node),
+            ProcessSwitch { label, command }
+        );
+    }
+}
+
+#[test]
+fn simple_words_do_not_say_how_a_process_has_ended() {
+    let words = |process, is_busy| ProcessStatus::from_work(process, is_busy).simple_words();
+    assert_eq!(words(ProcessState::Running, true), "works");
+    assert_eq!(words(ProcessState::ShuttingDown, false), "waits");
+    assert_eq!(words(ProcessState::Paused, true), "paused");
+    assert_eq!(words(ProcessState::Stopped, true), "down");
+    assert_eq!(words(ProcessState::DiskLost, false), "down");
+}

@@ -1,0 +1,88 @@
+//! A value with its name: `lag 412`, `20 waiting`.
+
+use partitura_run::format::grouped;
+use yew::html::IntoPropValue;
+use yew::{AttrValue, Html, Properties, classes, component, html};
+
+#[derive(PartialEq)]
+pub enum FigureValue {
+    /// It is grouped by thousands. Tests read the exact number from `data-value`.
+    Count(u64),
+    Text(String),
+}
+
+impl IntoPropValue<FigureValue> for u64 {
+    fn into_prop_value(self) -> FigureValue {
+        FigureValue::Count(self)
+    }
+}
+
+impl IntoPropValue<FigureValue> for String {
+    fn into_prop_value(self) -> FigureValue {
+        FigureValue::Text(self)
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Default)]
+pub enum FigureForm {
+    /// An entry of a `<dl>`.
+    #[default]
+    Listed,
+    /// In a line, the name first: `lag 412`.
+    NameFirst,
+    /// In a line, the value first: `20 waiting`.
+    ValueFirst,
+}
+
+#[derive(PartialEq, Properties)]
+pub struct FigureProps {
+    /// `None` in a table, whose headings name the value.
+    #[prop_or_default]
+    pub name: Option<AttrValue>,
+    pub value: FigureValue,
+    /// A smaller line below the value.
+    #[prop_or_default]
+    pub note: Option<AttrValue>,
+    #[prop_or_default]
+    pub form: FigureForm,
+    /// The value is a cost, or bad news.
+    #[prop_or_default]
+    pub warns: bool,
+    /// The value is in the fixed-width font.
+    #[prop_or_default]
+    pub mono: bool,
+    #[prop_or_default]
+    pub title: Option<AttrValue>,
+    /// The `data-testid` of the whole figure.
+    #[prop_or_default]
+    pub test_id: Option<AttrValue>,
+    /// The `data-testid` of the value.
+    #[prop_or_default]
+    pub value_id: Option<AttrValue>,
+}
+
+/// The styles of its place arrange its parts, and give them their sizes.
+#[component]
+pub fn Figure(props: &FigureProps) -> Html {
+    let [whole_tag, name_tag, value_tag, note_tag] = match props.form {
+        FigureForm::Listed => ["div", "dt", "dd", "dd"],
+        FigureForm::NameFirst | FigureForm::ValueFirst => ["span", "span", "b", "small"],
+    };
+    let (text, exact) = match &props.value {
+        FigureValue::Count(count) => (grouped(*count), Some(count.to_string())),
+        FigureValue::Text(text) => (text.clone(), None),
+    };
+    let class = classes!("figure-value", props.mono.then_some("mono"));
+    let value = html! { <@{value_tag} {class} data-testid={props.value_id.clone()} data-value={exact}>{ text }</@> };
+    let name = html! { if let Some(name) = &props.name { <@{name_tag} class="figure-name">{ name }</@> } };
+    html! {
+        <@{whole_tag}
+            class={classes!("figure", props.warns.then_some("warns"))}
+            title={props.title.clone()}
+            data-testid={props.test_id.clone()}
+        >
+            if props.form == FigureForm::ValueFirst { { value }{ " " }{ name } } else { { name }{ value } }
+            if let Some(note) = &props.note { <@{note_tag} class="figure-note">{ note }</@> }
+        </@>
+    }
+}

@@ -1,0 +1,46 @@
+//! The state of a process, and the button that changes it. [`ProcessStatus`] has the words of both.
+
+use super::button::button;
+use partitura_engine::sim::Command;
+use partitura_scene::process::{ProcessStatus, ProcessSwitch};
+use yew::{AttrValue, Callback, Html, Properties, classes, component, html};
+
+#[derive(PartialEq, Properties)]
+pub struct ProcessBadgeProps {
+    pub status: ProcessStatus,
+    /// Says how a process has ended: `crashed` instead of `down`.
+    #[prop_or_default]
+    pub detailed: bool,
+}
+
+/// The state in a word or two, in its colour.
+#[component]
+pub fn ProcessBadge(&ProcessBadgeProps { status, detailed }: &ProcessBadgeProps) -> Html {
+    let words = if detailed {
+        status.words()
+    } else {
+        status.simple_words()
+    };
+    html! { <span class={classes!("process-badge", status.badge_class())}>{ words }</span> }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ProcessButtonProps {
+    pub switch: ProcessSwitch,
+    /// The name for screen readers, which says whose button it is.
+    pub label: AttrValue,
+    /// The kind of button: `quiet` or `ghost`.
+    pub class: AttrValue,
+    pub on_command: Callback<Command>,
+}
+
+/// Starts, resumes or kills a process.
+#[component]
+pub fn ProcessButton(props: &ProcessButtonProps) -> Html {
+    let command = props.switch.command.clone();
+    button(&props.class, "")
+        .screen_only()
+        .label(&props.label)
+        .on(props.on_command.reform(move |_| command.clone()))
+        .text(props.switch.label)
+}

@@ -1,0 +1,36 @@
+//! A record or a key: the letters of the key on its colour.
+//!
+//! [`RecordChip`] draws it in HTML, with the shape that `static/css/record-chip.css` gives it. [`svg`] draws many of
+//! them at once for the view *Brokers*.
+
+pub mod svg;
+
+use partitura_scene::palette::KeyMark;
+use yew::{AttrValue, Html, Properties, classes, component, html};
+
+#[derive(PartialEq, Properties)]
+pub struct RecordChipProps {
+    pub mark: KeyMark,
+    /// A dot beside a line of text. Otherwise it is a tile in a row of records.
+    #[prop_or_default]
+    pub round: bool,
+    /// Hides it from screen readers, because the text beside it names the record.
+    #[prop_or_default]
+    pub decorative: bool,
+    #[prop_or_default]
+    pub title: Option<AttrValue>,
+}
+
+/// The styles of its place give it a size, and may add a ring for its state.
+#[component]
+pub fn RecordChip(props: &RecordChipProps) -> Html {
+    html! {
+        <i
+            class={classes!("record-chip", props.mark.colour.class(), props.round.then_some("round"))}
+            title={props.title.clone()}
+            aria-hidden={props.decorative.then_some("true")}
+        >
+            { &props.mark.letters }
+        </i>
+    }
+}

@@ -1,0 +1,36 @@
+//! Plain shapes in SVG.
+
+use partitura_scene::brokers::geometry::Rect;
+use std::fmt::Write;
+use yew::{AttrValue, Classes, Html, html};
+
+/// A length to a tenth of a pixel, without trailing zeros.
+pub fn px(value: f64) -> AttrValue {
+    let rounded = (value * 10.0).round() / 10.0;
+    rounded.to_string().into()
+}
+
+pub fn rect(class: impl Into<Classes>, rect: &Rect, corner: f64) -> Html {
+    let [x, y, width, height, rx] = [rect.x, rect.y, rect.w, rect.h, corner].map(px);
+    html! { <rect class={class.into()} {x} {y} {width} {height} {rx} /> }
+}
+
+/// A rectangle with a hairline, moved by half a pixel so that the line is sharp.
+pub fn outline(class: impl Into<Classes>, around: &Rect, corner: f64) -> Html {
+    let whole = Rect::new(around.x.round(), around.y.round(), around.w.round(), around.h.round());
+    rect(class, &whole.inset(0.5), corner)
+}
+
+/// A path; nothing if it is empty.
+pub fn path(class: impl Into<Classes>, d: String) -> Html {
+    if d.is_empty() {
+        return Html::default();
+    }
+    html! { <path class={class.into()} {d} /> }
+}
+
+/// Adds a rectangle to a path: many in one element.
+pub fn boxes(path: &mut String, rect: &Rect) {
+    let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(px);
+    let _ = write!(path, "M{x} {y}h{w}v{h}h-{w}z");
+}

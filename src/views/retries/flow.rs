@@ -1,0 +1,115 @@
+//! The topics from left to right, with the records that wait in them.
+
+use super::{Msg, follow};
+use crate::components::button::button;
+use crate::components::figure::{Figure, FigureForm};
+use crate::components::icon::{Icon, sign};
+use crate::components::record_chip::RecordChip;
+use partitura_run::format::grouped;
+use partitura_scene::retries::flow::{Arrow, ColumnExit, ColumnKind, TopicColumn, Waiting};
+use partitura_scene::retries::scene::RetriesScene;
+use yew::{Callback, Html, html};
+
+/// From left to right, or below each other in a narrow window.
+pub(super) fn flow(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
+    html! {
+        <ol class="flow" data-testid="flow" aria-label="Topics, from the first attempt to the dead letters">
+            { for scene.columns.iter().map(|one| html! {
+                <>
+                    if let Some(arrow) = &one.arrow { { arrow_of(arrow) } }
+                    { column(one, scene, on) }
+                </>
+            }) }
+        </ol>
+    }
+}
+
+fn arrow_of(arrow: &Arrow) -> Html {
+    let idle = arrow.failed + arrow.followed == 0;
+    html! {
+        <li class={if idle { "flow-arrow idle" } else { "flow-arrow" }}>
+            <Figure form={FigureForm::ValueFirst} value={arrow.failed} name={arrow.words} />
+            if arrow.followed > 0 { <span class="tabular">{ grouped(arrow.followed) }{ " followed" }</span> }
+            <i aria-hidden="true"></i>
+        </li>
+    }
+}
+
+fn column(one: &TopicColumn, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
+    let (id, kind, waits) = match one.of {
+        ColumnKind::Main => ("flow-main".to_owned(), "main", "waiting"),
+        ColumnKind::Tier(tier) => (format!("flow-retry-{tier}"), "tier", "waiting"),
+        ColumnKind::DeadLetters => ("flow-dlq".to_owned(), "dead", "dead"),
+    };
+    let more = one.waiting.saturating_sub(one.cells.len() as u64);
+    html! {
+        <li class={format!("flow-column {kind}")} data-testid={id.clone()}>
+            <h3 class="mono" title={one.topic.clone()} aria-label={one.topic.clone()}>{ shown_name(one) }</h3>
+            <p class="flow-about">{ &one.about }</p>
+            <p class="flow-waiting">
+                <Figure
+                    form={FigureForm::ValueFirst}
+                    value={one.waiting}
+                    name={waits}
+                    value_id={id.clone() + "-waiting"}
+                />
+            </p>
+            if one.of != ColumnKind::Main {
+                <ul class="flow-cells" aria-label={format!("Records in {}, next due first", one.topic)}>
+                    { for one.cells.iter().map(|waiting| cell(waiting, scene, on)) }
+                    if more > 0 && !one.cells.is_empty() {
+                        <li class="flow-more tabular">{ "+" }{ grouped(more) }</li>
+                    }
+                </ul>
+            }
+            if !one.facts.is_empty() {
+                <dl class="flow-facts">
+                    { for one.facts.iter().map(|(name, value)| html! {
+                        <Figure name={name.clone()} value={value.clone()} />
+                    }) }
+                </dl>
+            }
+            <ul class="flow-ends">{ for one.ends.iter().map(|one| end(&id, one)) }</ul>
+        </li>
+    }
+}
+
+fn cell(waiting: &Waiting, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
+    let tile = &waiting.tile;
+    let class = if waiting.is_due { "flow-cell due" } else { "flow-cell" };
+    let cell = button(class, "")
+        .title(waiting.words.clone())
+        .label(format!("Follow {}", waiting.words));
+    let chip = html! { <RecordChip mark={tile.key.clone()} /> };
+    html! { <li>{ follow(cell, tile, scene, on).html(chip) }</li> }
+}
+
+fn end(column: &str, end: &ColumnExit) -> Html {
+    let (class, icon) = if end.is_good {
+        ("good", Icon::Check)
+    } else {
+        ("bad", Icon::Close)
+    };
+    let icon = if end.id == "redriven" { Icon::Replay } else { icon };
+    html! {
+        <li class={class}>
+            { sign(icon) }
+            <Figure
+                form={FigureForm::ValueFirst}
+                value={end.count}
+                name={end.words}
+                value_id={format!("{column}-{}", end.id)}
+            />
+        </li>
+    }
+}
+
+/// Columns beside each other only have space for the ends of the names.
+fn shown_name(one: &TopicColumn) -> String {
+    let ending = match one.of {
+        ColumnKind::Main => return one.topic.clone(),
+        ColumnKind::Tier(_) => one.topic.rfind("-retry-"),
+        ColumnKind::DeadLetters => one.topic.rfind("-dlq"),
+    };
+    format!("…{}", ending.map_or("", |place| &one.topic[place..]))
+}

@@ -1,0 +1,108 @@
+//! The head of the view: the policy, and what makes records fail.
+
+use super::Msg;
+use crate::components::button::{button, choice};
+use crate::components::icon::{Icon, sign};
+use partitura_run::intent::Intent;
+use partitura_scene::retries::switches::{POLICIES, Switches};
+use yew::{Callback, Html, html};
+
+pub(super) fn head(switches: &Switches, is_one: bool, on: &Callback<Msg>) -> Html {
+    let policies = POLICIES.map(|(name, ..)| {
+        let set = on.reform(move |_| Msg::Intent(Intent::Set("failure.policy", name.to_owned())));
+        (name, name == switches.policy, set)
+    });
+    let about = POLICIES.iter().find(|(name, ..)| *name == switches.policy);
+    html! {
+        <header class="retries-head">
+            <div>
+                <h2>{ "Records that cannot be processed" }</h2>
+                if let Some((_, _, about)) = about { <p>{ *about }</p> }
+            </div>
+            if is_one {
+                { choice("failure.policy (a change restarts the run)", "policy", &policies) }
+            } else {
+                <p class="mono">{ switches.policy }</p>
+            }
+            { causes(switches, on) }
+        </header>
+    }
+}
+
+/// The causes of failures, each with a button to end it.
+fn causes(switches: &Switches, on: &Callback<Msg>) -> Html {
+    let cause = |words: String, text: &'static str, id: &'static str, name, value: &'static str| {
+        let end = on.reform(move |_| Msg::Intent(Intent::Set(name, value.to_owned())));
+        html! {
+            <li>
+                <span>{ sign(Icon::Alert) }{ words }</span>
+                { button("quiet", id).screen_only().on(end).text(text) }
+            </li>
+        }
+    };
+    if switches.is_calm() {
+        return Html::default();
+    }
+    html! {
+        <ul class="retries-causes" aria-label="Causes of failures">
+            if let Some(poison) = &switches.poison {
+                { cause(format!("Poison: {poison}"), "Fix the bug", "mend", "poison", "none") }
+            }
+            if switches.is_down {
+                { cause("The service is down".to_owned(), "Start the service", "downstream-up", "downstream", "up") }
+            }
+            if switches.percent > 0 {
+                { cause(
+                    format!("{} % of attempts fail", switches.percent),
+                    "Stop failures",
+                    "percent-off",
+                    "failure.percent",
+                    "0",
+                ) }
+            }
+        </ul>
+    }
+}
+
+/// Buttons that make something fail, while nothing has failed.
+pub(super) fn invitation(switches: &Switches, on: &Callback<Msg>) -> Html {
+    let make = |id: &'static str, text: &'static str, name: &'static str, value: &str| {
+        let (title, value) = (format!("{name} = {value}"), value.to_owned());
+        let set = on.reform(move |_| Msg::Intent(Intent::Set(name, value.clone())));
+        button("quiet", id).screen_only().title(title).on(set).text(text)
+    };
+    let words = if switches.is_calm() {
+        "Nothing has failed yet: every record can be processed. Make something fail:"
+    } else {
+        "Nothing has failed yet. Play the run."
+    };
+    html! {
+        <div class="retries-invitation" data-testid="retries-empty">
+            <p>{ words }</p>
+            if switches.is_calm() {
+                <div>
+                    if let Some(poison) = &switches.next_poison {
+                        { make("make-poison", "Poison a record", "poison", poison) }
+                    }
+                    { make("make-failures", "Fail 5 % of attempts", "failure.percent", "5") }
+                    { make("make-outage", "Stop the service", "downstream", "down") }
+                    if switches.policy != "retry-topics" {
+                        <span>
+                            { "The policy above decides what happens then. " }
+                            <code>{ "retry-topics" }</code>{ " shows the most." }
+                        </span>
+                    }
+                </div>
+            }
+            if !switches.lessons.is_empty() {
+                <p class="retries-ways">
+                    { "Lessons: " }
+                    { for switches.lessons.iter().map(|(id, title)| {
+                        let id = *id;
+                        button("link", "").on(on.reform(move |_| Msg::OpenLesson(id))).text(*title)
+                    }) }
+                </p>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,40 @@
+// The components that the views share: a change in one place reaches every view.
+
+import { expect, open, test, visit } from "./support.mjs";
+
+/** Changes the rule of `RecordChip`, as an edit of its style sheet would. */
+function makeChipsSquare() {
+  const rules = [...document.styleSheets].flatMap((sheet) => [...sheet.cssRules]);
+  rules.find((rule) => rule.selectorText === ".record-chip").style.setProperty("--corner", "0px");
+}
+
+/** The different radii of the corners of these elements. */
+const cornersOf = (chips) => chips.evaluateAll((all) => [...new Set(all.map((one) => getComputedStyle(one).borderRadius))]);
+
+for (const [name, place, link] of [
+  ["the start page", "#live", ""],
+  ["Log", "[data-testid=logs]", "scenario=broker-dies;room=log;at=5.000"],
+  ["Queue", "[data-testid=queues]", "scenario=queue-or-stream;room=queue;at=5.000"],
+  ["Retries", "[data-testid=retries]", "scenario=retry-topics;room=retries;at=12.000"],
+  ["System", "[data-testid=system]", "scenario=dual-write;room=system;at=14.000"],
+  ["Keys", "[data-testid=keys-view]", "scenario=world-cup;room=keys"],
+  ["Read", "[data-testid=reading]", "scenario=world-cup;at=9.000"],
+]) {
+  test(`one rule gives the records of ${name} their shape`, async ({ page }) => {
+    await (link ? open(page, `./#v1;${link}`) : visit(page));
+    if (name === "Read") await page.getByRole("tab", { name }).click();
+    const chips = page.locator(`${place} .record-chip`);
+    await expect(chips.last()).toBeVisible();
+    expect(await cornersOf(chips)).not.toContain("0px");
+    await page.evaluate(makeChipsSquare);
+    expect(await cornersOf(chips)).toEqual(["0px"]);
+  });
+}
+
+test("the still picture of the start page has the markup of the live one", async ({ page }) => {
+  await visit(page);
+  const grids = page.locator(".live-grid");
+  await expect(grids).toHaveCount(2);
+  const markupOfRecord = (grid) => grid.locator(".live-copy > .k0").first().evaluate((chip) => chip.outerHTML);
+  expect(await markupOfRecord(grids.first())).toBe(await markupOfRecord(grids.last()));
+});
