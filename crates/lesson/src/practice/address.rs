@@ -1,4 +1,4 @@
-//! The addresses of the practice and the cheat sheet. `docs/practice.md` lists them.
+//! The addresses of the practice and the cheat sheet. `docs/guide/practice.md` lists them.
 
 use super::Proof;
 use serde::{Deserialize, Serialize};
