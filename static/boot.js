@@ -1,5 +1,6 @@
 // Starts the page: shows the start page or the run that the address names, loads the app, and says so if it cannot
 // start. It is a classic script, because a browser loads no module from a disk.
+// biome-ignore lint/suspicious/noRedundantUseStrict: Biome takes each script for a module.
 "use strict";
 
 const root = document.documentElement;
@@ -70,7 +71,7 @@ function startWorker([glue, wasm], spawn) {
 }
 
 /** Loads what only some visitors need. Each function returns a promise, whose error has a sentence for the visitor. */
-const partitura = (window.partitura = {
+const partitura = {
   locate,
   loadWorker,
   startWorker,
@@ -86,7 +87,8 @@ const partitura = (window.partitura = {
   style: (name) => once(`tools/${name}.css`, addStyle),
   /** Calls a function that the module `FOLDER/NAME.js` exports. */
   call: async (path, exported, values) => (await partitura.module(path))[exported](...values),
-});
+};
+window.partitura = partitura;
 
 // The start page can be read before the app is there. From then on the app says what is open (`src/app/mod.rs`).
 function showPlace() {

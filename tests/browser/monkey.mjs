@@ -50,7 +50,10 @@ function holdFrames() {
   const waiting = new Map();
   let [now, since, last] = [1, realNow(), 0];
   performance.now = () => now + Math.min((realNow() - since) / 400, 99);
-  window.requestAnimationFrame = (run) => (waiting.set(++last, run), last);
+  window.requestAnimationFrame = (run) => {
+    waiting.set(++last, run);
+    return last;
+  };
   window.cancelAnimationFrame = (id) => waiting.delete(id);
   window.drawFrames = async (count) => {
     for (let frame = 0; frame < count; frame++) {
@@ -101,6 +104,7 @@ async function report(kind, what, detail = "") {
 /** Runs in the page. Returns pairs of a kind of fault and its text. */
 function inspect() {
   const found = [];
+  // biome-ignore lint/performance/useDomNodeTextContent: only the text that a person can see counts.
   const text = document.body.innerText;
   if (text.trim().length < 20) found.push(["blank", "the screen has no text"]);
   // Kafka has null keys and null values, so a sentence that says so is no fault.
@@ -162,7 +166,10 @@ async function click(selector, { along = 0.5, down = 0.5, button = "left" } = {}
   return at && `click ${at.name}`;
 }
 
-const press = async (key) => (await page.keyboard.press(key), `key ${key}`);
+async function press(key) {
+  await page.keyboard.press(key);
+  return `key ${key}`;
+}
 const CONTROLS = "button, summary, a[href], [role^=menuitem], [type=checkbox], [type=radio]";
 const ACTIONS = [
   [30, () => click(CONTROLS)],
@@ -178,10 +185,18 @@ const ACTIONS = [
     if (!at) return click("[data-testid=lab]");
     if (at.options) {
       const option = pick(at.options);
-      await page.evaluate((option) => ["input", "change"].map((name) => ((chosen.value = option), chosen.dispatchEvent(new Event(name, { bubbles: true })))), option);
+      await page.evaluate((option) => {
+        for (const name of ["input", "change"]) {
+          chosen.value = option;
+          chosen.dispatchEvent(new Event(name, { bubbles: true }));
+        }
+      }, option);
       return `choose ${at.name}=${option}`;
     }
-    await page.evaluate(() => (chosen.focus(), chosen.select()));
+    await page.evaluate(() => {
+      chosen.focus();
+      chosen.select();
+    });
     await (value ? page.keyboard.insertText(value) : page.keyboard.press("Delete"));
     await page.keyboard.press("Enter");
     await page.evaluate(() => chosen.blur());
@@ -264,7 +279,10 @@ if (amount.startsWith("steps")) {
       counts.actions++;
       const well = await guarded(async () => {
         await page.goto(`${base}#v1;scenario=${lesson};step=${step}`);
-        const isOpen = (step) => (drawFrames(1), new RegExp(`Step ${step}\\b`, "i").test(document.querySelector("[data-testid=step-number]")?.textContent));
+        const isOpen = (step) => {
+          drawFrames(1);
+          return new RegExp(`Step ${step}\\b`, "i").test(document.querySelector("[data-testid=step-number]")?.textContent);
+        };
         await page.waitForFunction(isOpen, step, { polling: 200 });
         await draw(page);
         await check();
@@ -273,7 +291,10 @@ if (amount.startsWith("steps")) {
         await draw(page, 5);
         await check();
       });
-      if (!well) page = (await page.context().close(), await open(""));
+      if (!well) {
+        await page.context().close();
+        page = await open("");
+      }
     }
   }
 } else {
@@ -288,7 +309,8 @@ if (amount.startsWith("steps")) {
         const did = await inTime(pick(ACTIONS)());
         if (!did && ++counts.missed) continue;
         recent.push(did);
-        done++, counts.actions++;
+        done++;
+        counts.actions++;
         await draw(page);
         await check();
       }
