@@ -47,7 +47,7 @@ test("a setting that a step points at is scrolled into view", async ({ page }) =
 });
 
 test("a step marks the lane of its consumer", async ({ page }) => {
-  await openOwn(page, '"View groups", "consumer 4"');
+  await openOwn(page, '"view groups", "consumer 4"');
   await expect(id(page, "groups-lane-c4")).toHaveClass(/pointed/);
   await expect(id(page, "groups-lane-c1")).not.toHaveClass(/pointed/);
 });

@@ -15,7 +15,7 @@ mod table;
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;
 
-/// Apache Kafka as a score that you can play: the same engine as on the page, without a browser.
+/// A simulated Apache Kafka: the same engine as on the page, without a browser.
 ///
 /// Exit status: 0 when all is well, 1 when a scenario does not do what it promises, 2 when the input is wrong.
 #[derive(Debug, Parser)]

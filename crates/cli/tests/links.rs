@@ -27,10 +27,10 @@ fn a_link_has_the_digest_of_the_page() {
     }
 }
 
-/// The browser tests expect the same figures in the room Log.
+/// The browser tests expect the same figures in the view Log.
 #[test]
 fn a_link_has_the_figures_of_the_page() {
-    let cases: Vec<Value> = serde_json::from_str(include_str!("../../../tests/log_figures.json")).unwrap();
+    let cases: Vec<Value> = serde_json::from_str(include_str!("log_figures.json")).unwrap();
     for case in cases {
         let run = summary(&[case["link"].as_str().unwrap()]);
         let mut topics = std::iter::once(&run).chain(run["more_topics"].as_array().unwrap());
