@@ -374,9 +374,7 @@ impl Reader {
         match self.link.view_id {
             ViewId::Keys => {}
             ViewId::Retries => self.link.view_key = std::mem::take(&mut self.record),
-            ViewId::Groups | ViewId::Brokers | ViewId::System | ViewId::Log | ViewId::Queue => {
-                self.link.view_key.clear()
-            }
+            _ => self.link.view_key.clear(),
         }
         if self.link.view_id != ViewId::Keys {
             self.link.view_as = KeyEncoding::Text;

@@ -58,9 +58,9 @@ pub(super) fn parts(link: &Link) -> String {
         }
     }
     let what = match link.view_id {
-        ViewId::Brokers | ViewId::System | ViewId::Log | ViewId::Queue | ViewId::Groups => None,
         ViewId::Keys => Some("key"),
         ViewId::Retries => Some("record"),
+        _ => None,
     };
     if let Some(what) = what.filter(|_| !link.view_key.is_empty()) {
         let _ = write!(text, ";room.{what}={}", encoded(&link.view_key, VALUE));

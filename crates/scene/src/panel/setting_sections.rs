@@ -300,12 +300,12 @@ pub fn others(view_id: ViewId) -> impl Iterator<Item = (&'static str, Vec<&'stat
 
 fn own(view_id: ViewId) -> &'static [Section] {
     match view_id {
-        ViewId::Brokers | ViewId::Keys => &[],
         ViewId::System => &SYSTEM,
         ViewId::Log => &LOG,
         ViewId::Groups => &GROUPS,
         ViewId::Retries => &RETRIES,
         ViewId::Queue => &QUEUE,
+        _ => &[],
     }
 }
 
