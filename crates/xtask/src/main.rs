@@ -6,6 +6,8 @@ mod build;
 mod chromium;
 mod ci;
 #[cfg(test)]
+mod docs;
+#[cfg(test)]
 mod modules;
 mod node;
 mod part;

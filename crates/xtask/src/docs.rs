@@ -1,0 +1,62 @@
+//! Tests that the docs and the comments name only files that exist.
+
+use crate::run::{enter_project, read};
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+/// A quoted path begins with one of these.
+const FOLDERS: [&str; 7] = ["crates/", "src/", "static/", "docs/", "scenarios/", "benches/", "tests/browser/"];
+
+/// The files of the project with those endings, each with its text.
+fn files(patterns: &[&str]) -> Vec<(String, String)> {
+    enter_project().unwrap();
+    let list = read(Command::new("git").arg("ls-files").args(patterns)).expect("git lists the files");
+    let with_text = |path: &str| (path.to_owned(), fs::read_to_string(path).unwrap());
+    list.lines().map(with_text).collect()
+}
+
+/// The paths between backticks, without those that stand for many files or for an example.
+fn quoted_paths(text: &str) -> impl Iterator<Item = &str> {
+    let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "/._-".contains(c);
+    let quoted = text.lines().flat_map(|line| line.split('`').skip(1).step_by(2));
+    quoted.filter(move |path| FOLDERS.iter().any(|folder| path.starts_with(folder)) && path.chars().all(is_plain))
+}
+
+/// The targets of Markdown links that are files, without their fragments.
+fn linked_paths(text: &str) -> impl Iterator<Item = &str> {
+    let targets = text.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
+    targets.filter(|target| !target.is_empty() && !target.contains(':'))
+}
+
+#[test]
+fn paths_are_found_in_a_text() {
+    let text = "`src/a.rs` and src/b.rs, `src/NAME.rs`, [c](../c.md#part), [d](https://example.org), [e](#e)";
+    assert_eq!(quoted_paths(text).collect::<Vec<_>>(), ["src/a.rs"]);
+    assert_eq!(linked_paths(text).collect::<Vec<_>>(), ["../c.md"]);
+}
+
+#[test]
+fn each_link_of_the_docs_leads_to_a_file() {
+    let mut missing = Vec::new();
+    for (file, text) in files(&["*.md"]) {
+        let folder = Path::new(&file).parent().unwrap();
+        let wrong = linked_paths(&text).filter(|target| !folder.join(target).exists());
+        missing.extend(wrong.map(|target| format!("{file}: {target}")));
+    }
+    assert_eq!(missing, Vec::<String>::new());
+}
+
+#[test]
+fn each_quoted_path_exists() {
+    /// The files that CONTRIBUTING.md and this test make up.
+    const EXAMPLES: [&str; 3] = ["scenarios/my-lesson.toml", "src/views/clock/mod.rs", "src/a.rs"];
+    let mut missing = Vec::new();
+    for (file, text) in files(&["*.md", "*.rs", "*.js", "*.mjs", "*.css", "*.html", "*.toml"]) {
+        // Inside a crate, a path may start at its folder.
+        let exists = |path: &str| Path::new(&file).ancestors().any(|folder| folder.join(path).exists());
+        let wrong = quoted_paths(&text).filter(|path| !exists(path) && !EXAMPLES.contains(path));
+        missing.extend(wrong.map(|path| format!("{file}: {path}")));
+    }
+    assert_eq!(missing, Vec::<String>::new());
+}
