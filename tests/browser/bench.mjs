@@ -135,9 +135,7 @@ async function measureAll(engine) {
 }
 
 try {
-  const [engine, option] = process.argv.slice(2);
-  if (option === "--engine-only") console.log(await engineTime(engine));
-  else await measureAll(engine);
+  await measureAll(process.argv[2]);
 } finally {
   await browser.close();
   await site.stop();
