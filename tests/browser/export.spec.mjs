@@ -72,7 +72,11 @@ test("picture, step and figures print on one page, dark on white", async ({ page
 
 test("Print opens the browser's dialog when the paper is drawn", async ({ page }) => {
   await open(page, "./#v1;scenario=broker-dies");
-  await page.evaluate(() => void (window.print = () => (window.printed = document.querySelector(".paper h1")?.textContent)));
+  await page.evaluate(() => {
+    window.print = () => {
+      window.printed = document.querySelector(".paper h1")?.textContent;
+    };
+  });
   await id(page, "more").click();
   await page.getByRole("menuitem", { name: /^Print/ }).click();
   await expect.poll(() => page.evaluate("window.printed")).toContain("What happens when a leader dies?");
@@ -80,7 +84,9 @@ test("Print opens the browser's dialog when the paper is drawn", async ({ page }
 
 test("a dialog shows the embed code if the browser does not copy it", async ({ page }) => {
   await open(page, "./#v1;scenario=empty-cluster;title=A%22%3E");
-  await page.evaluate(() => void (navigator.clipboard.writeText = () => Promise.reject(new Error("refused"))));
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = () => Promise.reject(new Error("refused"));
+  });
   await id(page, "more").click();
   await page.getByRole("menuitem", { name: "embed code" }).click();
   const code = page.getByRole("textbox", { name: "Embed code" });
