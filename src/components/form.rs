@@ -121,7 +121,7 @@ pub fn SelectField(props: &SelectProps) -> Html {
             select
                 .cast::<HtmlSelectElement>()
                 .iter()
-                .for_each(|select| select.set_value(&value))
+                .for_each(|select| select.set_value(&value));
         }
     });
     let chosen = |event: Event| event.target_unchecked_into::<HtmlSelectElement>().value();

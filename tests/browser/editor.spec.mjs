@@ -74,6 +74,8 @@ test("a lesson is built, recorded, written, previewed, saved, reopened and hande
   await press(page, "Hand out");
   const { questions } = JSON.parse(partitura("run", await field(page, "Link").inputValue(), "--json"));
   expect(questions.map(({ answer }) => answer)).toEqual(["0 records", "Three"]);
+  await page.keyboard.press("Escape");
+  await expect(editor.getByRole("button", { name: "Back to the editor" })).toBeFocused();
 });
 
 test("a copy of a lesson keeps its run and what the forms do not show", async ({ page }) => {

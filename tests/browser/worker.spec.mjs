@@ -42,9 +42,10 @@ test("the worker is loaded on first use, and ends with its job", async ({ page }
 test("a worker that does not arrive or dies is reported, and the next use tries again", async ({ page, complaints }) => {
   complaints.allow(/ERR_FAILED|out of order|WebAssembly/);
   await open(page, RUN);
+  // Each message differs from the one before, whose toast is still there.
   const failures = [
-    [() => page.route(WASM, (route) => route.abort(), { times: 1 }), "did not arrive"],
     [() => page.route(WASM, (route) => route.fulfill({ body: "<!doctype html>" }), { times: 1 }), "has stopped"],
+    [() => page.route(WASM, (route) => route.abort(), { times: 1 }), "did not arrive"],
     [() => onJob(page, 2, 'throw new Error("out of order")'), "has stopped"],
   ];
   for (const [fail, message] of failures) {

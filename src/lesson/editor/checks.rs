@@ -32,7 +32,9 @@ impl EditorHandle {
     pub(super) fn hand_out(&self) {
         let share = |editor: &Self| {
             editor.show_preview(0);
-            share::open(&editor.context, true);
+            // The preview takes the focus first, so that the dialog can return it there.
+            let context = editor.context.clone();
+            spawn_local(async move { share::open(&context, true) });
         };
         if self.state().is_preview {
             share(self);

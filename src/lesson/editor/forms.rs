@@ -64,7 +64,7 @@ impl Fields<'_> {
         let remove_checks = button("ghost", "").title("They may not fit a run that you have changed.");
         let remove_checks = remove_checks.on(editor.on(move |editor| {
             editor.remove("Each mark and check of the step", |draft| {
-                draft.remove_marks_and_checks(index)
+                draft.remove_marks_and_checks(index);
             });
         }));
         let go_to = button("quiet", "").on(editor.on(move |editor| editor.go_to(start_us)));

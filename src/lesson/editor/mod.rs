@@ -49,7 +49,7 @@ pub fn use_editor() {
     });
     let (editor, page) = (EditorHandle::new(&context), context.read());
     use_effect_with(page.layout.is_editing, |is_editing| {
-        storage::remember_editing(*is_editing)
+        storage::remember_editing(*is_editing);
     });
     use_effect_with(page.counts.intents, move |_| editor.follow_run());
 }

@@ -5,7 +5,7 @@ use super::{Draft, FieldPath};
 use crate::Scenario;
 use crate::checkpoint::NEEDS_BOUNDS;
 use std::fmt;
-use toml_edit::Document;
+use toml_edit::{Document, Key};
 
 /// A mistake in a draft. Displays as `step 2, choice 1: why is empty`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -74,7 +74,7 @@ fn field_starts(file: &str) -> Vec<(usize, FieldPath)> {
         // A message about an unknown field points at its name.
         let Some(table) = item.as_table_like() else { return };
         for (name, _) in table.iter().filter(|(_, inner)| inner.is_value()) {
-            let span = table.key(name).and_then(|key| key.span());
+            let span = table.key(name).and_then(Key::span);
             starts.extend(span.map(|span| (span.start, path.key(name))));
         }
     });

@@ -39,9 +39,12 @@ pub(super) fn read(lesson: &Json) -> Option<Draft> {
 
 /// `[name]` for a table, and `[[name]]` for a list of tables.
 fn with_headers(value: Value) -> Item {
-    let item = Item::Value(value).into_table().map(Item::Table);
-    let item = item.or_else(|item| item.into_array_of_tables().map(Item::ArrayOfTables));
-    item.unwrap_or_else(|item| item)
+    match Item::Value(value).into_table() {
+        Ok(table) => Item::Table(table),
+        Err(other) => other
+            .into_array_of_tables()
+            .map_or_else(|other| other, Item::ArrayOfTables),
+    }
 }
 
 /// With `has_settings`, `{"group": {"id": …}}` becomes the one key `group.id`.
