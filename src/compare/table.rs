@@ -18,7 +18,7 @@ pub fn ComparisonTable() -> Html {
     let context = use_run(Pace::Table);
     let chosen = use_store_value::<ChosenFigures>();
     let page = context.read();
-    let mut table = Comparison::of(page.run(Side::Left), page.run(Side::Right));
+    let mut table = Comparison::from_runs(page.run(Side::Left), page.run(Side::Right));
     if let Some(measures) = &chosen.0 {
         table.keep_only(measures);
     }

@@ -68,7 +68,7 @@ pub(super) fn live() -> Playback {
 /// The scenario of the address, unchanged.
 fn plain() -> Playback {
     let scenario = Scenario::built_in(scenario()).map(Rc::new);
-    let plan = Plan::of(scenario.expect("invariant scenario-is-valid: the scenario of the address is there"));
+    let plan = Plan::new(scenario.expect("invariant scenario-is-valid: the scenario of the address is there"));
     Playback::new(Run::open(plan).expect("invariant scenario-is-valid: a built-in scenario can be played"))
 }
 

@@ -80,8 +80,8 @@ pub fn open(name: &str, text: Result<String, String>) -> Result<(Run, Rc<Origin>
     let problems = |lines: Vec<String>| Problems::beside_the_run(format!("{name} cannot be played."), lines);
     let problem = |line: String| problems(vec![line]);
     let text = text.map_err(problem)?;
-    let origin = Origin::of_file(&text).map_err(|errors| problems(mistakes(&errors)))?;
-    let run = Run::open(Plan::of(origin.scenario.clone())).map_err(problem)?;
+    let origin = Origin::from_file(&text).map_err(|errors| problems(mistakes(&errors)))?;
+    let run = Run::open(Plan::new(origin.scenario.clone())).map_err(problem)?;
     Ok((run, Rc::new(origin)))
 }
 

@@ -33,7 +33,7 @@ impl Revisions {
     pub(super) fn advance(&mut self, due: DuePart) {
         match due {
             DuePart::All => self.all += 1,
-            DuePart::Stage(side) => self.pictures[side as usize] += 1,
+            DuePart::Picture(side) => self.pictures[side as usize] += 1,
             DuePart::Rest => self.controls += 1,
         }
     }

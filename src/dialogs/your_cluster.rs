@@ -35,7 +35,7 @@ pub fn keys_for(partitions: u16) -> String {
 /// The fields of a [`KeySummary`] in their order: two typed arrays, a text, a number, and two arrays.
 #[wasm_bindgen(js_name = readKeys)]
 pub fn read_keys(file: &[u8]) -> Array {
-    let summary = KeySummary::of(file);
+    let summary = KeySummary::from_file(file);
     let bad_lines: Array = summary
         .bad_lines
         .iter()

@@ -49,7 +49,11 @@ pub(super) fn Live() -> Html {
         .account()
         .headline()
         .filter(|news| news.at_us > NEWS_FROM_US);
-    view(&LivePicture::of(&shown.view, &shown.palette), news, playback.later())
+    view(
+        &LivePicture::from_view(&shown.view, &shown.palette),
+        news,
+        playback.later(),
+    )
 }
 
 fn play_next_clip(PageState { playback, .. }: &mut PageState) {

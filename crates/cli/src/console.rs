@@ -93,7 +93,7 @@ fn open(args: &Args) -> Result<ConsoleRun, Failure> {
         }
         Some(file) => read_scenario(file)
             .and_then(|_| read_text(file))
-            .map(|text| ConsoleRun::of_file(&text))?,
+            .map(|text| ConsoleRun::from_file(&text))?,
         None => {
             let is_set = |default: &str| {
                 args.set

@@ -97,10 +97,10 @@ impl Account {
             }
             self.milestones.absorb(event, topic);
             self.reasons.absorb(event, world.trace());
-            if let Some(landmark) = Landmark::of(&event.fact, topic, group) {
+            if let Some(landmark) = Landmark::from_fact(&event.fact, topic, group) {
                 self.landmarks.note(landmark, event.at);
             }
-            let headline = Headline::of(event, world, topic, shown);
+            let headline = Headline::from_event(event, world, topic, shown);
             if headline
                 .as_ref()
                 .is_some_and(|new| new.replaces(self.headline.as_ref()))

@@ -36,9 +36,9 @@ impl ConsoleRun {
     ///
     /// # Errors
     /// The file's mistakes, or why it cannot be played.
-    pub fn of_file(text: &str) -> Result<Self, String> {
-        let origin = Origin::of_file(text).map_err(|errors| errors.to_string())?;
-        let run = Run::open(Plan::of(origin.scenario.clone()))?;
+    pub fn from_file(text: &str) -> Result<Self, String> {
+        let origin = Origin::from_file(text).map_err(|errors| errors.to_string())?;
+        let run = Run::open(Plan::new(origin.scenario.clone()))?;
         let origin = Some(Rc::new(origin));
         Ok(Self { run, origin })
     }
@@ -59,7 +59,7 @@ impl TerminalRun for ConsoleRun {
     }
 
     fn link(&self) -> Result<String, String> {
-        let mut link = Link::of_plan(self.run.plan(), None, Some(self.run.now()));
+        let mut link = Link::from_plan(self.run.plan(), None, Some(self.run.now()));
         link.origin.clone_from(&self.origin);
         let fragment = link.to_fragment().map_err(|why| format!("There is no link: {why}."))?;
         Ok(format!("#{fragment}"))

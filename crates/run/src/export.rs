@@ -149,7 +149,7 @@ mod tests {
 
     /// A run of 40 s with a crash by hand, at that moment.
     fn changed_run(now_us: Micros) -> Run {
-        let mut run = Run::open(Plan::of(Rc::new(Scenario::built_in("broker-dies").unwrap()))).unwrap();
+        let mut run = Run::open(Plan::new(Rc::new(Scenario::built_in("broker-dies").unwrap()))).unwrap();
         run.advance_to(4_000_000, || true);
         run.act(parse_action("crash:b2").unwrap()).unwrap();
         run.advance_to(now_us, || true);

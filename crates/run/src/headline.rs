@@ -51,7 +51,7 @@ const LONGEST: usize = 64;
 
 impl Headline {
     /// The line of an event, if it is worth one. `shown` is what the open step is about.
-    pub fn of(event: &Event, world: Focus, topic: Option<TopicId>, shown: &[ShownEvent]) -> Option<Self> {
+    pub fn from_event(event: &Event, world: Focus, topic: Option<TopicId>, shown: &[ShownEvent]) -> Option<Self> {
         let words = Words {
             names: world.names(),
             topic,
@@ -240,7 +240,7 @@ mod tests {
     use std::rc::Rc;
 
     fn headline(id: &str, step: usize, at_us: u64) -> String {
-        let mut run = Run::open(Plan::of(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
+        let mut run = Run::open(Plan::new(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
         run.open_step(step);
         assert!(run.advance_to(at_us, || true));
         run.account().headline().unwrap().text.clone()

@@ -59,12 +59,14 @@ impl ExportJob {
     #[must_use]
     pub fn new(run: &Run, origin: Option<&Origin>, file: &str, furthest_us: Micros, format: ExportFormat) -> Self {
         let plan = run.plan();
-        let mut origin = origin.cloned().unwrap_or_else(|| Origin::of(plan.scenario.clone()));
+        let mut origin = origin
+            .cloned()
+            .unwrap_or_else(|| Origin::from_scenario(plan.scenario.clone()));
         origin.file = Some(file.into());
         let link = Link {
             origin: Some(Rc::new(origin)),
             selection: run.selection().clone(),
-            ..Link::of_plan(plan, None, Some(run.now()))
+            ..Link::from_plan(plan, None, Some(run.now()))
         };
         Self {
             link: link.to_unpacked(),
@@ -197,7 +199,7 @@ mod tests {
     #[test]
     fn the_plan_of_each_lesson_arrives_also_with_a_file_that_fits_in_no_link() {
         for (id, file) in BUILT_IN {
-            let run = Run::open(crate::Plan::of(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
+            let run = Run::open(crate::Plan::new(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
             let large = format!("{file}# {}", ";%".repeat(Link::MOST_CHARS));
             let job = ExportJob::new(&run, None, &large, 0, ExportFormat::Figures);
             let link = Link::from_unpacked(&job.link).unwrap();

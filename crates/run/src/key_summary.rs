@@ -24,7 +24,7 @@ pub struct KeySummary {
 
 impl KeySummary {
     /// Reads any of the formats that the view *Keys* reads, with the layout that it would guess.
-    pub fn of(file: &[u8]) -> Self {
+    pub fn from_file(file: &[u8]) -> Self {
         let guess = detect(&file[..file.len().min(START_BYTES)]);
         let mut importer = Importer::new(guess.layout);
         importer.push(file);
@@ -56,7 +56,7 @@ mod tests {
 
     #[test]
     fn a_table_gives_the_partitions_and_weights_of_its_keys() {
-        let summary = KeySummary::of(b"depot_id,scans\nDEP-0079,4354\nHUB-004,72000\nDEP-0095,3712\n");
+        let summary = KeySummary::from_file(b"depot_id,scans\nDEP-0079,4354\nHUB-004,72000\nDEP-0095,3712\n");
         assert_eq!(
             (summary.heaviest.as_str(), summary.weights),
             ("HUB-004", vec![4354.0, 72000.0, 3712.0])

@@ -19,7 +19,7 @@ table! {
 
 impl Landmark {
     /// The landmark of a fact about that topic or group. A loss is no fact of its own, and is found by counting.
-    pub(super) fn of(fact: &Fact, topic: Option<TopicId>, shown: Option<KeyId>) -> Option<Self> {
+    pub(super) fn from_fact(fact: &Fact, topic: Option<TopicId>, shown: Option<KeyId>) -> Option<Self> {
         match *fact {
             Fact::LeaderElected { partition, epoch, .. } if epoch > 0 && Some(partition.topic) == topic => {
                 Some(Self::Election)

@@ -274,7 +274,7 @@ impl Run {
 
     /// Undoes all changes and actions, and restarts the run.
     pub fn forget(&mut self) -> Result<RunChange, String> {
-        self.replace(Plan::of(self.plan.scenario.clone()))
+        self.replace(Plan::new(self.plan.scenario.clone()))
     }
 
     /// Lets the scenario continue beside the changes of the person.

@@ -66,7 +66,7 @@ impl Link {
 
     /// The scenario's own run.
     #[must_use]
-    pub fn of_scenario(scenario: &Scenario) -> Self {
+    pub fn from_scenario(scenario: &Scenario) -> Self {
         Self {
             scenario: scenario.id.clone(),
             origin: None,
@@ -86,7 +86,7 @@ impl Link {
 
     /// The link to that run.
     #[must_use]
-    pub fn of_plan(plan: &Plan, step: Option<usize>, at_us: Option<Micros>) -> Self {
+    pub fn from_plan(plan: &Plan, step: Option<usize>, at_us: Option<Micros>) -> Self {
         Self {
             scenario: plan.scenario.id.clone(),
             origin: None,

@@ -27,7 +27,7 @@ enum Awaited {
 }
 
 impl Awaited {
-    fn of(command: &Command) -> Option<Self> {
+    fn from_command(command: &Command) -> Option<Self> {
         match command.fact() {
             CommandFact::Process { node, fault } => match (node, fault) {
                 (NodeId::Consumer(_), _) => Some(Self::Group),
@@ -61,7 +61,7 @@ impl Outlook {
     /// `None` if the change has no late result. `shown` has just made the change.
     pub fn new(shown: &mut Run, command: &Command) -> Option<Self> {
         Some(Self {
-            awaited: Awaited::of(command)?,
+            awaited: Awaited::from_command(command)?,
             run: shown.fork(),
             since_us: shown.now(),
             seen: shown.world().trace().count(),
@@ -89,7 +89,7 @@ impl Outlook {
             if let Some(event) = news.find(|event| self.awaited.is(event, topic) && world.concerns(event)) {
                 // An earlier result is visible without help.
                 if event.at >= self.since_us + Self::SOON_US {
-                    self.found = Headline::of(event, world, topic, &[]);
+                    self.found = Headline::from_event(event, world, topic, &[]);
                 }
                 return false;
             }
@@ -112,7 +112,7 @@ mod tests {
 
     /// The result of an action, and the time until it.
     fn outlook(id: &str, at_us: Micros, action: &str) -> Option<(Micros, String)> {
-        let mut run = Run::open(Plan::of(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
+        let mut run = Run::open(Plan::new(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
         run.advance_to(at_us, || true);
         let command = parse_action(action).unwrap();
         run.act(command.clone()).unwrap();

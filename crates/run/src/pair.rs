@@ -55,7 +55,7 @@ mod tests {
     const SECOND: Micros = 1_000_000;
 
     fn plan(name: &str, value: &str) -> Plan {
-        let mut plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
+        let mut plan = Plan::new(Rc::new(Scenario::built_in("world-cup").unwrap()));
         plan.set(Setting::named(name).unwrap(), value).unwrap();
         plan
     }

@@ -43,7 +43,7 @@ impl Plan {
     pub const MOST_ACTIONS: usize = 500;
 
     /// The unchanged scenario.
-    pub fn of(scenario: Rc<Scenario>) -> Self {
+    pub fn new(scenario: Rc<Scenario>) -> Self {
         Self {
             seed: scenario.setup.seed,
             scenario,

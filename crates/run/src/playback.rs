@@ -412,7 +412,7 @@ impl Playback {
 
     /// The link to the run, or to both, at this step and moment.
     pub fn link(&self) -> Link {
-        let mut link = Link::of_plan(self.run().plan(), self.step().map(|_| self.step), Some(self.moment()));
+        let mut link = Link::from_plan(self.run().plan(), self.step().map(|_| self.step), Some(self.moment()));
         link.selection.clone_from(self.run().selection());
         match &self.runs.right {
             Some(right) => link.beside(right.plan()),

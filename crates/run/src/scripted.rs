@@ -93,7 +93,7 @@ mod tests {
     }
 
     fn reopened(plan: &Plan) -> Plan {
-        Plan::of(Rc::new(Scenario::parse(&plan.to_file().unwrap().0).unwrap()))
+        Plan::new(Rc::new(Scenario::parse(&plan.to_file().unwrap().0).unwrap()))
     }
 
     #[test]
@@ -109,7 +109,7 @@ mod tests {
             let mut lesson = Scenario::built_in(id).unwrap();
             // The summary may use terms of the lesson.
             lesson.summary = Text(vec![Span::Text("A run.".to_owned())]);
-            let plan = Plan::of(Rc::new(lesson));
+            let plan = Plan::new(Rc::new(lesson));
             assert!(reopened(&plan).scenario.setup == plan.scenario.setup, "{id}");
         }
     }

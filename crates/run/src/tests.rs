@@ -37,7 +37,7 @@ text = "Second."
 }
 
 fn run() -> Run {
-    Run::open(Plan::of(scenario())).unwrap()
+    Run::open(Plan::new(scenario())).unwrap()
 }
 
 fn run_to(run: &mut Run, moment: Micros) {
@@ -336,8 +336,8 @@ fn a_playback_that_replaces_another_one_has_another_run() {
 
 #[test]
 fn plans_are_compared_by_value() {
-    let plan = Plan::of(scenario());
-    let mut copy = Plan::of(Rc::new(Scenario::clone(&plan.scenario)));
+    let plan = Plan::new(scenario());
+    let mut copy = Plan::new(Rc::new(Scenario::clone(&plan.scenario)));
     assert_eq!(copy.parts_from(&plan), None);
     Rc::make_mut(&mut copy.scenario).until_us += 1;
     assert_eq!(copy.parts_from(&plan), Some(0));

@@ -7,7 +7,7 @@ use crate::Side;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum DuePart {
     /// The picture of the left or the right run.
-    Stage(Side),
+    Picture(Side),
     /// Header, timeline and panels.
     Rest,
     /// The whole page, because the run has paused.
@@ -37,11 +37,11 @@ impl Turns {
             return Some(DuePart::All);
         }
         let mut parts = vec![
-            (&mut self.left_ms, DuePart::Stage(Side::Left)),
+            (&mut self.left_ms, DuePart::Picture(Side::Left)),
             (&mut self.rest_ms, DuePart::Rest),
         ];
         if comparing {
-            parts.insert(1, (&mut self.right_ms, DuePart::Stage(Side::Right)));
+            parts.insert(1, (&mut self.right_ms, DuePart::Picture(Side::Right)));
         }
         let apart_ms = EVERY_MS / (parts.len() + 1) as f64;
         let is_early = parts.iter().any(|(drawn_ms, _)| wall_ms - **drawn_ms < apart_ms);
@@ -103,11 +103,15 @@ mod tests {
     #[test]
     fn each_part_is_drawn_about_ten_times_a_second() {
         let alone = drawn(false, 60, 16.7);
-        for due in [DuePart::Stage(Side::Left), DuePart::Rest] {
+        for due in [DuePart::Picture(Side::Left), DuePart::Rest] {
             assert!((8..=10).contains(&count(&alone, due)), "{due:?}: {alone:?}");
         }
         let compared = drawn(true, 60, 16.7);
-        for due in [DuePart::Stage(Side::Left), DuePart::Stage(Side::Right), DuePart::Rest] {
+        for due in [
+            DuePart::Picture(Side::Left),
+            DuePart::Picture(Side::Right),
+            DuePart::Rest,
+        ] {
             assert!((8..=10).contains(&count(&compared, due)), "{due:?}: {compared:?}");
         }
     }

@@ -19,7 +19,7 @@ impl Colour {
     }
 
     /// The colour of the key of that rank, from 0.
-    pub fn of_rank(rank: usize) -> Self {
+    pub fn from_rank(rank: usize) -> Self {
         Self((rank % Self::COUNT) as u8)
     }
 
@@ -56,7 +56,7 @@ impl Palette {
         let mut ranks = vec![None; texts.key_count()];
         for (rank, key) in keys.iter().enumerate() {
             if let Some(entry) = ranks.get_mut(key.index()) {
-                *entry = Some((letters(rank).into(), Colour::of_rank(rank)));
+                *entry = Some((letters(rank).into(), Colour::from_rank(rank)));
             }
         }
         Self {
@@ -187,7 +187,7 @@ impl KeyMark {
     pub fn from_rank(rank: usize) -> Self {
         Self {
             letters: letters(rank),
-            colour: Colour::of_rank(rank),
+            colour: Colour::from_rank(rank),
         }
     }
 }
@@ -203,7 +203,7 @@ pub struct RecordMark {
 
 impl RecordMark {
     /// `sequence` is its number within the subject, from 1.
-    pub fn of(palette: &Palette, subject: KeyId, sequence: u32) -> Self {
+    pub fn new(palette: &Palette, subject: KeyId, sequence: u32) -> Self {
         Self {
             key: palette.mark(subject),
             name: RecordName {

@@ -43,7 +43,7 @@ fn live() -> String {
     let mut world = World::new(&Scenario::built_in("broker-dies").unwrap().setup);
     world.run_until(14_650_000);
     let palette = Palette::new(world.dictionary(), world.first().known_keys());
-    let picture = LivePicture::of(&world.first().view(), &palette);
+    let picture = LivePicture::from_view(&world.first().view(), &palette);
     let mut html = format!(
         "          <div class=\"live-grid\" style=\"--brokers: {}\" role=\"img\" aria-label=\"Partitions by brokers: the outlined copy leads\">\n            <span></span>",
         picture.brokers.len()

@@ -70,7 +70,7 @@ impl PageState {
     pub(super) fn follow_step(&mut self) {
         let (pointed, layout) = (self.pointed(), &mut self.layout);
         if pointed.page {
-            let key = pointed.stage.iter().find_map(|target| match target {
+            let key = pointed.targets.iter().find_map(|target| match target {
                 Target::Key(key) => Some(*key),
                 _ => None,
             });

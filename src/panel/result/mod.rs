@@ -68,7 +68,7 @@ fn try_with(context: &RunContext, trial: Trial) {
     let dispatch = context.dispatch::<ResultState>();
     context.change(|page| {
         let kept = dispatch.get().tried(page).map(|(kept, _)| kept);
-        let kept = kept.unwrap_or_else(|| Rc::new(KeptResult::of(page.playback.run())));
+        let kept = kept.unwrap_or_else(|| Rc::new(KeptResult::from_run(page.playback.run())));
         let plan = match trial.plan(&kept.plan) {
             Ok(plan) => plan,
             Err(problem) => return page.say(problem),

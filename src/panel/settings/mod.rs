@@ -47,7 +47,7 @@ pub(super) fn SettingsPanel() -> Html {
     let state = use_store_value::<SettingsState>();
     let page = context.read();
     // With the same values and the same callback, the long list is not drawn again.
-    let values = use_memo(Values::of(page.run(page.playback.on().shown())), Values::clone);
+    let values = use_memo(Values::from_run(page.run(page.playback.on().shown())), Values::clone);
     let on_intent = use_callback(context.clone(), |intent, context| context.execute(intent));
     html! {
         <SettingsList

@@ -33,7 +33,7 @@ pub fn BrokersView(&ViewProps { side }: &ViewProps) -> Html {
     let (page, shown) = (context.read(), context.shown(side));
     let beside = page.playback.is_comparing().then(|| Counts {
         computes: !page.layout.is_presenting,
-        ..Counts::of(&context.shown(side.other()).view)
+        ..Counts::from_view(&context.shown(side.other()).view)
     });
     let on_menu = context.callback_of(side, |context, (target, x, y)| {
         context.change(|page| page.layout.menu = Some((MenuOf::Thing(target), (x, y))));
@@ -43,7 +43,7 @@ pub fn BrokersView(&ViewProps { side }: &ViewProps) -> Html {
             view={shown.view.clone()}
             palette={shown.palette.clone()}
             captions={shown.captions.clone()}
-            highlights={shown.pointed.stage.clone()}
+            highlights={shown.pointed.targets.clone()}
             labels={shown.pointed.labels.clone()}
             selected={page.layout.selected.filter(|_| page.layout.side == side)}
             on_select={context.callback_of(side, toggle_events_of)}

@@ -57,7 +57,7 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
     let layout = use_memo(
         (view, palette, captions, size, props.beside),
         |(view, palette, captions, size, beside)| {
-            let beside = beside.unwrap_or_else(|| Counts::of(view));
+            let beside = beside.unwrap_or_else(|| Counts::from_view(view));
             size.map(|size| Rc::new(Layout::beside(view, palette, captions, size, beside)))
         },
     );

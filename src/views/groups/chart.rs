@@ -29,7 +29,7 @@ pub(super) fn ChartPart(props: &Props) -> Html {
     html! {
         <div class="gantt" ref={host} data-testid="gantt">
             if let Some((width, _)) = size {
-                { drawn(&Chart::of(&props.scene.past, props.scene.reading, width), props) }
+                { drawn(&Chart::new(&props.scene.past, props.scene.reading, width), props) }
             }
         </div>
     }
@@ -200,7 +200,7 @@ pub(super) fn piece(x: f64, y: f64, w: f64, does: MemberDoes) -> Html {
 }
 
 fn bar(bar: &Bar) -> Html {
-    let ink = Colour::of_rank(usize::from(bar.ink)).class();
+    let ink = Colour::from_rank(usize::from(bar.ink)).class();
     html! {
         <g data-end={ending(bar.end).0}>
             <rect

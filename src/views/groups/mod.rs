@@ -66,13 +66,13 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     } else {
         state.lanes
     };
-    let pointed = shown.pointed.stage.iter().filter_map(|target| match target {
+    let pointed = shown.pointed.targets.iter().filter_map(|target| match target {
         Target::Consumer(number) => Some(*number),
         _ => None,
     });
     let scene = GroupsScene {
         pointed: pointed.collect(),
-        ..GroupsScene::of(page.run(side), &shown.view, lanes, state.window)
+        ..GroupsScene::from_run(page.run(side), &shown.view, lanes, state.window)
     };
     picture(&Rc::new(scene), &context.callback_of(side, update))
 }

@@ -28,9 +28,9 @@ pub fn KeysView() -> Html {
     if is_open {
         let shown = context.shown(Side::Left);
         let partitions = shown.view.partitions.len() as u32;
-        let made_for = MadeFor::of(page.playback.run(), page.playback.run_number(), partitions);
+        let made_for = MadeFor::from_run(page.playback.run(), page.playback.run_number(), partitions);
         if kept.as_ref().is_none_or(|load| load.made_for != made_for) {
-            *kept = Some(Rc::new(RunLoad::of(&shown.palette, made_for)));
+            *kept = Some(Rc::new(RunLoad::new(&shown.palette, made_for)));
         }
     }
     let Some(load) = kept.clone() else {

@@ -40,7 +40,7 @@ pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let state = use_store_value::<LogState>();
     let (page, shown) = (context.read(), context.shown(side));
-    let mut scene = LogScene::of(page.run(side).focus(), &shown.palette, &shown.pointed, state.opened);
+    let mut scene = LogScene::from_world(page.run(side).focus(), &shown.palette, &shown.pointed, state.opened);
     if page.playback.is_asking() {
         scene = scene.without_answers();
     }

@@ -30,7 +30,7 @@ pub fn QueueView(&ViewProps { side }: &ViewProps) -> Html {
         }
         context.execute(intent);
     });
-    let scene = QueueScene::of(run, &shown.own_view(run), &shown.palette);
+    let scene = QueueScene::from_run(run, &shown.own_view(run), &shown.palette);
     picture(&scene, shown.pointed.share_groups, &on_intent)
 }
 

@@ -38,7 +38,7 @@ fn update(context: &RunContext, msg: Msg) {
 pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let (page, shown) = (context.read(), context.shown(side));
-    let scene = SystemScene::of(page.run(side).focus(), &shown.palette, shown.pointed.parts.clone());
+    let scene = SystemScene::from_world(page.run(side).focus(), &shown.palette, shown.pointed.parts.clone());
     picture(&scene, &context.callback_of(side, update))
 }
 

@@ -32,7 +32,8 @@ impl Reasons {
             if self.kept.len() == KEPT {
                 self.kept.pop_front();
             }
-            self.kept.push_back((event.cause, Reason::of(trace, event.cause)));
+            self.kept
+                .push_back((event.cause, Reason::from_trace(trace, event.cause)));
         }
     }
 
@@ -48,7 +49,7 @@ impl Reasons {
 }
 
 impl Reason {
-    fn of(trace: &Trace, id: EventId) -> Self {
+    fn from_trace(trace: &Trace, id: EventId) -> Self {
         let mut why = None;
         let mut next = trace.get(id);
         for _ in 0..NEAR {

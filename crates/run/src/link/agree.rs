@@ -47,7 +47,7 @@ pub(super) fn agreeing(
         kept.push((setting, value));
         if let Err(message) = playable(base, &kept, scenario, seed) {
             kept.pop();
-            problems.push(LinkProblem::of_part(
+            problems.push(LinkProblem::from_part(
                 number,
                 &text,
                 format!("{message}; it is left out"),

@@ -35,14 +35,14 @@ impl Task {
 
 impl Origin {
     /// Reads a scenario's file, or returns its mistakes.
-    pub fn of_file(text: &str) -> Result<Self, ScenarioErrors> {
+    pub fn from_file(text: &str) -> Result<Self, ScenarioErrors> {
         Ok(Self {
             file: Some(text.into()),
-            ..Self::of(Rc::new(Scenario::parse(text)?))
+            ..Self::from_scenario(Rc::new(Scenario::parse(text)?))
         })
     }
 
-    pub(crate) fn of(scenario: Rc<Scenario>) -> Self {
+    pub(crate) fn from_scenario(scenario: Rc<Scenario>) -> Self {
         Self {
             scenario,
             file: None,
@@ -78,7 +78,7 @@ impl Link {
     ///
     /// A message if the actions are not possible as a script. The link stays as it is.
     pub fn hand_out(&mut self, task: Task) -> Result<(), String> {
-        let mut origin = Origin::of(self.lesson());
+        let mut origin = Origin::from_scenario(self.lesson());
         if let Some(before) = &self.origin {
             origin.clone_from(before);
         }

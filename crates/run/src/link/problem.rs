@@ -23,7 +23,7 @@ impl LinkProblem {
         }
     }
 
-    pub(super) fn of_part(part: usize, text: &str, message: impl Into<String>) -> Self {
+    pub(super) fn from_part(part: usize, text: &str, message: impl Into<String>) -> Self {
         const SHOWN: usize = 60;
         let text = match text.char_indices().nth(SHOWN) {
             Some((end, _)) => format!("{}…", &text[..end]),

@@ -126,7 +126,7 @@ fn number_of(version: &str) -> Option<&str> {
 impl Reader {
     fn new(scenario: &Scenario) -> Self {
         Self {
-            link: Link::of_scenario(scenario),
+            link: Link::from_scenario(scenario),
             chosen: Vec::new(),
             wanted: Vec::new(),
             seen: Vec::new(),
@@ -166,19 +166,19 @@ impl Reader {
         let (version, rest) = fragment.split_once(';').unwrap_or((fragment, ""));
         let Some(number) = number_of(version) else {
             let message = "a link starts with v1; this one is read as v1";
-            self.tell(LinkProblem::of_part(1, version, message));
+            self.tell(LinkProblem::from_part(1, version, message));
             return self.parts(fragment, 1);
         };
         if number != "1" {
             let message = "the link is from another version; only the parts of v1 are read";
-            self.tell(LinkProblem::of_part(1, version, message));
+            self.tell(LinkProblem::from_part(1, version, message));
         }
         if !version.ends_with('z') {
             return self.parts(rest, 2);
         }
         match packing::unpack(rest) {
             Ok(plain) => self.parts(&plain, 2),
-            Err(message) => self.tell(LinkProblem::of_part(2, rest, message)),
+            Err(message) => self.tell(LinkProblem::from_part(2, rest, message)),
         }
     }
 
@@ -198,7 +198,7 @@ impl Reader {
             self.ids = super::broker_ids(&ids.unwrap_or_default(), &self.link);
             for part in parts {
                 if let Err(message) = self.part(*part) {
-                    self.tell(LinkProblem::of_part(part.number, part.text, message));
+                    self.tell(LinkProblem::from_part(part.number, part.text, message));
                 }
             }
         }
@@ -323,7 +323,7 @@ impl Reader {
         for LinkAction { action, number, text } in wanted {
             match check_nodes(&action.command, setup) {
                 Ok(()) => actions.push(action),
-                Err(problem) => self.tell(LinkProblem::of_part(number, &text, problem.message)),
+                Err(problem) => self.tell(LinkProblem::from_part(number, &text, problem.message)),
             }
         }
         actions

@@ -5,7 +5,7 @@ use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
 
 fn world_cup() -> Link {
-    Link::of_scenario(&Scenario::built_in("world-cup").unwrap())
+    Link::from_scenario(&Scenario::built_in("world-cup").unwrap())
 }
 
 fn setting(name: &str) -> &'static Setting {
@@ -77,7 +77,7 @@ fn the_right_run_is_written_as_its_differences() {
         "what is done on the left is done here too"
     );
     assert_eq!(
-        Link::of_plan(&link.plan(scenario), None, link.at_us).beside(&right),
+        Link::from_plan(&link.plan(scenario), None, link.at_us).beside(&right),
         link
     );
 }
@@ -85,11 +85,11 @@ fn the_right_run_is_written_as_its_differences() {
 #[test]
 fn a_value_that_the_right_run_keeps_against_the_script_is_written_even_if_the_script_starts_with_it() {
     let scenario = Rc::new(Scenario::built_in("celebrity-ad").unwrap());
-    let left = Plan::of(scenario.clone());
+    let left = Plan::new(scenario.clone());
     let mut right = left.clone();
     right.set(Setting::named("key").unwrap(), "subject").unwrap();
     assert_ne!(left, right, "the script salts on the left");
-    let text = Link::of_plan(&left, None, None).beside(&right).to_fragment().unwrap();
+    let text = Link::from_plan(&left, None, None).beside(&right).to_fragment().unwrap();
     assert!(text.ends_with(";vs.key=subject"), "{text}");
     let (link, problems) = Link::parse(&text);
     assert_eq!((link.right_plan(scenario), problems.len()), (Some(right), 0));
@@ -404,7 +404,7 @@ fn a_link_converts_to_a_plan_and_back() {
     let plan = link.plan(scenario);
     assert!(plan.setup().is_ok());
     assert_eq!(plan.changes(), 3);
-    assert_eq!(Link::of_plan(&plan, None, None), link);
+    assert_eq!(Link::from_plan(&plan, None, None), link);
 }
 
 mod properties;

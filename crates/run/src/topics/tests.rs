@@ -23,7 +23,7 @@ fn show_group(playback: &mut Playback, name: &str) {
 
 /// A run at 6 s, which shows its second topic.
 fn with_payments() -> Playback {
-    let mut playback = Playback::new(Run::open(Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()))).unwrap());
+    let mut playback = Playback::new(Run::open(Plan::new(Rc::new(Scenario::built_in("world-cup").unwrap()))).unwrap());
     want(&mut playback, Intent::GoTo(6_000_000));
     want(&mut playback, Intent::AddTopic);
     set(&mut playback, "rate", "30");

@@ -296,7 +296,7 @@ impl ReplicaInCluster<'_> {
     /// Load of the partition, on its leader only.
     fn warmth(&self, role: Role) -> Warmth {
         let asked = self.partition.heat_permille;
-        Warmth::of(asked.filter(|_| self.limited && matches!(role, Role::Leader(_))))
+        Warmth::from_permille(asked.filter(|_| self.limited && matches!(role, Role::Leader(_))))
     }
 
     fn title(&self, role: Role, palette: &Palette) -> String {

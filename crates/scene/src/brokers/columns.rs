@@ -145,7 +145,7 @@ impl BrokerHead {
             }
             Some((_, short)) => {
                 let beside = Label::new(right, y + 41.0, 10.5, silent_tone, short);
-                let beside = beside.mono().end().of(Aside::Heartbeats);
+                let beside = beside.mono().end().aside(Aside::Heartbeats);
                 if second.width() <= beside.bounds().x - 6.0 - left {
                     self.labels.push(beside);
                 }
@@ -325,7 +325,7 @@ impl Quorum {
         let word = if count > 1.0 { "controllers" } else { "controller" };
         let name = Label::new(left - 6.0, y, 11.0, LabelTone::Faint, word)
             .end()
-            .of(Aside::Offices);
+            .aside(Aside::Offices);
         let labelled = grid.captions.is_some() && !seats.is_empty();
         let free = if labelled { name.bounds().x - 8.0 } else { right };
         let from = if grid.captions.is_some() {

@@ -67,7 +67,7 @@ impl ConsumerBox {
         let lag = |y: f64, size: f64| {
             let tone = if behind { LabelTone::Warn } else { LabelTone::Ok };
             let long = Label::new(left, rect.y + y, size, tone, format!("lag {}", grouped(view.lag)));
-            let long = long.mono().strong().of(Aside::Lag);
+            let long = long.mono().strong().aside(Aside::Lag);
             let short = long
                 .clone()
                 .text(format!("lag {}", brief(view.lag)))
@@ -83,11 +83,11 @@ impl ConsumerBox {
         let drains = || view.owned.iter().filter_map(|owned| captions.drain(owned.partition));
         let when = drains::last(drains().map(|drain| drain.when));
         let asked = view.heat_permille.filter(|_| !idle).map(|_| {
-            let (warmth, load) = (Warmth::of(view.heat_permille), load(view.heat_permille));
+            let (warmth, load) = (Warmth::from_permille(view.heat_permille), load(view.heat_permille));
             let heat = soft(0.0, &load)
                 .tone(warmth.tone())
                 .strong_if(warmth.is_hot())
-                .of(Aside::Load);
+                .aside(Aside::Load);
             heat.clone().text(format!("load {load}")).or(heat, space)
         });
         // Its state, if that is unusual.
@@ -120,11 +120,11 @@ impl ConsumerBox {
                 let second = if h < 88.0 { owned_or_notice(40.0) } else { owned(40.0) };
                 labels.extend([name(22.0, 12.5, space - 14.0), second, lag(61.0, 13.0)]);
                 let wide = space >= 80.0;
-                let state = Some(soft(0.0, view.state).of(Aside::Group));
+                let state = Some(soft(0.0, view.state).aside(Aside::Group));
                 let told = notice(0.0);
                 let state = told.clone().or(state.filter(|state| wide || state.width() <= space));
                 let drain = drains::line(when).filter(|_| wide);
-                let drain = drain.map(|text| soft(0.0, &text).tone(LabelTone::Warn).of(Aside::Lag));
+                let drain = drain.map(|text| soft(0.0, &text).tone(LabelTone::Warn).aside(Aside::Lag));
                 // The drain comes and goes, so it is last: then nothing moves. Without a line of its own, it is beside
                 // the lag.
                 let (below, has_line) = match (h, asked) {
@@ -207,7 +207,7 @@ fn beside(labels: &mut Vec<Label>, when: Drains, right: f64) {
             let size = line.size.min(11.0);
             let drain = Label::new(right, line.at.y, size, LabelTone::Warn, text.as_str())
                 .end()
-                .of(Aside::Lag);
+                .aside(Aside::Lag);
             if line.bounds().right() + 6.0 <= drain.bounds().x {
                 return labels.push(drain);
             }

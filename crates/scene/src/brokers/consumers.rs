@@ -148,10 +148,10 @@ impl GroupHead {
         if name.width() > rect.w {
             name.size = (rect.w * 0.99 / name.width() * size).max(9.5);
         }
-        let mut labels = vec![name.fit(rect.w), how.fit(rect.w).of(Aside::Group)];
+        let mut labels = vec![name.fit(rect.w), how.fit(rect.w).aside(Aside::Group)];
         if grid.spacious {
             let third = |text: &str| Label::new(rect.x, top + 59.0, 10.5, LabelTone::Faint, text);
-            let legend = third("◂ committed  ▹ position").of(Aside::Commits);
+            let legend = third("◂ committed  ▹ position").aside(Aside::Commits);
             let legend = legend.size(9.5);
             labels.extend(match others(view) {
                 Some(others) => Some(third(&others).fit(rect.w)),

@@ -58,7 +58,7 @@ pub fn describe(view: &View, captions: &Captions) -> String {
             Drains::In(us) => format!(", catches up in {}", time_left(us)),
             _ => String::new(),
         };
-        let warmth = Warmth::of(consumer.heat_permille);
+        let warmth = Warmth::from_permille(consumer.heat_permille);
         let asked = if warmth.is_hot() {
             format!(", load {}", load(consumer.heat_permille))
         } else {
@@ -89,7 +89,7 @@ pub fn describe(view: &View, captions: &Captions) -> String {
 
 /// Describes a broker that is near its capacity or above it.
 fn hot_broker(broker: &BrokerView, view: &View) -> Option<String> {
-    if !Warmth::of(broker.heat_permille).is_hot() {
+    if !Warmth::from_permille(broker.heat_permille).is_hot() {
         return None;
     }
     let mut text = format!(

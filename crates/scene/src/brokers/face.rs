@@ -149,7 +149,7 @@ impl Face {
         } else {
             Aside::Sync
         };
-        let state = |text| Label::new(right, y, size - 0.5, tone, text).mono().end().of(aside);
+        let state = |text| Label::new(right, y, size - 0.5, tone, text).mono().end().aside(aside);
         let fits = |name: f64, state: &Label| left + name + 6.0 + state.width() <= right;
         let (long, short) = (state(long), state(short));
         if fits(name.width(), &long) {
@@ -181,11 +181,11 @@ impl Face {
         let first = last.offset + 1 - tiles.len() as u64;
         let first = Label::new(self.slots.x, y, 9.5, LabelTone::Faint, first.to_string())
             .mono()
-            .of(Aside::Offsets);
+            .aside(Aside::Offsets);
         let last = Label::new(tile.rect.right(), y, 9.5, LabelTone::Faint, last.offset.to_string())
             .mono()
             .end()
-            .of(Aside::Offsets);
+            .aside(Aside::Offsets);
         let (from, to) = (first.bounds().right() + 6.0, last.bounds().x);
         if let Some(truncation) = view.truncated() {
             let middle = self.slots.centre().x;
@@ -215,7 +215,7 @@ impl Face {
             let label = Label::new(watermark.x, line, 9.5, tone, format!("HW {}", replica.high_watermark))
                 .mono()
                 .middle()
-                .of(Aside::Watermark);
+                .aside(Aside::Watermark);
             let half = label.width() / 2.0;
             let (least, most) = (self.slots.x + half, self.slots.right() - half);
             if least <= most {
@@ -229,7 +229,7 @@ impl Face {
 /// visible, or without space.
 fn behind(first: &Label, beyond: [Option<u64>; 2], right: f64) -> Option<Label> {
     let said = |number: u64| format!("−{}", brief(number));
-    let label = |text: String| first.clone().text(text).tone(LabelTone::Soft).of(Aside::Commits);
+    let label = |text: String| first.clone().text(text).tone(LabelTone::Soft).aside(Aside::Commits);
     let both = match beyond {
         [Some(committed), Some(position)] if committed != position => {
             Some(label(format!("{}/{}", said(committed), said(position))))

@@ -36,7 +36,7 @@ pub struct Counts {
 
 impl Counts {
     /// The counts of one picture, with space for the computation.
-    pub fn of(view: &View) -> Self {
+    pub fn from_view(view: &View) -> Self {
         Self {
             partitions: view.partitions.len(),
             brokers: view.brokers.len(),

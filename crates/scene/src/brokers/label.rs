@@ -96,7 +96,7 @@ impl Label {
         strong() => strong = true;
         strong_if(strong: bool) => strong = strong;
         mono() => mono = true;
-        of(aside: Aside) => aside = Some(aside);
+        aside(aside: Aside) => aside = Some(aside);
         start() => align = Align::Start;
         middle() => align = Align::Middle;
         end() => align = Align::End;

@@ -71,8 +71,8 @@ impl Captions {
 impl Layout {
     /// The layout of a picture that has none beside it.
     #[cfg(test)]
-    pub fn of(view: &View, palette: &Palette, captions: &Captions, space: (f64, f64)) -> Self {
-        Self::beside(view, palette, captions, space, Counts::of(view))
+    pub fn from_view(view: &View, palette: &Palette, captions: &Captions, space: (f64, f64)) -> Self {
+        Self::beside(view, palette, captions, space, Counts::from_view(view))
     }
 
     /// Draws a view to the same scale as another one, of which `other` has the counts. The drawing may be higher than
@@ -82,7 +82,7 @@ impl Layout {
             computes: !captions.no_computation && other.computes,
             ..counts
         };
-        let counts = computes(Counts::of(view));
+        let counts = computes(Counts::from_view(view));
         let (mut grid, scale) = zoomed(counts.most(computes(other)), space);
         grid.keep(counts);
         let share = super::rows::share_of(view);

@@ -182,7 +182,8 @@ impl RowHead {
             self.labels
                 .push(below(LabelTone::Bad, format!("no writes {}", seconds(us))));
         } else if self.hot && rect.h >= 96.0 && !taken {
-            self.labels.push(below(LabelTone::Warn, why_hot(view)).of(Aside::Load));
+            self.labels
+                .push(below(LabelTone::Warn, why_hot(view)).aside(Aside::Load));
         } else if self.hot && !seen.has_heat() && rect.h < 96.0 && self.badges.is_empty() {
             self.labels.push(word_hot(x + w, rect.y + 20.0).end());
         }
@@ -281,7 +282,9 @@ impl RowHead {
 }
 
 fn word_hot(x: f64, y: f64) -> Label {
-    Label::new(x, y, 10.5, LabelTone::Warn, "hot").strong().of(Aside::Load)
+    Label::new(x, y, 10.5, LabelTone::Warn, "hot")
+        .strong()
+        .aside(Aside::Load)
 }
 
 /// A subject as a dot with its letter. A subject with salted or compound keys is still one dot.
@@ -324,7 +327,7 @@ pub(super) fn chips(view: &PartitionView, palette: &Palette, first: Point, radiu
 /// its fair share of the latest records (with two partitions, nine tenths).
 pub fn is_hot(partition: &PartitionView, rows: usize) -> bool {
     if partition.heat_permille.is_some() {
-        return Warmth::of(partition.heat_permille).is_hot();
+        return Warmth::from_permille(partition.heat_permille).is_hot();
     }
     let even = 1000 / rows.max(1) as u32;
     rows > 1 && partition.sent >= 50 && partition.recent_permille >= (even * 11 / 5).min(900)

@@ -355,5 +355,5 @@ pub(super) fn drains(view: &View) -> Vec<Drain> {
 /// The view in a picture of that size, without captions.
 pub(super) fn drawn(view: &View, size: (f64, f64)) -> Layout {
     let (dictionary, keys) = keys();
-    Layout::of(view, &Palette::new(&dictionary, &keys), &Captions::default(), size)
+    Layout::from_view(view, &Palette::new(&dictionary, &keys), &Captions::default(), size)
 }

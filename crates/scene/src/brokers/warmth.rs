@@ -25,7 +25,7 @@ const STEPS: [(u32, Warmth); 3] = [(1_001, Warmth::Over), (800, Warmth::Hot), (6
 
 impl Warmth {
     /// Without a limit, it is cool.
-    pub fn of(permille: Option<u32>) -> Self {
+    pub fn from_permille(permille: Option<u32>) -> Self {
         let asked = permille.unwrap_or(0);
         let step = STEPS.iter().find(|(from, _)| asked >= *from);
         step.map_or(Warmth::Cool, |(_, warmth)| *warmth)
@@ -96,7 +96,7 @@ impl HeatBar {
             within: Rect::new(track.x, track.y, asked.min(full), track.h),
             above: (asked > full).then(|| Rect::new(track.x + full, track.y, asked - full, track.h)),
             capacity: Rect::new(track.x + full - 0.5, track.y - reach, 1.0, track.h + 2.0 * reach),
-            warmth: Warmth::of(permille),
+            warmth: Warmth::from_permille(permille),
         }
     }
 
@@ -127,7 +127,7 @@ mod tests {
             Some(1_000),
             Some(1_001),
         ]
-        .map(Warmth::of);
+        .map(Warmth::from_permille);
         use Warmth::{Cool, Hot, Over, Warm};
         assert_eq!(steps, [Cool, Cool, Warm, Warm, Hot, Hot, Over]);
         assert!(

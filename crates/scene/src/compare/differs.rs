@@ -125,7 +125,7 @@ mod tests {
     use std::rc::Rc;
 
     fn run(settings: &[(&str, &str)]) -> Run {
-        let mut plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
+        let mut plan = Plan::new(Rc::new(Scenario::built_in("world-cup").unwrap()));
         for (name, value) in settings {
             plan.set(Setting::named(name).unwrap(), value).unwrap();
         }

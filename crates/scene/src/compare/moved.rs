@@ -70,7 +70,7 @@ settings = { rate = 100, key = "subject", "own.keys" = ["a", "b", "c", "d", "e",
 "#;
 
     fn world(settings: &[(&str, &str)]) -> World {
-        let mut plan = Plan::of(Rc::new(Scenario::parse(LITTLE).unwrap()));
+        let mut plan = Plan::new(Rc::new(Scenario::parse(LITTLE).unwrap()));
         for (name, value) in settings {
             plan.set(Setting::named(name).unwrap(), value).unwrap();
         }

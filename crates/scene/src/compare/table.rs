@@ -63,7 +63,7 @@ impl Comparison {
 
     /// Compares the current figures of two runs.
     #[must_use]
-    pub fn of(left: &Run, right: &Run) -> Self {
+    pub fn from_runs(left: &Run, right: &Run) -> Self {
         let worlds = [left.focus(), right.focus()];
         let mut readings = worlds.map(Readings::new);
         let mut groups: Vec<ComparedSection> = Vec::new();
@@ -190,7 +190,7 @@ mod tests {
     use std::rc::Rc;
 
     fn run(settings: &[(&str, &str)]) -> Run {
-        let mut plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
+        let mut plan = Plan::new(Rc::new(Scenario::built_in("world-cup").unwrap()));
         for (name, value) in settings {
             plan.set(Setting::named(name).unwrap(), value).unwrap();
         }
@@ -206,7 +206,7 @@ mod tests {
 
     #[test]
     fn a_table_of_chosen_measures_has_no_empty_section() {
-        let mut table = Comparison::of(&run(&[]), &run(&[]));
+        let mut table = Comparison::from_runs(&run(&[]), &run(&[]));
         table.keep_only(&["lost".to_owned(), "no_such_measure".to_owned()]);
         let ids = |section: &ComparedSection| section.rows.iter().map(|row| row.id).collect::<Vec<_>>();
         assert_eq!(table.groups.iter().map(ids).collect::<Vec<_>>(), [["lost"]]);
@@ -220,7 +220,7 @@ mod tests {
             ("rate", "400"),
             ("processing.ms", "1"),
         ];
-        let table = Comparison::of(
+        let table = Comparison::from_runs(
             &run(&[&keys[..], &[("key", "subject")]].concat()),
             &run(&[&keys[..], &[("key", "none"), ("linger.ms", "5")]].concat()),
         );
@@ -237,7 +237,7 @@ mod tests {
     #[test]
     fn a_run_compared_with_itself_has_no_better_side() {
         let (left, right) = (run(&[]), run(&[]));
-        let table = Comparison::of(&left, &right);
+        let table = Comparison::from_runs(&left, &right);
         let rows: Vec<_> = table.groups.iter().flat_map(|group| &group.rows).collect();
         assert_eq!(rows.len(), 32);
         assert!(rows.iter().all(|row| row.better.is_none()));
@@ -251,7 +251,7 @@ mod tests {
         let (left, mut right) = (run(&settings), run(&settings));
         right.act(Command::AddPartitions(8)).unwrap();
         right.advance_to(6_500_000, || true);
-        let table = Comparison::of(&left, &right);
+        let table = Comparison::from_runs(&left, &right);
         let skew = find(&table, "skew");
         assert!(skew.right.value > skew.left.value.map(|left| left * 3 / 2), "{skew:?}");
     }
@@ -264,7 +264,7 @@ mod tests {
             run.advance_to(run.now() + 500_000, || true);
         }
         let lag = run.focus().view().partitions.iter().map(|row| row.lag).sum();
-        let table = Comparison::of(&run, &run);
+        let table = Comparison::from_runs(&run, &run);
         assert_eq!(find(&table, "lag").left.value, Some(lag));
     }
 

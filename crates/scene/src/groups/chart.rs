@@ -38,7 +38,7 @@ const FOOT: f64 = 20.0;
 
 impl Chart {
     /// Lays out the history in a chart that is `width` pixels wide.
-    pub fn of(past: &Past, reading: ChartLanes, width: f64) -> Self {
+    pub fn new(past: &Past, reading: ChartLanes, width: f64) -> Self {
         let names = if width < NARROW { NAMES.1 } else { NAMES.0 };
         let (from_us, until_us) = past.window.at(past.now_us);
         let axis = Axis {

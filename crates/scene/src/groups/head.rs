@@ -192,7 +192,7 @@ pub fn rivals(run: &Run) -> Vec<Rival> {
             name,
             about,
             is_now: name == now,
-            trial: Trial::of(name, &now, settings),
+            trial: Trial::new(name, &now, settings),
         }
     };
     ALL.into_iter().map(rival).collect()
@@ -215,7 +215,7 @@ mod tests {
 
     #[test]
     fn range_is_the_default_and_each_other_assignor_is_a_trial() {
-        let plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
+        let plan = Plan::new(Rc::new(Scenario::built_in("world-cup").unwrap()));
         let all = rivals(&Run::open(plan.clone()).unwrap());
         let now = |all: &[Rival]| -> Vec<&str> {
             let now = all.iter().filter(|rival| rival.is_now);

@@ -40,7 +40,7 @@ pub struct GroupsScene {
 
 impl GroupsScene {
     /// `view` is that of the shown group.
-    pub fn of(run: &Run, view: &View, reading: ChartLanes, window: ChartWindow) -> Self {
+    pub fn from_run(run: &Run, view: &View, reading: ChartLanes, window: ChartWindow) -> Self {
         let (world, group) = (run.focus(), &view.group);
         let (topic, trace) = (&world.topic().name, world.trace());
         let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));
@@ -56,7 +56,7 @@ impl GroupsScene {
             let mut people: Vec<Person> = people.collect();
             people.sort_by_key(|person| person.consumer);
             let reasons = &run.account().reasons;
-            Past::of(history, reasons, view.now_us, window, people, |place| {
+            Past::from_history(history, reasons, view.now_us, window, people, |place| {
                 words.partition(place)
             })
         });
@@ -166,7 +166,7 @@ pub struct Past {
 
 impl Past {
     /// `called` is the name of a partition.
-    pub fn of(
+    pub fn from_history(
         history: &GroupHistory,
         reasons: &Reasons,
         now_us: Micros,

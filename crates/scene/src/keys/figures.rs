@@ -18,7 +18,7 @@ pub enum Heat {
 }
 
 impl Heat {
-    fn of(over_permille: u64) -> Self {
+    fn from_permille(over_permille: u64) -> Self {
         match over_permille {
             0..=1_200 => Heat::Fair,
             1_201..=2_000 => Heat::Warm,
@@ -140,7 +140,7 @@ pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> KeyM
         keys: keys.len() as u64,
         skew: ratio(max_over_mean_permille),
         gini: ratio(gini_permille),
-        heat: Heat::of(max_over_mean_permille),
+        heat: Heat::from_permille(max_over_mean_permille),
         hottest: shares
             .hottest
             .map(|hottest| words::hottest(keys.key(hottest.key), hottest, partitions)),
@@ -162,7 +162,7 @@ fn row(share: &partitura_keys::PartitionShare, total: u128, count: u128, full: u
     PartitionLoad {
         share: words::part(share.permille, weight > 0),
         over: over_text,
-        heat: Heat::of(over),
+        heat: Heat::from_permille(over),
         bar: (weight * 100 / full) as u64,
         keys: share.keys,
         tiles: Vec::new(),

@@ -50,7 +50,7 @@ fn value(run: &Run, name: &str) -> String {
 
 impl MadeFor {
     /// `run` is the number of the run on the screen.
-    pub fn of(run: &Run, run_number: u64, partitions: u32) -> Self {
+    pub fn from_run(run: &Run, run_number: u64, partitions: u32) -> Self {
         let world = run.focus();
         Self {
             run: run_number,
@@ -64,7 +64,7 @@ impl MadeFor {
 
 impl RunLoad {
     /// `palette` has the colours and letters of the run.
-    pub fn of(palette: &Palette, made_for: MadeFor) -> Self {
+    pub fn new(palette: &Palette, made_for: MadeFor) -> Self {
         let [distribution, key, weights, partitioner] = [0, 1, 2, 3].map(|place| made_for.settings[place].clone());
         let weights = weights_of(&distribution, &weights, made_for.keys.len());
         let texts = made_for.keys.iter().map(|key| palette.text(*key));
@@ -155,9 +155,9 @@ mod tests {
     #[test]
     fn the_keys_of_a_run_have_the_same_letters_as_in_the_view_brokers() {
         let scenario = Scenario::built_in(BUILT_IN[0].0).map(Rc::new).unwrap();
-        let run = Run::open(Plan::of(scenario)).unwrap();
+        let run = Run::open(Plan::new(scenario)).unwrap();
         let palette = Palette::new(run.world().dictionary(), run.focus().known_keys());
-        let load = RunLoad::of(&palette, MadeFor::of(&run, 0, 4));
+        let load = RunLoad::new(&palette, MadeFor::from_run(&run, 0, 4));
         let key = run.focus().keys()[0];
         assert_eq!(load.keys.len(), run.focus().keys().len());
         assert_eq!(load.keys.key(0), palette.text(key));

@@ -29,7 +29,7 @@ const RECORDS: usize = 6;
 
 impl LivePicture {
     /// The picture of that view.
-    pub fn of(view: &View, palette: &Palette) -> Self {
+    pub fn from_view(view: &View, palette: &Palette) -> Self {
         let runs = |id, broker: &BrokerView| broker.id == id && ProcessStatus::from(broker.process).runs();
         let lives = |id| view.brokers.iter().any(|broker| runs(id, broker));
         let copy = |partition: u16, broker| {
@@ -70,7 +70,7 @@ mod tests {
         let mut leaders = |at_us| {
             world.run_until(at_us);
             let palette = Palette::new(world.dictionary(), world.first().known_keys());
-            let picture = LivePicture::of(&world.first().view(), &palette);
+            let picture = LivePicture::from_view(&world.first().view(), &palette);
             picture
                 .partitions
                 .iter()

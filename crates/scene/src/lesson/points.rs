@@ -10,7 +10,7 @@ use partitura_run::RecordName;
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Pointed {
     /// The things that get a ring in the view *Brokers*.
-    pub stage: Vec<Target>,
+    pub targets: Vec<Target>,
     /// Labels beside things in the picture.
     pub labels: Vec<(Tagged, String)>,
     /// Labels in the view of the logs: partition, offset, and the text while it is shown.
@@ -67,7 +67,7 @@ pub fn pointed(
     let row = |row: &lesson::PartitionRef| row.index(partitions);
     let mut found = Pointed::default();
     for Pointer { target, label, during } in pointers {
-        let on_stage = match target {
+        let in_picture = match target {
             lesson::Target::Partition(of) => Some(Target::Partition(row(of))),
             lesson::Target::Replica(of, broker) => Some(Target::Replica(row(of), BrokerId(*broker))),
             lesson::Target::Leader(of) => Some(Target::Leader(row(of))),
@@ -96,14 +96,14 @@ pub fn pointed(
             }
             _ => {}
         }
-        found.stage.extend(on_stage);
+        found.targets.extend(in_picture);
         let tagged = match target {
             lesson::Target::Record(subject, sequence) => texts.find_key(subject).map(|subject| Tagged::Record {
                 subject,
                 sequence: *sequence,
                 partition: partition_of(subject, *sequence),
             }),
-            _ => on_stage.map(Tagged::Thing),
+            _ => in_picture.map(Tagged::Thing),
         };
         let label = label.clone().filter(|_| during.contains(&view.now_us));
         if let lesson::Target::Offset(of, offset) = target {
@@ -135,7 +135,7 @@ mod tests {
         let mut view = View::default();
         let found = pointed(&targets, &view, &Dictionary::default(), |_, _| None);
         assert_eq!(
-            found.stage,
+            found.targets,
             [Target::Broker(BrokerId(2)), Target::Consumer(3)],
             "there is no coordinator yet"
         );
@@ -147,7 +147,7 @@ mod tests {
         assert_eq!(found.settings, ["rate"]);
         (view.group.coordinator, view.now_us) = (Some(BrokerId(3)), 5);
         let found = pointed(&targets, &view, &Dictionary::default(), |_, _| None);
-        assert!(found.stage.contains(&Target::Broker(BrokerId(3))));
+        assert!(found.targets.contains(&Target::Broker(BrokerId(3))));
         assert!(found.labels.is_empty(), "their time is over");
     }
 }

@@ -60,7 +60,7 @@ pub struct Bracket {
 }
 
 /// The brackets, by their first columns. `decided` has the producers whose coordinators are sending markers.
-pub fn of(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> Vec<Bracket> {
+pub fn brackets(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> Vec<Bracket> {
     let (mut brackets, mut unended): (Vec<Bracket>, Vec<usize>) = Default::default();
     for (place, column) in strip.columns.iter().enumerate() {
         let Some(producer) = column.transaction else { continue };

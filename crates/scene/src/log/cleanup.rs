@@ -56,7 +56,7 @@ pub fn policy(config: &LogConfig) -> String {
 
 impl<'a> Cleanup<'a> {
     /// `tasks` has the times of the broker's next check of retention and of its cleaner's next round.
-    pub fn of(replica: &'a Replica, now: Micros, tasks: [Option<Micros>; 2]) -> Self {
+    pub fn from_replica(replica: &'a Replica, now: Micros, tasks: [Option<Micros>; 2]) -> Self {
         let (log, committed) = (replica.log(), replica.high_watermark());
         let due = Breach::ALL.map(|breach| log.deletable(breach, committed, now.cast_signed()));
         Self {

@@ -17,7 +17,7 @@ pub const HEADS: [&str; 4] = [
 ];
 
 /// A line below [`HEADS`] for each segment with a frame of its own.
-pub fn of(log: &Log, strip: &LogStrip) -> Vec<[String; 4]> {
+pub fn rows(log: &Log, strip: &LogStrip) -> Vec<[String; 4]> {
     let single = strip.frames.iter().filter(|frame| frame.segments.len() == 1);
     let line = |place: usize| {
         let (segment, indexes) = (&log.segments()[place], log.indexes(place));

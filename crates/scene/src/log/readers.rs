@@ -30,7 +30,7 @@ pub struct Reader {
 
 impl Reader {
     /// `None` for a group that has no consumers and has never committed.
-    pub fn of(focus: Focus, view: &View, id: PartitionId, (strip, log): (&LogStrip, &Log)) -> Option<Self> {
+    pub fn from_group(focus: Focus, view: &View, id: PartitionId, (strip, log): (&LogStrip, &Log)) -> Option<Self> {
         let group = view.groups.iter().find(|group| group.id == focus.group().name())?;
         let own = group.partitions.iter().find(|own| own.partition == id.index)?;
         let mut members = view

@@ -103,7 +103,7 @@ pub enum CopyPlace {
 
 impl LogScene {
     /// The open step of a lesson points at parts of the topic in `shown`.
-    pub fn of(shown: Focus, palette: &Palette, pointed: &Pointed, opened: Option<OpenedCopy>) -> Self {
+    pub fn from_world(shown: Focus, palette: &Palette, pointed: &Pointed, opened: Option<OpenedCopy>) -> Self {
         let all: usize = shown.topics().map(|topic| usize::from(topic.partition_count())).sum();
         let is_shown = |topic: &Focus| topic.topic().name == shown.topic().name;
         let topics: Vec<Focus> = shown
@@ -185,7 +185,7 @@ impl TopicFacts<'_> {
                 .or(partition.last_known_leader)
                 .or(partition.replicas.first().copied());
             let is_wanted = |broker: &BrokerId| {
-                self.opened == Some((id, *broker)) || self.pointed.stage.contains(&Target::Replica(id.index, *broker))
+                self.opened == Some((id, *broker)) || self.pointed.targets.contains(&Target::Replica(id.index, *broker))
             };
             let brokers = partition
                 .replicas
@@ -212,14 +212,14 @@ impl TopicFacts<'_> {
     fn copy(&self, (id, broker): OpenedCopy, is_read: bool) -> Option<LogCopy> {
         let (world, replica) = (self.world, self.world.replica_at(broker, id)?);
         let (log, committed, tasks) = (replica.log(), replica.high_watermark(), world.next_log_tasks(broker));
-        let strip = LogStrip::of(log, &|record| {
+        let strip = LogStrip::from_log(log, &|record| {
             describe(
                 record,
                 self.palette,
                 record.value.map(|value| world.dictionary().value_text(value)),
             )
         });
-        let cleanup = Cleanup::of(replica, world.now(), tasks.unwrap_or_default());
+        let cleanup = Cleanup::from_replica(replica, world.now(), tasks.unwrap_or_default());
         let own = || {
             world
                 .transactions()
@@ -232,7 +232,7 @@ impl TopicFacts<'_> {
             .collect();
         let groups = world.groups().filter(|_| is_read);
         let readers: Vec<Reader> = groups
-            .filter_map(|group| Reader::of(group, self.view, id, (&strip, log)))
+            .filter_map(|group| Reader::from_group(group, self.view, id, (&strip, log)))
             .take(READERS)
             .collect();
         let lines = [
@@ -254,7 +254,7 @@ impl TopicFacts<'_> {
                 .iter()
                 .map(|column| Some(Outcome::at(log, column.transaction?, column.offsets.start)))
                 .collect(),
-            brackets: brackets::of(&strip, log, &decided),
+            brackets: brackets::brackets(&strip, log, &decided),
             is_in_transaction: own().next().is_some(),
             lines: lines
                 .into_iter()
@@ -277,7 +277,7 @@ impl TopicFacts<'_> {
                 is_written_in_transactions(world),
             ],
             files: if self.opened == Some((id, broker)) {
-                super::files::of(log, &strip)
+                super::files::rows(log, &strip)
             } else {
                 Vec::new()
             },

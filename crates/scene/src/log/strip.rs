@@ -80,7 +80,7 @@ pub type Describe<'a> = &'a dyn Fn(&partitura_engine::log::Record) -> ColumnCont
 
 impl LogStrip {
     /// The newest segments get the most columns.
-    pub fn of(log: &Log, describe: Describe) -> Self {
+    pub fn from_log(log: &Log, describe: Describe) -> Self {
         let count = log.segments().len();
         let mut groups: Vec<Range<usize>> = (0..count).map(|place| place..place + 1).collect();
         if count > FRAMES {

@@ -164,7 +164,7 @@ pub struct KeptResult {
 impl KeptResult {
     /// The current ledger of a run.
     #[must_use]
-    pub fn of(run: &Run) -> Self {
+    pub fn from_run(run: &Run) -> Self {
         Self {
             plan: run.plan().clone(),
             at_us: run.now(),
@@ -189,7 +189,7 @@ pub struct Trial {
 impl Trial {
     /// A trial with the given settings.
     #[must_use]
-    pub fn of(title: &str, before: &str, settings: Vec<(ScopedSetting, String)>) -> Self {
+    pub fn new(title: &str, before: &str, settings: Vec<(ScopedSetting, String)>) -> Self {
         Self {
             title: title.to_owned(),
             before: before.to_owned(),
@@ -279,7 +279,7 @@ mod tests {
 
     fn run() -> Run {
         let scenario = Rc::new(Scenario::built_in("world-cup").unwrap());
-        Run::open(Plan::of(scenario)).unwrap()
+        Run::open(Plan::new(scenario)).unwrap()
     }
 
     fn named(trials: &[Trial], title: &str) -> Trial {
@@ -300,7 +300,7 @@ mod tests {
     #[test]
     fn a_second_trial_is_compared_with_the_first_run() {
         let mut run = run();
-        let first = KeptResult::of(&run);
+        let first = KeptResult::from_run(&run);
         let trials = trials(&first.plan, &run);
         run.play(named(&trials, "acks=1").plan(&first.plan).unwrap()).unwrap();
         run.play(named(&trials, "min.insync.replicas=3").plan(&first.plan).unwrap())

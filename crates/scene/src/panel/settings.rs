@@ -28,7 +28,7 @@ pub struct Values {
 impl Values {
     /// The current values of a run.
     #[must_use]
-    pub fn of(run: &Run) -> Self {
+    pub fn from_run(run: &Run) -> Self {
         Self {
             now: Setting::all()
                 .map(|setting| (setting.name, run.value(setting)))

@@ -29,10 +29,10 @@ pub struct QueueScene {
 impl QueueScene {
     /// The current data of the view. `view` must be the view of the shown group.
     #[must_use]
-    pub fn of(run: &Run, view: &View, palette: &Palette) -> Self {
+    pub fn from_run(run: &Run, view: &View, palette: &Palette) -> Self {
         let world = run.focus();
-        let work = WorkBand::of(world, palette);
-        let topic = TopicBand::of(run, view, palette);
+        let work = WorkBand::from_world(world, palette);
+        let topic = TopicBand::from_run(run, view, palette);
         let shares = bands(world, palette);
         Self {
             rows: rows(run, work.as_ref(), &topic, &shares),

@@ -146,7 +146,7 @@ fn row(world: Focus, palette: &Palette, shared: &SharePartitionView) -> ShareRow
             None => ShareDoes::Available,
         };
         Some(ShareCell {
-            tile: RecordMark::of(palette, record.subject, record.sequence),
+            tile: RecordMark::new(palette, record.subject, record.sequence),
             offset,
             does,
             delivered: known.map_or(0, |known| known.delivery_count),

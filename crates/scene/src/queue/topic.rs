@@ -73,7 +73,7 @@ pub const GROUPS: usize = 4;
 impl TopicBand {
     /// The current state of the topic. `view` must be the view of the shown group.
     #[must_use]
-    pub fn of(run: &Run, view: &View, palette: &Palette) -> Self {
+    pub fn from_run(run: &Run, view: &View, palette: &Palette) -> Self {
         let world = run.focus();
         let shown = &*world.group().consumer.group;
         let groups: Vec<&GroupView> = groups(view, world.setup());
@@ -129,7 +129,7 @@ fn row(
     let from = end.saturating_sub(CELLS as u64).max(start);
     let cell = |offset| {
         let record = world.record_at(index, offset)?;
-        Some(RecordMark::of(palette, record.subject, record.sequence))
+        Some(RecordMark::new(palette, record.subject, record.sequence))
     };
     let reach = |group: &&GroupView| reach(group, view, index, (from, end));
     PartitionRow {

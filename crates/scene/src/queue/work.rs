@@ -67,7 +67,7 @@ pub const CELLS: usize = 24;
 impl WorkBand {
     /// The current state of the queue. `None` if the run has no work queue.
     #[must_use]
-    pub fn of(world: Focus, palette: &Palette) -> Option<Self> {
+    pub fn from_world(world: Focus, palette: &Palette) -> Option<Self> {
         let queue = world.work_queue()?;
         let config = &world.setup().work_queue;
         let queued = |message: &QueuedView| Queued {
@@ -113,7 +113,7 @@ impl WorkBand {
 }
 
 fn tile(palette: &Palette, item: &WorkItem) -> RecordMark {
-    RecordMark::of(palette, item.subject, item.sequence)
+    RecordMark::new(palette, item.subject, item.sequence)
 }
 
 /// Returns whether the worker no longer has the message. A worker processes only the message that it received last.

@@ -94,7 +94,7 @@ pub fn trials(run: &Run) -> Vec<Trial> {
         .iter()
         .filter(|(_, policy, _)| *policy != application.policy);
     let trial = |(name, ..): &(&str, FailurePolicy, &str)| {
-        Trial::of(name, before, vec![(run.scoped(policy), (*name).to_owned())])
+        Trial::new(name, before, vec![(run.scoped(policy), (*name).to_owned())])
     };
     let mut trials: Vec<Trial> = others.map(trial).collect();
     if application.policy == FailurePolicy::RetryTopics {
@@ -103,7 +103,7 @@ pub fn trials(run: &Run) -> Vec<Trial> {
         } else {
             ("order kept", "on")
         };
-        trials.push(Trial::of(title, before, vec![(run.scoped(order), value.to_owned())]));
+        trials.push(Trial::new(title, before, vec![(run.scoped(order), value.to_owned())]));
     }
     trials
 }

@@ -250,7 +250,7 @@ impl FlowFacts<'_> {
     }
 
     fn cell(&self, failed: &FailedView) -> Waiting {
-        let tile = RecordMark::of(self.palette, failed.subject, failed.sequence);
+        let tile = RecordMark::new(self.palette, failed.subject, failed.sequence);
         let mut letters = self.retries.dead_letters.iter();
         let is_dead = letters.any(|letter| std::ptr::eq(letter, failed));
         let state = if failed.is_leaving {

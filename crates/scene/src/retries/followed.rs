@@ -71,7 +71,7 @@ pub fn followed(run: &Run, palette: &Palette, retries: &RetriesView, name: &Reco
     let headers = dead.or_else(|| waiting.next()).map(|failed| &failed.headers);
     let names = run.world().names();
     Some(Followed {
-        tile: RecordMark::of(palette, subject, name.sequence),
+        tile: RecordMark::new(palette, subject, name.sequence),
         state: state(run, &steps),
         places: places(run, &steps),
         headers: headers.map_or_else(Vec::new, |headers| {

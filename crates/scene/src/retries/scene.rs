@@ -37,12 +37,12 @@ pub struct RetriesScene {
 
 impl RetriesScene {
     /// `view` must be that of the shown group. `chosen` is the record that the user follows.
-    pub fn of(run: &Run, view: &View, palette: &Palette, chosen: Option<&RecordName>) -> Self {
+    pub fn from_run(run: &Run, view: &View, palette: &Palette, chosen: Option<&RecordName>) -> Self {
         let retries = run.focus().retries();
         let stands = stands(run, view, palette);
         let chosen = chosen.map(|name| (name.clone(), followed(run, palette, &retries, name)));
         Self {
-            switches: Switches::of(run, view),
+            switches: Switches::from_run(run, view),
             has_failed: retries.counters.failed_attempts > 0,
             columns: columns(run, view, palette, &retries),
             skipped: skipped(run, palette),

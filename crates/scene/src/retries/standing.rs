@@ -88,7 +88,7 @@ pub fn stands(run: &Run, view: &View, palette: &Palette) -> Vec<StandRow> {
         let in_place = wait_us.map(|wait_us| stands.tried_us + wait_us);
         let next_us = stands.paused_until_us.or(in_place);
         Some(StandRow {
-            tile: RecordMark::of(palette, stands.subject, stands.sequence),
+            tile: RecordMark::new(palette, stands.subject, stands.sequence),
             place: format!("P{} @ {}", stands.partition.index, stands.offset),
             what,
             since_us: stands.since_us,
@@ -110,7 +110,7 @@ pub fn stands(run: &Run, view: &View, palette: &Palette) -> Vec<StandRow> {
 pub fn skipped(run: &Run, palette: &Palette) -> Vec<SkippedRow> {
     let names = run.world().names();
     let row = |passed: &PassedOver| SkippedRow {
-        tile: RecordMark::of(palette, passed.subject, passed.sequence),
+        tile: RecordMark::new(palette, passed.subject, passed.sequence),
         place: format!("{} @ {}", names.partition(passed.partition), passed.offset),
         at_us: passed.at_us,
     };
@@ -164,7 +164,7 @@ pub struct LetterRow {
 /// The dead letters that are kept in the view; there may be more.
 pub fn letters(retries: &RetriesView, palette: &Palette, now: Micros) -> Vec<LetterRow> {
     let row = |letter: &partitura_engine::observe::FailedView| LetterRow {
-        tile: RecordMark::of(palette, letter.subject, letter.sequence),
+        tile: RecordMark::new(palette, letter.subject, letter.sequence),
         at: (letter.partition, letter.offset),
         error: letter.headers.error.name(),
         attempts: letter.headers.attempt,

@@ -54,7 +54,7 @@ const LESSONS: [(&str, &str); 3] = [
 
 impl Switches {
     /// Reads the settings as they are at this moment of the run.
-    pub fn of(run: &Run, view: &View) -> Self {
+    pub fn from_run(run: &Run, view: &View) -> Self {
         let value = |name: &str| {
             Setting::find(name)
                 .map(|setting| run.value(setting))

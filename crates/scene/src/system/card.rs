@@ -93,7 +93,7 @@ impl Card {
     pub fn hold(&mut self, records: &mut dyn Iterator<Item = (KeyId, u32)>, palette: &Palette) {
         let tiles = records
             .take(TILES)
-            .map(|(subject, sequence)| RecordMark::of(palette, subject, sequence));
+            .map(|(subject, sequence)| RecordMark::new(palette, subject, sequence));
         self.tiles = tiles.collect();
     }
 

@@ -21,7 +21,7 @@ pub(super) fn is_used(group: Focus) -> bool {
 }
 
 /// The groups and the share groups of a topic.
-pub(super) fn of(topic: Focus, palette: &Palette) -> Vec<Card> {
+pub(super) fn cards(topic: Focus, palette: &Palette) -> Vec<Card> {
     let view = topic.view();
     let is_mirrored = topic.mirrored().is_some();
     let shown = topic

@@ -39,7 +39,7 @@ pub struct CardTrees {
 
 impl SystemScene {
     /// `pointed` has the ids of the cards that the open step points at, each with its label.
-    pub fn of(shown: Focus, palette: &Palette, pointed: Vec<(String, Option<String>)>) -> Self {
+    pub fn from_world(shown: Focus, palette: &Palette, pointed: Vec<(String, Option<String>)>) -> Self {
         let world = shown.world();
         let mut trees: Vec<Card> = world.topics().filter_map(|topic| tree(topic, palette)).collect();
         trees.extend(

@@ -93,6 +93,6 @@ pub(super) fn alone(topic: Focus, palette: &Palette) -> Card {
 /// A topic with the groups that read it.
 pub(super) fn with_readers(topic: Focus, palette: &Palette) -> Card {
     let mut card = alone(topic, palette);
-    card.next = groups::of(topic, palette);
+    card.next = groups::cards(topic, palette);
     card
 }

@@ -18,10 +18,10 @@ fn assert_travels(link: &Link) {
 }
 
 fn of_file(text: &str) -> Link {
-    let origin = Rc::new(Origin::of_file(text).unwrap());
+    let origin = Rc::new(Origin::from_file(text).unwrap());
     Link {
         origin: Some(origin.clone()),
-        ..Link::of_scenario(&origin.scenario)
+        ..Link::from_scenario(&origin.scenario)
     }
 }
 

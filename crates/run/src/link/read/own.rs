@@ -23,8 +23,8 @@ pub(in crate::link) fn read_unpacked(parts: &str) -> Result<Link, LinkProblem> {
 }
 
 fn read_file(number: usize, encoded: &str) -> Result<Origin, LinkProblem> {
-    let origin = decoded(encoded).and_then(|text| Origin::of_file(&text).map_err(|errors| format!("line {errors}")));
-    origin.map_err(|message| LinkProblem::of_part(number, "file=…", message))
+    let origin = decoded(encoded).and_then(|text| Origin::from_file(&text).map_err(|errors| format!("line {errors}")));
+    origin.map_err(|message| LinkProblem::from_part(number, "file=…", message))
 }
 
 impl Reader {

@@ -27,7 +27,7 @@ impl Moment {
 
     fn layout(&self, size: (f64, f64)) -> Layout {
         let (dictionary, keys) = sample::keys();
-        Layout::of(&self.view, &Palette::new(&dictionary, &keys), &self.captions, size)
+        Layout::from_view(&self.view, &Palette::new(&dictionary, &keys), &self.captions, size)
     }
 }
 

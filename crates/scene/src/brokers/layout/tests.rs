@@ -57,7 +57,7 @@ fn on(day: Day, partitions: u16, brokers: u8, consumers: u8, factor: u8, size: (
     if day == Day::Stricken {
         view = sample::stricken(view);
     }
-    Layout::of(&view, &Palette::new(&dictionary, &keys), &captions, size)
+    Layout::from_view(&view, &Palette::new(&dictionary, &keys), &captions, size)
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn two_pictures_side_by_side_have_one_scale() {
     let palette = Palette::new(&dictionary, &keys);
     for size in SIZES {
         let views = [sample::view(6, 3, 2, 3), sample::view(12, 4, 5, 3)];
-        let counts = [Counts::of(&views[0]), Counts::of(&views[1])];
+        let counts = [Counts::from_view(&views[0]), Counts::from_view(&views[1])];
         let draw =
             |one: usize, other: usize| Layout::beside(&views[one], &palette, &Captions::default(), size, counts[other]);
         let (few, many) = (draw(0, 1), draw(1, 0));

@@ -16,7 +16,7 @@ const SECOND: Micros = 1_000_000;
 
 /// Four partitions and two busy consumers; at 12 s a third one joins, and at 30 s consumer 1 is killed.
 fn run(settings: &[(&str, &str)], seconds: u64) -> Run {
-    let mut plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
+    let mut plan = Plan::new(Rc::new(Scenario::built_in("world-cup").unwrap()));
     // Each protocol ignores the timeout of the other one.
     let fixed = [
         ("partitions", "4"),
@@ -38,11 +38,11 @@ fn run(settings: &[(&str, &str)], seconds: u64) -> Run {
 }
 
 fn scene(run: &Run, reading: ChartLanes, window: ChartWindow) -> GroupsScene {
-    GroupsScene::of(run, &run.focus().view(), reading, window)
+    GroupsScene::from_run(run, &run.focus().view(), reading, window)
 }
 
 fn chart(run: &Run, reading: ChartLanes, window: ChartWindow, width: f64) -> Chart {
-    Chart::of(&scene(run, reading, window).past, reading, width)
+    Chart::new(&scene(run, reading, window).past, reading, width)
 }
 
 fn lane<'c>(chart: &'c Chart, id: &str) -> &'c ChartLane {
@@ -213,7 +213,7 @@ fn spans_narrower_than_a_pixel_are_joined() {
         })
         .collect();
     for reading in [ChartLanes::Members, ChartLanes::Partitions] {
-        let chart = Chart::of(&past, reading, 700.0);
+        let chart = Chart::new(&past, reading, 700.0);
         check(&chart);
         let bars: usize = chart.lanes.iter().map(|lane| lane.bars.len()).sum();
         assert!(bars <= 4, "{bars}");

@@ -8,7 +8,7 @@ use partitura_run::{Plan, Run};
 use std::rc::Rc;
 
 fn run(id: &str, settings: &[(&str, &str)]) -> Run {
-    let mut plan = Plan::of(Rc::new(Scenario::built_in(id).unwrap()));
+    let mut plan = Plan::new(Rc::new(Scenario::built_in(id).unwrap()));
     for (name, value) in settings {
         plan.set(Setting::named(name).unwrap(), value).unwrap();
     }
@@ -21,7 +21,7 @@ fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> LogScene {
     let opened = opened
         .zip(world.topic_id())
         .map(|(broker, topic)| (topic.partition_at(0), BrokerId(broker)));
-    LogScene::of(
+    LogScene::from_world(
         world,
         &Palette::new(world.dictionary(), world.known_keys()),
         &Pointed::default(),

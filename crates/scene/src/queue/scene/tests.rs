@@ -17,7 +17,7 @@ struct Played(Run);
 
 impl Played {
     fn with(settings: &[(&str, &str)]) -> Self {
-        let mut plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
+        let mut plan = Plan::new(Rc::new(Scenario::built_in("world-cup").unwrap()));
         let common = [
             ("partitions", "3"),
             ("rate", "60"),
@@ -34,7 +34,7 @@ impl Played {
         self.0.advance_to(ms * SECOND / 1_000, || true);
         let world = self.0.focus();
         let palette = Palette::new(world.dictionary(), world.known_keys());
-        QueueScene::of(&self.0, &world.view(), &palette)
+        QueueScene::from_run(&self.0, &world.view(), &palette)
     }
 
     fn act(&mut self, command: Command) {

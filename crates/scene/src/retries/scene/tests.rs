@@ -14,7 +14,7 @@ struct Played(Run);
 
 impl Played {
     fn with(settings: &[(&str, &str)]) -> Self {
-        let mut plan = Plan::of(Rc::new(Scenario::built_in("world-cup").unwrap()));
+        let mut plan = Plan::new(Rc::new(Scenario::built_in("world-cup").unwrap()));
         let common = [("partitions", "2"), ("rate", "60"), ("processing.ms", "1")];
         for (name, value) in common.iter().chain(settings) {
             plan.set(Setting::named(name).unwrap(), value).unwrap();
@@ -30,7 +30,7 @@ impl Played {
     fn look(&self, chosen: Option<&RecordName>) -> RetriesScene {
         let world = self.0.focus();
         let palette = Palette::new(world.dictionary(), world.known_keys());
-        RetriesScene::of(&self.0, &world.view(), &palette, chosen)
+        RetriesScene::from_run(&self.0, &world.view(), &palette, chosen)
     }
 
     fn set(&mut self, name: &str, value: &str) {

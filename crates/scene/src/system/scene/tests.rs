@@ -6,13 +6,13 @@ use partitura_run::{Plan, Run};
 use std::rc::Rc;
 
 fn run(id: &str) -> Run {
-    Run::open(Plan::of(Rc::new(Scenario::built_in(id).unwrap()))).unwrap()
+    Run::open(Plan::new(Rc::new(Scenario::built_in(id).unwrap()))).unwrap()
 }
 
 fn at(run: &mut Run, us: u64) -> SystemScene {
     run.advance_to(us, || true);
     let world = run.focus();
-    SystemScene::of(world, &Palette::new(world.dictionary(), world.known_keys()), Vec::new())
+    SystemScene::from_world(world, &Palette::new(world.dictionary(), world.known_keys()), Vec::new())
 }
 
 fn cards(scene: &SystemScene) -> Vec<&Card> {
