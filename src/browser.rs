@@ -1,6 +1,7 @@
 //! What the page uses of the browser's window.
 
 use gloo::file::{Blob, BlobContents, ObjectUrl};
+use gloo::net::http::{Request, Response};
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -64,7 +65,7 @@ extern "C" {
     #[wasm_bindgen(js_namespace = partitura)]
     fn call(name: &str, function: &str, arguments: &Array) -> Promise;
     #[wasm_bindgen(js_namespace = partitura)]
-    fn file(path: &str) -> Promise;
+    fn locate(path: &str) -> String;
 }
 
 /// Loads the module `static/{name}.js` if necessary, calls a function that it exports, and awaits the result.
@@ -81,9 +82,15 @@ pub fn thrown_message(thrown: &JsValue) -> String {
     message.unwrap_or_else(|| "That did not work.".to_owned())
 }
 
-/// The text of `tools/NAME` or `scenarios/NAME`; `None` if it did not arrive.
+/// A file in a folder of the site, such as `scenarios/world-cup.toml`; `None` if it did not arrive.
+pub async fn file_bytes(path: &str) -> Option<Vec<u8>> {
+    let response = Request::get(&locate(path)).send().await.ok().filter(Response::ok)?;
+    response.binary().await.ok()
+}
+
+/// The same as text.
 pub async fn file_text(path: &str) -> Option<String> {
-    JsFuture::from(file(path)).await.ok()?.as_string()
+    String::from_utf8(file_bytes(path).await?).ok()
 }
 
 /// Gives a file to the person, as a download. `media_type` is such as `text/csv`.

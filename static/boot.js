@@ -14,7 +14,7 @@ const release = document.querySelector("meta[name=release]")?.content;
 function locate(path) {
   const [, folder, name] = /^([^/]+)\/(.*)/.exec(path);
   const hashed = document.querySelector(`meta[name="${folder}"]`)?.content ?? `./${folder}/`;
-  if (!release && folder === "scenarios") reloadOnChange(hashed + name);
+  if (!release && name.endsWith(".toml")) reloadOnChange(hashed + name);
   return inSite(hashed + name);
 }
 
@@ -46,35 +46,9 @@ function addStyle(href) {
   });
 }
 
-/** The code of the Web Worker. The page loads it, so that the worker starts wherever the page does: also offline and from a disk. */
-async function loadWorker() {
-  const [glue, wasm] = await arrived([".js", "_bg.wasm"].map((ending) => fetch(locate(`worker/partitura-worker${ending}`))));
-  return arrived([glue.text(), wasm.arrayBuffer()]);
-}
-
-/** Starts a worker with that code, and returns it. During `spawn`, `new Worker` gives this one (`src/worker/mod.rs` says why). */
-function startWorker([glue, wasm], spawn) {
-  const start = "\n;onmessage = ({ data }) => wasm_bindgen.initSync({ module: data });";
-  const script = URL.createObjectURL(new Blob([glue, start], { type: "text/javascript" }));
-  const [worker, original] = [new Worker(script), Worker];
-  for (const sign of ["message", "error"]) worker.addEventListener(sign, () => URL.revokeObjectURL(script), { once: true });
-  worker.postMessage(wasm, [wasm]);
-  window.Worker = function () {
-    return worker;
-  };
-  try {
-    spawn();
-  } finally {
-    window.Worker = original;
-  }
-  return worker;
-}
-
 /** Loads what only some visitors need. Each function returns a promise, whose error has a sentence for the visitor. */
 const partitura = {
   locate,
-  loadWorker,
-  startWorker,
   /** The text of `FOLDER/NAME`. */
   file: async (path) => (await arrived([fetch(locate(path))]))[0].text(),
   /** Any file of the site as a Blob, by its name with the hash. */
@@ -213,7 +187,7 @@ showPlace();
 addEventListener("lesson-missing", () => explain(new Error("The lesson did not arrive. Check the connection, then try again.")));
 addEventListener("hashchange", () => (document.getElementById("loading") ? showPlace() : markProgress()));
 document.getElementById("your-cluster")?.addEventListener("click", () => partitura.call("tools/cluster", "open", []).catch(({ message }) => alert(message)));
-// A file that is no scenario is about a person's cluster. Dialogs, the console and the tab Keys take their own files.
+// A file that is no scenario is about a person's cluster. Dialogs, the console and the view Keys take their own files.
 const takesFiles = ({ target }) => target.closest?.("dialog, .console, .keys-view");
 addEventListener("dragover", (event) => event.dataTransfer.types.includes("Files") && event.preventDefault());
 addEventListener(
@@ -227,11 +201,11 @@ addEventListener(
   },
   { capture: true },
 );
-/** The functions that the app exports (`src/dialogs/your_cluster.rs`), once it has started. */
 if (location.protocol === "file:" && !window.packedFiles) {
   root.dataset.place = "run";
   document.getElementById("loading").replaceChildren(document.getElementById("from-disk").content);
 } else {
+  // The functions that the app exports (`src/dialogs/your_cluster/mod.rs`), once it has started.
   partitura.app = start();
   partitura.app.then(keepOffline, explain);
 }

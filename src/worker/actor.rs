@@ -1,22 +1,54 @@
 //! The worker as `gloo-worker` sees it. Both binaries have this file, so they agree on the messages.
 
+use gloo::events::EventListener;
 use gloo::worker::{HandlerId, Worker, WorkerScope};
 use partitura_run::job::{Job, JobReply, JobRunner};
+use serde::{Deserialize, Serialize};
+use wasm_bindgen::JsCast;
+use web_sys::{DedicatedWorkerGlobalScope, js_sys};
 
-pub(crate) struct JobActor(JobRunner);
+#[derive(Serialize, Deserialize)]
+pub(crate) enum WorkerMessage {
+    Started,
+    /// The outcome of a job. `Err` has a sentence for the visitor.
+    Reply(Result<JobReply, String>),
+    /// It has panicked or run out of memory, and has closed itself.
+    Died,
+}
+
+pub(crate) struct JobActor {
+    runner: JobRunner,
+    on_error: Option<EventListener>,
+}
 
 impl Worker for JobActor {
     type Message = ();
     type Input = Job;
-    type Output = Result<JobReply, String>;
+    type Output = WorkerMessage;
 
     fn create(_: &WorkerScope<Self>) -> Self {
-        Self(JobRunner::default())
+        Self {
+            runner: JobRunner::default(),
+            on_error: None,
+        }
     }
 
     fn update(&mut self, _: &WorkerScope<Self>, (): ()) {}
 
+    fn connected(&mut self, scope: &WorkerScope<Self>, page: HandlerId) {
+        scope.respond(page, WorkerMessage::Started);
+        // `gloo-worker` does not give the page the errors of a worker.
+        let (scope, global) = (
+            scope.clone(),
+            js_sys::global().unchecked_into::<DedicatedWorkerGlobalScope>(),
+        );
+        self.on_error = Some(EventListener::once(&global.clone(), "error", move |_| {
+            scope.respond(page, WorkerMessage::Died);
+            global.close();
+        }));
+    }
+
     fn received(&mut self, scope: &WorkerScope<Self>, job: Job, page: HandlerId) {
-        scope.respond(page, self.0.run(&job));
+        scope.respond(page, WorkerMessage::Reply(self.runner.run(&job)));
     }
 }

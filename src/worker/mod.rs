@@ -5,67 +5,61 @@
 
 mod actor;
 
-use crate::browser::thrown_message;
-use actor::JobActor;
+use crate::browser::{file_bytes, file_text};
+use actor::{JobActor, WorkerMessage};
 use futures::StreamExt;
-use gloo::events::EventListener;
+use futures::future::{Either, join, select};
+use gloo::file::{Blob, ObjectUrl};
+use gloo::timers::future::TimeoutFuture;
 use gloo::worker::{Spawnable, WorkerBridge};
 use partitura_run::job::{Job, JobReply};
-use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
-use web_sys::Worker;
 use yew::platform::pinned::mpsc::{UnboundedReceiver, unbounded};
 
+const MISSING: &str = "A part of the page did not arrive. Check the connection, then try again.";
 const STOPPED: &str = "The run in the background has stopped with an error. Try again.";
+/// A worker that cannot start says nothing. Its code is there already, so starting takes a second at most.
+const START_LIMIT_MS: u32 = 30_000;
 
-// `static/boot.js` defines these.
-#[wasm_bindgen]
-extern "C" {
-    #[wasm_bindgen(catch, js_namespace = partitura, js_name = loadWorker)]
-    async fn load_worker() -> Result<JsValue, JsValue>;
-    #[wasm_bindgen(catch, js_namespace = partitura, js_name = startWorker)]
-    fn start_worker(code: &JsValue, spawn: &mut dyn FnMut()) -> Result<Worker, JsValue>;
-}
-
-/// A running worker. It is stopped when this is dropped.
+/// A running worker. When this is dropped, it ends its job and closes.
 pub struct JobWorker {
-    worker: Worker,
     bridge: WorkerBridge<JobActor>,
-    replies: UnboundedReceiver<Result<JobReply, String>>,
-    _errors: EventListener,
+    messages: UnboundedReceiver<WorkerMessage>,
 }
 
 impl JobWorker {
     /// Loads and starts a worker. `Err` has a sentence for the visitor.
     pub async fn start() -> Result<Self, String> {
-        let code = load_worker().await.map_err(|thrown| thrown_message(&thrown))?;
-        let (sender, replies) = unbounded();
-        let on_error = sender.clone();
-        let (mut spawner, mut bridge) = (JobActor::spawner(), None);
-        spawner.callback(move |reply| _ = sender.send_now(reply));
-        // `gloo-worker` hides the worker that it makes, so that one could neither see it fail nor stop it.
-        let worker = start_worker(&code, &mut || bridge = Some(spawner.spawn_with_loader("")));
-        let worker = worker.map_err(|thrown| format!("The browser starts no worker. {}", thrown_message(&thrown)))?;
-        let errors = EventListener::new(&worker, "error", move |_| {
-            let _ = on_error.send_now(Err(STOPPED.to_owned()));
-        });
-        Ok(Self {
-            bridge: bridge.ok_or(STOPPED)?,
-            worker,
-            replies,
-            _errors: errors,
-        })
+        // The page loads the code, so that the worker starts wherever the page does: also offline and from a disk.
+        let (glue, wasm) = join(
+            file_text("worker/partitura-worker.js"),
+            file_bytes("worker/partitura-worker_bg.wasm"),
+        )
+        .await;
+        // Some hosts answer with a page if a file is missing.
+        let (glue, wasm) = glue
+            .zip(wasm.filter(|wasm| wasm.starts_with(b"\0asm")))
+            .ok_or(MISSING)?;
+        let wasm = ObjectUrl::from(Blob::new_with_options(&*wasm, Some("application/wasm")));
+        let loader = format!("{glue}\nwasm_bindgen({{ module_or_path: \"{}\" }});", &*wasm);
+        let loader = ObjectUrl::from(Blob::new_with_options(&*loader, Some("text/javascript")));
+
+        let (sender, mut messages) = unbounded();
+        let bridge = JobActor::spawner()
+            .callback(move |message| _ = sender.send_now(message))
+            .spawn_with_loader(&loader);
+        match select(messages.next(), TimeoutFuture::new(START_LIMIT_MS)).await {
+            Either::Left((Some(WorkerMessage::Started), _)) => Ok(Self { bridge, messages }),
+            _ => Err(STOPPED.to_owned()),
+        }
     }
 
     /// Sends a job, and waits for its reply. `Err` has a sentence for the visitor.
     pub async fn run(&mut self, job: Job) -> Result<JobReply, String> {
         self.bridge.send(job);
-        self.replies.next().await.ok_or(STOPPED)?
-    }
-}
-
-impl Drop for JobWorker {
-    fn drop(&mut self) {
-        self.worker.terminate();
+        match self.messages.next().await {
+            Some(WorkerMessage::Reply(reply)) => reply,
+            _ => Err(STOPPED.to_owned()),
+        }
     }
 }
 

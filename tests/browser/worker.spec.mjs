@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { exported, field, press, saved } from "./handouts.mjs";
-import { arrive, expect, id, open, test } from "./support.mjs";
+import { arrive, expect, id, open, pass, test } from "./support.mjs";
 
 const RUN = "./#v1;scenario=empty-cluster;rate=5;at=5.000";
 const WASM = /partitura-worker_bg\.wasm$/;
@@ -17,8 +17,8 @@ const onJob = (page, number, instead) =>
   page.route(
     /partitura-worker\.js$/,
     async (route) => {
-      // The code and the greeting of gloo-worker come first.
-      const trap = `let jobs = -2; addEventListener("message", (event) => { if (++jobs === ${number}) { event.stopImmediatePropagation(); ${instead} } });`;
+      // The greeting of gloo-worker comes first.
+      const trap = `let jobs = -1; addEventListener("message", (event) => { if (++jobs === ${number}) { event.stopImmediatePropagation(); ${instead} } });`;
       await route.fulfill({ body: `${trap}\n${await (await route.fetch()).text()}` });
     },
     { times: 1 },
@@ -44,8 +44,8 @@ test("a worker that does not arrive or dies is reported, and the next use tries 
   await open(page, RUN);
   // Each message differs from the one before, whose toast is still there.
   const failures = [
-    [() => page.route(WASM, (route) => route.fulfill({ body: "<!doctype html>" }), { times: 1 }), "has stopped"],
     [() => page.route(WASM, (route) => route.abort(), { times: 1 }), "did not arrive"],
+    [() => page.route(WASM, (route) => route.fulfill({ body: "<!doctype html>" }), { times: 1 }), "did not arrive"],
     [() => onJob(page, 2, 'throw new Error("out of order")'), "has stopped"],
   ];
   for (const [fail, message] of failures) {
@@ -57,6 +57,16 @@ test("a worker that does not arrive or dies is reported, and the next use tries 
     await expect(id(page, "toast")).toContainText(message);
   }
   expect((await exported(page, "CSV")).trimEnd().split("\n")).toHaveLength(62);
+});
+
+test("a worker that does not start is reported after a while", async ({ page }) => {
+  await open(page, RUN);
+  await page.route(/partitura-worker\.js$/, (route) => route.fulfill({ body: "function wasm_bindgen() {}" }));
+  const started = page.waitForEvent("worker");
+  await choose(page, "more", "CSV");
+  await started;
+  await pass(page, 30_000);
+  await expect(id(page, "toast")).toContainText("has stopped");
 });
 
 test("a lesson that cannot be checked can be saved unfinished, and is checked the next time", async ({ page, complaints }) => {

@@ -6,7 +6,15 @@ use std::path::Path;
 use std::process::Command;
 
 /// A quoted path begins with one of these.
-const FOLDERS: [&str; 7] = ["crates/", "src/", "static/", "docs/", "scenarios/", "benches/", "tests/browser/"];
+const FOLDERS: [&str; 7] = [
+    "crates/",
+    "src/",
+    "static/",
+    "docs/",
+    "scenarios/",
+    "benches/",
+    "tests/browser/",
+];
 
 /// The files of the project with those endings, each with its text.
 fn files(patterns: &[&str]) -> Vec<(String, String)> {
@@ -25,7 +33,10 @@ fn quoted_paths(text: &str) -> impl Iterator<Item = &str> {
 
 /// The targets of Markdown links that are files, without their fragments.
 fn linked_paths(text: &str) -> impl Iterator<Item = &str> {
-    let targets = text.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
+    let targets = text
+        .split("](")
+        .skip(1)
+        .filter_map(|rest| rest.split([')', '#']).next());
     targets.filter(|target| !target.is_empty() && !target.contains(':'))
 }
 
