@@ -1,4 +1,4 @@
-//! The dialogs. Each has a file or a folder with its name on the screen.
+//! The dialogs. Each has a folder with its name on the screen.
 
 pub mod embed;
 pub mod export;
