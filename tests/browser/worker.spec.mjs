@@ -45,8 +45,8 @@ test("a worker that does not arrive or dies is reported, and the next use tries 
   // Each message differs from the one before, whose toast is still there.
   const failures = [
     [() => page.route(WASM, (route) => route.abort(), { times: 1 }), "did not arrive"],
-    [() => page.route(WASM, (route) => route.fulfill({ body: "<!doctype html>" }), { times: 1 }), "did not arrive"],
     [() => onJob(page, 2, 'throw new Error("out of order")'), "has stopped"],
+    [() => page.route(WASM, (route) => route.fulfill({ body: "<!doctype html>" }), { times: 1 }), "did not arrive"],
   ];
   for (const [fail, message] of failures) {
     await fail();
