@@ -6,7 +6,6 @@
 
 mod app;
 mod browser;
-mod cheat_sheet;
 mod compare;
 mod components;
 mod console;

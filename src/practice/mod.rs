@@ -2,10 +2,11 @@
 //! `partitura_lesson::practice`. The cheat sheet has the same questions, so it is opened from here, too.
 
 mod card;
+mod cheat_sheet;
 mod frame;
 mod home;
 mod list;
-pub mod parts;
+mod parts;
 mod progress;
 mod proof_bar;
 mod questions;
@@ -13,9 +14,9 @@ mod result;
 mod shortcut;
 mod timer;
 
-use crate::cheat_sheet::CheatSheetPage;
 use crate::context::{Pace, use_run};
 use card::QuestionCard;
+use cheat_sheet::CheatSheetPage;
 use frame::PracticeFrame;
 use home::PracticeHome;
 use partitura_lesson::practice::{OpenedProof, PracticeAddress, PracticePage, QuestionBank};

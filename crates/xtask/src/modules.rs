@@ -174,6 +174,7 @@ mod tests {
         "compare",
         "timeline",
         "console",
+        "practice",
         "start",
         "slides",
         "app",
