@@ -1,28 +1,20 @@
-//! `ci`: checks the format, runs the lints for both targets, and then runs all tests.
+//! `ci`: checks the format, runs the lints for both targets and for the scripts, and then runs all tests.
 
 use crate::part::Parts;
 use crate::run::{cargo, run};
 use crate::rust::{self, WASM};
 use crate::tally::Tally;
-use crate::{Outcome, test};
+use crate::{Outcome, format, test};
 
 /// Runs all checks. Returns whether all of them passed.
 pub(crate) fn ci() -> Outcome<bool> {
     let mut parts = Parts::default();
-    parts.run("format", format);
+    parts.run("format, Rust", format::check_rust);
+    parts.run("format and lints, JavaScript", format::check_scripts);
     parts.run("clippy, native", clippy_native);
     parts.run("clippy, wasm", clippy_wasm);
     test::run_parts(&mut parts);
     Ok(parts.close())
-}
-
-fn format() -> Outcome<Tally> {
-    rust::ensure_components()?;
-    run(
-        &mut cargo(["fmt", "--all", "--check"]),
-        "The format differs: `cargo fmt --all` puts it right.",
-    )?;
-    Ok(Tally::one(true))
 }
 
 fn clippy_native() -> Outcome<Tally> {

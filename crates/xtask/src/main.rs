@@ -5,6 +5,7 @@ mod browser;
 mod build;
 mod chromium;
 mod ci;
+mod format;
 #[cfg(test)]
 mod docs;
 #[cfg(test)]
@@ -35,7 +36,8 @@ cargo xtask test [native | page]
 cargo xtask monkey [SEED [ACTIONS | steps]]
                      random clicks and keys on the built page, or a look at every step of every lesson
 cargo xtask bench    all benchmarks: native, and wasm in Chromium
-cargo xtask ci       format and lints, then all tests
+cargo xtask format   format the Rust code with rustfmt, and the JavaScript with Biome
+cargo xtask ci       check the format and the lints, then all tests
 
 Environment:
   CHROMIUM    a browser to use instead of the one on the PATH
@@ -66,6 +68,7 @@ fn main() -> ExitCode {
         ["test", "page"] => test::only_page(),
         ["monkey", arguments @ ..] => test::monkey(arguments),
         ["bench"] => bench::bench().map(|()| true),
+        ["format"] => format::write().map(|()| true),
         ["ci"] => ci::ci(),
         ["finish-site"] => site::finish().map(|()| true),
         other => {
