@@ -5,9 +5,9 @@ mod browser;
 mod build;
 mod chromium;
 mod ci;
-mod format;
 #[cfg(test)]
 mod docs;
+mod format;
 #[cfg(test)]
 mod modules;
 mod node;

@@ -47,7 +47,7 @@ pub(crate) fn run_parts(parts: &mut Parts) {
 fn native() -> Outcome<Tally> {
     let mut tally = Tally::default();
     let status = watch(cargo(["test", "--no-fail-fast"]).args(NATIVE), |line| {
-        tally.add_line(line)
+        tally.add_line(line);
     })?;
     Ok(tally.closed(status.success()))
 }

@@ -4,7 +4,7 @@ mod lag;
 
 use crate::components::figure::Figure;
 use crate::components::record_chip::RecordChip;
-use crate::context::{Pace, use_run};
+use crate::context::{Pace, PageState, use_run};
 use lag::lag_table;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::Drain;
@@ -39,7 +39,7 @@ pub(super) fn ReadPanel() -> Html {
         subjects: subjects(run, &shown.palette, about),
         about,
         on_about: dispatch.reduce_mut_callback_with(move |state, about| state.chosen = Some((about, wish))),
-        on_where: context.on_change(|page, key| page.show_key(key)),
+        on_where: context.on_change(PageState::show_key),
     })
 }
 

@@ -46,7 +46,7 @@ fn update(context: &RunContext, msg: Msg) {
     match msg {
         Msg::Chart(lanes, window) => context.dispatch().set(GroupsState { lanes, window }),
         Msg::ShowGroup(group) => {
-            context.change(|page| page.execute(Intent::Show(page.playback.run().with_group(group))))
+            context.change(|page| page.execute(Intent::Show(page.playback.run().with_group(group))));
         }
         Msg::Menu(target, at) => context.change(|page| page.layout.menu = Some((MenuOf::Thing(target), at))),
         Msg::WhyOf(event) => show_causes_by_id(context, event),

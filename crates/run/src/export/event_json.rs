@@ -32,10 +32,10 @@ pub fn event_json(event: &Event, names: &Names) -> String {
     let line = EventLine {
         id: event.id,
         at_us: event.at,
-        node: names.brokers.node(event.node).to_string(),
+        node: names.brokers.node(event.node).clone(),
         cause: event.cause,
         fact: event.fact.name(),
-        to: sent.map(|sent| names.brokers.node(sent.to).to_string()),
+        to: sent.map(|sent| names.brokers.node(sent.to).clone()),
         bytes: sent.map(|sent| sent.bytes),
         text: sentence.split_once("  ").map_or("", |(_, text)| text),
     };

@@ -44,7 +44,7 @@ pub(super) fn producers(topic: Focus) -> Card {
         writes.unauthenticated,
         &format!("× {}", credentials.exception()),
     );
-    for (error, records) in writes.failed_by_error.iter() {
+    for (error, records) in &writes.failed_by_error {
         let exception = match error {
             ErrorCode::ClusterAuthorizationFailed => "ClusterAuthorizationException: Cluster authorization failed",
             ErrorCode::TopicAuthorizationFailed => "TopicAuthorizationException: Not authorized to access topics",
