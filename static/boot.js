@@ -29,7 +29,10 @@ function once(path, load) {
       failures++;
       throw error;
     };
-    loads.set(path, arrived([load(locate(path))]).then(([loaded]) => loaded, forget));
+    loads.set(
+      path,
+      arrived([load(locate(path))]).then(([loaded]) => loaded, forget),
+    );
   }
   return loads.get(path);
 }
@@ -81,7 +84,8 @@ function kept(name) {
 
 function markProgress() {
   const done = kept("partitura.done").split(" ");
-  for (const link of document.querySelectorAll("[data-lesson]")) link.toggleAttribute("data-done", done.includes(link.dataset.lesson));
+  for (const link of document.querySelectorAll("[data-lesson]"))
+    link.toggleAttribute("data-done", done.includes(link.dataset.lesson));
   const [href, ...question] = kept("partitura.open").split(" ");
   const resume = document.getElementById("continue");
   if (!resume) return;
@@ -92,7 +96,9 @@ function markProgress() {
 
 async function start() {
   if (typeof WebAssembly !== "object") {
-    throw new Error("This browser has no WebAssembly, or it is switched off. Partitura runs Kafka inside the page and cannot do without it.");
+    throw new Error(
+      "This browser has no WebAssembly, or it is switched off. Partitura runs Kafka inside the page and cannot do without it.",
+    );
   }
   const [app, wasm] = await arrived([import(address("app-glue")), fetch(address("app-wasm"))]);
   await app.default({ module_or_path: wasm });
@@ -107,7 +113,9 @@ async function arrived(parts) {
     if (refused) throw new Error(`status ${refused.status}`);
     return all;
   } catch (cause) {
-    throw new Error(`A part of the page did not arrive (${cause.message}). Check the connection, then try again.`, { cause });
+    throw new Error(`A part of the page did not arrive (${cause.message}). Check the connection, then try again.`, {
+      cause,
+    });
   }
 }
 
@@ -184,9 +192,13 @@ async function reloadOnChange(name) {
 }
 
 showPlace();
-addEventListener("lesson-missing", () => explain(new Error("The lesson did not arrive. Check the connection, then try again.")));
+addEventListener("lesson-missing", () =>
+  explain(new Error("The lesson did not arrive. Check the connection, then try again.")),
+);
 addEventListener("hashchange", () => (document.getElementById("loading") ? showPlace() : markProgress()));
-document.getElementById("your-cluster")?.addEventListener("click", () => partitura.call("tools/cluster", "open", []).catch(({ message }) => alert(message)));
+document
+  .getElementById("your-cluster")
+  ?.addEventListener("click", () => partitura.call("tools/cluster", "open", []).catch(({ message }) => alert(message)));
 // A file that is no scenario is about a person's cluster. Dialogs, the console and the view Keys take their own files.
 const takesFiles = ({ target }) => target.closest?.("dialog, .console, .keys-view");
 addEventListener("dragover", (event) => event.dataTransfer.types.includes("Files") && event.preventDefault());

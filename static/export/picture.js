@@ -25,7 +25,10 @@ export async function png() {
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(svg())}`;
   await image.decode();
-  const canvas = Object.assign(document.createElement("canvas"), { width: image.width * SHARPNESS, height: image.height * SHARPNESS });
+  const canvas = Object.assign(document.createElement("canvas"), {
+    width: image.width * SHARPNESS,
+    height: image.height * SHARPNESS,
+  });
   canvas.getContext("2d").drawImage(image, 0, 0, canvas.width, canvas.height);
   return new Promise((resolve) => canvas.toBlob(resolve));
 }
@@ -80,7 +83,8 @@ function drawElement(parent, element) {
   if (style.opacity !== "1") parent = add(parent, "g", { opacity: style.opacity });
   drawBox(parent, box, style);
   // An inner `svg` cuts off what sticks out of it.
-  if (style.overflow !== "visible" && !element.matches(VIEWS)) parent = add(parent, "svg", { ...box, viewBox: Object.values(box).join(" ") });
+  if (style.overflow !== "visible" && !element.matches(VIEWS))
+    parent = add(parent, "svg", { ...box, viewBox: Object.values(box).join(" ") });
   for (const name of ["::before", "::after"]) drawDecoration(parent, box, getComputedStyle(element, name));
   for (const child of element.childNodes) {
     if (child instanceof Text) drawText(parent, child, style);
@@ -91,7 +95,12 @@ function drawElement(parent, element) {
 function drawShape(parent, element, style) {
   const name = element.localName;
   const shape = Object.fromEntries(SHAPE.map((key) => [key, element.getAttribute(key)]));
-  const made = add(parent, name, { ...shape, ...pick(style, PAINT), ...(name === "text" && pick(style, FONT)), ...(name === "svg" && boxOf(element)) });
+  const made = add(parent, name, {
+    ...shape,
+    ...pick(style, PAINT),
+    ...(name === "text" && pick(style, FONT)),
+    ...(name === "svg" && boxOf(element)),
+  });
   if (name === "text") made.textContent = element.textContent;
   for (const child of element.children) drawElement(made, child);
 }
@@ -103,7 +112,9 @@ function drawDecoration(parent, { x, y }, style) {
     const [left, top, width, height] = [style.left, style.top, style.width, style.height].map(parseFloat);
     drawBox(parent, { x: x + left, y: y + top, width, height }, style);
   } else {
-    add(parent, "text", { x, y: y + 1.3 * parseFloat(style.fontSize), fill: style.color, ...pick(style, FONT) }).append(style.content.slice(1, -1));
+    add(parent, "text", { x, y: y + 1.3 * parseFloat(style.fontSize), fill: style.color, ...pick(style, FONT) }).append(
+      style.content.slice(1, -1),
+    );
   }
 }
 
@@ -116,14 +127,31 @@ function drawBox(parent, box, style) {
   const [top, right, bottom, left] = widths;
   if (widths.every(Boolean)) {
     const dashes = style.borderTopStyle === "dashed" ? "3 3" : null;
-    return add(parent, "rect", { ...box, rx, fill: "none", stroke: style.borderTopColor, "stroke-width": top, "stroke-dasharray": dashes });
+    return add(parent, "rect", {
+      ...box,
+      rx,
+      fill: "none",
+      stroke: style.borderTopColor,
+      "stroke-width": top,
+      "stroke-dasharray": dashes,
+    });
   }
   // A single border has slanted ends, which is how the styles draw the head of an arrow.
-  const corners = (x0, y0, x1, y1) => [[x0, y0], [x1, y0], [x1, y1], [x0, y1], [x0, y0]];
+  const corners = (x0, y0, x1, y1) => [
+    [x0, y0],
+    [x1, y0],
+    [x1, y1],
+    [x0, y1],
+    [x0, y0],
+  ];
   const outer = corners(x, y, x + width, y + height);
   const inner = corners(x + left, y + top, x + width - right, y + height - bottom);
   sides.forEach((side, at) => {
-    if (widths[at]) add(parent, "polygon", { points: [outer[at], outer[at + 1], inner[at + 1], inner[at]].join(" "), fill: style[`border${side}Color`] });
+    if (widths[at])
+      add(parent, "polygon", {
+        points: [outer[at], outer[at + 1], inner[at + 1], inner[at]].join(" "),
+        fill: style[`border${side}Color`],
+      });
   });
 }
 

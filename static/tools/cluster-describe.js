@@ -4,20 +4,30 @@
 const numbers = (list = "") => list.split(",").filter(Boolean).map(Number);
 const offset = (text) => (/^\d+$/.test(text) ? Number(text) : undefined);
 
-const TOPIC = /^Topic: ?([\w.-]+)\s+(?:TopicId: \S+\s+)?PartitionCount: ?(\d+)\s+ReplicationFactor: ?\d+\s+Configs: ?(.*)/;
+const TOPIC =
+  /^Topic: ?([\w.-]+)\s+(?:TopicId: \S+\s+)?PartitionCount: ?(\d+)\s+ReplicationFactor: ?\d+\s+Configs: ?(.*)/;
 const PARTITION = /^Topic: ([\w.-]+)\s+Partition: (\d+)\s+Leader: (\S+)\s+Replicas: ([\d,]+)\s+Isr: ?([\d,]*)/;
 const GROUP_HEADER = /^(GROUP\s+)?TOPIC\s+PARTITION\s.*CURRENT-OFFSET/;
 /** Tables that say nothing of use here: members and states of groups, share groups, and the replicas of the quorum. */
-const OTHER_HEADER = /^(GROUP\s+(CONSUMER-ID|COORDINATOR|GROUP-INSTANCE-ID|STATE|TYPE|TOPIC\s.*(START|NEW)-OFFSET)|NodeId\s)/;
+const OTHER_HEADER =
+  /^(GROUP\s+(CONSUMER-ID|COORDINATOR|GROUP-INSTANCE-ID|STATE|TYPE|TOPIC\s.*(START|NEW)-OFFSET)|NodeId\s)/;
 const CONFIGS_HEADER = /^(?:All|Dynamic|Default) configs for (?:topic ([\w.-]+)|broker)/;
 const CONFIG = /^([a-z][a-z0-9.]+)=(\S*) sensitive=/;
 const QUOTA = /^(?:Quota c|C)onfigs for (the default )?(?:client-id|user-principal).* are (.*)/;
 const VOTERS = /^CurrentVoters:\s+(.*)/;
 /** Prompts, commands, logs, and lines of the tools that say nothing of use here. */
-const NOISE = /^[$#>]|kafka-[a-z-]+(\.sh|\.bat)?\s|^\[\d{4}-|^Consumer group '|^Warning:|^Quota configs|^(ClusterId|Leader\w+|HighWatermark|MaxFollower\w+|\w*Observers):/;
+const NOISE =
+  /^[$#>]|kafka-[a-z-]+(\.sh|\.bat)?\s|^\[\d{4}-|^Consumer group '|^Warning:|^Quota configs|^(ClusterId|Leader\w+|HighWatermark|MaxFollower\w+|\w*Observers):/;
 
 /** Whether a text has a line that one of the tools prints. */
-export const isOutput = (text) => text.split("\n").some((line) => [TOPIC, PARTITION, GROUP_HEADER, OTHER_HEADER, CONFIGS_HEADER, QUOTA, VOTERS].some((form) => form.test(line.trim())));
+export const isOutput = (text) =>
+  text
+    .split("\n")
+    .some((line) =>
+      [TOPIC, PARTITION, GROUP_HEADER, OTHER_HEADER, CONFIGS_HEADER, QUOTA, VOTERS].some((form) =>
+        form.test(line.trim()),
+      ),
+    );
 
 /**
  * Reads a text. Returns `{ topics, partitions, offsets, settings, quotas, voters, seconds, hasOthers, unread }`. A setting is
@@ -36,7 +46,15 @@ export function readOutput(text) {
     // During a reassignment the list has the old and the new replicas. A new one is no copy yet.
     const adding = numbers(/\sAdding Replicas: ([\d,]+)/.exec(line)?.[1]);
     const own = numbers(replicas).filter((broker) => !adding.includes(broker));
-    found.partitions.push({ topic, index: Number(index), leader: offset(leader), replicas: own, isr: numbers(isr), elr, isMoving: adding.length > 0 });
+    found.partitions.push({
+      topic,
+      index: Number(index),
+      leader: offset(leader),
+      replicas: own,
+      isr: numbers(isr),
+      elr,
+      isMoving: adding.length > 0,
+    });
   }
   function addTopic([, topic, size, configs]) {
     found.topics.push({ name: topic, size: Number(size) });
@@ -99,7 +117,12 @@ export function readOutput(text) {
 function offsetsIn(line, columns, members) {
   const words = line.split(/\s+/);
   // The name of a group can have spaces.
-  const extra = columns[0] === "GROUP" ? words.findIndex((_, place) => place > 1 && /^\d+ (\d+|-) (\d+|-)$/.test(words.slice(place, place + 3).join(" "))) - 2 : 0;
+  const extra =
+    columns[0] === "GROUP"
+      ? words.findIndex(
+          (_, place) => place > 1 && /^\d+ (\d+|-) (\d+|-)$/.test(words.slice(place, place + 3).join(" ")),
+        ) - 2
+      : 0;
   if (extra > 0) words.splice(0, extra + 1, words.slice(0, extra + 1).join(" "));
   const cell = (name) => words[columns.indexOf(name)];
   const [index, committed, end] = ["PARTITION", "CURRENT-OFFSET", "LOG-END-OFFSET"].map(cell);
@@ -107,5 +130,12 @@ function offsetsIn(line, columns, members) {
   const id = cell("CONSUMER-ID") ?? "-";
   if (id !== "-" && !members.has(id)) members.set(id, members.size + 1);
   // Kafka 2.2 does not print the group.
-  return { group: cell("GROUP") ?? "group", topic: cell("TOPIC"), index: Number(index), committed: offset(committed), end: offset(end), member: members.get(id) };
+  return {
+    group: cell("GROUP") ?? "group",
+    topic: cell("TOPIC"),
+    index: Number(index),
+    committed: offset(committed),
+    end: offset(end),
+    member: members.get(id),
+  };
 }

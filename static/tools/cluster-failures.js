@@ -9,7 +9,8 @@ export function ifLost(cluster, brokers) {
   const isLeft = (broker) => !brokers.includes(broker);
   for (const { topic, partition } of new Set(brokers.flatMap((broker) => cluster.partitionsOn(broker)))) {
     const { index, leader, replicas, isr, elr } = partition;
-    const add = (kind) => (result[kind].get(topic.name) ?? result[kind].set(topic.name, []).get(topic.name)).push(index);
+    const add = (kind) =>
+      (result[kind].get(topic.name) ?? result[kind].set(topic.name, []).get(topic.name)).push(index);
     const inSync = isr.filter(isLeft).length;
     if (!replicas.some(isLeft) && !inSync) add("lastCopy");
     if (leader === undefined || inSync === isr.length) continue;
@@ -33,7 +34,11 @@ export function ifLost(cluster, brokers) {
 export function zones(cluster) {
   const { brokers, racks } = cluster;
   if (brokers.every((broker) => racks.has(broker))) {
-    return [...Map.groupBy(brokers, (broker) => racks.get(broker))].map(([name, brokers]) => ({ name, brokers, isGuess: false }));
+    return [...Map.groupBy(brokers, (broker) => racks.get(broker))].map(([name, brokers]) => ({
+      name,
+      brokers,
+      isGuess: false,
+    }));
   }
   const partners = new Map(brokers.map((broker) => [broker, new Set()]));
   for (const { partitions } of cluster.described) {
@@ -44,5 +49,9 @@ export function zones(cluster) {
   const apart = (broker) => brokers.filter((other) => !partners.get(broker).has(other)).join();
   const guessed = [...Map.groupBy(brokers, apart)];
   if (guessed.length < 2 || guessed.some(([all, own]) => all !== own.join() || own.length < 2)) return [];
-  return guessed.map(([, brokers]) => ({ name: brokers.map((broker) => racks.get(broker)).find(Boolean), brokers, isGuess: true }));
+  return guessed.map(([, brokers]) => ({
+    name: brokers.map((broker) => racks.get(broker)).find(Boolean),
+    brokers,
+    isGuess: true,
+  }));
 }

@@ -17,7 +17,10 @@ export async function readKeys(bytes) {
   if (hashes.length < LEAST_KEYS || !total) return undefined;
   const most = weights.reduce((a, b) => Math.max(a, b));
   // Each line of a stray text is a key that comes once. Such a line can be a password.
-  const heaviest = most / total >= HEAVY && most !== 1 ? { name: PLAIN.test(name) ? name : "one key", share: most / total } : undefined;
+  const heaviest =
+    most / total >= HEAVY && most !== 1
+      ? { name: PLAIN.test(name) ? name : "one key", share: most / total }
+      : undefined;
   return { hashes, weights, total, heaviest, withoutKey, badLines, remarks };
 }
 

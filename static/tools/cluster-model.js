@@ -1,9 +1,16 @@
 // All that is known about a person's cluster. Several pastes add up, and a later one replaces what it names again.
 
-const [{ isOutput, readOutput }, { readSettings, roleOf, settingValue }, { readKeys }] = await Promise.all(["cluster-describe", "cluster-settings", "cluster-keys"].map((name) => partitura.tool(name)));
+const [{ isOutput, readOutput }, { readSettings, roleOf, settingValue }, { readKeys }] = await Promise.all(
+  ["cluster-describe", "cluster-settings", "cluster-keys"].map((name) => partitura.tool(name)),
+);
 
 const MOST_CHARACTERS = 8_000_000;
-const FORMATS = { properties: "properties", spring: "Spring's settings", compose: "a compose file", strimzi: "Strimzi resources" };
+const FORMATS = {
+  properties: "properties",
+  spring: "Spring's settings",
+  compose: "a compose file",
+  strimzi: "Strimzi resources",
+};
 
 export const count = (number, word) => `${number.toLocaleString("en-US")} ${word}${number === 1 ? "" : "s"}`;
 export const sum = (numbers) => numbers.reduce((all, one) => all + one, 0);
@@ -42,9 +49,13 @@ export class Cluster {
   async add(pasted) {
     if (pasted.length > MOST_CHARACTERS) return { said: ["This is more than 8 MB. Paste fewer topics."], unread: [] };
     const isText = typeof pasted === "string";
-    const text = (isText ? pasted : decoded(pasted)).replace(/^\ufeff/, "").replace(/\r\n?/g, "\n").replaceAll("\u00a0", " ");
+    const text = (isText ? pasted : decoded(pasted))
+      .replace(/^\ufeff/, "")
+      .replace(/\r\n?/g, "\n")
+      .replaceAll("\u00a0", " ");
     // Only the start of a line is shown, because a password can follow.
-    const shown = (line) => `Line ${line}: ${text.split("\n", line)[line - 1]?.trim().split(/[=:/]/)[0].split(/\s+/, 3).join(" ").slice(0, 40) ?? ""}…`;
+    const shown = (line) =>
+      `Line ${line}: ${text.split("\n", line)[line - 1]?.trim().split(/[=:/]/)[0].split(/\s+/, 3).join(" ").slice(0, 40) ?? ""}…`;
     if (isOutput(text)) {
       const found = readOutput(text);
       const more = found.unread.length > 5 ? [`And ${count(found.unread.length - 5, "more line")}.`] : [];
@@ -64,10 +75,17 @@ export class Cluster {
   async #addKeys(bytes, shown) {
     const keys = await readKeys(bytes);
     // Its first line could be a password, so nothing of it is shown.
-    if (!keys) return { said: ["This is none of the formats: no output of a tool, no settings, and no list of keys."], unread: [] };
+    if (!keys)
+      return {
+        said: ["This is none of the formats: no output of a tool, no settings, and no list of keys."],
+        unread: [],
+      };
     this.keys = keys;
     const without = keys.withoutKey ? ` ${count(keys.withoutKey, "record")} without a key were left out.` : "";
-    return { said: [`Read ${count(keys.hashes.length, "key")}.${without}`, ...keys.remarks], unread: keys.badLines.slice(0, 5).map(shown) };
+    return {
+      said: [`Read ${count(keys.hashes.length, "key")}.${without}`, ...keys.remarks],
+      unread: keys.badLines.slice(0, 5).map(shown),
+    };
   }
 
   #topic = (name) => entry(this.topics, name, () => ({ name, partitions: new Map(), settings: new Map() }));
@@ -82,27 +100,39 @@ export class Cluster {
         tables.at(-1).set(index, { committed, end, member });
       }
       const progress = (table) => sum([...table.values()].map(({ committed = 0, end = 0 }) => committed + end));
-      group.tables = [...new Map([...group.tables, ...tables].map((table) => [progress(table), table]))].sort(([a], [b]) => a - b).slice(-2).map(([, table]) => table);
-      group.rows = new Map([...group.tables.at(-1).keys()].map((index) => [index, group.tables.map((table) => table.get(index)).filter(Boolean)]));
+      group.tables = [...new Map([...group.tables, ...tables].map((table) => [progress(table), table]))]
+        .sort(([a], [b]) => a - b)
+        .slice(-2)
+        .map(([, table]) => table);
+      group.rows = new Map(
+        [...group.tables.at(-1).keys()].map((index) => [
+          index,
+          group.tables.map((table) => table.get(index)).filter(Boolean),
+        ]),
+      );
     }
   }
 
   #addOutput({ topics, partitions, offsets, settings, quotas, voters, seconds, hasOthers }) {
     // The first line of a topic begins a whole new description.
-    for (const { name, size } of topics) Object.assign(this.#topic(name), { size, partitions: new Map(), settings: new Map() });
+    for (const { name, size } of topics)
+      Object.assign(this.#topic(name), { size, partitions: new Map(), settings: new Map() });
     for (const { topic, ...partition } of partitions) this.#topic(topic).partitions.set(partition.index, partition);
     this.#byBroker = undefined;
     this.#addOffsets(offsets);
-    for (const { name, ...quota } of quotas) if (!(this.quotas.get(name)?.bytes < quota.bytes)) this.quotas.set(name, quota);
+    for (const { name, ...quota } of quotas)
+      if (!(this.quotas.get(name)?.bytes < quota.bytes)) this.quotas.set(name, quota);
     this.voters = voters ?? this.voters;
     this.seconds = seconds || this.seconds;
     const different = (list, field) => new Set(list.map((one) => one[field])).size;
     const aboutSettings = this.#addSettings(settings, "tool");
     return [
-      partitions.length && `Read ${count(different(partitions, "topic"), "topic")} with ${count(partitions.length, "partition")}.`,
+      partitions.length &&
+        `Read ${count(different(partitions, "topic"), "topic")} with ${count(partitions.length, "partition")}.`,
       offsets.length && `Read the offsets of ${count(different(offsets, "group"), "group")}.`,
       hasOthers && "Left out a table that says nothing of use here.",
-      partitions.some(({ topic }) => !this.isWhole(this.#topic(topic))) && "Some topics lack their first line or partitions. Paste a describe without a filter.",
+      partitions.some(({ topic }) => !this.isWhole(this.#topic(topic))) &&
+        "Some topics lack their first line or partitions. Paste a describe without a filter.",
       quotas.length && `Read ${count(quotas.length, "quota")}.`,
       voters && `Read ${count(voters.length, "controller")}.`,
       ...(partitions.length ? [] : aboutSettings),
@@ -137,7 +167,9 @@ export class Cluster {
 
   /** The topics whose partitions are known. Kafka's own come last. */
   get described() {
-    return [...this.topics.values()].filter(({ partitions }) => partitions.size).sort((a, b) => a.name.startsWith("__") - b.name.startsWith("__"));
+    return [...this.topics.values()]
+      .filter(({ partitions }) => partitions.size)
+      .sort((a, b) => a.name.startsWith("__") - b.name.startsWith("__"));
   }
 
   /** The partitions of which a broker has a copy, each as `{ topic, partition }`. */
@@ -147,7 +179,8 @@ export class Cluster {
       for (const topic of this.described) {
         for (const partition of topic.partitions.values()) {
           const both = { topic, partition };
-          for (const id of partition.isMoving ? new Set([...partition.replicas, ...partition.isr]) : partition.replicas) entry(this.#byBroker, id, () => []).push(both);
+          for (const id of partition.isMoving ? new Set([...partition.replicas, ...partition.isr]) : partition.replicas)
+            entry(this.#byBroker, id, () => []).push(both);
         }
       }
     }
@@ -158,12 +191,16 @@ export class Cluster {
 
   /** The brokers that are in sync somewhere. The others are taken to be down. */
   get running() {
-    const online = this.described.flatMap(({ partitions }) => [...partitions.values()]).filter(({ leader }) => leader !== undefined);
+    const online = this.described
+      .flatMap(({ partitions }) => [...partitions.values()])
+      .filter(({ leader }) => leader !== undefined);
     return new Set(online.flatMap(({ leader, isr }) => [leader, ...isr]));
   }
 
   get brokers() {
-    const ids = new Set(this.described.flatMap(({ partitions }) => [...partitions.values()].flatMap(({ replicas }) => replicas)));
+    const ids = new Set(
+      this.described.flatMap(({ partitions }) => [...partitions.values()].flatMap(({ replicas }) => replicas)),
+    );
     return [...ids].sort((a, b) => a - b);
   }
 
@@ -186,7 +223,9 @@ export class Cluster {
   #loadOf({ name, rows }) {
     const latest = [...rows.values()].map((readings) => readings.at(-1));
     const members = new Set(latest.map(({ member }) => member).filter(Boolean));
-    const lags = new Map([...rows.keys()].map((index, place) => [index, Math.max(0, latest[place].end - latest[place].committed || 0)]));
+    const lags = new Map(
+      [...rows.keys()].map((index, place) => [index, Math.max(0, latest[place].end - latest[place].committed || 0)]),
+    );
     const load = { name, members: members.size, lag: sum([...lags.values()]), lags, isStalled: !members.size };
     const twice = [...rows].filter(([, readings]) => readings.length === 2);
     const perSecond = (field, [before, after]) => Math.max(0, after[field] - before[field] || 0) / this.seconds;
@@ -199,8 +238,17 @@ export class Cluster {
     });
     // Commits come in steps, so a small difference says nothing.
     const limits = work.filter(([comes, goes]) => goes >= 1 && comes > 1.1 * goes).map(([, goes]) => goes);
-    const growths = new Map(twice.map(([index, readings]) => [index, weights.get(index) - perSecond("committed", readings)]));
+    const growths = new Map(
+      twice.map(([index, readings]) => [index, weights.get(index) - perSecond("committed", readings)]),
+    );
     const commits = twice.some(([, readings]) => perSecond("committed", readings) > 0);
-    return { ...load, isStalled: !commits && (rate >= 1 || !members.size), weights, rate, growths, workMs: limits.length ? 1000 / Math.max(...limits) : undefined };
+    return {
+      ...load,
+      isStalled: !commits && (rate >= 1 || !members.size),
+      weights,
+      rate,
+      growths,
+      workMs: limits.length ? 1000 / Math.max(...limits) : undefined,
+    };
   }
 }

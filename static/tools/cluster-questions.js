@@ -1,7 +1,8 @@
 // The usual questions about one topic. Each is two runs, as it is and with one change, and an answer with figures.
 
 const TOOLS = ["cluster-run", "cluster-state", "cluster-model", "cluster-keys"];
-const [{ MOST, READY, changed, figures, keysFor, link, runOf }, { asItIs }, { count, sum }, { moving, sharesOf }] = await Promise.all(TOOLS.map((name) => partitura.tool(name)));
+const [{ MOST, READY, changed, figures, keysFor, link, runOf }, { asItIs }, { count, sum }, { moving, sharesOf }] =
+  await Promise.all(TOOLS.map((name) => partitura.tool(name)));
 
 /** The most records per second. A browser plays a minute of this in about a second. */
 const RATE = 300;
@@ -19,17 +20,28 @@ const stuckIn = ({ offline, under_min_isr }) => Math.max(offline, under_min_isr)
 function aboutWrites(after, before, { acks = "all" }, isBack) {
   const [failed, lost, offline] = ["failed", "lost", "offline"].map((name) => Math.max(0, after[name] - before[name]));
   const refusing = isBack ? 0 : stuckIn(after) - stuckIn(before) - offline;
-  const pause = after.unavailable_ms < 100 ? "writes do not stop" : `writes stop for up to ${(after.unavailable_ms / 1000).toFixed(1)} s`;
+  const pause =
+    after.unavailable_ms < 100
+      ? "writes do not stop"
+      : `writes stop for up to ${(after.unavailable_ms / 1000).toFixed(1)} s`;
   return [
     stuckIn(before) && `Already now, ${count(stuckIn(before), "partition")} cannot be written.`,
     offline && `In this run ${count(offline, "partition")} cannot be written until it is back.`,
     refusing > 0 && `In this run ${count(refusing, "partition")} cannot be written with acks=all until it is back.`,
-    refusing > 0 && acks !== "all" && `Your producers have acks=${acks}, so they still write. Consumers see none of that until then.`,
+    refusing > 0 &&
+      acks !== "all" &&
+      `Your producers have acks=${acks}, so they still write. Consumers see none of that until then.`,
     // The longest outage is that of a stuck partition, if there is one.
     !stuckIn(after) && `In this run ${pause}.`,
-    before.under_replicated && !stuckIn(after) && "The copies that are out of sync catch up here, if they get a new leader. The table says what stops if yours cannot.",
-    failed + lost ? `Failed records: ${number(failed)}. Lost after their acknowledgement: ${number(lost)}.` : "No record has failed or was lost so far.",
-  ].filter(Boolean).join("\n");
+    before.under_replicated &&
+      !stuckIn(after) &&
+      "The copies that are out of sync catch up here, if they get a new leader. The table says what stops if yours cannot.",
+    failed + lost
+      ? `Failed records: ${number(failed)}. Lost after their acknowledgement: ${number(lost)}.`
+      : "No record has failed or was lost so far.",
+  ]
+    .filter(Boolean)
+    .join("\n");
 }
 
 /** Whether more consumers stop the lag from growing, and if not, why. */
@@ -39,8 +51,10 @@ function moreConsumers({ rate, weights, workMs, members }, consumers, partitions
   const say = (after, before) => {
     let verdict = after.lag < before.lag ? "That helps." : "That does not help.";
     if (members >= partitions) verdict = `That does not help: only ${partitions} consumers can have a partition.`;
-    else if (most > can) verdict = `That is not enough: partition ${hot} gets ${number(most)} records per second, and one consumer can process ${number(can)}. Split its busiest key, or make the work faster.`;
-    else if (rate > can * consumers) verdict = `That is not enough: it takes ${Math.ceil(rate / can)} consumers to keep up.`;
+    else if (most > can)
+      verdict = `That is not enough: partition ${hot} gets ${number(most)} records per second, and one consumer can process ${number(can)}. Split its busiest key, or make the work faster.`;
+    else if (rate > can * consumers)
+      verdict = `That is not enough: it takes ${Math.ceil(rate / can)} consumers to keep up.`;
     return `${verdict}\n${aboutLag(after, before)}`;
   };
   return { label: `${consumers} consumers`, consumers, settings: { consumers }, until: A_MINUTE, say };
@@ -51,14 +65,24 @@ function aboutLag({ lag, redelivered }, before) {
 }
 
 /** `brokers` fail together. */
-export const failure = (brokers) => ({ actions: brokers.map((broker) => [READY + 1, `crash:b${broker}`]), until: READY + 40, say: aboutWrites });
+export const failure = (brokers) => ({
+  actions: brokers.map((broker) => [READY + 1, `crash:b${broker}`]),
+  until: READY + 40,
+  say: aboutWrites,
+});
 
 function restart(brokers) {
   const say = (after, before, settings) => {
-    if (before.under_replicated && !after.restarted_brokers) return `A careful restart does not begin, because a copy is out of sync in ${count(before.under_replicated, "partition")}.`;
+    if (before.under_replicated && !after.restarted_brokers)
+      return `A careful restart does not begin, because a copy is out of sync in ${count(before.under_replicated, "partition")}.`;
     return `${after.restarted_brokers} of ${brokers} brokers have restarted.\n${aboutWrites(after, before, settings, true)}`;
   };
-  return { label: "Restart all, one by one", actions: [[READY + 1, "rolling-restart"]], until: READY + 5 + 6 * brokers, say };
+  return {
+    label: "Restart all, one by one",
+    actions: [[READY + 1, "rolling-restart"]],
+    until: READY + 5 + 6 * brokers,
+    say,
+  };
 }
 
 /** Twice the partitions, with the person's keys. The run has one made-up key for each new partition. */
@@ -66,20 +90,38 @@ function morePartitions({ keys }, topic, load) {
   const [from, to] = [topic.partitions.size, 2 * topic.partitions.size];
   const [now, then] = [sharesOf(keys, from), sharesOf(keys, to)];
   const [most, mostThen] = [now, then].map((shares) => shares.reduce((a, b) => Math.max(a, b)));
-  const reason = keys.heaviest?.share > mostThen / 2 ? `, because ${keys.heaviest.name} alone has ${percent(keys.heaviest.share)}` : "";
-  const differs = load?.rate && sum(now.map((share, index) => Math.abs(share - (load.weights.get(index) ?? 0) / load.rate))) > 0.4;
+  const reason =
+    keys.heaviest?.share > mostThen / 2
+      ? `, because ${keys.heaviest.name} alone has ${percent(keys.heaviest.share)}`
+      : "";
+  const differs =
+    load?.rate && sum(now.map((share, index) => Math.abs(share - (load.weights.get(index) ?? 0) / load.rate))) > 0.4;
   const counted = [
-    differs && "These keys do not fit the rates of this topic's partitions. They may belong to another topic, or to a client with another hash.",
+    differs &&
+      "These keys do not fit the rates of this topic's partitions. They may belong to another topic, or to a client with another hash.",
     `${mostThen > 0.8 * most ? "That hardly helps" : "That helps"}: the busiest partition gets ${percent(mostThen)} of the records instead of ${percent(most)}${reason}.`,
     `${number(moving(keys, from, to))} of ${count(keys.hashes.length, "key")} move, and lose their order.`,
-  ].filter(Boolean).join("\n");
+  ]
+    .filter(Boolean)
+    .join("\n");
   const question = { label: `${to} partitions`, partitions: to };
-  if (to > MOST.partitions) return { ...question, counted: `${counted}\nThis is counted, because a run has at most ${MOST.partitions} partitions.` };
-  const skipped = ({ skipped_by_reset: records }) => (records ? `\nWarning: the group skips ${count(records, "record")} of the new partitions, because of auto.offset.reset=latest.` : "");
+  if (to > MOST.partitions)
+    return {
+      ...question,
+      counted: `${counted}\nThis is counted, because a run has at most ${MOST.partitions} partitions.`,
+    };
+  const skipped = ({ skipped_by_reset: records }) =>
+    records
+      ? `\nWarning: the group skips ${count(records, "record")} of the new partitions, because of auto.offset.reset=latest.`
+      : "";
   return {
     ...question,
     // Clients learn of the new partitions within 5 s here, instead of 5 minutes.
-    both: { "own.keys": keysFor(to), "own.weights": then.map((share) => Math.max(1, Math.round(1e6 * share))).join(), "metadata.max.age.ms": 5000 },
+    both: {
+      "own.keys": keysFor(to),
+      "own.weights": then.map((share) => Math.max(1, Math.round(1e6 * share))).join(),
+      "metadata.max.age.ms": 5000,
+    },
     actions: [[READY + 1, `add-partitions:${to}`]],
     until: A_MINUTE,
     say: (after, before) => `${counted}${load?.workMs ? `\n${aboutLag(after, before)}` : ""}${skipped(after)}`,
@@ -98,7 +140,12 @@ export function questions(cluster, topic) {
     restart(settings.brokers),
     cluster.keys && cluster.isWhole(topic) && morePartitions(cluster, topic, load),
     load?.workMs && consumers > load.members && moreConsumers(load, consumers, topic.partitions.size),
-    !load?.isStalled && { label: `The database is slow: ${SLOW_MS} ms a record`, settings: { "processing.ms": (SLOW_MS * factor).toFixed(3) }, until: A_MINUTE, say: aboutLag },
+    !load?.isStalled && {
+      label: `The database is slow: ${SLOW_MS} ms a record`,
+      settings: { "processing.ms": (SLOW_MS * factor).toFixed(3) },
+      until: A_MINUTE,
+      say: aboutLag,
+    },
   ].filter(Boolean);
 }
 
@@ -109,12 +156,19 @@ export async function answer(cluster, topic, { label, counted, both, settings, a
   const right = { settings, actions };
   const read = async (change) => {
     const values = await figures(left, until, MEASURES, change);
-    const real = (name, value) => (COUNTS.includes(name) ? Math.round(value * left.factor + (name === "lag" ? left.lagLeftOut : 0)) : value);
+    const real = (name, value) =>
+      COUNTS.includes(name) ? Math.round(value * left.factor + (name === "lag" ? left.lagLeftOut : 0)) : value;
     return Object.fromEntries(MEASURES.map((name, place) => [name, real(name, values[place])]));
   };
   const [before, after] = [await read(), await read(right)];
-  const scale = left.factor > 1 ? `\nThe run has ${RATE} records per second, so its counts were multiplied by ${Number(left.factor.toPrecision(3))}.` : "";
-  const cut = left.partitions.length < topic.partitions.size ? `\nThe run has only ${left.partitions.length} of the partitions: those with the fewest copies in sync, or the largest lag.` : "";
+  const scale =
+    left.factor > 1
+      ? `\nThe run has ${RATE} records per second, so its counts were multiplied by ${Number(left.factor.toPrecision(3))}.`
+      : "";
+  const cut =
+    left.partitions.length < topic.partitions.size
+      ? `\nThe run has only ${left.partitions.length} of the partitions: those with the fewest copies in sync, or the largest lag.`
+      : "";
   const said = say(after, before, left.settings);
   const task = `The left run is your topic as it is. In the right one: ${label}. Press play, and compare them.`;
   return { sentence: said + cut + scale, link: link(left, READY, right, { title: `${label}, ${topic.name}`, task }) };

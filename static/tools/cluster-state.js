@@ -13,7 +13,10 @@ export function asItIs(cluster, topic, run) {
   const lags = run.partitions.map(({ index }) => (load?.lags.get(index) ?? 0) / run.factor);
   const played = Math.min(MOST_LAG, Math.round(sum(lags)));
   const lagging = played > 1 ? withLag(run, lags, played) : run;
-  return { ...changed(lagging, {}, outOfSync(cluster, run)), lagLeftOut: Math.max(0, (load?.lag ?? 0) - played * run.factor - run.factor) };
+  return {
+    ...changed(lagging, {}, outOfSync(cluster, run)),
+    lagLeftOut: Math.max(0, (load?.lag ?? 0) - played * run.factor - run.factor),
+  };
 }
 
 /** The group commits offset 0, the producers write the lag, and then the consumers start. */
@@ -23,7 +26,9 @@ function withLag(run, lags, records) {
   const weights = usual.split(",").map(Number);
   const ofPartition = (key) => sum(weights.filter((_, other) => other % lags.length === key % lags.length));
   const all = sum(lags);
-  const filling = weights.map((weight, key) => Math.round((1e6 * lags[key % lags.length] * weight) / ofPartition(key) / all));
+  const filling = weights.map((weight, key) =>
+    Math.round((1e6 * lags[key % lags.length] * weight) / ofPartition(key) / all),
+  );
   return changed(run, { "start.consumers.ms": 9000 }, [
     [5, `reset-offsets:${group}:earliest`],
     [FILL_FROM, `own.weights:${filling}`],
@@ -41,6 +46,9 @@ function outOfSync(cluster, { partitions, replicas, settings }) {
     // A leader changes its ISR by one request at a time.
     return followers.map((broker, turn) => [8.3 + turn * 0.05, `fall-behind:${place}:b${broker}`]);
   });
-  const down = settings["broker.ids"].split(",").map(Number).filter((broker) => !running.has(broker));
+  const down = settings["broker.ids"]
+    .split(",")
+    .map(Number)
+    .filter((broker) => !running.has(broker));
   return [...behind, ...down.map((broker) => [8.8, `stop:b${broker}`])];
 }

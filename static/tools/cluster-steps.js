@@ -7,7 +7,10 @@ function code(text) {
   const block = element("pre", { tabIndex: 0 }, text);
   const copy = async ({ target }) => {
     // Without a clipboard, the text is selected for Ctrl+C.
-    const isCopied = await navigator.clipboard?.writeText(text).then(() => true, () => false);
+    const isCopied = await navigator.clipboard?.writeText(text).then(
+      () => true,
+      () => false,
+    );
     if (isCopied) target.textContent = "Copied";
     else getSelection().selectAllChildren(block);
   };
@@ -16,8 +19,21 @@ function code(text) {
 
 /** `text` is Markdown of `cluster-export.js`. Its first part is left out: the page has the figures and the link already. */
 export function takeHome(summary, text) {
-  const words = (line) => (line.startsWith("## ") ? element("h4", {}, line.slice(3)) : element("p", {}, line.replaceAll("`", "")));
+  const words = (line) =>
+    line.startsWith("## ") ? element("h4", {}, line.slice(3)) : element("p", {}, line.replaceAll("`", ""));
   const parts = text.slice(text.indexOf("## Do")).split(/^```\w*\n/m);
-  const steps = parts.map((part, place) => (place % 2 ? code(part.trimEnd()) : part.split("\n").filter(Boolean).map(words)));
-  return element("details", {}, element("summary", {}, summary), element("div", { className: "cluster-steps" }, steps, button("Download", () => save("cure.md", "text/markdown", text))));
+  const steps = parts.map((part, place) =>
+    place % 2 ? code(part.trimEnd()) : part.split("\n").filter(Boolean).map(words),
+  );
+  return element(
+    "details",
+    {},
+    element("summary", {}, summary),
+    element(
+      "div",
+      { className: "cluster-steps" },
+      steps,
+      button("Download", () => save("cure.md", "text/markdown", text)),
+    ),
+  );
 }

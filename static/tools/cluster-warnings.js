@@ -1,6 +1,8 @@
 // Every warning is a run. A rule that suspects a setting is played at 20 moments, with the setting and with its cure.
 
-const [{ RULES }, { READY, changed, figures, link, mostTroubled, placed, runOf }, { zones }] = await Promise.all(["cluster-rules", "cluster-run", "cluster-failures"].map((name) => partitura.tool(name)));
+const [{ RULES }, { READY, changed, figures, link, mostTroubled, placed, runOf }, { zones }] = await Promise.all(
+  ["cluster-rules", "cluster-run", "cluster-failures"].map((name) => partitura.tool(name)),
+);
 
 export const RUNS = 20;
 /** Records per second, unless a rule needs more. */
@@ -12,13 +14,33 @@ const PARTITIONS = 6;
 export function suspects(cluster, shown) {
   const [brokers, { hasTwoClients }] = [cluster.running.size, cluster];
   return RULES.flatMap((rule) => {
-    const cureOf = (topic) => rule.cure((name) => cluster.value(name, topic), { brokers, hasTwoClients, partitions: topic.partitions.size, copies: cluster.copies(topic), minimum: cluster.minimum(topic) });
-    const [topic, ...others] = (rule.of === "topic" ? [...new Set([shown, ...cluster.described])] : [shown]).filter(cureOf);
-    return topic ? [{ rule, topic, cure: cureOf(topic), others: others.map((other) => ({ topic: other, cure: cureOf(other) })) }] : [];
+    const cureOf = (topic) =>
+      rule.cure((name) => cluster.value(name, topic), {
+        brokers,
+        hasTwoClients,
+        partitions: topic.partitions.size,
+        copies: cluster.copies(topic),
+        minimum: cluster.minimum(topic),
+      });
+    const [topic, ...others] = (rule.of === "topic" ? [...new Set([shown, ...cluster.described])] : [shown]).filter(
+      cureOf,
+    );
+    return topic
+      ? [{ rule, topic, cure: cureOf(topic), others: others.map((other) => ({ topic: other, cure: cureOf(other) })) }]
+      : [];
   });
 }
 
-export const cureInWords = (cure) => Object.entries(cure).map(([name, value]) => (name === "copies" ? `${value} copies` : name === "partitioner.class" ? "partitioner=murmur2_random" : `${name}=${value}`)).join(", ");
+export const cureInWords = (cure) =>
+  Object.entries(cure)
+    .map(([name, value]) =>
+      name === "copies"
+        ? `${value} copies`
+        : name === "partitioner.class"
+          ? "partitioner=murmur2_random"
+          : `${name}=${value}`,
+    )
+    .join(", ");
 
 /** The replicas of each partition, filled up to `copies`: with brokers of other zones first, then the least loaded. */
 export function withCopies(cluster, replicas, copies) {
@@ -28,7 +50,9 @@ export function withCopies(cluster, replicas, copies) {
     const own = [...before];
     const isNear = (broker) => zoneOf.has(broker) && own.some((other) => zoneOf.get(other) === zoneOf.get(broker));
     while (own.length < copies) {
-      const [next] = [...added.keys()].filter((broker) => !own.includes(broker)).sort((a, b) => isNear(a) - isNear(b) || added.get(a) - added.get(b));
+      const [next] = [...added.keys()]
+        .filter((broker) => !own.includes(broker))
+        .sort((a, b) => isNear(a) - isNear(b) || added.get(a) - added.get(b));
       if (next === undefined) break;
       added.set(next, added.get(next) + 1);
       own.push(next);
@@ -45,7 +69,10 @@ export async function prove(cluster, { rule, topic, cure }, isWanted) {
   const few = { ...topic, partitions: new Map(mostTroubled(topic, PARTITIONS).map((one) => [one.index, one])) };
   const value = (name) => cluster.value(name, topic);
   // Other bad settings could hide the harm, or the cure.
-  const scaled = runOf(cluster, rule.needsLoad ? topic : few, rule.rate ?? RATE, [...Object.keys(cure), ...(rule.with ?? [])]);
+  const scaled = runOf(cluster, rule.needsLoad ? topic : few, rule.rate ?? RATE, [
+    ...Object.keys(cure),
+    ...(rule.with ?? []),
+  ]);
   const even = { keys: "uniform", consumers: 2, "max.poll.records": value("max.poll.records") ?? 500 };
   const run = changed(scaled, { "processing.ms": 0, ...(!rule.needsLoad && even) });
   const { copies, ...settings } = cure;
@@ -65,7 +92,10 @@ export async function prove(cluster, { rule, topic, cure }, isWanted) {
     const left = { ...changed(run, trouble.settings, trouble.actions), seed };
     const until = Math.ceil(at + rule.seconds);
     if (!isWanted()) return undefined;
-    const [[without], [withCure]] = [await figures(left, until, [measure]), await figures(left, until, [measure], right)];
+    const [[without], [withCure]] = [
+      await figures(left, until, [measure]),
+      await figures(left, until, [measure], right),
+    ];
     proof.harmed += without > limit;
     proof.cured += withCure > limit;
     if (without > limit && withCure <= limit) proof.link ??= link(left, until, right, { title: rule.title, task });

@@ -19,9 +19,12 @@ const up = (value) => Math.max(1, Math.ceil(rounded(value, 12)));
 const largest = (needs) => Object.entries(needs).reduce((most, need) => (need[1] > most[1] ? need : most));
 
 export const number = (value) =>
-  (value < 1000 ? rounded(value, 4) : Math.round(value)).toLocaleString("en", { maximumFractionDigits: 12 }).replaceAll(",", "\u202f");
+  (value < 1000 ? rounded(value, 4) : Math.round(value))
+    .toLocaleString("en", { maximumFractionDigits: 12 })
+    .replaceAll(",", "\u202f");
 export const count = (value, thing) => `${number(value)} ${thing}${value === 1 ? "" : "s"}`;
-export const money = (dollars) => (dollars && dollars < 0.01 ? "under $0.01" : `$${dollars < 100 ? dollars.toFixed(2) : number(Math.round(dollars))}`);
+export const money = (dollars) =>
+  dollars && dollars < 0.01 ? "under $0.01" : `$${dollars < 100 ? dollars.toFixed(2) : number(Math.round(dollars))}`;
 
 export function bytes(value) {
   const power = Math.min(5, Math.max(0, Math.floor(Math.log10(rounded(value, 4)) / 3)));
@@ -66,7 +69,17 @@ export function size(given, day = 86_400, round = (value) => value) {
   const isOneEnough = up(largest(fills(1))[1]) === 1;
   const traffic = { writes, networkIn, networkOut, daily, disk, cost };
   const ofBrokers = { needs, limit, filled, spare, brokers, brokersSetBy, isOneEnough };
-  return { given, usable, ...traffic, ...ofBrokers, byWork, byBytes, partitions, partitionsSetBy, ...shareOut(partitions, byWork) };
+  return {
+    given,
+    usable,
+    ...traffic,
+    ...ofBrokers,
+    byWork,
+    byBytes,
+    partitions,
+    partitionsSetBy,
+    ...shareOut(partitions, byWork),
+  };
 }
 
 /** The same with numbers for mental arithmetic: inputs have one digit, results two, and a day has 100 000 seconds. */
@@ -76,9 +89,13 @@ export function roughSize(given) {
 }
 
 export function verdict({ isOneEnough, brokers, limit, spare }) {
-  const load = isOneEnough ? "One broker would carry this load." : `One broker is not enough. The ${limit} is the tightest limit.`;
+  const load = isOneEnough
+    ? "One broker would carry this load."
+    : `One broker is not enough. The ${limit} is the tightest limit.`;
   if (!spare) return `${load} With one copy, a failed broker takes its partitions offline.`;
-  return isOneEnough ? `${load} You need ${brokers} for failures, not for power.` : `${load} With ${number(brokers)} brokers, one can fail.`;
+  return isOneEnough
+    ? `${load} You need ${brokers} for failures, not for power.`
+    : `${load} With ${number(brokers)} brokers, one can fail.`;
 }
 
 /** How each of the `needs` is calculated. */
@@ -97,23 +114,74 @@ export function formulas(sized) {
   const { given, writes, needs, partitions, brokers, disk, spare } = sized;
   const { rate, copies, groups, days } = given;
   const usable = number(sized.usable);
-  const need = (name, words) => [`Brokers for ${name}`, number(rounded(needs[name], 3)), words, needsInNumbers(sized)[name]];
+  const need = (name, words) => [
+    `Brokers for ${name}`,
+    number(rounded(needs[name], 3)),
+    words,
+    needsInNumbers(sized)[name],
+  ];
   return [
     ["Usable share", usable, "1 − headroom", `1 − ${number(given.headroomPercent)} %`],
-    ["Writes", speed(writes), "records per second × size ÷ compression", `${number(rate)} × ${bytes(given.recordBytes)} ÷ ${number(given.compression)}`],
+    [
+      "Writes",
+      speed(writes),
+      "records per second × size ÷ compression",
+      `${number(rate)} × ${bytes(given.recordBytes)} ÷ ${number(given.compression)}`,
+    ],
     ["Network in", speed(sized.networkIn), "writes × copies", `${speed(writes)} × ${copies}`],
-    ["Network out", speed(sized.networkOut), "writes × (copies − 1 + groups)", `${speed(writes)} × (${copies} − 1 + ${groups})`],
-    ["Disk", bytes(disk), "writes ÷ peak to average × retention × copies ÷ usable", `${speed(writes)} ÷ ${number(given.peakToAverage)} × ${number(days)} × ${number(86_400)} s × ${copies} ÷ ${usable}`],
-    ["Cost of retention", `${money(sized.cost)} a month`, "disk × price", `${number(disk / 1e9)} GB × $${number(given.pricePerGB)}`, "This is for disks only, without machines and traffic."],
-    ["Partitions for consumers", number(sized.byWork), "records per second × time per record ÷ usable", `${number(rate)} × ${number(given.workMs / 1000)} s ÷ ${usable}`],
-    ["Partitions for writes", number(sized.byBytes), "writes ÷ (speed of a partition × usable)", `${speed(writes)} ÷ (${number(given.partitionMBs)} MB/s × ${usable})`],
+    [
+      "Network out",
+      speed(sized.networkOut),
+      "writes × (copies − 1 + groups)",
+      `${speed(writes)} × (${copies} − 1 + ${groups})`,
+    ],
+    [
+      "Disk",
+      bytes(disk),
+      "writes ÷ peak to average × retention × copies ÷ usable",
+      `${speed(writes)} ÷ ${number(given.peakToAverage)} × ${number(days)} × ${number(86_400)} s × ${copies} ÷ ${usable}`,
+    ],
+    [
+      "Cost of retention",
+      `${money(sized.cost)} a month`,
+      "disk × price",
+      `${number(disk / 1e9)} GB × $${number(given.pricePerGB)}`,
+      "This is for disks only, without machines and traffic.",
+    ],
+    [
+      "Partitions for consumers",
+      number(sized.byWork),
+      "records per second × time per record ÷ usable",
+      `${number(rate)} × ${number(given.workMs / 1000)} s ÷ ${usable}`,
+    ],
+    [
+      "Partitions for writes",
+      number(sized.byBytes),
+      "writes ÷ (speed of a partition × usable)",
+      `${speed(writes)} ÷ (${number(given.partitionMBs)} MB/s × ${usable})`,
+    ],
     need("network", "network out ÷ (network × usable)"),
     need("disk speed", "network in ÷ (disk speed × usable)"),
     need("disk space", "disk ÷ disk of a broker"),
     need("partition limit", "partitions needed × copies ÷ limit"),
-    ["Brokers", number(brokers), `the largest need, rounded up${spare ? ", + 1 that is down" : ""}; at least the copies`, `max(${number(up(sized.filled))} + ${spare}, ${copies})`],
-    ["Partitions", number(partitions), "the most of: for consumers, for writes, one per broker", `max(${[up(sized.byWork), up(sized.byBytes), brokers].map(number).join(", ")})`],
-    ["Consumers per group", number(sized.consumers), "partitions ÷ whole partitions that one can handle", `${number(partitions)} ÷ ${number(sized.each)}, rounded up`],
+    [
+      "Brokers",
+      number(brokers),
+      `the largest need, rounded up${spare ? ", + 1 that is down" : ""}; at least the copies`,
+      `max(${number(up(sized.filled))} + ${spare}, ${copies})`,
+    ],
+    [
+      "Partitions",
+      number(partitions),
+      "the most of: for consumers, for writes, one per broker",
+      `max(${[up(sized.byWork), up(sized.byBytes), brokers].map(number).join(", ")})`,
+    ],
+    [
+      "Consumers per group",
+      number(sized.consumers),
+      "partitions ÷ whole partitions that one can handle",
+      `${number(partitions)} ÷ ${number(sized.each)}, rounded up`,
+    ],
   ];
 }
 
@@ -125,13 +193,31 @@ export function whiteboard(rough) {
   const divided = (by) => (by === 1 ? "" : ` ÷ ${number(by)}`);
   const tightest = needsInNumbers(rough)[rough.limit];
   return [
-    [`${number(rate)}/s × ${bytes(given.recordBytes)}${divided(compression)} ≈ ${speed(writes)}`, `At peak we write about ${speed(writes)}.`],
-    [`× ${copies} ≈ ${speed(rough.networkIn)} in; × ${copies - 1 + groups} ≈ ${speed(rough.networkOut)} out`, "Each copy comes in once. Each follower and each group reads it all."],
-    [`${speed(writes)}${divided(peakToAverage)} × ${number(1e5)} s ≈ ${bytes(daily)}`, `A day has about ${number(1e5)} seconds. So an average day brings ${bytes(daily)}.`],
-    [`${bytes(daily)} × ${number(days)} × ${copies} × ${room} ≈ ${bytes(disk)}`, `I multiply by the days, by the copies, and by ${room} for headroom. The disks cost ${money(rough.cost)} a month.`],
+    [
+      `${number(rate)}/s × ${bytes(given.recordBytes)}${divided(compression)} ≈ ${speed(writes)}`,
+      `At peak we write about ${speed(writes)}.`,
+    ],
+    [
+      `× ${copies} ≈ ${speed(rough.networkIn)} in; × ${copies - 1 + groups} ≈ ${speed(rough.networkOut)} out`,
+      "Each copy comes in once. Each follower and each group reads it all.",
+    ],
+    [
+      `${speed(writes)}${divided(peakToAverage)} × ${number(1e5)} s ≈ ${bytes(daily)}`,
+      `A day has about ${number(1e5)} seconds. So an average day brings ${bytes(daily)}.`,
+    ],
+    [
+      `${bytes(daily)} × ${number(days)} × ${copies} × ${room} ≈ ${bytes(disk)}`,
+      `I multiply by the days, by the copies, and by ${room} for headroom. The disks cost ${money(rough.cost)} a month.`,
+    ],
     [`${tightest} ≈ ${number(rounded(rough.filled, 2))} → ${count(brokers, "broker")}`, verdict(rough)],
-    [`${number(rate)}/s × ${number(given.workMs)} ms × ${room} ≈ ${number(rough.byWork)}`, `The work needs at least ${count(up(rough.byWork), "consumer")}, and each needs a partition.`],
-    [`${speed(writes)} ÷ ${number(given.partitionMBs)} MB/s × ${room} ≈ ${number(rough.byBytes)}`, `The writes need ${count(up(rough.byBytes), "partition")}. Each broker should lead one, too. I take the largest number: ${number(partitions)}.`],
+    [
+      `${number(rate)}/s × ${number(given.workMs)} ms × ${room} ≈ ${number(rough.byWork)}`,
+      `The work needs at least ${count(up(rough.byWork), "consumer")}, and each needs a partition.`,
+    ],
+    [
+      `${speed(writes)} ÷ ${number(given.partitionMBs)} MB/s × ${room} ≈ ${number(rough.byBytes)}`,
+      `The writes need ${count(up(rough.byBytes), "partition")}. Each broker should lead one, too. I take the largest number: ${number(partitions)}.`,
+    ],
   ];
 }
 
@@ -166,6 +252,12 @@ export function playable(sized) {
 export function link({ factor, settings }) {
   const scale = factor > 1 ? `This run is ${number(factor)} times smaller than your result. ` : "";
   const task = `${scale}The records are spread evenly over the partitions. Remove consumers and watch the lag, or crash a broker.`;
-  const parts = Object.entries({ scenario: "empty-cluster", ...settings, title: "The cluster that you calculated", task, at: 10 });
+  const parts = Object.entries({
+    scenario: "empty-cluster",
+    ...settings,
+    title: "The cluster that you calculated",
+    task,
+    at: 10,
+  });
   return `#v1;${parts.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join(";")}`;
 }

@@ -1,6 +1,8 @@
 // The dialog "How big a cluster?". The arithmetic is in `sizing-formulas.js`.
 
-const [{ button, dialog, element, fill, note, numberField }, sizing] = await Promise.all(["form", "sizing-formulas"].map((name) => partitura.tool(name)));
+const [{ button, dialog, element, fill, note, numberField }, sizing] = await Promise.all(
+  ["form", "sizing-formulas"].map((name) => partitura.tool(name)),
+);
 const { bytes, count, money, number } = sizing;
 
 const RAO = ["Jun Rao, Confluent", "https://www.confluent.io/blog/how-choose-number-topics-partitions-kafka-cluster/"];
@@ -39,7 +41,15 @@ export async function open(rate, valueBytes, copies, groups, processingUs, reten
   await partitura.style("sizing");
   if (document.querySelector(".sizing[open]")) return;
   const days = retentionUs ? Math.min(36_500, Number((retentionUs / 86_400e6).toPrecision(3))) : 365;
-  const given = { ...sizing.ASSUMED, rate: rate || 1000, recordBytes: valueBytes || 1, days, copies, groups: groups || 1, workMs: processingUs / 1000 };
+  const given = {
+    ...sizing.ASSUMED,
+    rate: rate || 1000,
+    recordBytes: valueBytes || 1,
+    days,
+    copies,
+    groups: groups || 1,
+    workMs: processingUs / 1000,
+  };
   const remarks = [
     !rate && "The run sends nothing, so the rate is an example.",
     !retentionUs && "The run keeps records for ever, so this is for one year.",
@@ -57,7 +67,13 @@ export async function open(rate, valueBytes, copies, groups, processingUs, reten
     "div",
     { className: "sizing-form", oninput: () => show() },
     fields("From this run", FROM_THE_RUN, given, remarks.filter(Boolean).join(" ")),
-    element("details", { open: isWide }, element("summary", {}, "Assumptions"), fields("Load and price", OF_THE_LOAD, given), fields("One broker", OF_A_BROKER, given)),
+    element(
+      "details",
+      { open: isWide },
+      element("summary", {}, "Assumptions"),
+      fields("Load and price", OF_THE_LOAD, given),
+      fields("One broker", OF_A_BROKER, given),
+    ),
   );
 
   let view = views[0];
@@ -72,13 +88,20 @@ export async function open(rate, valueBytes, copies, groups, processingUs, reten
     const run = isValid && sizing.playable(sized);
     play.hidden = !run;
     if (run) play.href = sizing.link(run);
-    summary.textContent = isValid ? aboutTheRun(sized, run) : "Correct the marked field. The results are for the last valid numbers.";
+    summary.textContent = isValid
+      ? aboutTheRun(sized, run)
+      : "Correct the marked field. The results are for the last valid numbers.";
   }
 
   show();
   const choices = element("div", { className: "choices", role: "group", "aria-label": "View" }, views);
   const results = element("section", { tabIndex: 0, "aria-label": "Results" }, answer, choices, steps);
-  const shown = dialog("sizing", "How big a cluster?", element("div", { className: "sizing-parts" }, form, results), element("div", { className: "sizing-foot" }, summary, play));
+  const shown = dialog(
+    "sizing",
+    "How big a cluster?",
+    element("div", { className: "sizing-parts" }, form, results),
+    element("div", { className: "sizing-foot" }, summary, play),
+  );
   if (isWide) form.querySelector("input").focus();
 }
 
@@ -89,10 +112,23 @@ function fields(title, list, given, remark) {
     const problem = element("div", { className: "field-problem", role: "alert" });
     const check = ({ target }) => {
       target.ariaInvalid = !target.validity.valid;
-      problem.textContent = target.validity.valid ? "" : `Enter a ${isWhole ? "whole " : ""}number from ${number(min)} to ${number(max)}.`;
+      problem.textContent = target.validity.valid
+        ? ""
+        : `Enter a ${isWhole ? "whole " : ""}number from ${number(min)} to ${number(max)}.`;
     };
-    const input = numberField(label, given, name, { min, max, step: isWhole ? 1 : "any", required: true, "aria-describedby": id });
-    return element("div", { oninput: check }, input, element("div", { id }, problem, origin && note(origin, source && [" ", cite(source)])));
+    const input = numberField(label, given, name, {
+      min,
+      max,
+      step: isWhole ? 1 : "any",
+      required: true,
+      "aria-describedby": id,
+    });
+    return element(
+      "div",
+      { oninput: check },
+      input,
+      element("div", { id }, problem, origin && note(origin, source && [" ", cite(source)])),
+    );
   });
   return element("fieldset", {}, element("legend", {}, title), all, remark && note(remark));
 }
@@ -107,16 +143,37 @@ function answerOf(sized) {
     ["Network out", `${bytes(sized.networkOut)}/s`, `${bytes(sized.networkIn)}/s in`],
     ["Cost of retention", money(sized.cost), "a month"],
   ];
-  const tile = ([name, value, why]) => element("div", {}, element("dt", {}, name), element("dd", { "data-testid": `sizing-${name}` }, value), element("dd", {}, why));
+  const tile = ([name, value, why]) =>
+    element(
+      "div",
+      {},
+      element("dt", {}, name),
+      element("dd", { "data-testid": `sizing-${name}` }, value),
+      element("dd", {}, why),
+    );
   return [element("p", { className: "sizing-verdict" }, sizing.verdict(sized)), element("dl", {}, tiles.map(tile))];
 }
 
 function exact(sized) {
   const line = ([name, value, words, numbers, remark]) =>
-    element("li", {}, element("b", {}, name), element("b", {}, value), element("span", {}, words), element("code", {}, numbers), remark && element("span", {}, remark));
+    element(
+      "li",
+      {},
+      element("b", {}, name),
+      element("b", {}, value),
+      element("span", {}, words),
+      element("code", {}, numbers),
+      remark && element("span", {}, remark),
+    );
   return [
     element("ul", { className: "sizing-formulas" }, sizing.formulas(sized).map(line)),
-    note("The formulas assume an even load. A hot key breaks that. Sources: ", cite(GOOGLE), " for the network, ", cite(RAO), " for the partitions."),
+    note(
+      "The formulas assume an even load. A hot key breaks that. Sources: ",
+      cite(GOOGLE),
+      " for the network, ",
+      cite(RAO),
+      " for the partitions.",
+    ),
   ];
 }
 
@@ -124,12 +181,15 @@ function whiteboard(sized) {
   const step = ([written, said]) => element("li", {}, element("code", {}, written), element("q", {}, said));
   return [
     element("ol", { className: "sizing-board" }, sizing.whiteboard(sizing.roughSize(sized.given)).map(step)),
-    note("Write each line, and say the sentence below it. The numbers are rounded, so they can differ from the exact ones above."),
+    note(
+      "Write each line, and say the sentence below it. The numbers are rounded, so they can differ from the exact ones above.",
+    ),
   ];
 }
 
 function aboutTheRun({ given }, run) {
-  if (!run) return "The simulator cannot play this. At a size that fits, it would send less than one record per second.";
+  if (!run)
+    return "The simulator cannot play this. At a size that fits, it would send less than one record per second.";
   const { brokers, partitions, consumers, rate } = run.settings;
   const scale = run.factor > 1 ? `The simulator plays it ${number(run.factor)} times smaller:` : "You can play it with";
   const group = given.groups > 1 ? " It plays one of the groups." : "";

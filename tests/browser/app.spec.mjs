@@ -1,6 +1,18 @@
 // The run as a visitor uses it: playing, pausing, steps, settings and links.
 
-import { arrive, expect, expectAccessibleEverywhere, frames, goOn, id, open, pause, playUntil, set, test } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessibleEverywhere,
+  frames,
+  goOn,
+  id,
+  open,
+  pause,
+  playUntil,
+  set,
+  test,
+} from "./support.mjs";
 
 const text = (page, name) => id(page, name).innerText();
 const digest = async (page) => (await text(page, "digest")).match(/[0-9a-f]{16}/)[0];
@@ -123,7 +135,12 @@ test("a key keeps its letter when other keys are added", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup;step=3");
   await pause(page);
   const letters = () =>
-    page.locator(".cell.leader .letters").evaluateAll((texts) => texts.map((text) => text.textContent).sort().join(" "));
+    page.locator(".cell.leader .letters").evaluateAll((texts) =>
+      texts
+        .map((text) => text.textContent)
+        .sort()
+        .join(" "),
+    );
   const before = await letters();
   expect(before.length).toBeGreaterThan(6);
   await id(page, "panel-tab-0").click();

@@ -46,7 +46,8 @@ async function importTime(page, file) {
 async function pasteTime(page) {
   await page.getByRole("button", { name: "Your cluster" }).click();
   return page.getByLabel("Paste here").evaluate(async (box) => {
-    const line = (_, n, replicas = [0, 1, 2].map((next) => (n + next) % 30)) => `\tTopic: topic-${Math.floor(n / 20)}\tPartition: ${n % 20}\tLeader: ${replicas[0]}\tReplicas: ${replicas}\tIsr: ${replicas}`;
+    const line = (_, n, replicas = [0, 1, 2].map((next) => (n + next) % 30)) =>
+      `\tTopic: topic-${Math.floor(n / 20)}\tPartition: ${n % 20}\tLeader: ${replicas[0]}\tReplicas: ${replicas}\tIsr: ${replicas}`;
     const clipboardData = new DataTransfer();
     clipboardData.setData("text", Array.from({ length: 20_000 }, line).join("\n"));
     const began = performance.now();
@@ -69,7 +70,9 @@ async function firstText() {
   });
   await page.goto(site.url, { waitUntil: "commit" });
   await page.getByRole("heading", { level: 1 }).first().waitFor();
-  const painted = await page.waitForFunction(() => performance.getEntriesByName("first-contentful-paint")[0]?.startTime);
+  const painted = await page.waitForFunction(
+    () => performance.getEntriesByName("first-contentful-paint")[0]?.startTime,
+  );
   const time = await painted.jsonValue();
   await page.close();
   return time;
@@ -116,7 +119,8 @@ async function rounds(address, measure) {
 }
 
 async function measureAll(engine) {
-  if (engine) tell("a million records through the engine, best of five", await engineTime(engine), "4/3 of the native time");
+  if (engine)
+    tell("a million records through the engine, best of five", await engineTime(engine), "4/3 of the native time");
   const texts = [];
   for (let round = 0; round < ROUNDS; round++) texts.push(await firstText());
   tell("the first text, at 1.6 Mbit/s with 150 ms latency", told(texts, 0), "1000 ms");
@@ -130,8 +134,22 @@ async function measureAll(engine) {
   const file = join(folder, "million.csv");
   await writeFile(file, millionRows());
   const imports = await rounds("#v1;scenario=world-cup;room=keys", (page) => importTime(page, file));
-  tell("a million rows, read in the page", told(imports.map(([took]) => took), 0), "2000 ms");
-  tell("the longest task meanwhile", told(imports.map(([, longest]) => longest), 0), "50 ms");
+  tell(
+    "a million rows, read in the page",
+    told(
+      imports.map(([took]) => took),
+      0,
+    ),
+    "2000 ms",
+  );
+  tell(
+    "the longest task meanwhile",
+    told(
+      imports.map(([, longest]) => longest),
+      0,
+    ),
+    "50 ms",
+  );
 }
 
 try {

@@ -36,12 +36,15 @@ test("a link opens two runs, and each has the same digest as alone", async ({ pa
   await expect(side(page, "right").getByTestId("row-P11")).toBeVisible();
 
   const digests = { left: await digest(page, "left"), right: await digest(page, "right") };
-  for (const [name, settings] of [["left", ""], ["right", ";partitions=12;acks=1"]]) {
+  for (const [name, settings] of [
+    ["left", ""],
+    ["right", ";partitions=12;acks=1"],
+  ]) {
     await test.step(`the ${name} run alone`, async () => {
       const alone = await context.newPage();
       await arrived(alone, `${plan.replace(settings && ";partitions=6", "")}${settings};at=8.000`, "00:08.000");
       await expect(id(alone, "digest")).toHaveText(digests[name]);
-      if (await id(alone, "panel-tab-3").count() === 0) await id(alone, "fold-panel").click();
+      if ((await id(alone, "panel-tab-3").count()) === 0) await id(alone, "fold-panel").click();
       await id(alone, "panel-tab-3").click();
       for (const column of ["sent", "acknowledged", "refused", "lost", "duplicated", "retried_records"]) {
         const [beside, here] = [id(page, `${name}-${column}`), id(alone, `ledger-${column}`)];
@@ -80,13 +83,16 @@ test("Compare shows the same run twice, and one setting makes them differ", asyn
   await id(page, "on-left").click();
   await set(page, "rate", 100);
   await expect(id(page, "title-left")).toHaveText("partitions = 6, rate = 100");
-  await id(page, "differs-rate").getByRole("button", { name: /as on the right/ }).click();
+  await id(page, "differs-rate")
+    .getByRole("button", { name: /as on the right/ })
+    .click();
   await expect(id(page, "differs-rate")).toHaveCount(0);
 });
 
 test("both sides play, pause and step together, and the layout does not move", async ({ page }) => {
   await arrived(page, `${plan};at=5.000;vs.key=none`, "00:05.000");
-  const boxes = async () => Promise.all(["side-left", "side-right", "compared"].map((name) => id(page, name).boundingBox()));
+  const boxes = async () =>
+    Promise.all(["side-left", "side-right", "compared"].map((name) => id(page, name).boundingBox()));
   const before = await boxes();
   expect(before[0].width).toBeCloseTo(before[1].width, -1);
   await page.keyboard.press("Space");
@@ -94,7 +100,11 @@ test("both sides play, pause and step together, and the layout does not move", a
   expect(await boxes(), "while it plays").toEqual(before);
   await page.keyboard.press("Space");
   await pause(page);
-  const [clock, left, right] = [await id(page, "clock").innerText(), await digest(page, "left"), await digest(page, "right")];
+  const [clock, left, right] = [
+    await id(page, "clock").innerText(),
+    await digest(page, "left"),
+    await digest(page, "right"),
+  ];
   expect(clock).not.toBe("00:05.000");
   await expect(async () => {
     await page.keyboard.press(".");
@@ -108,7 +118,8 @@ test("one click crashes a broker on both sides, and a refusal by one side is rep
   await arrived(page, `${plan};at=5.000;vs.brokers=4`, "00:05.000");
   await side(page, "left").getByTestId("broker-B3").click(header);
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
-  for (const name of ["left", "right"]) await expect(side(page, name).getByTestId("broker-B3")).toContainText(/crashed/i);
+  for (const name of ["left", "right"])
+    await expect(side(page, name).getByTestId("broker-B3")).toContainText(/crashed/i);
   await side(page, "right").getByTestId("broker-B4").click(header);
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
   await expect(id(page, "toast")).toContainText(/Done on the right only\. Left: /);
@@ -140,7 +151,7 @@ test("the right run can be kept, and the browser's back button undoes that", asy
 
 test("a suggested setting can be tried side by side", async ({ page }) => {
   await arrived(page, `${plan};at=5.000`, "00:05.000");
-  if (await id(page, "panel-tab-3").count() === 0) await id(page, "fold-panel").click();
+  if ((await id(page, "panel-tab-3").count()) === 0) await id(page, "fold-panel").click();
   await id(page, "panel-tab-3").click();
   await id(page, "trial").selectOption({ label: "acks=1" });
   await id(page, "try-beside").click();

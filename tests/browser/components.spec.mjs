@@ -9,7 +9,8 @@ function makeChipsSquare() {
 }
 
 /** The different radii of the corners of these elements. */
-const cornersOf = (chips) => chips.evaluateAll((all) => [...new Set(all.map((one) => getComputedStyle(one).borderRadius))]);
+const cornersOf = (chips) =>
+  chips.evaluateAll((all) => [...new Set(all.map((one) => getComputedStyle(one).borderRadius))]);
 
 for (const [name, place, link] of [
   ["the start page", "#live", ""],
@@ -35,6 +36,10 @@ test("the still picture of the start page has the markup of the live one", async
   await visit(page);
   const grids = page.locator(".live-grid");
   await expect(grids).toHaveCount(2);
-  const markupOfRecord = (grid) => grid.locator(".live-copy > .k0").first().evaluate((chip) => chip.outerHTML);
+  const markupOfRecord = (grid) =>
+    grid
+      .locator(".live-copy > .k0")
+      .first()
+      .evaluate((chip) => chip.outerHTML);
   expect(await markupOfRecord(grids.first())).toBe(await markupOfRecord(grids.last()));
 });

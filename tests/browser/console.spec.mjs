@@ -4,7 +4,8 @@ import { expect, expectAccessibleEverywhere, id, open, playUntil, test, visit } 
 
 const SERVER = "--bootstrap-server $BOOTSTRAP";
 const input = (page) => page.getByLabel("Command", { exact: true });
-const prints = (page, text) => playUntil(page, (expect) => expect(page.getByRole("log", { name: "Output" })).toContainText(text));
+const prints = (page, text) =>
+  playUntil(page, (expect) => expect(page.getByRole("log", { name: "Output" })).toContainText(text));
 
 async function type(page, line) {
   await input(page).fill(line);
@@ -32,8 +33,14 @@ test("a topic is created, written and read, and the link has all of it", async (
   const other = await context.newPage();
   await visit(other, page.url());
   await openFromMenu(other);
-  await type(other, `kafka-console-consumer ${SERVER} --topic shop --partition 0 --offset earliest --timeout-ms 1500 > got`);
-  await type(other, `kafka-console-consumer ${SERVER} --topic shop --partition 1 --offset earliest --timeout-ms 1500 >> got; cat got`);
+  await type(
+    other,
+    `kafka-console-consumer ${SERVER} --topic shop --partition 0 --offset earliest --timeout-ms 1500 > got`,
+  );
+  await type(
+    other,
+    `kafka-console-consumer ${SERVER} --topic shop --partition 1 --offset earliest --timeout-ms 1500 >> got; cat got`,
+  );
   await prints(other, "a; b & <c>");
 });
 
@@ -86,7 +93,9 @@ test("pasted lines run, a dropped file can be read, the screen follows, and all 
   await expect(output).toBeEmpty();
 });
 
-test("Tab completes, the arrows recall, Ctrl-C ends a consumer, and an old command gets its successor", async ({ page }) => {
+test("Tab completes, the arrows recall, Ctrl-C ends a consumer, and an old command gets its successor", async ({
+  page,
+}) => {
   await open(page);
   await openFromMenu(page);
   await input(page).fill("kafka-top");

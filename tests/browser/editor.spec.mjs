@@ -129,8 +129,12 @@ test("a draft outlasts a wrong click, a second tab and a full storage", async ({
 
 test("the comments of a file outlast changes of its steps and of its run", async ({ page }) => {
   const comments = (text) => text.match(/# .*/g).sort();
-  const steps = ["One", "Two", "Three"].map((title, index) => `# About ${title}.\n[[step]]\nat = ${index + 4}\ntitle = "${title}" # Beside ${title}.\ntext = "Text."\n`);
-  const head = '# My notes.\nformat = 1\nid = "notes"\ntitle = "Notes"\nsummary = "A run."\nuntil = 9\n\n[settings]\n# Few.\nbrokers = 3 # Enough.\n';
+  const steps = ["One", "Two", "Three"].map(
+    (title, index) =>
+      `# About ${title}.\n[[step]]\nat = ${index + 4}\ntitle = "${title}" # Beside ${title}.\ntext = "Text."\n`,
+  );
+  const head =
+    '# My notes.\nformat = 1\nid = "notes"\ntitle = "Notes"\nsummary = "A run."\nuntil = 9\n\n[settings]\n# Few.\nbrokers = 3 # Enough.\n';
   const text = [head, ...steps].join("\n");
   await write(page);
   await editFile(page, { name: "notes.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
@@ -156,9 +160,17 @@ test("the comments of a file outlast changes of its steps and of its run", async
 });
 
 test("a draft that an earlier version has stored opens", async ({ page }) => {
-  const lesson = { until: 60, settings: { topic: "old", min: { insync: { replicas: 2 } } }, title: "Earlier", step: [{ at: 4.5, title: "Look", text: "Here." }] };
+  const lesson = {
+    until: 60,
+    settings: { topic: "old", min: { insync: { replicas: 2 } } },
+    title: "Earlier",
+    step: [{ at: 4.5, title: "Look", text: "Here." }],
+  };
   await visit(page);
-  await page.evaluate((entry) => localStorage.setItem("partitura.draft:k3j", entry), JSON.stringify({ lesson, turn: 7 }));
+  await page.evaluate(
+    (entry) => localStorage.setItem("partitura.draft:k3j", entry),
+    JSON.stringify({ lesson, turn: 7 }),
+  );
   await press(page, "Write a lesson");
   await expect(editorOf(page)).toContainText("1. Look4.5 s");
   expect(partitura("check", await saved(page))).toContain("earlier is well: 1 steps");

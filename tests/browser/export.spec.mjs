@@ -17,17 +17,31 @@ test("the trace is that of the command line, and the figures count its events", 
   await open(page, "./#v1;scenario=broker-dies;at=30.500");
   const trace = await download(page, "JSON Lines");
   // `cargo xtask test` has built it for the tests of the command line.
-  execFileSync(inProject("target/debug/partitura"), ["run", inProject("scenarios/broker-dies.toml"), "--trace", info.outputPath("trace")]);
+  execFileSync(inProject("target/debug/partitura"), [
+    "run",
+    inProject("scenarios/broker-dies.toml"),
+    "--trace",
+    info.outputPath("trace"),
+  ]);
   expect(trace.equals(readFileSync(info.outputPath("trace")))).toBe(true);
-  const events = String(trace).trimEnd().split("\n").map((line) => JSON.parse(line));
+  const events = String(trace)
+    .trimEnd()
+    .split("\n")
+    .map((line) => JSON.parse(line));
 
-  const [head, ...lines] = String(await download(page, "CSV")).trimEnd().split("\n").map((line) => line.split(","));
+  const [head, ...lines] = String(await download(page, "CSV"))
+    .trimEnd()
+    .split("\n")
+    .map((line) => line.split(","));
   expect(lines.map((line) => line.filter((value) => /^\d+$/.test(value)).length)).toEqual(Array(42).fill(head.length));
   expect(Number(lines.at(-1)[head.indexOf("sent")])).toBe(events.filter(({ fact }) => fact === "RecordSent").length);
 });
 
 test("the picture is an SVG that parses, and a PNG with the colours of the keys", async ({ page }) => {
-  for (const [link, words] of [["at=15.000", "Broker 1 now leads P0"], ["at=15.000;room=queue", "Work queue"]]) {
+  for (const [link, words] of [
+    ["at=15.000", "Broker 1 now leads P0"],
+    ["at=15.000;room=queue", "Work queue"],
+  ]) {
     await open(page, `./#v1;scenario=broker-dies;${link}`);
     const files = [String(await download(page, "SVG")), (await download(page, "PNG")).toString("base64")];
     expect(files[0]).not.toMatch(/var\(|foreignObject|NaN/);
@@ -64,7 +78,8 @@ test("picture, step and figures print on one page, dark on white", async ({ page
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   const paper = page.locator(".paper");
-  for (const part of [id(page, "consumer-6"), id(paper, "step-title"), id(paper, "left-lag")]) await expect(part).toBeInViewport({ ratio: 0.99 });
+  for (const part of [id(page, "consumer-6"), id(paper, "step-title"), id(paper, "left-lag")])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
   await expect(id(page, "row-P0").locator("text.ink")).toHaveCSS("fill", "rgb(27, 31, 36)");
   await expect(page.locator(".panel.right")).toBeHidden();
   await page.emulateMedia({ media: null });
@@ -91,7 +106,9 @@ test("a dialog shows the embed code if the browser does not copy it", async ({ p
   await page.getByRole("menuitem", { name: "embed code" }).click();
   const code = page.getByRole("textbox", { name: "Embed code" });
   await expect(code).toBeFocused();
-  await expect(code).toHaveValue(/^<iframe src="http.*\?embed#v1.*" title="A&quot;(>|&gt;)" width="800" height="450"><\/iframe>$/);
+  await expect(code).toHaveValue(
+    /^<iframe src="http.*\?embed#v1.*" title="A&quot;(>|&gt;)" width="800" height="450"><\/iframe>$/,
+  );
   await page.keyboard.press("Escape");
   await expect(code).toHaveCount(0);
 });

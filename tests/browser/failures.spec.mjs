@@ -90,18 +90,27 @@ test("the chain of causes leads from an event, a mark or a leader back to the us
   await crashed(page);
   const why = id(page, "why");
   await id(page, "panel-tab-2").click();
-  await id(page, "events-panel").getByRole("button", { name: /fenced broker 3/ }).first().click();
+  await id(page, "events-panel")
+    .getByRole("button", { name: /fenced broker 3/ })
+    .first()
+    .click();
   await expect(why).toContainText("no heartbeat for broker.session.timeout.ms");
   await expect(why).toContainText("You crashed broker 3");
   await page.keyboard.press("Escape");
   await expect(id(page, "events-panel")).toBeVisible();
 
-  await page.locator(".mark button", { hasText: /→ broker|broker 3 fenced/ }).first().click();
+  await page
+    .locator(".mark button", { hasText: /→ broker|broker 3 fenced/ })
+    .first()
+    .click();
   await expect(why).toContainText("You crashed broker 3");
   await id(page, "why-close").click();
 
   // Broker 3 was the leader of a partition, which now has another leader.
-  await page.locator(".mark button", { hasText: "→ broker" }).first().evaluate((mark) => mark.click());
+  await page
+    .locator(".mark button", { hasText: "→ broker" })
+    .first()
+    .evaluate((mark) => mark.click());
   const row = (await why.innerText()).match(/leader of P(\d)/)[1];
   await id(page, "why-close").click();
   await page.locator(`[data-testid^="cell-P${row}-"].leader`).click({ position: { x: 20, y: 20 } });
@@ -113,7 +122,10 @@ test("the chain of causes leads from an event, a mark or a leader back to the us
   await why.locator(".go").last().click();
   await arrive(page);
   await expect(id(page, "clock")).not.toHaveText(clock);
-  await why.getByRole("button", { name: /broker.session.timeout.ms/ }).first().click();
+  await why
+    .getByRole("button", { name: /broker.session.timeout.ms/ })
+    .first()
+    .click();
   await expect(id(page, "setting-broker-session-timeout-ms")).toBeFocused();
 });
 
@@ -146,7 +158,8 @@ test("a file replaces the run, but an invalid file is explained and the run stay
   await open(page);
   await pause(page);
   const before = await digest(page);
-  const give = (text) => id(page, "file").setInputFiles({ name: "mine.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
+  const give = (text) =>
+    id(page, "file").setInputFiles({ name: "mine.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
   await give(worldCup.replace(/^title = .*/m, 'titel = "x"'));
   await expect(id(page, "problems")).toContainText(/mine\.toml.*line \d+, column \d+/s);
   expect(await digest(page)).toBe(before);

@@ -1,8 +1,8 @@
 // Counts the work per frame instead of measuring time, so that the numbers are the same on each computer. `cargo xtask
 // bench` measures the time.
 
-import { expect, id, open, pass, test } from "./support.mjs";
 import { oneRun, twoRuns } from "./scenes.mjs";
+import { expect, id, open, pass, test } from "./support.mjs";
 
 /** Counts the calls of browser functions, the records drawn, and the elements changed. */
 function countWork() {
@@ -16,7 +16,10 @@ function countWork() {
   const countingCalls = (it) => (typeof it === "function" ? counting("calls", it) : it);
   const { instantiateStreaming } = WebAssembly;
   WebAssembly.instantiateStreaming = (source, imports) =>
-    instantiateStreaming(source, mapped(imports, (functions) => mapped(functions, countingCalls)));
+    instantiateStreaming(
+      source,
+      mapped(imports, (functions) => mapped(functions, countingCalls)),
+    );
   // Each record in flight is drawn as a circle.
   const canvas = CanvasRenderingContext2D.prototype;
   canvas.arc = counting("records", canvas.arc);

@@ -22,11 +22,16 @@ test("a crashed consumer loses its partitions, stays visible, and can be started
   await expect(first).toContainText("again…");
   await expect(first).toHaveAttribute("aria-label", /session\.timeout\.ms/);
   const cell = page.locator("[data-testid^='cell-P0-']").first();
-  await expect(cell).toHaveAttribute("aria-label", /Committed \d+: the next record to read after a restart\. No consumer owns it/);
+  await expect(cell).toHaveAttribute(
+    "aria-label",
+    /Committed \d+: the next record to read after a restart\. No consumer owns it/,
+  );
   await playFast(page);
   await playUntil(page, (expect) => expect(id(page, "group")).toContainText(/gen 2/));
   await playUntil(page, (expect) => expect(id(page, "consumer-2")).toContainText("P0"));
-  await playUntil(page, (expect) => expect(cell).toHaveAttribute("aria-label", /Position \d+: the next one to process/));
+  await playUntil(page, (expect) =>
+    expect(cell).toHaveAttribute("aria-label", /Position \d+: the next one to process/),
+  );
   await pause(page);
   await expect(first).toHaveClass(/crashed/);
   await first.click();
@@ -85,7 +90,9 @@ test("another group reads the same records, and can be selected", async ({ page 
   await id(page, "group").click();
   await choose(page, /^Add group billing/);
   await playFast(page);
-  await playUntil(page, (expect) => expect(id(page, "group")).toHaveAttribute("aria-label", /Other groups on the topic: billing lag/));
+  await playUntil(page, (expect) =>
+    expect(id(page, "group")).toHaveAttribute("aria-label", /Other groups on the topic: billing lag/),
+  );
   await expect(id(page, "group")).toContainText("+ billing");
   await frames(page, 15);
   await pause(page);

@@ -6,8 +6,12 @@ import decodeQR from "qr/decode.js";
 import { field, partitura, press, saved } from "./handouts.mjs";
 import { arrive, expect, expectAccessible, id, open, set, test, visit } from "./support.mjs";
 
-const mine = readFileSync(new URL("../../scenarios/broker-dies.toml", import.meta.url), "utf8").replace(/^question = .*/m, 'question = "Mine?"');
-const give = (page, text) => id(page, "file").setInputFiles({ name: "mine.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
+const mine = readFileSync(new URL("../../scenarios/broker-dies.toml", import.meta.url), "utf8").replace(
+  /^question = .*/m,
+  'question = "Mine?"',
+);
+const give = (page, text) =>
+  id(page, "file").setInputFiles({ name: "mine.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
 /** Text that hardly gets shorter when it is packed. */
 const noise = (length) => createHash("shake256", { outputLength: length }).digest("base64url").slice(0, length);
 
@@ -26,7 +30,10 @@ async function scan(page, height) {
   return decodeQR(picture);
 }
 
-test("a changed lesson is handed out with a task, and the command line plays the same run", async ({ page, context }) => {
+test("a changed lesson is handed out with a task, and the command line plays the same run", async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, "./#v1;scenario=broker-dies;acks=1;step=1;at=5.000;@4.000=rate:50");
   await id(page, "share").click();
@@ -68,7 +75,10 @@ test("the densest codes can be read from the back row, and a longer link gets no
   await id(page, "share").click();
   const [dialog, link] = [page.getByRole("dialog"), () => field(page, "Link").inputValue()];
   const rest = (await link()).length - 1;
-  for (const [length, height, words] of [[520, 280, "Short enough"], [1273, 560, "has to zoom in"]]) {
+  for (const [length, height, words] of [
+    [520, 280, "Short enough"],
+    [1273, 560, "has to zoom in"],
+  ]) {
     await field(page, "Task").fill(`${noise(length - rest - 1)}x`);
     expect(await link()).toHaveLength(length);
     await expect(dialog).toContainText(words);

@@ -25,7 +25,12 @@ test("a hot key's partition shows that its leader is over capacity", async ({ pa
   const over = page.locator(".cell.leader:has(.heat-sign)");
   await expect(over).toHaveCount(1);
   await expect(over).toContainText("over");
-  await expect(page.locator("[data-testid^='broker-B']").filter({ hasText: /\d{3}\s%/ }).first()).toBeVisible();
+  await expect(
+    page
+      .locator("[data-testid^='broker-B']")
+      .filter({ hasText: /\d{3}\s%/ })
+      .first(),
+  ).toBeVisible();
   await pass(page, DESCRIBED_EVERY_MS);
   await expect(id(page, "stage-summary")).toContainText(/hot: load 1\d\d\s%/);
   await expectAccessible(page);
@@ -36,9 +41,7 @@ test("a hot key's partition shows that its leader is over capacity", async ({ pa
   await expect(id(page, "share-P0")).toBeVisible();
 });
 
-test("a lag that never drains is reported until the consumers are faster", async ({
-  page,
-}) => {
+test("a lag that never drains is reported until the consumers are faster", async ({ page }) => {
   await open(page, hot.replace("broker.records.per.second=300;", ""));
   await pause(page);
   const consumer = page.locator("[data-testid^='consumer-']").filter({ hasText: /grows|falling behind|↑/ });

@@ -40,7 +40,9 @@ async function open(browser, address) {
 /** Waits until the run has been played ahead. Earlier builds do not do that, and have no such attribute. */
 async function scouted(page) {
   await page.waitForFunction(() => document.documentElement.dataset.frameP95);
-  await page.waitForFunction(() => document.documentElement.dataset.scouting !== "true", undefined, { timeout: 300_000 });
+  await page.waitForFunction(() => document.documentElement.dataset.scouting !== "true", undefined, {
+    timeout: 300_000,
+  });
 }
 
 /** Returns the times of 100 random jumps in ten minutes with a million records, and the memory in MB. */
@@ -55,7 +57,12 @@ export async function randomJumps(browser, url) {
       const second = (jump * 233 + 101) % 599;
       const clock = new Date(second * 1000).toISOString().slice(14, 23);
       slider.value = second / 6;
-      times.push(await timed(() => slider.dispatchEvent(new Event("input", { bubbles: true })), (shown) => shown === clock));
+      times.push(
+        await timed(
+          () => slider.dispatchEvent(new Event("input", { bubbles: true })),
+          (shown) => shown === clock,
+        ),
+      );
       await new Promise((done) => setTimeout(done, 150));
     }
     return { times, all: megabytes(), keyframes: document.documentElement.dataset.keyframeBytes / 1e6 };
@@ -67,7 +74,13 @@ export async function randomJumps(browser, url) {
 /** Returns the time and the memory to play those ten minutes from their start. */
 async function wholeRun(browser, url) {
   const page = await open(browser, `${url}${tenMinutes};at=598.000`);
-  const figures = await page.evaluate(async () => [await timed(() => {}, (shown) => shown === "09:58.000"), megabytes()]);
+  const figures = await page.evaluate(async () => [
+    await timed(
+      () => {},
+      (shown) => shown === "09:58.000",
+    ),
+    megabytes(),
+  ]);
   await page.close();
   return figures;
 }
@@ -77,7 +90,10 @@ export async function lastStep(browser, url) {
   const page = await open(browser, `${url}#v1;scenario=compound-keys;at=1.900`);
   await scouted(page);
   const time = await page.evaluate(() =>
-    timed(() => [...document.querySelectorAll(".station")].at(-1).click(), (shown) => shown >= "00:31"),
+    timed(
+      () => [...document.querySelectorAll(".station")].at(-1).click(),
+      (shown) => shown >= "00:31",
+    ),
   );
   await page.close();
   return time;
@@ -89,7 +105,9 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   for (let round = 0; round < 2; round++) {
     for (const [name, { url }] of Object.entries(sites)) {
       const [step, [whole, memory]] = [await lastStep(browser, url), await wholeRun(browser, url)];
-      console.log(`${name}: last step ${step.toFixed(0)} ms; ten minutes from the start ${whole.toFixed(0)} ms, ${memory.toFixed(0)} MB`);
+      console.log(
+        `${name}: last step ${step.toFixed(0)} ms; ten minutes from the start ${whole.toFixed(0)} ms, ${memory.toFixed(0)} MB`,
+      );
     }
   }
   const { times, ...figures } = await randomJumps(browser, sites.now.url);

@@ -1,8 +1,8 @@
 // The Keys tab: a single key, the user's own data, and another number of partitions. No data leaves the page.
 
 import { readFile, writeFile } from "node:fs/promises";
-import { arrive, expect, expectAccessibleEverywhere, id, open, playUntil, test, value } from "./support.mjs";
 import { millionRows } from "./scenes.mjs";
+import { arrive, expect, expectAccessibleEverywhere, id, open, playUntil, test, value } from "./support.mjs";
 
 const view = "./#v1;scenario=world-cup;room=keys";
 

@@ -1,9 +1,23 @@
 // A lesson has a question, a guess, an event and an answer. The lesson pauses when the user changes the run.
 
-import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, id, playUntil, test, visit } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessible,
+  expectNothingSticksOut,
+  frames,
+  id,
+  playUntil,
+  test,
+  visit,
+} from "./support.mjs";
 
 const LEADER_DIES = "./#v1;scenario=broker-dies";
-const sizes = [[1440, 900], [1280, 720], [390, 844]];
+const sizes = [
+  [1440, 900],
+  [1280, 720],
+  [390, 844],
+];
 
 for (const [width, height] of sizes) {
   test.describe(`at ${width}×${height}`, () => {
@@ -15,7 +29,8 @@ for (const [width, height] of sizes) {
       await expect(page.locator("body")).not.toContainText("Nine seconds without a leader");
       await expect(id(page, "figure")).toHaveCount(0);
       await expect(id(page, "caption")).toHaveText("What happens next?");
-      for (const answer of ["answer-1", "answer-2", "answer-3"]) await expect(id(page, answer)).toBeInViewport({ ratio: 1 });
+      for (const answer of ["answer-1", "answer-2", "answer-3"])
+        await expect(id(page, answer)).toBeInViewport({ ratio: 1 });
       await expectAccessible(page);
       await id(page, "answer-1").click();
       await expect(id(page, "step-title")).toHaveText("Nine seconds without a leader");
@@ -38,7 +53,8 @@ for (const [width, height] of sizes) {
     test("a lesson shows settings, seed and events only on request", async ({ page }) => {
       await visit(page, LEADER_DIES);
       for (const name of ["step-title", "stage", "caption"]) await expect(id(page, name)).toBeInViewport();
-      for (const name of ["seed", "digest", "events", "setting-brokers", "panel-tab-0"]) await expect(id(page, name)).toHaveCount(0);
+      for (const name of ["seed", "digest", "events", "setting-brokers", "panel-tab-0"])
+        await expect(id(page, name)).toHaveCount(0);
       await id(page, "lab").click();
       for (const name of ["seed", "digest", "events"]) await expect(id(page, name)).toBeAttached();
       await id(page, "lesson").click();
@@ -79,7 +95,11 @@ test("the subject of the text has a label on the stage", async ({ page }) => {
 
 test("the stage of a lesson shows only the numbers that its text mentions", async ({ page }) => {
   await visit(page, `${LEADER_DIES};step=1`);
-  const figures = { lag: id(page, "consumer-1").getByText("lag"), heartbeats: id(page, "broker-B1").locator(".beats"), hash: id(page, "computation") };
+  const figures = {
+    lag: id(page, "consumer-1").getByText("lag"),
+    heartbeats: id(page, "broker-B1").locator(".beats"),
+    hash: id(page, "computation"),
+  };
   const look = async () => {
     await frames(page, 2);
     const shown = [];

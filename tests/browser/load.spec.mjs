@@ -36,7 +36,10 @@ for (const colorScheme of ["dark", "light"]) {
     await page.goto("./#v1;seed=42", { waitUntil: "domcontentloaded" });
     await expect(page.getByRole("heading", { name: "Partitura" })).toBeVisible();
     await expect(page.getByRole("status")).toHaveText("Loading the simulated Kafka …");
-    await expect(loading(page)).toHaveCSS("background-color", colorScheme === "dark" ? "rgb(15, 18, 22)" : "rgb(250, 249, 246)");
+    await expect(loading(page)).toHaveCSS(
+      "background-color",
+      colorScheme === "dark" ? "rgb(15, 18, 22)" : "rgb(250, 249, 246)",
+    );
     await expectAccessible(page);
     release();
     await expect(loading(page)).toHaveCount(0);
@@ -130,7 +133,9 @@ test("the policy allows scripts only from the page's own host", async ({ page, c
 
   complaints.allow(/Content Security Policy/);
   const refused = await page.evaluate(async () => {
-    const refusal = new Promise((resolve) => document.addEventListener("securitypolicyviolation", resolve, { once: true }));
+    const refusal = new Promise((resolve) =>
+      document.addEventListener("securitypolicyviolation", resolve, { once: true }),
+    );
     const script = document.createElement("script");
     script.textContent = "globalThis.injected = true";
     document.head.append(script);
@@ -158,7 +163,13 @@ test("each file of the build has a hash in its name, so that a cache cannot retu
 });
 
 test("the server for these tests serves only the build", async ({ request, site }) => {
-  for (const path of ["/", "/index.html", "/some/where/../../Cargo.toml", "/some/where/%2e%2e/Cargo.toml", "/some/where/..%2fCargo.toml"]) {
+  for (const path of [
+    "/",
+    "/index.html",
+    "/some/where/../../Cargo.toml",
+    "/some/where/%2e%2e/Cargo.toml",
+    "/some/where/..%2fCargo.toml",
+  ]) {
     expect((await request.get(site.origin + path)).status(), path).toBe(404);
   }
 });

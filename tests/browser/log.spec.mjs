@@ -49,7 +49,9 @@ test("the view is accessible in both themes, on a laptop and on a phone", async 
 });
 
 // `crates/cli/tests/links.rs` expects the same figures of `partitura run`.
-for (const run of JSON.parse(readFileSync(new URL("../../crates/cli/tests/log_figures.json", import.meta.url), "utf8"))) {
+for (const run of JSON.parse(
+  readFileSync(new URL("../../crates/cli/tests/log_figures.json", import.meta.url), "utf8"),
+)) {
   test(`the topic ${run.topic} has the same figures as on the command line`, async ({ page }) => {
     await open(page, `./${run.link}`);
     const log = id(page, `log-${run.topic}-0-B${run.leader}`);

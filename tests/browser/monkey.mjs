@@ -23,7 +23,7 @@ const base = site.url;
 let state = Number(seedText) >>> 0;
 function random() {
   state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-  return ((Math.imul(state ^ (state >>> 15), 0x2c1b3c6d) >>> 0) / 2 ** 32);
+  return (Math.imul(state ^ (state >>> 15), 0x2c1b3c6d) >>> 0) / 2 ** 32;
 }
 const pick = (list) => list[Math.floor(random() * list.length)];
 const sleep = (ms) => new Promise((done) => setTimeout(done, ms));
@@ -34,15 +34,29 @@ const inTime = (promise) =>
     promise.then(done, fail).finally(() => clearTimeout(timer));
   });
 
-const SIZES = [[1280, 720], [1280, 720], [1920, 1080], [1024, 768], [800, 450], [390, 844], [360, 640], [844, 390]];
-const KEYS = "Space ArrowRight ArrowLeft PageDown PageUp Shift+ArrowLeft Shift+ArrowRight , . 1 2 3 n p ? Escape Escape Tab Enter ArrowDown".split(" ");
+const SIZES = [
+  [1280, 720],
+  [1280, 720],
+  [1920, 1080],
+  [1024, 768],
+  [800, 450],
+  [390, 844],
+  [360, 640],
+  [844, 390],
+];
+const KEYS =
+  "Space ArrowRight ArrowLeft PageDown PageUp Shift+ArrowLeft Shift+ArrowRight , . 1 2 3 n p ? Escape Escape Tab Enter ArrowDown".split(
+    " ",
+  );
 const NUMBERS = "0 1 1 2 2 3 3 4 5 6 8 12 13 64 100 128 500 1000 -1 0.5 1e3 99999999999999999999".split(" ");
 const WORDS = ["", " ", "a", "a,b,c", "payments", "<b>x</b>", "x;y=z#%", "lag > 100", "all", "ä".repeat(90)];
 
 const browser = await chromium.launch(launchOptions);
 const faults = new Map();
 const counts = { actions: 0, missed: 0, lessons: 0, links: 0 };
-let page, recent = [], errors = [];
+let page,
+  recent = [],
+  errors = [];
 
 /** Runs in the page. Frames come only when `drawFrames` asks, so a busy machine paints less. Time within a frame is slowed, not stopped. */
 function holdFrames() {
@@ -65,19 +79,27 @@ function holdFrames() {
     }
   };
   const style = new CSSStyleSheet();
-  style.replaceSync("*, ::before, ::after { animation-duration: 1ms !important; animation-iteration-count: 1 !important; transition-duration: 0s !important }");
+  style.replaceSync(
+    "*, ::before, ::after { animation-duration: 1ms !important; animation-iteration-count: 1 !important; transition-duration: 0s !important }",
+  );
   document.adoptedStyleSheets = [style];
 }
 
 /** Draws a few frames, and more while the run is on its way to a moment. */
 const draw = (which, count = 2) =>
-  inTime(which.evaluate(async (count) => {
-    await drawFrames(count);
-    for (let more = 0; more < 3 && document.querySelector(".seeking"); more++) await drawFrames(1);
-  }, count));
+  inTime(
+    which.evaluate(async (count) => {
+      await drawFrames(count);
+      for (let more = 0; more < 3 && document.querySelector(".seeking"); more++) await drawFrames(1);
+    }, count),
+  );
 
 async function open(hash, [width, height] = SIZES[0]) {
-  const context = await browser.newContext({ viewport: { width, height }, serviceWorkers: "block", acceptDownloads: false });
+  const context = await browser.newContext({
+    viewport: { width, height },
+    serviceWorkers: "block",
+    acceptDownloads: false,
+  });
   await context.addInitScript(() => (window.print = () => {}));
   await context.addInitScript(holdFrames);
   context.on("weberror", (error) => errors.push(error.error().message));
@@ -97,8 +119,13 @@ async function report(kind, what, detail = "") {
   faults.set(key, (faults.get(key) ?? 0) + 1);
   if (faults.get(key) > 1) return;
   const { width, height } = page.viewportSize();
-  console.log(`FAULT ${faults.size} ${kind}: ${what.slice(0, 400)} ${detail}\n  ${width}x${height} ${page.url().replace(base, "")}\n  after: ${recent.slice(-6).join(" | ")}`);
-  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/monkey-${seedText}-${faults.size}.png`, timeout: 15_000 }).catch(() => {});
+  console.log(
+    `FAULT ${faults.size} ${kind}: ${what.slice(0, 400)} ${detail}\n  ${width}x${height} ${page.url().replace(base, "")}\n  after: ${recent.slice(-6).join(" | ")}`,
+  );
+  if (process.env.SHOTS)
+    await page
+      .screenshot({ path: `${process.env.SHOTS}/monkey-${seedText}-${faults.size}.png`, timeout: 15_000 })
+      .catch(() => {});
 }
 
 /** Runs in the page. Returns pairs of a kind of fault and its text. */
@@ -110,21 +137,32 @@ function inspect() {
   // Kafka has null keys and null values, so a sentence that says so is no fault.
   for (const line of text.split("\n")) {
     const odd = /\b(undefined|NaN|Infinity)\b|\[object |\bSome\(|(?<!0 to )18.?446.?744.?07/.test(line);
-    if (odd || (/\bnull\b/.test(line) && !/key|value|tombstone|offset|id\b/i.test(line))) found.push(["text", line.trim()]);
+    if (odd || (/\bnull\b/.test(line) && !/key|value|tombstone|offset|id\b/i.test(line)))
+      found.push(["text", line.trim()]);
   }
-  if (document.documentElement.scrollWidth > innerWidth + 1) found.push(["overflow", `the page is ${document.documentElement.scrollWidth} wide`]);
+  if (document.documentElement.scrollWidth > innerWidth + 1)
+    found.push(["overflow", `the page is ${document.documentElement.scrollWidth} wide`]);
   const scrolls = (element, axis) => {
-    for (let up = element.parentElement; up; up = up.parentElement) if (/auto|scroll/.test(getComputedStyle(up)[axis])) return true;
+    for (let up = element.parentElement; up; up = up.parentElement)
+      if (/auto|scroll/.test(getComputedStyle(up)[axis])) return true;
     return false;
   };
   for (const element of document.querySelectorAll("button, input, select, [role=menu], [role=dialog], dialog[open]")) {
     const box = element.getBoundingClientRect();
-    if (box.width < 3 || box.height < 3 || !element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) continue;
+    if (
+      box.width < 3 ||
+      box.height < 3 ||
+      !element.checkVisibility({ visibilityProperty: true, opacityProperty: true })
+    )
+      continue;
     if (element.closest(".visually-hidden, [inert]") || box.bottom < 0 || box.right < 0) continue;
     const name = element.dataset.testid ?? element.getAttribute("aria-label") ?? element.className ?? element.tagName;
-    if ((box.right > innerWidth + 4 || box.left < -4) && !scrolls(element, "overflowX")) found.push(["overflow", `${name} sticks out at the side`]);
-    const floats = element.matches("[role=menu], [role=dialog], dialog") && getComputedStyle(element).position === "fixed";
-    if (floats && (box.bottom > innerHeight + 4 || box.top < -4)) found.push(["overflow", `${name} sticks out above or below`]);
+    if ((box.right > innerWidth + 4 || box.left < -4) && !scrolls(element, "overflowX"))
+      found.push(["overflow", `${name} sticks out at the side`]);
+    const floats =
+      element.matches("[role=menu], [role=dialog], dialog") && getComputedStyle(element).position === "fixed";
+    if (floats && (box.bottom > innerHeight + 4 || box.top < -4))
+      found.push(["overflow", `${name} sticks out above or below`]);
   }
   return found;
 }
@@ -143,13 +181,18 @@ async function check() {
 
 /** Runs in the page. Chooses a visible element, scrolls to it, and returns its place. */
 function choose([selector, chance]) {
-  const within = [...document.querySelectorAll("dialog[open], [role=menu]")].filter((element) => element.checkVisibility()).at(-1) ?? document;
+  const within =
+    [...document.querySelectorAll("dialog[open], [role=menu]")].filter((element) => element.checkVisibility()).at(-1) ??
+    document;
   // Downloads, other pages and full screen are left out.
   const leaves = /Save|Export|as SVG|as PNG|CSV|JSON|Print|Full screen|Open a file/i;
   const all = [...within.querySelectorAll(selector)].filter(
     (element) =>
-      element.checkVisibility({ visibilityProperty: true }) && !element.disabled && element.getBoundingClientRect().width > 2 &&
-      !element.matches("a:not([href^='#']), [data-testid=home], [type=file]") && !leaves.test(element.textContent.slice(0, 60)),
+      element.checkVisibility({ visibilityProperty: true }) &&
+      !element.disabled &&
+      element.getBoundingClientRect().width > 2 &&
+      !element.matches("a:not([href^='#']), [data-testid=home], [type=file]") &&
+      !leaves.test(element.textContent.slice(0, 60)),
   );
   const element = all[Math.floor(chance * all.length)];
   if (!element) return null;
@@ -157,7 +200,14 @@ function choose([selector, chance]) {
   window.chosen = element;
   const { x, y, width, height } = element.getBoundingClientRect();
   const name = element.dataset.testid ?? element.getAttribute("aria-label") ?? element.textContent.trim();
-  return { x, y, width, height, name: name.slice(0, 40), options: element.options && [...element.options].map(({ value }) => value) };
+  return {
+    x,
+    y,
+    width,
+    height,
+    name: name.slice(0, 40),
+    options: element.options && [...element.options].map(({ value }) => value),
+  };
 }
 
 async function click(selector, { along = 0.5, down = 0.5, button = "left" } = {}) {
@@ -174,47 +224,69 @@ const CONTROLS = "button, summary, a[href], [role^=menuitem], [type=checkbox], [
 const ACTIONS = [
   [30, () => click(CONTROLS)],
   [10, () => click("[role=tab], [data-testid^=view-], [data-testid=lab]")],
-  [14, async () => {
-    const node = await click("[data-testid^=broker-], [data-testid^=consumer-], [data-testid^=cell-], [data-testid^=row-], [data-testid^=producer]", { down: 0.15, button: pick(["left", "right"]) });
-    await draw(page, 1);
-    return node && `${node}, ${await click("[role^=menuitem]")}`;
-  }],
-  [16, async () => {
-    const value = pick(random() < 0.8 ? NUMBERS : WORDS);
-    const at = await page.evaluate(choose, ["select, textarea, input:not([type=range], [type=checkbox], [type=radio], [readonly])", random()]);
-    if (!at) return click("[data-testid=lab]");
-    if (at.options) {
-      const option = pick(at.options);
-      await page.evaluate((option) => {
-        for (const name of ["input", "change"]) {
-          chosen.value = option;
-          chosen.dispatchEvent(new Event(name, { bubbles: true }));
-        }
-      }, option);
-      return `choose ${at.name}=${option}`;
-    }
-    await page.evaluate(() => {
-      chosen.focus();
-      chosen.select();
-    });
-    await (value ? page.keyboard.insertText(value) : page.keyboard.press("Delete"));
-    await page.keyboard.press("Enter");
-    await page.evaluate(() => chosen.blur());
-    return `type ${at.name}=${value.slice(0, 24)}`;
-  }],
+  [
+    14,
+    async () => {
+      const node = await click(
+        "[data-testid^=broker-], [data-testid^=consumer-], [data-testid^=cell-], [data-testid^=row-], [data-testid^=producer]",
+        { down: 0.15, button: pick(["left", "right"]) },
+      );
+      await draw(page, 1);
+      return node && `${node}, ${await click("[role^=menuitem]")}`;
+    },
+  ],
+  [
+    16,
+    async () => {
+      const value = pick(random() < 0.8 ? NUMBERS : WORDS);
+      const at = await page.evaluate(choose, [
+        "select, textarea, input:not([type=range], [type=checkbox], [type=radio], [readonly])",
+        random(),
+      ]);
+      if (!at) return click("[data-testid=lab]");
+      if (at.options) {
+        const option = pick(at.options);
+        await page.evaluate((option) => {
+          for (const name of ["input", "change"]) {
+            chosen.value = option;
+            chosen.dispatchEvent(new Event(name, { bubbles: true }));
+          }
+        }, option);
+        return `choose ${at.name}=${option}`;
+      }
+      await page.evaluate(() => {
+        chosen.focus();
+        chosen.select();
+      });
+      await (value ? page.keyboard.insertText(value) : page.keyboard.press("Delete"));
+      await page.keyboard.press("Enter");
+      await page.evaluate(() => chosen.blur());
+      return `type ${at.name}=${value.slice(0, 24)}`;
+    },
+  ],
   [10, () => click("[data-testid=scrubber]", { along: random(), down: 0.8 })],
   [7, () => press(pick(["Control+z", "Control+z", "Control+Shift+z"]))],
   [14, () => press(pick(KEYS))],
-  [4, async () => {
-    const [width, height] = pick(SIZES);
-    await page.setViewportSize({ width, height });
-    return `resize ${width}x${height}`;
-  }],
+  [
+    4,
+    async () => {
+      const [width, height] = pick(SIZES);
+      await page.setViewportSize({ width, height });
+      return `resize ${width}x${height}`;
+    },
+  ],
 ].flatMap(([weight, action]) => Array(weight).fill(action));
 
 /** The clock and the digest, once they have stopped changing. */
 async function settled(which) {
-  const read = () => inTime(which.evaluate(() => [...document.querySelectorAll("[data-testid=clock], [data-testid=digest]")].map((element) => element.textContent).join(" ")));
+  const read = () =>
+    inTime(
+      which.evaluate(() =>
+        [...document.querySelectorAll("[data-testid=clock], [data-testid=digest]")]
+          .map((element) => element.textContent)
+          .join(" "),
+      ),
+    );
   let [before, same] = ["", 0];
   for (let tries = 0; tries < 30 && same < 2; tries++) {
     await draw(which, 3);
@@ -237,7 +309,13 @@ async function compareLink() {
   await page.getByTestId("share").dispatchEvent("click");
   await draw(page);
   const field = page.getByLabel("Link", { exact: true });
-  if (!(await field.waitFor({ timeout: 20_000 }).then(() => true, () => false))) return;
+  if (
+    !(await field.waitFor({ timeout: 20_000 }).then(
+      () => true,
+      () => false,
+    ))
+  )
+    return;
   // The monkey may have ticked "Open at the start".
   await page.evaluate(() => document.querySelector("dialog[open] [type=checkbox]:checked")?.click());
   await draw(page);
@@ -251,7 +329,12 @@ async function compareLink() {
   const there = await settled(other);
   await other.context().close();
   counts.links++;
-  if (here !== there) await report("link", `another run in ${link.match(/scenario=([\w-]+)/)?.[1] ?? "a file"}`, `(${here} / ${there}) ${link.slice(link.indexOf("#"))}`);
+  if (here !== there)
+    await report(
+      "link",
+      `another run in ${link.match(/scenario=([\w-]+)/)?.[1] ?? "a file"}`,
+      `(${here} / ${there}) ${link.slice(link.indexOf("#"))}`,
+    );
 }
 
 async function guarded(work) {
@@ -281,7 +364,9 @@ if (amount.startsWith("steps")) {
         await page.goto(`${base}#v1;scenario=${lesson};step=${step}`);
         const isOpen = (step) => {
           drawFrames(1);
-          return new RegExp(`Step ${step}\\b`, "i").test(document.querySelector("[data-testid=step-number]")?.textContent);
+          return new RegExp(`Step ${step}\\b`, "i").test(
+            document.querySelector("[data-testid=step-number]")?.textContent,
+          );
         };
         await page.waitForFunction(isOpen, step, { polling: 200 });
         await draw(page);
@@ -324,5 +409,7 @@ if (amount.startsWith("steps")) {
 await browser.close();
 await site.stop();
 for (const [fault, times] of faults) console.log(`${times} × ${fault}`);
-console.log(`${counts.actions} actions in ${counts.lessons} lessons, ${counts.links} links compared, ${faults.size} faults`);
+console.log(
+  `${counts.actions} actions in ${counts.lessons} lessons, ${counts.links} links compared, ${faults.size} faults`,
+);
 process.exit(faults.size ? 1 : 0);

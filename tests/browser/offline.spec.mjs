@@ -2,7 +2,7 @@
 //
 // Each test has its own browser context and host, because a service worker outlives its page.
 
-import { cp, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { cp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { test as base } from "@playwright/test";
@@ -37,12 +37,16 @@ const test = base.extend({
 
 const project = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const LESSON = "#v1;scenario=one-owner";
-const expectLesson = (tab) => expect(tab.locator(".lesson-top")).toContainText("Do more consumers make a group faster?");
+const expectLesson = (tab) =>
+  expect(tab.locator(".lesson-top")).toContainText("Do more consumers make a group faster?");
 const expectKept = (tab) => expect(tab.getByText("Works offline")).toBeVisible();
 
 /** Fails unless the page can load each lesson and tool of the project. */
 async function expectAllFiles(tab) {
-  for (const [folder, source] of [["scenarios", "scenarios"], ["tools", "static/tools"]]) {
+  for (const [folder, source] of [
+    ["scenarios", "scenarios"],
+    ["tools", "static/tools"],
+  ]) {
     const names = (await readdir(project(source), { recursive: true })).filter((name) => /\.(?!md$)/.test(name));
     const paths = names.map((name) => `${folder}/${name}`);
     const texts = await tab.evaluate((paths) => Promise.all(paths.map(partitura.file)), paths);
@@ -57,10 +61,11 @@ const expectWorker = async (tab) => expect(await exported(tab, "CSV")).toMatch(/
 const lose = (host, name) => (host.intercept = (request, response) => request.url.endsWith(name) && response.destroy());
 
 /** Tells the page that the network is back, until `locator` appears. */
-const reconnectUntil = (tab, locator) => expect(async () => {
-  await tab.evaluate(() => dispatchEvent(new Event("online")));
-  expect(await locator.isVisible()).toBe(true);
-}).toPass();
+const reconnectUntil = (tab, locator) =>
+  expect(async () => {
+    await tab.evaluate(() => dispatchEvent(new Event("online")));
+    expect(await locator.isVisible()).toBe(true);
+  }).toPass();
 
 /** Replaces the host's release by one with another heading and another folder of lessons. */
 async function publishAgain({ root }) {
@@ -81,15 +86,23 @@ async function saveAsOneFile(tab, file) {
   return pathToFileURL(file).href;
 }
 
-test("after one visit on bad Wi-Fi, everything works with a silent host and without one", async ({ tab, host }, info) => {
+test("after one visit on bad Wi-Fi, everything works with a silent host and without one", async ({
+  tab,
+  host,
+}, info) => {
   lose(host, "new-disk.toml");
   await visit(tab, host.remote);
   await expect.poll(() => host.asked.join()).toContain("new-disk.toml");
-  await expect.poll(() => tab.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration())?.installing))).toBe(false);
+  await expect
+    .poll(() => tab.evaluate(async () => Boolean((await navigator.serviceWorker.getRegistration())?.installing)))
+    .toBe(false);
   await expect(tab.getByText("Works offline")).toBeHidden();
   host.intercept = () => false;
   await reconnectUntil(tab, tab.getByText("Works offline"));
-  expect(host.asked.filter((url) => url.includes("/release-")), "what has arrived is kept").toHaveLength(1);
+  expect(
+    host.asked.filter((url) => url.includes("/release-")),
+    "what has arrived is kept",
+  ).toHaveLength(1);
 
   host.intercept = () => true;
   await tab.reload();
@@ -111,10 +124,13 @@ test("a new release takes over only when it is complete, and an open tab keeps i
   await publishAgain(host);
   host.asked.length = 0;
   host.intercept = (request, response) =>
-    request.url.endsWith("new-disk.toml") && response.writeHead(200, { "Content-Type": "text/html" }).end("Not here yet");
+    request.url.endsWith("new-disk.toml") &&
+    response.writeHead(200, { "Content-Type": "text/html" }).end("Not here yet");
   await tab.reload();
   await expect.poll(() => host.asked.join()).toContain("new-disk.toml");
-  await expect.poll(() => tab.evaluate(async () => Boolean((await navigator.serviceWorker.ready).installing))).toBe(false);
+  await expect
+    .poll(() => tab.evaluate(async () => Boolean((await navigator.serviceWorker.ready).installing)))
+    .toBe(false);
   await tab.reload();
   await expect(heading(tab)).toHaveText(/^See how/);
 
@@ -136,7 +152,10 @@ test("a new release takes over only when it is complete, and an open tab keeps i
   await expectAllFiles(tab);
 });
 
-test("on one's own computer the server's page wins, and a tool that did not arrive is loaded again", async ({ tab, host }) => {
+test("on one's own computer the server's page wins, and a tool that did not arrive is loaded again", async ({
+  tab,
+  host,
+}) => {
   const loadTool = () => tab.evaluate(async () => Object.keys(await partitura.module("export/single-file")));
   lose(host, "single-file.js");
   await visit(tab, host.url);

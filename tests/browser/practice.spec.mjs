@@ -1,9 +1,21 @@
 // Interview practice and the cheat sheet. `crates/run/tests/practice.rs` checks the run of every question.
 
 import { readFileSync } from "node:fs";
-import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, id, pass, playUntil, test, visit } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessible,
+  expectNothingSticksOut,
+  frames,
+  id,
+  pass,
+  playUntil,
+  test,
+  visit,
+} from "./support.mjs";
 
-const read = (name) => JSON.parse(readFileSync(new URL(`../../scenarios/questions/${name}.json`, import.meta.url), "utf8"));
+const read = (name) =>
+  JSON.parse(readFileSync(new URL(`../../scenarios/questions/${name}.json`, import.meta.url), "utf8"));
 const questions = read("index").flatMap((subject) => read(subject).questions);
 
 const link = (page, name) => page.getByRole("link", { name });
@@ -111,7 +123,9 @@ test.describe("on a phone", () => {
     await link(page, "Cheat sheet").click();
     const lines = page.locator(".cheat-subjects a");
     await expect(lines).toHaveCount(questions.length);
-    expect(await lines.evaluateAll((all) => all.map(({ hash }) => hash))).toEqual(questions.map(({ id }) => `#cheat-sheet;show=${id}`));
+    expect(await lines.evaluateAll((all) => all.map(({ hash }) => hash))).toEqual(
+      questions.map(({ id }) => `#cheat-sheet;show=${id}`),
+    );
     await expectNothingSticksOut(page);
     await expectAccessible(page);
 
@@ -139,7 +153,10 @@ test.describe("on a phone", () => {
   });
 });
 
-test("a missing file, an unknown question and damaged answers do not stop the practice", async ({ page, complaints }) => {
+test("a missing file, an unknown question and damaged answers do not stop the practice", async ({
+  page,
+  complaints,
+}) => {
   complaints.allow(/Failed to load resource/);
   await page.route(/questions\/keys/, (route) => route.abort());
   await visit(page, "./#practice;question=nothing");

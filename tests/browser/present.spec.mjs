@@ -1,7 +1,18 @@
 // The page on a projector, in an iframe, and in small windows.
 
 import { measure } from "./slides.mjs";
-import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, id, open, playUntil, test, visit } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessible,
+  expectNothingSticksOut,
+  frames,
+  id,
+  open,
+  playUntil,
+  test,
+  visit,
+} from "./support.mjs";
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -66,7 +77,10 @@ test("pointing opens nothing, the pointer has a halo, and the view is remembered
   const halo = await page.locator(".halo").boundingBox();
   expect(Math.hypot(halo.x + halo.width / 2 - x - 40, halo.y + halo.height / 2 - y - 20)).toBeLessThan(2);
   await page.mouse.click(x + 40, y + 20, { button: "right" });
-  await page.getByRole("menuitem", { name: /^Crash/ }).first().click();
+  await page
+    .getByRole("menuitem", { name: /^Crash/ })
+    .first()
+    .click();
   await expect(id(page, "caption")).toHaveText("Broker 2 crashed");
   await page.reload();
   await expect(id(page, "slide")).toBeVisible();
@@ -81,7 +95,8 @@ test("pointing opens nothing, the pointer has a halo, and the view is remembered
 test("type has 1/40 of the height in each view, and with two runs side by side", async ({ page }) => {
   await present(page, PAIR);
   await expectReadable(page);
-  for (const run of await page.locator(".slide-run").all()) await expect(run.locator(".consumer .of-lag")).toHaveCount(6);
+  for (const run of await page.locator(".slide-run").all())
+    await expect(run.locator(".consumer .of-lag")).toHaveCount(6);
   await page.keyboard.press("n");
   await expect(id(page, "figure")).toHaveText(["Lost0", "Lost0"]);
   for (const [step, picture] of [
@@ -116,7 +131,11 @@ test("records in flight have large letters, too", async ({ page }) => {
   expect(await page.evaluate("Math.min(...sizes)")).toBeCloseTo(18, 1);
 });
 
-test("the embed code makes an iframe of 800x450 that plays, steps and links to the whole run", async ({ page, context, site }) => {
+test("the embed code makes an iframe of 800x450 that plays, steps and links to the whole run", async ({
+  page,
+  context,
+  site,
+}) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await visit(page, "./#v1;scenario=broker-dies;step=2");
   await id(page, "more").click();
@@ -172,7 +191,14 @@ test("the speed, the clock and the buttons of the header do not run into each ot
   await open(page, "./#v1;scenario=twelve-instead-of-six");
   for (const width of [1130, 1280, 1440, 1510, 1720]) {
     await page.setViewportSize({ width, height: 720 });
-    const [speed, clock, compare, more] = await Promise.all(["speed", "clock", "compare", "more"].map((name) => id(page, name).boundingBox()));
-    for (const [box, limit] of [[speed, clock.x], [clock, compare.x], [more, width]]) expect(box.x + box.width, `at ${width}`).toBeLessThan(limit);
+    const [speed, clock, compare, more] = await Promise.all(
+      ["speed", "clock", "compare", "more"].map((name) => id(page, name).boundingBox()),
+    );
+    for (const [box, limit] of [
+      [speed, clock.x],
+      [clock, compare.x],
+      [more, width],
+    ])
+      expect(box.x + box.width, `at ${width}`).toBeLessThan(limit);
   }
 });

@@ -16,7 +16,8 @@ import {
 
 const figure = (page, name) => value(id(page, name));
 /** One record per second with two seconds of work each, so that at least one worker always has a message. */
-const slow = "./#v1;scenario=broker-dies;rate=1;processing.ms=2000;queue.workers=3;queue.visibility.timeout.ms=5000;room=queue";
+const slow =
+  "./#v1;scenario=broker-dies;rate=1;processing.ms=2000;queue.workers=3;queue.visibility.timeout.ms=5000;room=queue";
 const busy = "./#v1;scenario=world-cup;queue.workers=3;share.groups=workers:3;room=queue";
 
 test("messages are deleted after processing, while the topic keeps its records", async ({ page }) => {
@@ -52,7 +53,9 @@ test("the message of a crashed worker is delivered again after the visibility ti
   await expect(stuck).toHaveCount(0);
   const second = page.locator(`.q-cell.held[title^="${record}, delivered 2 times"]`);
   await playUntil(page, (expect) => expect(second.locator(".q-times")).toHaveText("×2"));
-  await id(page, `hand-${name}`).getByRole("button", { name: /^Start worker/ }).click();
+  await id(page, `hand-${name}`)
+    .getByRole("button", { name: /^Start worker/ })
+    .click();
   await expect(id(page, `hand-${name}`)).not.toHaveAttribute("data-state", "down");
 });
 
@@ -73,7 +76,10 @@ test("a share group shows the state of its records, and delivers those of a cras
   await open(page, `${busy};at=8.000`);
   await expect(id(page, "share-P0")).toBeVisible();
   const band = id(page, "band-share");
-  await expect(band.locator(".q-cell.acquired").first()).toHaveAttribute("title", /acquired by s[123], for \d+\.\d s, delivered/);
+  await expect(band.locator(".q-cell.acquired").first()).toHaveAttribute(
+    "title",
+    /acquired by s[123], for \d+\.\d s, delivered/,
+  );
   await expect(band.locator(".q-cell.passed").first()).toHaveAttribute("title", /finished, before the start/);
   await expect(id(page, "share-P0")).toContainText(/start offset \d+, available: \d+, acquired: \d+/);
   await id(page, "hand-s1").getByRole("button", { name: "Crash share consumer 1" }).click();
@@ -81,7 +87,8 @@ test("a share group shows the state of its records, and delivers those of a cras
   await expect(page).toHaveURL(/=crash:s1/);
   await expect(id(page, "figure-who").locator("td").nth(2)).toContainText("2 of 3 members");
   await playFast(page);
-  const again = async () => Number((await id(page, "figure-again").locator("td").nth(2).locator("b").innerText()).replace(/\D/g, ""));
+  const again = async () =>
+    Number((await id(page, "figure-again").locator("td").nth(2).locator("b").innerText()).replace(/\D/g, ""));
   await playUntil(page, async (expect) => expect(await again()).toBeGreaterThan(0));
 });
 

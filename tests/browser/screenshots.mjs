@@ -15,7 +15,11 @@ import { launchOptions } from "./chromium.mjs";
 import { dist, serve } from "./server.mjs";
 import { Complaints } from "./support.mjs";
 
-const sizes = [[1440, 900], [1920, 1080], [390, 844]];
+const sizes = [
+  [1440, 900],
+  [1920, 1080],
+  [390, 844],
+];
 const themes = ["dark", "light"];
 const folder = fileURLToPath(new URL("../../target/screenshots", import.meta.url));
 
@@ -36,7 +40,12 @@ let complained = false;
 for (const colorScheme of themes) {
   for (const [width, height] of sizes) {
     const complaints = new Complaints();
-    const context = await browser.newContext({ viewport: { width, height }, colorScheme, hasTouch: width < 500, isMobile: width < 500 });
+    const context = await browser.newContext({
+      viewport: { width, height },
+      colorScheme,
+      hasTouch: width < 500,
+      isMobile: width < 500,
+    });
     complaints.listen(context, site.origin);
     const page = await context.newPage();
     await page.goto(site.url + fragment);

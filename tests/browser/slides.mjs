@@ -11,7 +11,9 @@ export const measure = (page) =>
       const { data, parentElement: element } = walker.currentNode;
       if (!data.trim() || !element.getClientRects().length || element.closest(".visually-hidden, .fallen")) continue;
       const size = parseFloat(getComputedStyle(element).fontSize) * (element.getScreenCTM?.().a ?? zoom);
-      const frame = (element.closest(".stage-frame, .slide-head, .slide-point, .slide-summary") ?? slide).getBoundingClientRect();
+      const frame = (
+        element.closest(".stage-frame, .slide-head, .slide-point, .slide-summary") ?? slide
+      ).getBoundingClientRect();
       // A row of records shows as many as fit.
       const box = (element.closest(".q-cells, .flow-cells") ?? element).getBoundingClientRect();
       texts.push({ data, size, isCut: box.bottom > frame.bottom + 2 || box.right > frame.right + 2 });

@@ -2,10 +2,24 @@
 
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, id, playUntil, test, visit } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessible,
+  expectNothingSticksOut,
+  frames,
+  id,
+  playUntil,
+  test,
+  visit,
+} from "./support.mjs";
 
 const question = (page, name) => page.getByRole("link", { name });
-const sizes = [[1440, 900], [1280, 720], [390, 844]];
+const sizes = [
+  [1440, 900],
+  [1280, 720],
+  [390, 844],
+];
 
 for (const [width, height] of sizes) {
   test.describe(`at ${width}×${height}`, () => {
@@ -13,14 +27,18 @@ for (const [width, height] of sizes) {
 
     test("the page explains itself, and lists questions by subject", async ({ page }) => {
       await visit(page);
-      await expect(page.getByRole("heading", { level: 1 })).toHaveText("See how Kafka works, and what happens when it breaks.");
+      await expect(page.getByRole("heading", { level: 1 })).toHaveText(
+        "See how Kafka works, and what happens when it breaks.",
+      );
       await expect(page.getByRole("heading", { level: 1 })).toBeInViewport();
       await expect(page.locator("#live")).toBeInViewport({ ratio: 0.5 });
       const subjects = page.locator(".subjects section");
       expect(await subjects.count()).toBe(14);
       await expect(question(page, "What happens when a leader dies?")).toContainText(/\d min/);
       await expectNothingSticksOut(page);
-      const below = await page.evaluate(() => document.documentElement.scrollHeight - document.getElementById("start").offsetHeight);
+      const below = await page.evaluate(
+        () => document.documentElement.scrollHeight - document.getElementById("start").offsetHeight,
+      );
       expect(below, "empty space at the end of the page").toBeLessThanOrEqual(1);
       await expectAccessible(page);
     });
@@ -93,7 +111,10 @@ test("a file can be opened from the start page, and an invalid one is explained"
   const file = (text) => ({ name: "mine.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
   const text = await readFile(fileURLToPath(new URL("../../scenarios/said-twice.toml", import.meta.url)), "utf8");
   await visit(page);
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByRole("button", { name: "Open a file" }).click()]);
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    page.getByRole("button", { name: "Open a file" }).click(),
+  ]);
   await chooser.setFiles(file("format = 1\nid = 7"));
   await expect(id(page, "problems")).toContainText("line 2, column 6");
   await id(page, "file").setInputFiles(file(text));

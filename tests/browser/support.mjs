@@ -53,7 +53,8 @@ export async function stopTime(context) {
 
 /** Makes each animation end at once. An endless animation would make the browser paint all the time. */
 function endAnimations() {
-  const ended = "animation-duration: 1ms !important; animation-iteration-count: 1 !important; transition-duration: 0s !important";
+  const ended =
+    "animation-duration: 1ms !important; animation-iteration-count: 1 !important; transition-duration: 0s !important";
   const style = new CSSStyleSheet();
   style.replaceSync(`*, ::before, ::after { ${ended} }`);
   document.adoptedStyleSheets = [style];

@@ -36,7 +36,12 @@ test("100 random jumps give the digests of the first time, without waiting for a
   const places = Array.from({ length: 100 }, (_, n) => n);
   const first = await digestsAt(page, places);
   expect(new Set(Object.values(first)).size).toBe(100);
-  expect(await digestsAt(page, places.map((n) => (n * 37 + 11) % 100))).toEqual(first);
+  expect(
+    await digestsAt(
+      page,
+      places.map((n) => (n * 37 + 11) % 100),
+    ),
+  ).toEqual(first);
 });
 
 test("the timeline follows a click, a drag and the keys, and finds events and conditions", async ({ page }) => {

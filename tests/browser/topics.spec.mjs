@@ -1,7 +1,18 @@
 // Several topics: adding and removing one, its own settings, the link, and a lesson that moves between topics.
 
 import { fileURLToPath } from "node:url";
-import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, goOn, id, open, set, test } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessible,
+  expectNothingSticksOut,
+  frames,
+  goOn,
+  id,
+  open,
+  set,
+  test,
+} from "./support.mjs";
 
 const partitions = (page) => page.locator("[data-testid^='cell-'][data-testid$='-B1']");
 

@@ -39,7 +39,10 @@ test("the worker is loaded on first use, and ends with its job", async ({ page }
   await expect.poll(() => page.workers()).toEqual([]);
 });
 
-test("a worker that does not arrive or dies is reported, and the next use tries again", async ({ page, complaints }) => {
+test("a worker that does not arrive or dies is reported, and the next use tries again", async ({
+  page,
+  complaints,
+}) => {
   complaints.allow(/ERR_FAILED|out of order|WebAssembly/);
   await open(page, RUN);
   // Each message differs from the one before, whose toast is still there.
@@ -69,7 +72,10 @@ test("a worker that does not start is reported after a while", async ({ page }) 
   await expect(id(page, "toast")).toContainText("has stopped");
 });
 
-test("a lesson that cannot be checked can be saved unfinished, and is checked the next time", async ({ page, complaints }) => {
+test("a lesson that cannot be checked can be saved unfinished, and is checked the next time", async ({
+  page,
+  complaints,
+}) => {
   complaints.allow(/ERR_FAILED/);
   await open(page, RUN);
   await choose(page, "lessons", "Edit a copy");
