@@ -10,7 +10,7 @@ use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, NodeRef
 
 /// Properties of a menu.
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub struct MenuProps {
     /// The menu's title and entries.
     pub menu: Rc<Menu>,
     /// The position in the window at which the menu opens.
@@ -30,7 +30,7 @@ pub struct MenuPart {
 
 impl Component for MenuPart {
     type Message = ();
-    type Properties = Props;
+    type Properties = MenuProps;
 
     fn create(_ctx: &Context<Self>) -> Self {
         Self {
@@ -130,7 +130,7 @@ fn entries(list: &Element) -> Vec<HtmlElement> {
 }
 
 impl MenuPart {
-    fn on_key(&self, props: &Props) -> Callback<KeyboardEvent> {
+    fn on_key(&self, props: &MenuProps) -> Callback<KeyboardEvent> {
         let (list, on_close) = (self.list.clone(), props.on_close.clone());
         Callback::from(move |event: KeyboardEvent| {
             // An open menu keeps its key presses from the shortcuts of the page.

@@ -5,7 +5,7 @@ use web_sys::{Element, Node};
 use yew::{Component, Context, FocusEvent, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, html};
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub struct TermProps {
     pub word: String,
     pub title: String,
     pub meaning: String,
@@ -17,7 +17,7 @@ pub struct Props {
     pub moment: Option<String>,
 }
 
-pub enum Msg {
+pub enum TermMsg {
     Show,
     Hide,
 }
@@ -44,8 +44,8 @@ const WIDTH: f64 = 288.0;
 const MARGIN: f64 = 12.0;
 
 impl Component for Term {
-    type Message = Msg;
-    type Properties = Props;
+    type Message = TermMsg;
+    type Properties = TermProps;
 
     fn create(ctx: &Context<Self>) -> Self {
         let letter = |c: char| if c.is_ascii_alphanumeric() { c } else { '-' };
@@ -58,11 +58,11 @@ impl Component for Term {
         }
     }
 
-    fn update(&mut self, _ctx: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, _ctx: &Context<Self>, msg: TermMsg) -> bool {
         let before = self.place.is_some();
         self.place = match msg {
-            Msg::Show => self.word.cast::<Element>().and_then(|word| place_beside(&word)),
-            Msg::Hide => None,
+            TermMsg::Show => self.word.cast::<Element>().and_then(|word| place_beside(&word)),
+            TermMsg::Hide => None,
         };
         before || self.place.is_some()
     }
@@ -74,22 +74,22 @@ impl Component for Term {
             matches!(event.key().as_str(), "Enter" | " ").then(|| {
                 event.prevent_default();
                 event.stop_propagation();
-                Msg::Show
+                TermMsg::Show
             })
         });
         // The focus may move from the word to the link in its explanation.
         let whole = self.whole.clone();
         let on_leave = link.batch_callback(move |event: FocusEvent| {
             let next = event.related_target().and_then(|next| next.dyn_into::<Node>().ok());
-            (!whole.get()?.contains(next.as_ref())).then_some(Msg::Hide)
+            (!whole.get()?.contains(next.as_ref())).then_some(TermMsg::Hide)
         });
         html! {
             <span
                 ref={self.whole.clone()}
-                onpointerenter={link.callback(|_| Msg::Show)}
-                onpointerleave={link.batch_callback(|event: PointerEvent| (event.pointer_type() != "touch").then_some(Msg::Hide))}
+                onpointerenter={link.callback(|_| TermMsg::Show)}
+                onpointerleave={link.batch_callback(|event: PointerEvent| (event.pointer_type() != "touch").then_some(TermMsg::Hide))}
                 onfocusout={on_leave}
-                onkeydown={link.batch_callback(|event: KeyboardEvent| (event.key() == "Escape").then_some(Msg::Hide))}
+                onkeydown={link.batch_callback(|event: KeyboardEvent| (event.key() == "Escape").then_some(TermMsg::Hide))}
             >
                 <span
                     ref={self.word.clone()}
@@ -97,8 +97,8 @@ impl Component for Term {
                     role="button"
                     tabindex="0"
                     aria-describedby={self.place.map(|_| self.id.clone())}
-                    onclick={link.callback(|_| Msg::Show)}
-                    onfocus={link.callback(|_: FocusEvent| Msg::Show)}
+                    onclick={link.callback(|_| TermMsg::Show)}
+                    onfocus={link.callback(|_: FocusEvent| TermMsg::Show)}
                     onkeydown={on_key}
                 >
                     { for props.word.split_inclusive('.').map(|part| html! { <>{ part.to_owned() }<wbr /></> }) }

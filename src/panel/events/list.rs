@@ -7,7 +7,7 @@ use std::rc::Rc;
 use yew::{Callback, Html, Properties, component, html};
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub struct EventListProps {
     /// The events, the newest first.
     pub rows: Rc<[EventRow]>,
     /// The current filter.
@@ -23,7 +23,7 @@ pub struct Props {
 }
 
 #[component]
-pub fn EventList(props: &Props) -> Html {
+pub fn EventList(props: &EventListProps) -> Html {
     let choice = |listed: Listed, title: &'static str| {
         html! {
             <button

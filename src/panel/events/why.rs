@@ -10,7 +10,7 @@ use yew::{Callback, Html, KeyboardEvent, Properties, component, html, use_effect
 
 /// Properties of the panel.
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub struct WhyProps {
     /// The explanation on display.
     pub explanation: Rc<Explanation>,
     /// Called when the user closes the explanation.
@@ -23,7 +23,7 @@ pub struct Props {
 
 /// The chain of causes.
 #[component]
-pub fn WhyPanel(props: &Props) -> Html {
+pub fn WhyPanel(props: &WhyProps) -> Html {
     let why = &props.explanation.why;
     let links = why.links.iter().enumerate().map(|(place, link)| match link {
         ChainLink::Cause(cause) => told(cause, place == 0, props),
@@ -85,7 +85,7 @@ pub fn WhyPanel(props: &Props) -> Html {
     }
 }
 
-fn told(cause: &Cause, first: bool, props: &Props) -> Html {
+fn told(cause: &Cause, first: bool, props: &WhyProps) -> Html {
     let at = cause.at_us;
     let (to_the_milli, micros) = clock(at);
     let settings = cause.settings.iter().filter_map(|name| {

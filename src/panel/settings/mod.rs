@@ -63,7 +63,7 @@ pub(super) fn SettingsPanel() -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct Props {
+struct SettingsListProps {
     /// The view on the screen. Its settings come first.
     pub view_id: ViewId,
     /// The values of all settings.
@@ -84,7 +84,7 @@ struct Props {
 
 /// The panel with all settings.
 #[component]
-fn SettingsList(props: &Props) -> Html {
+fn SettingsList(props: &SettingsListProps) -> Html {
     let everything = use_state(|| false);
     let on_toggle = {
         let everything = everything.clone();
@@ -152,7 +152,7 @@ fn SettingsList(props: &Props) -> Html {
 }
 
 /// Renders a section. Empty if earlier sections list all of its settings.
-fn group(props: &Props, section: &'static Section, row: &dyn Fn(&'static Setting) -> Html) -> Html {
+fn group(props: &SettingsListProps, section: &'static Section, row: &dyn Fn(&'static Setting) -> Html) -> Html {
     let mut rows = sections::rows(section, props.view_id).peekable();
     if rows.peek().is_none() && section.below == Below::Nothing {
         return Html::default();
@@ -166,7 +166,7 @@ fn group(props: &Props, section: &'static Section, row: &dyn Fn(&'static Setting
     }
 }
 
-fn below(props: &Props, below: Below, row: &dyn Fn(&'static Setting) -> Html) -> Html {
+fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting) -> Html) -> Html {
     let now = |name| props.values.now.get(name).map_or("", |value| value.as_str());
     match below {
         Below::Nothing => Html::default(),
@@ -227,7 +227,7 @@ fn bring_near() -> bool {
     true
 }
 
-fn yours(props: &Props) -> Html {
+fn yours(props: &SettingsListProps) -> Html {
     let changes = partitura_run::format::counted(props.values.changes as u64, "change");
     html! {
         <p class="yours">
@@ -244,7 +244,7 @@ fn yours(props: &Props) -> Html {
     }
 }
 
-fn seed(props: &Props) -> Html {
+fn seed(props: &SettingsListProps) -> Html {
     let values = &props.values;
     let problem = props.problems.get(SEED).cloned();
     let on_change = props
@@ -284,7 +284,7 @@ fn seed(props: &Props) -> Html {
     }
 }
 
-fn difference<'a>(props: &'a Props, name: &str) -> Option<&'a Difference> {
+fn difference<'a>(props: &'a SettingsListProps, name: &str) -> Option<&'a Difference> {
     props
         .differences
         .as_ref()?

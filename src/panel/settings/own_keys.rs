@@ -8,7 +8,7 @@ use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast
 
 /// Properties of the field.
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub struct OwnKeysProps {
     /// The current keys, in the format of the setting.
     pub keys: String,
     /// The reason why the last change was rejected, if it was.
@@ -18,7 +18,7 @@ pub struct Props {
 }
 
 /// Messages of the field.
-pub enum Msg {
+pub enum OwnKeysMsg {
     /// The text has changed.
     Typed(String),
     /// The user applies the keys.
@@ -33,24 +33,24 @@ pub struct OwnKeys {
 const NAME: &str = "own.keys";
 
 impl Component for OwnKeys {
-    type Message = Msg;
-    type Properties = Props;
+    type Message = OwnKeysMsg;
+    type Properties = OwnKeysProps;
 
     fn create(_ctx: &Context<Self>) -> Self {
         Self { draft: None }
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+    fn changed(&mut self, ctx: &Context<Self>, old: &OwnKeysProps) -> bool {
         if ctx.props().keys != old.keys {
             self.draft = None;
         }
         true
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: OwnKeysMsg) -> bool {
         match msg {
-            Msg::Typed(text) => self.draft = Some(text),
-            Msg::Use => {
+            OwnKeysMsg::Typed(text) => self.draft = Some(text),
+            OwnKeysMsg::Use => {
                 if let Some(draft) = &self.draft {
                     ctx.props().on_set.emit((NAME, draft.clone()));
                 }
@@ -75,7 +75,7 @@ impl Component for OwnKeys {
             Err(problem) => (String::new(), Some(problem)),
         };
         let link = ctx.link();
-        let typed = |event: InputEvent| Msg::Typed(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+        let typed = |event: InputEvent| OwnKeysMsg::Typed(event.target_unchecked_into::<HtmlTextAreaElement>().value());
         html! {
             <div class="form">
                 <label>
@@ -99,7 +99,7 @@ impl Component for OwnKeys {
                         class="quiet"
                         data-testid="own-keys-use"
                         disabled={self.draft.is_none() || problem.is_some()}
-                        onclick={link.callback(|_| Msg::Use)}
+                        onclick={link.callback(|_| OwnKeysMsg::Use)}
                     >
                         { "Use these keys" }
                     </button>

@@ -16,7 +16,7 @@ use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast
 
 /// Properties of a row.
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub struct SettingRowProps {
     /// The setting.
     pub setting: &'static Setting,
     /// The current value.
@@ -38,7 +38,7 @@ pub struct Props {
 }
 
 /// Messages of a row.
-pub enum Msg {
+pub enum SettingRowMsg {
     /// The user is typing or dragging. The value is not applied yet.
     Draft(String),
     /// The user has confirmed the value.
@@ -54,8 +54,8 @@ pub struct SettingRow {
 }
 
 impl Component for SettingRow {
-    type Message = Msg;
-    type Properties = Props;
+    type Message = SettingRowMsg;
+    type Properties = SettingRowProps;
 
     fn create(_ctx: &Context<Self>) -> Self {
         Self {
@@ -64,7 +64,7 @@ impl Component for SettingRow {
         }
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+    fn changed(&mut self, ctx: &Context<Self>, old: &SettingRowProps) -> bool {
         let props = ctx.props();
         let other_applied = props.values.now != old.values.now || props.values.seed != old.values.seed;
         if props.value != old.value || (self.meant && other_applied) {
@@ -73,17 +73,17 @@ impl Component for SettingRow {
         true
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: SettingRowMsg) -> bool {
         let props = ctx.props();
         match msg {
-            Msg::Draft(text) => {
+            SettingRowMsg::Draft(text) => {
                 self.draft = Some(text);
                 self.meant = false;
             }
-            Msg::Commit(text) if props.setting.canonical(&text).is_ok_and(|text| text == props.value) => {
+            SettingRowMsg::Commit(text) if props.setting.canonical(&text).is_ok_and(|text| text == props.value) => {
                 self.draft = None;
             }
-            Msg::Commit(text) => {
+            SettingRowMsg::Commit(text) => {
                 self.draft = Some(text.clone());
                 self.meant = true;
                 if props.setting.canonical(&text).is_ok() {
@@ -170,7 +170,7 @@ impl SettingRow {
         let on_change = ctx.link().callback(move |event: Event| {
             let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let form = usize::try_from(chosen).ok().and_then(|place| forms.get(place));
-            Msg::Commit(form.map_or("", |(form, _)| *form).to_owned())
+            SettingRowMsg::Commit(form.map_or("", |(form, _)| *form).to_owned())
         });
         let option = |(index, (_, words)): (usize, &(&str, &'static str))| {
             html! { <option selected={index == place}>{ *words }</option> }
@@ -214,8 +214,8 @@ impl SettingRow {
                 aria-invalid={wrong.then_some("true")}
                 aria-describedby={wrong.then(|| format!("{}-problem", id.trim_end_matches("-text")))}
                 value={shown.to_owned()}
-                oninput={link.callback(|event: InputEvent| Msg::Draft(text_of(&event)))}
-                onchange={link.callback(|event: Event| Msg::Commit(text_of(&event)))}
+                oninput={link.callback(|event: InputEvent| SettingRowMsg::Draft(text_of(&event)))}
+                onchange={link.callback(|event: Event| SettingRowMsg::Commit(text_of(&event)))}
             />
         }
     }
@@ -241,8 +241,8 @@ impl SettingRow {
                 aria-label={ctx.props().setting.name}
                 aria-valuetext={write(value)}
                 style={format!("--at: {:.1}%", f64::from(at) * 100.0 / f64::from(WAY))}
-                oninput={link.callback(move |event: InputEvent| Msg::Draft(place(&event.target_unchecked_into())))}
-                onchange={link.callback(move |event: Event| Msg::Commit(place(&event.target_unchecked_into())))}
+                oninput={link.callback(move |event: InputEvent| SettingRowMsg::Draft(place(&event.target_unchecked_into())))}
+                onchange={link.callback(move |event: Event| SettingRowMsg::Commit(place(&event.target_unchecked_into())))}
             />
         }
     }
@@ -256,7 +256,7 @@ impl SettingRow {
             let word = *word;
             html! {
                 <button type="button" class="choice" aria-pressed={(word == shown).to_string()}
-                    onclick={ctx.link().callback(move |_| Msg::Commit(word.to_owned()))}>{ word }</button>
+                    onclick={ctx.link().callback(move |_| SettingRowMsg::Commit(word.to_owned()))}>{ word }</button>
             }
         };
         html! {
@@ -270,7 +270,7 @@ impl SettingRow {
     fn list(&self, ctx: &Context<Self>, id: &str, words: &'static [&'static str], shown: &str) -> Html {
         let on_change = ctx
             .link()
-            .callback(|event: Event| Msg::Commit(event.target_unchecked_into::<HtmlSelectElement>().value()));
+            .callback(|event: Event| SettingRowMsg::Commit(event.target_unchecked_into::<HtmlSelectElement>().value()));
         html! {
             <select
                 class="field"
@@ -297,7 +297,7 @@ impl SettingRow {
         let selected = if hot.is_some() { "hot" } else { shown };
         let on_change = ctx.link().callback(|event: Event| {
             let word = event.target_unchecked_into::<HtmlSelectElement>().value();
-            Msg::Commit(if word == "hot" { "hot:60".to_owned() } else { word })
+            SettingRowMsg::Commit(if word == "hot" { "hot:60".to_owned() } else { word })
         });
         let option = |(value, words): &(&'static str, &'static str)| {
             html! { <option value={*value} selected={*value == selected}>{ *words }</option> }
@@ -372,7 +372,7 @@ pub(super) fn sides(differs: Option<&Difference>, on_alike: &Callback<(&'static 
     }
 }
 
-fn facts(props: &Props) -> Html {
+fn facts(props: &SettingRowProps) -> Html {
     let setting = props.setting;
     let (icon, when) = if setting.is_live() {
         (Icon::Check, "applies at once")

@@ -9,7 +9,7 @@ use yew::{Callback, Component, Context, Event, Html, InputEvent, Properties, Tar
 
 /// Properties of the form.
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub struct SendProps {
     /// Number of partitions of the topic.
     pub partitions: u16,
     /// Whether the producers hash keys as Kafka's Java client does.
@@ -19,7 +19,7 @@ pub struct Props {
 }
 
 /// Messages of the form.
-pub enum Msg {
+pub enum SendMsg {
     /// The key has changed.
     Key(String),
     /// The value has changed.
@@ -42,19 +42,19 @@ pub struct SendForm {
 const MOST_BYTES: usize = 256;
 
 impl Component for SendForm {
-    type Message = Msg;
-    type Properties = Props;
+    type Message = SendMsg;
+    type Properties = SendProps;
 
     fn create(_ctx: &Context<Self>) -> Self {
         Self::default()
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: SendMsg) -> bool {
         match msg {
-            Msg::Key(key) => self.key = key,
-            Msg::Value(value) => self.value = value,
-            Msg::Partition(partition) => self.partition = partition,
-            Msg::Send => {
+            SendMsg::Key(key) => self.key = key,
+            SendMsg::Value(value) => self.value = value,
+            SendMsg::Partition(partition) => self.partition = partition,
+            SendMsg::Send => {
                 if self.problem().is_none() {
                     let key = Some(self.key.clone()).filter(|key| !key.is_empty());
                     ctx.props().on_act.emit(Command::Send {
@@ -74,7 +74,7 @@ impl Component for SendForm {
         let text = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value();
         let on_submit = link.callback(|event: SubmitEvent| {
             event.prevent_default();
-            Msg::Send
+            SendMsg::Send
         });
         let problem = self.problem();
         html! {
@@ -89,7 +89,7 @@ impl Component for SendForm {
                             spellcheck="false"
                             data-testid="send-key"
                             value={self.key.clone()}
-                            oninput={link.callback(move |event| Msg::Key(text(event)))}
+                            oninput={link.callback(move |event| SendMsg::Key(text(event)))}
                         />
                     </label>
                     <label>{ "Value" }
@@ -100,7 +100,7 @@ impl Component for SendForm {
                             autocomplete="off"
                             data-testid="send-value"
                             value={self.value.clone()}
-                            oninput={link.callback(move |event| Msg::Value(text(event)))}
+                            oninput={link.callback(move |event| SendMsg::Value(text(event)))}
                         />
                     </label>
                 </div>
@@ -143,7 +143,7 @@ impl SendForm {
     fn partitions(&self, ctx: &Context<Self>) -> Html {
         let on_change = ctx.link().callback(|event: Event| {
             let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
-            Msg::Partition(chosen.parse().ok())
+            SendMsg::Partition(chosen.parse().ok())
         });
         html! {
             <select class="field" aria-label="Partition" data-testid="send-partition" onchange={on_change}>
@@ -156,7 +156,7 @@ impl SendForm {
     }
 
     /// Renders `Utils.toPositive(Utils.murmur2(key)) % partitions`, the rule of Kafka's default partitioner.
-    fn computation(&self, props: &Props) -> Html {
+    fn computation(&self, props: &SendProps) -> Html {
         if let Some(partition) = self.partition {
             return html! { <>{ "chosen by you → " }<b>{ "P" }{ partition }</b></> };
         }

@@ -16,14 +16,14 @@ use yew::html;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct Props {
+pub(super) struct ChartProps {
     pub(super) scene: Rc<GroupsScene>,
     pub(super) on: Callback<Msg>,
 }
 
 /// As wide as its place.
 #[component]
-pub(super) fn ChartPart(props: &Props) -> Html {
+pub(super) fn ChartPart(props: &ChartProps) -> Html {
     let host = use_node_ref();
     let size = use_size(host.clone());
     html! {
@@ -35,7 +35,7 @@ pub(super) fn ChartPart(props: &Props) -> Html {
     }
 }
 
-fn drawn(chart: &Chart, props: &Props) -> Html {
+fn drawn(chart: &Chart, props: &ChartProps) -> Html {
     let now = chart.axis.x(chart.axis.now_us);
     let tick = |(x, text): &(f64, String)| {
         html! {
@@ -91,7 +91,7 @@ fn summary(chart: &Chart) -> String {
 }
 
 /// The name of a lane. That of a member opens its menu.
-fn name(lane: &ChartLane, chart: &Chart, props: &Props) -> Html {
+fn name(lane: &ChartLane, chart: &Chart, props: &ChartProps) -> Html {
     let (top, width, height) = (px(lane.y - 2.0), px(chart.axis.x0 - 8.0), px(lane.h + 4.0));
     let style = format!("top:{top}px;width:{width}px;min-height:{height}px");
     let id = format!("groups-lane-{}", lane.id);
@@ -122,7 +122,7 @@ fn name(lane: &ChartLane, chart: &Chart, props: &Props) -> Html {
     }
 }
 
-fn label(band: &RebalanceBand, chart: &Chart, props: &Props) -> Html {
+fn label(band: &RebalanceBand, chart: &Chart, props: &ChartProps) -> Html {
     let Some(label) = &band.label else {
         return Html::default();
     };

@@ -1,6 +1,6 @@
 //! The partition of a key in every client, folded into a few lines, and what makes the clients agree.
 
-use super::explorer::{Explorer, Msg};
+use super::explorer::{Explorer, ExplorerMsg};
 use crate::components::icon::{Icon, sign};
 use partitura_keys::consumer_groups::{self, by_assignor};
 use partitura_keys::{OneTopic, about_sometimes, by_language, one_topic};
@@ -11,7 +11,8 @@ use yew::{Context, Html, InputEvent, TargetCast, html};
 impl Explorer {
     pub(super) fn clients(&self, ctx: &Context<Self>, key: &[u8], n: u32) -> Html {
         let (warns, verdict) = clients::verdict(key, n);
-        let find = |event: InputEvent| Msg::FindClient(event.target_unchecked_into::<HtmlInputElement>().value());
+        let find =
+            |event: InputEvent| ExplorerMsg::FindClient(event.target_unchecked_into::<HtmlInputElement>().value());
         let rows = clients::table(key, n, &self.wanted_client);
         let is_open = !self.wanted_client.trim().is_empty();
         html! {

@@ -13,7 +13,7 @@ use std::rc::Rc;
 use yew::{Callback, Component, Context, DragEvent, Html, Properties, html};
 
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub struct ExplorerProps {
     /// The view keeps its data while it is closed.
     pub open: bool,
     pub run: Rc<RunLoad>,
@@ -27,7 +27,7 @@ pub struct Props {
     pub on_use: Callback<Vec<(&'static str, String)>>,
 }
 
-pub enum Msg {
+pub enum ExplorerMsg {
     Key(String),
     WrittenAs(KeyEncoding),
     FindClient(String),
@@ -91,32 +91,32 @@ pub struct Explorer {
 }
 
 impl Explorer {
-    pub(super) fn n(&self, props: &Props) -> u32 {
+    pub(super) fn n(&self, props: &ExplorerProps) -> u32 {
         self.partitions
             .unwrap_or_else(|| self.given(props))
             .clamp(1, MOST_PARTITIONS)
     }
 
     /// The number of partitions of the shown data, if they say so, and else of the run.
-    pub(super) fn given(&self, props: &Props) -> u32 {
+    pub(super) fn given(&self, props: &ExplorerProps) -> u32 {
         let of_file = self.own.as_ref().filter(|_| self.is_own).and_then(|own| own.partitions);
         of_file.unwrap_or(props.run.partitions)
     }
 
     /// The number of partitions after the change; by default, twice as many.
-    pub(super) fn m(&self, props: &Props) -> u32 {
+    pub(super) fn m(&self, props: &ExplorerProps) -> u32 {
         self.to.unwrap_or(self.n(props) * 2).clamp(1, 2 * MOST_PARTITIONS)
     }
 
     /// The person's own keys, if they are chosen and there.
-    pub(super) fn keys<'a>(&'a self, props: &'a Props) -> &'a Keys {
+    pub(super) fn keys<'a>(&'a self, props: &'a ExplorerProps) -> &'a Keys {
         match &self.own {
             Some(own) if self.is_own => &own.import.keys,
             _ => &props.run.keys,
         }
     }
 
-    fn refresh(&mut self, props: &Props) {
+    fn refresh(&mut self, props: &ExplorerProps) {
         if !props.open {
             return;
         }
@@ -135,7 +135,7 @@ impl Explorer {
     fn read_keys(&mut self, ctx: &Context<Self>, how: LayoutChoice) {
         let Some((origin, _)) = &self.origin else { return };
         (self.problem, self.progress, self.is_own) = (None, (0, 0, 0), true);
-        let on_fed = ctx.link().callback(Msg::FeedUpdate);
+        let on_fed = ctx.link().callback(ExplorerMsg::FeedUpdate);
         self.reading = Some(Feed::start(origin.clone(), how, on_fed));
     }
 
@@ -165,13 +165,13 @@ impl Explorer {
 }
 
 /// A file or a text. The page handles scenario files.
-fn dropped(event: &DragEvent) -> Option<Msg> {
+fn dropped(event: &DragEvent) -> Option<ExplorerMsg> {
     let data = event.data_transfer()?;
     let file = data.files().and_then(|files| files.get(0));
     let msg = match file {
         Some(file) if file.name().ends_with(".toml") => return None,
-        Some(file) => Msg::File(file),
-        None => Msg::Text(data.get_data("text/plain").ok()?),
+        Some(file) => ExplorerMsg::File(file),
+        None => ExplorerMsg::Text(data.get_data("text/plain").ok()?),
     };
     event.prevent_default();
     event.stop_propagation();
@@ -179,8 +179,8 @@ fn dropped(event: &DragEvent) -> Option<Msg> {
 }
 
 impl Component for Explorer {
-    type Message = Msg;
-    type Properties = Props;
+    type Message = ExplorerMsg;
+    type Properties = ExplorerProps;
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut explorer = Self::default();
@@ -189,7 +189,7 @@ impl Component for Explorer {
         explorer
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+    fn changed(&mut self, ctx: &Context<Self>, old: &ExplorerProps) -> bool {
         let props = ctx.props();
         (self.key, self.encoding) = props.typed.clone();
         let is_other_load = props.run != old.run || props.open != old.open;
@@ -200,61 +200,61 @@ impl Component for Explorer {
         is_other_load || props.typed != old.typed
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: ExplorerMsg) -> bool {
         let props = ctx.props();
         match msg {
-            Msg::Key(key) => {
+            ExplorerMsg::Key(key) => {
                 props.on_key.emit((key, self.encoding));
                 return false;
             }
-            Msg::WrittenAs(encoding) => {
+            ExplorerMsg::WrittenAs(encoding) => {
                 props.on_key.emit((self.key.clone(), encoding));
                 return false;
             }
-            Msg::FindClient(text) => {
+            ExplorerMsg::FindClient(text) => {
                 self.wanted_client = text;
                 return true;
             }
-            Msg::Partitions(n) => {
+            ExplorerMsg::Partitions(n) => {
                 self.partitions = Some(n.clamp(1, MOST_PARTITIONS)).filter(|n| *n != self.given(props));
             }
-            Msg::AsInRun => self.partitions = Some(props.run.partitions).filter(|n| *n != self.given(props)),
-            Msg::To(m) => self.to = Some(m.clamp(1, 2 * MOST_PARTITIONS)),
-            Msg::Own(is_own) => self.is_own = is_own,
-            Msg::Text(text) if text.trim().is_empty() => {
-                ctx.link().send_message(Msg::Clear);
+            ExplorerMsg::AsInRun => self.partitions = Some(props.run.partitions).filter(|n| *n != self.given(props)),
+            ExplorerMsg::To(m) => self.to = Some(m.clamp(1, 2 * MOST_PARTITIONS)),
+            ExplorerMsg::Own(is_own) => self.is_own = is_own,
+            ExplorerMsg::Text(text) if text.trim().is_empty() => {
+                ctx.link().send_message(ExplorerMsg::Clear);
                 return false;
             }
-            Msg::Text(text) => {
+            ExplorerMsg::Text(text) => {
                 self.origin = Some((RowSource::Text(text.into()), "the pasted text".to_owned()));
                 self.guess = None;
                 self.read_keys(ctx, LayoutChoice::Guess);
             }
-            Msg::File(file) => {
+            ExplorerMsg::File(file) => {
                 let name = file.name();
                 self.origin = Some((RowSource::File(file), name));
                 self.guess = None;
                 self.read_keys(ctx, LayoutChoice::Guess);
             }
-            Msg::Read(how) => self.read_keys(ctx, how),
-            Msg::FeedUpdate(fed @ FeedUpdate::Progress(..)) => {
+            ExplorerMsg::Read(how) => self.read_keys(ctx, how),
+            ExplorerMsg::FeedUpdate(fed @ FeedUpdate::Progress(..)) => {
                 self.fed(fed);
                 return props.open;
             }
-            Msg::FeedUpdate(fed) => self.fed(fed),
-            Msg::Problem(problem) => self.problem = Some(problem),
-            Msg::Stop => self.reading = None,
-            Msg::Clear => {
+            ExplorerMsg::FeedUpdate(fed) => self.fed(fed),
+            ExplorerMsg::Problem(problem) => self.problem = Some(problem),
+            ExplorerMsg::Stop => self.reading = None,
+            ExplorerMsg::Clear => {
                 (self.reading, self.own, self.guess, self.origin, self.problem) = (None, None, None, None, None);
             }
-            Msg::Use => {
+            ExplorerMsg::Use => {
                 if let Some(own) = &self.own {
                     let partitions = self.partitions.or(own.partitions);
                     props.on_use.emit(use_own::settings(&own.import, partitions));
                 }
                 return false;
             }
-            Msg::Play => {
+            ExplorerMsg::Play => {
                 let to = self.m(props) as u16;
                 props.on_play.emit(Intent::Act(Command::AddPartitions(to)));
                 return false;

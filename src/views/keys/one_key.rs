@@ -1,6 +1,6 @@
 //! The path of a key to its partition.
 
-use super::explorer::{Explorer, Msg};
+use super::explorer::{Explorer, ExplorerMsg};
 use super::own_keys::encoding_names;
 use crate::components::data_table::{DataTable, TableCell, TableRow};
 use crate::components::icon::{Icon, sign};
@@ -25,7 +25,7 @@ impl Explorer {
     /// The left part of the view.
     pub(super) fn one(&self, ctx: &Context<Self>) -> Html {
         let n = self.n(ctx.props());
-        let typed = |event: InputEvent| Msg::Key(event.target_unchecked_into::<HtmlInputElement>().value());
+        let typed = |event: InputEvent| ExplorerMsg::Key(event.target_unchecked_into::<HtmlInputElement>().value());
         html! {
             <section class="panel left keys-one" aria-label="One key">
                 <div class="panel-body">
@@ -69,7 +69,7 @@ impl Explorer {
     fn written_as(&self, ctx: &Context<Self>) -> Html {
         let chosen = ctx.link().callback(|event: Event| {
             let name = event.target_unchecked_into::<HtmlSelectElement>().value();
-            Msg::WrittenAs(KeyEncoding::named(&name).unwrap_or_default())
+            ExplorerMsg::WrittenAs(KeyEncoding::named(&name).unwrap_or_default())
         });
         html! {
             <label class="keys-label keys-as">

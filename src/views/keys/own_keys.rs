@@ -1,6 +1,6 @@
 //! The person's own data: how they come in, how they are read, and what is wrong with them.
 
-use super::explorer::{Explorer, Msg, Own};
+use super::explorer::{Explorer, ExplorerMsg, Own};
 use super::feed::{LayoutChoice, RowSource};
 use super::rows::megabytes;
 use crate::components::button::button;
@@ -49,7 +49,7 @@ impl Explorer {
             let file = input.files().and_then(|files| files.get(0));
             // So that the same file can be chosen again after a change.
             input.set_value("");
-            file.map(Msg::File)
+            file.map(ExplorerMsg::File)
         });
         html! {
             <>
@@ -57,7 +57,7 @@ impl Explorer {
                     <p class="keys-file">
                         <strong data-testid="keys-file-name">{ shortened(&name, 40) }</strong>
                         { button("ghost square", "keys-clear").label("Remove the data").title("Remove the data")
-                            .on(ctx.link().callback(|_| Msg::Clear)).icon(Icon::Close) }
+                            .on(ctx.link().callback(|_| ExplorerMsg::Clear)).icon(Icon::Close) }
                     </p>
                 } else {
                     { pasting(ctx, text) }
@@ -89,7 +89,7 @@ impl Explorer {
                     <span class="mono">
                         { format!("{} of {}, {}", megabytes(done), megabytes(whole), counted(rows, "row")) }
                     </span>
-                    { button("quiet", "").on(ctx.link().callback(|_| Msg::Stop)).text("Stop") }
+                    { button("quiet", "").on(ctx.link().callback(|_| ExplorerMsg::Stop)).text("Stop") }
                 </p>
             </div>
         }
@@ -103,12 +103,12 @@ impl Explorer {
             let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
             let chosen = FORMATS.get(place.max(0) as usize).map(|(format, _)| format.clone());
             let by_pattern = || Pattern::parse("%k\\t%s").map_or(Format::List, Format::Pattern);
-            Msg::Read(LayoutChoice::As(chosen.unwrap_or_else(by_pattern)))
+            ExplorerMsg::Read(LayoutChoice::As(chosen.unwrap_or_else(by_pattern)))
         });
         let on_pattern = ctx.link().callback(|event: Event| {
             match Pattern::parse(&event.target_unchecked_into::<HtmlInputElement>().value()) {
-                Ok(pattern) => Msg::Read(LayoutChoice::As(Format::Pattern(pattern))),
-                Err(problem) => Msg::Problem(format!("Wrong pattern: {problem}.")),
+                Ok(pattern) => ExplorerMsg::Read(LayoutChoice::As(Format::Pattern(pattern))),
+                Err(problem) => ExplorerMsg::Problem(format!("Wrong pattern: {problem}.")),
             }
         });
         let written = layout.clone();
@@ -117,7 +117,7 @@ impl Explorer {
             let encoding = KeyEncoding::ALL.get(place.max(0) as usize).copied().unwrap_or_default();
             let mut layout = written.clone();
             layout.key_form.encoding = encoding;
-            Msg::Read(LayoutChoice::By(layout))
+            ExplorerMsg::Read(LayoutChoice::By(layout))
         });
         let with = |to: fn(&mut Layout, Option<Field>)| {
             let (layout, fields) = (layout.clone(), fields.to_vec());
@@ -126,13 +126,13 @@ impl Explorer {
                 let field = value.parse::<usize>().ok().and_then(|place| fields.get(place));
                 let mut layout = layout.clone();
                 to(&mut layout, field.map(|field| field.field.clone()));
-                Msg::Read(LayoutChoice::Fields(layout))
+                ExplorerMsg::Read(LayoutChoice::Fields(layout))
             })
         };
         let (of, has_header) = (layout.format.clone(), layout.has_header);
         let header = ctx
             .link()
-            .callback(move |_: Event| Msg::Read(LayoutChoice::Header(of.clone(), !has_header)));
+            .callback(move |_: Event| ExplorerMsg::Read(LayoutChoice::Header(of.clone(), !has_header)));
         let picker = |label: &'static str, id: &'static str, now: Option<&Field>, none: bool, to| {
             html! { <label>{ label }{ select(id, fields, now, none, with(to)) }</label> }
         };
@@ -209,7 +209,7 @@ impl Explorer {
         let layout = assumption.layout;
         let other = ctx
             .link()
-            .callback(move |_| Msg::Read(LayoutChoice::By(layout.clone())));
+            .callback(move |_| ExplorerMsg::Read(LayoutChoice::By(layout.clone())));
         html! {
             <p class="keys-said" data-testid="keys-assumed">
                 { assumption.text }{ " " }
@@ -224,7 +224,7 @@ impl Explorer {
         }
         html! {
             <div class="keys-use">
-                { button("strong", "keys-use").on(ctx.link().callback(|_| Msg::Use))
+                { button("strong", "keys-use").on(ctx.link().callback(|_| ExplorerMsg::Use))
                     .html(html! { <>{ sign(Icon::Replay) }{ "Use these keys in the run" }</> }) }
                 <ul>{ for own.told.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
             </div>
@@ -233,13 +233,13 @@ impl Explorer {
 }
 
 fn pasting(ctx: &Context<Explorer>, text: &str) -> Html {
-    let typed = |event: InputEvent| Msg::Text(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+    let typed = |event: InputEvent| ExplorerMsg::Text(event.target_unchecked_into::<HtmlTextAreaElement>().value());
     let pasted = ctx.link().batch_callback(|event: Event| {
         let event = event.dyn_into::<ClipboardEvent>().ok()?;
         let text = event.clipboard_data()?.get_data("text/plain").ok()?;
         (text.len() > LONG).then(|| {
             event.prevent_default();
-            Msg::Text(text)
+            ExplorerMsg::Text(text)
         })
     });
     html! {

@@ -1,6 +1,6 @@
 //! The partitions as rows: the load of each one, and the place of the key.
 
-use super::explorer::{Explorer, Msg};
+use super::explorer::{Explorer, ExplorerMsg};
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::figure::Figure;
@@ -26,7 +26,7 @@ impl Explorer {
         let run = props.run.partitions;
         let way = self.bytes().ok().map(|key| change::way(&key, n, run.max(1)));
         let (here, before) = way.unzip();
-        let set = ctx.link().callback(Msg::Partitions);
+        let set = ctx.link().callback(ExplorerMsg::Partitions);
         html! {
             <main class="keys-middle">
                 <header class="keys-head">
@@ -43,7 +43,7 @@ impl Explorer {
                             if n == run {
                                 { "as in the run" }
                             } else {
-                                { button("", "keys-as-in-run").on(ctx.link().callback(|_| Msg::AsInRun))
+                                { button("", "keys-as-in-run").on(ctx.link().callback(|_| ExplorerMsg::AsInRun))
                                     .text(format!("Use the run’s {run}")) }
                             }
                         </p>
@@ -156,7 +156,7 @@ impl Explorer {
     pub(super) fn load(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let choice = |own: bool, title: &'static str, id: &'static str| {
-            let choose = link.callback(move |_| Msg::Own(own));
+            let choose = link.callback(move |_| ExplorerMsg::Own(own));
             button("choice", id).pressed(self.is_own == own).on(choose).text(title)
         };
         html! {
@@ -207,7 +207,7 @@ impl Explorer {
 
 fn top_key(ctx: &Context<Explorer>, key: &TopKey) -> TableRow {
     let text = key.text.clone();
-    let asked = ctx.link().callback(move |_| Msg::Key(text.clone()));
+    let asked = ctx.link().callback(move |_| ExplorerMsg::Key(text.clone()));
     let name = if key.text.is_empty() {
         "the empty key".to_owned()
     } else {
@@ -252,7 +252,7 @@ impl Explorer {
             Some((from, to)) if from == to => format!("stays in P{from}"),
             Some((from, to)) => format!("P{from} → P{to}"),
         };
-        let set = ctx.link().callback(Msg::To);
+        let set = ctx.link().callback(ExplorerMsg::To);
         html! {
             <section class="keys-change" aria-label="Another number of partitions" data-testid="keys-change">
                 <header class="keys-head">
@@ -300,7 +300,7 @@ impl Explorer {
         let effect = format!("The run continues with {m} partitions, in the view Brokers.");
         html! {
             <p class="keys-do">
-                { button("strong", "keys-play").disabled(refused.is_some()).on(ctx.link().callback(|_| Msg::Play))
+                { button("strong", "keys-play").disabled(refused.is_some()).on(ctx.link().callback(|_| ExplorerMsg::Play))
                     .html(html! { <>{ sign(Icon::Play) }{ "Add the partitions" }</> }) }
                 <span>{ refused.unwrap_or(effect) }</span>
             </p>
