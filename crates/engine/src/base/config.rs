@@ -18,7 +18,7 @@
 /// - `inherited(false)`: without a name in front, it sets only the first topic or group, and not the others;
 /// - `per_topic(field)`: a default of the cluster, which a topic overrides with that field of its own.
 ///
-/// Only `scenario::setting::catalogue` reads the attribute, so names in it are those of that module. It gets the lines
+/// Only `setup::setting::catalogue` reads the attribute, so names in it are those of that module. It gets the lines
 /// from the macro that is named after `as`. A field without the attribute cannot be set.
 macro_rules! config {
     (

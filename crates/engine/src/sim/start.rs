@@ -27,7 +27,7 @@ impl World {
     /// A world at time 0, before the first event.
     ///
     /// # Panics
-    /// If a value of the setup is out of bounds. `scenario::validate` reports such values earlier, with an explanation.
+    /// If a value of the setup is out of bounds. `setup::validate` reports such values earlier, with an explanation.
     #[must_use]
     pub fn new(setup: &Setup) -> Self {
         Self::with_dictionary(setup, Dictionary::default())
