@@ -8,7 +8,7 @@ use yew::{AttrValue, Callback, Html, MouseEvent, html};
 #[must_use]
 pub struct Button {
     class: AttrValue,
-    id: AttrValue,
+    test_id: AttrValue,
     title: Option<AttrValue>,
     label: Option<AttrValue>,
     pressed: Option<bool>,
@@ -21,10 +21,10 @@ pub struct Button {
 }
 
 /// A button with that class and `data-testid`.
-pub fn button(class: impl Into<AttrValue>, id: impl Into<AttrValue>) -> Button {
+pub fn button(class: impl Into<AttrValue>, test_id: impl Into<AttrValue>) -> Button {
     Button {
         class: class.into(),
-        id: id.into(),
+        test_id: test_id.into(),
         ..Button::default()
     }
 }
@@ -103,7 +103,7 @@ impl Button {
                 aria-current={self.current}
                 aria-haspopup={self.menu.then_some("menu")}
                 aria-expanded={self.expanded.map(word)}
-                data-testid={(!self.id.is_empty()).then_some(self.id)}
+                data-testid={(!self.test_id.is_empty()).then_some(self.test_id)}
                 data-screen-only={self.screen_only.then_some("")}
                 disabled={self.disabled}
                 onclick={self.onclick}
@@ -115,9 +115,9 @@ impl Button {
 }
 
 /// Renders a group of buttons. Each choice has a label, whether it is selected, and a click handler.
-pub fn choice(label: &'static str, id: &str, choices: &[(&'static str, bool, Callback<MouseEvent>)]) -> Html {
+pub fn choice(label: &'static str, test_id: &str, choices: &[(&'static str, bool, Callback<MouseEvent>)]) -> Html {
     let button = |(name, on, onclick): &(&'static str, bool, Callback<MouseEvent>)| {
-        let button = button("choice", format!("{id}-{name}"));
+        let button = button("choice", format!("{test_id}-{name}"));
         button.pressed(*on).on(onclick.clone()).text(*name)
     };
     html! {

@@ -9,7 +9,7 @@ use partitura_scene::brokers::Target;
 use partitura_scene::menu::Submenu;
 
 #[derive(Default)]
-pub struct Layout {
+pub struct PageLayout {
     /// Whether the start page is shown, and no run.
     pub is_at_start: bool,
     /// The page of the practice or the cheat sheet that takes the place of the start page.
@@ -47,7 +47,7 @@ pub struct Layout {
     pub menu: Option<(MenuOf, (f64, f64))>,
 }
 
-impl Layout {
+impl PageLayout {
     /// What is shown of the practice or the cheat sheet.
     pub fn practice(&self) -> Option<&PracticeAddress> {
         self.practice.as_ref().filter(|_| self.is_at_start)

@@ -14,7 +14,7 @@ mod proof;
 pub mod shelf;
 mod state;
 
-pub use layout::{Layout, MenuOf, Pane, PanelTab};
+pub use layout::{MenuOf, PageLayout, Pane, PanelTab};
 pub use notices::{Notices, Problems};
 pub use pace::Pace;
 pub use state::PageState;

@@ -34,7 +34,7 @@ impl Revisions {
         match due {
             DuePart::All => self.all += 1,
             DuePart::Picture(side) => self.pictures[side as usize] += 1,
-            DuePart::Rest => self.controls += 1,
+            DuePart::Controls => self.controls += 1,
         }
     }
 

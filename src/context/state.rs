@@ -4,7 +4,7 @@ mod comparing;
 mod lesson;
 mod opening;
 
-use super::layout::{Layout, PanelTab};
+use super::layout::{PageLayout, PanelTab};
 use super::proof::ProofState;
 use partitura_keys::KeyEncoding;
 use partitura_run::handout::OpenRun;
@@ -21,7 +21,7 @@ pub struct PageState {
     pub playback: Playback,
     /// The file or the task that the run starts from.
     pub origin: Option<Rc<Origin>>,
-    pub layout: Layout,
+    pub layout: PageLayout,
     /// Whether the run proves an answer of the practice.
     pub proof: ProofState,
     pub counts: ChangeCounts,

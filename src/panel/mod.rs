@@ -8,7 +8,7 @@ mod tabs;
 
 use crate::components::button::{button, choice};
 use crate::components::icon::{Icon, sign};
-use crate::context::{Layout, Pace, PageState, PanelTab, RunContext, use_run};
+use crate::context::{Pace, PageLayout, PageState, PanelTab, RunContext, use_run};
 use partitura_run::intent::Intent;
 use partitura_run::{On, Side};
 use partitura_scene::lesson::points::Pointed;
@@ -16,7 +16,7 @@ use tabs::Tabs;
 use yew::prelude::*;
 
 /// In a lesson, the panel is there only if the step points at something in it.
-pub fn is_needed(layout: &Layout, pointed: &Pointed) -> bool {
+pub fn is_needed(layout: &PageLayout, pointed: &Pointed) -> bool {
     layout.is_lab || pointed.page || pointed.ledger || !pointed.settings.is_empty()
 }
 

@@ -4,7 +4,7 @@ use crate::end::Failure;
 use crate::input::read_scenario;
 use crate::table;
 use partitura_engine::base::{BrokerIds, Micros};
-use partitura_engine::observe::{BrokerView, GroupView, PartitionView, View};
+use partitura_engine::observe::{BrokerView, ClusterView, GroupView, PartitionView};
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::sim::{Focus, ProcessState, World};
 use partitura_lesson::Scenario;
@@ -240,7 +240,7 @@ impl Broker {
 }
 
 impl Partition {
-    fn of(row: &PartitionView, view: &View) -> Self {
+    fn of(row: &PartitionView, view: &ClusterView) -> Self {
         let is_leader = |replica: &&partitura_engine::observe::ReplicaView| {
             replica.partition == row.index && replica.is_leader && Some(replica.broker) == row.leader
         };

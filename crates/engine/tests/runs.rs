@@ -2,7 +2,7 @@
 
 use partitura_engine::apps::workload::{KeyDistribution, KeyRule, ListedEvent, Rate, ZipfExponent};
 use partitura_engine::base::NodeId;
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Fact, readable};
@@ -203,7 +203,7 @@ fn every_event_has_an_earlier_cause_and_a_readable_line() {
 }
 
 /// Checks the relations between leaders, followers and consumers that hold at any moment.
-fn assert_consistent(view: &View) {
+fn assert_consistent(view: &ClusterView) {
     let leaders: BTreeMap<u16, _> = view
         .replicas
         .iter()

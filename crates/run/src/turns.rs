@@ -9,7 +9,7 @@ pub enum DuePart {
     /// The picture of the left or the right run.
     Picture(Side),
     /// Header, timeline and panels.
-    Rest,
+    Controls,
     /// The whole page, because the run has paused.
     All,
 }
@@ -22,7 +22,7 @@ const EVERY_MS: f64 = 100.0;
 pub struct Turns {
     left_ms: f64,
     right_ms: f64,
-    rest_ms: f64,
+    controls_ms: f64,
     moving: bool,
 }
 
@@ -33,12 +33,12 @@ impl Turns {
         let came_to_rest = self.moving && !moving;
         self.moving = moving;
         if came_to_rest {
-            (self.left_ms, self.right_ms, self.rest_ms) = (wall_ms, wall_ms, wall_ms);
+            (self.left_ms, self.right_ms, self.controls_ms) = (wall_ms, wall_ms, wall_ms);
             return Some(DuePart::All);
         }
         let mut parts = vec![
             (&mut self.left_ms, DuePart::Picture(Side::Left)),
-            (&mut self.rest_ms, DuePart::Rest),
+            (&mut self.controls_ms, DuePart::Controls),
         ];
         if comparing {
             parts.insert(1, (&mut self.right_ms, DuePart::Picture(Side::Right)));
@@ -103,14 +103,14 @@ mod tests {
     #[test]
     fn each_part_is_drawn_about_ten_times_a_second() {
         let alone = drawn(false, 60, 16.7);
-        for due in [DuePart::Picture(Side::Left), DuePart::Rest] {
+        for due in [DuePart::Picture(Side::Left), DuePart::Controls] {
             assert!((8..=10).contains(&count(&alone, due)), "{due:?}: {alone:?}");
         }
         let compared = drawn(true, 60, 16.7);
         for due in [
             DuePart::Picture(Side::Left),
             DuePart::Picture(Side::Right),
-            DuePart::Rest,
+            DuePart::Controls,
         ] {
             assert!((8..=10).contains(&count(&compared, due)), "{due:?}: {compared:?}");
         }
@@ -118,8 +118,8 @@ mod tests {
 
     #[test]
     fn a_slow_machine_shows_every_part() {
-        assert_eq!(count(&drawn(false, 30, 150.0), DuePart::Rest), 15);
-        assert_eq!(count(&drawn(true, 30, 150.0), DuePart::Rest), 10);
+        assert_eq!(count(&drawn(false, 30, 150.0), DuePart::Controls), 15);
+        assert_eq!(count(&drawn(true, 30, 150.0), DuePart::Controls), 10);
     }
 
     #[test]

@@ -7,7 +7,7 @@ use crate::brokers::{Captions, Tagged, Target};
 use crate::lesson::points::{Pointed, before_the_answer, pointed};
 use crate::palette::Palette;
 use partitura_engine::base::KeyId;
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 use partitura_lesson::Scenario;
 use partitura_run::playback::Playback;
 use partitura_run::{Run, Side};
@@ -18,7 +18,7 @@ use std::rc::Rc;
 #[derive(Clone, Default)]
 pub struct ShownRun {
     /// The brokers, with the topic and the group that are shown.
-    pub view: Rc<View>,
+    pub view: Rc<ClusterView>,
     /// The letter and the colour of each key.
     pub palette: Rc<Palette>,
     /// Texts and figures that `view` does not hold.
@@ -94,7 +94,7 @@ impl ShownRun {
     }
 
     /// `view` with the group of the run. The picture of the brokers may show the group of a retry topic instead.
-    pub fn own_view(&self, run: &Run) -> Rc<View> {
+    pub fn own_view(&self, run: &Run) -> Rc<ClusterView> {
         if self.view.group.id == run.focus().group().name() {
             self.view.clone()
         } else {

@@ -4,7 +4,7 @@ use super::{ChangeCounts, PageState};
 use crate::browser::{is_narrower, storage};
 use crate::context::address::{self, Opened};
 use crate::context::proof::ProofState;
-use crate::context::{Layout, Problems};
+use crate::context::{PageLayout, Problems};
 use partitura_run::RecordName;
 use partitura_run::link::Origin;
 use partitura_run::playback::Playback;
@@ -30,13 +30,13 @@ impl PageState {
         let mut page = Self {
             playback: opened.playback.unwrap_or_else(address::live),
             origin: opened.place.origin.clone(),
-            layout: Layout {
+            layout: PageLayout {
                 is_at_start,
                 practice: address::practice(),
                 is_embedded,
                 is_presenting: is_embedded || presents.as_deref() == Some("on"),
                 is_panel_folded: is_narrower(TWO_PANELS_PX),
-                ..Layout::default()
+                ..PageLayout::default()
             },
             proof: ProofState::restore(),
             counts: ChangeCounts::default(),

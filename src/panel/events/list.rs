@@ -2,7 +2,7 @@
 
 use crate::components::icon::{Icon, sign};
 use partitura_engine::base::EventId;
-use partitura_scene::panel::events::{EventRow, Listed};
+use partitura_scene::panel::events::{EventFilter, EventRow};
 use std::rc::Rc;
 use yew::{Callback, Html, Properties, component, html};
 
@@ -11,11 +11,11 @@ pub struct EventListProps {
     /// The events, the newest first.
     pub rows: Rc<[EventRow]>,
     /// The current filter.
-    pub listed: Listed,
+    pub filter: EventFilter,
     /// The only element whose events are listed, as text. `None` if the list covers the whole cluster.
     pub about: Option<String>,
     /// Called when the user changes the filter.
-    pub on_listed: Callback<Listed>,
+    pub on_filter: Callback<EventFilter>,
     /// Called when the user returns to the events of the whole cluster.
     pub on_all: Callback<()>,
     /// Called when the user asks for the causes of an event.
@@ -24,21 +24,21 @@ pub struct EventListProps {
 
 #[component]
 pub fn EventList(props: &EventListProps) -> Html {
-    let choice = |listed: Listed, title: &'static str| {
+    let choice = |filter: EventFilter, title: &'static str| {
         html! {
             <button
                 type="button"
                 class="choice"
-                aria-pressed={(props.listed == listed).to_string()}
-                onclick={props.on_listed.reform(move |_| listed)}
+                aria-pressed={(props.filter == filter).to_string()}
+                onclick={props.on_filter.reform(move |_| filter)}
             >{ title }</button>
         }
     };
     html! {
         <div class="panel-body events" data-testid="events-panel">
             <div class="choices" role="group" aria-label="Which events">
-                { choice(Listed::Milestones, "Important") }
-                { choice(Listed::Everything, "All") }
+                { choice(EventFilter::Important, "Important") }
+                { choice(EventFilter::All, "All") }
             </div>
             if let Some(about) = &props.about {
                 <p class="about">

@@ -13,7 +13,7 @@ use partitura_engine::trace::Event;
 use partitura_run::intent::Intent;
 use partitura_scene::brokers::Target;
 use partitura_scene::panel::about::words;
-use partitura_scene::panel::events::{Explanation, Listed, event_rows, explain, find};
+use partitura_scene::panel::events::{EventFilter, Explanation, event_rows, explain, find};
 use std::rc::Rc;
 use why::WhyPanel;
 use yew::{Html, component, html};
@@ -21,7 +21,7 @@ use yewdux::{Store, use_store};
 
 #[derive(Default, Clone, PartialEq, Store)]
 struct EventsState {
-    listed: Listed,
+    filter: EventFilter,
     /// The causes that are shown in place of the list, with the subject that they are for.
     explained: Option<(u64, Rc<Explanation>)>,
 }
@@ -49,7 +49,7 @@ pub fn show_causes_by_id(context: &RunContext, id: EventId) {
 /// Opens the panel with all events of a thing in the picture.
 pub fn show_events_of(context: &RunContext, target: Target) {
     context.dispatch().set(EventsState {
-        listed: Listed::Everything,
+        filter: EventFilter::All,
         explained: None,
     });
     context.change(|page| {
@@ -97,10 +97,10 @@ pub(super) fn EventsPanel() -> Html {
     let (selected, shown) = (page.layout.selected, context.shown(page.layout.side));
     html! {
         <EventList
-            rows={event_rows(page.panel_run(), state.listed, selected)}
-            listed={state.listed}
+            rows={event_rows(page.panel_run(), state.filter, selected)}
+            filter={state.filter}
             about={selected.map(|target| words(target, &shown.view.broker_ids))}
-            on_listed={dispatch.reduce_mut_callback_with(|state, listed| state.listed = listed)}
+            on_filter={dispatch.reduce_mut_callback_with(|state, filter| state.filter = filter)}
             on_all={context.callback(|context, ()| show_all(context))}
             on_why={context.callback(show_causes_by_id)}
         />

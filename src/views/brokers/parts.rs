@@ -307,7 +307,7 @@ fn fallen(cell: &ReplicaCell) -> Html {
 }
 
 /// The records of all heat strips together: at most three paths for each colour, even for hundreds of cells.
-pub(super) fn heat(layout: &Layout) -> Html {
+pub(super) fn record_strips(layout: &Layout) -> Html {
     let mut paths: [[String; 3]; Colour::COUNT + 1] = Default::default();
     // Strips have no space for flags: a line marks the committed offset, half a line the position.
     let mut lines: [String; 2] = Default::default();

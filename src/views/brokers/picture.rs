@@ -1,11 +1,11 @@
 //! The picture as SVG, with the canvas of the flights above it.
 
 use super::flights::FlightHandle;
-use super::parts::{Part, backdrop, heat, text};
+use super::parts::{Part, backdrop, record_strips, text};
 use crate::components::svg::{px, rect};
 use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 use partitura_scene::brokers::describe::describe;
 use partitura_scene::brokers::focus::{self, FocusStep, Target};
 use partitura_scene::brokers::geometry::Rect;
@@ -25,7 +25,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct PictureProps {
-    pub view: Rc<View>,
+    pub view: Rc<ClusterView>,
     pub palette: Rc<Palette>,
     pub captions: Rc<Captions>,
     /// What the open step points at.
@@ -191,7 +191,7 @@ fn drawing(layout: &Rc<Layout>, props: &PictureProps, current: Target) -> Html {
             <g>{ parts(layout.quorum.seats.iter().map(|one| Target::Controller(one.number)).collect()) }</g>
             <g>{ parts(layout.rows.iter().map(|one| Target::Partition(one.partition)).collect()) }</g>
             <g>{ parts(layout.cells.iter().map(|one| Target::Replica(one.partition, one.broker)).collect()) }</g>
-            if layout.grid.detail == Detail::Strip { { heat(layout) } }
+            if layout.grid.detail == Detail::Strip { { record_strips(layout) } }
             { part((0, Target::Group)) }
             <g>{ parts(layout.consumers.iter().map(|one| Target::Consumer(one.number)).collect()) }</g>
             { part((0, Target::Producers)) }
@@ -258,7 +258,7 @@ fn tip(layout: &Layout, target: Target) -> Html {
 
 /// The picture in words. It changes seldom, because it is read aloud.
 #[hook]
-fn use_description(view: &Rc<View>, captions: &Rc<Captions>) -> AttrValue {
+fn use_description(view: &Rc<ClusterView>, captions: &Rc<Captions>) -> AttrValue {
     let summary = use_state_eq(|| AttrValue::from(describe(view, captions)));
     let latest = use_mut_ref(|| (view.clone(), captions.clone()));
     *latest.borrow_mut() = (view.clone(), captions.clone());

@@ -7,7 +7,7 @@ use crate::{Checker, PartitionHistory};
 use partitura_engine::apps::systems::SCHEMAS_TOPIC;
 use partitura_engine::base::{EventId, Micros, Offset, PartitionId};
 use partitura_engine::log::{LogConfig, TransactionMetadata, TransactionState};
-use partitura_engine::observe::{ConsumerView, GroupPartitionView, View};
+use partitura_engine::observe::{ClusterView, ConsumerView, GroupPartitionView};
 use partitura_engine::server::broker::Broker;
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, is_internal_topic};
 use partitura_engine::sim::{Command, Focus, ProcessState, World};
@@ -152,7 +152,7 @@ fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Optio
     None
 }
 
-fn unsent(view: &View) -> Option<String> {
+fn unsent(view: &ClusterView) -> Option<String> {
     let busy = view
         .producers
         .iter()
@@ -164,7 +164,7 @@ fn unsent(view: &View) -> Option<String> {
 }
 
 /// The first thing that a group lacks: a stable state with all its consumers, one owner for each partition, and no lag.
-fn unread(world: Focus, view: &View, reads_count: bool) -> Option<String> {
+fn unread(world: Focus, view: &ClusterView, reads_count: bool) -> Option<String> {
     let group = view.groups.iter().find(|group| group.id == world.group().name())?;
     // A consumer whose `poll()` threw has left its group for good.
     let runs = |c: &&ConsumerView| *c.group == *group.id && c.process != ProcessState::Stopped;

@@ -26,6 +26,6 @@ pub use retries::{EffectFigures, FailedView, RetriesView, TierView};
 pub use share_groups::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
 pub use system_figures::DatabaseAgreement;
 pub use view::{
-    BrokerView, ConsumerView, ControllerView, Flight, FlightKind, GroupPartitionView, GroupView, LastSentView,
-    MemberView, OwnedView, PartitionView, ProducerView, RecordView, ReplicaView, TruncationView, View,
+    BrokerView, ClusterView, ConsumerView, ControllerView, Flight, FlightKind, GroupPartitionView, GroupView,
+    LastSentView, MemberView, OwnedView, PartitionView, ProducerView, RecordView, ReplicaView, TruncationView,
 };

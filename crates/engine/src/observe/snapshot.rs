@@ -1,11 +1,11 @@
-//! Fills the [`View`] of a world.
+//! Fills the [`ClusterView`] of a world.
 
 mod clients;
 mod columns;
 mod groups;
 mod rows;
 
-use super::{RecordView, View};
+use super::{ClusterView, RecordView};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, Offset, PartitionId};
 use crate::server::broker::{Broker, Replica};
 use crate::sim::{Focus, World};
@@ -13,11 +13,11 @@ use crate::sim::{Focus, World};
 impl Focus<'_> {
     /// A snapshot of the current moment.
     #[must_use]
-    pub fn view(&self) -> View {
-        let mut view = View {
+    pub fn view(&self) -> ClusterView {
+        let mut view = ClusterView {
             now_us: self.now,
             broker_ids: self.setup.broker_ids.clone(),
-            ..View::default()
+            ..ClusterView::default()
         };
         view.brokers = self.broker_views();
         view.controllers = self.controller_views();

@@ -11,7 +11,7 @@ use crate::wire::QuorumRole;
 
 /// One moment of a run, seen from one topic and one group.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct View {
+pub struct ClusterView {
     /// Time of the snapshot.
     pub now_us: Micros,
     /// The topic's partitions, ascending. Empty until the topic exists.

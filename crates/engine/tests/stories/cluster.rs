@@ -1,7 +1,7 @@
 //! A simulated cluster that repeats the steps of a recorded one.
 
 use partitura_engine::base::{BrokerId, Micros, NodeId, PartitionId};
-use partitura_engine::observe::{Measure, PartitionView, View};
+use partitura_engine::observe::{ClusterView, Measure, PartitionView};
 use partitura_engine::setup::{Setting, Setup, parse_action};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{Event, Fact};
@@ -88,7 +88,7 @@ impl Cluster {
         self.world.command(&Command::ElectLeaders { unclean: false });
     }
 
-    pub(crate) fn view(&self) -> View {
+    pub(crate) fn view(&self) -> ClusterView {
         self.world.first().view()
     }
 

@@ -4,13 +4,13 @@
 use super::computation::lines;
 use crate::brokers::Captions;
 use partitura_engine::base::KeyId;
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
 use partitura_run::format::{counted, grouped};
 
 /// The captions at one moment. They explain the partition of `about`, or of the last key if `about` is `None`.
 #[must_use]
-pub fn captions(world: Focus, view: &View, about: Option<KeyId>) -> Captions {
+pub fn captions(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Captions {
     let producers = counted(view.producers.len() as u64, "producer");
     let limit = world.setup().limits.records;
     Captions {

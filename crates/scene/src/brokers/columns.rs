@@ -8,7 +8,7 @@ use super::offices::{controller_title, offices, place_badges};
 use super::warmth::{HeatBar, load};
 use crate::process::ProcessStatus;
 use partitura_engine::base::{BrokerId, Micros};
-use partitura_engine::observe::{BrokerView, ControllerView, View};
+use partitura_engine::observe::{BrokerView, ClusterView, ControllerView};
 use partitura_run::format::counted;
 
 /// The column of a broker, with its head.
@@ -47,7 +47,7 @@ const FIRST_PAUSE_US: Micros = 2_000_000;
 
 impl BrokerHead {
     /// Lays out the head at the top of `rect`: in three lines if the grid is spacious, and else in two.
-    pub fn new(broker: &BrokerView, view: &View, grid: &Grid, rect: Rect) -> Self {
+    pub fn new(broker: &BrokerView, view: &ClusterView, grid: &Grid, rect: Rect) -> Self {
         let status = ProcessStatus::from_broker(broker, view);
         let silence = silence(broker, view.now_us);
         let pad = if rect.w >= 108.0 {
@@ -112,7 +112,13 @@ impl BrokerHead {
 
     /// Line 1: name and heartbeats. Line 2: state, or else the rack. Line 3: offices, or else the silence. Each line
     /// has a fixed place, so that nothing moves.
-    fn three_lines(&mut self, broker: &BrokerView, view: &View, silence: Option<Micros>, (left, right): (f64, f64)) {
+    fn three_lines(
+        &mut self,
+        broker: &BrokerView,
+        view: &ClusterView,
+        silence: Option<Micros>,
+        (left, right): (f64, f64),
+    ) {
         let (y, tone) = (self.rect.y, self.tone());
         let name = Label::new(left, y + 23.0, 14.0, tone, "").strong();
         let name = named(name, view.broker_ids.of(broker.id), right - left, 0.0);
@@ -169,7 +175,13 @@ impl BrokerHead {
         }
     }
 
-    fn two_lines(&mut self, broker: &BrokerView, view: &View, silence: Option<Micros>, (left, right): (f64, f64)) {
+    fn two_lines(
+        &mut self,
+        broker: &BrokerView,
+        view: &ClusterView,
+        silence: Option<Micros>,
+        (left, right): (f64, f64),
+    ) {
         let (y, tone) = (self.rect.y, self.tone());
         let offices = offices(broker, view);
         let name = Label::new(left, y + 18.0, 13.0, tone, "").strong();
@@ -231,7 +243,7 @@ fn silence(view: &BrokerView, now: Micros) -> Option<Micros> {
     (is_long || (!view.unfenced && silent > 0)).then_some(silent)
 }
 
-fn title(broker: &BrokerView, view: &View, status: ProcessStatus, silence: Option<Micros>) -> String {
+fn title(broker: &BrokerView, view: &ClusterView, status: ProcessStatus, silence: Option<Micros>) -> String {
     let mut text = format!("Broker {}", view.broker_ids.of(broker.id));
     if let Some(rack) = &broker.rack {
         text += &format!(" in {}{rack}", if rack.starts_with("rack") { "" } else { "rack " });
@@ -305,7 +317,7 @@ const SEAT: f64 = 24.0;
 
 impl Quorum {
     /// Empty if the view has no controllers.
-    pub fn new(view: &View, grid: &Grid) -> Self {
+    pub fn new(view: &ClusterView, grid: &Grid) -> Self {
         let Some(Point { x, y }) = grid.quorum else {
             return Self::default();
         };
@@ -347,7 +359,7 @@ impl Quorum {
     }
 }
 
-fn seat(view: &View, controller: &ControllerView, x: f64, y: f64) -> ControllerSeat {
+fn seat(view: &ClusterView, controller: &ControllerView, x: f64, y: f64) -> ControllerSeat {
     let number = controller.number;
     let down = !ProcessStatus::from(controller.process).runs();
     let kind = match (down, view.active_controller == Some(number)) {
@@ -381,7 +393,7 @@ mod tests {
         assert_eq!(
             title(
                 &view,
-                &View::default(),
+                &ClusterView::default(),
                 ProcessStatus::Running,
                 silence(&view, 11_000_000)
             ),

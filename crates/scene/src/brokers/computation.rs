@@ -5,7 +5,7 @@ use partitura_engine::base::{Dictionary, KeyId, NodeId};
 use partitura_engine::client::producer::key_hash::{Algorithm, KeyHash, Sign};
 use partitura_engine::client::producer::keyless::Keyless;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
-use partitura_engine::observe::{LastSentView, View};
+use partitura_engine::observe::{ClusterView, LastSentView};
 use partitura_engine::sim::Focus;
 use partitura_run::format::{grouped, shortened};
 
@@ -15,7 +15,7 @@ const MOST_LETTERS: usize = 24;
 /// The lines for the last record of all producers; empty before the first one. If that record has a key,
 /// `about` replaces that key.
 #[must_use]
-pub fn lines(world: Focus, view: &View, about: Option<KeyId>) -> Vec<String> {
+pub fn lines(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Vec<String> {
     let sent = view
         .producers
         .iter()

@@ -7,7 +7,7 @@ use super::grid::Grid;
 use super::label::{Label, LabelTone, brief};
 use super::layout::Captions;
 use crate::process::ProcessStatus;
-use partitura_engine::observe::{ConsumerView, View};
+use partitura_engine::observe::{ClusterView, ConsumerView};
 use std::ops::Range;
 
 /// The head above the column of the consumers.
@@ -22,7 +22,7 @@ pub struct GroupHead {
 }
 
 /// Lays out the head of the shown group, and a box for each of its consumers, in the order of the view.
-pub fn place(view: &View, captions: &Captions, grid: &Grid) -> (GroupHead, Vec<ConsumerBox>) {
+pub fn place(view: &ClusterView, captions: &Captions, grid: &Grid) -> (GroupHead, Vec<ConsumerBox>) {
     let owned = rows_of(view);
     let seats = seats(grid.rows, &owned);
     let benched = seats
@@ -55,7 +55,7 @@ pub fn place(view: &View, captions: &Captions, grid: &Grid) -> (GroupHead, Vec<C
 
 /// The rows of each consumer. A consumer that is gone keeps only the rows without another owner; so does one that
 /// missed a rebalance, if another consumer owns the row in a later generation.
-fn rows_of(view: &View) -> Vec<Vec<usize>> {
+fn rows_of(view: &ClusterView) -> Vec<Vec<usize>> {
     let mut owned: Vec<Vec<usize>> = view.consumers.iter().map(own_rows).collect();
     for (place, consumer) in view.consumers.iter().enumerate() {
         let is_passed = |other: &ConsumerView| {
@@ -106,7 +106,7 @@ fn bench(grid: &Grid, place: usize, of: usize) -> Rect {
 }
 
 impl GroupHead {
-    fn new(view: &View, captions: &Captions, grid: &Grid) -> Self {
+    fn new(view: &ClusterView, captions: &Captions, grid: &Grid) -> Self {
         let top = grid.top - 8.0 - grid.header;
         let rect = Rect::new(grid.group.x, top, grid.group.w, grid.header);
         let group = &view.group;
@@ -167,7 +167,7 @@ impl GroupHead {
 }
 
 /// The other groups of the topic with their lag; `None` if there are none.
-fn others(view: &View) -> Option<String> {
+fn others(view: &ClusterView) -> Option<String> {
     let mut said = String::new();
     for group in view.groups.iter().filter(|group| group.id != view.group.id) {
         let lag: u64 = group.partitions.iter().map(|part| part.lag).sum();
@@ -179,7 +179,7 @@ fn others(view: &View) -> Option<String> {
     (!said.is_empty()).then_some(said)
 }
 
-fn title(view: &View, captions: &Captions) -> String {
+fn title(view: &ClusterView, captions: &Captions) -> String {
     let group = &view.group;
     let state = match group.state {
         "" => "not yet known to a coordinator",
@@ -259,7 +259,7 @@ pub fn seats(rows: usize, owned: &[Vec<usize>]) -> Vec<ConsumerSeat> {
 
 /// Reduces the view to that group: its consumers, its lag and its cursors. Keeps the shown group if there is none of
 /// that name.
-pub fn show_group(view: &mut View, group: &str) {
+pub fn show_group(view: &mut ClusterView, group: &str) {
     let wanted = view
         .groups
         .iter()

@@ -98,7 +98,7 @@ mod tests {
     use super::super::layout::Layout;
     use super::super::sample;
     use super::*;
-    use partitura_engine::observe::View;
+    use partitura_engine::observe::ClusterView;
 
     const SIZES: [(f64, f64); 5] = [
         (836.0, 700.0),
@@ -108,7 +108,7 @@ mod tests {
         (640.0, 420.0),
     ];
 
-    fn layout(partitions: u16, size: (f64, f64), change: impl Fn(&mut View)) -> Layout {
+    fn layout(partitions: u16, size: (f64, f64), change: impl Fn(&mut ClusterView)) -> Layout {
         let mut view = sample::view(partitions, 3, 2, 3);
         change(&mut view);
         sample::drawn(&view, size)

@@ -8,7 +8,7 @@ use super::strip::producers;
 use super::warmth::{Warmth, load};
 use super::{consumer_box as consumers, drains};
 use crate::process::ProcessStatus;
-use partitura_engine::observe::{BrokerView, Drains, PartitionView, View};
+use partitura_engine::observe::{BrokerView, ClusterView, Drains, PartitionView};
 use partitura_run::format::counted;
 use partitura_run::format::time_left;
 
@@ -16,7 +16,7 @@ use partitura_run::format::time_left;
 const ROWS_IN_WORDS: usize = 8;
 
 /// Describes a moment of the run in a few sentences.
-pub fn describe(view: &View, captions: &Captions) -> String {
+pub fn describe(view: &ClusterView, captions: &Captions) -> String {
     let mut said = vec![format!(
         "At {}.{:03} seconds: {} on {}.",
         view.now_us / 1_000_000,
@@ -88,7 +88,7 @@ pub fn describe(view: &View, captions: &Captions) -> String {
 }
 
 /// Describes a broker that is near its capacity or above it.
-fn hot_broker(broker: &BrokerView, view: &View) -> Option<String> {
+fn hot_broker(broker: &BrokerView, view: &ClusterView) -> Option<String> {
     if !Warmth::from_permille(broker.heat_permille).is_hot() {
         return None;
     }
@@ -111,7 +111,7 @@ fn is_unusual(partition: &PartitionView, rows: usize) -> bool {
         || partition.unavailable_since_us.is_some()
 }
 
-fn row(partition: &PartitionView, rows: usize, view: &View) -> String {
+fn row(partition: &PartitionView, rows: usize, view: &ClusterView) -> String {
     let leader = match partition.leader {
         Some(broker) => format!(
             "led by broker {} in epoch {}",

@@ -2,7 +2,7 @@
 
 use super::consumer_box::number;
 use partitura_engine::base::{BrokerId, KeyId};
-use partitura_engine::observe::{ConsumerView, View};
+use partitura_engine::observe::{ClusterView, ConsumerView};
 
 /// A move of the focus, by one key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -37,7 +37,7 @@ impl FocusStep {
 }
 
 /// The thing that has the focus at first: the first row.
-pub fn first(view: &View) -> Target {
+pub fn first(view: &ClusterView) -> Target {
     view.partitions
         .first()
         .map_or(Target::Producers, |partition| Target::Partition(partition.index))
@@ -45,7 +45,7 @@ pub fn first(view: &View) -> Target {
 
 /// All things in a grid of rows and columns. Above the rows are the brokers and the controllers, below them the
 /// producers; left of the cells are the partitions, right of them the consumers.
-fn things(view: &View) -> Vec<((i64, i64), Target)> {
+fn things(view: &ClusterView) -> Vec<((i64, i64), Target)> {
     let (rows, columns) = (view.partitions.len() as i64, view.brokers.len() as i64);
     let mut things = vec![((-1, columns), Target::Group)];
     let isolated = view.controllers.iter().filter(|one| one.with_broker.is_none());
@@ -79,12 +79,12 @@ fn things(view: &View) -> Vec<((i64, i64), Target)> {
 }
 
 /// Whether the keyboard can reach that thing. A thing that has vanished must give up the focus.
-pub fn is_there(view: &View, target: Target) -> bool {
+pub fn is_there(view: &ClusterView, target: Target) -> bool {
     things(view).iter().any(|(_, thing)| *thing == target)
 }
 
 /// The thing that gets the focus after a step. At an edge, the focus stays.
-pub fn next(view: &View, from: Target, step: FocusStep) -> Target {
+pub fn next(view: &ClusterView, from: Target, step: FocusStep) -> Target {
     let things = things(view);
     let place = things.iter().find(|(_, thing)| *thing == from).map(|(place, _)| *place);
     let (row, column) = place.unwrap_or_default();
@@ -183,7 +183,7 @@ mod tests {
     use super::*;
     use partitura_engine::base::BrokerId;
 
-    fn after_steps(view: &View, from: Target, steps: &[FocusStep]) -> Target {
+    fn after_steps(view: &ClusterView, from: Target, steps: &[FocusStep]) -> Target {
         steps.iter().fold(from, |at, step| next(view, at, *step))
     }
 

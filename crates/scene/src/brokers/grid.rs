@@ -2,7 +2,7 @@
 
 use super::geometry::{Point, Rect};
 use super::warmth::is_limited;
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 
 /// How much a row shows, by its height.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -36,7 +36,7 @@ pub struct Counts {
 
 impl Counts {
     /// The counts of one picture, with space for the computation.
-    pub fn from_view(view: &View) -> Self {
+    pub fn from_view(view: &ClusterView) -> Self {
         Self {
             partitions: view.partitions.len(),
             brokers: view.brokers.len(),

@@ -13,9 +13,9 @@ use super::strip::ProducerStrip;
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
 use partitura_engine::base::BrokerId;
-use partitura_engine::observe::{Drain, ReplicaView, View};
+use partitura_engine::observe::{ClusterView, Drain, ReplicaView};
 
-/// What a [`View`] does not hold: texts, and figures that are computed over time.
+/// What a [`ClusterView`] does not hold: texts, and figures that are computed over time.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Captions {
     /// Producers and their rate: `4 reporters · 240 records/s`.
@@ -71,13 +71,19 @@ impl Captions {
 impl Layout {
     /// The layout of a picture that has none beside it.
     #[cfg(test)]
-    pub fn from_view(view: &View, palette: &Palette, captions: &Captions, space: (f64, f64)) -> Self {
+    pub fn from_view(view: &ClusterView, palette: &Palette, captions: &Captions, space: (f64, f64)) -> Self {
         Self::beside(view, palette, captions, space, Counts::from_view(view))
     }
 
     /// Draws a view to the same scale as another one, of which `other` has the counts. The drawing may be higher than
     /// the space, but never wider.
-    pub fn beside(view: &View, palette: &Palette, captions: &Captions, space: (f64, f64), other: Counts) -> Self {
+    pub fn beside(
+        view: &ClusterView,
+        palette: &Palette,
+        captions: &Captions,
+        space: (f64, f64),
+        other: Counts,
+    ) -> Self {
         let computes = |counts: Counts| Counts {
             computes: !captions.no_computation && other.computes,
             ..counts
@@ -215,7 +221,7 @@ fn zoomed(counts: Counts, space: (f64, f64)) -> (Grid, f64) {
     (plain, 1.0)
 }
 
-fn cell(view: &View, replica: &ReplicaView, grid: &Grid, palette: &Palette) -> Option<ReplicaCell> {
+fn cell(view: &ClusterView, replica: &ReplicaView, grid: &Grid, palette: &Palette) -> Option<ReplicaCell> {
     let row = view.partitions.iter().position(|row| row.index == replica.partition)?;
     let column = view.brokers.iter().position(|broker| broker.id == replica.broker)?;
     let partition = &view.partitions[row];
@@ -258,7 +264,7 @@ pub struct FlightLane {
 }
 
 /// Centres of places without a replica, where there is space to mark them.
-pub(super) fn blanks(view: &View, grid: &Grid) -> Vec<Point> {
+pub(super) fn blanks(view: &ClusterView, grid: &Grid) -> Vec<Point> {
     if grid.detail < Detail::Medium {
         return Vec::new();
     }
@@ -307,7 +313,7 @@ pub(super) fn lanes(grid: &Grid) -> Vec<FlightLane> {
 }
 
 /// Captions of the axes, and a note while brokers or the topic do not exist.
-pub(super) fn notes(view: &View, grid: &Grid) -> Vec<Label> {
+pub(super) fn notes(view: &ClusterView, grid: &Grid) -> Vec<Label> {
     let mut notes = Vec::new();
     let left = grid.columns.first().map_or(grid.heads.0, |column| column.x);
     if let Some((columns, rows)) = grid.captions {

@@ -1,6 +1,6 @@
 //! The view *Brokers*: partitions as rows, brokers as columns, replicas as cells, and records in flight above them.
 //!
-//! [`layout`] turns the engine's [`View`](partitura_engine::observe::View) into rectangles, lines and labels.
+//! [`layout`] turns the engine's [`ClusterView`](partitura_engine::observe::ClusterView) into rectangles, lines and labels.
 //! `src/views/brokers` turns these into SVG. It draws what moves in each frame on a canvas above the SVG, along the
 //! paths of [`journey`].
 //!

@@ -2,10 +2,10 @@
 
 use super::label::{Badge, Kind};
 use crate::process::ProcessStatus;
-use partitura_engine::observe::{BrokerView, View};
+use partitura_engine::observe::{BrokerView, ClusterView};
 
 /// Roles of a broker besides its main one, as badges: controller, group coordinator, slow disk.
-pub(super) fn offices(broker: &BrokerView, view: &View) -> Vec<(Kind, [&'static str; 3], String)> {
+pub(super) fn offices(broker: &BrokerView, view: &ClusterView) -> Vec<(Kind, [&'static str; 3], String)> {
     let mut offices = Vec::new();
     if let Some(number) = broker.controller {
         let active = view.active_controller == Some(number);
@@ -24,7 +24,7 @@ pub(super) fn offices(broker: &BrokerView, view: &View) -> Vec<(Kind, [&'static 
 }
 
 /// A controller in words: `Controller 1 is the active controller: Leader of the quorum, epoch 3.`
-pub(super) fn controller_title(view: &View, number: u8) -> String {
+pub(super) fn controller_title(view: &ClusterView, number: u8) -> String {
     let Some(controller) = view.controllers.iter().find(|c| c.number == number) else {
         return format!("Controller {number}.");
     };

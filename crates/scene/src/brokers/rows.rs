@@ -9,7 +9,7 @@ use super::metrics::{Metric, metrics};
 use super::warmth::{HeatBar, Warmth, load};
 use crate::palette::{Colour, Palette};
 use partitura_engine::base::{BrokerIds, KeyId, Micros};
-use partitura_engine::observe::{Drain, PartitionView, View};
+use partitura_engine::observe::{ClusterView, Drain, PartitionView};
 
 /// The head of a partition's row, left of the brokers.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -334,7 +334,7 @@ pub fn is_hot(partition: &PartitionView, rows: usize) -> bool {
 }
 
 /// The share that rows show: of the latest records, as in [`is_hot`]; of all records if nothing was sent lately.
-pub fn share_of(view: &View) -> impl Fn(&PartitionView) -> u32 + Copy + use<> {
+pub fn share_of(view: &ClusterView) -> impl Fn(&PartitionView) -> u32 + Copy + use<> {
     let lately = view.partitions.iter().any(|partition| partition.recent_permille > 0);
     move |partition| {
         if lately {

@@ -4,8 +4,8 @@ use super::layout::{Captions, Layout};
 use crate::palette::Palette;
 use partitura_engine::base::{BrokerId, Dictionary, KeyId, NodeId};
 use partitura_engine::observe::{
-    BrokerView, ConsumerView, ControllerView, Drain, Drains, GroupPartitionView, GroupView, NeverWhy, OwnedView,
-    PartitionView, ProducerView, RecordView, ReplicaView, TruncationView, View,
+    BrokerView, ClusterView, ConsumerView, ControllerView, Drain, Drains, GroupPartitionView, GroupView, NeverWhy,
+    OwnedView, PartitionView, ProducerView, RecordView, ReplicaView, TruncationView,
 };
 use partitura_engine::sim::ProcessState;
 use partitura_engine::wire::QuorumRole;
@@ -18,7 +18,7 @@ pub(super) fn keys() -> (Dictionary, Vec<KeyId>) {
 
 /// Broker `1 + p mod brokers` leads partition `p`, and the next ones follow; in every third row, one of them is a
 /// record behind. The last row is hot. Consumers own ranges.
-pub(crate) fn view(partitions: u16, brokers: u8, consumers: u8, factor: u8) -> View {
+pub(crate) fn view(partitions: u16, brokers: u8, consumers: u8, factor: u8) -> ClusterView {
     let keys = keys().1;
     let hot = |p: u16| p + 1 == partitions;
     let share = |p: u16| {
@@ -35,9 +35,9 @@ pub(crate) fn view(partitions: u16, brokers: u8, consumers: u8, factor: u8) -> V
         keys[((u64::from(p) * 3 + (offset * 7 + offset / 3) % of_row) % keys.len() as u64) as usize]
     };
     let end = |p: u16| 38 + 17 * u64::from(p);
-    let mut view = View {
+    let mut view = ClusterView {
         now_us: 12_350_000,
-        ..View::default()
+        ..ClusterView::default()
     };
     for p in 0..partitions {
         let leader = replicas_of(p).next();
@@ -184,7 +184,7 @@ pub(crate) fn view(partitions: u16, brokers: u8, consumers: u8, factor: u8) -> V
 }
 
 /// Adds another group. Its only consumer owns all partitions, has committed 7 records of each and processed 9.
-pub(super) fn two_groups(mut view: View) -> View {
+pub(super) fn two_groups(mut view: ClusterView) -> ClusterView {
     let rows = || view.partitions.iter().map(|partition| partition.index);
     let owned = rows().map(|partition| OwnedView {
         partition,
@@ -231,7 +231,7 @@ pub(super) fn two_groups(mut view: View) -> View {
 }
 
 /// Consumers in every state: the first has crashed, the second is paused, and so on.
-pub(super) fn stricken(mut view: View) -> View {
+pub(super) fn stricken(mut view: ClusterView) -> ClusterView {
     for (place, consumer) in view.consumers.iter_mut().enumerate() {
         match place % 6 {
             0 => consumer.process = ProcessState::Crashed,
@@ -248,7 +248,7 @@ pub(super) fn stricken(mut view: View) -> View {
 
 /// Brokers in every state, rows with every badge, replicas that have just truncated. `combined` puts the controllers
 /// into the processes of brokers; else they have their own, and none is active.
-pub(super) fn troubled(mut view: View, combined: bool) -> View {
+pub(super) fn troubled(mut view: ClusterView, combined: bool) -> ClusterView {
     const PROCESSES: [ProcessState; 6] = [
         ProcessState::Running,
         ProcessState::Crashed,
@@ -309,7 +309,7 @@ pub(super) fn troubled(mut view: View, combined: bool) -> View {
 }
 
 /// Brokers with a capacity: those partitions that broker 2 leads are too much, and every third row is warm.
-pub(super) fn heated(mut view: View) -> View {
+pub(super) fn heated(mut view: ClusterView) -> ClusterView {
     for broker in &mut view.brokers {
         let is_hot = broker.id == BrokerId(2);
         broker.heat_permille = Some(if is_hot { 1_404 } else { 320 });
@@ -336,7 +336,7 @@ pub(super) fn heated(mut view: View) -> View {
 }
 
 /// The lag of the last row never drains, the one before needs ten seconds, the others have none.
-pub(super) fn drains(view: &View) -> Vec<Drain> {
+pub(super) fn drains(view: &ClusterView) -> Vec<Drain> {
     let rows = view.partitions.len();
     let drain = |(row, partition): (usize, &PartitionView)| Drain {
         partition: partition.index,
@@ -353,7 +353,7 @@ pub(super) fn drains(view: &View) -> Vec<Drain> {
 }
 
 /// The view in a picture of that size, without captions.
-pub(super) fn drawn(view: &View, size: (f64, f64)) -> Layout {
+pub(super) fn drawn(view: &ClusterView, size: (f64, f64)) -> Layout {
     let (dictionary, keys) = keys();
     Layout::from_view(view, &Palette::new(&dictionary, &keys), &Captions::default(), size)
 }

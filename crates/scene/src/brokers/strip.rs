@@ -4,7 +4,7 @@ use super::geometry::Rect;
 use super::grid::Grid;
 use super::label::{Label, LabelTone, grouped, seconds};
 use super::layout::Captions;
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 
 /// The strip below the brokers. It stands for all producers of the shown topic.
 #[derive(Debug, Clone, PartialEq)]
@@ -44,7 +44,7 @@ const SMALLEST: f64 = 9.5;
 const NEARLY_FULL: u64 = 900;
 
 /// What holds the producers up, the worst first: a blocked `send()`, records in front of it, a quota.
-pub fn producers(view: &View) -> Vec<String> {
+pub fn producers(view: &ClusterView) -> Vec<String> {
     let of = view.producers.len();
     let mut said = Vec::new();
     let blocked = view.producers.iter().filter(|producer| producer.blocked).count();
@@ -67,7 +67,7 @@ pub fn producers(view: &View) -> Vec<String> {
 }
 
 /// In thousandths, of the fullest buffer.
-fn filled(view: &View, captions: &Captions) -> Option<u64> {
+fn filled(view: &ClusterView, captions: &Captions) -> Option<u64> {
     let most = view.producers.iter().map(|producer| producer.buffered_bytes).max()?;
     let whole = Some(captions.buffer_memory).filter(|bytes| *bytes > 0)?;
     Some((most.saturating_mul(1000) / whole).min(1000))
@@ -75,7 +75,7 @@ fn filled(view: &View, captions: &Captions) -> Option<u64> {
 
 impl ProducerStrip {
     /// Lays out [`Grid::strip`]. Its size decides whether the texts are beside or below each other.
-    pub fn new(view: &View, captions: &Captions, grid: &Grid) -> Self {
+    pub fn new(view: &ClusterView, captions: &Captions, grid: &Grid) -> Self {
         let rect = grid.strip;
         let in_one = rect.w >= Grid::STRIP_IN_ONE;
         let pad = if in_one { 14.0 } else { 10.0 };

@@ -2,7 +2,7 @@
 
 use super::geometry::Rect;
 use super::label::LabelTone;
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 
 partitura_run::table! {
     /// Load in proportion to the capacity, as a word, a CSS class and a colour.
@@ -54,7 +54,7 @@ impl Warmth {
 
 /// Whether all brokers have a capacity, so that load has a place in the picture. A slow disk on one of them is not
 /// enough: it would move everything.
-pub fn is_limited(view: &View) -> bool {
+pub fn is_limited(view: &ClusterView) -> bool {
     !view.brokers.is_empty() && view.brokers.iter().all(|broker| broker.heat_permille.is_some())
 }
 

@@ -6,7 +6,7 @@ use crate::brokers::consumer_box::number;
 use crate::process::ProcessStatus;
 use crate::process::history::member_state;
 use partitura_engine::base::{Micros, PartitionId};
-use partitura_engine::observe::{ConsumerView, GroupView, View};
+use partitura_engine::observe::{ClusterView, ConsumerView, GroupView};
 use partitura_engine::trace::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Style};
 use partitura_run::Run;
 use partitura_run::account::reason::Reasons;
@@ -40,7 +40,7 @@ pub struct GroupsScene {
 
 impl GroupsScene {
     /// `view` is that of the shown group.
-    pub fn from_run(run: &Run, view: &View, reading: ChartLanes, window: ChartWindow) -> Self {
+    pub fn from_run(run: &Run, view: &ClusterView, reading: ChartLanes, window: ChartWindow) -> Self {
         let (world, group) = (run.focus(), &view.group);
         let (topic, trace) = (&world.topic().name, world.trace());
         let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));

@@ -2,7 +2,7 @@
 
 use crate::palette::{KeyMark, Palette};
 use crate::process::ProcessStatus;
-use partitura_engine::observe::{BrokerView, ReplicaView, View};
+use partitura_engine::observe::{BrokerView, ClusterView, ReplicaView};
 
 /// The picture of one moment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -29,7 +29,7 @@ const RECORDS: usize = 6;
 
 impl LivePicture {
     /// The picture of that view.
-    pub fn from_view(view: &View, palette: &Palette) -> Self {
+    pub fn from_view(view: &ClusterView, palette: &Palette) -> Self {
         let runs = |id, broker: &BrokerView| broker.id == id && ProcessStatus::from(broker.process).runs();
         let lives = |id| view.brokers.iter().any(|broker| runs(id, broker));
         let copy = |partition: u16, broker| {

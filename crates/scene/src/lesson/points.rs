@@ -2,7 +2,7 @@
 
 use crate::brokers::{Tagged, Target};
 use partitura_engine::base::{BrokerId, Dictionary, KeyId};
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 use partitura_lesson::{self as lesson, Pointer};
 use partitura_run::RecordName;
 
@@ -59,7 +59,7 @@ pub fn before_the_answer(pointers: &[Pointer]) -> Vec<Pointer> {
 /// partition of a record, given its subject and its number there.
 pub fn pointed(
     pointers: &[Pointer],
-    view: &View,
+    view: &ClusterView,
     texts: &Dictionary,
     partition_of: impl Fn(KeyId, u32) -> Option<u16>,
 ) -> Pointed {
@@ -132,7 +132,7 @@ mod tests {
                 during: 0..5,
             })
             .into();
-        let mut view = View::default();
+        let mut view = ClusterView::default();
         let found = pointed(&targets, &view, &Dictionary::default(), |_, _| None);
         assert_eq!(
             found.targets,

@@ -4,7 +4,7 @@ use super::brackets::Outcome;
 use super::strip::{ColumnContent, LogStrip};
 use partitura_engine::base::PartitionId;
 use partitura_engine::log::Log;
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::IsolationLevel;
 use partitura_run::format::grouped;
@@ -30,7 +30,12 @@ pub struct Reader {
 
 impl Reader {
     /// `None` for a group that has no consumers and has never committed.
-    pub fn from_group(focus: Focus, view: &View, id: PartitionId, (strip, log): (&LogStrip, &Log)) -> Option<Self> {
+    pub fn from_group(
+        focus: Focus,
+        view: &ClusterView,
+        id: PartitionId,
+        (strip, log): (&LogStrip, &Log),
+    ) -> Option<Self> {
         let group = view.groups.iter().find(|group| group.id == focus.group().name())?;
         let own = group.partitions.iter().find(|own| own.partition == id.index)?;
         let mut members = view

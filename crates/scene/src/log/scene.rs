@@ -11,7 +11,7 @@ use crate::palette::Palette;
 use partitura_engine::apps::application::Guarantee;
 use partitura_engine::base::{BrokerId, NodeId, PartitionId};
 use partitura_engine::log::{Codec, Log, LogConfig};
-use partitura_engine::observe::{Unit, View};
+use partitura_engine::observe::{ClusterView, Unit};
 use partitura_engine::sim::Focus;
 use partitura_run::format::{counted, grouped, with_unit};
 
@@ -111,9 +111,9 @@ impl LogScene {
             .topics()
             .filter(|topic| all <= PARTITIONS || is_shown(topic))
             .collect();
-        let views: Vec<View> = topics.iter().map(Focus::view).collect();
+        let views: Vec<ClusterView> = topics.iter().map(Focus::view).collect();
         let nothing = Pointed::default();
-        let topic = |(topic, view): (&Focus, &View)| {
+        let topic = |(topic, view): (&Focus, &ClusterView)| {
             let (world, pointed) = if is_shown(topic) {
                 (shown, pointed)
             } else {
@@ -159,7 +159,7 @@ impl LogScene {
 /// What the part of one topic is made from.
 struct TopicFacts<'a> {
     world: Focus<'a>,
-    view: &'a View,
+    view: &'a ClusterView,
     palette: &'a Palette,
     pointed: &'a Pointed,
     opened: Option<OpenedCopy>,

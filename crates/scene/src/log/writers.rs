@@ -4,7 +4,7 @@ use crate::process::ProcessStatus;
 use partitura_engine::apps::application::{CallName, Guarantee};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::{TransactionMetadata, TransactionState};
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::{Command, Focus};
 use partitura_run::format::{capitalised, counted, time_left};
 use partitura_run::why::node;
@@ -44,7 +44,7 @@ pub enum WriterState {
 }
 
 /// The transactional ids of the run, as their coordinators have them.
-pub fn transactions(world: Focus, views: &[View]) -> Vec<Writer> {
+pub fn transactions(world: Focus, views: &[ClusterView]) -> Vec<Writer> {
     let mut known: Vec<_> = world.transactions().collect();
     // An application with a new id at each start leaves many behind.
     known.sort_by_key(|(id, state)| {
@@ -133,7 +133,7 @@ fn calls(owner: NodeId, world: Focus) -> Vec<(String, Command)> {
 }
 
 /// The consumers of a topic that write results to another one.
-pub fn applications(topic: Focus, view: &View) -> Vec<Writer> {
+pub fn applications(topic: Focus, view: &ClusterView) -> Vec<Writer> {
     let mut lines = Vec::new();
     for focus in topic.groups() {
         let (group, application) = (focus.group().name(), &focus.group().application);

@@ -6,7 +6,7 @@ use crate::brokers::consumer_box::number;
 use crate::brokers::label::{brief, grouped};
 use crate::process::ProcessStatus;
 use partitura_engine::base::NodeId;
-use partitura_engine::observe::{ConsumerView, GroupView, PartitionView, View};
+use partitura_engine::observe::{ClusterView, ConsumerView, GroupView, PartitionView};
 use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
@@ -19,7 +19,7 @@ const HAS_MEMBERS_TOO: &str = "The group has members.";
 const NOT_EMPTY: &str = "Only an empty group can be deleted.";
 
 /// The menu of a consumer. An action and its opposite share one place.
-pub(super) fn consumer_menu(wanted: u8, view: &View, world: Focus) -> Option<Menu> {
+pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, world: Focus) -> Option<Menu> {
     let consumer = view.consumers.iter().find(|consumer| number(consumer) == wanted)?;
     let node = NodeId::Consumer(wanted);
     let status = ProcessStatus::from_consumer(consumer);
@@ -79,7 +79,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &View, world: Focus) -> Option<Men
 }
 
 /// The consumer's `group.instance.id`, as the group coordinator knows it.
-fn instance(consumer: &ConsumerView, view: &View) -> Option<String> {
+fn instance(consumer: &ConsumerView, view: &ClusterView) -> Option<String> {
     let members = &view.group.member_list;
     let member = members.iter().find(|member| member.consumer == number(consumer))?;
     member.instance_id.as_ref().map(ToString::to_string)
@@ -99,7 +99,7 @@ fn slow(consumer: u8, slow_us: Option<u64>, world: Focus) -> Entry {
 }
 
 /// The positions to which a consumer can seek.
-pub(super) fn seek_menu(consumer: u8, view: &View) -> Option<Menu> {
+pub(super) fn seek_menu(consumer: u8, view: &ClusterView) -> Option<Menu> {
     let owner = view.consumers.iter().find(|one| number(one) == consumer)?;
     let seek = |to| Command::Seek { consumer, to };
     let mut entries = vec![act(seek(SeekTo::Earliest)), act(seek(SeekTo::Latest))];
@@ -121,7 +121,7 @@ pub(super) fn seek_menu(consumer: u8, view: &View) -> Option<Menu> {
 const MOST_ROWS: usize = 6;
 
 /// The menu of the group on the screen.
-pub(super) fn group_menu(view: &View, world: Focus) -> Menu {
+pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
     let group = &view.group;
     let leaving = |consumer: &&ConsumerView| consumer.process != ProcessState::ShuttingDown;
     let count = u8::try_from(view.consumers.iter().filter(leaving).count()).unwrap_or(u8::MAX);
@@ -211,7 +211,7 @@ fn new_group(setup: &Setup) -> Entry {
 }
 
 /// The offsets to which the selected group can be reset.
-pub(super) fn reset_menu(view: &View) -> Menu {
+pub(super) fn reset_menu(view: &ClusterView) -> Menu {
     let group = &view.group.id;
     let all = |spec, why| {
         let (group, to) = (group.clone(), ResetTo::All(spec));
@@ -237,14 +237,14 @@ pub(super) fn reset_menu(view: &View) -> Menu {
 }
 
 /// Moves the committed offset past one record, which helps with a record that always fails. `None` if there is no lag.
-fn skip(row: &PartitionView, view: &View) -> Option<Entry> {
+fn skip(row: &PartitionView, view: &ClusterView) -> Option<Entry> {
     let (partition, offset) = (row.index, row.committed.filter(|_| row.lag > 0)? + 1);
     let title = format!("P{partition} to offset {}", grouped(offset));
     let note = format!("One record is skipped, lag {}.", brief(row.lag.saturating_sub(1)));
     Some(reset(view, &title, note, ResetTo::Offset { partition, offset }))
 }
 
-fn reset(view: &View, title: &str, note: String, to: ResetTo) -> Entry {
+fn reset(view: &ClusterView, title: &str, note: String, to: ResetTo) -> Entry {
     let group = view.group.id.clone();
     let act = MenuAction::Act(Command::ResetOffsets { group, to });
     entry(title, note, act).unless(view.group.members > 0, HAS_MEMBERS_TOO)
@@ -274,8 +274,9 @@ mod tests {
     fn a_consumer_fault_and_its_opposite_share_one_menu_entry() {
         let world = world();
         let mut view = world.first().view();
-        let menu = |view: &View| menu_of(Target::Consumer(1), view, world.first()).expect("a menu");
-        let names = |view: &View| -> Vec<String> { menu(view).entries.into_iter().map(|entry| entry.label).collect() };
+        let menu = |view: &ClusterView| menu_of(Target::Consumer(1), view, world.first()).expect("a menu");
+        let names =
+            |view: &ClusterView| -> Vec<String> { menu(view).entries.into_iter().map(|entry| entry.label).collect() };
         assert_eq!(
             names(&view),
             [

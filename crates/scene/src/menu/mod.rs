@@ -7,7 +7,7 @@ pub mod more;
 use crate::brokers::Target;
 use crate::process::{ProcessStatus, is_cut_off};
 use partitura_engine::base::{BrokerId, NodeId, NodeSet, PartitionId};
-use partitura_engine::observe::{PartitionView, View};
+use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_lesson::{BUILT_IN, SUBJECTS, question_of};
@@ -134,7 +134,7 @@ impl Entry {
 
 /// The menu of an element of the picture. `None` if it has no actions.
 #[must_use]
-pub fn menu_of(target: Target, view: &View, world: Focus) -> Option<Menu> {
+pub fn menu_of(target: Target, view: &ClusterView, world: Focus) -> Option<Menu> {
     match target {
         Target::Broker(id) => broker_menu(id, view, slow_disk(world)),
         Target::Controller(number) => controller_menu(number, view),
@@ -148,7 +148,7 @@ pub fn menu_of(target: Target, view: &View, world: Focus) -> Option<Menu> {
 
 /// The menu for `sub`.
 #[must_use]
-pub fn more(sub: Submenu, view: &View) -> Option<Menu> {
+pub fn more(sub: Submenu, view: &ClusterView) -> Option<Menu> {
     match sub {
         Submenu::Seek(consumer) => groups::seek_menu(consumer, view),
         Submenu::Reset => Some(groups::reset_menu(view)),
@@ -195,7 +195,7 @@ fn cut_entry(node: NodeId, is_cut: bool) -> Entry {
     })
 }
 
-fn broker_menu(id: BrokerId, view: &View, slow: u64) -> Option<Menu> {
+fn broker_menu(id: BrokerId, view: &ClusterView, slow: u64) -> Option<Menu> {
     let broker = view.brokers.iter().find(|broker| broker.id == id)?;
     let node = NodeId::from(id);
     let what = match broker.controller {
@@ -235,7 +235,7 @@ fn broker_menu(id: BrokerId, view: &View, slow: u64) -> Option<Menu> {
     })
 }
 
-fn controller_menu(number: u8, view: &View) -> Option<Menu> {
+fn controller_menu(number: u8, view: &ClusterView) -> Option<Menu> {
     let controller = view.controllers.iter().find(|controller| controller.number == number)?;
     let node = NodeId::Controller(number);
     let mut entries = process_entries(
@@ -256,7 +256,7 @@ fn controller_menu(number: u8, view: &View) -> Option<Menu> {
     })
 }
 
-fn replica_menu(index: u16, broker: BrokerId, view: &View, world: Focus) -> Option<Menu> {
+fn replica_menu(index: u16, broker: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
     let (partition, id) = (view.partitions.get(usize::from(index))?, view.broker_ids.of(broker));
     let open = MenuAction::OpenLog(world.topic_id()?.partition_at(index), broker);
     let mut entries = vec![entry(
@@ -279,7 +279,7 @@ fn replica_menu(index: u16, broker: BrokerId, view: &View, world: Focus) -> Opti
     })
 }
 
-fn partition_menu(index: u16, view: &View, world: Focus) -> Option<Menu> {
+fn partition_menu(index: u16, view: &ClusterView, world: Focus) -> Option<Menu> {
     let partition = view.partitions.iter().find(|partition| partition.index == index)?;
     let preferred = view.partitions.iter().all(|p| p.leader == p.replicas.first().copied());
     let offline = view.partitions.iter().any(|p| p.leader.is_none());
@@ -313,7 +313,7 @@ fn partition_menu(index: u16, view: &View, world: Focus) -> Option<Menu> {
 }
 
 /// Moves the replica in the worst state to a broker without a replica of the partition.
-fn moves(partition: &PartitionView, view: &View) -> Option<Entry> {
+fn moves(partition: &PartitionView, view: &ClusterView) -> Option<Entry> {
     let status = |id: BrokerId| {
         view.brokers
             .iter()
@@ -404,7 +404,7 @@ mod tests {
     fn a_broker_fault_and_its_opposite_share_one_menu_entry() {
         let world = world();
         let mut view = world.first().view();
-        let menu = |view: &View| menu_of(Target::Broker(BrokerId(3)), view, world.first()).unwrap();
+        let menu = |view: &ClusterView| menu_of(Target::Broker(BrokerId(3)), view, world.first()).unwrap();
         let names = [
             "Crash",
             "Stop cleanly",

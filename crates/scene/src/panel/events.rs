@@ -26,12 +26,12 @@ pub struct EventRow {
 
 /// The filter of the list.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum Listed {
+pub enum EventFilter {
     /// Only the important events.
     #[default]
-    Milestones,
+    Important,
     /// All events that the trace still holds.
-    Everything,
+    All,
 }
 
 /// A chain of causes with the values of the settings in it.
@@ -66,24 +66,24 @@ pub fn find(run: &Run, id: EventId) -> Option<Event> {
 }
 
 /// Most events in the list.
-const LISTED: usize = 40;
+const MOST_ROWS: usize = 40;
 /// Most events that are searched for those about one thing.
 const SEARCHED: usize = 20_000;
 
 /// The last events, the newest first. `about` narrows them to one thing in the picture.
-pub fn event_rows(run: &Run, listed: Listed, about: Option<Target>) -> Rc<[EventRow]> {
+pub fn event_rows(run: &Run, filter: EventFilter, about: Option<Target>) -> Rc<[EventRow]> {
     let focus = run.focus();
     let topic = focus.topic_id();
     let wanted = |event: &&Event| focus.concerns(event) && about.is_none_or(|target| concerns(event, target, topic));
     let row = |event: &Event| row(event, run);
-    match listed {
-        Listed::Milestones => {
+    match filter {
+        EventFilter::Important => {
             let newest = run.account().milestones.newest_first();
-            newest.filter(wanted).take(LISTED).map(row).collect()
+            newest.filter(wanted).take(MOST_ROWS).map(row).collect()
         }
-        Listed::Everything => {
+        EventFilter::All => {
             let newest = run.world().trace().since(0).rev().take(SEARCHED);
-            newest.filter(wanted).take(LISTED).map(row).collect()
+            newest.filter(wanted).take(MOST_ROWS).map(row).collect()
         }
     }
 }

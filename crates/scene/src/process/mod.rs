@@ -5,7 +5,7 @@ pub mod history;
 use crate::brokers::label::LabelTone;
 use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet};
-use partitura_engine::observe::{BrokerView, ConsumerView, View};
+use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView};
 use partitura_engine::sim::{Command, ProcessState};
 use partitura_engine::trace::ProcessFault;
 
@@ -81,7 +81,7 @@ impl From<WorkerState> for ProcessStatus {
 
 impl ProcessStatus {
     /// The process comes first, then the network, then the registration. `view` has the cuts of the network.
-    pub fn from_broker(broker: &BrokerView, view: &View) -> Self {
+    pub fn from_broker(broker: &BrokerView, view: &ClusterView) -> Self {
         match Self::from(broker.process) {
             status if !status.runs() => status,
             _ if is_cut_off(view, broker.id) => Self::CutOff,
@@ -264,7 +264,7 @@ impl ProcessStatus {
 }
 
 /// Whether the broker is on the smaller side of a network cut.
-pub(crate) fn is_cut_off(view: &View, id: BrokerId) -> bool {
+pub(crate) fn is_cut_off(view: &ClusterView, id: BrokerId) -> bool {
     let count = |set: NodeSet| view.brokers.iter().filter(|b| set.contains(b.id.into())).count();
     view.cuts.iter().any(|cut| {
         let fewer = if count(cut.to) < count(cut.from) {

@@ -2,7 +2,7 @@ use super::*;
 use crate::brokers::sample;
 use partitura_engine::sim::CutView;
 
-fn statuses(view: &View) -> Vec<ProcessStatus> {
+fn statuses(view: &ClusterView) -> Vec<ProcessStatus> {
     view.brokers
         .iter()
         .map(|broker| ProcessStatus::from_broker(broker, view))

@@ -5,7 +5,7 @@ use super::sharing::{ShareBand, bands};
 use super::topic::TopicBand;
 use super::work::WorkBand;
 use crate::palette::Palette;
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 use partitura_engine::setup::{Limits, Setup};
 use partitura_run::Run;
 
@@ -29,7 +29,7 @@ pub struct QueueScene {
 impl QueueScene {
     /// The current data of the view. `view` must be the view of the shown group.
     #[must_use]
-    pub fn from_run(run: &Run, view: &View, palette: &Palette) -> Self {
+    pub fn from_run(run: &Run, view: &ClusterView, palette: &Palette) -> Self {
         let world = run.focus();
         let work = WorkBand::from_world(world, palette);
         let topic = TopicBand::from_run(run, view, palette);

@@ -4,7 +4,7 @@ use super::hand::Hand;
 use crate::palette::{Palette, RecordMark};
 use crate::process::ProcessStatus;
 use partitura_engine::base::{NodeId, Offset};
-use partitura_engine::observe::{ConsumerView, GroupPartitionView, GroupView, PartitionView, View};
+use partitura_engine::observe::{ClusterView, ConsumerView, GroupPartitionView, GroupView, PartitionView};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::Focus;
 use partitura_run::Run;
@@ -73,7 +73,7 @@ pub const GROUPS: usize = 4;
 impl TopicBand {
     /// The current state of the topic. `view` must be the view of the shown group.
     #[must_use]
-    pub fn from_run(run: &Run, view: &View, palette: &Palette) -> Self {
+    pub fn from_run(run: &Run, view: &ClusterView, palette: &Palette) -> Self {
         let world = run.focus();
         let shown = &*world.group().consumer.group;
         let groups: Vec<&GroupView> = groups(view, world.setup());
@@ -101,7 +101,7 @@ impl TopicBand {
 }
 
 /// The groups that read the topic. Groups of retry topics and of the dead-letter topic are left out.
-fn groups<'v>(view: &'v View, setup: &Setup) -> Vec<&'v GroupView> {
+fn groups<'v>(view: &'v ClusterView, setup: &Setup) -> Vec<&'v GroupView> {
     let others = view
         .groups
         .iter()
@@ -110,7 +110,7 @@ fn groups<'v>(view: &'v View, setup: &Setup) -> Vec<&'v GroupView> {
 }
 
 /// Returns whether the partition's owner runs and is not stalled.
-fn is_read(part: &GroupPartitionView, view: &View) -> bool {
+fn is_read(part: &GroupPartitionView, view: &ClusterView) -> bool {
     part.owner.is_some_and(|owner| {
         let mut consumers = view.consumers.iter();
         let owner = consumers.find(|consumer| consumer.node == NodeId::Consumer(owner));
@@ -120,7 +120,7 @@ fn is_read(part: &GroupPartitionView, view: &View) -> bool {
 
 fn row(
     world: Focus,
-    view: &View,
+    view: &ClusterView,
     palette: &Palette,
     index: u16,
     groups: &[&GroupView],
@@ -142,7 +142,7 @@ fn row(
     }
 }
 
-fn reach(group: &GroupView, view: &View, index: u16, (from, end): (Offset, Offset)) -> Reach {
+fn reach(group: &GroupView, view: &ClusterView, index: u16, (from, end): (Offset, Offset)) -> Reach {
     let part = group.partitions.iter().find(|part| part.partition == index);
     let committed = part.and_then(|part| part.committed).unwrap_or(0);
     let owner = part.and_then(|part| part.owner);

@@ -4,7 +4,7 @@ use super::standing::unread;
 use crate::palette::{Palette, RecordMark};
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::{Micros, PartitionId, TopicId};
-use partitura_engine::observe::{FailedView, RetriesView, View};
+use partitura_engine::observe::{ClusterView, FailedView, RetriesView};
 use partitura_run::Run;
 use partitura_run::account::tally::{Tally, Ways};
 use partitura_run::format::{counted, delay, grouped, seconds};
@@ -82,14 +82,14 @@ pub const CELLS: usize = 20;
 
 struct FlowFacts<'a> {
     run: &'a Run,
-    view: &'a View,
+    view: &'a ClusterView,
     palette: &'a Palette,
     retries: &'a RetriesView,
     tally: &'a Tally,
 }
 
 /// From left to right: the main topic, each retry topic, and the dead-letter topic if the application has one.
-pub fn columns(run: &Run, view: &View, palette: &Palette, retries: &RetriesView) -> Vec<TopicColumn> {
+pub fn columns(run: &Run, view: &ClusterView, palette: &Palette, retries: &RetriesView) -> Vec<TopicColumn> {
     let tally = &run.account().retries;
     let facts = FlowFacts {
         run,

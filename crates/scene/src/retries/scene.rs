@@ -7,7 +7,7 @@ use super::standing::{LetterRow, SkippedRow, StandRow, letters, skipped, stands}
 use super::switches::Switches;
 use crate::palette::Palette;
 use crate::panel::result::Trial;
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 use partitura_run::{RecordName, Run};
 
 /// The content of the view *Retries*, for the shown group.
@@ -37,7 +37,7 @@ pub struct RetriesScene {
 
 impl RetriesScene {
     /// `view` must be that of the shown group. `chosen` is the record that the user follows.
-    pub fn from_run(run: &Run, view: &View, palette: &Palette, chosen: Option<&RecordName>) -> Self {
+    pub fn from_run(run: &Run, view: &ClusterView, palette: &Palette, chosen: Option<&RecordName>) -> Self {
         let retries = run.focus().retries();
         let stands = stands(run, view, palette);
         let chosen = chosen.map(|name| (name.clone(), followed(run, palette, &retries, name)));

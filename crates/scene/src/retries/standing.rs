@@ -4,7 +4,7 @@ use crate::palette::{Palette, RecordMark};
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::log::FailureWhy;
-use partitura_engine::observe::{ReplicaView, RetriesView, View};
+use partitura_engine::observe::{ClusterView, ReplicaView, RetriesView};
 use partitura_run::Run;
 use partitura_run::account::tally::{BlockingRecord, PassedOver};
 use partitura_run::format::{counted, moment, seconds};
@@ -45,7 +45,7 @@ pub struct SkippedRow {
 }
 
 /// Records of that partition that the group has not processed.
-pub(super) fn unread(view: &View, index: u16) -> u64 {
+pub(super) fn unread(view: &ClusterView, index: u16) -> u64 {
     let Some(row) = view.partitions.iter().find(|partition| partition.index == index) else {
         return 0;
     };
@@ -56,7 +56,7 @@ pub(super) fn unread(view: &View, index: u16) -> u64 {
 }
 
 /// The records that block now. One whose consumer has lost the partition is left out.
-pub fn stands(run: &Run, view: &View, palette: &Palette) -> Vec<StandRow> {
+pub fn stands(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<StandRow> {
     let application = &run.focus().group().application;
     let now = run.now();
     let row = |stands: &BlockingRecord| {

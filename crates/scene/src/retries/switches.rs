@@ -1,7 +1,7 @@
 //! What makes records fail, and the policy for failures.
 
 use partitura_engine::apps::application::FailurePolicy;
-use partitura_engine::observe::View;
+use partitura_engine::observe::ClusterView;
 use partitura_engine::setup::Setting;
 use partitura_lesson::BUILT_IN;
 use partitura_run::Run;
@@ -54,7 +54,7 @@ const LESSONS: [(&str, &str); 3] = [
 
 impl Switches {
     /// Reads the settings as they are at this moment of the run.
-    pub fn from_run(run: &Run, view: &View) -> Self {
+    pub fn from_run(run: &Run, view: &ClusterView) -> Self {
         let value = |name: &str| {
             Setting::find(name)
                 .map(|setting| run.value(setting))
@@ -84,7 +84,7 @@ impl Switches {
 }
 
 /// Near the end of the busiest partition: `offset:1:53`.
-fn next_poison(view: &View) -> Option<String> {
+fn next_poison(view: &ClusterView) -> Option<String> {
     let busiest = view.partitions.iter().max_by_key(|partition| partition.sent)?;
     let leader = view
         .replicas

@@ -7,7 +7,7 @@ use crate::base::murmur2::partition_of;
 use crate::base::{KeyId, Micros, System};
 use crate::log::{LogEntry, Record};
 use crate::observe::{
-    Drain, Drains, EffectFigures, GroupPartitionView, PartitionView, ReplicaView, SharePartitionView, View,
+    ClusterView, Drain, Drains, EffectFigures, GroupPartitionView, PartitionView, ReplicaView, SharePartitionView,
 };
 use crate::server::broker::Replica;
 use crate::sim::{Focus, Mirrored, ProcessState, QueueView};
@@ -18,7 +18,7 @@ use std::cell::OnceCell;
 pub struct Readings<'w> {
     pub(super) world: Focus<'w>,
     asked: MeasureSubject,
-    view: OnceCell<View>,
+    view: OnceCell<ClusterView>,
     ledger: OnceCell<Vec<LedgerFigures>>,
     effects: OnceCell<EffectFigures>,
 }
@@ -122,7 +122,7 @@ impl Readings<'_> {
         }
     }
 
-    pub(super) fn view(&self) -> &View {
+    pub(super) fn view(&self) -> &ClusterView {
         self.view.get_or_init(|| self.world.view())
     }
 

@@ -9,7 +9,7 @@ const WIDE: (f64, f64) = (836.0, 700.0);
 const PHONE: (f64, f64) = (390.0, 560.0);
 
 struct Moment {
-    view: View,
+    view: ClusterView,
     captions: Captions,
 }
 

@@ -313,7 +313,7 @@ fn a_crashed_consumer_stays_and_says_how_it_comes_back() {
 fn a_crashed_consumer_leaves_its_rows_to_their_new_owner() {
     let mut view = sample::view(4, 3, 2, 3);
     view.consumers[0].process = ProcessState::Crashed;
-    let draw = |view: &View| sample::drawn(view, SIZES[0]);
+    let draw = |view: &ClusterView| sample::drawn(view, SIZES[0]);
     let before = draw(&view);
     assert!(before.consumers[0].rect.y < before.consumers[1].rect.y);
     let all = view.consumers[0].owned.clone();
