@@ -102,7 +102,7 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
             if !is_lab { <span>{ "Legend" }</span> }
         </button>
     };
-    let more = button(square, "more")
+    let more = button(format!("{square} more-button"), "more")
         .label("More")
         .title("Present, print, export")
         .menu(None)

@@ -136,7 +136,7 @@ impl ConsoleState {
         context
             .dispatch()
             .reduce_mut(|switch: &mut ConsoleSwitch| switch.is_open = false);
-        if let Ok(Some(more)) = document().query_selector("[data-testid=more]") {
+        if let Ok(Some(more)) = document().query_selector(".top .more-button") {
             let _ = more.unchecked_into::<HtmlElement>().focus();
         }
     }

@@ -1,4 +1,5 @@
-//! A whole run as a file: its events as JSON Lines, or its figures as CSV.
+//! A whole run as a file: its events as JSON Lines, or its figures as CSV. The columns of the CSV are the
+//! engine's [`Measure`]s.
 //!
 //! The run on the page keeps only its latest events. So an export plays the run again, and gives out the file in
 //! pieces.

@@ -1,5 +1,6 @@
 //! Lists the events, newest first. Each has a button that explains its causes.
 
+use crate::components::button::choice;
 use crate::components::icon::{Icon, sign};
 use partitura_engine::base::EventId;
 use partitura_scene::panel::events::{EventFilter, EventRow};
@@ -24,22 +25,11 @@ pub struct EventListProps {
 
 #[component]
 pub fn EventList(props: &EventListProps) -> Html {
-    let choice = |filter: EventFilter, title: &'static str| {
-        html! {
-            <button
-                type="button"
-                class="choice"
-                aria-pressed={(props.filter == filter).to_string()}
-                onclick={props.on_filter.reform(move |_| filter)}
-            >{ title }</button>
-        }
-    };
+    let filters = [("Important", EventFilter::Important), ("All", EventFilter::All)];
+    let filters = filters.map(|(name, filter)| (name, props.filter == filter, props.on_filter.reform(move |_| filter)));
     html! {
         <div class="panel-body events" data-testid="events-panel">
-            <div class="choices" role="group" aria-label="Which events">
-                { choice(EventFilter::Important, "Important") }
-                { choice(EventFilter::All, "All") }
-            </div>
+            { choice("Which events", "events", &filters) }
             if let Some(about) = &props.about {
                 <p class="about">
                     <span>{ "Events of " }<strong>{ about.clone() }</strong></span>

@@ -4,8 +4,6 @@ mod flights;
 mod parts;
 mod picture;
 
-pub use picture::use_size;
-
 use super::ViewProps;
 use crate::context::{MenuOf, Pace, use_run};
 use crate::panel::events::toggle_events_of;

@@ -2,6 +2,7 @@
 
 use super::flights::FlightHandle;
 use super::parts::{Part, backdrop, record_strips, text};
+use crate::components::size::use_size;
 use crate::components::svg::{px, rect};
 use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
@@ -17,8 +18,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::{Closure, JsValue};
 use web_sys::{
-    Element, EventTarget, HtmlCanvasElement, MediaQueryList, MutationObserver, MutationObserverInit, ResizeObserver,
-    SvgElement,
+    Element, EventTarget, HtmlCanvasElement, MediaQueryList, MutationObserver, MutationObserverInit, SvgElement,
 };
 use yew::html;
 use yew::prelude::*;
@@ -288,36 +288,6 @@ fn move_focus(host: &NodeRef, target: Target) {
     if let Some(element) = found.and_then(|element| element.dyn_into::<SvgElement>().ok()) {
         let _ = element.focus();
     }
-}
-
-/// The size of an element in whole pixels; `None` until it is known.
-#[hook]
-pub fn use_size(element: NodeRef) -> Option<(f64, f64)> {
-    let size = use_state_eq(|| None);
-    let found = size.clone();
-    use_effect_with((), move |()| {
-        let watched = element.cast::<Element>();
-        let measured = watched.clone();
-        let measure = Closure::<dyn FnMut()>::new(move || {
-            if let Some(element) = &measured {
-                let (width, height) = (element.client_width(), element.client_height());
-                if width > 0 && height > 0 {
-                    found.set(Some((f64::from(width), f64::from(height))));
-                }
-            }
-        });
-        let observer = ResizeObserver::new(measure.as_ref().unchecked_ref()).ok();
-        if let (Some(observer), Some(element)) = (&observer, &watched) {
-            observer.observe(element);
-        }
-        move || {
-            if let Some(observer) = observer {
-                observer.disconnect();
-            }
-            drop(measure);
-        }
-    });
-    *size
 }
 
 /// Reports changes of the theme, of the zoom of a slide and of `prefers-reduced-motion` to the canvas.

@@ -2,8 +2,8 @@
 
 use super::Msg;
 use crate::browser::under;
+use crate::components::size::use_size;
 use crate::components::svg::px;
-use crate::views::brokers::use_size;
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_scene::brokers::Target;
 use partitura_scene::groups::chart::{Chart, ROW, RebalanceBand};

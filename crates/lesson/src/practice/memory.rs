@@ -1,4 +1,4 @@
-//! What a person has practised, and which questions come next.
+//! What a person has practised, and which questions the next round gets. `round` has the order within a round.
 
 use super::{QuestionBank, Round, RoundOptions};
 use partitura_engine::base::Random;

@@ -1,4 +1,4 @@
-//! A round of questions, and the choices for it.
+//! A round of questions, the choices for it, and when a missed question comes back in it.
 
 use super::{InterviewQuestion, Level, QuestionBank};
 use serde::Serialize;

@@ -6,7 +6,7 @@ use super::geometry::{Point, Rect};
 use super::grid::{Detail, Grid};
 use super::label::{Badge, Kind, Label, LabelTone, grouped, seconds};
 use super::metrics::{Metric, metrics};
-use super::warmth::{HeatBar, Warmth, load};
+use super::warmth::{HeatBar, MEDIUM_BAR_PX, TALL_BAR_PX, THIN_BAR_PX, Warmth, load};
 use crate::palette::{Colour, Palette};
 use partitura_engine::base::{BrokerIds, KeyId, Micros};
 use partitura_engine::observe::{ClusterView, Drain, PartitionView};
@@ -147,7 +147,7 @@ impl RowHead {
         let view = seen.partition;
         let (x, w, rect) = (self.rect.x, self.rect.w, self.rect);
         let (name, narrow) = (self.name(20.0, 17.0), w < 80.0);
-        self.draw_bar(seen, x, 48.0, w, 5.0);
+        self.draw_bar(seen, x, 48.0, w, TALL_BAR_PX);
         let both = seen.has_heat() && w >= WIDE_ENOUGH_FOR_BOTH;
         if both {
             self.share = Some(self.share(seen, self.at(x, 40.0, 12.0)));
@@ -194,7 +194,7 @@ impl RowHead {
         let view = seen.partition;
         let (x, w, rect) = (self.rect.x, self.rect.w, self.rect);
         let (name, aside) = (self.name(14.0, 14.0), w >= 80.0);
-        self.draw_bar(seen, x, 21.0, w, 4.0);
+        self.draw_bar(seen, x, 21.0, w, MEDIUM_BAR_PX);
         if aside {
             let size = if seen.has_heat() { 10.5 } else { 11.0 };
             self.figure(seen, self.at(x + w, 14.0, size).end(), w >= WIDE_ENOUGH_FOR_WORD);
@@ -231,7 +231,7 @@ impl RowHead {
         self.labels.push(self.name(baseline, 12.0));
         self.warn(&metrics(seen.partition), rect.y + baseline, 11.0);
         if w < 80.0 {
-            return self.draw_bar(seen, x + 28.0, middle - 1.5, w - 28.0, 3.0);
+            return self.draw_bar(seen, x + 28.0, middle - THIN_BAR_PX / 2.0, w - 28.0, THIN_BAR_PX);
         }
         let (is_heat, worded) = (seen.has_heat(), w >= 100.0);
         let left = match (worded, is_heat, self.hot) {
@@ -240,7 +240,13 @@ impl RowHead {
             _ => 32.0,
         };
         let right = if is_heat { 42.0 } else { 38.0 };
-        self.draw_bar(seen, x + left, middle - 1.5, w - left - right, 3.0);
+        self.draw_bar(
+            seen,
+            x + left,
+            middle - THIN_BAR_PX / 2.0,
+            w - left - right,
+            THIN_BAR_PX,
+        );
         self.figure(seen, self.at(x + w, baseline, 10.5).end(), false);
         if worded && is_heat {
             self.labels.push(self.at(x + 32.0, baseline, 10.5).text("load"));
@@ -258,7 +264,7 @@ impl RowHead {
             let name = self.name(rect.h / 2.0 + 3.4, 9.5);
             self.labels.push(name.tone(LabelTone::Soft).strong_if(false));
         }
-        let height = (rect.h - 2.0).clamp(2.0, 3.0);
+        let height = (rect.h - 2.0).clamp(2.0, THIN_BAR_PX);
         self.draw_bar(seen, x + 28.0, (rect.h - height) / 2.0, w - 28.0, height);
     }
 

@@ -4,6 +4,13 @@ use super::geometry::Rect;
 use super::label::LabelTone;
 use partitura_engine::observe::ClusterView;
 
+/// How thick the bar in the head of a tall row is. It shows the load of the partition, or else its share.
+pub(super) const TALL_BAR_PX: f64 = 5.0;
+/// The same in a lower row.
+pub(super) const MEDIUM_BAR_PX: f64 = 4.0;
+/// The same in a row of one line.
+pub(super) const THIN_BAR_PX: f64 = 3.0;
+
 partitura_run::table! {
     /// Load in proportion to the capacity, as a word, a CSS class and a colour.
     #[derive(PartialOrd, Ord, Default)]

@@ -1,0 +1,35 @@
+//! A hook that follows the size of an element.
+
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, ResizeObserver};
+use yew::prelude::*;
+
+/// The size of an element in whole pixels; `None` until it is known.
+#[hook]
+pub fn use_size(element: NodeRef) -> Option<(f64, f64)> {
+    let size = use_state_eq(|| None);
+    let found = size.clone();
+    use_effect_with((), move |()| {
+        let watched = element.cast::<Element>();
+        let measured = watched.clone();
+        let measure = Closure::<dyn FnMut()>::new(move || {
+            if let Some(element) = &measured {
+                let (width, height) = (element.client_width(), element.client_height());
+                if width > 0 && height > 0 {
+                    found.set(Some((f64::from(width), f64::from(height))));
+                }
+            }
+        });
+        let observer = ResizeObserver::new(measure.as_ref().unchecked_ref()).ok();
+        if let (Some(observer), Some(element)) = (&observer, &watched) {
+            observer.observe(element);
+        }
+        move || {
+            if let Some(observer) = observer {
+                observer.disconnect();
+            }
+            drop(measure);
+        }
+    });
+    *size
+}
