@@ -1,4 +1,4 @@
-//! Tests that the docs and the comments name only files that exist.
+//! Tests that the docs and the comments name only files that exist, and that no file of tests is left out.
 
 use crate::run::{enter_project, read};
 use std::fs;
@@ -70,4 +70,23 @@ fn each_quoted_path_exists() {
         missing.extend(wrong.map(|path| format!("{file}: {path}")));
     }
     assert_eq!(missing, Vec::<String>::new());
+}
+
+/// A crate with `tests/all.rs` links all its tests into one program. Cargo does not find a file there by itself.
+#[test]
+fn each_file_of_tests_is_run() {
+    let mut forgotten = Vec::new();
+    for (file, _) in files(&[":(glob)crates/*/tests/*.rs"]) {
+        let (path, read) = (Path::new(&file), |path| fs::read_to_string(path).unwrap_or_default());
+        let name = path.file_stem().unwrap().to_string_lossy();
+        let (all, manifest) = (
+            read(path.with_file_name("all.rs")),
+            read(path.with_file_name("../Cargo.toml")),
+        );
+        let is_named = all.contains(&format!("mod {name};")) || manifest.contains(&format!("name = \"{name}\""));
+        if manifest.contains("autotests = false") && !is_named {
+            forgotten.push(file);
+        }
+    }
+    assert_eq!(forgotten, Vec::<String>::new(), "name these in tests/all.rs");
 }
