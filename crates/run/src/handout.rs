@@ -1,4 +1,4 @@
-//! Hands out the run on the page: as a link with a task, as a QR code, or as a lesson's file (`docs/handouts.md`).
+//! Hands out the run on the page: as a link with a task, as a QR code, or as a lesson's file (`docs/guide/handouts.md`).
 
 mod qr;
 

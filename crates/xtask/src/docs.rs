@@ -37,7 +37,7 @@ fn linked_paths(text: &str) -> impl Iterator<Item = &str> {
         .split("](")
         .skip(1)
         .filter_map(|rest| rest.split([')', '#']).next());
-    targets.filter(|target| !target.is_empty() && !target.contains(':'))
+    targets.filter(|target| !target.is_empty() && !target.contains([':', ' ']))
 }
 
 #[test]
@@ -64,6 +64,10 @@ fn each_quoted_path_exists() {
     const EXAMPLES: [&str; 3] = ["scenarios/my-lesson.toml", "src/views/clock/mod.rs", "src/a.rs"];
     let mut missing = Vec::new();
     for (file, text) in files(&["*.md", "*.rs", "*.js", "*.mjs", "*.css", "*.html", "*.toml"]) {
+        // These cite the sources of other clients.
+        if file.contains("/key_hash") {
+            continue;
+        }
         // Inside a crate, a path may start at its folder.
         let exists = |path: &str| Path::new(&file).ancestors().any(|folder| folder.join(path).exists());
         let wrong = quoted_paths(&text).filter(|path| !exists(path) && !EXAMPLES.contains(path));

@@ -1,4 +1,4 @@
-//! A link as a QR code that a class can scan. `docs/handouts.md` has the calculation behind the two limits.
+//! A link as a QR code that a class can scan. `docs/guide/handouts.md` has the calculation behind the two limits.
 
 use qrcode::bits::Bits;
 use qrcode::{Color, EcLevel, QrCode, Version};
