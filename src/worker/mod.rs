@@ -7,6 +7,7 @@ mod actor;
 
 use crate::browser::{file_bytes, file_text};
 use actor::{JobActor, WorkerMessage};
+use base64::prelude::{BASE64_STANDARD, Engine};
 use futures::StreamExt;
 use futures::future::{Either, join, select};
 use gloo::file::{Blob, ObjectUrl};
@@ -39,8 +40,10 @@ impl JobWorker {
         let (glue, wasm) = glue
             .zip(wasm.filter(|wasm| wasm.starts_with(b"\0asm")))
             .ok_or(MISSING)?;
-        let wasm = ObjectUrl::from(Blob::new_with_options(&*wasm, Some("application/wasm")));
-        let loader = format!("{glue}\nwasm_bindgen({{ module_or_path: \"{}\" }});", &*wasm);
+        // The wasm is inside the script, because a worker of a page from a disk cannot fetch the page's Blobs.
+        let wasm = BASE64_STANDARD.encode(wasm);
+        let bytes = format!("Uint8Array.from(atob('{wasm}'), (letter) => letter.charCodeAt(0))");
+        let loader = format!("{glue}\nwasm_bindgen.initSync({{ module: {bytes} }});");
         let loader = ObjectUrl::from(Blob::new_with_options(&*loader, Some("text/javascript")));
 
         let (sender, mut messages) = unbounded();

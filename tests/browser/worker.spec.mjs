@@ -64,7 +64,9 @@ test("a worker that does not arrive or dies is reported, and the next use tries 
 
 test("a worker that does not start is reported after a while", async ({ page }) => {
   await open(page, RUN);
-  await page.route(/partitura-worker\.js$/, (route) => route.fulfill({ body: "function wasm_bindgen() {}" }));
+  await page.route(/partitura-worker\.js$/, (route) =>
+    route.fulfill({ body: "const wasm_bindgen = { initSync() {} };" }),
+  );
   const started = page.waitForEvent("worker");
   await choose(page, "more", "CSV");
   await started;
