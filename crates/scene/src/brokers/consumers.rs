@@ -335,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn another_group_has_its_own_apps_and_cursors() {
+    fn another_group_has_its_own_consumers_and_cursors() {
         let view = sample::two_groups(sample::view(3, 3, 2, 3));
         let mut main = view.clone();
         show_group(&mut main, "payouts");
