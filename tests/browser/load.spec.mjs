@@ -129,7 +129,8 @@ test("the policy allows scripts only from the page's own host", async ({ page, c
   const directives = new Map(policy.split(";").map((text) => text.trim().split(/\s+(.*)/)));
   expect(directives.get("default-src")).toBe("'none'");
   expect(directives.get("script-src")).toBe("'self' 'wasm-unsafe-eval'");
-  expect(directives.get("style-src")).toBe("'self'");
+  // The hashes are those of the start page's own styles.
+  expect(directives.get("style-src")).toMatch(/^('sha256-[\w+/=]+' ){3}'self'$/);
 
   complaints.allow(/Content Security Policy/);
   const refused = await page.evaluate(async () => {

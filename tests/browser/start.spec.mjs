@@ -52,7 +52,7 @@ test("the page can be read before the app arrives, after less than 60 KB", async
     if (!/app|svg/.test(pathname)) bodies.push(response.body());
   });
   // Files that are loaded after the text never arrive in this test.
-  const late = /\/(?!theme-|record-chip-|start-|boot-)[\w-]+\.(wasm|js|css)$/;
+  const late = /\/(?!boot-)[\w-]+\.(wasm|js|css)$/;
   await page.route(late, () => {});
   await page.goto("./", { waitUntil: "commit" });
   await expect(question(page, "What happens when a leader dies?")).toBeVisible();

@@ -3,6 +3,7 @@
 mod check;
 mod development;
 mod folder;
+mod policy;
 mod release;
 mod single_file;
 
@@ -21,6 +22,7 @@ const SINGLE_FILE: &str = "partitura.html";
 pub(crate) fn finish() -> Outcome {
     let staging = env::var_os("TRUNK_STAGING_DIR").ok_or("Only Trunk calls this: use `cargo xtask build`.")?;
     let site = SiteFolder::new(staging);
+    policy::allow_inline_styles(&site)?;
     if development::is_served(&site.text(PAGE)?) {
         return development::prepare(&site);
     }

@@ -78,7 +78,10 @@ fn page_problems(page: &str) -> Vec<String> {
 fn policy_problems(policy: &str) -> Vec<String> {
     let directive = |name: &str| {
         let mut all = policy.split(';').map(str::split_whitespace);
-        all.find_map(|mut words| (words.next() == Some(name)).then(|| words.collect::<Vec<_>>().join(" ")))
+        let sources = all.find_map(|mut words| (words.next() == Some(name)).then_some(words))?;
+        // A hash allows only one text, which the build has.
+        let sources: Vec<&str> = sources.filter(|source| !source.starts_with("'sha256-")).collect();
+        Some(sources.join(" "))
     };
     let wanted = [
         ("default-src", "'none'"),

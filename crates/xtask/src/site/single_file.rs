@@ -1,11 +1,11 @@
 //! Packs a site into one HTML file. `static/export/single-file.js` describes the archive, and unpacks it.
 
 use super::folder::SiteFolder;
+use super::policy::hash_source;
 use super::{SERVICE_WORKER, SINGLE_FILE};
 use crate::Outcome;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use miniz_oxide::deflate::compress_to_vec_zlib;
-use sha2::{Digest, Sha256};
 
 /// The single file without its archive.
 const SHELL: &str = "shell.html";
@@ -13,14 +13,9 @@ const COMPRESSION_LEVEL: u8 = 6;
 
 /// Writes the script that unpacks into the shell. The shell's policy allows no other inline script.
 pub(super) fn fill_shell(site: &SiteFolder) -> Outcome {
-    // A browser hashes the script after it has made all line ends alike.
-    let script = site.text("export/single-file.js")?.replace("\r\n", "\n");
+    let script = site.text("export/single-file.js")?;
     let shell = format!("export/{SHELL}");
-    site.fill(
-        &shell,
-        "{{script-hash}}",
-        &BASE64_STANDARD.encode(Sha256::digest(&script)),
-    )?;
+    site.fill(&shell, "{{script-hash}}", &hash_source(&script))?;
     site.fill(&shell, "{{script}}", &script)
 }
 
