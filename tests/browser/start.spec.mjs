@@ -122,3 +122,18 @@ test("a file can be opened from the start page, and an invalid one is explained"
   await expect(page.locator("#start")).toBeHidden();
   await expect(id(page, "step-number")).toContainText(/step 1/i);
 });
+
+test("no dialog blocks the start page unseen", async ({ page }) => {
+  await visit(page);
+  await page.keyboard.press("?");
+  await expect(page.getByRole("dialog", { name: "Legend" })).toBeVisible();
+  await page.keyboard.press("Escape");
+
+  await question(page, "Do more consumers make a group faster?").click();
+  await page.getByTestId("share").click();
+  await expect(page.getByRole("dialog")).toBeVisible();
+  await page.goBack();
+  await expect(page.locator("dialog[open]")).toHaveCount(0);
+  await question(page, "How long is data kept?").click();
+  await expect(page.locator(".lesson-top")).toContainText("How long is data kept?");
+});

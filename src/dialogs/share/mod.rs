@@ -21,8 +21,8 @@ use yewdux::{Store, use_store};
 struct ShareState {
     /// What was typed for each lesson and task, so that it is still there after a look at the run.
     forms: Vec<((String, Task), HandoutForm)>,
-    /// The index of the form that is shown.
-    open: Option<usize>,
+    /// The index of the form that is shown, and the subject that it was opened for. Another run closes it.
+    open: Option<(usize, u64)>,
 }
 
 /// Opens the dialog for the run on the page. With `from_start`, the link opens the start of its lesson.
@@ -39,14 +39,15 @@ pub fn open(context: &RunContext, from_start: bool) {
             state.forms.len() - 1
         });
         state.forms[index].1.from_start |= from_start;
-        state.open = Some(index);
+        state.open = Some((index, context.read().counts.subjects));
     });
 }
 
 #[component]
 pub fn ShareDialog() -> Html {
     let (state, dispatch) = use_store::<ShareState>();
-    let Some(index) = state.open else {
+    let subject = use_run(Pace::Still).read().counts.subjects;
+    let Some((index, _)) = state.open.filter(|(_, opened_for)| *opened_for == subject) else {
         return Html::default();
     };
     let on_edit = dispatch.reduce_mut_callback_with(move |state, form| state.forms[index].1 = form);
