@@ -3,7 +3,6 @@
 use super::handle::EditorHandle;
 use super::state::{FocusTarget, Message};
 use crate::context::{RunContext, files};
-use crate::dialogs::share;
 use crate::worker;
 use partitura_lesson::{Draft, DraftMistake};
 use yew::platform::spawn_local;
@@ -32,9 +31,7 @@ impl EditorHandle {
     pub(super) fn hand_out(&self) {
         let share = |editor: &Self| {
             editor.show_preview(0);
-            // The preview takes the focus first, so that the dialog can return it there.
-            let context = editor.context.clone();
-            spawn_local(async move { share::open(&context, true) });
+            editor.update(|state| state.focus = Some(FocusTarget::Share));
         };
         if self.state().is_preview {
             share(self);

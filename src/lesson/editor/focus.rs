@@ -2,6 +2,7 @@
 
 use super::handle::EditorHandle;
 use super::state::FocusTarget;
+use crate::dialogs::share;
 use partitura_lesson::FieldPath;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -14,11 +15,15 @@ impl EditorHandle {
             return;
         };
         self.update(|state| state.focus = None);
+        let opens_share = matches!(target, FocusTarget::Share);
         let control = match target {
-            FocusTarget::MainButton => find(&root, ".strong"),
+            FocusTarget::MainButton | FocusTarget::Share => find(&root, ".strong"),
             FocusTarget::Field(path) => nearest_field(&root, path).inspect(|field| unfold_only(&root, field)),
         };
         let _ = control.map(|control| control.unchecked_into::<HtmlElement>().focus());
+        if opens_share {
+            share::open(&self.context, true);
+        }
     }
 }
 

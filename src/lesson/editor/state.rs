@@ -52,6 +52,8 @@ pub(super) enum Message {
 pub(super) enum FocusTarget {
     /// *Record a step*, or what stands in its place.
     MainButton,
+    /// The dialog *Share*. The main button gets the focus first, so that the dialog can return it there.
+    Share,
     /// That field, or the nearest one.
     Field(FieldPath),
 }
