@@ -171,6 +171,7 @@ impl ConsoleState {
         context.advance(|page| {
             if page.layout.is_at_start {
                 self.console.window.terminal.abandon();
+                self.console.window.collect_output();
             }
             let place = page.place();
             let effects = self.console.poll(&mut page.playback, &|playback: &Playback| {

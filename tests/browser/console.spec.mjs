@@ -113,3 +113,14 @@ test("Tab completes, the arrows recall, Ctrl-C ends a consumer, and an old comma
   await page.getByRole("region", { name: "Console" }).getByRole("button", { name: "Close" }).click();
   await expect(input(page)).toHaveCount(0);
 });
+
+test("a command that ends because its run is left says so", async ({ page }) => {
+  await visit(page);
+  await page.getByRole("link", { name: "Console" }).click();
+  await type(page, `kafka-console-consumer ${SERVER} --topic events`);
+  await playUntil(page, (expect) => expect(page).toHaveURL(/console-/));
+  await page.goBack();
+  await expect(page.getByRole("heading", { name: "Pick a question" })).toBeVisible();
+  await page.goForward();
+  await prints(page, "this command has ended");
+});
