@@ -126,6 +126,10 @@ impl OpenRun {
     /// Also the mistakes of `file`.
     pub fn copy_to_edit(&self, file: &str) -> Result<(Draft, Option<String>), String> {
         let mut draft = Draft::open(file)?;
+        if self.own_file().is_none() {
+            // The copy gets an id of its own, from its title.
+            draft.set_title(&draft.title());
+        }
         if !self.is_changed() {
             return Ok((draft, None));
         }
@@ -247,7 +251,8 @@ mod tests {
     fn a_copy_has_the_changes_and_the_steps_that_the_page_shows() {
         let (run, file) = opened("v1;scenario=broker-dies;acks=1");
         let copy = run.copy_to_edit(file).unwrap().0;
-        assert_eq!(copy.file(), file.replacen("acks = \"all\"", "acks = \"1\"", 1));
+        let with_own_id = file.replacen("id = \"broker-dies\"", "id = \"a-broker-dies\"", 1);
+        assert_eq!(copy.file(), with_own_id.replacen("acks = \"all\"", "acks = \"1\"", 1));
         let (run, file) = opened("v1;scenario=broker-dies;acks=1;title=Mine;task=B");
         let copy = run.copy_to_edit(file).unwrap().0;
         assert_eq!((copy.title().as_str(), copy.step_count()), ("Mine", 0));
