@@ -325,6 +325,8 @@ async function compareLink() {
   const other = await open(link.slice(link.indexOf("#")), [1920, 1080]);
   await other.getByTestId("play").first().waitFor();
   await draw(other);
+  // A link to an unchanged lesson opens without the clock and the digest.
+  await other.evaluate(() => document.querySelector("[data-testid=lab]")?.click());
   await other.evaluate(() => document.querySelector("[data-testid=play][data-playing=true]")?.click());
   const there = await settled(other);
   await other.context().close();
