@@ -1,6 +1,8 @@
 //! A menu that follows the WAI-ARIA pattern: arrow keys move between entries, Enter chooses, Escape closes, and the
 //! focus then returns to its previous element.
 
+use crate::browser::window_size;
+use gloo::events::EventListener;
 use gloo::utils::{document, window};
 use partitura_scene::menu::{Entry, Menu, MenuAction};
 use std::rc::Rc;
@@ -26,6 +28,7 @@ pub struct MenuPart {
     list: NodeRef,
     /// The element that had the focus before the menu opened.
     before: Option<Element>,
+    on_resize: Option<EventListener>,
 }
 
 impl Component for MenuPart {
@@ -36,6 +39,7 @@ impl Component for MenuPart {
         Self {
             list: NodeRef::default(),
             before: document().active_element(),
+            on_resize: None,
         }
     }
 
@@ -43,17 +47,12 @@ impl Component for MenuPart {
         let Some(list) = self.list.cast::<HtmlElement>().filter(|_| first) else {
             return;
         };
-        // The size is known only after rendering. Keeps the menu inside the window.
-        let size = |length: Result<wasm_bindgen::JsValue, _>| length.ok().and_then(|n| n.as_f64()).unwrap_or(0.0);
-        let (width, height) = (size(window().inner_width()), size(window().inner_height()));
-        let (x, y) = ctx.props().at;
-        let place = |at: f64, own: i32, space: f64| at.min(space - f64::from(own) - 8.0).max(8.0);
-        let (left, top) = (
-            place(x, list.offset_width(), width),
-            place(y, list.offset_height(), height),
-        );
-        let _ = list.style().set_property("left", &format!("{left:.0}px"));
-        let _ = list.style().set_property("top", &format!("{top:.0}px"));
+        // The size is known only after rendering.
+        let (at, placed) = (ctx.props().at, list.clone());
+        keep_inside(&list, at);
+        self.on_resize = Some(EventListener::new(&window(), "resize", move |_| {
+            keep_inside(&placed, at);
+        }));
         if let Some(entry) = entries(&list).first() {
             let _ = entry.focus();
         }
@@ -87,6 +86,18 @@ impl Component for MenuPart {
                 </div>
             </aside>
         }
+    }
+}
+
+/// Puts the menu at that place, or as near to it as the window allows.
+fn keep_inside(list: &HtmlElement, (x, y): (f64, f64)) {
+    let (width, height) = window_size();
+    for (side, at, own, space) in [
+        ("left", x, list.offset_width(), width),
+        ("top", y, list.offset_height(), height),
+    ] {
+        let place = at.min(space - f64::from(own) - 8.0).max(8.0);
+        let _ = list.style().set_property(side, &format!("{place:.0}px"));
     }
 }
 

@@ -207,3 +207,10 @@ test.describe("by touch, in a narrow window", () => {
     await expectNothingSticksOut(page);
   });
 });
+
+test("an open menu stays inside a window that gets smaller", async ({ page }) => {
+  await open(page);
+  await id(page, "more").click();
+  await page.setViewportSize({ width: 844, height: 390 });
+  await expect(id(page, "menu")).toBeInViewport({ ratio: 1 });
+});
