@@ -148,7 +148,7 @@ fn draw(targets: &Targets, playback: &Playback, drawn: &mut Drawn) {
         targets.flights.clear();
     }
     let latency_us = world.setup().network.client.latency_us;
-    let wanted = wanted_flow(playback.speed(), latency_us);
+    let wanted = wanted_flow(playback.speed_now(), latency_us);
     drawn.flow += (wanted - drawn.flow).clamp(-0.06, 0.06);
     for ((_, run), flights) in playback.runs().iter().zip(&targets.flights.0) {
         run.focus().flights(&mut drawn.flights);

@@ -20,6 +20,16 @@ pub fn news(playback: &Playback) -> Option<&Headline> {
     run.account().headline().filter(is_news)
 }
 
+/// Says that the clip plays fast now, or that it has skipped some time.
+pub fn time_sign(playback: &Playback) -> Html {
+    let (id, words) = match (playback.later().map(Later::words), playback.fast_forward()) {
+        (Some(later), _) => ("later", later),
+        (None, Some(_)) => ("fast-forward", "fast forward".to_owned()),
+        (None, None) => return Html::default(),
+    };
+    html! { <p class="later" role="status" data-screen-only="" data-testid={id}>{ sign(Icon::FastForward) }{ words }</p> }
+}
+
 pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let now = playback.run().now();
     // While a question is open, a headline could be the answer.
@@ -66,9 +76,7 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
                 { button("quiet", "watch-again").screen_only().on(play)
                     .html(html! { <>{ sign(Icon::Replay) }{ "Watch again" }</> }) }
             }
-            if let Some(later) = playback.later().map(Later::words) {
-                <p class="later" role="status" data-screen-only="" data-testid="later">{ later }</p>
-            }
+            { time_sign(playback) }
         </div>
     }
 }

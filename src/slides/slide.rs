@@ -5,6 +5,7 @@ use crate::components::button::button;
 use crate::components::topics;
 use crate::context::{Pace, PageState, address, use_run};
 use crate::lesson::Task;
+use crate::lesson::caption::time_sign;
 use crate::views::Picture;
 use partitura_run::{Run, Side};
 use partitura_scene::brokers::aside::Aside;
@@ -48,7 +49,7 @@ pub fn Slide() -> Html {
             <div class="slide-runs">{ for playback.runs().iter().map(one_run) }</div>
             if playback.step().is_none() { <Task /> }
             { parts::card(playback, state.beat(&page), &on) }
-            if let Some(later) = playback.later() { <p class="later" role="status">{ later.words() }</p> }
+            { time_sign(playback) }
             { parts::foot(playback, way_out(&page, &on), &on) }
         </main>
     }

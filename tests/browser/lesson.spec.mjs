@@ -37,7 +37,7 @@ for (const [width, height] of sizes) {
       await expect(id(page, "guess")).toContainText("At once");
 
       await playUntil(page, (expect) => expect(id(page, "figure")).toHaveText(/No writes to P0 for\s*0\.[1-9] s/));
-      await playUntil(page, (expect) => expect(id(page, "later")).toHaveText("8 seconds later"));
+      await playUntil(page, (expect) => expect(id(page, "fast-forward")).toBeVisible());
       await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Broker 1 now leads P0"));
       await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("Not quite: At once"));
       await expect(id(page, "verdict")).toContainText("After about 9 seconds");

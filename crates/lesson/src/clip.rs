@@ -8,6 +8,8 @@ use std::ops::Range;
 
 /// Minimum viewing time before and after a step's event, in microseconds of wall time.
 pub const LEAST_VIEWING_US: u64 = 1_000_000;
+/// Viewing time of a part that is played fast, in microseconds of wall time. It is long enough to watch a timeout.
+const FAST_VIEWING_US: u64 = 4_000_000;
 
 impl Step {
     /// End of the clip.
@@ -28,6 +30,22 @@ impl Step {
         self.skips.iter().find(|skip| skip.start >= now)
     }
 
+    /// The speed of the clip at `now`, if that moment is in a part that is played fast. Such a part takes four seconds,
+    /// or less if `speed`, the speed of the rest of the clip, is high enough for that.
+    #[must_use]
+    pub fn fast_speed_at(&self, now: Micros, speed: Speed) -> Option<Speed> {
+        let Speed::Permille(permille) = speed else { return None };
+        let part = self.fast.iter().find(|part| part.contains(&now))?;
+        Some(Speed::Permille(fast_permille(part, permille)))
+    }
+
+    /// The first moment after `now` at which a part that is played fast begins or ends.
+    #[must_use]
+    pub fn next_speed_change(&self, now: Micros) -> Option<Micros> {
+        let mut changes = self.fast.iter().flat_map(|part| [part.start, part.end]);
+        changes.find(|change| *change > now)
+    }
+
     /// Viewing time of a part of the clip, in microseconds of wall time. 0 if the run plays at maximum speed.
     #[must_use]
     pub fn viewing_us(&self, of: &Range<Micros>) -> u64 {
@@ -36,11 +54,10 @@ impl Step {
         };
         let played = of.start.max(self.at_us)..of.end.min(self.until_us());
         let whole = played.end.saturating_sub(played.start);
-        let left_out = self.skips.iter().map(|skip| {
-            let (from, until) = (skip.start.max(played.start), skip.end.min(played.end));
-            until.saturating_sub(from)
-        });
-        (whole - left_out.sum::<Micros>().min(whole)) * 1000 / u64::from(permille)
+        let within = |part: &Range<Micros>| part.end.min(played.end).saturating_sub(part.start.max(played.start));
+        let not_plain: Micros = self.skips.iter().chain(&self.fast).map(within).sum();
+        let fast = |part| within(part) * 1000 / u64::from(fast_permille(part, permille));
+        whole.saturating_sub(not_plain) * 1000 / u64::from(permille) + self.fast.iter().map(fast).sum::<u64>()
     }
 
     /// Returns whether an event at that time is visible in the clip, with enough viewing time before and after it.
@@ -53,27 +70,40 @@ impl Step {
     }
 }
 
-/// Reads the skipped parts of a clip: `[[6.5, 14.2]]`.
-pub(crate) fn read_skips(value: &Value, clip: &Range<Micros>) -> FieldResult<Vec<Range<Micros>>> {
-    let mut skips: Vec<Range<Micros>> = Vec::new();
+/// The speed of a part that is played fast, in thousandths of real time. It is never below that of its clip.
+fn fast_permille(part: &Range<Micros>, clip_permille: u32) -> u32 {
+    let permille = (part.end - part.start) / (FAST_VIEWING_US / 1000);
+    u32::try_from(permille).unwrap_or(u32::MAX).max(clip_permille)
+}
+
+/// Reads the parts of a clip that are skipped or played fast: `[[6.5, 14.2]]`. They must not overlap `skips`.
+pub(crate) fn read_parts(
+    value: &Value,
+    clip: &Range<Micros>,
+    skips: &[Range<Micros>],
+) -> FieldResult<Vec<Range<Micros>>> {
+    let mut parts: Vec<Range<Micros>> = Vec::new();
     for pair in value.list()? {
         let [from, until] = &pair.list()?[..] else {
-            return Err(pair.error("what is skipped is written as [from, until], in seconds".to_owned()));
+            return Err(pair.error("a part of a clip is written as [from, until], in seconds".to_owned()));
         };
-        let skip = from.seconds()?..until.seconds()?;
-        let earliest = skips.last().map_or(clip.start, |last| last.end);
-        if skip.start < earliest || skip.end <= skip.start || skip.end > clip.end {
-            let message = "skips lie inside the clip, one after the other, each with its end behind its start";
+        let part = from.seconds()?..until.seconds()?;
+        let earliest = parts.last().map_or(clip.start, |last| last.end);
+        if part.start < earliest || part.end <= part.start || part.end > clip.end {
+            let message = "the parts lie inside the clip, one after the other, each with its end behind its start";
             return Err(pair.error(message.to_owned()));
         }
-        skips.push(skip);
+        if skips.iter().any(|skip| skip.start < part.end && part.start < skip.end) {
+            return Err(pair.error("a part of a clip is either skipped or played fast, not both".to_owned()));
+        }
+        parts.push(part);
     }
-    Ok(skips)
+    Ok(parts)
 }
 
 #[cfg(test)]
 mod tests {
-    use crate::Scenario;
+    use crate::{Scenario, Speed};
 
     fn step(more: &str) -> Result<super::Step, String> {
         let file = format!(
@@ -93,6 +123,24 @@ mod tests {
         assert!(!step.is_seen(15_000_000), "it is skipped");
         assert!(!step.is_seen(10_400_000), "0.8 s are too short to see what was before");
         assert!(!step.is_seen(30_000_000), "the clip is over");
+    }
+
+    #[test]
+    fn a_fast_part_takes_four_seconds_and_is_never_slower_than_its_clip() {
+        let half = Speed::Permille(500);
+        let step = step("fast = [[11, 19], [19.5, 20]]").unwrap();
+        assert_eq!(step.fast_speed_at(11_000_000, half), Some(Speed::Permille(2_000)));
+        assert_eq!(step.fast_speed_at(19_000_000, half), None);
+        assert_eq!(step.fast_speed_at(19_600_000, half), Some(half));
+        assert_eq!(step.viewing_us(&(10_000_000..19_000_000)), 6_000_000);
+        assert_eq!(step.next_speed_change(11_000_000), Some(19_000_000));
+        assert!(step.is_seen(15_000_000), "nothing is cut out");
+    }
+
+    #[test]
+    fn a_part_cannot_be_both_skipped_and_fast() {
+        let error = step("skip = [[12, 15]]\nfast = [[14, 16]]").unwrap_err();
+        assert!(error.starts_with("13:") && error.contains("not both"), "{error}");
     }
 
     #[test]

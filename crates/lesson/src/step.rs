@@ -28,6 +28,8 @@ pub struct Step {
     pub run_us: Option<Micros>,
     /// Parts of the clip that are skipped because nothing happens in them.
     pub skips: Vec<Range<Micros>>,
+    /// Parts of the clip that are played fast, such as the wait for a timeout.
+    pub fast: Vec<Range<Micros>>,
     /// Events that the step explains.
     pub shows: Vec<ShownEvent>,
     /// The main number of the step.

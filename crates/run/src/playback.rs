@@ -228,10 +228,11 @@ impl Playback {
             return true;
         }
         let now = self.now();
-        let Some(target) = self.player.frame(wall_us, now) else {
+        let Some(target) = self.player.frame_at(self.speed_now(), wall_us, now) else {
             return self.look_ahead(&mut may_go_on) | self.prepare(wall_us, &mut may_go_on);
         };
         let target = self.pause_at.map_or(target, |pause| pause.max(now).min(target));
+        let target = self.next_speed_change().map_or(target, |change| change.min(target));
         let skip = self.next_skip().filter(|skip| skip.start <= target);
         self.advance_to(skip.as_ref().map_or(target, |skip| skip.start), &mut may_go_on);
         if let Some(skip) = skip.filter(|skip| self.now() >= skip.start) {

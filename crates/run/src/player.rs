@@ -56,12 +56,17 @@ impl Player {
 
     /// The target of a frame at `wall_us`, if the run is at `now`; `None` during a pause.
     pub fn frame(&mut self, wall_us: u64, now: Micros) -> Option<Micros> {
+        self.frame_at(self.speed, wall_us, now)
+    }
+
+    /// The same at another speed, for this frame only.
+    pub fn frame_at(&mut self, speed: Speed, wall_us: u64, now: Micros) -> Option<Micros> {
         if !self.playing {
             return None;
         }
         let before = self.last_frame_us.replace(wall_us).unwrap_or(wall_us);
         let elapsed = wall_us.saturating_sub(before).min(Self::LONGEST_FRAME_US);
-        Some(match self.speed {
+        Some(match speed {
             Speed::Max => now.saturating_add(Self::LONGEST_LEAP_US),
             Speed::Permille(permille) => {
                 let thousandths = elapsed * u64::from(permille) + self.rest;

@@ -14,7 +14,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
 use std::ops::Range;
 
-const FIELDS: [&str; 15] = [
+const FIELDS: [&str; 16] = [
     "at",
     "topic",
     "group",
@@ -26,6 +26,7 @@ const FIELDS: [&str; 15] = [
     "speed",
     "run",
     "skip",
+    "fast",
     "shows",
     "figure",
     "highlight",
@@ -87,7 +88,9 @@ fn read_step(
     });
     let run_us = table.read_if_there("run", faults, Value::seconds);
     let clip = at_us.unwrap_or(0)..at_us.unwrap_or(0) + run_us.as_ref().ok().copied().flatten().unwrap_or(0);
-    let skips = table.read_if_there("skip", faults, |skip| clip::read_skips(skip, &clip));
+    let skips = table.read_if_there("skip", faults, |skip| clip::read_parts(skip, &clip, &[]));
+    let skipped = skips.as_ref().ok().and_then(Option::as_deref).unwrap_or_default();
+    let fast = table.read_if_there("fast", faults, |fast| clip::read_parts(fast, &clip, skipped));
     // Events in the clip may refer to partitions that are only created during the clip.
     let during = known.at(clip.end.max(at_us.unwrap_or(Micros::MAX)));
     let shows = table
@@ -114,6 +117,7 @@ fn read_step(
         speed: speed?,
         run_us: run_us?,
         skips: skips?.unwrap_or_default(),
+        fast: fast?.unwrap_or_default(),
         shows: shows.transpose()?.unwrap_or_default(),
         figure: figure.transpose()?,
         highlight: highlight?,

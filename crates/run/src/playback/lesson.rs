@@ -115,6 +115,23 @@ impl Playback {
         self.step()?.next_skip(self.now()).cloned()
     }
 
+    /// The speed of the clip while it plays a wait fast; `None` at all other times.
+    pub fn fast_forward(&self) -> Option<Speed> {
+        self.pause_at.filter(|_| self.player.is_playing())?;
+        self.step()?.fast_speed_at(self.now(), self.speed())
+    }
+
+    /// The speed at which the run plays now: that of a fast part of the clip, or else the chosen one.
+    pub fn speed_now(&self) -> Speed {
+        self.fast_forward().unwrap_or(self.speed())
+    }
+
+    /// The next moment at which the clip becomes fast, or slow again. No frame goes beyond it.
+    pub(super) fn next_speed_change(&self) -> Option<Micros> {
+        self.pause_at?;
+        self.step()?.next_speed_change(self.now())
+    }
+
     /// Runs ahead over waiting, and reports it.
     pub(super) fn skip(&mut self, skip: &Range<Micros>) {
         self.later = Later::new(skip.end - skip.start);

@@ -404,3 +404,28 @@ fn a_guess_gets_its_verdict_when_the_clip_is_skipped() {
         Some(Solution::Choice(_) | Solution::Number(_))
     ));
 }
+
+#[test]
+fn a_fast_wait_is_played_in_many_frames_and_the_clip_is_slow_again_after_it() {
+    const FRAME_US: u64 = 20_000;
+    let mut playback = open("v1;scenario=broker-dies");
+    playback.set_lesson(true);
+    let steps = &playback.run().scenario().clone().steps;
+    let step = steps.iter().position(|step| !step.fast.is_empty()).unwrap();
+    does(&mut playback, Intent::GoToStep(step));
+    playback.execute(Intent::Answer(Given::Pass));
+    let (wait, mut fast_frames, mut frames_after) = (&steps[step].fast[0], 0, 0);
+    for frame in 0..2_000 {
+        playback.frame(frame * FRAME_US, || true);
+        let is_fast = playback.fast_forward().is_some();
+        assert_eq!(is_fast, wait.contains(&playback.now()), "at {}", playback.now());
+        fast_frames += u32::from(is_fast);
+        frames_after += u32::from(playback.is_playing() && playback.now() >= wait.end);
+    }
+    assert!(
+        (195..=205).contains(&fast_frames),
+        "four seconds, not {fast_frames} frames"
+    );
+    assert!(frames_after > 50, "{frames_after}");
+    assert_eq!(playback.now(), steps[step].until_us());
+}
