@@ -1,4 +1,4 @@
-//! The top of the page. A lesson shows its question and the way to the lab; the lab adds the views and the controls of
+//! The top of the page. A lesson shows its question, the views and the way to the lab; the lab adds the controls of
 //! time.
 
 use crate::browser::under;
@@ -39,6 +39,7 @@ pub(super) fn Header() -> Html {
                 <a href="#" title="All questions" data-testid="home">{ with_icon(Icon::Logo, "Partitura") }</a>
             </h1>
             { lessons }
+            { views(&context, &page) }
             if is_lab { { controls(&context, &page) } }
             <div class="actions">{ actions(&context, &page) }</div>
         </header>
@@ -53,20 +54,23 @@ fn with_icon(icon: Icon, text: &'static str) -> Html {
     html! { <>{ sign(icon) }<span>{ text }</span></> }
 }
 
-fn controls(context: &RunContext, page: &PageState) -> Html {
+fn views(context: &RunContext, page: &PageState) -> Html {
     let view = |view: ViewId| {
         button("choice", format!("view-{}", view.name()))
-            .pressed(page.layout.view == view)
-            .on(context.on_change(move |page, _| page.open_view(view)))
+            .pressed(page.layout.view.main_view() == view)
+            .on(context.callback(move |context, _| context.open_view(view)))
             .text(view.title())
     };
+    html! { <div class="views choices" role="group" aria-label="Views">{ for ViewId::MAIN.map(view) }</div> }
+}
+
+fn controls(context: &RunContext, page: &PageState) -> Html {
     let to_lesson = button("ghost to-lesson", "lesson")
         .label("Back to the lesson")
         .on(context.on_change(|page, _| page.back_to_lesson()))
         .html(html! { <><span>{ "Back to the lesson" }</span><span class="short">{ "Lesson" }</span></> });
     html! {
         <>
-            <div class="views choices" role="group" aria-label="Views">{ for ViewId::ALL.map(view) }</div>
             if page.playback.step().is_some() { { to_lesson } }
             <p class="crumbs"></p>
             { transport::view(&page.playback, &context.dispatch::<ClockNodes>().get(), &context.on_intent()) }
@@ -132,7 +136,7 @@ fn compare(context: &RunContext, is_comparing: bool) -> Html {
 fn try_it(context: &RunContext) -> Html {
     let open_lab = context.on_change(|page, _| {
         page.open_lab();
-        page.say("Click a broker to crash it, or change a setting. Then press Play.");
+        page.say("Click a thing in the picture, or change a setting. Then press Play.");
         gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
     });
     button("quiet try", "lab")

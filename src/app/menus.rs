@@ -5,10 +5,10 @@ use crate::components::menu::MenuPart;
 use crate::context::{MenuOf, Pace, RunContext, files, shelf, use_run};
 use crate::lesson::editor;
 use crate::panel::events;
-use crate::views::log;
 use gloo::timers::callback::Timeout;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
+use partitura_scene::destination::Destination;
 use partitura_scene::menu::{self, Entry, Menu, MenuAction, entry};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -47,7 +47,7 @@ fn entries(context: &RunContext, of: MenuOf) -> Option<Menu> {
             let needs_panel = |entry: &Entry| {
                 matches!(
                     entry.does,
-                    MenuAction::Events(_) | MenuAction::WhyLeader(_) | MenuAction::Where(_)
+                    MenuAction::Events(_) | MenuAction::WhyLeader(_) | MenuAction::OpenView(Destination::Key(_))
                 )
             };
             menu.entries
@@ -101,7 +101,6 @@ fn choose(context: &RunContext, action: MenuAction) {
         MenuAction::Reopen(name) => context.reopen_file(&name),
         MenuAction::WriteLesson => editor::open(context),
         MenuAction::EditCopy => editor::open_copy(context),
-        MenuAction::OpenLog(partition, broker) => log::show_files(context, (partition, broker)),
-        MenuAction::Where(key) => context.change(|page| page.show_key(key)),
+        MenuAction::OpenView(destination) => context.open_view(destination),
     }
 }

@@ -1,6 +1,7 @@
 //! The root of the page: it provides the run, starts the frame loop, and puts the parts in their places.
 
 mod address_bar;
+mod back_bar;
 mod file_field;
 mod frames;
 mod header;

@@ -1,5 +1,6 @@
 //! Where everything is on the page of a run.
 
+use super::back_bar::BackBar;
 use super::header::Header;
 use crate::compare::Pair;
 use crate::components::button::button;
@@ -53,6 +54,7 @@ pub(super) fn Page() -> Html {
                     if has_panel { <Panel /> }
                     <Timeline />
                 } else {
+                    <BackBar />
                     <Task />
                 }
             }
@@ -67,6 +69,7 @@ fn Stage() -> Html {
     let (playback, on_intent) = (&context.read().playback, context.on_intent());
     html! {
         <main class="place-stage">
+            <BackBar />
             { topics::bar(playback.run(), &on_intent) }
             if playback.is_comparing() {
                 <Pair />

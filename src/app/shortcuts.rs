@@ -33,6 +33,8 @@ enum Key {
     Present,
     /// Moves the keyboard focus into the picture.
     Picture,
+    /// The next view of the header: the nearer one, or the farther one.
+    View(bool),
 }
 
 /// The shortcuts work until this is dropped.
@@ -80,6 +82,7 @@ fn press(context: &RunContext, key: Key) {
         page.layout.is_presenting && !page.layout.is_at_start,
     );
     let is_choice = matches!(key, Key::Choice(number) if number <= choices(&page));
+    let view = page.layout.view;
     drop(page);
     context.execute(match key {
         Key::TogglePlay => Intent::TogglePlay,
@@ -96,6 +99,7 @@ fn press(context: &RunContext, key: Key) {
         Key::Choice(_) => return,
         Key::Present => return slides::toggle(context),
         Key::Picture => return focus_picture(),
+        Key::View(is_nearer) => return context.open_view(view.neighbour(is_nearer)),
         Key::Help => return legend::open(context),
     });
 }
@@ -146,6 +150,7 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
         "?" => Key::Help,
         "p" | "P" => Key::Present,
         "g" | "G" => Key::Picture,
+        "v" | "V" => Key::View(!event.shift_key()),
         digit @ ("1" | "2" | "3" | "4" | "5") => Key::Choice(digit.parse().unwrap_or(0)),
         _ => return None,
     };

@@ -6,6 +6,7 @@ use partitura_lesson::practice::PracticeAddress;
 use partitura_run::view_id::ViewId;
 use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
+use partitura_scene::log::scene::OpenedCopy;
 use partitura_scene::menu::Submenu;
 
 #[derive(Default)]
@@ -28,10 +29,14 @@ pub struct PageLayout {
     pub view: ViewId,
     /// Whether a step of the lesson has opened the view.
     pub(super) is_view_led: bool,
+    /// The lesson's view, while its reader looks at another one.
+    pub(super) lesson_view: Option<ViewId>,
     /// The key in the view *Keys*; `None` for the hottest one.
     pub key: Option<(String, KeyEncoding)>,
     /// The record that the view *Retries* follows.
     pub record: Option<RecordName>,
+    /// The copy whose files the view *Log* shows.
+    pub copy: Option<OpenedCopy>,
     /// The thing in the picture whose events are listed.
     pub selected: Option<Target>,
 

@@ -3,10 +3,10 @@
 mod comparing;
 mod lesson;
 mod opening;
+mod views;
 
 use super::layout::{PageLayout, PanelTab};
 use super::proof::ProofState;
-use partitura_keys::KeyEncoding;
 use partitura_run::handout::OpenRun;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, Origin, Task};
@@ -85,6 +85,7 @@ impl PageState {
             (self.layout.side, self.layout.pane) = Default::default();
         }
         if step(&self.playback) != step_before {
+            self.return_to_lesson_view();
             self.follow_step();
             self.follow_to_view();
         }
@@ -101,17 +102,6 @@ impl PageState {
     pub fn pause(&mut self) {
         let is_playing = self.playback.is_playing();
         self.execute(if is_playing { Intent::TogglePlay } else { Intent::Settle });
-    }
-
-    pub fn open_view(&mut self, view: ViewId) {
-        (self.layout.view, self.layout.is_view_led) = (view, false);
-        self.is_touched = true;
-    }
-
-    /// Shows in the view *Keys* where that key goes.
-    pub fn show_key(&mut self, key: String) {
-        self.layout.key = Some((key, KeyEncoding::Text));
-        self.open_view(ViewId::Keys);
     }
 
     /// Opens the panel at that tab. Only the lab has all of the panel.
@@ -184,7 +174,7 @@ impl PageState {
     fn change_subject(&mut self) {
         self.counts.subjects += 1;
         self.counts.versions += 1;
-        self.layout.selected = None;
+        (self.layout.selected, self.layout.copy) = (None, None);
         self.layout.read_key = (None, self.layout.read_key.1 + 1);
     }
 }

@@ -26,8 +26,9 @@ pub struct ViewProps {
 pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
     let view = use_run(Pace::Still).read().layout.view;
     let picture = match view {
-        // *Keys* takes the whole page. A slide shows the brokers instead.
-        ViewId::Brokers | ViewId::Keys => html! { <brokers::BrokersView {side} /> },
+        // *Keys* takes the whole page. A slide shows the flow instead.
+        ViewId::Flow | ViewId::Keys => html! { <brokers::BrokersView {side} /> },
+        ViewId::Brokers => html! { <brokers::BrokersView {side} /> },
         ViewId::System => html! { <system::SystemView {side} /> },
         ViewId::Log => html! { <log::LogView {side} /> },
         ViewId::Groups => html! { <groups::GroupsView {side} /> },

@@ -58,7 +58,7 @@ test("the header shows all its buttons at each width", async ({ page }) => {
     1920, 1701, 1440, 1366, 1280, 1201, 1100, 1121, 1120, 1024, 901, 900, 800, 761, 760, 600, 390, 360,
   ]) {
     await page.setViewportSize({ width, height: 900 });
-    for (const name of ["lessons", "view-queue", "play", "share", "help"]) {
+    for (const name of ["lessons", "view-log", "play", "share", "help"]) {
       await expect(id(page, name), `${name} at ${width}`).toBeInViewport({ ratio: 1 });
     }
     const over = await page.evaluate(() => {

@@ -1,6 +1,6 @@
 // The Groups tab: the owners of partitions over time, the cost of a rebalance, and the tables of Kafka's tool.
 
-import { arrive, expect, expectAccessible, id, open, playUntil, test } from "./support.mjs";
+import { arrive, expect, expectAccessible, id, open, openDetail, playUntil, test } from "./support.mjs";
 
 /**
  * Four partitions, two consumers and a short session. A third consumer joins at 12 s, and the first one crashes at 30
@@ -55,7 +55,7 @@ test("the tables match the output of Kafka's tool", async ({ page, context }) =>
 
 test("the open tab is in the link, and names open menus", async ({ page }) => {
   await open(page);
-  await id(page, "view-groups").click();
+  await openDetail(page, "Groups");
   await expect(id(page, "groups")).toBeVisible();
   await expect(id(page, "stage")).toHaveCount(0);
   await playUntil(page, (expect) => expect(page.url()).toContain("room=groups"));

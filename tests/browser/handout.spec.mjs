@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import decodeQR from "qr/decode.js";
 import { field, partitura, press, saved } from "./handouts.mjs";
-import { arrive, expect, expectAccessible, id, open, set, test, visit } from "./support.mjs";
+import { arrive, expect, expectAccessible, id, open, openKeys, set, test, visit } from "./support.mjs";
 
 const mine = readFileSync(new URL("../../scenarios/broker-dies.toml", import.meta.url), "utf8").replace(
   /^question = .*/m,
@@ -55,10 +55,10 @@ test("a changed lesson is handed out with a task, and the command line plays the
   await expect(id(page, "digest")).toHaveText(digest);
   expect(partitura("run", file, "--until", "5s")).toContain(digest);
 
-  for (const view of ["keys", "brokers"]) {
-    await id(page, `view-${view}`).click();
-    await expect(id(page, "task")).toBeInViewport();
-  }
+  await openKeys(page);
+  await expect(id(page, "task")).toBeInViewport();
+  await id(page, "view-brokers").click();
+  await expect(id(page, "task")).toBeInViewport();
   await set(page, "partitions", 5);
   await page.reload();
   await expect(id(page, "task")).toBeVisible();

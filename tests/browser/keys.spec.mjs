@@ -2,7 +2,7 @@
 
 import { readFile, writeFile } from "node:fs/promises";
 import { millionRows } from "./scenes.mjs";
-import { arrive, expect, expectAccessibleEverywhere, id, open, playUntil, test, value } from "./support.mjs";
+import { arrive, expect, expectAccessibleEverywhere, id, open, openKeys, playUntil, test, value } from "./support.mjs";
 
 const view = "./#v1;scenario=world-cup;room=keys";
 
@@ -109,8 +109,8 @@ test("a number and its text are different keys, and the link has the encoding", 
 });
 
 test("the open tab is in the link, and can be opened and closed", async ({ page }) => {
-  await open(page);
-  await id(page, "view-keys").click();
+  await open(page, "./#v1;scenario=world-cup;at=4");
+  await openKeys(page);
   await expect(id(page, "stage")).toHaveCount(0);
   await id(page, "keys-key").fill("my key");
   await playUntil(page, (expect) => expect(page.url()).toContain("room=keys;room.key=my%20key"));
@@ -242,9 +242,8 @@ test("the Keys tab is accessible, and the page cannot be scrolled sideways", asy
 });
 
 test("the Keys tab works from the keyboard", async ({ page }) => {
-  await open(page, "./#v1;scenario=world-cup");
-  await id(page, "view-keys").focus();
-  await page.keyboard.press("Enter");
+  await open(page, "./#v1;scenario=world-cup;at=4");
+  await openKeys(page);
   await id(page, "keys-key").focus();
   await page.keyboard.press("Control+A");
   await page.keyboard.type("user-1");

@@ -1,6 +1,6 @@
 // The Retries tab: retry topics, dead letters, the journey of a record, and the cost of each policy.
 
-import { arrive, expect, expectAccessibleEverywhere, id, open, playUntil, test, value } from "./support.mjs";
+import { arrive, expect, expectAccessibleEverywhere, id, open, openDetail, playUntil, test, value } from "./support.mjs";
 
 const run = "./#v1;scenario=world-cup;partitions=2;rate=60;processing.ms=1";
 const topics = `${run};failure.policy=retry-topics;retry.delays.ms=2000,5000`;
@@ -118,8 +118,7 @@ test("without failures the tab suggests one, and a click causes it", async ({ pa
 
 test("the open tab is in the link, and works from the keyboard", async ({ page }) => {
   await open(page, run);
-  await id(page, "view-retries").focus();
-  await page.keyboard.press("Enter");
+  await openDetail(page, "Retries");
   await expect(id(page, "retries")).toBeVisible();
   await expect(id(page, "stage")).toHaveCount(0);
   await playUntil(page, (expect) => expect(page.url()).toContain("room=retries"));

@@ -124,6 +124,20 @@ export async function goOn(page) {
   await arrive(page);
 }
 
+/** Opens the view Groups, Retries or Queue from the menu of the group in the view Brokers. */
+export async function openDetail(page, name) {
+  await id(page, "view-brokers").click();
+  await page.locator('[data-target="group"]').press("Shift+Enter");
+  await page.getByRole("menuitem", { name: new RegExp(`^${name}`) }).press("Enter");
+}
+
+/** Opens the view Keys from the menu of the first partition in the view Brokers. The partition must have records. */
+export async function openKeys(page) {
+  await id(page, "view-brokers").click();
+  await page.locator('[data-target="p0"]').press("Shift+Enter");
+  await page.getByRole("menuitem", { name: /^Show where/ }).press("Enter");
+}
+
 /** The time between two frames, in milliseconds. The player never advances further in one frame. */
 const FRAME_MS = 100;
 

@@ -9,11 +9,13 @@ table! {
     /// A view, with its names in links and in the header.
     #[derive(Default)]
     pub enum ViewId: [&'static str; 2] {
+        /// All topics and groups, and the systems around Kafka.
+        System = ["system", "System"],
+        /// The way of records from their keys through the partitions to the consumers.
+        Flow = ["flow", "Flow"],
         /// The cluster: partitions, brokers and clients.
         #[default]
         Brokers = ["brokers", "Brokers"],
-        /// All topics and groups, and the systems around Kafka.
-        System = ["system", "System"],
         /// Segments, compaction and transactions in the partitions.
         Log = ["log", "Log"],
         /// Where keys go, and what that does to the partitions.
@@ -45,12 +47,29 @@ pub struct PagePlace {
 }
 
 impl ViewId {
+    /// The views of the header, from far to near. The others are details of *Flow*.
+    pub const MAIN: [Self; 4] = [Self::System, Self::Flow, Self::Brokers, Self::Log];
+
+    /// The view that the header marks while this one is open.
+    #[must_use]
+    pub fn main_view(self) -> Self {
+        if Self::MAIN.contains(&self) { self } else { Self::Flow }
+    }
+
+    /// The next view of the header: the nearer one, or else the farther one. After the last comes the first.
+    #[must_use]
+    pub fn neighbour(self, is_nearer: bool) -> Self {
+        let (count, main_view) = (Self::MAIN.len(), self.main_view());
+        let place = Self::MAIN.iter().position(|view| *view == main_view).unwrap_or(0);
+        Self::MAIN[(place + if is_nearer { 1 } else { count - 1 }) % count]
+    }
+
     /// Its name in links, in lower case: `brokers`.
     pub fn name(self) -> &'static str {
         self.row()[0]
     }
 
-    /// Its name in the header: `Brokers`.
+    /// Its name on the screen: `Brokers`.
     pub fn title(self) -> &'static str {
         self.row()[1]
     }

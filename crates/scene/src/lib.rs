@@ -5,6 +5,7 @@
 
 pub mod brokers;
 pub mod compare;
+pub mod destination;
 pub mod groups;
 pub mod keys;
 pub mod lesson;

@@ -4,7 +4,6 @@ use super::PageState;
 use crate::browser::is_narrower;
 use crate::context::{Pane, PanelTab, RunContext, address};
 use partitura_run::intent::Intent;
-use partitura_run::view_id::ViewId;
 use partitura_run::{Plan, Side};
 use partitura_scene::panel::result::Trial;
 
@@ -45,7 +44,7 @@ impl PageState {
     fn compare(&mut self, plan: Option<Plan>) {
         self.counts.versions += 1;
         if !self.layout.view.is_of_the_run() {
-            self.layout.view = ViewId::Brokers;
+            self.layout.view = self.layout.view.main_view();
         }
         let is_trial = plan.is_some();
         self.execute(Intent::Compare(plan.map(Box::new)));

@@ -29,7 +29,7 @@ impl PageState {
     }
 
     fn set_lab(&mut self, is_lab: bool) {
-        self.layout.is_lab = is_lab;
+        (self.layout.is_lab, self.layout.lesson_view) = (is_lab, None);
         self.playback.set_lesson(!is_lab);
     }
 

@@ -149,6 +149,7 @@ const KEYS: &[(&[&str], &str)] = &[
     (&["↑"], "Faster"),
     (&["↓"], "Slower"),
     (&["P"], "Present: large type for a projector"),
+    (&["V"], "The next view, from far to near. With Shift: the one before"),
     (&["G"], "Go to the picture"),
     (&["Enter"], "In the picture: open a menu"),
     (&["?"], "This list"),

@@ -4,10 +4,11 @@ mod lag;
 
 use crate::components::figure::Figure;
 use crate::components::record_chip::RecordChip;
-use crate::context::{Pace, PageState, use_run};
+use crate::context::{Pace, use_run};
 use lag::lag_table;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::Drain;
+use partitura_scene::destination::Destination;
 use partitura_scene::panel::read::{ReadRow, read_rows, subjects};
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
@@ -39,7 +40,7 @@ pub(super) fn ReadPanel() -> Html {
         subjects: subjects(run, &shown.palette, about),
         about,
         on_about: dispatch.reduce_mut_callback_with(move |state, about| state.chosen = Some((about, wish))),
-        on_where: context.on_change(PageState::show_key),
+        on_where: context.callback(|context, key| context.open_view(Destination::Key(key))),
     })
 }
 

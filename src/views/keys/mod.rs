@@ -37,7 +37,7 @@ pub fn KeysView() -> Html {
         return Html::default();
     };
     let on_play = context.on_change(|page, intent| {
-        page.layout.view = ViewId::Brokers;
+        page.layout.view = ViewId::Flow;
         page.execute(intent);
         page.play();
     });
@@ -74,7 +74,7 @@ fn play_load(page: &mut PageState, settings: &[(&'static str, String)]) {
         page.execute(Intent::Compare(Some(right)));
     }
     if page.playback.run_number() != before {
-        page.layout.view = ViewId::Brokers;
+        page.layout.view = ViewId::Flow;
     }
 }
 

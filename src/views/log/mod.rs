@@ -11,43 +11,24 @@ use crate::context::{Pace, RunContext, use_run};
 use partitura_engine::base::NodeId;
 use partitura_run::format::counted;
 use partitura_run::intent::Intent;
-use partitura_run::view_id::ViewId;
 use partitura_scene::log::scene::{LogScene, OpenedCopy, Topic};
 use partitura_scene::log::strip::ColumnContent;
 use partitura_scene::log::writers::{Writer, WriterState};
 use strip::copy;
 use yew::{Callback, Html, classes, component, html};
-use yewdux::{Store, use_store_value};
-
-#[derive(Default, Clone, PartialEq, Store)]
-struct LogState {
-    /// The copy whose files are shown.
-    opened: Option<OpenedCopy>,
-}
-
-/// Opens the view with the files of a copy.
-pub fn show_files(context: &RunContext, copy: OpenedCopy) {
-    open(context, Some(copy));
-}
-
-fn open(context: &RunContext, opened: Option<OpenedCopy>) {
-    context.dispatch().set(LogState { opened });
-    context.change(|page| page.open_view(ViewId::Log));
-}
 
 #[component]
 pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
-    let state = use_store_value::<LogState>();
     let (page, shown) = (context.read(), context.shown(side));
-    let mut scene = LogScene::from_world(page.run(side).focus(), &shown.palette, &shown.pointed, state.opened);
+    let mut scene = LogScene::from_world(page.run(side).focus(), &shown.palette, &shown.pointed, page.layout.copy);
     if page.playback.is_asking() {
         scene = scene.without_answers();
     }
     picture(
         &scene,
         &context.callback_of(side, RunContext::execute),
-        &context.callback_of(side, open),
+        &context.callback_of(side, |context, copy| context.change(|page| page.layout.copy = copy)),
     )
 }
 

@@ -192,7 +192,7 @@ fn a_link_to_the_view_keys_contains_its_key() {
     );
     let (_, problems) = Link::parse("v1;room=attic");
     assert!(
-        problems[0].to_string().contains("brokers, system, log, keys"),
+        problems[0].to_string().contains("system, flow, brokers, log, keys"),
         "{}",
         problems[0]
     );

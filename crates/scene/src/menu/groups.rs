@@ -11,6 +11,7 @@ use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
+use partitura_run::view_id::ViewId;
 
 const HAS_MEMBERS: &str =
     "The group has members. Close all consumers first. A crashed one counts until session.timeout.ms is over.";
@@ -179,10 +180,27 @@ pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
             MenuAction::Events(Target::Group),
         ),
     ]);
+    entries.extend(details());
     Menu {
         title: format!("Group {}", group.id),
         entries,
     }
+}
+
+/// The ways to the views that tell more about a group.
+fn details() -> [Entry; 3] {
+    let open = |view: ViewId, note| entry(view.title(), note, MenuAction::OpenView(view.into()));
+    [
+        Entry {
+            heading: Some("Look inside"),
+            ..open(
+                ViewId::Groups,
+                "Who owned which partition, and what each rebalance cost.",
+            )
+        },
+        open(ViewId::Retries, "Retry topics, dead letters and blocked partitions."),
+        open(ViewId::Queue, "The same records in a work queue and in share groups."),
+    ]
 }
 
 /// The group's state, such as `Stable, consumers: 2, lag: 12`.

@@ -5,8 +5,9 @@ mod groups;
 pub mod more;
 
 use crate::brokers::Target;
+use crate::destination::Destination;
 use crate::process::{ProcessStatus, is_cut_off};
-use partitura_engine::base::{BrokerId, NodeId, NodeSet, PartitionId};
+use partitura_engine::base::{BrokerId, NodeId, NodeSet};
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
@@ -48,8 +49,8 @@ pub enum MenuAction {
     Events(Target),
     /// Explains why the partition has its current leader.
     WhyLeader(u16),
-    /// Shows the files of a replica, in the view *Log*.
-    OpenLog(PartitionId, BrokerId),
+    /// Opens a view, or a thing in it.
+    OpenView(Destination),
     /// Opens a submenu in the same place.
     More(Submenu),
     /// Presents, prints or exports the run.
@@ -68,8 +69,6 @@ pub enum MenuAction {
     WriteLesson,
     /// Opens the editor with a copy of the open lesson.
     EditCopy,
-    /// Shows the partition of a key, in the view *Keys*.
-    Where(String),
 }
 
 /// A submenu.
@@ -139,7 +138,7 @@ pub fn menu_of(target: Target, view: &ClusterView, world: Focus) -> Option<Menu>
         Target::Broker(id) => broker_menu(id, view, slow_disk(world)),
         Target::Controller(number) => controller_menu(number, view),
         Target::Partition(index) => partition_menu(index, view, world),
-        Target::Replica(index, broker) => replica_menu(index, broker, view, world),
+        Target::Replica(index, broker) => replica_menu(index, broker, view),
         Target::Consumer(number) => groups::consumer_menu(number, view, world),
         Target::Group => Some(groups::group_menu(view, world)),
         _ => None,
@@ -256,9 +255,9 @@ fn controller_menu(number: u8, view: &ClusterView) -> Option<Menu> {
     })
 }
 
-fn replica_menu(index: u16, broker: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
+fn replica_menu(index: u16, broker: BrokerId, view: &ClusterView) -> Option<Menu> {
     let (partition, id) = (view.partitions.get(usize::from(index))?, view.broker_ids.of(broker));
-    let open = MenuAction::OpenLog(world.topic_id()?.partition_at(index), broker);
+    let open = MenuAction::OpenView(Destination::ReplicaLog(index, broker));
     let mut entries = vec![entry(
         "Open its log",
         "Segments, indexes and transactions. Opens the view Log.",
@@ -301,7 +300,7 @@ fn partition_menu(index: u16, view: &ClusterView, world: Focus) -> Option<Menu> 
         entries.push(entry(
             format!("Show where {} goes", shortened(key, 24)),
             "The key with the most records here. Opens the view Keys.",
-            MenuAction::Where(key.to_string()),
+            MenuAction::OpenView(Destination::Key(key.to_string())),
         ));
     }
     let events = MenuAction::Events(Target::Partition(index));

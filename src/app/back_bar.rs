@@ -1,0 +1,26 @@
+//! The bar above a view that is a detail of another one, or that the reader has opened during a lesson.
+
+use crate::components::button::button;
+use crate::components::icon::{Icon, sign};
+use crate::context::{Pace, use_run};
+use yew::prelude::*;
+
+/// Names the open view, and leads back. Nothing if there is no way back.
+#[component]
+pub(super) fn BackBar() -> Html {
+    let context = use_run(Pace::Still);
+    let page = context.read();
+    let Some(back) = page.way_back() else {
+        return Html::default();
+    };
+    let button = button("ghost", "view-back")
+        .label(format!("Back to {}", back.title()))
+        .on(context.callback(move |context, _| context.open_view(back)))
+        .html(html! { <>{ sign(Icon::Chevron) }{ back.title() }</> });
+    html! {
+        <nav class="back-bar" aria-label="Open view" data-screen-only="" data-testid="back-bar">
+            { button }
+            <b aria-current="page">{ page.layout.view.title() }</b>
+        </nav>
+    }
+}

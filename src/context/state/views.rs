@@ -1,0 +1,67 @@
+//! The ways from one view to another. None of them leaves a lesson.
+
+use super::PageState;
+use crate::context::RunContext;
+use partitura_engine::base::BrokerId;
+use partitura_keys::KeyEncoding;
+use partitura_run::intent::Intent;
+use partitura_run::view_id::ViewId;
+use partitura_scene::brokers::Target;
+use partitura_scene::destination::Destination;
+
+impl RunContext {
+    /// Opens a view, or a thing in it: `open_view(ViewId::Groups)`, `open_view(Destination::PartitionLog(3))`.
+    ///
+    /// A lesson stays open, and its next step returns to the lesson's own view.
+    pub fn open_view(&self, destination: impl Into<Destination>) {
+        self.change(|page| page.open_view(destination.into()));
+    }
+}
+
+impl PageState {
+    pub(in crate::context) fn open_view(&mut self, destination: Destination) {
+        let view = destination.view();
+        match destination {
+            Destination::View(_) => {}
+            Destination::Flow(selection) => self.execute(Intent::Show(selection)),
+            Destination::Key(key) => self.layout.key = Some((key, KeyEncoding::Text)),
+            Destination::Record(record) => self.layout.record = Some(record),
+            Destination::PartitionBrokers(index) => self.layout.selected = Some(Target::Partition(index)),
+            Destination::PartitionLog(index) => self.open_copy(index, self.first_broker(index)),
+            Destination::ReplicaLog(index, broker) => self.open_copy(index, Some(broker)),
+        }
+        let layout = &mut self.layout;
+        if layout.is_lab {
+            layout.is_view_led = false;
+        } else {
+            layout.lesson_view = Some(layout.lesson_view.unwrap_or(layout.view)).filter(|own| *own != view);
+        }
+        (layout.view, self.is_touched) = (view, true);
+    }
+
+    /// Where the bar above the open view leads: back to the lesson's view, or from a detail to its view.
+    pub fn way_back(&self) -> Option<ViewId> {
+        let layout = &self.layout;
+        let main_view = Some(layout.view.main_view()).filter(|main_view| *main_view != layout.view);
+        layout.lesson_view.or(main_view)
+    }
+
+    /// Returns to the lesson's view, if the reader has opened another one.
+    pub(super) fn return_to_lesson_view(&mut self) {
+        if let Some(view) = self.layout.lesson_view.take() {
+            self.layout.view = view;
+        }
+    }
+
+    fn open_copy(&mut self, index: u16, broker: Option<BrokerId>) {
+        let partition = self.panel_run().focus().topic_id().map(|id| id.partition_at(index));
+        self.layout.copy = partition.zip(broker);
+    }
+
+    /// The leader of a partition, or else its first replica.
+    fn first_broker(&self, index: u16) -> Option<BrokerId> {
+        let view = self.panel_run().focus().view();
+        let partition = view.partitions.get(usize::from(index))?;
+        partition.leader.or(partition.replicas.first().copied())
+    }
+}

@@ -1,0 +1,55 @@
+// The four views of the header, their details, and the ways from one to another.
+
+import { arrive, expect, expectAccessible, id, open, openDetail, test, visit } from "./support.mjs";
+
+const marked = (page) => page.getByRole("group", { name: "Views" }).getByRole("button", { pressed: true });
+const expectView = (page, name) => expect(page.locator(".page")).toHaveAttribute("data-view", name);
+
+test("the header has four views from far to near, and V goes through them", async ({ page }) => {
+  await open(page, "./#v1;scenario=broker-dies;at=4");
+  const views = page.getByRole("group", { name: "Views" }).getByRole("button");
+  await expect(views).toHaveText(["System", "Flow", "Brokers", "Log"]);
+  for (const [key, name] of [
+    ["v", "Log"],
+    ["v", "System"],
+    ["v", "Flow"],
+    ["Shift+V", "System"],
+  ]) {
+    await page.keyboard.press(key);
+    await expect(marked(page)).toHaveText(name);
+    await expect(id(page, "back-bar")).toHaveCount(0);
+  }
+});
+
+for (const name of ["Keys", "Groups", "Retries", "Queue"]) {
+  test(`a link opens ${name} as a detail of Flow, and its bar leads back`, async ({ page }) => {
+    await open(page, `./#v1;scenario=broker-dies;at=4;room=${name.toLowerCase()}`);
+    await expect(marked(page)).toHaveText("Flow");
+    await expect(id(page, "back-bar")).toHaveText(`Flow${name}`);
+    await id(page, "view-back").click();
+    await expectView(page, "flow");
+  });
+}
+
+test("another view does not end a lesson, and the next step returns to the lesson's view", async ({ page }) => {
+  await visit(page, "./#v1;scenario=broker-dies;step=1");
+  await openDetail(page, "Groups");
+  await expectView(page, "groups");
+  await expect(page.locator(".page")).toHaveAttribute("data-mode", "lesson");
+  await expect(id(page, "back-bar")).toHaveText("BrokersGroups");
+  await arrive(page);
+  await expectAccessible(page);
+  await id(page, "next").click();
+  await expectView(page, "brokers");
+  await expect(id(page, "back-bar")).toHaveCount(0);
+});
+
+test("on a small phone the header and the speed slider fit, and no hint covers Play", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await visit(page, "./#v1;scenario=broker-dies;step=1");
+  await id(page, "lab").click();
+  await expect(id(page, "view-log")).toBeInViewport({ ratio: 1 });
+  expect((await id(page, "speed").boundingBox()).width).toBeGreaterThanOrEqual(70);
+  const [hint, header] = await Promise.all([".toast", ".top"].map((part) => page.locator(part).boundingBox()));
+  expect(hint.y).toBeGreaterThan(header.y + header.height);
+});
