@@ -19,3 +19,12 @@ export function millionRows() {
   for (let row = 0; row < 1_000_000; row++) text += `user-${(row * 7919) % 200_003},${(row % 9) + 1}\n`;
   return text;
 }
+
+/** A step whose clip begins after 34 seconds with 1,000 records each. */
+export const lateStep = "#v1;scenario=celebrity-ad;step=4";
+
+/** The lesson on a hot key, in the lab. */
+export const hotKey = "#v1;scenario=celebrity-ad;at=12";
+
+/** The most brokers, partitions and consumers that a run can have. */
+export const limits = "#v1;scenario=empty-cluster;brokers=12;partitions=128;consumers=64;rate=5000;at=5";

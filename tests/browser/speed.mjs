@@ -1,0 +1,134 @@
+// Measures how fast the built page seeks and plays, and what it does while it is paused. `bench.mjs` prints the results.
+// With the folder of another build as its argument, this file measures both builds in turns:
+//
+//   node speed.mjs ../../../earlier/dist
+
+import { resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { chromium } from "@playwright/test";
+import { launchOptions } from "./chromium.mjs";
+import { countDrawing } from "./drawing.mjs";
+import { hotKey, lateStep, limits } from "./scenes.mjs";
+import { serve } from "./server.mjs";
+
+const PLAYED_MS = 5_000;
+/** The time that a page gets to come to rest after it has reached its moment. */
+const SETTLED_MS = 1_000;
+
+/** Opens a page with Chromium's counters. They count the time of the page's thread, which other programs change little. */
+async function newPage(browser) {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
+  const counters = async () => {
+    const { metrics } = await devtools.send("Performance.getMetrics");
+    return Object.fromEntries(metrics.map(({ name, value }) => [name, value * 1000]));
+  };
+  return { page, devtools, counters };
+}
+
+/** Waits until the run is at the moment of its link. */
+async function arrive(page, link) {
+  const clock = new Date(link.match(/;at=([\d.]+)/)[1] * 1000).toISOString().slice(14, 23);
+  await page.getByTestId("clock").filter({ hasText: clock }).waitFor({ timeout: 120_000 });
+}
+
+/** Runs in the page. `sought` gets the time from the lesson's text until the timeline has reached that moment. */
+function watchSeek(moment) {
+  globalThis.sought = new Promise((done) => {
+    let began;
+    new MutationObserver(() => {
+      if (document.querySelector("[data-testid=step-title]")) began ??= performance.now();
+      const shown = document.querySelector("[data-testid=scrubber]")?.getAttribute("aria-valuetext");
+      if (shown >= moment) done(performance.now() - began);
+    }).observe(document, { subtree: true, childList: true, attributeFilter: ["aria-valuetext"] });
+  });
+}
+
+/** Measures the way to a late step on a processor that is four times slower, in milliseconds. */
+async function seekTime(browser, url) {
+  const { page, devtools } = await newPage(browser);
+  await devtools.send("Emulation.setCPUThrottlingRate", { rate: 4 });
+  await page.addInitScript(watchSeek, "00:34.340");
+  await page.goto(url + lateStep);
+  const time = await page.evaluate(() => sought);
+  await page.close();
+  return [time];
+}
+
+/** Plays for five seconds. Returns the time in script, style and layout, that of all tasks, and the frames a second. */
+async function playTime(browser, url, link) {
+  const { page, counters } = await newPage(browser);
+  await page.addInitScript(() => {
+    const ask = requestAnimationFrame;
+    globalThis.drawn = new Set();
+    globalThis.requestAnimationFrame = (draw) =>
+      ask((time) => {
+        drawn.add(time);
+        draw(time);
+      });
+  });
+  await page.goto(url + link);
+  await arrive(page, link);
+  await page.waitForTimeout(SETTLED_MS);
+  await page.evaluate(() => drawn.clear());
+  const before = await counters();
+  await page.keyboard.press("Space");
+  await page.waitForTimeout(PLAYED_MS);
+  const after = await counters();
+  const frames = await page.evaluate(() => drawn.size);
+  await page.close();
+  const spent = (...names) => names.reduce((sum, name) => sum + after[name] - before[name], 0);
+  const pageTime = spent("ScriptDuration", "RecalcStyleDuration", "LayoutDuration");
+  return [pageTime, spent("TaskDuration"), (frames * 1000) / PLAYED_MS];
+}
+
+/** Counts the frames, canvas calls, changes of the page and running animations in two seconds of a pause. */
+async function pausedDrawing(browser, url) {
+  const { page } = await newPage(browser);
+  await page.addInitScript(countDrawing);
+  await page.goto(url + hotKey);
+  await arrive(page, hotKey);
+  await page.waitForTimeout(3 * SETTLED_MS);
+  await page.evaluate(() => takeDrawing());
+  await page.waitForTimeout(2_000);
+  const counts = await page.evaluate(() => takeDrawing());
+  await page.close();
+  return [Object.values(counts).reduce((sum, count) => sum + count)];
+}
+
+const whilePlaying = ["ms in script, style and layout", "ms in all tasks", "frames a second"];
+const MEASURES = [
+  { what: "the way to a late step, four times slower", units: ["ms"], measure: seekTime },
+  { what: "a hot key, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, hotKey) },
+  { what: "the limits, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, limits) },
+  { what: "a paused page, in 2 s", units: ["frames, calls, changes and animations"], measure: pausedDrawing },
+];
+
+const median = (figures) => figures.toSorted((a, b) => a - b)[Math.floor(figures.length / 2)];
+
+/** Prints the medians of the build at `url`. A build in the folder `other` is measured in turns with it. */
+export async function measureSpeed(browser, url, other, rounds = 3) {
+  const earlier = other && (await serve({ root: resolve(other) }));
+  const urls = earlier ? [url, earlier.url] : [url];
+  for (const { what, units, measure } of MEASURES) {
+    const results = urls.map(() => []);
+    for (let round = 0; round < rounds; round++) {
+      for (const [build, address] of urls.entries()) results[build].push(await measure(browser, address));
+    }
+    console.log(what);
+    for (const [place, unit] of units.entries()) {
+      const [now, before] = results.map((all) => median(all.map((figures) => figures[place])));
+      const beside = earlier ? `; the other build: ${before.toFixed(0)}; ratio ${(now / before).toFixed(2)}` : "";
+      console.log(`${now.toFixed(0).padStart(8)} ${unit}${beside}`);
+    }
+  }
+  if (earlier) await earlier.stop();
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  const [site, browser] = [await serve(), await chromium.launch(launchOptions)];
+  await measureSpeed(browser, site.url, process.argv[2], Number(process.argv[3] ?? 3));
+  await browser.close();
+  await site.stop();
+}
