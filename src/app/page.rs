@@ -33,7 +33,7 @@ pub(super) fn Page() -> Html {
         <div
             class="page"
             data-mode={if layout.is_lab { "lab" } else { "lesson" }}
-            data-speaks-of={shown.spoken_of.clone().filter(|_| !layout.is_lab).map(AttrValue::from)}
+            data-draw={shown.details.chosen().map(|details| details.to_string())}
             data-view={layout.view.name()}
             data-text={folded(layout.is_text_folded)}
             data-side={if has_panel { folded(layout.is_panel_folded) } else { "none" }}

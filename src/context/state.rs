@@ -154,7 +154,7 @@ impl PageState {
         let (key, encoding) = layout.key.clone().unwrap_or_default();
         PagePlace {
             origin: self.origin.clone(),
-            view_id: layout.view,
+            view_id: Some(layout.view),
             key: match layout.view {
                 ViewId::Keys => key,
                 ViewId::Retries => layout.record.as_ref().map(RecordName::to_link).unwrap_or_default(),

@@ -7,8 +7,8 @@ use crate::context::{Pace, PageState, address, use_run};
 use crate::lesson::Task;
 use crate::lesson::caption::time_sign;
 use crate::views::Picture;
+use partitura_lesson::Detail;
 use partitura_run::{Run, Side};
-use partitura_scene::brokers::aside::Aside;
 use partitura_scene::slides::number;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -20,7 +20,7 @@ pub fn Slide() -> Html {
     let (page, shown, contrast) = (context.read(), context.shown(Side::Left), context.contrast());
     let (playback, on) = (&page.playback, context.callback(update));
     let chosen = |run: &Run| parts::number(number::chosen(run, state.turns), false, &on);
-    let lag_matters = page.layout.is_lab || shown.spoken_of.iter().any(|names| names.contains(Aside::Lag.name()));
+    let lag_matters = shown.details.has(Detail::Lag);
     let one_run = |(side, run): (Side, &Run)| {
         let head = match &contrast {
             Some(contrast) => html! { <><h2>{ contrast.titles.or_left(side) }</h2>{ chosen(run) }</> },

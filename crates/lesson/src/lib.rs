@@ -8,6 +8,7 @@ mod ask;
 mod built_in;
 mod checkpoint;
 mod clip;
+mod detail;
 mod draft;
 mod figure;
 mod file;
@@ -21,11 +22,13 @@ mod target;
 mod text;
 mod variant;
 mod verify;
+mod view;
 
 pub use ask::{Answers, Ask, Choice, Number, Solution};
 pub use built_in::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, SUBJECTS, question_of};
 pub use checkpoint::Checkpoint;
 pub use clip::LEAST_VIEWING_US;
+pub use detail::{Detail, Details};
 pub use draft::{
     Counted, Draft, DraftMistake, DraftStorage, DraftStore, FieldPath, ScriptEntry, StepRecording, StoredDraft,
 };
@@ -40,3 +43,4 @@ pub use target::{PartitionRef, Target};
 pub use text::{Span, Text};
 pub use variant::Variant;
 pub use verify::{Failure, FailureKind, Report};
+pub use view::VIEWS;

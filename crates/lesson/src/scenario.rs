@@ -21,6 +21,8 @@ pub struct Scenario {
     pub setup: Setup,
     /// Length of the run, unless the user stops it earlier.
     pub until_us: Micros,
+    /// The view of all steps that name none, one of [`VIEWS`](crate::VIEWS).
+    pub view: Option<&'static str>,
     /// Steps in order of time.
     pub steps: Vec<Step>,
     /// Variants of the run with other settings.

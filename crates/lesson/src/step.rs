@@ -1,6 +1,6 @@
 //! The steps of a lesson.
 
-use crate::{Ask, Checkpoint, Figure, ShownEvent, Speed, Target, Text};
+use crate::{Ask, Checkpoint, Details, Figure, ShownEvent, Speed, Target, Text};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use std::ops::Range;
@@ -14,6 +14,11 @@ pub struct Step {
     pub title: String,
     /// The topic and the group that the step shows.
     pub selection: Selection,
+    /// The view that the step opens, one of [`VIEWS`](crate::VIEWS): its own, or else that of the lesson. `None` if the
+    /// file names none.
+    pub view: Option<&'static str>,
+    /// The details in the picture: its own, or else those of the step before.
+    pub details: Details,
     /// Question that is asked before the rest of the step is shown.
     pub ask: Option<Ask>,
     /// Explanation, as paragraphs.

@@ -49,7 +49,7 @@ pub enum Target {
     Timeline,
     /// `clock`: the virtual time.
     Clock,
-    /// `view groups`: a view of the page, which opens with the step.
+    /// `view groups`: how older files name the view of a step. A [`Step`](crate::Step) has it as its `view` instead.
     View(&'static str),
     /// `part db`: a card in the view *System*, by the name of a system, a topic, a group or a region.
     Part(String),

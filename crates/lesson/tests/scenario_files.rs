@@ -2,7 +2,7 @@
 
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
-use partitura_lesson::{Answers, Ask, BUILT_IN, EMPTY, Figure, Pointer, Scenario, Target, Text};
+use partitura_lesson::{Answers, Ask, BUILT_IN, EMPTY, Figure, Scenario, Text};
 use rayon::prelude::*;
 use std::collections::BTreeMap;
 use std::fs;
@@ -73,8 +73,7 @@ fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
                 ));
             }
             // A view needs no label, because it has a title of its own.
-            let is_named = |pointer: &Pointer| pointer.label.is_some() || matches!(pointer.target, Target::View(_));
-            if !step.highlight.iter().any(is_named) {
+            if step.view.is_none() && step.highlight.iter().all(|pointer| pointer.label.is_none()) {
                 wrong.push(format!("{id}, \"{}\": nothing in the picture has a label", step.title));
             }
         }

@@ -47,8 +47,8 @@ pub struct Link {
     pub versus: Option<Versus>,
     /// The topic and the group that are shown.
     pub selection: Selection,
-    /// The view that is looked at.
-    pub view_id: ViewId,
+    /// The view that is looked at. `None` leaves it to the lesson.
+    pub view_id: Option<ViewId>,
     /// The key that is typed in the view of the keys, empty for the hottest; the record that is followed in that of the
     /// retries, empty for none.
     pub view_key: String,
@@ -77,7 +77,7 @@ impl Link {
             at_us: None,
             versus: None,
             selection: Selection::default(),
-            view_id: ViewId::Brokers,
+            view_id: None,
             view_key: String::new(),
             view_as: KeyEncoding::Text,
             before_interview: false,
@@ -97,7 +97,7 @@ impl Link {
             at_us,
             versus: None,
             selection: Selection::default(),
-            view_id: ViewId::Brokers,
+            view_id: None,
             view_key: String::new(),
             view_as: KeyEncoding::Text,
             before_interview: false,

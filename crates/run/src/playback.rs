@@ -18,7 +18,7 @@ use crate::intent::Intent;
 use crate::link::Link;
 use crate::outlook::Outlook;
 use crate::player::Player;
-use crate::view_id::PagePlace;
+use crate::view_id::{PagePlace, ViewId};
 use crate::{On, Run, RunChange, Sides, pair};
 use partitura_engine::base::Micros;
 use partitura_lesson::{Speed, Step};
@@ -97,9 +97,11 @@ impl PagePlace {
     /// The link of the playback's moment, with this place of the page.
     #[must_use]
     pub fn link(&self, playback: &Playback) -> Link {
+        // The view of the step needs no name, so that the link still fits if the step is left out of it.
+        let needs_name = |view_id: &ViewId| *view_id != playback.step_view() || !self.key.is_empty();
         Link {
             origin: self.origin.clone(),
-            view_id: self.view_id,
+            view_id: self.view_id.filter(needs_name),
             view_key: self.key.clone(),
             view_as: self.encoding,
             before_interview: self.before_interview,

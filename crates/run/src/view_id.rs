@@ -32,8 +32,8 @@ table! {
 /// What a link says about the page.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct PagePlace {
-    /// The open view.
-    pub view_id: ViewId,
+    /// The open view. `None` leaves it to the lesson.
+    pub view_id: Option<ViewId>,
     /// The key, record or group that is shown; empty for none.
     pub key: String,
     /// The encoding of the key in the view of the keys.
@@ -81,7 +81,7 @@ impl ViewId {
         let found = found.or((name == "score").then_some(Self::Brokers));
         found.ok_or_else(|| {
             let names: Vec<&str> = Self::ALL.iter().map(|view_id| view_id.name()).collect();
-            format!("the view must be one of {}; Brokers is shown", names.join(", "))
+            format!("the view must be one of {}; it is left out", names.join(", "))
         })
     }
 

@@ -1,14 +1,14 @@
 //! One run at one moment, as all views and panels start from it.
 
-use crate::brokers::aside::{Aside, spoken_of};
 use crate::brokers::captions::captions;
 use crate::brokers::consumers::show_group;
 use crate::brokers::{Captions, Tagged, Target};
+use crate::details::ShownDetails;
 use crate::lesson::points::{Pointed, before_the_answer, pointed};
 use crate::palette::Palette;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::ClusterView;
-use partitura_lesson::Scenario;
+use partitura_lesson::Detail;
 use partitura_run::playback::Playback;
 use partitura_run::{Run, Side};
 use std::borrow::Cow;
@@ -25,12 +25,10 @@ pub struct ShownRun {
     pub captions: Rc<Captions>,
     /// What the open step points at.
     pub pointed: Rc<Pointed>,
-    /// The names of the [`Aside`]s that the open step speaks of, with spaces between them.
-    pub spoken_of: Option<Rc<str>>,
+    /// The details that the open step draws.
+    pub details: ShownDetails,
     /// What the palette was made for: the run, the number of its texts, and the keys.
     made_for: (u64, usize, Vec<KeyId>),
-    /// The step that `spoken_of` was made for.
-    step: Option<(Rc<Scenario>, usize)>,
 }
 
 impl ShownRun {
@@ -45,7 +43,7 @@ impl ShownRun {
         let step = step.filter(|step| world.focus(&step.selection).topic().name == world.topic().name);
         let targets = step.map_or(&[][..], |step| &step.highlight);
         let targets = &*if playback.is_asking() {
-            before_the_answer(targets).into()
+            step.map(before_the_answer).unwrap_or_default().into()
         } else {
             Cow::from(targets)
         };
@@ -55,21 +53,9 @@ impl ShownRun {
             Tagged::Record { subject, .. } | Tagged::Thing(Target::Key(subject)) => Some(*subject),
             Tagged::Thing(_) => None,
         });
-        let open = playback
-            .step()
-            .map(|_| (playback.run().scenario().clone(), playback.step_number()));
-        let is_same = match (&open, &before.step) {
-            (Some((scenario, step)), Some((old, old_step))) => Rc::ptr_eq(scenario, old) && step == old_step,
-            _ => false,
-        };
-        let spoken_of = if is_same {
-            before.spoken_of.clone()
-        } else {
-            playback.step().map(|step| spoken_of(step).into())
-        };
-        let speaks_of_keys = spoken_of.iter().any(|names| names.contains(Aside::Hash.name()));
+        let details = ShownDetails::from_playback(playback);
         let captions = Captions {
-            no_computation: playback.is_lesson() && !speaks_of_keys,
+            no_computation: !details.has(Detail::Hash),
             ..captions(world, &view, about)
         };
         let made_for = (
@@ -88,8 +74,7 @@ impl ShownRun {
             captions: kept_or_new(&before.captions, captions),
             pointed: kept_or_new(&before.pointed, pointed),
             view: Rc::new(view),
-            spoken_of,
-            step: open,
+            details,
         }
     }
 

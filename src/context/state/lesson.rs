@@ -6,7 +6,6 @@ use partitura_run::Side;
 use partitura_run::account::reading::ProcessedRecords;
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
-use partitura_run::view_id::ViewId;
 use partitura_scene::brokers::Target;
 use partitura_scene::lesson::points::Pointed;
 use partitura_scene::shown::ShownRun;
@@ -23,9 +22,9 @@ impl PageState {
     /// Undoes all changes, and continues the lesson at the open step.
     pub fn back_to_lesson(&mut self) {
         self.set_lab(false);
-        self.layout.view = ViewId::Brokers;
         self.execute(Intent::BackToLesson);
-        self.let_step_lead();
+        self.layout.is_view_led = true;
+        self.follow_to_view();
     }
 
     fn set_lab(&mut self, is_lab: bool) {
@@ -34,22 +33,21 @@ impl PageState {
     }
 
     /// Shows a lesson only if it runs as written. Runs without steps, changed runs and single moments open the lab.
-    pub(super) fn choose_mode(&mut self, is_moment: bool) {
+    pub(super) fn choose_mode(&mut self, is_moment: bool, names_view: bool) {
         if self.proof.is_unchanged() {
-            self.show_proof(is_moment);
+            self.show_proof(is_moment, names_view);
         }
         let is_unchanged = !self.playback.is_comparing() && self.playback.run().plan().changes() == 0;
         let is_lesson = !is_moment && self.playback.step().is_some() && is_unchanged;
-        let is_led = self.layout.view == ViewId::Brokers || self.layout.is_view_led;
-        self.set_lab(!(is_lesson && is_led));
+        self.set_lab(!(is_lesson && self.layout.is_view_led));
     }
 
     /// Arranges a run that proves an answer. A step plays without asking for a guess. A moment shows its figures, and
     /// not the text of the lesson, which is about another moment.
-    fn show_proof(&mut self, is_moment: bool) {
+    fn show_proof(&mut self, is_moment: bool, names_view: bool) {
         if is_moment {
             self.layout.is_text_folded = true;
-            self.layout.is_panel_folded = self.playback.is_comparing() || self.layout.view != ViewId::Brokers;
+            self.layout.is_panel_folded = self.playback.is_comparing() || names_view;
             self.layout.tab = PanelTab::Result;
             if self.playback.is_comparing() {
                 self.layout.pane = Pane::Right;
@@ -83,24 +81,19 @@ impl PageState {
         }
     }
 
-    /// Opens the view that the open step points at. Returns to *Brokers* if an earlier step has led away from it.
+    /// Opens the view of the open step. If the step names none, a view that the person has chosen stays.
     pub(super) fn follow_to_view(&mut self) {
-        let (pointed, layout) = (self.pointed(), &mut self.layout);
-        match pointed.view_id.and_then(|name| ViewId::named(name).ok()) {
-            Some(view) => (layout.view, layout.is_view_led) = (view, true),
-            None if std::mem::take(&mut layout.is_view_led) => layout.view = ViewId::Brokers,
-            None => {}
+        let names_view = self.playback.step().is_some_and(|step| step.view.is_some());
+        if (names_view || self.layout.is_view_led) && !self.playback.is_off_the_story() {
+            (self.layout.view, self.layout.is_view_led) = (self.playback.step_view(), true);
         }
-        if pointed.record.is_some() {
-            layout.record.clone_from(&pointed.record);
-        }
+        self.follow_record();
     }
 
-    /// After a link or a file that names no view, the step may open one.
-    pub(super) fn let_step_lead(&mut self) {
-        self.layout.is_view_led = false;
-        if self.layout.view == ViewId::Brokers {
-            self.follow_to_view();
+    /// Follows the record that the open step points at, if there is one.
+    pub(super) fn follow_record(&mut self) {
+        if let Some(record) = &self.pointed().record {
+            self.layout.record = Some(record.clone());
         }
     }
 }

@@ -113,14 +113,22 @@ impl PageState {
     }
 
     fn go_to(&mut self, place: PagePlace) {
+        let led_view = match place.is_moment {
+            true => self.playback.moment_view(),
+            false => self.playback.step_view(),
+        };
+        let view = place.view_id.unwrap_or(led_view);
         let layout = &mut self.layout;
-        (layout.view, layout.before_interview) = (place.view_id, place.before_interview);
-        match place.view_id {
+        (layout.view, layout.is_view_led) = (view, view == led_view);
+        (layout.record, layout.before_interview) = (None, place.before_interview);
+        match view {
             ViewId::Retries => layout.record = RecordName::parse(&place.key).ok(),
             ViewId::Keys if !place.key.is_empty() => layout.key = Some((place.key, place.encoding)),
             _ => {}
         }
-        self.let_step_lead();
-        self.choose_mode(place.is_moment);
+        if self.layout.is_view_led && self.layout.record.is_none() {
+            self.follow_record();
+        }
+        self.choose_mode(place.is_moment, place.view_id.is_some());
     }
 }

@@ -2,7 +2,6 @@
 
 use crate::components::record_chip::svg::{key_dot, tiles};
 use crate::components::svg::{boxes, outline, path, px, rect};
-use partitura_scene::brokers::aside::Aside;
 use partitura_scene::brokers::cells::{ReplicaCell, Role};
 use partitura_scene::brokers::columns::{BrokerHead, ControllerSeat};
 use partitura_scene::brokers::consumer_box::ConsumerBox;
@@ -403,7 +402,7 @@ pub(super) fn text(label: &Label) -> Html {
         label.tone.class(),
         label.strong.then_some("heavy"),
         label.mono.then_some("mono"),
-        label.aside.map(Aside::name)
+        label.detail.map(|detail| format!("of-{}", detail.name()))
     );
     let anchor = match label.align {
         Align::Start => None,

@@ -18,6 +18,7 @@ impl Storm {
             summary: Text(vec![Span::Text(summary)]),
             setup: self.setup(),
             until_us: self.until_us,
+            view: None,
             steps: Vec::new(),
             variants: Vec::new(),
             glossary: Glossary::built_in(),

@@ -6,7 +6,7 @@ use crate::Speed;
 use crate::file::write::escape_marks;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
-use toml_edit::{Array, ArrayOfTables, Item, Table};
+use toml_edit::{ArrayOfTables, Item, Table};
 
 /// A recorded step starts and ends at whole milliseconds.
 const MILLISECOND_US: Micros = 1_000;
@@ -92,13 +92,7 @@ impl Draft {
         for (name, shown) in [("topic", &page.selection.topic), ("group", &page.selection.group)] {
             self.set_text(&step.key(name), shown.as_deref().unwrap_or_default());
         }
-        match page.view {
-            Some(view) => self.set(
-                &step.key("highlight"),
-                Array::from_iter([format!("view {view}")]).into(),
-            ),
-            None => self.remove(&step.key("highlight")),
-        }
+        self.set_text(&step.key("view"), page.view.unwrap_or_default());
     }
 
     /// Sorts the steps by their starts. Returns the new index for each old one.

@@ -202,7 +202,7 @@ fn a_recorded_step_is_placed_by_its_time() {
     let lesson = Scenario::parse(&file).unwrap();
     let step = &lesson.steps[1];
     assert_eq!((step.at_us, step.run_us), (4_500_000, Some(19_501_000)));
-    assert_eq!((step.speed, step.highlight.len()), (Some(page.speed), 1));
+    assert_eq!((step.speed, step.view), (Some(page.speed), page.view));
     assert_eq!(lesson.until_us, 25_000_000);
 }
 

@@ -8,15 +8,15 @@ use super::{lists, script, settings, step};
 use crate::glossary::Glossary;
 use crate::target::Known;
 use crate::text::Text;
-use crate::{Scenario, variant};
+use crate::{Scenario, variant, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Scope, Setup, SetupProblem, groups_made};
 
 /// The supported version of the file format.
 const FORMAT: u64 = 1;
 /// Top-level fields of the file.
-pub(crate) const FIELDS: [&str; 15] = [
-    "format", "id", "title", "question", "summary", "remember", "seed", "until", "settings", "topic", "group",
+pub(crate) const FIELDS: [&str; 16] = [
+    "format", "id", "title", "question", "summary", "remember", "seed", "until", "view", "settings", "topic", "group",
     "script", "step", "variant", "terms",
 ];
 /// Fields of `[script]`.
@@ -70,7 +70,9 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
 
     let glossary = read_glossary(&root, faults);
     let until_us = root.read("until", faults, read_until);
+    let view = root.read_if_there("view", faults, view::read);
     let context = Context {
+        view: view.ok().flatten(),
         known: Known::new(&setup, &doubts),
         glossary: &glossary,
         // If the end is unknown, no time is reported as too late.
@@ -93,6 +95,7 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
         question: question?,
         remember: remember?,
         until_us: until_us?,
+        view: view?,
         steps: steps?,
         variants: variants?,
         glossary,
@@ -118,6 +121,8 @@ fn read_remember(root: &Table, glossary: &Glossary, faults: &mut Faults) -> Resu
 pub(crate) struct Context<'a> {
     pub(crate) known: Known<'a>,
     pub(crate) glossary: &'a Glossary,
+    /// The view of the lesson.
+    pub(crate) view: Option<&'static str>,
     /// End of the run.
     pub(crate) until_us: Micros,
 }

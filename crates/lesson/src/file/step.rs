@@ -9,12 +9,12 @@ use crate::checkpoint::Checkpoint;
 use crate::figure::Figure;
 use crate::shown_event::ShownEvent;
 use crate::target::{Known, Target};
-use crate::{Pointer, Step, clip};
+use crate::{Details, Pointer, Step, clip, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
 use std::ops::Range;
 
-const FIELDS: [&str; 16] = [
+const FIELDS: [&str; 18] = [
     "at",
     "topic",
     "group",
@@ -23,6 +23,8 @@ const FIELDS: [&str; 16] = [
     "text",
     "why",
     "say",
+    "view",
+    "draw",
     "speed",
     "run",
     "skip",
@@ -44,11 +46,14 @@ pub(crate) fn read(root: &Table, most: usize, context: &Context, faults: &mut Fa
         let message = format!("there are {} steps, and at most {most} are allowed", tables.len());
         return Err(faults.add(value.error(message)));
     }
-    let mut earliest = 0;
+    let (mut earliest, mut details) = (0, Details::USUAL);
     faults.each(tables.into_iter().zip(1..), |(mut table, number), faults| {
         let at_us = table.read("at", faults, |at| read_moment(at, number, earliest..=context.until_us));
         earliest = at_us.unwrap_or(earliest);
-        read_step(&mut table, number, at_us, context, faults)
+        let drawn = table.read_if_there("draw", faults, Details::read);
+        details = drawn.ok().flatten().unwrap_or(details);
+        let step = read_step(&mut table, number, (at_us, details), context, faults);
+        drawn.and(step)
     })
 }
 
@@ -72,7 +77,7 @@ fn read_moment(at: &Value, number: usize, allowed: std::ops::RangeInclusive<Micr
 fn read_step(
     table: &mut Table,
     number: usize,
-    at_us: Result<Micros, Told>,
+    (at_us, details): (Result<Micros, Told>, Details),
     context: &Context,
     faults: &mut Faults,
 ) -> Result<Step, Told> {
@@ -106,9 +111,15 @@ fn read_step(
         Ask::read(&mut ask, number, &during, context.glossary, faults)
     });
     let checkpoints = read_checkpoints(table, number, &known, faults);
+    let own_view = table.read_if_there("view", faults, view::read);
+    let mut highlight = highlight?;
+    let older_view = highlight.iter().find_map(|pointer| pointer.target.view());
+    highlight.retain(|pointer| pointer.target.view().is_none());
     Ok(Step {
         at_us: at_us?,
         selection: known.selection,
+        view: own_view?.or(older_view).or(context.view),
+        details,
         ask: ask.transpose()?,
         title: title?,
         paragraphs: paragraphs?,
@@ -120,7 +131,7 @@ fn read_step(
         fast: fast?.unwrap_or_default(),
         shows: shows.transpose()?.unwrap_or_default(),
         figure: figure.transpose()?,
-        highlight: highlight?,
+        highlight,
         checkpoints: checkpoints?,
     })
 }

@@ -20,6 +20,9 @@ impl Scenario {
         file["summary"] = value(marked(&self.summary));
         file["seed"] = value(bare(&self.setup.seed.to_string()));
         file["until"] = value(seconds(self.until_us));
+        if let Some(view) = self.view {
+            file["view"] = value(view);
+        }
         file["settings"] = Item::Table(settings(&self.setup));
         for scope in [Scope::Topic, Scope::Group] {
             file[scope.name()] = Item::ArrayOfTables(own_settings(&self.setup, scope));

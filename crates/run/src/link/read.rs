@@ -230,7 +230,7 @@ impl Reader {
             "path" if value == "interview" => self.link.before_interview = true,
             "path" => return Err("path can only be interview".to_owned()),
             "at" => self.link.at_us = Some(moment(&value)?),
-            "room" => self.link.view_id = ViewId::named(&value)?,
+            "room" => self.link.view_id = Some(ViewId::named(&value)?),
             "room.key" => self.link.view_key = value,
             "room.as" => {
                 let encoding = KeyEncoding::named(&value);
@@ -372,11 +372,11 @@ impl Reader {
     fn finish(mut self) -> (Link, Vec<LinkProblem>) {
         let scenario = self.link.lesson();
         match self.link.view_id {
-            ViewId::Keys => {}
-            ViewId::Retries => self.link.view_key = std::mem::take(&mut self.record),
+            Some(ViewId::Keys) => {}
+            Some(ViewId::Retries) => self.link.view_key = std::mem::take(&mut self.record),
             _ => self.link.view_key.clear(),
         }
-        if self.link.view_id != ViewId::Keys {
+        if self.link.view_id != Some(ViewId::Keys) {
             self.link.view_as = KeyEncoding::Text;
         }
         if let Some(step) = self.link.step.filter(|step| *step >= scenario.steps.len()) {

@@ -149,7 +149,7 @@ fn a_link_to_the_view_retries_contains_the_followed_record() {
     let (link, problems) = Link::parse("#v1;scenario=world-cup;room=retries;room.record=match-7:12;room.key=a");
     assert_eq!(
         (link.view_id, &*link.view_key, problems.len()),
-        (ViewId::Retries, "match-7:12", 0)
+        (Some(ViewId::Retries), "match-7:12", 0)
     );
     let text = link.to_fragment().unwrap();
     assert!(text.ends_with(";room=retries;room.record=match-7:12"), "{text}");
@@ -157,7 +157,7 @@ fn a_link_to_the_view_retries_contains_the_followed_record() {
     let (_, problems) = Link::parse("v1;room=retries;room.record=match-7");
     assert!(problems[0].to_string().contains("match-7:12"), "{problems:?}");
     let (keys, _) = Link::parse("v1;room=keys;room.record=match-7:12");
-    assert_eq!((keys.view_id, &*keys.view_key), (ViewId::Keys, ""));
+    assert_eq!((keys.view_id, &*keys.view_key), (Some(ViewId::Keys), ""));
 }
 
 #[test]
@@ -165,7 +165,7 @@ fn a_link_to_the_view_keys_contains_its_key() {
     let (link, problems) = Link::parse("#v1;scenario=world-cup;room.key=a%3Bb;room=keys");
     assert_eq!(
         (link.view_id, &*link.view_key, problems.len()),
-        (ViewId::Keys, "a;b", 0)
+        (Some(ViewId::Keys), "a;b", 0)
     );
     let text = link.to_fragment().unwrap();
     assert!(text.ends_with(";room=keys;room.key=a%3Bb"), "{text}");
@@ -183,12 +183,12 @@ fn a_link_to_the_view_keys_contains_its_key() {
             .ends_with(";room=groups;room.group=billing")
     );
     let (groups, problems) = Link::parse("v1;room=groups");
-    assert_eq!((groups.view_id, problems.len()), (ViewId::Groups, 0));
+    assert_eq!((groups.view_id, problems.len()), (Some(ViewId::Groups), 0));
     assert!(groups.to_fragment().unwrap().ends_with(";room=groups"));
     let (brokers, problems) = Link::parse("v1;room=score;room.key=a");
     assert_eq!(
         (brokers.view_id, &*brokers.view_key, problems.len()),
-        (ViewId::Brokers, "", 0)
+        (Some(ViewId::Brokers), "", 0)
     );
     let (_, problems) = Link::parse("v1;room=attic");
     assert!(

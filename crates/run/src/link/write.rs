@@ -49,8 +49,8 @@ pub(super) fn parts(link: &Link) -> String {
     if let Some(at_us) = link.at_us {
         let _ = write!(text, ";at={}", seconds(at_us));
     }
-    if link.view_id != ViewId::Brokers {
-        let _ = write!(text, ";room={}", link.view_id.name());
+    if let Some(view_id) = link.view_id {
+        let _ = write!(text, ";room={}", view_id.name());
     }
     for (what, name) in [("topic", &link.selection.topic), ("group", &link.selection.group)] {
         if let Some(name) = name {
@@ -58,13 +58,13 @@ pub(super) fn parts(link: &Link) -> String {
         }
     }
     let what = match link.view_id {
-        ViewId::Keys => Some("key"),
-        ViewId::Retries => Some("record"),
+        Some(ViewId::Keys) => Some("key"),
+        Some(ViewId::Retries) => Some("record"),
         _ => None,
     };
     if let Some(what) = what.filter(|_| !link.view_key.is_empty()) {
         let _ = write!(text, ";room.{what}={}", encoded(&link.view_key, VALUE));
-        if link.view_id == ViewId::Keys && link.view_as != KeyEncoding::Text {
+        if link.view_id == Some(ViewId::Keys) && link.view_as != KeyEncoding::Text {
             let _ = write!(text, ";room.as={}", link.view_as.name());
         }
     }

@@ -5,6 +5,7 @@ use crate::format::in_words;
 use crate::guess::{Given, Guess};
 use crate::headline::Headline;
 use crate::outlook::Outlook;
+use crate::view_id::ViewId;
 use crate::{On, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
@@ -50,6 +51,22 @@ impl Playback {
     /// Chooses between the lesson, where each step plays its clip and stops, and free play.
     pub fn set_lesson(&mut self, is_lesson: bool) {
         self.is_lesson = is_lesson;
+    }
+
+    /// The view of the open step, or else that of the lesson.
+    pub fn step_view(&self) -> ViewId {
+        self.view_of(self.step)
+    }
+
+    /// The view of the step that this moment belongs to, whichever step is open.
+    pub fn moment_view(&self) -> ViewId {
+        self.view_of(self.run().step_at(self.moment()))
+    }
+
+    fn view_of(&self, step: usize) -> ViewId {
+        let name = self.run().scenario().view_of(step);
+        name.and_then(|name| ViewId::named(name).ok())
+            .unwrap_or(ViewId::Brokers)
     }
 
     /// Waiting that is skipped now.

@@ -6,13 +6,15 @@ use crate::intent::Intent;
 use crate::keyframes::Keyframes;
 use crate::landmark::Landmark;
 use crate::link::Link;
+use crate::view_id::{PagePlace, ViewId};
 use crate::{Plan, Run, Side};
 use partitura_engine::base::{Micros, Random};
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::parse_action;
 use partitura_engine::sim::Selection;
 use partitura_engine::trace::{Event, Fact};
-use partitura_lesson::{Solution, Step};
+use partitura_lesson::{Scenario, Solution, Step};
+use std::rc::Rc;
 
 const SECOND: Micros = 1_000_000;
 /// Broker 3 crashes after 6 s, and starts again after 24 s.
@@ -428,4 +430,25 @@ fn a_fast_wait_is_played_in_many_frames_and_the_clip_is_slow_again_after_it() {
     );
     assert!(frames_after > 50, "{frames_after}");
     assert_eq!(playback.now(), steps[step].until_us());
+}
+
+#[test]
+fn a_link_names_the_view_unless_it_is_that_of_the_step() {
+    let file = "format = 1\nid = 'x'\ntitle = 'X'\nsummary = 'X.'\nuntil = 9\nview = 'log'\n\
+        [[step]]\nat = 1\ntitle = 'A'\ntext = 'A.'\n[[step]]\nat = 5\ntitle = 'B'\ntext = 'B.'\nview = 'system'";
+    let plan = Plan::new(Rc::new(Scenario::parse(file).unwrap()));
+    let playback = Playback::at(Run::open(plan).unwrap(), None, Some(6_000_000));
+    assert_eq!(
+        (playback.step_view(), playback.moment_view()),
+        (ViewId::Log, ViewId::System)
+    );
+    let written = |view_id| {
+        let place = PagePlace {
+            view_id: Some(view_id),
+            ..PagePlace::default()
+        };
+        place.link(&playback).to_fragment().unwrap()
+    };
+    assert!(!written(ViewId::Log).contains("room="));
+    assert!(written(ViewId::Brokers).ends_with(";room=brokers"));
 }

@@ -1,6 +1,5 @@
 //! A broker: its name, its state, its rack, its heartbeat.
 
-use super::aside::Aside;
 use super::geometry::{Point, Rect};
 use super::grid::Grid;
 use super::label::{Badge, Kind, Label, LabelTone, seconds};
@@ -9,6 +8,7 @@ use super::warmth::{HeatBar, load};
 use crate::process::ProcessStatus;
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{BrokerView, ClusterView, ControllerView};
+use partitura_lesson::Detail;
 use partitura_run::format::counted;
 
 /// The column of a broker, with its head.
@@ -151,7 +151,7 @@ impl BrokerHead {
             }
             Some((_, short)) => {
                 let beside = Label::new(right, y + 41.0, 10.5, silent_tone, short);
-                let beside = beside.mono().end().aside(Aside::Heartbeats);
+                let beside = beside.mono().end().detail(Detail::Heartbeats);
                 if second.width() <= beside.bounds().x - 6.0 - left {
                     self.labels.push(beside);
                 }
@@ -337,7 +337,7 @@ impl Quorum {
         let word = if count > 1.0 { "controllers" } else { "controller" };
         let name = Label::new(left - 6.0, y, 11.0, LabelTone::Faint, word)
             .end()
-            .aside(Aside::Offices);
+            .detail(Detail::Offices);
         let labelled = grid.captions.is_some() && !seats.is_empty();
         let free = if labelled { name.bounds().x - 8.0 } else { right };
         let from = if grid.captions.is_some() {

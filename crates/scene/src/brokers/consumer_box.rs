@@ -1,6 +1,5 @@
 //! A consumer: its partitions, its lag, its load, and when the lag is gone.
 
-use super::aside::Aside;
 use super::drains;
 use super::geometry::Rect;
 use super::label::{Label, LabelTone, brief, grouped};
@@ -9,6 +8,7 @@ use super::warmth::{Warmth, load};
 use crate::process::ProcessStatus;
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, Drain, Drains, GroupView};
+use partitura_lesson::Detail;
 
 /// A consumer with at least this lag is marked.
 pub const LAG_TO_WATCH: u64 = 100;
@@ -67,7 +67,7 @@ impl ConsumerBox {
         let lag = |y: f64, size: f64| {
             let tone = if behind { LabelTone::Warn } else { LabelTone::Ok };
             let long = Label::new(left, rect.y + y, size, tone, format!("lag {}", grouped(view.lag)));
-            let long = long.mono().strong().aside(Aside::Lag);
+            let long = long.mono().strong().detail(Detail::Lag);
             let short = long
                 .clone()
                 .text(format!("lag {}", brief(view.lag)))
@@ -87,7 +87,7 @@ impl ConsumerBox {
             let heat = soft(0.0, &load)
                 .tone(warmth.tone())
                 .strong_if(warmth.is_hot())
-                .aside(Aside::Load);
+                .detail(Detail::Load);
             heat.clone().text(format!("load {load}")).or(heat, space)
         });
         // Its state, if that is unusual.
@@ -120,11 +120,11 @@ impl ConsumerBox {
                 let second = if h < 88.0 { owned_or_notice(40.0) } else { owned(40.0) };
                 labels.extend([name(22.0, 12.5, space - 14.0), second, lag(61.0, 13.0)]);
                 let wide = space >= 80.0;
-                let state = Some(soft(0.0, view.state).aside(Aside::Group));
+                let state = Some(soft(0.0, view.state).detail(Detail::Group));
                 let told = notice(0.0);
                 let state = told.clone().or(state.filter(|state| wide || state.width() <= space));
                 let drain = drains::line(when).filter(|_| wide);
-                let drain = drain.map(|text| soft(0.0, &text).tone(LabelTone::Warn).aside(Aside::Lag));
+                let drain = drain.map(|text| soft(0.0, &text).tone(LabelTone::Warn).detail(Detail::Lag));
                 // The drain comes and goes, so it is last: then nothing moves. Without a line of its own, it is beside
                 // the lag.
                 let (below, has_line) = match (h, asked) {
@@ -207,7 +207,7 @@ fn beside(labels: &mut Vec<Label>, when: Drains, right: f64) {
             let size = line.size.min(11.0);
             let drain = Label::new(right, line.at.y, size, LabelTone::Warn, text.as_str())
                 .end()
-                .aside(Aside::Lag);
+                .detail(Detail::Lag);
             if line.bounds().right() + 6.0 <= drain.bounds().x {
                 return labels.push(drain);
             }

@@ -1,6 +1,5 @@
 //! The group: its head, and its consumers beside the rows that they own.
 
-use super::aside::Aside;
 use super::consumer_box::{ConsumerBox, number, own_rows};
 use super::geometry::Rect;
 use super::grid::Grid;
@@ -8,6 +7,7 @@ use super::label::{Label, LabelTone, brief};
 use super::layout::Captions;
 use crate::process::ProcessStatus;
 use partitura_engine::observe::{ClusterView, ConsumerView};
+use partitura_lesson::Detail;
 use std::ops::Range;
 
 /// The head above the column of the consumers.
@@ -148,10 +148,10 @@ impl GroupHead {
         if name.width() > rect.w {
             name.size = (rect.w * 0.99 / name.width() * size).max(9.5);
         }
-        let mut labels = vec![name.fit(rect.w), how.fit(rect.w).aside(Aside::Group)];
+        let mut labels = vec![name.fit(rect.w), how.fit(rect.w).detail(Detail::Group)];
         if grid.spacious {
             let third = |text: &str| Label::new(rect.x, top + 59.0, 10.5, LabelTone::Faint, text);
-            let legend = third("◂ committed  ▹ position").aside(Aside::Commits);
+            let legend = third("◂ committed  ▹ position").detail(Detail::Commits);
             let legend = legend.size(9.5);
             labels.extend(match others(view) {
                 Some(others) => Some(third(&others).fit(rect.w)),

@@ -1,11 +1,11 @@
 //! The places of the parts of a cell, and its texts. A small cell shows less.
 
-use super::aside::Aside;
 use super::cells::{RecordTile, ReplicaInCluster, Role, Watermark};
 use super::geometry::{Point, Rect};
 use super::grid::{Detail, Grid};
 use super::label::{Label, LabelTone, brief};
 use partitura_engine::observe::ReplicaView;
+use partitura_lesson as lesson;
 
 /// Fewer records than this are always on their way to a follower in sync, so they are not shown as lag.
 const BEHIND_TO_SHOW: u64 = 10;
@@ -144,12 +144,12 @@ impl Face {
             labels.push(name.fit(right - left));
             return;
         };
-        let aside = if matches!(role, Role::Leader(_) | Role::Absent(_)) {
-            Aside::Epoch
+        let detail = if matches!(role, Role::Leader(_) | Role::Absent(_)) {
+            lesson::Detail::Epoch
         } else {
-            Aside::Sync
+            lesson::Detail::Sync
         };
-        let state = |text| Label::new(right, y, size - 0.5, tone, text).mono().end().aside(aside);
+        let state = |text| Label::new(right, y, size - 0.5, tone, text).mono().end().detail(detail);
         let fits = |name: f64, state: &Label| left + name + 6.0 + state.width() <= right;
         let (long, short) = (state(long), state(short));
         if fits(name.width(), &long) {
@@ -181,11 +181,11 @@ impl Face {
         let first = last.offset + 1 - tiles.len() as u64;
         let first = Label::new(self.slots.x, y, 9.5, LabelTone::Faint, first.to_string())
             .mono()
-            .aside(Aside::Offsets);
+            .detail(lesson::Detail::Offsets);
         let last = Label::new(tile.rect.right(), y, 9.5, LabelTone::Faint, last.offset.to_string())
             .mono()
             .end()
-            .aside(Aside::Offsets);
+            .detail(lesson::Detail::Offsets);
         let (from, to) = (first.bounds().right() + 6.0, last.bounds().x);
         if let Some(truncation) = view.truncated() {
             let middle = self.slots.centre().x;
@@ -215,7 +215,7 @@ impl Face {
             let label = Label::new(watermark.x, line, 9.5, tone, format!("HW {}", replica.high_watermark))
                 .mono()
                 .middle()
-                .aside(Aside::Watermark);
+                .detail(lesson::Detail::Watermark);
             let half = label.width() / 2.0;
             let (least, most) = (self.slots.x + half, self.slots.right() - half);
             if least <= most {
@@ -229,7 +229,13 @@ impl Face {
 /// visible, or without space.
 fn behind(first: &Label, beyond: [Option<u64>; 2], right: f64) -> Option<Label> {
     let said = |number: u64| format!("−{}", brief(number));
-    let label = |text: String| first.clone().text(text).tone(LabelTone::Soft).aside(Aside::Commits);
+    let label = |text: String| {
+        first
+            .clone()
+            .text(text)
+            .tone(LabelTone::Soft)
+            .detail(lesson::Detail::Commits)
+    };
     let both = match beyond {
         [Some(committed), Some(position)] if committed != position => {
             Some(label(format!("{}/{}", said(committed), said(position))))

@@ -1,9 +1,9 @@
 //! Words in the picture: lines of text, and badges. Their widths are estimates, because the fonts of the browser are
 //! not known.
 
-use super::aside::Aside;
 use super::geometry::{Point, Rect};
 use partitura_engine::setup::decimal::thousands;
+use partitura_lesson::Detail;
 
 /// The colour of a text. The words say the same.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -61,7 +61,7 @@ pub struct Label {
     /// In the fixed-width font, for figures and settings.
     pub mono: bool,
     /// What it belongs to, if lessons may hide it.
-    pub aside: Option<Aside>,
+    pub detail: Option<Detail>,
 }
 
 /// Methods that change one field and can be chained.
@@ -85,7 +85,7 @@ impl Label {
             align: Align::Start,
             strong: false,
             mono: false,
-            aside: None,
+            detail: None,
         }
     }
 
@@ -96,7 +96,7 @@ impl Label {
         strong() => strong = true;
         strong_if(strong: bool) => strong = strong;
         mono() => mono = true;
-        aside(aside: Aside) => aside = Some(aside);
+        detail(detail: Detail) => detail = Some(detail);
         start() => align = Align::Start;
         middle() => align = Align::Middle;
         end() => align = Align::End;

@@ -6,7 +6,6 @@
 //!
 //! **Invariant:** nothing here decides anything about Kafka, and nothing here reads a clock of the run.
 
-pub mod aside;
 pub mod captions;
 pub mod cells;
 pub mod columns;

@@ -1,6 +1,5 @@
 //! A partition: its name, its share of the traffic, its keys and its metrics.
 
-use super::aside::Aside;
 use super::drains;
 use super::geometry::{Point, Rect};
 use super::grid::{Detail, Grid};
@@ -10,6 +9,7 @@ use super::warmth::{HeatBar, MEDIUM_BAR_PX, TALL_BAR_PX, THIN_BAR_PX, Warmth, lo
 use crate::palette::{Colour, Palette};
 use partitura_engine::base::{BrokerIds, KeyId, Micros};
 use partitura_engine::observe::{ClusterView, Drain, PartitionView};
+use partitura_lesson as lesson;
 
 /// The head of a partition's row, left of the brokers.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -183,7 +183,7 @@ impl RowHead {
                 .push(below(LabelTone::Bad, format!("no writes {}", seconds(us))));
         } else if self.hot && rect.h >= 96.0 && !taken {
             self.labels
-                .push(below(LabelTone::Warn, why_hot(view)).aside(Aside::Load));
+                .push(below(LabelTone::Warn, why_hot(view)).detail(lesson::Detail::Load));
         } else if self.hot && !seen.has_heat() && rect.h < 96.0 && self.badges.is_empty() {
             self.labels.push(word_hot(x + w, rect.y + 20.0).end());
         }
@@ -290,7 +290,7 @@ impl RowHead {
 fn word_hot(x: f64, y: f64) -> Label {
     Label::new(x, y, 10.5, LabelTone::Warn, "hot")
         .strong()
-        .aside(Aside::Load)
+        .detail(lesson::Detail::Load)
 }
 
 /// A subject as a dot with its letter. A subject with salted or compound keys is still one dot.

@@ -3,7 +3,7 @@
 use crate::brokers::{Tagged, Target};
 use partitura_engine::base::{BrokerId, Dictionary, KeyId};
 use partitura_engine::observe::ClusterView;
-use partitura_lesson::{self as lesson, Pointer};
+use partitura_lesson::{self as lesson, Pointer, Step};
 use partitura_run::RecordName;
 
 /// What a step points at.
@@ -25,8 +25,6 @@ pub struct Pointed {
     pub timeline: bool,
     /// The clock of virtual time.
     pub clock: bool,
-    /// By its name in links.
-    pub view_id: Option<&'static str>,
     /// The share groups in the view of the queue.
     pub share_groups: bool,
     /// The record that is followed in the view of the retries.
@@ -36,17 +34,15 @@ pub struct Pointed {
 }
 
 /// What a step points at while its question is open: nothing that gives the answer away. A question about a log needs
-/// its view, and the copies in it. A question about the system needs that view.
-pub fn before_the_answer(pointers: &[Pointer]) -> Vec<Pointer> {
-    let log = lesson::Target::View("log");
-    let is_about_a_log = pointers.iter().any(|pointer| pointer.target == log);
-    let is_needed = |pointer: &&Pointer| {
-        pointer.target == log || matches!(pointer.target, lesson::Target::Replica(..) | lesson::Target::Offset(..))
-    };
-    let is_system = |pointer: &&Pointer| pointer.target == lesson::Target::View("system");
-    let needed = pointers
+/// the copies in it.
+pub fn before_the_answer(step: &Step) -> Vec<Pointer> {
+    let is_in_a_log =
+        |pointer: &&Pointer| matches!(pointer.target, lesson::Target::Replica(..) | lesson::Target::Offset(..));
+    let needed = step
+        .highlight
         .iter()
-        .filter(|pointer| is_system(pointer) || is_about_a_log && is_needed(pointer));
+        .filter(is_in_a_log)
+        .filter(|_| step.view == Some("log"));
     needed
         .map(|pointer| Pointer {
             label: None,
@@ -85,7 +81,6 @@ pub fn pointed(
             lesson::Target::Ledger => found.ledger = true,
             lesson::Target::Timeline => found.timeline = true,
             lesson::Target::Clock => found.clock = true,
-            lesson::Target::View(name) => found.view_id = Some(name),
             lesson::Target::ShareGroups => found.share_groups = true,
             lesson::Target::Setting(setting) => found.settings.push(setting.name),
             lesson::Target::Record(subject, sequence) => {

@@ -1,0 +1,159 @@
+//! The details of the picture that a step draws: `draw = ["lag", "hash"]`.
+
+use crate::file::error::FieldResult;
+use crate::file::reader::Value;
+use partitura_engine::setup::{decimal, did_you_mean};
+use std::fmt;
+use std::str::FromStr;
+
+macro_rules! details {
+    ($($variant:ident = $name:literal, $meaning:literal;)*) => {
+        /// A part of the picture that an expert looks for, and that confuses a newcomer. A lesson draws it only in the
+        /// steps that name it.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+        pub enum Detail {
+            $(#[doc = $meaning] $variant,)*
+        }
+
+        impl Detail {
+            /// All details, in the order in which files and the editor list them.
+            pub const ALL: [Self; [$($name),*].len()] = [$(Self::$variant),*];
+
+            /// Its name in files: `lag`.
+            #[must_use]
+            pub fn name(self) -> &'static str {
+                [$($name),*][self as usize]
+            }
+
+            /// What it adds to the picture, as a sentence.
+            #[must_use]
+            pub fn meaning(self) -> &'static str {
+                [$($meaning),*][self as usize]
+            }
+        }
+    };
+}
+
+details! {
+    Offsets = "offsets", "The offsets of the first and the last record of a copy.";
+    Lag = "lag", "The lag of each consumer, and when it is gone.";
+    Watermark = "watermark", "The high watermark.";
+    Epoch = "epoch", "The leader epoch.";
+    Sync = "sync", "Whether a follower is in sync.";
+    Load = "load", "How traffic is shared, and how busy a client is.";
+    Commits = "commits", "The committed offset and the position of a group.";
+    Group = "group", "The assignor, the generation and the state of a group.";
+    Offices = "offices", "Which broker is the controller, and which the coordinator.";
+    Heartbeats = "heartbeats", "The heartbeats of a broker, and the length of its silence.";
+    Acks = "acks", "Records without an acknowledgement.";
+    Hash = "hash", "How a key finds its partition.";
+    Sum = "sum", "How the consumers' counts of a key add up to one total.";
+    Order = "order", "What each consumer has handled last, and what has overtaken what.";
+}
+
+impl FromStr for Detail {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let names = Self::ALL.map(Self::name);
+        let found = Self::ALL.into_iter().find(|detail| detail.name() == text);
+        found.ok_or_else(|| {
+            let (wrong, hint) = (decimal::shorten(text), did_you_mean(text, names));
+            format!("there is no detail \"{wrong}\"{hint} (one of: {})", names.join(", "))
+        })
+    }
+}
+
+/// A set of [`Detail`]s. It displays as their names, with spaces between them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Details(u32);
+
+impl Details {
+    /// The empty set.
+    pub const NONE: Self = Self(0);
+    /// What a lesson draws until one of its steps has `draw`: the signs of the most common troubles.
+    pub const USUAL: Self = Self::NONE.with(Detail::Lag).with(Detail::Sync).with(Detail::Load);
+
+    /// Whether the set has that detail.
+    #[must_use]
+    pub const fn has(self, detail: Detail) -> bool {
+        self.0 & 1 << detail as u32 != 0
+    }
+
+    /// The set with that detail, too.
+    #[must_use]
+    pub const fn with(self, detail: Detail) -> Self {
+        Self(self.0 | 1 << detail as u32)
+    }
+
+    /// Its details, in the order of [`Detail::ALL`].
+    pub fn iter(self) -> impl Iterator<Item = Detail> {
+        Detail::ALL.into_iter().filter(move |detail| self.has(*detail))
+    }
+
+    /// Reads the list `draw`.
+    pub(crate) fn read(list: &Value) -> FieldResult<Self> {
+        let read = |item: &Value| item.line()?.parse::<Detail>().map_err(|message| item.error(message));
+        list.list()?.iter().map(read).collect()
+    }
+}
+
+impl FromIterator<Detail> for Details {
+    fn from_iter<I: IntoIterator<Item = Detail>>(details: I) -> Self {
+        details.into_iter().fold(Self::NONE, Self::with)
+    }
+}
+
+impl fmt::Display for Details {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.iter().map(Detail::name).collect::<Vec<_>>().join(" "))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{BUILT_IN, Scenario};
+
+    /// What each step draws, given further lines for each.
+    fn drawn(steps: &[&str]) -> Result<Vec<String>, String> {
+        let mut file = "format = 1\nid = 'x'\ntitle = 'X'\nsummary = 'X.'\nuntil = 9\n".to_owned();
+        for more in steps {
+            file += &format!("[[step]]\nat = 1\ntitle = 'Heartbeats'\ntext = 'The key has a hash.'\n{more}\n");
+        }
+        let scenario = Scenario::parse(&file).map_err(|error| error.to_string())?;
+        Ok(scenario.steps.iter().map(|step| step.details.to_string()).collect())
+    }
+
+    #[test]
+    fn a_step_keeps_what_the_step_before_has_drawn_whatever_its_text_says() {
+        let steps = drawn(&["", "draw = ['sum', 'epoch']", "", "draw = []", ""]).unwrap();
+        assert_eq!(steps, ["lag sync load", "epoch sum", "epoch sum", "", ""]);
+    }
+
+    #[test]
+    fn an_unknown_detail_is_reported_with_its_place() {
+        let error = drawn(&["draw = ['lag', 'hashs']"]).unwrap_err();
+        assert!(
+            error.starts_with("10:16: there is no detail \"hashs\"; did you mean hash?"),
+            "{error}"
+        );
+    }
+
+    #[test]
+    fn no_detail_is_in_most_steps() {
+        let lessons = BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id));
+        let steps: Vec<Details> = lessons
+            .flat_map(|lesson| lesson.steps)
+            .map(|step| step.details)
+            .collect();
+        for detail in Detail::ALL {
+            let count = steps.iter().filter(|details| details.has(detail)).count();
+            assert!(
+                count * 2 < steps.len(),
+                "{detail:?} in {count} of {} steps",
+                steps.len()
+            );
+        }
+    }
+}
