@@ -11,6 +11,7 @@ use crate::headline::Headline;
 use crate::history::{History, Mark};
 use crate::lag::Lag;
 use crate::landmark::{Landmark, Landmarks};
+use crate::trouble::TroubleWatch;
 use crate::why::Words;
 use milestones::{Milestones, mark_of};
 use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, NodeId};
@@ -38,6 +39,8 @@ pub struct Account {
     pub reasons: Reasons,
     /// The moments that *Previous* jumps back to.
     pub landmarks: Landmarks,
+    /// What the troubles need to know of the past, for all topics and groups.
+    pub(crate) watch: TroubleWatch,
     /// The last election of each partition, because the trace forgets old events.
     elections: BTreeMap<u16, Event>,
     fenced: Vec<BrokerId>,
@@ -76,6 +79,7 @@ impl Account {
             *self = Self {
                 absorbed: self.absorbed,
                 fenced: std::mem::take(&mut self.fenced),
+                watch: std::mem::take(&mut self.watch),
                 history: self.history.only_marks(),
                 ..Self::default()
             };
@@ -89,7 +93,11 @@ impl Account {
         }
         let group = world.group_key(&self.group);
         let mut may_lose = None;
-        for event in world.trace().since(self.absorbed).filter(|event| world.concerns(event)) {
+        for event in world.trace().since(self.absorbed) {
+            self.watch.absorb(event, world.world());
+            if !world.concerns(event) {
+                continue;
+            }
             // Other groups process the same records for themselves.
             if !matches!(event.node, NodeId::Consumer(_)) || world.is_of_group(event) {
                 self.reading.absorb(event);

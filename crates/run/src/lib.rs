@@ -2,7 +2,7 @@
 //! and the command line both use this crate.
 //!
 //! - A [`Plan`] is what a run is made from, and a [`link`] is a plan as text.
-//! - A [`Run`] plays a plan. Its [`account`] keeps what the trace forgets.
+//! - A [`Run`] plays a plan. Its [`account`] keeps what the trace forgets, and [`trouble`] says what is wrong now.
 //! - A [`playback`] holds one run or two, with speed, lesson step and undo. It carries out each [`intent`] of the user.
 //! - [`why`] finds the causes of an event, [`export`] writes a run as a file, and [`mod@format`] writes numbers and times.
 //! - A [`handout`] gives a run to a class, and a [`job`] is a run without a picture, for the page's worker.
@@ -41,6 +41,7 @@ pub mod speed;
 mod topics;
 mod travel;
 pub mod trial;
+pub mod trouble;
 pub mod turns;
 pub mod view_id;
 pub mod why;

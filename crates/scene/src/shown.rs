@@ -10,6 +10,7 @@ use partitura_engine::base::KeyId;
 use partitura_engine::observe::ClusterView;
 use partitura_lesson::Detail;
 use partitura_run::playback::Playback;
+use partitura_run::trouble::Troubles;
 use partitura_run::{Run, Side};
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -19,6 +20,8 @@ use std::rc::Rc;
 pub struct ShownRun {
     /// The brokers, with the topic and the group that are shown.
     pub view: Rc<ClusterView>,
+    /// What is wrong now with the topic, the group and the cluster.
+    pub troubles: Rc<Troubles>,
     /// The letter and the colour of each key.
     pub palette: Rc<Palette>,
     /// Texts and figures that `view` does not hold.
@@ -34,8 +37,10 @@ pub struct ShownRun {
 impl ShownRun {
     /// That side now, with the parts of `before` that still hold. Without `may_point`, the open step points at nothing.
     pub fn from_playback(playback: &Playback, side: Side, may_point: bool, before: &Self) -> Self {
-        let world = playback.runs().or_left(side).focus();
+        let run = playback.runs().or_left(side);
+        let world = run.focus();
         let mut view = world.view();
+        let troubles = Troubles::from_view(run, world, &view);
         let selection = playback.run().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
         let step = playback.step().filter(|_| may_point && !playback.is_off_the_story());
@@ -71,6 +76,7 @@ impl ShownRun {
         Self {
             palette,
             made_for,
+            troubles: kept_or_new(&before.troubles, troubles),
             captions: kept_or_new(&before.captions, captions),
             pointed: kept_or_new(&before.pointed, pointed),
             view: Rc::new(view),

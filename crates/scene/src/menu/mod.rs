@@ -6,13 +6,14 @@ pub mod more;
 
 use crate::brokers::Target;
 use crate::destination::Destination;
-use crate::process::{ProcessStatus, is_cut_off};
+use crate::process::ProcessStatus;
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_lesson::{BUILT_IN, SUBJECTS, question_of};
 use partitura_run::format::shortened;
+use partitura_run::trouble::is_cut_off;
 
 /// A menu.
 #[derive(Debug, Clone, PartialEq)]

@@ -4,10 +4,11 @@ pub mod history;
 
 use crate::brokers::label::LabelTone;
 use partitura_engine::apps::work_queue::WorkerState;
-use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet};
+use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView};
 use partitura_engine::sim::{Command, ProcessState};
 use partitura_engine::trace::ProcessFault;
+use partitura_run::trouble::is_cut_off;
 
 /// The most important thing to report about a broker, a consumer or any other process. A process that is paused or
 /// gone is always reported as that.
@@ -261,19 +262,6 @@ impl ProcessStatus {
             _ => None,
         }
     }
-}
-
-/// Whether the broker is on the smaller side of a network cut.
-pub(crate) fn is_cut_off(view: &ClusterView, id: BrokerId) -> bool {
-    let count = |set: NodeSet| view.brokers.iter().filter(|b| set.contains(b.id.into())).count();
-    view.cuts.iter().any(|cut| {
-        let fewer = if count(cut.to) < count(cut.from) {
-            cut.to
-        } else {
-            cut.from
-        };
-        fewer.contains(id.into())
-    })
 }
 
 #[cfg(test)]

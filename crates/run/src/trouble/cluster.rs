@@ -1,0 +1,162 @@
+//! Troubles of the brokers, the controllers, the network and the partitions' replicas.
+
+use super::{Observed, Severity, Trouble, TroubleKind, partitions_with, process_trouble, records_wait};
+use crate::format::counted;
+use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet};
+use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
+use partitura_engine::sim::{CutView, ProcessState};
+
+/// A loss is a fault for this time after the event that caused it. Then the run can be well again.
+const LOSS_IS_NEW_US: Micros = 15_000_000;
+
+/// `waiting` is the number of records that are stuck in the producers.
+pub(super) fn find(observed: &Observed, waiting: u64, list: &mut Vec<Trouble>) {
+    let view = observed.view;
+    list.extend(cluster_down(view, waiting));
+    list.extend(view.brokers.iter().filter_map(|broker| of_broker(observed, broker)));
+    list.extend(view.brokers.iter().filter_map(|broker| of_disk(observed, broker)));
+    of_controllers(observed, list);
+    of_network(observed, list);
+    let those = |is_so: fn(&PartitionView) -> bool| -> Vec<u16> {
+        view.partitions.iter().filter(|p| is_so(p)).map(|p| p.index).collect()
+    };
+    let offline = those(|partition| partition.offline);
+    if !offline.is_empty() {
+        let sentence = partitions_with(&offline, "has no leader", "have no leader");
+        list.push(Trouble::new(TroubleKind::NoLeader, Severity::Fault, &sentence).in_partitions(offline));
+    }
+    let behind = those(|partition| partition.under_replicated);
+    if !behind.is_empty() {
+        let sentence = partitions_with(&behind, "is under-replicated", "are under-replicated");
+        list.push(Trouble::new(TroubleKind::UnderReplicated, Severity::Warning, &sentence).in_partitions(behind));
+    }
+    list.extend(lost_records(observed));
+}
+
+/// Whether the broker is on the smaller side of a network cut.
+pub fn is_cut_off(view: &ClusterView, id: BrokerId) -> bool {
+    view.cuts.iter().any(|cut| smaller_side(view, cut).contains(id.into()))
+}
+
+/// The side of a cut with fewer brokers; the senders if both have as many.
+fn smaller_side(view: &ClusterView, cut: &CutView) -> NodeSet {
+    let count = |set: NodeSet| view.brokers.iter().filter(|b| set.contains(b.id.into())).count();
+    if count(cut.to) < count(cut.from) {
+        cut.to
+    } else {
+        cut.from
+    }
+}
+
+/// The brokers, the controllers, and the clients of the topic.
+fn nodes(view: &ClusterView) -> impl Iterator<Item = NodeId> {
+    let brokers = view.brokers.iter().map(|broker| broker.id.into());
+    let controllers = view.controllers.iter().map(|one| NodeId::Controller(one.number));
+    let producers = view.producers.iter().map(|producer| producer.node);
+    let consumers = view.consumers.iter().map(|consumer| consumer.node);
+    brokers.chain(controllers).chain(producers).chain(consumers)
+}
+
+fn cluster_down(view: &ClusterView, waiting: u64) -> Option<Trouble> {
+    let is_down = |broker: &BrokerView| process_trouble(broker.process).is_some();
+    if !view.brokers.iter().all(is_down) {
+        return None;
+    }
+    let sentence = match waiting {
+        0 => "the cluster is down".to_owned(),
+        _ => format!("the cluster is down: {} in the producers", records_wait(waiting)),
+    };
+    let trouble = Trouble::new(TroubleKind::ClusterDown, Severity::Fault, &sentence)
+        .in_partitions(view.partitions.iter().map(|partition| partition.index))
+        .at_nodes(nodes(view).filter(|node| !matches!(node, NodeId::Controller(_))));
+    Some(trouble.in_group().with_size(waiting))
+}
+
+fn of_broker(observed: &Observed, broker: &BrokerView) -> Option<Trouble> {
+    let is_registered = || observed.world.authoritative_image().brokers.contains_key(&broker.id);
+    let (kind, severity, state) = match process_trouble(broker.process) {
+        // It has been taken out of the cluster.
+        Some((Severity::Warning, _)) if !is_registered() => return None,
+        Some((severity, state)) => (TroubleKind::BrokerDown, severity, state),
+        None if is_cut_off(observed.view, broker.id) => (TroubleKind::BrokerCutOff, Severity::Fault, "is cut off"),
+        // Every broker begins as a fenced one.
+        None if !broker.unfenced && observed.watch().has_served(broker.id) => {
+            (TroubleKind::BrokerFenced, Severity::Warning, "is fenced")
+        }
+        None => return None,
+    };
+    let node = broker.id.into();
+    Some(Trouble::new(kind, severity, &format!("{} {state}", observed.name(node))).at_nodes([node]))
+}
+
+fn of_disk(observed: &Observed, broker: &BrokerView) -> Option<Trouble> {
+    let (severity, state) = match broker.disk_bytes_per_s? {
+        0 => (Severity::Fault, "full"),
+        _ => (Severity::Warning, "slow"),
+    };
+    let node = broker.id.into();
+    let sentence = format!("the disk of {} is {state}", observed.name(node));
+    Some(Trouble::new(TroubleKind::DiskLimited, severity, &sentence).at_nodes([node]))
+}
+
+fn of_controllers(observed: &Observed, list: &mut Vec<Trouble>) {
+    let controllers = &observed.view.controllers;
+    let running = controllers.iter().filter(|one| one.process == ProcessState::Running);
+    let has_majority = running.count() * 2 > controllers.len();
+    // A run begins with an election.
+    if observed.view.active_controller.is_none() && (observed.watch().has_had_controller() || !has_majority) {
+        let severity = if has_majority {
+            Severity::Warning
+        } else {
+            Severity::Fault
+        };
+        let trouble = Trouble::new(TroubleKind::NoController, severity, "no controller is active");
+        list.push(trouble.at_nodes(controllers.iter().map(|one| NodeId::Controller(one.number))));
+    }
+    for controller in controllers.iter().filter(|one| one.with_broker.is_none()) {
+        if let Some((severity, state)) = process_trouble(controller.process) {
+            let node = NodeId::Controller(controller.number);
+            let sentence = format!("{} {state}", observed.name(node));
+            list.push(Trouble::new(TroubleKind::ControllerDown, severity, &sentence).at_nodes([node]));
+        }
+    }
+}
+
+fn of_network(observed: &Observed, list: &mut Vec<Trouble>) {
+    let view = observed.view;
+    let sides = view.cuts.iter().map(|cut| smaller_side(view, cut));
+    // A broker that is cut off has a trouble of its own.
+    let has_no_broker = |side: &NodeSet| !view.brokers.iter().any(|broker| side.contains(broker.id.into()));
+    if let Some(side) = sides.filter(has_no_broker).reduce(NodeSet::union) {
+        let apart: Vec<NodeId> = nodes(view).filter(|node| side.contains(*node)).collect();
+        let sentence = match apart[..] {
+            [only] => format!("the network is cut at {}", observed.name(only)),
+            _ => "the network is cut".to_owned(),
+        };
+        list.push(Trouble::new(TroubleKind::NetworkCut, Severity::Fault, &sentence).at_nodes(apart));
+    }
+    if let Some(impaired) = observed.watch().impaired() {
+        let trouble = Trouble::new(TroubleKind::NetworkSlow, Severity::Warning, "the network is slow");
+        list.push(trouble.at_nodes(nodes(view).filter(|node| impaired.contains(*node))));
+    }
+}
+
+fn lost_records(observed: &Observed) -> Option<Trouble> {
+    // The ledger reads the logs, and a run without a failure has lost nothing.
+    let failed_us = observed.watch().last_failure_us()?;
+    let ledger = observed.world.ledger_by_partition();
+    let lost: u64 = ledger.iter().map(|figures| figures.lost).sum();
+    if lost == 0 {
+        return None;
+    }
+    let severity = if observed.view.now_us < failed_us + LOSS_IS_NEW_US {
+        Severity::Fault
+    } else {
+        Severity::Warning
+    };
+    let verb = if lost == 1 { "is" } else { "are" };
+    let sentence = format!("{} {verb} lost", counted(lost, "acknowledged record"));
+    let losing = (0..).zip(&ledger).filter(|(_, figures)| figures.lost > 0);
+    let trouble = Trouble::new(TroubleKind::RecordsLost, severity, &sentence);
+    Some(trouble.in_partitions(losing.map(|(index, _)| index)).with_size(lost))
+}

@@ -1,0 +1,186 @@
+//! Troubles on the way from the log to the application.
+
+use super::watch::LagTrend;
+use super::{Observed, Severity, Trouble, TroubleKind, partitions_with, process_trouble, records_wait};
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::observe::{BrokerView, ConsumerView, GroupView};
+use partitura_engine::sim::ProcessState;
+use partitura_engine::trace::{GroupHistory, SpanEnd};
+
+/// A partition that moves to another consumer has no owner for less than this.
+const HANDOVER_US: Micros = 500_000;
+/// A rebalance among living members ends within this time: each learns of it with its next heartbeat.
+const REBALANCE_US: Micros = 6_000_000;
+/// With KIP-848, each step of a rebalance waits for a heartbeat, and heartbeats are rarer.
+const RECONCILE_US: Micros = 16_000_000;
+/// A record that fails and then succeeds within this time has blocked nothing.
+const RETRY_US: Micros = 500_000;
+
+pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) {
+    let (view, group) = (observed.view, observed.world.group());
+    if observed.world.is_sink_down() {
+        let sentence = "the service that the consumers call is down";
+        list.push(Trouble::new(TroubleKind::SinkDown, Severity::Fault, sentence).in_group());
+    }
+    let roles = group.side_roles().into_iter();
+    let helpers: Vec<String> = roles.map(|role| group.name_for(role)).collect();
+    let own = view.groups.iter();
+    for group in own.filter(|group| group.id == view.group.id || helpers.contains(&group.id)) {
+        let members = view.consumers.iter().filter(|consumer| *consumer.group == *group.id);
+        list.extend(members.filter_map(|consumer| consumer_down(observed, group, consumer)));
+    }
+    blocked_partitions(observed, list);
+    list.extend(group_stuck(observed));
+    list.extend(no_coordinator(observed));
+    list.extend(no_owner(observed));
+    lags(observed, list);
+}
+
+/// The records of these partitions that the group has not processed.
+fn unprocessed(observed: &Observed, partitions: &[u16]) -> u64 {
+    let known = partitions.iter();
+    let known = known.filter_map(|index| observed.view.partitions.get(usize::from(*index)));
+    known.map(|partition| partition.unprocessed).sum()
+}
+
+fn consumer_down(observed: &Observed, group: &GroupView, consumer: &ConsumerView) -> Option<Trouble> {
+    let hangs = consumer.stalled.then_some((Severity::Fault, "hangs"));
+    let (severity, state) = process_trouble(consumer.process).or(hangs)?;
+    let mut members = group.member_list.iter();
+    // Once the coordinator has removed it, the others have its partitions.
+    let member = members.find(|member| member.consumer == consumer.node.number())?;
+    // Its request to leave is on the way.
+    if severity == Severity::Warning && observed.view.now_us < consumer.process_since_us + HANDOVER_US {
+        return None;
+    }
+    let mut sentence = format!("{} {state}", observed.name(consumer.node));
+    if !member.assigned.is_empty() {
+        sentence += &format!(": {}", partitions_with(&member.assigned, "waits", "wait"));
+    }
+    let trouble = Trouble::new(TroubleKind::ConsumerDown, severity, &sentence).at_nodes([consumer.node]);
+    let size = unprocessed(observed, &member.assigned);
+    Some(trouble.in_partitions(member.assigned.iter().copied()).with_size(size))
+}
+
+fn blocked_partitions(observed: &Observed, list: &mut Vec<Trouble>) {
+    let blocking = observed.account.retries.stands().iter().filter(|record| {
+        observed.is_shown
+            && Some(record.partition.topic) == observed.world.topic_id()
+            && observed.view.now_us >= record.since_us + RETRY_US
+    });
+    let mut blocked: Vec<(u16, NodeId)> = Vec::new();
+    for record in blocking {
+        let index = record.partition.index;
+        let partition = observed.view.partitions.get(usize::from(index));
+        // The next owner, or a reset of the offsets, may have got past it.
+        let next = partition.and_then(|partition| partition.position.or(partition.committed));
+        if next.is_none_or(|next| next <= record.offset) {
+            blocked.retain(|(other, _)| *other != index);
+            blocked.push((index, record.node));
+        }
+    }
+    blocked.sort_unstable();
+    for (index, node) in blocked {
+        let records = unprocessed(observed, &[index]);
+        let mut sentence = format!("a failing record blocks P{index}");
+        if records > 1 {
+            sentence += &format!(": {} behind it", records_wait(records - 1));
+        }
+        let trouble = Trouble::new(TroubleKind::PartitionBlocked, Severity::Fault, &sentence);
+        list.push(trouble.in_partitions([index]).at_nodes([node]).with_size(records));
+    }
+}
+
+fn group_stuck(observed: &Observed) -> Option<Trouble> {
+    let last = observed.world.history()?.rebalances().next_back()?;
+    let lasts_us = observed.view.now_us.saturating_sub(last.from_us);
+    let usual_us = match observed.view.group.protocol {
+        "consumer" => RECONCILE_US,
+        _ => REBALANCE_US + observed.world.setup().broker.groups.initial_rebalance_delay_us,
+    };
+    (last.until_us.is_none() && lasts_us >= usual_us).then(|| {
+        let sentence = format!("the group has been rebalancing for {} s", lasts_us / 1_000_000);
+        Trouble::new(TroubleKind::GroupStuck, Severity::Fault, &sentence).in_group()
+    })
+}
+
+fn no_coordinator(observed: &Observed) -> Option<Trouble> {
+    let view = observed.view;
+    let has_failed = |broker: &BrokerView| matches!(process_trouble(broker.process), Some((Severity::Fault, _)));
+    let is_frozen = |broker: &BrokerView| Some(broker.id) == view.group.coordinator && has_failed(broker);
+    // Without a failure, the group only moves to another broker.
+    let is_gone = view.group.coordinator.is_none() && view.brokers.iter().any(has_failed);
+    (view.group.rebalances > 0 && (is_gone || view.brokers.iter().any(is_frozen))).then(|| {
+        let sentence = "the group has no coordinator, and cannot commit";
+        Trouble::new(TroubleKind::NoCoordinator, Severity::Warning, sentence).in_group()
+    })
+}
+
+/// Whether a KIP-848 group is starting with the run. Its first member gets all partitions, and passes most of them on.
+fn is_forming(observed: &Observed) -> bool {
+    let (view, history) = (observed.view, observed.world.history());
+    view.group.protocol == "consumer" && view.now_us < RECONCILE_US && history.is_some_and(GroupHistory::is_rebalancing)
+}
+
+fn no_owner(observed: &Observed) -> Option<Trouble> {
+    let (view, topic) = (observed.view, observed.world.topic_id()?);
+    // By partition: when its last owner let go. Before its first owner, the group is still starting.
+    let mut freed_us: Vec<Option<Micros>> = vec![None; view.partitions.len()];
+    let history = observed.world.history()?;
+    let is_forming = is_forming(observed);
+    for span in history.spans().filter(|span| span.partition.topic == topic) {
+        if let Some(freed_us) = freed_us.get_mut(usize::from(span.partition.index)) {
+            let is_passed_on = span.end == SpanEnd::Revoked && is_forming;
+            *freed_us = (span.end != SpanEnd::Open && !is_passed_on).then_some(span.until_us);
+        }
+    }
+    let free = (0..)
+        .zip(freed_us)
+        .filter_map(|(index, at)| Some((index, view.now_us.saturating_sub(at?))));
+    let (partitions, lasted): (Vec<u16>, Vec<Micros>) = free.filter(|(_, us)| *us >= HANDOVER_US).unzip();
+    let longest_us = lasted.into_iter().max()?;
+    let records = unprocessed(observed, &partitions);
+    let runs = |consumer: &ConsumerView| *consumer.group == *view.group.id && consumer.process == ProcessState::Running;
+    // A group that has ended, and has left nothing, is not missed.
+    if records == 0 && !view.consumers.iter().any(runs) {
+        return None;
+    }
+    let severity = if longest_us >= REBALANCE_US {
+        Severity::Fault
+    } else {
+        Severity::Warning
+    };
+    let mut sentence = partitions_with(&partitions, "has no consumer", "have no consumer");
+    if records > 0 {
+        sentence += &format!(": {}", records_wait(records));
+    }
+    let trouble = Trouble::new(TroubleKind::NoOwner, severity, &sentence);
+    Some(trouble.in_partitions(partitions).in_group().with_size(records))
+}
+
+fn lags(observed: &Observed, list: &mut Vec<Trouble>) {
+    let Some(topic) = observed.world.topic_id() else { return };
+    let (view, watch) = (observed.view, observed.watch());
+    for (partition, of_group) in view.partitions.iter().zip(&view.group.partitions) {
+        let (index, records) = (partition.index, partition.unprocessed);
+        let trend = watch.lag_trend(topic.partition_at(index), observed.world.group);
+        let (kind, severity, verb) = match trend {
+            // A truncation or a reset has taken the backlog away.
+            _ if records == 0 => continue,
+            None => continue,
+            Some(LagTrend::Grows) => (TroubleKind::LagGrows, Severity::Fault, "falls behind"),
+            Some(LagTrend::Stays) => (TroubleKind::LagStays, Severity::Warning, "stays behind"),
+            Some(LagTrend::Drains) => (TroubleKind::LagDrains, Severity::Warning, "catches up"),
+        };
+        let owner = of_group.owner.map(NodeId::Consumer);
+        if owner.is_none() && is_forming(observed) {
+            continue;
+        }
+        let mut sentence = format!("P{index} {verb}: {}", records_wait(records));
+        if let Some(owner) = owner {
+            sentence += &format!(" for {}", observed.name(owner));
+        }
+        let trouble = Trouble::new(kind, severity, &sentence);
+        list.push(trouble.in_partitions([index]).at_nodes(owner).with_size(records));
+    }
+}

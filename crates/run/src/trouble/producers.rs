@@ -1,0 +1,150 @@
+//! Troubles on the way from `send()` to the acknowledgement.
+
+use super::watch::{TroubleWatch, Unacknowledged};
+use super::{Observed, Severity, Trouble, TroubleKind, partition_names, partitions_with, records_wait};
+use crate::format::{counted, seconds};
+use partitura_engine::base::{BrokerId, Micros, NodeId};
+use partitura_engine::observe::PartitionView;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A leader that hands over in order is away for less than this.
+const HANDOVER_US: Micros = 100_000;
+
+/// What records in a producer wait for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Awaited {
+    Broker(BrokerId),
+    Leader,
+    Replicas,
+}
+
+/// The records that wait for the same thing.
+#[derive(Default)]
+struct Stuck {
+    records: u64,
+    partitions: Vec<u16>,
+    producers: BTreeSet<NodeId>,
+}
+
+/// Returns the stuck records of each partition.
+pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) -> Vec<u64> {
+    let (view, watch) = (observed.view, observed.watch());
+    let Some(topic) = observed.world.topic_id() else {
+        return Vec::new();
+    };
+    let usual_us = TroubleWatch::usual_ack_us(observed.world);
+    let mut waiting = vec![0; view.partitions.len()];
+    let mut stuck: BTreeMap<Awaited, Stuck> = BTreeMap::new();
+    let (mut unwritable, mut slow, mut slowest_us) = (Vec::new(), Vec::new(), 0);
+    for (partition, waiting) in view.partitions.iter().zip(&mut waiting) {
+        let is_out = |since_us| view.now_us >= since_us + HANDOVER_US + TroubleWatch::round_trips_us(observed.world);
+        let is_out = partition.unavailable_since_us.is_some_and(is_out);
+        let lanes = watch.unacknowledged(topic.partition_at(partition.index));
+        let is_stuck = |lane: &&Unacknowledged| lane.is_stuck(view.now_us, usual_us, is_out);
+        let mut is_astray = false;
+        if lanes.iter().any(|lane| is_stuck(&lane)) {
+            let awaited = awaited(observed, partition);
+            is_astray = matches!(awaited, Awaited::Broker(id) if Some(id) != partition.leader);
+            let stuck = stuck.entry(awaited).or_default();
+            for lane in lanes.iter().filter(is_stuck) {
+                *waiting += lane.records();
+                stuck.producers.insert(lane.producer);
+            }
+            stuck.records += *waiting;
+            stuck.partitions.push(partition.index);
+        } else if let Some(took_us) = lanes.iter().filter_map(|lane| lane.slow_us(view.now_us)).max() {
+            slow.push(partition.index);
+            slowest_us = took_us.max(slowest_us);
+        }
+        if (is_out || is_astray) && !partition.offline {
+            unwritable.push(partition.index);
+        }
+    }
+    list.extend(
+        stuck
+            .into_iter()
+            .map(|(awaited, stuck)| waits(observed, awaited, stuck)),
+    );
+    if !unwritable.is_empty() {
+        let sentence = partitions_with(&unwritable, "cannot be written", "cannot be written");
+        list.push(Trouble::new(TroubleKind::Unwritable, Severity::Fault, &sentence).in_partitions(unwritable));
+    }
+    if !slow.is_empty() {
+        let sentence = format!("writes to {} take {}", partition_names(&slow), seconds(slowest_us));
+        let trouble = Trouble::new(TroubleKind::SlowWrites, Severity::Warning, &sentence).in_partitions(slow);
+        list.push(trouble.at_nodes(view.producers.iter().map(|producer| producer.node)));
+    }
+    of_send(observed, list);
+    waiting
+}
+
+fn awaited(observed: &Observed, partition: &PartitionView) -> Awaited {
+    // A leader that is cut off or frozen does not learn of its successor, and neither do the producers that ask it.
+    let mut replicas = observed.view.replicas.iter();
+    let deposed = replicas.find(|replica| {
+        replica.partition == partition.index && replica.is_leader && Some(replica.broker) != partition.leader
+    });
+    match (deposed, partition.leader) {
+        (Some(deposed), _) => Awaited::Broker(deposed.broker),
+        (None, None) => Awaited::Leader,
+        (None, Some(leader)) if partition.under_min_isr && observed.world.is_running(leader.into()) => {
+            Awaited::Replicas
+        }
+        (None, Some(leader)) => Awaited::Broker(leader),
+    }
+}
+
+fn waits(observed: &Observed, awaited: Awaited, stuck: Stuck) -> Trouble {
+    let (what, broker) = match awaited {
+        Awaited::Broker(id) => (observed.name(id.into()), Some(id.into())),
+        Awaited::Leader => ("a leader".to_owned(), None),
+        Awaited::Replicas => ("more in-sync replicas".to_owned(), None),
+    };
+    let sentence = format!("{} for {what}", records_wait(stuck.records));
+    Trouble::new(TroubleKind::RecordsWait, Severity::Fault, &sentence)
+        .in_partitions(stuck.partitions)
+        .at_nodes(stuck.producers.into_iter().chain(broker))
+        .with_size(stuck.records)
+}
+
+/// What the applications notice: `send()` blocks, records fail, or a quota holds them back.
+fn of_send(observed: &Observed, list: &mut Vec<Trouble>) {
+    let (view, watch) = (observed.view, observed.watch());
+    let (mut blocked, mut backlog, mut failing, mut failed) = (Vec::new(), 0, Vec::new(), 0);
+    for producer in &view.producers {
+        let Some(sends) = watch.sends(producer.node) else {
+            continue;
+        };
+        if sends.is_blocked(view.now_us, producer.blocked) {
+            blocked.push(producer.node);
+            backlog += producer.backlog;
+        }
+        if let Some(records) = sends.failed(view.now_us) {
+            failing.push(producer.node);
+            failed += records;
+        }
+    }
+    if !blocked.is_empty() {
+        let sentence = match blocked[..] {
+            [only] => format!("{} is blocked in send()", observed.name(only)),
+            _ => format!("{} producers are blocked in send()", blocked.len()),
+        };
+        let trouble = Trouble::new(TroubleKind::SendBlocked, Severity::Fault, &sentence);
+        list.push(trouble.at_nodes(blocked).with_size(backlog));
+    }
+    if !failing.is_empty() {
+        let sentence = format!("{} could not be sent", counted(failed, "record"));
+        let trouble = Trouble::new(TroubleKind::SendsFail, Severity::Fault, &sentence);
+        list.push(trouble.at_nodes(failing).with_size(failed));
+    }
+    let producers = view.producers.iter().map(|producer| producer.node);
+    let clients = producers.chain(view.consumers.iter().map(|consumer| consumer.node));
+    let throttled: Vec<NodeId> = clients.filter(|node| watch.is_throttled(*node, view.now_us)).collect();
+    let who = match throttled[..] {
+        [] => return,
+        [only] => observed.name(only),
+        _ => format!("{} clients", throttled.len()),
+    };
+    let sentence = format!("a quota slows {who}");
+    list.push(Trouble::new(TroubleKind::Throttled, Severity::Warning, &sentence).at_nodes(throttled));
+}

@@ -1,0 +1,30 @@
+//! Troubles of the other processes: producers, share groups, workers, the systems around Kafka, and the other region.
+
+use super::{Observed, Severity, Trouble, TroubleKind, process_trouble};
+use partitura_engine::base::{NodeId, System};
+use partitura_engine::trace::Region;
+
+pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) {
+    let world = observed.world;
+    for node in observed
+        .watch()
+        .failed_processes()
+        .filter(|node| world.shows(*node) || is_system(*node))
+    {
+        if let Some((severity, state)) = world.process_of(node).and_then(process_trouble) {
+            let sentence = format!("{} {state}", observed.name(node));
+            list.push(Trouble::new(TroubleKind::ProcessDown, severity, &sentence).at_nodes([node]));
+        }
+    }
+    if let Some(west) = world.region(Region::West)
+        && !west.brokers().any(|broker| west.is_running(broker.id().into()))
+    {
+        let trouble = Trouble::new(TroubleKind::RegionDown, Severity::Fault, "the region west is down");
+        list.push(trouble.at_nodes([NodeId::System(System::Link)]));
+    }
+}
+
+/// The systems belong to no topic.
+fn is_system(node: NodeId) -> bool {
+    matches!(node, NodeId::System(_))
+}

@@ -1,0 +1,254 @@
+//! What a snapshot cannot tell about troubles: how long something has lasted, and which way it is going.
+//!
+//! It follows the events of all topics and groups. Its clock is that of the events, so a replay gives the same.
+
+mod backlog;
+mod sends;
+mod unacknowledged;
+
+pub(super) use backlog::LagTrend;
+pub(super) use unacknowledged::Unacknowledged;
+
+use backlog::{Backlog, BacklogChange};
+use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, Offset, PartitionId};
+use partitura_engine::sim::{Focus, World};
+use partitura_engine::trace::{CommandFact, Event, Fact};
+use partitura_engine::wire::{IsolationLevel, QuorumRole};
+use sends::Sends;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A client counts as throttled for this time after its last delay, because delays come one after the other.
+const THROTTLED_US: Micros = 2_000_000;
+
+/// Follows the events of a run for its [`Troubles`](super::Troubles). Its size is bounded by the size of the cluster.
+#[derive(Debug, Clone, Default)]
+pub struct TroubleWatch {
+    /// By the number of the topic, and then by the index of the partition.
+    partitions: Vec<Vec<PartitionWatch>>,
+    /// When the backlogs are measured next.
+    sample_us: Micros,
+    /// By the number of the producer.
+    sends: Vec<Sends>,
+    throttled_until_us: BTreeMap<NodeId, Micros>,
+    /// The brokers that have been unfenced at least once.
+    served: NodeSet,
+    has_had_controller: bool,
+    impaired: Option<NodeSet>,
+    last_failure_us: Option<Micros>,
+    /// Processes other than brokers, controllers and consumers that have ended or were paused at some time.
+    failed_processes: BTreeSet<NodeId>,
+}
+
+#[derive(Debug, Clone, Default)]
+struct PartitionWatch {
+    high_watermark: Offset,
+    /// One for each producer that has sent to it.
+    unacknowledged: Vec<Unacknowledged>,
+    /// One for each group that has had a position in it.
+    backlogs: Vec<Backlog>,
+}
+
+impl TroubleWatch {
+    /// Takes the next event of the run.
+    pub(crate) fn absorb(&mut self, event: &Event, world: &World) {
+        if event.at >= self.sample_us {
+            self.sample(event.at);
+        }
+        match event.node {
+            NodeId::Producer(_) => self.absorb_of_producer(event, world),
+            NodeId::Consumer(_) => self.absorb_of_consumer(event, world),
+            _ => {}
+        }
+        match event.fact {
+            Fact::HighWatermarkMoved { partition, to } => {
+                let known = &mut self.at(partition).high_watermark;
+                // A follower knows less.
+                *known = to.max(*known);
+            }
+            Fact::Throttled { client, throttle_ms } => {
+                let until_us = event.at + Micros::from(throttle_ms) * 1_000 + THROTTLED_US;
+                self.throttled_until_us.insert(client, until_us);
+            }
+            Fact::BrokerUnfenced { broker } => self.served.add(broker.into()),
+            Fact::QuorumChanged { role, .. } => self.has_had_controller |= role == QuorumRole::Leader,
+            Fact::Commanded(CommandFact::Impair { from, to, .. }) => {
+                let named = [from, to].into_iter().filter(|side| *side != NodeSet::ALL);
+                self.impaired = named.chain(self.impaired).reduce(NodeSet::union).or(Some(NodeSet::ALL));
+            }
+            Fact::Commanded(CommandFact::Heal) => self.impaired = None,
+            Fact::Commanded(CommandFact::Cut { .. })
+            | Fact::LeaderElected { epoch: 1.., .. }
+            | Fact::DiskLost
+            | Fact::AppendRefused { .. } => self.last_failure_us = Some(event.at),
+            Fact::ProcessCrashed | Fact::ProcessStopped | Fact::ProcessPaused => match event.node {
+                NodeId::Broker(_) => self.last_failure_us = Some(event.at),
+                NodeId::Controller(_) | NodeId::Consumer(_) | NodeId::Relay(_) => {}
+                node => drop(self.failed_processes.insert(node)),
+            },
+            _ => {}
+        }
+    }
+
+    fn absorb_of_producer(&mut self, event: &Event, world: &World) {
+        let producer = event.node;
+        grown(&mut self.sends, producer.number().into()).absorb(event);
+        match event.fact {
+            Fact::RecordSent { partition, .. } => self.lane(partition, producer).send(event.at),
+            Fact::BatchAcknowledged { partition, records, .. } => {
+                let topic = world.on_topic(world.topic_of(producer).unwrap_or(0));
+                let usual_us = Self::usual_ack_us(topic);
+                self.lane(partition, producer).acknowledge(records, event.at, usual_us);
+            }
+            Fact::RecordsFailed { partition, records, .. } => self.lane(partition, producer).remove(records),
+            // Its buffer ends with it.
+            Fact::ProcessCrashed | Fact::ProcessStopped => {
+                for partition in self.partitions.iter_mut().flatten() {
+                    partition.unacknowledged.retain(|lane| lane.producer != producer);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn absorb_of_consumer(&mut self, event: &Event, world: &World) {
+        let (partition, position) = match event.fact {
+            Fact::PositionSet { partition, offset, .. }
+            | Fact::OffsetsSkipped {
+                partition, to: offset, ..
+            } => (partition, offset),
+            Fact::RecordProcessed { partition, offset, .. }
+            | Fact::RecordSkipped { partition, offset, .. }
+            | Fact::RecordSentOn { partition, offset, .. } => (partition, offset + 1),
+            _ => return,
+        };
+        let Some(group) = world.application_of(event.node) else {
+            return;
+        };
+        let watched = self.at(partition);
+        let is_own = |backlog: &Backlog| backlog.group == group;
+        if !watched.backlogs.iter().any(is_own) && world.is_listed(partition.topic) {
+            watched
+                .backlogs
+                .push(Backlog::new(group, event.at, usual_read_us(world, group)));
+        }
+        if let Some(backlog) = watched.backlogs.iter_mut().find(|backlog| is_own(backlog)) {
+            backlog.read(event.node.number(), position, watched.high_watermark);
+        }
+    }
+
+    fn sample(&mut self, now_us: Micros) {
+        self.sample_us = (now_us / Backlog::SAMPLE_US + 1) * Backlog::SAMPLE_US;
+        let mut changes: Vec<BacklogChange> = Vec::new();
+        for partition in self.partitions.iter_mut().flatten() {
+            for backlog in &mut partition.backlogs {
+                backlog.sample(partition.high_watermark, grown(&mut changes, backlog.consumer.into()));
+            }
+        }
+        for backlog in self
+            .partitions
+            .iter_mut()
+            .flatten()
+            .flat_map(|partition| &mut partition.backlogs)
+        {
+            backlog.judge(changes[usize::from(backlog.consumer)], now_us);
+        }
+    }
+
+    fn at(&mut self, partition: PartitionId) -> &mut PartitionWatch {
+        let topic = grown(&mut self.partitions, partition.topic.0.into());
+        grown(topic, partition.index.into())
+    }
+
+    fn lane(&mut self, partition: PartitionId, producer: NodeId) -> &mut Unacknowledged {
+        let lanes = &mut self.at(partition).unacknowledged;
+        let place = lanes
+            .iter()
+            .position(|lane| lane.producer == producer)
+            .unwrap_or_else(|| {
+                lanes.push(Unacknowledged::new(producer));
+                lanes.len() - 1
+            });
+        &mut lanes[place]
+    }
+
+    fn get(&self, partition: PartitionId) -> Option<&PartitionWatch> {
+        let topic = self.partitions.get(usize::from(partition.topic.0))?;
+        topic.get(usize::from(partition.index))
+    }
+
+    /// The time of a few round trips: as many as a write or a change of the leader needs.
+    pub(super) fn round_trips_us(topic: Focus) -> Micros {
+        10 * topic.setup().network.client.latency_us
+    }
+
+    /// The longest time from `send()` to the acknowledgement that the settings explain.
+    pub(super) fn usual_ack_us(topic: Focus) -> Micros {
+        topic.topic().producer.linger_us + Self::round_trips_us(topic)
+    }
+
+    pub(super) fn unacknowledged(&self, partition: PartitionId) -> &[Unacknowledged] {
+        self.get(partition).map_or(&[], |watched| &watched.unacknowledged)
+    }
+
+    /// `None` while the group keeps up.
+    pub(super) fn lag_trend(&self, partition: PartitionId, group: usize) -> Option<LagTrend> {
+        let mut backlogs = self.get(partition)?.backlogs.iter();
+        backlogs.find(|backlog| backlog.group == group)?.trend()
+    }
+
+    pub(super) fn sends(&self, producer: NodeId) -> Option<&Sends> {
+        self.sends.get(usize::from(producer.number()))
+    }
+
+    pub(super) fn is_throttled(&self, client: NodeId, now_us: Micros) -> bool {
+        self.throttled_until_us
+            .get(&client)
+            .is_some_and(|until| now_us < *until)
+    }
+
+    pub(super) fn has_served(&self, broker: BrokerId) -> bool {
+        self.served.contains(broker.into())
+    }
+
+    pub(super) fn has_had_controller(&self) -> bool {
+        self.has_had_controller
+    }
+
+    /// The nodes at the ends of slow links.
+    pub(super) fn impaired(&self) -> Option<NodeSet> {
+        self.impaired
+    }
+
+    /// The last event that may have lost acknowledged records.
+    pub(super) fn last_failure_us(&self) -> Option<Micros> {
+        self.last_failure_us
+    }
+
+    pub(super) fn failed_processes(&self) -> impl Iterator<Item = NodeId> {
+        self.failed_processes.iter().copied()
+    }
+}
+
+/// The longest time for which the settings of a group keep a stored record from its application.
+fn usual_read_us(world: &World, group: usize) -> Micros {
+    let consumer = &world.setup().groups[group].consumer;
+    let fetch_us = if consumer.fetch_min_bytes > 1 {
+        consumer.fetch_max_wait_us
+    } else {
+        0
+    };
+    let topics = world.setup().topics.iter();
+    let commit_us = topics.map(|topic| topic.producer.transaction_interval_us).max();
+    fetch_us
+        + commit_us
+            .filter(|_| consumer.isolation == IsolationLevel::ReadCommitted)
+            .unwrap_or(0)
+}
+
+/// The entry at that place, with default ones up to it if the list is shorter.
+fn grown<T: Default>(list: &mut Vec<T>, place: usize) -> &mut T {
+    if place >= list.len() {
+        list.resize_with(place + 1, T::default);
+    }
+    &mut list[place]
+}

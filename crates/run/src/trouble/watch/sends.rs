@@ -1,0 +1,51 @@
+//! How the calls of `send()` in one producer have gone lately.
+
+use partitura_engine::base::Micros;
+use partitura_engine::trace::{Event, Fact};
+
+/// A spell of blocked calls or of errors ends after this time without another one.
+const QUIET_US: Micros = 3_000_000;
+/// The first call waits for the cluster and the topic to be made, but not for longer than this.
+const START_US: Micros = 5_000_000;
+
+/// The spells of blocked calls and of errors.
+#[derive(Debug, Clone, Default)]
+pub(in crate::trouble) struct Sends {
+    /// Whether `send()` has accepted a record. Before that, it blocks because it has no metadata.
+    has_sent: bool,
+    /// When `send()` last blocked after that.
+    blocked_us: Option<Micros>,
+    /// The time of the last error, and the records that have failed in its spell.
+    failed: Option<(Micros, u64)>,
+}
+
+impl Sends {
+    pub(super) fn absorb(&mut self, event: &Event) {
+        let records = match event.fact {
+            Fact::RecordSent { .. } => return self.has_sent = true,
+            Fact::SendBlocked if self.has_sent => return self.blocked_us = Some(event.at),
+            Fact::RecordsFailed { records, .. } => records.into(),
+            Fact::SendTimedOut
+            | Fact::SourceDropped { .. }
+            | Fact::RecordTooLarge { .. }
+            | Fact::KeyRequired { .. }
+            | Fact::AuthenticationFailed { .. } => 1,
+            _ => return,
+        };
+        self.failed = Some((event.at, self.failed(event.at).unwrap_or(0) + records));
+    }
+
+    /// Whether `send()` blocks again and again. `blocks` says whether it does in this microsecond.
+    pub(in crate::trouble) fn is_blocked(&self, now_us: Micros, blocks: bool) -> bool {
+        match self.blocked_us {
+            Some(at_us) => blocks || now_us < at_us + QUIET_US,
+            None => blocks && now_us >= START_US && !self.has_sent,
+        }
+    }
+
+    /// The records that have failed in the current spell of errors; `None` without one.
+    pub(in crate::trouble) fn failed(&self, now_us: Micros) -> Option<u64> {
+        let lasts = self.failed.filter(|(at_us, _)| now_us < at_us + QUIET_US);
+        lasts.map(|(_, records)| records)
+    }
+}

@@ -1,0 +1,106 @@
+//! The records of one producer for one partition that have no acknowledgement and no error yet.
+
+use partitura_engine::base::{Micros, NodeId};
+use std::collections::VecDeque;
+
+/// Records are stuck once the oldest has waited this much longer than usual.
+const STUCK_US: Micros = 2_000_000;
+/// Writes are slow once an acknowledgement comes this much later than usual.
+const SLOW_US: Micros = 500_000;
+/// A slow acknowledgement says nothing about the writes after this time.
+const REMEMBERED_US: Micros = 2_000_000;
+/// Records that are sent within this time count as equally old.
+const BUCKET_US: Micros = 50_000;
+/// With more buckets, the last one takes all further records.
+const MOST_BUCKETS: usize = 256;
+
+/// A queue of records with their ages.
+#[derive(Debug, Clone)]
+pub(in crate::trouble) struct Unacknowledged {
+    pub(in crate::trouble) producer: NodeId,
+    /// The time of the first `send()` and the number of records, the oldest bucket first.
+    buckets: VecDeque<(Micros, u64)>,
+    records: u64,
+    /// Whether the last acknowledged records had been stuck. It ends at half of the limit, so it does not flicker.
+    was_stuck: bool,
+    /// The same for slow ones: the number of slow acknowledgements in a row.
+    slow_acks: u8,
+    /// When the last acknowledgement came, and how long it took.
+    last_ack_us: (Micros, Micros),
+}
+
+impl Unacknowledged {
+    pub(super) fn new(producer: NodeId) -> Self {
+        Self {
+            producer,
+            buckets: VecDeque::new(),
+            records: 0,
+            was_stuck: false,
+            slow_acks: 0,
+            last_ack_us: (0, 0),
+        }
+    }
+
+    pub(super) fn send(&mut self, now_us: Micros) {
+        self.records += 1;
+        let is_full = self.buckets.len() == MOST_BUCKETS;
+        match self.buckets.back_mut() {
+            Some((since_us, records)) if is_full || now_us < *since_us + BUCKET_US => *records += 1,
+            _ => self.buckets.push_back((now_us, 1)),
+        }
+    }
+
+    /// `usual_us` is the time that an acknowledgement may take.
+    pub(super) fn acknowledge(&mut self, records: u32, now_us: Micros, usual_us: Micros) {
+        let took_us = self.age_us(now_us);
+        let exceeds = |limit_us: Micros, did: bool| took_us > usual_us + if did { limit_us / 2 } else { limit_us };
+        self.was_stuck = exceeds(STUCK_US, self.was_stuck);
+        let is_slow = exceeds(SLOW_US, self.slow_acks > 0);
+        // A buffer that drains after an outage is answered at once, and is not a row of slow writes.
+        let is_another = self.slow_acks == 0 || now_us >= self.last_ack_us.0 + BUCKET_US;
+        self.slow_acks = if is_slow {
+            self.slow_acks.saturating_add(is_another.into())
+        } else {
+            0
+        };
+        self.last_ack_us = (now_us, took_us);
+        self.remove(records);
+        self.was_stuck &= self.records > 0;
+    }
+
+    /// Takes the oldest records away.
+    pub(super) fn remove(&mut self, records: u32) {
+        let mut left = u64::from(records).min(self.records);
+        self.records -= left;
+        while let Some((_, records)) = self.buckets.front_mut() {
+            if *records > left {
+                *records -= left;
+                return;
+            }
+            left -= *records;
+            self.buckets.pop_front();
+        }
+    }
+
+    fn age_us(&self, now_us: Micros) -> Micros {
+        self.buckets
+            .front()
+            .map_or(0, |(since_us, _)| now_us.saturating_sub(*since_us))
+    }
+
+    pub(in crate::trouble) fn records(&self) -> u64 {
+        self.records
+    }
+
+    /// Whether its records wait too long. If the partition `is_out`, any time more than the usual one is too long.
+    pub(in crate::trouble) fn is_stuck(&self, now_us: Micros, usual_us: Micros, is_out: bool) -> bool {
+        let patience_us = if is_out { BUCKET_US } else { STUCK_US };
+        self.records > 0 && (self.was_stuck || self.age_us(now_us) > usual_us + patience_us)
+    }
+
+    /// How long the last write took, if the last few were slow.
+    pub(in crate::trouble) fn slow_us(&self, now_us: Micros) -> Option<Micros> {
+        let (at_us, took_us) = self.last_ack_us;
+        (self.slow_acks >= 3 && now_us < at_us + REMEMBERED_US).then_some(took_us)
+    }
+}
