@@ -8,7 +8,6 @@ use crate::panel::events;
 use gloo::timers::callback::Timeout;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
-use partitura_scene::destination::Destination;
 use partitura_scene::menu::{self, Entry, Menu, MenuAction, entry};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -44,15 +43,13 @@ fn entries(context: &RunContext, of: MenuOf) -> Option<Menu> {
         MenuOf::Thing(target) => {
             let mut menu = menu::menu_of(target, &shown.view, page.panel_run().focus())?;
             // A slide has no panel that could show these.
-            let needs_panel = |entry: &Entry| {
-                matches!(
-                    entry.does,
-                    MenuAction::Events(_) | MenuAction::WhyLeader(_) | MenuAction::OpenView(Destination::Key(_))
-                )
+            let needs_panel = |entry: &Entry| match &entry.does {
+                MenuAction::OpenView(destination) => !destination.view().is_of_the_run(),
+                does => matches!(does, MenuAction::Events(_) | MenuAction::WhyLeader(_)),
             };
             menu.entries
                 .retain(|entry| !page.layout.is_presenting || !needs_panel(entry));
-            Some(menu)
+            Some(menu).filter(|menu| !menu.entries.is_empty())
         }
         MenuOf::Submenu(submenu) => menu::more(submenu, &shown.view),
         MenuOf::More => Some(menu::more::menu(page.layout.view.is_of_the_run())),

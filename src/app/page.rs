@@ -11,11 +11,15 @@ use crate::panel::{self, Panel};
 use crate::slides::Slide;
 use crate::timeline::Timeline;
 use crate::views::{KeysView, Picture};
+use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_run::Side;
 use partitura_run::format::moment;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
+use partitura_run::view_id::ViewId;
+use wasm_bindgen::JsCast;
+use web_sys::{FocusOptions, HtmlElement};
 use yew::prelude::*;
 
 #[component]
@@ -28,6 +32,7 @@ pub(super) fn Page() -> Html {
         event.prevent_default();
         files::read(context, files::dropped(&event));
     });
+    use_focus_in_view(layout.view);
     let folded = |is_folded: bool| if is_folded { "folded" } else { "open" };
     html! {
         <div
@@ -46,6 +51,7 @@ pub(super) fn Page() -> Html {
                 <Slide />
             } else {
                 <Header />
+                if !layout.view.is_of_the_run() { <BackBar /> }
                 // It is always there, so that it keeps the person's own keys while another view is open.
                 <KeysView />
                 if layout.view.is_of_the_run() {
@@ -54,11 +60,32 @@ pub(super) fn Page() -> Html {
                     if has_panel { <Panel /> }
                     <Timeline />
                 } else {
-                    <BackBar />
                     <Task />
                 }
             }
         </div>
+    }
+}
+
+/// A thing that leads to another view disappears with its own view. The keyboard focus then moves to the new one.
+#[hook]
+fn use_focus_in_view(view: ViewId) {
+    let before = use_mut_ref(|| view);
+    use_effect_with(view, move |view| {
+        // The new view is drawn after this component.
+        let timer = (before.replace(*view) != *view).then(|| Timeout::new(0, recover_focus));
+        move || drop(timer)
+    });
+}
+
+fn recover_focus() {
+    let document = gloo::utils::document();
+    if document.active_element() == document.body().map(Into::into)
+        && let Ok(Some(view)) = document.query_selector(".place-stage, .keys-view")
+    {
+        let options = FocusOptions::new();
+        options.set_prevent_scroll(true);
+        let _ = view.unchecked_into::<HtmlElement>().focus_with_options(&options);
     }
 }
 
@@ -68,7 +95,7 @@ fn Stage() -> Html {
     let context = use_run(Pace::Controls);
     let (playback, on_intent) = (&context.read().playback, context.on_intent());
     html! {
-        <main class="place-stage">
+        <main class="place-stage" tabindex="-1">
             <BackBar />
             { topics::bar(playback.run(), &on_intent) }
             if playback.is_comparing() {

@@ -8,7 +8,6 @@ const tiles = (page, log) => id(page, log).locator(".l-tile i");
 test("a cell opens into its log, with the files of that copy", async ({ page }) => {
   await open(page, "./#v1;scenario=broker-dies;at=5.500");
   await id(page, "cell-P1-B2").click({ position: { x: 20, y: 20 } });
-  await page.getByRole("menuitem", { name: /^Open its log/ }).click();
   await arrive(page);
   const copy = id(page, "log-match-events-1-B2");
   await expect(copy).toContainText("broker 2 · follower");

@@ -44,6 +44,34 @@ test("another view does not end a lesson, and the next step returns to the lesso
   await expect(id(page, "back-bar")).toHaveCount(0);
 });
 
+test("in System a topic leads to its flow, and a broker to the brokers", async ({ page }) => {
+  await open(page, "./#v1;scenario=empty-cluster;more.topics=payments;at=4;room=system");
+  await id(page, "part-payments").click();
+  await expectView(page, "flow");
+  await expect(id(page, "topic-payments")).toHaveAttribute("aria-pressed", "true");
+  await id(page, "view-system").click();
+  await page.getByRole("button", { name: "Open Broker 2 in Brokers" }).press("Enter");
+  await expectView(page, "brokers");
+});
+
+test("in Brokers Enter leads inside a copy or the producers, and Shift+Enter opens their menu", async ({ page }) => {
+  await open(page, "./#v1;scenario=broker-dies;at=4");
+  for (const [thing, view] of [
+    ["cell-P1-B2", "log"],
+    ["producers", "keys"],
+  ]) {
+    await id(page, thing).press("Shift+Enter");
+    await expect(id(page, "menu")).toContainText("Show events");
+    await page.keyboard.press("Escape");
+    await id(page, thing).press("Enter");
+    await expectView(page, view);
+    // The thing is gone, so the keyboard continues in the new view.
+    await arrive(page);
+    await expect(page.locator("body")).not.toBeFocused();
+    await id(page, "view-brokers").click();
+  }
+});
+
 test("on a small phone the header and the speed slider fit, and no hint covers Play", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await visit(page, "./#v1;scenario=broker-dies;step=1");
@@ -51,5 +79,6 @@ test("on a small phone the header and the speed slider fit, and no hint covers P
   await expect(id(page, "view-log")).toBeInViewport({ ratio: 1 });
   expect((await id(page, "speed").boundingBox()).width).toBeGreaterThanOrEqual(70);
   const [hint, header] = await Promise.all([".toast", ".top"].map((part) => page.locator(part).boundingBox()));
+  expect(header.height, "three rows").toBeLessThan(160);
   expect(hint.y).toBeGreaterThan(header.y + header.height);
 });

@@ -1,7 +1,7 @@
 //! Where a click on a thing leads: a view, and the thing that it shows first.
 
 use partitura_engine::base::BrokerId;
-use partitura_engine::sim::Selection;
+use partitura_engine::sim::{Focus, Selection};
 use partitura_run::RecordName;
 use partitura_run::view_id::ViewId;
 
@@ -25,6 +25,17 @@ pub enum Destination {
 }
 
 impl Destination {
+    /// *Flow* with the topic and the group of `focus`. A link names neither if it is the first one.
+    pub fn flow(focus: Focus) -> Self {
+        let (topic, group) = (&focus.topic().name, focus.group().name());
+        let is_first_topic = focus.setup().find_topic(topic) == Some(0);
+        let is_first_group = focus.groups().next().is_none_or(|first| first.group().name() == group);
+        Self::Flow(Selection {
+            topic: (!is_first_topic || !is_first_group).then(|| topic.clone()),
+            group: (!is_first_group).then(|| group.to_owned()),
+        })
+    }
+
     /// The view that opens.
     pub fn view(&self) -> ViewId {
         match self {

@@ -151,7 +151,11 @@ const KEYS: &[(&[&str], &str)] = &[
     (&["P"], "Present: large type for a projector"),
     (&["V"], "The next view, from far to near. With Shift: the one before"),
     (&["G"], "Go to the picture"),
-    (&["Enter"], "In the picture: open a menu"),
+    (&["Enter"], "In the picture: look inside a thing, or open its menu"),
+    (
+        &["Shift", "Enter"],
+        "In the picture: always open the menu, like a right click",
+    ),
     (&["?"], "This list"),
 ];
 

@@ -58,15 +58,6 @@ pub fn show_events_of(context: &RunContext, target: Target) {
     });
 }
 
-/// The same, but a second click on the thing returns to the events of the whole cluster.
-pub fn toggle_events_of(context: &RunContext, target: Target) {
-    if context.read().layout.selected == Some(target) {
-        show_all(context);
-    } else {
-        show_events_of(context, target);
-    }
-}
-
 fn show_all(context: &RunContext) {
     context
         .dispatch()

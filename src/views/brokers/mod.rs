@@ -5,8 +5,7 @@ mod parts;
 mod picture;
 
 use super::ViewProps;
-use crate::context::{MenuOf, Pace, use_run};
-use crate::panel::events::toggle_events_of;
+use crate::context::{MenuOf, Pace, RunContext, use_run};
 use flights::FlightHandle;
 use partitura_run::Side;
 use partitura_scene::brokers::Counts;
@@ -36,6 +35,8 @@ pub fn BrokersView(&ViewProps { side }: &ViewProps) -> Html {
     let on_menu = context.callback_of(side, |context, (target, x, y)| {
         context.change(|page| page.layout.menu = Some((MenuOf::Thing(target), (x, y))));
     });
+    // A slide has no bar that leads back.
+    let on_inside = (!page.layout.is_presenting).then(|| context.callback_of(side, RunContext::open_view));
     html! {
         <BrokersPicture
             view={shown.view.clone()}
@@ -44,7 +45,7 @@ pub fn BrokersView(&ViewProps { side }: &ViewProps) -> Html {
             highlights={shown.pointed.targets.clone()}
             labels={shown.pointed.labels.clone()}
             selected={page.layout.selected.filter(|_| page.layout.side == side)}
-            on_select={context.callback_of(side, toggle_events_of)}
+            {on_inside}
             {on_menu}
             flights={canvases.0[side as usize].clone()}
             {beside}

@@ -76,7 +76,6 @@ pub(super) fn Part(props: &PartProps) -> Html {
     let Some(thing) = props.thing() else {
         return Html::default();
     };
-    let has_menu = props.target.has_menu();
     let (class, title, id, inner) = match thing {
         Thing::Broker(it) => (
             classes!("broker", it.status.outline_class()),
@@ -125,8 +124,7 @@ pub(super) fn Part(props: &PartProps) -> Html {
             class={classes!("thing", class, props.selected.then_some("selected"))}
             role="button"
             tabindex={if props.tab { "0" } else { "-1" }}
-            aria-haspopup={has_menu.then_some("menu")}
-            aria-pressed={(!has_menu).then_some(if props.selected { "true" } else { "false" })}
+            aria-haspopup={props.target.inside().is_none().then_some("menu")}
             aria-label={title.clone()}
             data-target={props.target.hook()}
             data-testid={id}

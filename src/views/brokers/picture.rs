@@ -13,6 +13,7 @@ use partitura_scene::brokers::geometry::Rect;
 use partitura_scene::brokers::grid::{Counts, Detail};
 use partitura_scene::brokers::layout::{Captions, Layout};
 use partitura_scene::brokers::tags::{Tag, Tagged};
+use partitura_scene::destination::Destination;
 use partitura_scene::palette::Palette;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -33,8 +34,8 @@ pub struct PictureProps {
     /// What a lesson writes beside things.
     pub labels: Vec<(Tagged, String)>,
     pub selected: Option<Target>,
-    /// After a click on a thing without a menu, or Enter.
-    pub on_select: Callback<Target>,
+    /// Leads inside a thing. Without it, a click opens the thing's menu.
+    pub on_inside: Option<Callback<Destination>>,
     /// Opens the menu of a thing, at that place of the window.
     pub on_menu: Callback<(Target, f64, f64)>,
     /// The canvas of the frame loop.
@@ -93,7 +94,7 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
     });
     let onfocusout = hover.reform(|_: FocusEvent| None);
     let chosen = Chosen {
-        on_select: props.on_select.clone(),
+        on_inside: props.on_inside.clone(),
         on_menu: props.on_menu.clone(),
     };
     let onclick = {
@@ -102,19 +103,19 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
             if let Some(target) = target_of(event.target()) {
                 focused.set(Some(target));
                 let at = (event.client_x().into(), event.client_y().into());
-                chosen.emit(target, Some(at), event.target());
+                chosen.emit(target, event.shift_key(), Some(at), event.target());
             }
         }
     };
     let oncontextmenu = {
         let (chosen, focused) = (chosen.clone(), focused.clone());
         move |event: MouseEvent| {
-            if let Some(target) = target_of(event.target()).filter(|target| target.has_menu()) {
+            if let Some(target) = target_of(event.target()) {
                 event.prevent_default();
                 focused.set(Some(target));
                 // The menu key has no place.
                 let at = (f64::from(event.client_x()), f64::from(event.client_y()));
-                chosen.emit(target, Some(at).filter(|at| *at != (0.0, 0.0)), event.target());
+                chosen.emit(target, true, Some(at).filter(|at| *at != (0.0, 0.0)), event.target());
             }
         }
     };
@@ -128,7 +129,7 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
                 return;
             }
             if matches!(event.key().as_str(), "Enter" | " ") {
-                chosen.emit(target, None, event.target());
+                chosen.emit(target, event.shift_key(), None, event.target());
             } else if let Some(step) = FocusStep::from_key(&event.key()) {
                 let next = focus::next(&view, target, step);
                 focused.set(Some(next));
@@ -201,21 +202,21 @@ fn drawing(layout: &Rc<Layout>, props: &PictureProps, current: Target) -> Html {
     }
 }
 
-/// A click or Enter opens the menu of a thing, or selects a thing without a menu.
+/// A click or Enter leads inside a thing, or else opens its menu. A right click or Shift+Enter always opens the menu.
 #[derive(Clone)]
 struct Chosen {
-    on_select: Callback<Target>,
+    on_inside: Option<Callback<Destination>>,
     on_menu: Callback<(Target, f64, f64)>,
 }
 
 impl Chosen {
     /// The menu opens at the mouse, or beside the name of the thing.
-    fn emit(&self, target: Target, at: Option<(f64, f64)>, element: Option<EventTarget>) {
-        if target.has_menu() {
+    fn emit(&self, target: Target, wants_menu: bool, at: Option<(f64, f64)>, element: Option<EventTarget>) {
+        if let (Some(on_inside), Some(inside), false) = (&self.on_inside, target.inside(), wants_menu) {
+            on_inside.emit(inside);
+        } else {
             let (x, y) = at.or_else(|| place_of(element)).unwrap_or_default();
             self.on_menu.emit((target, x, y));
-        } else {
-            self.on_select.emit(target);
         }
     }
 }

@@ -272,6 +272,7 @@ impl Component for Explorer {
         html! {
             <div
                 class="keys-view"
+                tabindex="-1"
                 data-testid="keys-view"
                 ondragover={over}
                 ondrop={ctx.link().batch_callback(|event: DragEvent| dropped(&event))}

@@ -4,6 +4,7 @@ use super::ViewProps;
 use crate::components::band::{Band, BandView};
 use crate::components::button::button;
 use crate::components::figure::{Figure, FigureForm};
+use crate::components::icon::Icon;
 use crate::components::process_badge::{ProcessBadge, ProcessButton};
 use crate::components::record_chip::RecordChip;
 use crate::components::step_label::step_label;
@@ -13,6 +14,7 @@ use crate::panel::events::show_causes_by_id;
 use partitura_engine::base::EventId;
 use partitura_engine::sim::Command;
 use partitura_run::intent::Intent;
+use partitura_scene::destination::Destination;
 use partitura_scene::process::ProcessSwitch;
 use partitura_scene::system::card::Card;
 use partitura_scene::system::operations::Lamp;
@@ -22,6 +24,7 @@ use yew::{Callback, Html, classes, component, html};
 enum Msg {
     Act(Command),
     WhyOf(EventId),
+    Open(Destination),
     /// Opens the calculator.
     Sizing,
 }
@@ -30,6 +33,7 @@ fn update(context: &RunContext, msg: Msg) {
     match msg {
         Msg::Act(command) => context.execute(Intent::Act(command)),
         Msg::WhyOf(event) => show_causes_by_id(context, event),
+        Msg::Open(destination) => context.open_view(destination),
         Msg::Sizing => sizing::open(context),
     }
 }
@@ -154,9 +158,22 @@ fn card(card: &Card, scene: &SystemScene, on: &Callback<Msg>) -> Html {
             { for card.lines.iter().map(|(tone, text)| html! {
                 <p class={format!("s-line tabular {}", tone.class())}>{ text }</p>
             }) }
+            { way_inside(card, on) }
             { actions(&card.id, card.switch.clone(), &card.actions, on) }
         </div>
     }
+}
+
+/// A button that covers the card, below its other buttons.
+fn way_inside(card: &Card, on: &Callback<Msg>) -> Option<Html> {
+    let destination = card.inside.clone()?;
+    let label = format!("Open {} in {}", card.title, destination.view().title());
+    let open = button("s-inside", format!("inside-{}", card.id))
+        .screen_only()
+        .title(label.clone())
+        .label(label)
+        .on(on.reform(move |_| Msg::Open(destination.clone())));
+    Some(open.icon(Icon::Chevron))
 }
 
 fn actions(of: &str, switch: Option<ProcessSwitch>, actions: &[(&'static str, Command)], on: &Callback<Msg>) -> Html {

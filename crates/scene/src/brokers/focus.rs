@@ -1,8 +1,10 @@
 //! The keyboard in the picture: one thing has the focus, and arrow keys move it along the grid.
 
 use super::consumer_box::number;
+use crate::destination::Destination;
 use partitura_engine::base::{BrokerId, KeyId};
 use partitura_engine::observe::{ClusterView, ConsumerView};
+use partitura_run::view_id::ViewId;
 
 /// A move of the focus, by one key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -132,9 +134,13 @@ pub enum Target {
 }
 
 impl Target {
-    /// Whether a click opens its menu. The others are selected.
-    pub fn has_menu(self) -> bool {
-        !matches!(self, Target::Producers | Target::Key(_))
+    /// Where a click leads, instead of opening the thing's menu. A right click still opens the menu.
+    pub fn inside(self) -> Option<Destination> {
+        match self {
+            Target::Replica(index, broker) => Some(Destination::ReplicaLog(index, broker)),
+            Target::Producers => Some(ViewId::Keys.into()),
+            _ => None,
+        }
     }
 
     /// Its name in `data-target` attributes.

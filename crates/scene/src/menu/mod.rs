@@ -14,6 +14,7 @@ use partitura_engine::trace::ProcessFault;
 use partitura_lesson::{BUILT_IN, SUBJECTS, question_of};
 use partitura_run::format::shortened;
 use partitura_run::trouble::is_cut_off;
+use partitura_run::view_id::ViewId;
 
 /// A menu.
 #[derive(Debug, Clone, PartialEq)]
@@ -142,7 +143,24 @@ pub fn menu_of(target: Target, view: &ClusterView, world: Focus) -> Option<Menu>
         Target::Replica(index, broker) => replica_menu(index, broker, view),
         Target::Consumer(number) => groups::consumer_menu(number, view, world),
         Target::Group => Some(groups::group_menu(view, world)),
+        Target::Producers => Some(producers_menu()),
         _ => None,
+    }
+}
+
+fn producers_menu() -> Menu {
+    let keys = MenuAction::OpenView(ViewId::Keys.into());
+    let events = MenuAction::Events(Target::Producers);
+    Menu {
+        title: "Producers".to_owned(),
+        entries: vec![
+            entry(
+                "Show their keys",
+                "The partition of each key. Opens the view Keys.",
+                keys,
+            ),
+            entry("Show events", "What happened at the producers.", events),
+        ],
     }
 }
 

@@ -1,5 +1,6 @@
 //! A card: one part of the system, with its figures and with the parts that it feeds.
 
+use crate::destination::Destination;
 use crate::palette::{Palette, RecordMark};
 use crate::process::{ProcessStatus, ProcessSwitch};
 use partitura_engine::base::{KeyId, NodeId};
@@ -57,6 +58,8 @@ pub struct Card {
     pub switch: Option<ProcessSwitch>,
     /// Its other buttons: the text, and the command of a click.
     pub actions: Vec<(&'static str, Command)>,
+    /// Where a click on it leads.
+    pub inside: Option<Destination>,
     /// The cards that it feeds.
     pub next: Vec<Card>,
 }

@@ -2,6 +2,7 @@
 
 use super::card::{Card, CardTone};
 use super::topics;
+use crate::destination::Destination;
 use crate::palette::Palette;
 use partitura_engine::apps::application::{MigrationSide, Operation};
 use partitura_engine::apps::workload::KeyRule;
@@ -31,6 +32,7 @@ pub(super) fn cards(topic: Focus, palette: &Palette) -> Vec<Card> {
     let mut cards: Vec<Card> = shown.map(|(group, view)| one(group, view, palette)).collect();
     for group in topic.share_groups() {
         let mut card = Card::new(&group.id, "share group", &group.id);
+        card.inside = Some(Destination::flow(topic));
         let counts = &topic.writes().share;
         card.show(group.partitions.iter().map(|partition| partition.lag).sum(), "waiting");
         card.say(
@@ -48,6 +50,7 @@ pub(super) fn cards(topic: Focus, palette: &Palette) -> Vec<Card> {
 fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
     let (name, application) = (group.group().name(), &group.group().application);
     let mut card = Card::new(name, "group", name);
+    card.inside = Some(Destination::flow(group));
     let consumers: Vec<u8> = group.own_apps().map(|(number, _)| number).collect();
     let running = consumers
         .iter()

@@ -4,6 +4,7 @@ use super::card::{Card, CardTone};
 use partitura_engine::base::EventId;
 use partitura_engine::sim::{Command, Focus, Metric, ProcessState, Rolled};
 use partitura_run::format::counted;
+use partitura_run::view_id::ViewId;
 
 /// An alert, whether it fires or not.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -57,6 +58,7 @@ pub(super) fn brokers(world: Focus) -> Vec<Card> {
     let cards = view.brokers.iter().enumerate().map(|(place, broker)| {
         let id = view.broker_ids.of(broker.id);
         let mut card = Card::new(&format!("broker {}", broker.id.0), "", &format!("Broker {id}"));
+        card.inside = Some(ViewId::Brokers.into());
         card.run_by(broker.id.into(), &world);
         let own = view
             .partitions

@@ -2,6 +2,7 @@
 
 use super::card::{Card, CardTone, TILES};
 use super::groups;
+use crate::destination::Destination;
 use crate::palette::Palette;
 use partitura_engine::base::ErrorCode;
 use partitura_engine::observe::Unit;
@@ -17,6 +18,7 @@ pub(super) fn producers(topic: Focus) -> Card {
         "",
         &counted(setup.producers.into(), "producer"),
     );
+    card.inside = Some(Destination::flow(topic));
     card.show(writes.acknowledged, "acknowledged");
     card.is_fed = topic.rate() > 0;
     let credentials = setup.producer.credentials;
@@ -59,6 +61,7 @@ pub(super) fn producers(topic: Focus) -> Card {
 pub(super) fn alone(topic: Focus, palette: &Palette) -> Card {
     let name = &topic.topic().name;
     let mut card = Card::new(name, "topic", name);
+    card.inside = Some(Destination::flow(topic));
     let (mut records, mut latest) = (0, Vec::new());
     for replica in topic.longest_logs() {
         let log = replica.log();
