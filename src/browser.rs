@@ -4,12 +4,13 @@ use gloo::file::{Blob, BlobContents, ObjectUrl};
 use gloo::net::http::{Request, Response};
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
+use std::cell::RefCell;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::js_sys::{Array, Error, Promise};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement, MediaQueryList, Storage};
-use yew::{MouseEvent, TargetCast};
+use yew::{Callback, MouseEvent, TargetCast};
 
 /// The wall clock, in milliseconds since the page was opened.
 pub fn now_ms() -> f64 {
@@ -18,6 +19,23 @@ pub fn now_ms() -> f64 {
         static CLOCK: Option<web_sys::Performance> = window().performance();
     }
     CLOCK.with(|clock| clock.as_ref().map_or(0.0, web_sys::Performance::now))
+}
+
+thread_local! {
+    static ON_WAKE: RefCell<Callback<()>> = RefCell::default();
+}
+
+/// Asks for animation frames during the next 700 ms. A paused page gets none otherwise.
+///
+/// Each change of the run or the page calls this. A canvas calls it when it has a new size, scene or theme, and from
+/// each frame of a movement that lasts longer.
+pub fn wake_frames() {
+    ON_WAKE.with_borrow(Callback::clone).emit(());
+}
+
+/// Tells [`wake_frames`] how to reach the frame loop.
+pub fn set_frame_waker(on_wake: Callback<()>) {
+    ON_WAKE.set(on_wake);
 }
 
 /// Storage of this browser. Without it, nothing is remembered.

@@ -1,29 +1,37 @@
 //! The frame loop: advances the run, draws what moves, and reports a few times a second what else is due.
 //!
 //! Yew has no part in a frame. It draws one part of the page at a time, as [`Turns`] decides.
+//!
+//! The loop sleeps while the run is paused, until [`crate::browser::wake_frames`] is called. What the run does in its
+//! spare time continues on a timer, which draws nothing.
 
-use crate::browser::now_ms;
+use crate::browser::{now_ms, set_frame_waker, wake_frames};
 use crate::components::transport::ClockNodes;
 use crate::context::RunContext;
 use crate::timeline::Playhead;
 use crate::views::brokers::FlightCanvases;
 use gloo::render::{AnimationFrame, request_animation_frame};
+use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::Flight;
 use partitura_lesson::Speed;
 use partitura_run::format::clock;
 use partitura_run::playback::Playback;
-use partitura_run::turns::{FrameTimes, Turns};
-use std::cell::RefCell;
+use partitura_run::turns::{FrameTimes, Motion, Turns};
+use std::cell::{Cell, RefCell};
 use std::fmt::Display;
 use std::rc::Rc;
-use yew::NodeRef;
+use yew::Callback;
 use yew::platform::spawn_local;
 
 /// Time that the run may take in each frame, in milliseconds.
 const BUDGET_MS: f64 = 6.0;
-/// The same while it runs ahead to a moment.
-const SEEKING_BUDGET_MS: f64 = 12.0;
+/// The same while it runs ahead to a moment. The page still answers a click within 50 ms.
+const SEEKING_BUDGET_MS: f64 = 45.0;
+/// How long frames continue after a change, so that a picture can move to its new layout.
+const AWAKE_MS: f64 = 700.0;
+/// The pause between two slices of spare work.
+const SPARE_PAUSE_MS: u32 = 8;
 /// How often frame times are summed up.
 const SUMMED_EVERY_MS: f64 = 1_000.0;
 /// Flights that last this long on the wall clock are drawn one by one; those that last `UNSEEN_MS` as rates.
@@ -45,7 +53,10 @@ pub(super) struct Frames {
 struct State {
     context: RunContext,
     targets: Targets,
-    next: RefCell<Option<AnimationFrame>>,
+    next_frame: RefCell<Option<AnimationFrame>>,
+    next_spare_work: RefCell<Option<Timeout>>,
+    /// On the wall clock. `None` after a wake: the time counts from the next frame, which a hidden tab gets late.
+    awake_until_ms: Cell<Option<f64>>,
     drawn: RefCell<Drawn>,
     times: Rc<RefCell<FrameTimes>>,
 }
@@ -55,12 +66,13 @@ struct State {
 struct Drawn {
     turns: Turns,
     summed_ms: f64,
+    /// The moment on the clock.
     now: Option<Micros>,
     /// The numbers of the run and of the last jump.
     run_number: (u64, u64),
     flow: f32,
     flights: Vec<Flight>,
-    places: [Option<web_sys::Node>; 2],
+    clock: Option<web_sys::Node>,
 }
 
 impl Frames {
@@ -72,31 +84,73 @@ impl Frames {
                 clock: context.dispatch().get(),
                 playhead: context.dispatch().get(),
             },
-            next: RefCell::default(),
+            next_frame: RefCell::default(),
+            next_spare_work: RefCell::default(),
+            awake_until_ms: Cell::default(),
             drawn: RefCell::default(),
             times: Rc::default(),
         };
         let state = Rc::new(state);
-        ask(&state);
+        let weak = Rc::downgrade(&state);
+        set_frame_waker(Callback::from(move |()| weak.upgrade().iter().for_each(wake)));
+        wake(&state);
         Self { state }
     }
 }
 
 impl Drop for Frames {
     fn drop(&mut self) {
-        self.state.next.replace(None);
+        self.state.next_frame.take();
+        self.state.next_spare_work.take();
     }
 }
 
-fn ask(state: &Rc<State>) {
+fn wake(state: &Rc<State>) {
+    state.awake_until_ms.set(None);
+    if state.next_frame.borrow().is_none() {
+        ask_for_frame(state);
+    }
+}
+
+fn ask_for_frame(state: &Rc<State>) {
     let weak = Rc::downgrade(state);
     let next = request_animation_frame(move |wall_ms| {
-        if let Some(state) = weak.upgrade() {
-            frame(&state, wall_ms);
-            ask(&state);
+        let Some(state) = weak.upgrade() else { return };
+        let until_ms = state.awake_until_ms.get().unwrap_or(wall_ms + AWAKE_MS);
+        state.awake_until_ms.set(Some(until_ms));
+        frame(&state, wall_ms);
+        if state.awake_until_ms.get().is_none_or(|until_ms| wall_ms < until_ms) {
+            ask_for_frame(&state);
+        } else {
+            state.next_frame.take();
+            sleep(&state);
         }
     });
-    state.next.replace(Some(next));
+    state.next_frame.replace(Some(next));
+    state.next_spare_work.take();
+}
+
+/// Plans the next slice of spare work, if there is any.
+fn sleep(state: &Rc<State>) {
+    let playback = &state.context.read().playback;
+    publish_keyframes(playback);
+    let weak = Rc::downgrade(state);
+    let work = move || weak.upgrade().iter().for_each(spare_work);
+    let next = playback.has_spare_work().then(|| Timeout::new(SPARE_PAUSE_MS, work));
+    state.next_spare_work.replace(next);
+}
+
+fn spare_work(state: &Rc<State>) {
+    let started = now_ms();
+    let has_news = state.context.advance(|page| {
+        let may_go_on = || now_ms() - started < BUDGET_MS;
+        (page.playback.frame((started * 1000.0) as u64, may_go_on), None)
+    });
+    if has_news {
+        state.context.redraw();
+    } else {
+        sleep(state);
+    }
 }
 
 fn frame(state: &Rc<State>, wall_ms: f64) {
@@ -107,18 +161,32 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
         let playback = &mut page.playback;
         let leaps = playback.seek().is_some();
         let budget_ms = if leaps { SEEKING_BUDGET_MS } else { BUDGET_MS };
-        let moving = playback.frame((wall_ms * 1000.0) as u64, || now_ms() - started < budget_ms);
+        let motion = match playback.frame((wall_ms * 1000.0) as u64, || now_ms() - started < budget_ms) {
+            false => Motion::Resting,
+            true if playback.is_seeking() => Motion::Seeking,
+            true => Motion::Playing,
+        };
         if leaps {
             // Flights of another moment say nothing about this one.
             state.targets.flights.clear();
         }
-        draw(&state.targets, playback, &mut drawn);
+        let due = drawn.turns.next(motion, playback.is_comparing(), wall_ms);
+        let has_jumped = drawn.run_number != (playback.run_number(), playback.jumps());
+        if motion != Motion::Seeking || has_jumped {
+            draw(&state.targets, playback, &mut drawn);
+        }
+        state.targets.playhead.move_to(playback.run().now());
+        // A new text makes the browser lay out the page, so the clock waits for a frame that does that anyway.
+        if due.is_some() || motion == Motion::Resting {
+            write_clock(&state.targets.clock, playback.run().now(), &mut drawn);
+        }
+        if motion != Motion::Resting {
+            wake_frames();
+        }
         if sum_up {
             drawn.summed_ms = wall_ms;
-            publish("data-keyframe-bytes", playback.run().keyframe_bytes());
-            publish("data-scouting", playback.run().has_to_scout(playback.span()));
+            publish_keyframes(playback);
         }
-        let due = drawn.turns.next(moving, playback.is_comparing(), wall_ms);
         if let Some(news) = playback.take_news() {
             page.say(news);
         }
@@ -150,21 +218,26 @@ fn draw(targets: &Targets, playback: &Playback, drawn: &mut Drawn) {
     let latency_us = world.setup().network.client.latency_us;
     let wanted = wanted_flow(playback.speed_now(), latency_us);
     drawn.flow += (wanted - drawn.flow).clamp(-0.06, 0.06);
+    if (wanted - drawn.flow).abs() > f32::EPSILON {
+        wake_frames();
+    }
     for ((_, run), flights) in playback.runs().iter().zip(&targets.flights.0) {
         run.focus().flights(&mut drawn.flights);
         flights.draw(&drawn.flights, now as f64, drawn.flow);
     }
-    // Clock and playhead come and go with the lab and with slides, also while the run stands still.
-    let places = [&targets.clock.moment, &targets.playhead.node].map(NodeRef::get);
-    if drawn.now != Some(now) || drawn.places != places {
-        (drawn.now, drawn.places) = (Some(now), places);
+}
+
+fn write_clock(nodes: &ClockNodes, now: Micros, drawn: &mut Drawn) {
+    // The clock comes and goes with the lab and with slides, also while the run stands still.
+    let node = nodes.moment.get();
+    if drawn.now != Some(now) || drawn.clock != node {
+        (drawn.now, drawn.clock) = (Some(now), node);
         let (moment, micros) = clock(now);
-        for (place, text) in [(&targets.clock.moment, &moment), (&targets.clock.micros, &micros)] {
+        for (place, text) in [(&nodes.moment, &moment), (&nodes.micros, &micros)] {
             if let Some(node) = place.get() {
                 node.set_text_content(Some(text));
             }
         }
-        targets.playhead.move_to(now);
     }
 }
 
@@ -175,7 +248,19 @@ fn wanted_flow(speed: Speed, latency_us: Micros) -> f32 {
     (1.0 - (lasts_ms - UNSEEN_MS) / (SEEN_MS - UNSEEN_MS)).clamp(0.0, 1.0) as f32
 }
 
+/// The memory is reported only when the scouts have ended, so that their work changes nothing on the page.
+fn publish_keyframes(playback: &Playback) {
+    let is_scouting = playback.has_spare_work();
+    publish("data-scouting", is_scouting);
+    if !is_scouting {
+        publish("data-keyframe-bytes", playback.run().keyframe_bytes());
+    }
+}
+
 /// Writes a figure on the root element, for measurements. The frame time is in milliseconds.
 fn publish(name: &str, figure: impl Display) {
-    let _ = gloo::utils::document_element().set_attribute(name, &figure.to_string());
+    let (root, figure) = (gloo::utils::document_element(), figure.to_string());
+    if root.get_attribute(name).as_ref() != Some(&figure) {
+        let _ = root.set_attribute(name, &figure);
+    }
 }

@@ -16,7 +16,6 @@ use partitura_engine::base::Micros;
 use partitura_run::Side;
 use partitura_run::format::moment;
 use partitura_run::intent::Intent;
-use partitura_run::playback::Playback;
 use partitura_run::view_id::ViewId;
 use wasm_bindgen::JsCast;
 use web_sys::{FocusOptions, HtmlElement};
@@ -104,15 +103,18 @@ fn Stage() -> Html {
                 { caption::view(playback, &on_intent) }
                 <Picture side={Side::Left} />
             }
-            { seeking(playback, &on_intent) }
+            <Seeking />
         </main>
     }
 }
 
 /// While the run runs ahead: its progress, and a button to stop it.
-fn seeking(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
+#[component]
+fn Seeking() -> Html {
     /// A shorter way takes only a few frames.
     const SHORT_US: Micros = 500_000;
+    let context = use_run(Pace::Progress);
+    let (playback, on_intent) = (&context.read().playback, context.on_intent());
     let Some(seek) = playback
         .seek()
         .filter(|seek| seek.to.saturating_sub(seek.from) > SHORT_US)

@@ -19,6 +19,7 @@ pub use notices::{Notices, Problems};
 pub use pace::Pace;
 pub use state::PageState;
 
+use crate::browser::wake_frames;
 use pace::Revisions;
 use partitura_run::intent::Intent;
 use partitura_run::turns::DuePart;
@@ -95,6 +96,7 @@ impl RunContext {
 
     /// Changes the state, and draws the page again.
     pub fn change<R>(&self, change: impl FnOnce(&mut PageState) -> R) -> R {
+        wake_frames();
         self.advance(|page| (change(page), Some(DuePart::All)))
     }
 

@@ -17,6 +17,8 @@ pub enum Pace {
     Panel,
     /// As often as the panel, in another turn.
     Table,
+    /// With the controls, and also during a seek, while they wait.
+    Progress,
 }
 
 const PANEL_EVERY: u64 = 3;
@@ -27,6 +29,7 @@ pub(super) struct Revisions {
     all: u64,
     pictures: [u64; 2],
     controls: u64,
+    progress: u64,
 }
 
 impl Revisions {
@@ -35,6 +38,7 @@ impl Revisions {
             DuePart::All => self.all += 1,
             DuePart::Picture(side) => self.pictures[side as usize] += 1,
             DuePart::Controls => self.controls += 1,
+            DuePart::Progress => self.progress += 1,
         }
     }
 
@@ -44,6 +48,7 @@ impl Revisions {
             Pace::Still => 0,
             Pace::Picture(side) => self.pictures[side as usize],
             Pace::Controls => self.controls,
+            Pace::Progress => self.controls + self.progress,
             Pace::Panel => self.controls / PANEL_EVERY,
             Pace::Table => (self.controls + 1) / PANEL_EVERY,
         };

@@ -11,7 +11,7 @@ use partitura_engine::base::Micros;
 use partitura_run::view_id::ViewId;
 use partitura_scene::timeline::layout::place;
 use partitura_scene::timeline::scene::TimelineScene;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -50,14 +50,19 @@ pub struct Playhead {
     pub node: NodeRef,
     /// The length of the axis as it is drawn.
     span_us: Cell<Micros>,
+    /// The node that was moved last, and its place in hundredths of a percent.
+    moved: RefCell<Option<(HtmlElement, u32)>>,
 }
 
 impl Playhead {
     pub fn move_to(&self, now: Micros) {
-        if let Some(playhead) = self.node.cast::<HtmlElement>() {
-            // In whole thousandths, because formatting a float in every frame would be slow.
-            let thousandths = (place(now, self.span_us.get()) * 100_000.0) as u32;
-            let percent = format!("translateX({}.{:03}%)", thousandths / 1000, thousandths % 1000);
+        // A hundredth of a percent is a fraction of a pixel. A slow run takes many frames for it.
+        let hundredths = (place(now, self.span_us.get()) * 10_000.0).round() as u32;
+        let moved = self.node.cast::<HtmlElement>().map(|node| (node, hundredths));
+        if self.moved.replace(moved.clone()) != moved
+            && let Some((playhead, _)) = moved
+        {
+            let percent = format!("translateX({}.{:02}%)", hundredths / 100, hundredths % 100);
             let _ = playhead.style().set_property("transform", &percent);
         }
     }

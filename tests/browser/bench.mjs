@@ -1,5 +1,5 @@
 // Measures the engine and the built page in Chromium, on this computer. `cargo xtask bench` runs this file with the
-// folder of the engine's benchmark. No result is a failure: the results are printed next to their limits, for a person
+// folder of the engine's benchmark, and perhaps that of another build to measure beside this one. No result is a failure: the results are printed next to their limits, for a person
 // to judge. The amount of work per frame is tested in `frames.spec.mjs`.
 
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -10,6 +10,7 @@ import { launchOptions } from "./chromium.mjs";
 import { lastStep, randomJumps } from "./jumps.mjs";
 import { millionRows, oneRun, twoRuns } from "./scenes.mjs";
 import { serve } from "./server.mjs";
+import { measureSpeed } from "./speed.mjs";
 
 const ROUNDS = 3;
 
@@ -154,6 +155,7 @@ async function measureAll(engine) {
 
 try {
   await measureAll(process.argv[2]);
+  await measureSpeed(browser, site.url, process.argv[3]);
 } finally {
   await browser.close();
   await site.stop();

@@ -1,8 +1,9 @@
 // Counts the work per frame instead of measuring time, so that the numbers are the same on each computer. `cargo xtask
 // bench` measures the time.
 
+import { countDrawing } from "./drawing.mjs";
 import { oneRun, twoRuns } from "./scenes.mjs";
-import { expect, id, open, pass, test } from "./support.mjs";
+import { expect, frames, id, open, pass, playUntil, test, visit } from "./support.mjs";
 
 /** Counts the calls of browser functions, the records drawn, and the elements changed. */
 function countWork() {
@@ -76,6 +77,55 @@ for (const { name, scene, turns, calls, elements } of [
   });
 }
 
+test("a frame computes the styles of what has changed, and not those of the whole page", async ({ page, browser }) => {
+  await open(page, oneRun);
+  await page.keyboard.press("Space");
+  await frames(page, 2);
+  const applyStyles = () => page.evaluate(() => document.body.offsetHeight);
+  await applyStyles();
+  await browser.startTracing(page, { categories: ["devtools.timeline"] });
+  for (let frame = 0; frame < 6; frame++) {
+    await frames(page);
+    await applyStyles();
+  }
+  const { traceEvents } = JSON.parse(await browser.stopTracing());
+  const styled = traceEvents.filter(({ name }) => name === "UpdateLayoutTree").map(({ args }) => args.elementCount ?? 0);
+  expect(Math.max(...styled)).toBeGreaterThan(0);
+  expect(Math.max(...styled)).toBeLessThan((await page.locator("#app *").count()) / 4);
+});
+
+/** Lets the page come to rest, and demands that it then draws nothing for five seconds. */
+async function expectRest(page) {
+  await playUntil(page, (expect) => expect(page.locator("html")).toHaveAttribute("data-scouting", "false"));
+  await frames(page, 30);
+  await page.evaluate(() => takeDrawing());
+  await frames(page, 50);
+  expect(await page.evaluate(() => takeDrawing())).toEqual({ frames: 0, canvasCalls: 0, changes: 0, animations: 0 });
+}
+
+for (const view of ["system", "flow", "brokers", "log"]) {
+  test(`a paused page draws nothing in the view ${view}, and wakes up to play`, async ({ page }) => {
+    await page.addInitScript(countDrawing);
+    await visit(page, `./#v1;scenario=broker-dies;at=8;room=${view}`);
+    await expectRest(page);
+    await page.keyboard.press("Space");
+    await frames(page, 3);
+    await expect(id(page, "clock")).not.toHaveText("00:08.000");
+    await page.keyboard.press("Space");
+    await expectRest(page);
+  });
+}
+
+test("no style has an endless animation", async ({ page }) => {
+  // The tests end all animations at once, so this one reads the rules.
+  await visit(page, "./#v1;scenario=broker-dies");
+  const rules = await page.evaluate(() =>
+    [...document.styleSheets].flatMap((sheet) => [...sheet.cssRules].map((rule) => rule.cssText)),
+  );
+  expect(rules.filter((rule) => rule.includes("animation")).length).toBeGreaterThan(0);
+  expect(rules.filter((rule) => rule.includes("infinite"))).toEqual([]);
+});
+
 test("a frame ends at its time limit, even if there is more to simulate", async ({ page }) => {
   await open(page, oneRun);
   // Each read of this clock takes a millisecond. Without a limit, the run would advance ten seconds in one frame.
@@ -86,7 +136,7 @@ test("a frame ends at its time limit, even if there is more to simulate", async 
   const speeds = await id(page, "speed").getAttribute("max");
   await id(page, "speed").fill(speeds);
   await id(page, "play").click();
-  for (let frame = 0; frame < 3; frame++) await pass(page, 16);
+  for (let frame = 0; frame < 5; frame++) await pass(page, 16);
   await expect(id(page, "clock")).not.toHaveText("00:03.000");
   await expect(id(page, "clock")).toHaveText(/^00:03\./);
 });

@@ -37,10 +37,9 @@ async function open(browser, address) {
   return page;
 }
 
-/** Waits until the run has been played ahead. Earlier builds do not do that, and have no such attribute. */
+/** Waits until the run has been played ahead. */
 async function scouted(page) {
-  await page.waitForFunction(() => document.documentElement.dataset.frameP95);
-  await page.waitForFunction(() => document.documentElement.dataset.scouting !== "true", undefined, {
+  await page.waitForFunction(() => document.documentElement.dataset.scouting === "false", undefined, {
     timeout: 300_000,
   });
 }

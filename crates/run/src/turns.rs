@@ -10,12 +10,28 @@ pub enum DuePart {
     Picture(Side),
     /// Header, timeline and panels.
     Controls,
-    /// The whole page, because the run has paused.
+    /// Only the progress of a seek.
+    Progress,
+    /// The whole page, because the run has paused or has reached a moment.
     All,
+}
+
+/// How the run moves in a frame.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Motion {
+    /// It stands still.
+    #[default]
+    Resting,
+    /// It moves at its speed.
+    Playing,
+    /// It is on its way to a moment, as fast as it can.
+    Seeking,
 }
 
 /// How often each part is drawn while the run moves.
 const EVERY_MS: f64 = 100.0;
+/// How often the whole page is drawn during a seek. Drawing takes the time that the seek needs.
+const SEEKING_EVERY_MS: f64 = 2_000.0;
 
 /// When each part was drawn last.
 #[derive(Debug, Default)]
@@ -23,19 +39,32 @@ pub struct Turns {
     left_ms: f64,
     right_ms: f64,
     controls_ms: f64,
-    moving: bool,
+    progress_ms: f64,
+    motion: Motion,
 }
 
 impl Turns {
     /// The part whose turn it is in this frame. It is the one that has waited longest, so that even a slow machine
     /// shows all parts.
-    pub fn next(&mut self, moving: bool, comparing: bool, wall_ms: f64) -> Option<DuePart> {
-        let came_to_rest = self.moving && !moving;
-        self.moving = moving;
-        if came_to_rest {
-            (self.left_ms, self.right_ms, self.controls_ms) = (wall_ms, wall_ms, wall_ms);
-            return Some(DuePart::All);
+    pub fn next(&mut self, motion: Motion, comparing: bool, wall_ms: f64) -> Option<DuePart> {
+        use Motion::{Playing, Resting, Seeking};
+        match (std::mem::replace(&mut self.motion, motion), motion) {
+            (Resting, Resting) => None,
+            (Resting | Playing, Playing) => self.next_part(comparing, wall_ms),
+            (Seeking, Seeking) if wall_ms - self.controls_ms < SEEKING_EVERY_MS => {
+                let is_due = wall_ms - self.progress_ms >= EVERY_MS;
+                is_due.then(|| self.progress_ms = wall_ms).map(|()| DuePart::Progress)
+            }
+            (before, _) => {
+                (self.left_ms, self.right_ms) = (wall_ms, wall_ms);
+                (self.controls_ms, self.progress_ms) = (wall_ms, wall_ms);
+                // A run at rest begins to seek after a change, and that has drawn the page.
+                (before != Resting).then_some(DuePart::All)
+            }
         }
+    }
+
+    fn next_part(&mut self, comparing: bool, wall_ms: f64) -> Option<DuePart> {
         let mut parts = vec![
             (&mut self.left_ms, DuePart::Picture(Side::Left)),
             (&mut self.controls_ms, DuePart::Controls),
@@ -46,7 +75,7 @@ impl Turns {
         let apart_ms = EVERY_MS / (parts.len() + 1) as f64;
         let is_early = parts.iter().any(|(drawn_ms, _)| wall_ms - **drawn_ms < apart_ms);
         let (drawn_ms, due) = parts.into_iter().min_by(|(a, _), (b, _)| a.total_cmp(b))?;
-        if !moving || is_early || wall_ms - *drawn_ms < EVERY_MS {
+        if is_early || wall_ms - *drawn_ms < EVERY_MS {
             return None;
         }
         *drawn_ms = wall_ms;
@@ -92,7 +121,7 @@ mod tests {
         let mut turns = Turns::default();
         let walls = (0..frames).map(|frame| 1_000.0 + f64::from(frame) * frame_ms);
         walls
-            .filter_map(|wall_ms| turns.next(true, comparing, wall_ms))
+            .filter_map(|wall_ms| turns.next(Motion::Playing, comparing, wall_ms))
             .collect()
     }
 
@@ -125,9 +154,19 @@ mod tests {
     #[test]
     fn everything_is_drawn_once_when_the_run_pauses() {
         let mut turns = Turns::default();
-        turns.next(true, false, 1_000.0);
-        assert_eq!(turns.next(false, false, 1_001.0), Some(DuePart::All));
-        assert_eq!(turns.next(false, false, 2_000.0), None);
+        turns.next(Motion::Playing, false, 1_000.0);
+        assert_eq!(turns.next(Motion::Resting, false, 1_001.0), Some(DuePart::All));
+        assert_eq!(turns.next(Motion::Resting, false, 2_000.0), None);
+    }
+
+    #[test]
+    fn a_seek_draws_its_progress_and_then_the_moment_that_it_reaches() {
+        let mut turns = Turns::default();
+        let frames = (0..60).map(|frame| 1_000.0 + f64::from(frame) * 50.0);
+        let drawn: Vec<_> = frames.filter_map(|at| turns.next(Motion::Seeking, false, at)).collect();
+        assert_eq!((count(&drawn, DuePart::Progress), count(&drawn, DuePart::All)), (28, 1));
+        assert_eq!(drawn.len(), 29);
+        assert_eq!(turns.next(Motion::Playing, false, 4_000.0), Some(DuePart::All));
     }
 
     #[test]

@@ -3,12 +3,16 @@
 use crate::run::{cargo, run, say};
 use crate::trunk::trunk;
 use crate::{Outcome, browser, build, chromium};
+use std::path::Path;
 
 /// The folder for the page of the wasm benchmark, as `benches/Trunk.toml` names it.
 const DIST: &str = "target/bench";
 
-/// Runs all benchmarks, natively first.
-pub(crate) fn bench() -> Outcome {
+/// Runs all benchmarks, natively first. `other` is the `dist/` of another build, whose page is measured in turns.
+pub(crate) fn bench(other: Option<&str>) -> Outcome {
+    if let Some(dist) = other.filter(|dist| !Path::new(dist).join("index.html").is_file()) {
+        return Err(format!("{dist} is not a built site: it has no index.html."));
+    }
     say("Native benchmarks");
     run(
         &mut cargo(["bench", "--workspace", "--bench", "*"]),
@@ -22,6 +26,6 @@ pub(crate) fn bench() -> Outcome {
     if !build::build()? {
         return Err("The page is not measured: its production build has a problem, named above.".into());
     }
-    say("Benchmarks in Chromium (two minutes)");
-    browser::run_benches(&chromium::ensure()?, DIST)
+    say("Benchmarks in Chromium (four minutes)");
+    browser::run_benches(&chromium::ensure()?, DIST, other)
 }

@@ -30,11 +30,13 @@ pub(crate) fn run_specs(chromium: &Chromium) -> Outcome<Tally> {
 
 /// Measures the page of the engine's benchmark, which is in the folder `engine`, and the built page. Prints the results
 /// next to their limits.
-pub(crate) fn run_benches(chromium: &Chromium, engine: &str) -> Outcome {
+pub(crate) fn run_benches(chromium: &Chromium, engine: &str, other: Option<&str>) -> Outcome {
     node::ensure()?;
     let project = env::current_dir().map_err(|e| format!("The project's folder cannot be read: {e}."))?;
     run(
-        in_node(chromium, &["bench.mjs"]).arg(project.join(engine)),
+        in_node(chromium, &["bench.mjs"])
+            .arg(project.join(engine))
+            .args(other.map(|dist| project.join(dist))),
         "The page could not be measured: see the message above.",
     )
 }

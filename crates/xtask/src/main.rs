@@ -35,7 +35,7 @@ cargo xtask test [native | page]
                      all tests; or only the native ones, or those of the whole page in Chromium
 cargo xtask monkey [SEED [ACTIONS | steps]]
                      random clicks and keys on the built page, or a look at every step of every lesson
-cargo xtask bench    all benchmarks: native, and wasm in Chromium
+cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` measures another build beside
 cargo xtask format   format the Rust code with rustfmt, and the JavaScript with Biome
 cargo xtask ci       check the format and the lints, then all tests
 
@@ -67,7 +67,8 @@ fn main() -> ExitCode {
         ["test", "native"] => test::only_native(),
         ["test", "page"] => test::only_page(),
         ["monkey", arguments @ ..] => test::monkey(arguments),
-        ["bench"] => bench::bench().map(|()| true),
+        ["bench"] => bench::bench(None).map(|()| true),
+        ["bench", other] => bench::bench(Some(other)).map(|()| true),
         ["format"] => format::write().map(|()| true),
         ["ci"] => ci::ci(),
         ["finish-site"] => site::finish().map(|()| true),

@@ -1,6 +1,6 @@
 //! Records in flight, on one canvas above the picture, once a frame.
 
-use crate::browser::{clear, context_of, now_ms, theme_values};
+use crate::browser::{clear, context_of, now_ms, theme_values, wake_frames};
 use gloo::utils::window;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::{Flight, FlightKind};
@@ -42,10 +42,12 @@ impl FlightHandle {
     }
 
     pub(super) fn place(&self, canvas: Option<&HtmlCanvasElement>, layout: &Rc<Layout>, palette: &Rc<Palette>) {
+        wake_frames();
         self.with(|flights| flights.place(canvas, layout.clone(), palette.clone()));
     }
 
     pub(super) fn theme_changed(&self) {
+        wake_frames();
         self.with(|canvas| {
             let context = canvas.pen.as_ref().map(|pen| pen.context.clone());
             (canvas.pen, canvas.drawn) = (context.map(Pen::new), None);
@@ -53,6 +55,7 @@ impl FlightHandle {
     }
 
     pub(super) fn set_still(&self, still: bool) {
+        wake_frames();
         self.with(|canvas| (canvas.still, canvas.drawn) = (still, None));
     }
 
@@ -150,6 +153,9 @@ impl FlightCanvas {
         let crowns = self.crowns.flying(real_ms);
         // One more frame after the last crown removes it.
         self.crowned = !crowns.is_empty();
+        if self.crowned {
+            wake_frames();
+        }
         pen.crowns(crowns, &layout, real_ms);
     }
 

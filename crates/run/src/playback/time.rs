@@ -203,14 +203,27 @@ impl Playback {
         self.runs.iter_mut().for_each(|(_, run)| run.keep_keyframes(span, runs));
     }
 
-    /// Uses the rest of a frame to prepare jumps. Returns whether the run has got its older events back.
+    /// Whether the run is on its way to a moment, and has not reached it.
+    pub fn is_seeking(&self) -> bool {
+        self.seek.is_some_and(|seek| self.now() < seek.to)
+    }
+
+    /// Whether [`Playback::frame`] has anything to do for a run that stands still.
+    pub fn has_spare_work(&self) -> bool {
+        let has_work = |run: &Run| run.lacks_events() || (self.scouts && run.has_to_scout(self.span()));
+        self.outlook.is_some() || self.later.is_some() || self.runs.iter().any(|(_, run)| has_work(run))
+    }
+
+    /// Uses the rest of a frame to prepare jumps. Scouts wait for a pause: a run that plays leaves keyframes itself,
+    /// and its frames have no time to spare on a slow machine. Returns whether the run has got its older events back.
     pub(super) fn prepare(&mut self, wall_us: u64, may_go_on: &mut dyn FnMut() -> bool) -> bool {
         /// A person who is busy changing the run would throw the work away.
         const CALM_US: u64 = 500_000;
-        /// The most slices of a frame while the run plays, and while it stands still.
-        const SLICES: [u32; 2] = [2, 128];
+        /// The most slices of a frame.
+        const SLICES: u32 = 128;
         let is_calm = wall_us >= *self.touched_us.get_or_insert(wall_us) + CALM_US;
-        let (span, mut slices) = (self.span(), 0..SLICES[usize::from(!self.is_playing())]);
+        let may_scout = self.scouts && is_calm && !self.is_playing();
+        let (span, mut slices) = (self.span(), 0..SLICES);
         let mut has_recalled = false;
         self.keep_keyframes();
         for (_, run) in self.runs.iter_mut() {
@@ -218,7 +231,7 @@ impl Playback {
                 run.recall();
                 has_recalled |= !run.lacks_events();
             }
-            while self.scouts && is_calm && slices.next().is_some() && may_go_on() && run.scout(span) {}
+            while may_scout && slices.next().is_some() && may_go_on() && run.scout(span) {}
         }
         has_recalled
     }
