@@ -50,7 +50,8 @@ pub(super) fn Page() -> Html {
                 <Slide />
             } else {
                 <Header />
-                if !layout.view.is_of_the_run() { <BackBar /> }
+                // Not inside an `if`: Yew 0.23 panics if it adds a component before an empty one whose neighbour goes.
+                <BackBar is_hidden={layout.view.is_of_the_run()} />
                 // It is always there, so that it keeps the person's own keys while another view is open.
                 <KeysView />
                 if layout.view.is_of_the_run() {
