@@ -234,8 +234,9 @@ fn write_clock(nodes: &ClockNodes, now: Micros, drawn: &mut Drawn) {
         (drawn.now, drawn.clock) = (Some(now), node);
         let (moment, micros) = clock(now);
         for (place, text) in [(&nodes.moment, &moment), (&nodes.micros, &micros)] {
+            // A new text node would make the browser check each `:has()` again.
             if let Some(node) = place.get() {
-                node.set_text_content(Some(text));
+                node.first_child().unwrap_or(node).set_text_content(Some(text));
             }
         }
     }

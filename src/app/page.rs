@@ -39,6 +39,7 @@ pub(super) fn Page() -> Html {
             data-mode={if layout.is_lab { "lab" } else { "lesson" }}
             data-draw={shown.details.chosen().map(|details| details.to_string())}
             data-view={layout.view.name()}
+            data-presenting={layout.is_presenting.then_some("")}
             data-text={folded(layout.is_text_folded)}
             data-side={if has_panel { folded(layout.is_panel_folded) } else { "none" }}
             data-points-timeline={shown.pointed.timeline.to_string()}

@@ -36,7 +36,7 @@ pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
     html! {
         <aside {class} ref={bar} aria-label="What to look for" tabindex="-1">
             <a class="strong" href={way_back.to_string()}>{ back }</a>
-            <p>{ prose(&question.see) }</p>
+            <p class="proof-text">{ prose(&question.see) }</p>
             if measures.is_some() {
                 <button class="quiet" onclick={move |_| shows_all.set(has_few)}>
                     { if has_few { "All figures" } else { "Fewer figures" } }

@@ -71,7 +71,7 @@ fn picture(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
             { stands(scene, on) }
             { skipped(scene, on) }
             <div class="retries-pair">
-                <div>
+                <div class="retries-lists">
                     { letters(scene, on) }
                     { costs(scene, is_one, on) }
                 </div>
