@@ -52,6 +52,11 @@ pub fn media(query: &str) -> Option<MediaQueryList> {
     window().match_media(query).ok().flatten()
 }
 
+/// Whether the person has asked the system for reduced motion.
+pub fn prefers_stillness() -> bool {
+    media("(prefers-reduced-motion: reduce)").is_some_and(|query| query.matches())
+}
+
 /// Whether the window is narrower than that, but has more than one column.
 pub fn is_narrower(than_px: f64) -> bool {
     (761.0..than_px).contains(&window_size().0)

@@ -114,7 +114,8 @@ pub(super) fn open(is_first: bool) -> Opened {
 
 /// The run of a link, with the one beside it.
 fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> {
-    let mut playback = Playback::at(Run::open(link.plan(scenario.clone()))?, link.step, link.at_us);
+    let mut playback =
+        Playback::at(Run::open(link.plan(scenario.clone()))?, link.step, link.at_us).with_control(link.control);
     if link.origin.is_some() && playback.step().is_none() {
         // No step chooses a speed, and the events of a task are seconds away.
         playback.execute(Intent::Speed(Speed::Permille(1_000)));

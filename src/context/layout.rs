@@ -31,8 +31,10 @@ pub struct PageLayout {
     pub(super) is_view_led: bool,
     /// The lesson's view, while its reader looks at another one.
     pub(super) lesson_view: Option<ViewId>,
-    /// The key in the view *Keys*; `None` for the hottest one.
+    /// The key whose way *Flow* and *Keys* show. Without one, *Keys* shows the hottest.
     pub key: Option<(String, KeyEncoding)>,
+    /// Whether the key is that in the field of a step, and goes with that step.
+    pub(super) is_key_led: bool,
     /// The record that the view *Retries* follows.
     pub record: Option<RecordName>,
     /// The copy whose files the view *Log* shows.

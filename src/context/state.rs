@@ -7,6 +7,7 @@ mod views;
 
 use super::layout::{PageLayout, PanelTab};
 use super::proof::ProofState;
+use crate::browser::prefers_stillness;
 use partitura_run::handout::OpenRun;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, Origin, Task};
@@ -48,12 +49,16 @@ impl PageState {
     /// Carries out an intent, and lets the page follow.
     pub fn execute(&mut self, intent: Intent) {
         self.is_touched = true;
-        self.is_dragged = matches!(intent, Intent::Scrub(_) | Intent::Skip { .. } | Intent::StepBack);
+        self.is_dragged = matches!(
+            intent,
+            Intent::Control(_) | Intent::Scrub(_) | Intent::Skip { .. } | Intent::StepBack
+        );
         self.counts.intents += 1;
         let is_change = matches!(
             intent,
             Intent::Act(_) | Intent::Set(..) | Intent::Play(..) | Intent::Compare(_)
         );
+        let is_answer = matches!(intent, Intent::Answer(_));
         let is_revert = matches!(intent, Intent::Revert(_) | Intent::Return(_));
         // A problem with a setting is shown beside it.
         let is_setting = matches!(intent, Intent::Set(..));
@@ -69,6 +74,9 @@ impl PageState {
             Answer::Said(text) => self.say(text),
             Answer::Refused(text) if !is_setting => self.say(text),
             Answer::Done | Answer::Refused(_) => {}
+        }
+        if is_answer && self.playback.awaits_verdict() && !self.layout.is_at_start && prefers_stillness() {
+            self.playback.execute(Intent::FinishClip);
         }
         if is_revert {
             self.counts.versions += 1;
@@ -156,7 +164,7 @@ impl PageState {
             origin: self.origin.clone(),
             view_id: Some(layout.view),
             key: match layout.view {
-                ViewId::Keys => key,
+                ViewId::Keys | ViewId::Flow => key,
                 ViewId::Retries => layout.record.as_ref().map(RecordName::to_link).unwrap_or_default(),
                 _ => String::new(),
             },

@@ -16,6 +16,7 @@ pub fn news(playback: &Playback) -> Option<&Headline> {
     const NEWS_US: Micros = 15_000_000;
     let (run, now) = (playback.run(), playback.run().now());
     let begun_us = playback.step().map_or(0, |step| step.at_us);
+    let begun_us = playback.control_use().map_or(begun_us, |used| used.at_us);
     let is_news = |news: &&Headline| news.at_us >= begun_us || news.is_lasting() && news.at_us + NEWS_US >= now;
     run.account().headline().filter(is_news)
 }
@@ -45,7 +46,7 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     });
     let is_watched = playback.is_lesson() && !playback.is_asking();
     let has_ended = |step: &partitura_lesson::Step| step.run_us.is_some() && now >= step.until_us();
-    let is_over = playback.step().is_some_and(has_ended) && !playback.is_playing();
+    let is_over = playback.step().is_some_and(has_ended) && !playback.is_playing() && playback.control_use().is_none();
     let play = on_intent.reform(|_| Intent::TogglePlay);
     let (icon, label) = if playback.is_playing() {
         (Icon::Pause, "Pause")

@@ -1,6 +1,7 @@
 //! A lesson on the page: its questions and texts, the line above the picture, and the editor.
 
 pub mod caption;
+pub mod control;
 pub mod editor;
 pub mod progress;
 pub mod text;
@@ -19,7 +20,13 @@ pub fn TextPanel() -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();
     let is_folded = page.layout.is_text_folded;
-    let text = (page.playback.step_number(), page.playback.is_asking());
+    let playback = &page.playback;
+    let phase = [
+        playback.is_asking(),
+        playback.is_at_summary(),
+        playback.control_use().is_some(),
+    ];
+    let text = (playback.step_number(), phase);
     use_effect_with(Some(text).filter(|_| !is_folded), |text| {
         if text.is_some() {
             scroll_to_top();

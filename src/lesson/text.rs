@@ -1,5 +1,6 @@
 //! The text of a lesson: the question of the open step or what the step tells, and the buttons to the next one.
 
+use super::control::{StepControl, live_text};
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::term::Term;
@@ -47,7 +48,8 @@ fn view(shown: &Shown) -> Html {
         return Html::default();
     };
     let place = place_before_interview(&scenario.id).filter(|_| shown.before_interview);
-    let beat = |beat: usize| match beat.cmp(&number) {
+    let is_summary = playback.is_at_summary();
+    let beat = |beat: usize| match beat.cmp(&(number + usize::from(is_summary))) {
         std::cmp::Ordering::Less => "done",
         std::cmp::Ordering::Equal => "on",
         std::cmp::Ordering::Greater => "",
@@ -60,55 +62,76 @@ fn view(shown: &Shown) -> Html {
             <div class="lesson-head">
                 <p class="eyebrow" data-testid="step-number">
                     if let Some((place, of)) = place { { format!("Question {place} of {of} · ") } }
-                    { format!("Step {} of {count}", number + 1) }
+                    if is_summary { { "Summary" } } else { { format!("Step {} of {count}", number + 1) } }
                 </p>
                 <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
                 { fold.on(shown.on_fold.clone()).icon(Icon::FoldLeft) }
             </div>
             <div class="lesson-body" key={number} tabindex="-1" aria-live="polite">
                 if playback.is_off_the_story() { { changed(shown) } }
-                if let Some(ask) = step.ask.as_ref().filter(|_| playback.is_asking()) {
+                if is_summary {
+                    { summary(scenario) }
+                } else if let Some(ask) = step.ask.as_ref().filter(|_| playback.is_asking()) {
                     { question(ask, &scenario.glossary, &shown.on_intent.reform(Intent::Answer)) }
+                } else if let Some(ask) = step.ask.as_ref().filter(|_| playback.awaits_verdict()) {
+                    { watching(ask, shown) }
                 } else {
                     { told(step, playback) }
+                    { for live_text(playback, &shown.on_intent) }
                 }
             </div>
-            { way_on(shown, number + 1 == count) }
+            if !is_summary { <StepControl /> }
+            { way_on(shown, number + 1 == count && !playback.has_summary_next()) }
         </>
+    }
+}
+
+/// Between a guess and the end of the clip. An explanation would give the answer away, and take the eye off the picture.
+fn watching(ask: &Ask, shown: &Shown) -> Html {
+    let playback = shown.playback;
+    let words = playback.guess().and_then(|guess| guess.words(ask));
+    let finish = button("quiet", "finish-clip").screen_only();
+    html! {
+        <>
+            <h2 data-testid="watch">{ "Watch the picture" }</h2>
+            <p>{ prose(&ask.question, &playback.run().scenario().glossary) }</p>
+            if let Some(words) = words {
+                <p class="guess" data-testid="guess">{ "You said: " }<strong>{ words }</strong></p>
+            }
+            <div class="watching">
+                <progress max="1000" value={playback.clip_permille().to_string()} aria-label="The clip"></progress>
+                { finish.on(shown.on_intent.reform(|_| Intent::FinishClip)).text("Skip to the answer") }
+            </div>
+        </>
+    }
+}
+
+/// The last screen of a lesson.
+fn summary(scenario: &Scenario) -> Html {
+    let sentence = |text: &Text| html! { <li>{ prose(text, &scenario.glossary) }</li> };
+    html! {
+        <section class="remember" data-testid="remember">
+            <h2>{ "Remember" }</h2>
+            <ol>{ for scenario.remember.iter().map(sentence) }</ol>
+        </section>
     }
 }
 
 /// What the step tells.
 fn told(step: &Step, playback: &Playback) -> Html {
-    let Scenario {
-        remember,
-        glossary,
-        steps,
-        ..
-    } = &**playback.run().scenario();
-    let number = playback.step_number();
+    let (glossary, number) = (&playback.run().scenario().glossary, playback.step_number());
     let guess = playback.guess().zip(step.ask.as_ref());
     let paragraph = |text: &Text| html! { <p>{ prose(text, glossary) }</p> };
-    // The summary of the lesson repeats what the last step says.
-    let remember = remember.iter().filter(|_| number + 1 == steps.len());
-    let has_summary = remember.clone().next().is_some();
     html! {
         <>
             <h2 data-testid="step-title">{ unbroken(&step.title) }</h2>
             if let Some(verdict) = guess.and_then(|(guess, ask)| guess.verdict(ask)) {
                 { self::verdict(&verdict, glossary) }
             } else if let Some(words) = guess.and_then(|(guess, ask)| guess.words(ask)) {
-                <p class="guess" data-testid="guess">{ "Your guess: " }<strong>{ words }</strong>{ ". Watch the picture." }</p>
+                <p class="guess" data-testid="guess">{ "You said: " }<strong>{ words }</strong></p>
             }
             { for step.paragraphs.iter().map(paragraph) }
-            if has_summary {
-                <section class="remember" data-testid="remember">
-                    <h3>{ "Remember" }</h3>
-                    <ol>{ for remember.map(|text| html! { <li>{ prose(text, glossary) }</li> }) }</ol>
-                </section>
-            } else if let Some(say) = &step.say {
-                <blockquote class="say">{ prose(say, glossary) }</blockquote>
-            }
+            if let Some(say) = &step.say { <blockquote class="say">{ prose(say, glossary) }</blockquote> }
             if !step.why.is_empty() {
                 <details class="why" key={number} data-testid="step-why">
                     <summary>{ "Why?" }</summary>
@@ -139,9 +162,9 @@ fn way_on(shown: &Shown, is_last: bool) -> Html {
     let next =
         next_after(&shown.playback.run().scenario().id, shown.before_interview).filter(|_| is_last && !shown.is_file);
     let back = button("quiet", "back")
-        .disabled(shown.playback.step_number() == 0)
+        .disabled(shown.playback.step_number() == 0 && !shown.playback.is_at_summary())
         .on(shown.on_intent.reform(|_| Intent::PreviousStep));
-    let on = if shown.playback.is_asking() {
+    let on = if shown.playback.is_asking() && !shown.playback.is_at_summary() {
         let show = shown.on_intent.reform(|_| Intent::Answer(Given::Pass));
         button("strong", "show-me").on(show).text("Show me")
     } else if let Some(id) = next.as_ref().map(|next| next.id) {
@@ -153,7 +176,11 @@ fn way_on(shown: &Shown, is_last: bool) -> Html {
     } else {
         button("strong", "next")
             .on(shown.on_intent.reform(|_| Intent::NextStep))
-            .text("Next")
+            .text(if shown.playback.has_summary_next() {
+                "Summary"
+            } else {
+                "Next"
+            })
     };
     html! {
         <div class="lesson-foot">
@@ -261,18 +288,23 @@ fn number_field(unit: &str, on_answer: &Callback<Given>) -> Html {
 
 pub fn verdict(verdict: &Verdict, glossary: &Glossary) -> Html {
     let (class, head) = match (verdict.right, &verdict.given) {
-        (Some(true), Some(given)) => ("right", format!("Right: {given}")),
-        (Some(false), Some(given)) => ("wrong", format!("Not quite: {given}")),
+        (Some(true), Some(given)) => ("right", format!("You said “{given}”. That is right.")),
+        (Some(false), Some(given)) => ("wrong", format!("You said “{given}”.")),
         _ => ("shown", "The answer".to_owned()),
     };
     let solution = verdict.solution.as_ref();
+    let lead = if verdict.right == Some(false) {
+        "The answer: "
+    } else {
+        ""
+    };
     html! {
         <section class={format!("verdict {class}")} role="status" data-testid="verdict">
             <h3>{ head }</h3>
             if let Some(why_not) = &verdict.why_not { <p>{ prose(why_not, glossary) }</p> }
             if let Some((answer, why)) = solution {
                 <p>
-                    if verdict.right != Some(true) { <strong>{ answer.clone() }{ ". " }</strong> }
+                    if verdict.right != Some(true) { <strong>{ lead }{ answer.clone() }{ ". " }</strong> }
                     { prose(why, glossary) }
                 </p>
             } else {

@@ -5,7 +5,7 @@ use crate::components::button::button;
 use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::Icon;
 use crate::components::transport;
-use crate::lesson::{caption, text};
+use crate::lesson::{caption, control, text};
 use partitura_lesson::{Ask, Text};
 use partitura_run::format::short_moment;
 use partitura_run::intent::Intent;
@@ -21,10 +21,12 @@ pub(super) fn open_question(playback: &Playback) -> Option<&Ask> {
 
 /// What has just happened, or else what the step or the run is about.
 pub(super) fn caption(playback: &Playback) -> Html {
-    let (tone, text) = match (caption::news(playback), playback.step()) {
-        (Some(news), _) => (news.tone.name(), &news.text),
-        (None, Some(step)) if playback.is_lesson() => ("plain", &step.title),
-        _ => ("plain", &playback.run().scenario().title),
+    let title = playback.title_of(playback.step_number()).unwrap_or("Watch the picture");
+    let (tone, text) = match (control::outcome(playback), caption::news(playback)) {
+        (Some(outcome), _) => ("plain", outcome),
+        (None, Some(news)) => (news.tone.name(), html! { &news.text }),
+        _ if playback.is_lesson() => ("plain", html! { title }),
+        _ => ("plain", html! { &playback.run().scenario().title }),
     };
     html! {
         <p class={format!("caption-text {tone}")} role="status" data-testid="caption">
@@ -79,12 +81,10 @@ pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Ht
             .icon(icon)
     };
     let place = match playback.step().filter(|_| playback.is_lesson()) {
-        Some(step) => {
-            // The title of a step can give its answer away.
-            let title = if playback.is_asking() {
-                "Your guess"
-            } else {
-                &step.title
+        Some(_) => {
+            let title = match playback.control_use() {
+                Some(_) => "Your turn",
+                None => playback.title_of(playback.step_number()).unwrap_or("Your guess"),
             };
             format!("{} of {} · {title}", playback.step_number() + 1, scenario.steps.len())
         }
@@ -103,6 +103,9 @@ pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Ht
             if playback.ahead().is_some() {
                 { button("ghost", "go-there").on(on.reform(|_| Msg::Intent(Intent::GoToOutlook)))
                     .text("Go to the result") }
+            }
+            if playback.is_lesson() && playback.control_use().is_some() {
+                { control::back_to_story("ghost", &on.reform(Msg::Intent)) }
             }
             if !playback.is_lesson() && playback.step().is_some() {
                 { button("ghost", "lesson").on(on.reform(|_| Msg::BackToLesson)).text("Back to the lesson") }

@@ -6,9 +6,11 @@ use crate::components::topics;
 use crate::context::{Pace, PageState, address, use_run};
 use crate::lesson::Task;
 use crate::lesson::caption::time_sign;
+use crate::lesson::control::StepControl;
 use crate::views::Picture;
 use partitura_lesson::Detail;
 use partitura_run::{Run, Side};
+use partitura_scene::slides::beat::Beat;
 use partitura_scene::slides::number;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -49,6 +51,7 @@ pub fn Slide() -> Html {
             <div class="slide-runs">{ for playback.runs().iter().map(one_run) }</div>
             if playback.step().is_none() { <Task /> }
             { parts::card(playback, state.beat(&page), &on) }
+            if playback.is_lesson() && state.beat(&page) != Beat::Remember { <StepControl /> }
             { time_sign(playback) }
             { parts::foot(playback, way_out(&page, &on), &on) }
         </main>

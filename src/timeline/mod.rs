@@ -29,7 +29,7 @@ pub fn Timeline() -> Html {
         .as_ref()
         .filter(|_| page.layout.view == ViewId::Retries);
     let steps = playback.run().scenario().steps.iter().enumerate();
-    let steps = steps.map(|(index, step)| (step.at_us, Some(step.title.clone()).filter(|_| playback.is_told(index))));
+    let steps = steps.map(|(index, step)| (step.at_us, playback.title_of(index).map(str::to_owned)));
     html! {
         <Axis
             shown={TimelineScene::from_playback(playback, followed)}

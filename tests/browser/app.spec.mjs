@@ -178,7 +178,8 @@ test("each step can be opened, with the run at its moment", async ({ page }) => 
     expect(await events(page)).toBeGreaterThan(last);
     last = await events(page);
   }
-  // The last step leads to the next lesson.
+  // The summary leads to the next lesson.
+  await id(page, "next").click();
   await expect(id(page, "next")).toHaveCount(0);
   await id(page, "next-lesson").click();
   await expect(page).toHaveURL(/scenario=where-does-my-key-go/);

@@ -33,13 +33,15 @@ for (const [width, height] of sizes) {
         await expect(id(page, answer)).toBeInViewport({ ratio: 1 });
       await expectAccessible(page);
       await id(page, "answer-1").click();
-      await expect(id(page, "step-title")).toHaveText("Nine seconds without a leader");
+      await expect(id(page, "watch")).toBeVisible();
+      await expect(page.locator("body")).not.toContainText("Nine seconds without a leader");
       await expect(id(page, "guess")).toContainText("At once");
 
       await playUntil(page, (expect) => expect(id(page, "figure")).toHaveText(/No writes to P0 for\s*0\.[1-9] s/));
       await playUntil(page, (expect) => expect(id(page, "fast-forward")).toBeVisible());
       await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Broker 1 now leads P0"));
-      await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("Not quite: At once"));
+      await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “At once”"));
+      await expect(id(page, "step-title")).toHaveText("Nine seconds without a leader");
       await expect(id(page, "verdict")).toContainText("After about 9 seconds");
       await expect(id(page, "figure")).toHaveText(/No writes to P0 for\s*(8|9)\.\d s/);
       await expectAccessible(page);
@@ -93,7 +95,7 @@ test("the subject of the text has a label on the stage", async ({ page }) => {
   await atEachSize(page, () => expect(label).toBeInViewport({ ratio: 1 }));
 });
 
-test("the stage of a lesson shows only the numbers that its text mentions", async ({ page }) => {
+test("the stage of a lesson shows only the details that its step draws", async ({ page }) => {
   await visit(page, `${LEADER_DIES};step=1`);
   const figures = {
     lag: id(page, "consumer-1").getByText("lag"),
@@ -127,7 +129,33 @@ test("a record that newer records have moved out of view keeps its label", async
 test("a question can be answered with a number key, and a right answer is confirmed", async ({ page }) => {
   await visit(page, `${LEADER_DIES};step=2`);
   await page.keyboard.press("2");
-  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("Right: After about 9 seconds"));
+  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “After about 9 seconds”. That is right."));
+});
+
+test("the wait for the answer can be skipped, and reduced motion has none", async ({ page }) => {
+  await visit(page, `${LEADER_DIES};step=2`);
+  await id(page, "answer-1").click();
+  await id(page, "finish-clip").click();
+  await expect(id(page, "verdict")).toContainText("After about 9 seconds");
+  await page.keyboard.press("Control+z");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await id(page, "answer-1").click();
+  await expect(id(page, "verdict")).toContainText("After about 9 seconds");
+});
+
+test("the picture of a question has no counter that gives the answer away", async ({ page }) => {
+  await visit(page, "./#v1;scenario=clicks-per-minute");
+  await expect(id(page, "part-per-minute")).not.toContainText("too late");
+  await id(page, "show-me").click();
+  await expect(id(page, "part-per-minute")).toContainText("too late");
+});
+
+test("a link opens the view of its step or its moment, unless it names another", async ({ page }) => {
+  const opens = { "step=1": "system", "at=12": "system", "at=12;room=brokers": "brokers" };
+  for (const [part, view] of Object.entries(opens)) {
+    await visit(page, `./#v1;scenario=region-failover;${part}`);
+    await expect(page.locator(".page")).toHaveAttribute("data-view", view);
+  }
 });
 
 test("Space pauses the clip while it plays, and replays it at its end", async ({ page }) => {
@@ -140,10 +168,12 @@ test("Space pauses the clip while it plays, and replays it at its end", async ({
   await playUntil(page, playing(false));
 });
 
-test("the last step has a summary of three sentences, and leads to the next question", async ({ page }) => {
+test("a summary of three sentences follows the last step, and leads to the next question", async ({ page }) => {
   await visit(page, `${LEADER_DIES};step=4`);
+  await id(page, "next").click();
   await atEachSize(page, async () => {
     await expect(id(page, "remember").getByRole("listitem")).toHaveCount(3);
+    await expect(id(page, "remember")).toBeInViewport({ ratio: 1 });
     await expect(page.locator(".lesson-next")).toContainText("What does acks=all really buy?");
     await expectNothingSticksOut(page);
   });

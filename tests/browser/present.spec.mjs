@@ -154,7 +154,7 @@ test("the embed code makes an iframe of 800x450 that plays, steps and links to t
   await id(frame, "play").click();
   await expect(id(frame, "play")).toHaveAttribute("data-playing", "false");
   await id(frame, "next").click();
-  await playUntil(frame, (expect) => expect(id(frame, "verdict")).toContainText("Right"));
+  await playUntil(frame, (expect) => expect(id(frame, "verdict")).toContainText("That is right"));
   const link = frame.getByRole("link", { name: "Open the whole run" });
   await link.hover();
   await visit(page, await link.getAttribute("href"));

@@ -84,6 +84,7 @@ test("an open lesson can be continued, and a finished one has a mark", async ({ 
     await id(page, "next").click();
     if (await id(page, "show-me").isVisible()) await id(page, "show-me").click();
   }
+  await id(page, "next").click();
   await expect(id(page, "remember").getByRole("listitem")).toHaveCount(3);
   await id(page, "home").click();
   await expect(question(page, "What happens when a leader dies?")).toHaveAttribute("data-done", "");
@@ -95,7 +96,7 @@ test("the path for an interview connects the most frequent questions", async ({ 
   await question(page, "30 minutes before an interview").click();
   await expect(id(page, "step-number")).toContainText("Question 1 of 9");
   await visit(page, "./#v1;scenario=broker-dies;path=interview;step=4");
-  await id(page, "next-lesson").click();
+  for (const name of ["next", "next-lesson"]) await id(page, name).click();
   await expect(page).toHaveURL(/scenario=what-acks-buys;path=interview/);
 });
 

@@ -195,16 +195,7 @@ impl Choice {
         let answer = answer.and_then(|answer| glossary.paragraph(&answer, faults));
         let why = table.need("why", faults);
         let why = why.and_then(|why| glossary.paragraph(&why, faults));
-        let when = table.need("when", faults).and_then(|value| {
-            let tables = faults.take(value.tables("a checkpoint"))?;
-            if tables.is_empty() {
-                return Err(faults.add(value.error("when must say what makes this answer right".to_owned())));
-            }
-            faults.each(tables, |mut table, faults| {
-                let checkpoint = Checkpoint::read(&mut table, step + 1, known, faults)?;
-                own(checkpoint, step, faults)
-            })
-        });
+        let when = read_when(table, "answer right", step, known, faults);
         Ok(Self {
             answer: answer?,
             when: when?,
@@ -213,11 +204,30 @@ impl Choice {
     }
 }
 
+/// Reads the checkpoints in `when`. `purpose` completes "what makes this".
+pub(crate) fn read_when(
+    table: &Table,
+    purpose: &str,
+    step: usize,
+    known: &Known,
+    faults: &mut Faults,
+) -> Result<Vec<Checkpoint>, Told> {
+    let value = table.need("when", faults)?;
+    let tables = faults.take(value.tables("a checkpoint"))?;
+    if tables.is_empty() {
+        return Err(faults.add(value.error(format!("when must say what makes this {purpose}"))));
+    }
+    faults.each(tables, |mut table, faults| {
+        let checkpoint = Checkpoint::read(&mut table, step + 1, known, faults)?;
+        own(checkpoint, step, faults)
+    })
+}
+
 /// Checks that a checkpoint counts from its own step: the page only knows the values at the start of that step's clip.
 pub(crate) fn own(checkpoint: Checkpoint, step: usize, faults: &mut Faults) -> Result<Checkpoint, Told> {
     match checkpoint.since {
         Some(since) if since != step => {
-            let message = format!("a question counts from its own step: since = {step}");
+            let message = format!("a question, a figure or a control counts from its own step: since = {step}");
             Err(faults.add(checkpoint.place.error(message)))
         }
         _ => Ok(checkpoint),

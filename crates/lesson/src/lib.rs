@@ -8,6 +8,7 @@ mod ask;
 mod built_in;
 mod checkpoint;
 mod clip;
+mod control;
 mod detail;
 mod draft;
 mod figure;
@@ -28,6 +29,7 @@ pub use ask::{Answers, Ask, Choice, Number, Solution};
 pub use built_in::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, SUBJECTS, question_of};
 pub use checkpoint::Checkpoint;
 pub use clip::LEAST_VIEWING_US;
+pub use control::{Control, ControlChange, ControlCounts, ControlEffect, ControlKind, ControlValue, Outcome};
 pub use detail::{Detail, Details};
 pub use draft::{
     Counted, Draft, DraftMistake, DraftStorage, DraftStore, FieldPath, ScriptEntry, StepRecording, StoredDraft,

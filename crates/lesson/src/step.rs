@@ -1,6 +1,6 @@
 //! The steps of a lesson.
 
-use crate::{Ask, Checkpoint, Details, Figure, ShownEvent, Speed, Target, Text};
+use crate::{Ask, Checkpoint, Control, Details, Figure, ShownEvent, Speed, Target, Text};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use std::ops::Range;
@@ -39,6 +39,8 @@ pub struct Step {
     pub shows: Vec<ShownEvent>,
     /// The main number of the step.
     pub figure: Option<Figure>,
+    /// What the reader can operate.
+    pub control: Option<Control>,
     /// Parts of the page that are highlighted.
     pub highlight: Vec<Pointer>,
     /// Conditions that must hold when the run arrives at the step.

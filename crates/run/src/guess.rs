@@ -21,6 +21,8 @@ pub struct Guess {
     pub step: usize,
     /// It cannot be changed, except by *Undo*.
     pub given: Given,
+    /// Whether the explanation waits for the end of the clip. It does not after a link into the clip.
+    pub(crate) is_watched: bool,
     /// The observed counts at the start of the clip; `None` before that.
     before: Option<Vec<u64>>,
     /// `None` until the clip is over.
@@ -46,6 +48,7 @@ impl Guess {
         Self {
             step,
             given,
+            is_watched: true,
             before: None,
             solution: None,
         }

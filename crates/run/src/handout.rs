@@ -35,7 +35,7 @@ impl HandoutForm {
     /// Why the run does not fit in a link, without a capital letter and a full stop.
     pub fn fragment(&self, mut link: Link) -> Result<String, String> {
         if self.from_start {
-            (link.step, link.at_us) = (None, None);
+            (link.step, link.at_us, link.control) = (None, None, None);
         }
         let had_task = link.origin.as_ref().is_some_and(|origin| origin.task.is_some());
         if had_task || self.trimmed() != Task::default() {

@@ -3,7 +3,7 @@
 //! Memory is bounded: the number of buckets is fixed, and if the run outgrows them, each two become one.
 
 use partitura_engine::base::Micros;
-use partitura_engine::trace::{Event, MarkKind};
+use partitura_engine::trace::{Event, Fact, MarkKind};
 
 /// A span of [`History::width_us`] on the timeline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -98,6 +98,24 @@ impl History {
         // Some marks are found out later, and belong to an earlier moment.
         let place = self.marks.partition_point(|before| before.at_us <= mark.at_us);
         self.marks.insert(place, mark);
+    }
+
+    /// Lets a drag of a slider leave one mark. If the last mark is an action of the person at `now`, it replaces the
+    /// actions of the same kind that came shortly before.
+    pub fn merge_drag(&mut self, now: Micros) {
+        const SHORTLY_US: Micros = 5_000_000;
+        let action = |mark: &Mark| match (mark.kind, mark.event?.fact) {
+            (MarkKind::You, Fact::Commanded(command)) => Some(std::mem::discriminant(&command)),
+            _ => None,
+        };
+        let is_new = |mark: &Mark| mark.at_us == now && action(mark).is_some();
+        let Some(last) = self.marks.iter().rposition(is_new) else {
+            return;
+        };
+        let (kind, later) = (action(&self.marks[last]), self.marks.split_off(last));
+        self.marks
+            .retain(|mark| action(mark) != kind || mark.at_us + SHORTLY_US < now);
+        self.marks.extend(later);
     }
 
     /// The throughput in that bucket, in records per second of virtual time.

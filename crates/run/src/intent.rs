@@ -2,7 +2,7 @@
 
 use crate::guess::Given;
 use crate::landmark::Landmark;
-use crate::playback::UndoDirection;
+use crate::playback::{ControlInput, UndoDirection};
 use crate::{On, Plan, Side};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, Selection};
@@ -21,7 +21,7 @@ pub enum Intent {
     Restart,
     /// Sets how fast virtual time passes. The run itself does not change.
     Speed(Speed),
-    /// Opens the next step of the lesson, and plays its clip. Does nothing after the last step.
+    /// Opens the next step of the lesson, and plays its clip. After the last step, it shows the summary.
     NextStep,
     /// Opens the step before. At the first step, it plays that clip again.
     PreviousStep,
@@ -29,6 +29,10 @@ pub enum Intent {
     GoToStep(usize),
     /// Answers the question of the open step, and plays its clip. Does nothing if no question is open.
     Answer(Given),
+    /// Skips the rest of the open step's clip, and gives the verdict on its question.
+    FinishClip,
+    /// Operates the control of the open step.
+    Control(ControlInput),
     /// Undoes all changes, and continues the lesson at the open step.
     BackToLesson,
     /// Lets the scenario continue beside the changes of the person.

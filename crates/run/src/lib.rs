@@ -56,7 +56,7 @@ use account::milestones::command_words;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{ScopedSetting, Setting, Setup, check_command, check_nodes};
 use partitura_engine::sim::{Command, Selection, World};
-use partitura_lesson::Scenario;
+use partitura_lesson::{Scenario, Step};
 use std::rc::Rc;
 use travel::Travel;
 
@@ -122,7 +122,9 @@ impl Run {
     }
 
     fn absorb(&mut self, yours: bool) {
-        let step = self.plan.scenario.steps.get(self.step);
+        // After a use of the control, the captions of its step may be false.
+        let is_true = |step: &&Step| step.control.is_none() || self.plan.changes() == 0;
+        let step = self.plan.scenario.steps.get(self.step).filter(is_true);
         let shown = step.map_or(&[][..], |step| &step.shows);
         self.account.absorb(self.world.focus(&self.selection), yours, shown);
     }
@@ -209,13 +211,8 @@ impl Run {
 
     /// The same, in place of the later actions up to that moment.
     fn act_instead(&mut self, command: Command, until_us: Micros) -> Result<(), String> {
-        let command = match self.name_in_front(command.fact().scope()) {
-            Some(name) => command.given_to(name),
-            None => command,
-        };
-        check_command(&command).map_err(|problem| problem.message)?;
-        let known = plan::with_script(&self.setup, &self.plan.actions);
-        check_nodes(&command, &known).map_err(|problem| problem.message)?;
+        self.check(&command)?;
+        let command = self.addressed(command);
         // An action comes after everything else in its microsecond, so that a replay finds the same place.
         self.settle();
         let now = self.now();
@@ -225,6 +222,22 @@ impl Run {
             .retain(|action| action.at_us <= now || action.at_us > until_us);
         self.hold_script()?;
         self.insert(command)
+    }
+
+    /// The command for the topic or the group that is shown.
+    fn addressed(&self, command: Command) -> Command {
+        match self.name_in_front(command.fact().scope()) {
+            Some(name) => command.given_to(name),
+            None => command,
+        }
+    }
+
+    /// Says why the run cannot take a command, if it cannot.
+    fn check(&self, command: &Command) -> Result<(), String> {
+        let command = self.addressed(command.clone());
+        let known = plan::with_script(&self.setup, &self.plan.actions);
+        let checked = check_command(&command).and_then(|()| check_nodes(&command, &known));
+        checked.map_err(|problem| problem.message)
     }
 
     /// After a change, the person wants to see its effects, and not later commands of the scenario.
@@ -301,7 +314,9 @@ impl Run {
         let yours = self.plan.actions[..self.done]
             .iter()
             .map(|action| (action.at_us, &action.command));
-        let mut commands: Vec<(Micros, &Command)> = scripted(&self.setup, self.now()).chain(yours).collect();
+        let hold = yours.clone().find(|(_, command)| **command == Command::HoldScript);
+        let script_end = hold.map_or(self.now(), |(at, _)| at);
+        let mut commands: Vec<(Micros, &Command)> = scripted(&self.setup, script_end).chain(yours).collect();
         commands.sort_by_key(|(at, _)| *at);
         // Only the world has the groups that were created during the run.
         let setup = if setting.of.is_some() {
@@ -351,6 +366,15 @@ impl Run {
         self.absorb(false);
         self.world.command(&command);
         self.absorb(true);
+        let control = self
+            .plan
+            .scenario
+            .steps
+            .get(self.step)
+            .and_then(|step| step.control.as_ref());
+        if control.is_some_and(|control| !control.values().is_empty()) {
+            self.account.history.merge_drag(self.world.now());
+        }
         self.done += 1;
         true
     }

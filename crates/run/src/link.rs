@@ -17,6 +17,7 @@ pub use origin::{Origin, Task};
 pub use problem::{LinkProblem, LinkTooLong};
 pub use versus::Versus;
 
+use crate::playback::ControlUse;
 use crate::view_id::ViewId;
 use crate::{Action, Plan};
 use partitura_engine::base::{BrokerIds, Micros};
@@ -43,6 +44,8 @@ pub struct Link {
     pub step: Option<usize>,
     /// The moment that is looked at.
     pub at_us: Option<Micros>,
+    /// The last use of the step's control, if the settings and actions are its changes.
+    pub control: Option<ControlUse>,
     /// What is different in the run to its right, if two are compared.
     pub versus: Option<Versus>,
     /// The topic and the group that are shown.
@@ -75,6 +78,7 @@ impl Link {
             actions: Vec::new(),
             step: None,
             at_us: None,
+            control: None,
             versus: None,
             selection: Selection::default(),
             view_id: None,
@@ -95,6 +99,7 @@ impl Link {
             actions: plan.actions.clone(),
             step,
             at_us,
+            control: None,
             versus: None,
             selection: Selection::default(),
             view_id: None,

@@ -1,14 +1,17 @@
 //! The run or two runs on the screen, the player, and the position in the lesson. It carries out every [`Intent`].
 
 mod branch;
+mod control;
 mod lesson;
 mod search;
 mod sides;
 mod time;
 mod topics;
 mod undo;
+mod verdict;
 
 pub use branch::BranchLane;
+pub use control::{ControlInput, ControlUse};
 pub use lesson::Later;
 pub use undo::UndoDirection;
 
@@ -44,6 +47,9 @@ pub struct Playback {
     /// The figure of the step at the start of the clip.
     counted: Option<u64>,
     guesses: Vec<Guess>,
+    control: control::ControlState,
+    /// Whether the summary has followed the last step.
+    is_at_summary: bool,
     /// Waiting that was skipped, while it is reported.
     later: Option<Later>,
     /// Looks ahead for the result of the last change.
@@ -141,6 +147,8 @@ impl Playback {
             is_lesson: false,
             counted: None,
             guesses: Vec::new(),
+            control: control::ControlState::default(),
+            is_at_summary: false,
             later: None,
             outlook: None,
             ahead: None,
@@ -220,6 +228,9 @@ impl Playback {
 
     /// Advances the run for a frame at `wall_us`, as far as `may_go_on` allows. Returns whether it may have moved.
     pub fn frame(&mut self, wall_us: u64, mut may_go_on: impl FnMut() -> bool) -> bool {
+        if self.control_frame(wall_us, &mut may_go_on) {
+            return true;
+        }
         let is_telling = self.tells_of_waiting(wall_us);
         if let Some(seek) = self.seek {
             if let Some(search) = self.search.take() {
@@ -256,6 +267,9 @@ impl Playback {
         if !matches!(intent, Intent::Speed(_) | Intent::On(_)) && self.search.take().is_some() {
             self.seek = None;
         }
+        if !matches!(intent, Intent::Control(_) | Intent::Speed(_)) {
+            self.control.cancel();
+        }
         self.carry_out_and_keep(intent)
     }
 
@@ -289,11 +303,15 @@ impl Playback {
                 return Answer::Said("You changed the run. Press Back to the lesson to continue.".to_owned());
             }
             Intent::Answer(given) => self.answer(given),
+            Intent::FinishClip => self.finish_clip(),
+            Intent::Control(input) => return self.operate(input),
             Intent::BackToLesson => return self.back_to_lesson(),
             Intent::ReleaseScript => {
                 return self.change(On::Both, Run::release_script, "with all events of the lesson");
             }
             Intent::GoToOutlook => self.go_to_outlook(),
+            Intent::NextStep if self.has_summary_next() => self.is_at_summary = true,
+            Intent::PreviousStep if self.is_at_summary => self.is_at_summary = false,
             Intent::NextStep => self.turn_to(self.step + 1),
             Intent::PreviousStep => self.turn_to(self.step.saturating_sub(1)),
             Intent::GoToStep(step) => self.turn_to(step),
@@ -343,6 +361,9 @@ impl Playback {
     }
 
     fn turn_to(&mut self, step: usize) {
+        if step < self.run().scenario().steps.len() {
+            self.leave_control();
+        }
         self.go_to_step(step);
         self.arrive_soon();
     }
@@ -382,8 +403,14 @@ impl Playback {
         self.runs.left.now()
     }
 
-    fn advance_to(&mut self, target: Micros, may_go_on: impl FnMut() -> bool) -> bool {
+    fn advance_to(&mut self, target: Micros, mut may_go_on: impl FnMut() -> bool) -> bool {
         self.keep_keyframes();
+        if let Some(used_us) = self.uncounted_use().filter(|used_us| *used_us <= target) {
+            if !self.runs.left.advance_to(used_us, &mut may_go_on) {
+                return false;
+            }
+            self.count_control();
+        }
         let Sides { left, right } = &mut self.runs;
         match right {
             Some(right) => pair::run(left, right, target, may_go_on),
@@ -416,6 +443,7 @@ impl Playback {
     /// The link to the run, or to both, at this step and moment.
     pub fn link(&self) -> Link {
         let mut link = Link::from_plan(self.run().plan(), self.step().map(|_| self.step), Some(self.moment()));
+        link.control = self.control_use();
         link.selection.clone_from(self.run().selection());
         match &self.runs.right {
             Some(right) => link.beside(right.plan()),

@@ -4,7 +4,7 @@ use crate::brokers::captions::captions;
 use crate::brokers::consumers::show_group;
 use crate::brokers::{Captions, Tagged, Target};
 use crate::details::ShownDetails;
-use crate::lesson::points::{Pointed, before_the_answer, pointed};
+use crate::lesson::points::{Pointed, after_a_change, before_the_answer, pointed};
 use crate::palette::Palette;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::ClusterView;
@@ -49,6 +49,8 @@ impl ShownRun {
         let targets = step.map_or(&[][..], |step| &step.highlight);
         let targets = &*if playback.is_asking() {
             step.map(before_the_answer).unwrap_or_default().into()
+        } else if playback.control_use().is_some() {
+            after_a_change(targets).into()
         } else {
             Cow::from(targets)
         };

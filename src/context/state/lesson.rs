@@ -2,6 +2,8 @@
 
 use super::PageState;
 use crate::context::{Pane, PanelTab};
+use partitura_keys::KeyEncoding;
+use partitura_lesson::ControlKind;
 use partitura_run::Side;
 use partitura_run::account::reading::ProcessedRecords;
 use partitura_run::guess::Given;
@@ -37,7 +39,7 @@ impl PageState {
         if self.proof.is_unchanged() {
             self.show_proof(is_moment, names_view);
         }
-        let is_unchanged = !self.playback.is_comparing() && self.playback.run().plan().changes() == 0;
+        let is_unchanged = !self.playback.is_comparing() && !self.playback.is_off_the_story();
         let is_lesson = !is_moment && self.playback.step().is_some() && is_unchanged;
         self.set_lab(!(is_lesson && self.layout.is_view_led));
     }
@@ -66,6 +68,7 @@ impl PageState {
 
     /// Opens the tab that the open step points at, and narrows *Read* to the key that it points at.
     pub(super) fn follow_step(&mut self) {
+        self.follow_key();
         let (pointed, layout) = (self.pointed(), &mut self.layout);
         if pointed.page {
             let key = pointed.targets.iter().find_map(|target| match target {
@@ -78,6 +81,18 @@ impl PageState {
             layout.tab = PanelTab::Result;
         } else if !pointed.settings.is_empty() {
             layout.tab = PanelTab::Settings;
+        }
+    }
+
+    /// Fills the field for a key, if the open step has one. The key of the step before goes.
+    fn follow_key(&mut self) {
+        let step = self.playback.step().filter(|_| !self.playback.is_asking());
+        let key = match step.and_then(|step| step.control.as_ref()).map(|control| &control.kind) {
+            Some(ControlKind::Key(key)) => Some((key.clone(), KeyEncoding::Text)),
+            _ => None,
+        };
+        if std::mem::replace(&mut self.layout.is_key_led, key.is_some()) || key.is_some() {
+            self.layout.key = key;
         }
     }
 

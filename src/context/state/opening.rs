@@ -123,7 +123,7 @@ impl PageState {
         (layout.record, layout.before_interview) = (None, place.before_interview);
         match view {
             ViewId::Retries => layout.record = RecordName::parse(&place.key).ok(),
-            ViewId::Keys if !place.key.is_empty() => layout.key = Some((place.key, place.encoding)),
+            ViewId::Keys | ViewId::Flow if !place.key.is_empty() => layout.key = Some((place.key, place.encoding)),
             _ => {}
         }
         if self.layout.is_view_led && self.layout.record.is_none() {

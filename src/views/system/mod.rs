@@ -42,7 +42,10 @@ fn update(context: &RunContext, msg: Msg) {
 pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let (page, shown) = (context.read(), context.shown(side));
-    let scene = SystemScene::from_world(page.run(side).focus(), &shown.palette, shown.pointed.parts.clone());
+    let mut scene = SystemScene::from_world(page.run(side).focus(), &shown.palette, shown.pointed.parts.clone());
+    if page.playback.is_lesson() && page.playback.is_asking() {
+        scene.hide_counters();
+    }
     picture(&scene, &context.callback_of(side, update))
 }
 

@@ -9,12 +9,12 @@ use crate::checkpoint::Checkpoint;
 use crate::figure::Figure;
 use crate::shown_event::ShownEvent;
 use crate::target::{Known, Target};
-use crate::{Details, Pointer, Step, clip, view};
+use crate::{Control, Details, Pointer, Step, clip, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
 use std::ops::Range;
 
-const FIELDS: [&str; 18] = [
+const FIELDS: [&str; 19] = [
     "at",
     "topic",
     "group",
@@ -31,6 +31,7 @@ const FIELDS: [&str; 18] = [
     "fast",
     "shows",
     "figure",
+    "control",
     "highlight",
     "expect",
 ];
@@ -110,6 +111,10 @@ fn read_step(
         let mut ask = faults.take(value.table("a question"))?;
         Ask::read(&mut ask, number, &during, context.glossary, faults)
     });
+    let control = table.get("control").map(|value| {
+        let mut control = faults.take(value.table("a control"))?;
+        Control::read(&mut control, (number, &clip), &during, context.glossary, faults)
+    });
     let checkpoints = read_checkpoints(table, number, &known, faults);
     let own_view = table.read_if_there("view", faults, view::read);
     let mut highlight = highlight?;
@@ -131,6 +136,7 @@ fn read_step(
         fast: fast?.unwrap_or_default(),
         shows: shows.transpose()?.unwrap_or_default(),
         figure: figure.transpose()?,
+        control: control.transpose()?,
         highlight,
         checkpoints: checkpoints?,
     })

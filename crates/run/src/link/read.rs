@@ -6,6 +6,7 @@ pub(super) use own::read_unpacked;
 
 use super::{Link, LinkProblem, Versus, agree, packing, versus};
 use crate::plan::with_script;
+use crate::playback::ControlUse;
 use crate::view_id::ViewId;
 use crate::{Action, Plan, RecordName};
 use partitura_engine::base::{BrokerIds, Micros};
@@ -23,7 +24,7 @@ use std::rc::Rc;
 const MOST_PROBLEMS: usize = 50;
 /// The latest virtual time in a link: one day.
 const LATEST_US: Micros = 86_400_000_000;
-const NAMES: [&str; 13] = [
+const NAMES: [&str; 14] = [
     "file",
     "title",
     "task",
@@ -31,6 +32,7 @@ const NAMES: [&str; 13] = [
     "seed",
     "step",
     "at",
+    "control",
     "room",
     "room.key",
     "room.as",
@@ -230,6 +232,7 @@ impl Reader {
             "path" if value == "interview" => self.link.before_interview = true,
             "path" => return Err("path can only be interview".to_owned()),
             "at" => self.link.at_us = Some(moment(&value)?),
+            "control" => self.link.control = Some(control_use(&value)?),
             "room" => self.link.view_id = Some(ViewId::named(&value)?),
             "room.key" => self.link.view_key = value,
             "room.as" => {
@@ -372,7 +375,7 @@ impl Reader {
     fn finish(mut self) -> (Link, Vec<LinkProblem>) {
         let scenario = self.link.lesson();
         match self.link.view_id {
-            Some(ViewId::Keys) => {}
+            Some(ViewId::Keys | ViewId::Flow) => {}
             Some(ViewId::Retries) => self.link.view_key = std::mem::take(&mut self.record),
             _ => self.link.view_key.clear(),
         }
@@ -429,6 +432,19 @@ fn act(wanted: &mut Vec<LinkAction>, at: &str, action: &str, ids: &BrokerIds, pa
         text: part.text.to_owned(),
     });
     Ok(())
+}
+
+/// `12.350`, or `12.350,3` for the third value.
+fn control_use(text: &str) -> Result<ControlUse, String> {
+    let (at, number) = text
+        .split_once(',')
+        .map_or((text, None), |(at, number)| (at, Some(number)));
+    let index = |number: &str| number.parse::<usize>().ok()?.checked_sub(1);
+    let value = number.map(|number| index(number).ok_or("the values of a control count from 1"));
+    Ok(ControlUse {
+        at_us: moment(at)?,
+        value: value.transpose()?,
+    })
 }
 
 fn seed(value: &str) -> Result<u64, String> {

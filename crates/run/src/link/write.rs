@@ -49,6 +49,10 @@ pub(super) fn parts(link: &Link) -> String {
     if let Some(at_us) = link.at_us {
         let _ = write!(text, ";at={}", seconds(at_us));
     }
+    if let Some(used) = link.control {
+        let value = used.value.map(|index| format!(",{}", index + 1)).unwrap_or_default();
+        let _ = write!(text, ";control={}{value}", seconds(used.at_us));
+    }
     if let Some(view_id) = link.view_id {
         let _ = write!(text, ";room={}", view_id.name());
     }
@@ -58,7 +62,7 @@ pub(super) fn parts(link: &Link) -> String {
         }
     }
     let what = match link.view_id {
-        Some(ViewId::Keys) => Some("key"),
+        Some(ViewId::Keys | ViewId::Flow) => Some("key"),
         Some(ViewId::Retries) => Some("record"),
         _ => None,
     };

@@ -91,9 +91,10 @@ impl Playback {
         guessed || !self.run().scenario().steps.get(step).is_some_and(asks)
     }
 
-    /// Whether the person has changed the run, so that the text describes another one.
+    /// Whether the person has changed the run, so that the text describes another one. The changes of a
+    /// step's control are part of the story.
     pub fn is_off_the_story(&self) -> bool {
-        !self.run().scenario().steps.is_empty() && self.run().plan().changes() > 0
+        !self.run().scenario().steps.is_empty() && self.run().plan().changes() > 0 && self.control_use().is_none()
     }
 
     /// Whether later events of the lesson are held back because of a change.
@@ -105,12 +106,34 @@ impl Playback {
     /// Name and value of the figure of the open step. It is hidden until the question is answered.
     pub fn figure(&self) -> Option<(&str, String)> {
         let is_told = self.is_lesson && !self.is_asking() && !self.is_off_the_story();
-        let figure = self.step().filter(|_| is_told)?.figure.as_ref()?;
-        let value = figure.value(self.counted, self.run().world())?;
+        let step = self.step().filter(|_| is_told)?;
+        let of_control = step.control.as_ref().and_then(|control| control.figure.as_ref());
+        let (figure, counted) = match of_control.zip(self.control.used.as_ref()) {
+            Some((figure, (_, counts))) => (figure, counts.as_ref().and_then(|counts| counts.figure)),
+            None => (step.figure.as_ref()?, self.counted),
+        };
+        let value = figure.value(counted, self.run().world())?;
         if figure.observe.is_vacant(self.run().world()) {
             return Some((&figure.name, "none".to_owned()));
         }
         Some((&figure.name, in_words(value, figure.observe.observe.unit)))
+    }
+
+    /// Whether the summary of the lesson is shown in place of its last step.
+    pub fn is_at_summary(&self) -> bool {
+        self.is_at_summary
+    }
+
+    /// Whether the summary is what follows the open step.
+    pub fn has_summary_next(&self) -> bool {
+        let scenario = self.run().scenario();
+        self.step + 1 == scenario.steps.len() && !scenario.remember.is_empty() && !self.is_at_summary
+    }
+
+    /// The open step while its clip plays as it is written, with its skips and its fast parts.
+    fn playing_clip(&self) -> Option<&Step> {
+        self.step()
+            .filter(|_| self.pause_at.is_some() && self.control_use().is_none())
     }
 
     /// The result of the last change, while it lies ahead.
@@ -120,6 +143,7 @@ impl Playback {
 
     pub(super) fn open_step(&mut self, step: usize) {
         self.step = step;
+        self.is_at_summary = false;
         self.counted = None;
         self.ahead = None;
         self.outlook = None;
@@ -128,14 +152,14 @@ impl Playback {
 
     /// The waiting that the clip skips next.
     pub(super) fn next_skip(&self) -> Option<Range<Micros>> {
-        self.pause_at?;
-        self.step()?.next_skip(self.now()).cloned()
+        self.playing_clip()?.next_skip(self.now()).cloned()
     }
 
     /// The speed of the clip while it plays a wait fast; `None` at all other times.
     pub fn fast_forward(&self) -> Option<Speed> {
-        self.pause_at.filter(|_| self.player.is_playing())?;
-        self.step()?.fast_speed_at(self.now(), self.speed())
+        self.playing_clip()
+            .filter(|_| self.player.is_playing())?
+            .fast_speed_at(self.now(), self.speed())
     }
 
     /// The speed at which the run plays now: that of a fast part of the clip, or else the chosen one.
@@ -145,8 +169,7 @@ impl Playback {
 
     /// The next moment at which the clip becomes fast, or slow again. No frame goes beyond it.
     pub(super) fn next_speed_change(&self) -> Option<Micros> {
-        self.pause_at?;
-        self.step()?.next_speed_change(self.now())
+        self.playing_clip()?.next_speed_change(self.now())
     }
 
     /// Runs ahead over waiting, and reports it.
@@ -179,24 +202,29 @@ impl Playback {
 
     /// Begins a clip, or continues it after skipped waiting.
     pub(super) fn begin_clip(&mut self) {
-        let Some(step) = self.step().filter(|step| step.at_us == self.now()) else {
+        let is_story = self.control_use().is_none();
+        let Some(step) = self.step().filter(|step| is_story && step.at_us == self.now()) else {
             return;
         };
         let world = self.runs.left.world();
         let counted = step.figure.as_ref().map(|figure| figure.observe.observe(world));
-        let ask = step.ask.clone();
+        let (ask, has_clip) = (step.ask.clone(), step.run_us.is_some());
         self.counted = counted;
         let Some(ask) = ask else { return };
         let (step, world) = (self.step, self.runs.left.world());
         if let Some(guess) = self.guesses.iter_mut().find(|guess| guess.step == step) {
             guess.begin(&ask, world);
         }
+        if !has_clip {
+            self.end_clip();
+        }
     }
 
     /// Ends a clip: the run shows the right answer.
     pub(super) fn end_clip(&mut self) {
         let step = self.step;
-        let Some(ask) = self.step().and_then(|step| step.ask.clone()) else {
+        let of_story = self.step().filter(|_| self.control_use().is_none());
+        let Some(ask) = of_story.and_then(|step| step.ask.clone()) else {
             return;
         };
         let world = self.runs.left.world();
@@ -214,8 +242,8 @@ impl Playback {
 
     /// A link to a later moment of the clip shows the answer anyway.
     pub(super) fn pass_if_later(&mut self, at_us: Micros) {
-        if self.is_asking() && self.step().is_some_and(|step| step.at_us != at_us) {
-            self.guesses.push(Guess::new(self.step, Given::Pass));
+        if self.step().is_some_and(|step| step.at_us != at_us) {
+            self.pass_question();
         }
     }
 
@@ -228,6 +256,8 @@ impl Playback {
         }
         if self.is_playing() {
             self.set_playing(false);
+        } else if self.control_use().is_some() {
+            self.play_controlled();
         } else if has_clip && self.now() >= until {
             self.go_to_step(self.step);
         } else {
@@ -239,6 +269,7 @@ impl Playback {
 
     pub(super) fn back_to_lesson(&mut self) -> Answer {
         let step = self.step;
+        self.take_control_back();
         let answer = self.change(On::Both, Run::forget, "without your changes");
         self.go_to_step(step);
         match answer {

@@ -74,7 +74,10 @@ impl Playback {
     /// Pauses at a moment that the person has chosen. In a lesson the text follows, and the next open question stops
     /// the way.
     pub(super) fn scrub(&mut self, mut to: Micros) {
-        if self.is_lesson && !self.is_off_the_story() {
+        if self.step().is_some_and(|step| to < step.at_us) && self.is_lesson {
+            self.leave_control();
+        }
+        if self.is_lesson && !self.is_off_the_story() && self.control_use().is_none() {
             let last = self.run().step_at(to);
             let step = (self.step.min(last)..last)
                 .find(|step| !self.is_told(*step))
@@ -91,7 +94,7 @@ impl Playback {
     }
 
     /// Visits the start and the end of the clip on the way to a moment, if its figure or its verdict needs them.
-    fn count_clip_until(&mut self, to: Micros) {
+    pub(super) fn count_clip_until(&mut self, to: Micros) {
         let Some(step) = self.step().filter(|step| step.at_us <= to) else {
             return;
         };

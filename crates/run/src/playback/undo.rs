@@ -2,6 +2,7 @@
 //! moment.
 
 use super::branch::Branch;
+use super::control::CountedUse;
 use super::{Answer, Playback};
 use crate::guess::Guess;
 use crate::intent::Intent;
@@ -22,6 +23,9 @@ pub(super) struct Version {
     step: usize,
     counted: Option<u64>,
     guesses: Vec<Guess>,
+    control: Option<CountedUse>,
+    /// Whether the change is a use of the step's control.
+    is_of_control: bool,
     branches: Vec<Branch>,
 }
 
@@ -55,6 +59,8 @@ impl Playback {
         let is_reset = matches!(intent, Intent::Forget | Intent::BackToLesson);
         let answer = self.carry_out(intent);
         if self.plans() != before.run.plans {
+            // The control no longer explains all changes.
+            self.control.used = None;
             let parts_us = self.parts_from(&before.run);
             let is_in_the_past = parts_us.is_some_and(|at| (now..before.run.seen.until_us).contains(&at));
             self.branch_off((is_return || is_in_the_past).then(|| before.run.clone()));
@@ -64,13 +70,34 @@ impl Playback {
         } else if self.guesses.len() == before.guesses.len() {
             return answer;
         }
+        self.keep_version(before);
+        answer
+    }
+
+    /// Lets *Undo* lead to that version.
+    pub(super) fn keep_version(&mut self, before: Version) {
         let [undo, redo] = &mut self.versions;
         if undo.len() == MOST {
             undo.remove(0);
         }
         undo.push(before);
         redo.clear();
-        answer
+    }
+
+    /// The version before a use of the open step's control.
+    pub(super) fn control_version(&self) -> Option<Version> {
+        Some(Version {
+            is_of_control: true,
+            ..self.version(format!("“{}”", self.control()?.name))
+        })
+    }
+
+    /// Takes the changes of the control back for good, on the way to another step.
+    pub(super) fn leave_control(&mut self) {
+        self.take_control_back();
+        for versions in &mut self.versions {
+            versions.retain(|version| !version.is_of_control);
+        }
     }
 
     /// Goes to the version before the last change, or back to the one after it.
@@ -83,12 +110,16 @@ impl Playback {
             return Answer::Said(format!("There is nothing to {verb}."));
         };
         let said = format!("{done}: {}.", version.change);
-        let left = self.version(version.change);
+        let left = Version {
+            is_of_control: version.is_of_control,
+            ..self.version(version.change)
+        };
         self.versions[other as usize].push(left);
         (self.guesses, self.branches) = (version.guesses, version.branches);
         self.open_step(version.step);
         self.counted = version.counted;
         self.load(&version.run.plans);
+        self.control.used = version.control;
         self.show(&version.selection);
         self.seen = Some(version.run.seen);
         self.go_to(version.at_us, false);
@@ -137,6 +168,8 @@ impl Playback {
             step: self.step,
             counted: self.counted,
             guesses: self.guesses.clone(),
+            control: self.control.used.clone(),
+            is_of_control: false,
             branches: self.branches.clone(),
         }
     }

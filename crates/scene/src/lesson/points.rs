@@ -51,6 +51,16 @@ pub fn before_the_answer(step: &Step) -> Vec<Pointer> {
         .collect()
 }
 
+/// What a step points at after a use of its control. Its labels may be false now, and its records may be other ones.
+pub fn after_a_change(pointers: &[Pointer]) -> Vec<Pointer> {
+    let stays = |pointer: &&Pointer| !matches!(pointer.target, lesson::Target::Record(..) | lesson::Target::Offset(..));
+    let unlabelled = |pointer: &Pointer| Pointer {
+        label: None,
+        ..pointer.clone()
+    };
+    pointers.iter().filter(stays).map(unlabelled).collect()
+}
+
 /// Resolves the pointers at this moment, and leaves out things that are not there yet. `partition_of` returns the
 /// partition of a record, given its subject and its number there.
 pub fn pointed(

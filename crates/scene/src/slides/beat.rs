@@ -36,7 +36,13 @@ impl Beat {
             return Move::Do(Intent::TogglePlay);
         };
         let scenario = playback.run().scenario();
-        match self {
+        // After a use of the control, the clip and its point are over.
+        let beat = if playback.control_use().is_some() && self == Self::Watch {
+            Self::Point
+        } else {
+            self
+        };
+        match beat {
             _ if playback.is_asking() => Move::Do(Intent::Answer(Given::Pass)),
             // The answer is counted from the start of the clip, so the run has to get there first.
             Self::Watch if playback.seek().is_some_and(|seek| seek.to == step.at_us) => Move::Show(self),

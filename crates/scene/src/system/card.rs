@@ -44,6 +44,8 @@ pub struct Card {
     pub figure: Option<(String, &'static str)>,
     /// Short facts below the figure, from top to bottom.
     pub lines: Vec<(CardTone, String)>,
+    /// The texts of those lines that count something: `3 lost`.
+    pub(super) counters: Vec<String>,
     /// Some of the records that it holds; at most [`TILES`].
     pub tiles: Vec<RecordMark>,
     /// How much of something is done or used, in percent.
@@ -88,8 +90,16 @@ impl Card {
     /// Adds a line such as `3 lost`, unless the number is 0.
     pub fn count(&mut self, tone: CardTone, number: u64, what: &str) {
         if number > 0 {
-            self.lines.push((tone, format!("{} {what}", grouped(number))));
+            let text = format!("{} {what}", grouped(number));
+            self.say(tone, &text);
+            self.counters.push(text);
         }
+    }
+
+    /// Removes the lines that count something, here and from all cards that it feeds.
+    pub(super) fn hide_counters(&mut self) {
+        self.lines.retain(|(_, text)| !self.counters.contains(text));
+        self.next.iter_mut().for_each(Self::hide_counters);
     }
 
     /// Shows the first records, each given by its subject and its number.

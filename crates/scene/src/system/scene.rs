@@ -65,6 +65,12 @@ impl SystemScene {
             pointed,
         }
     }
+
+    /// Hides the counters of what is late, lost or repeated. While a question is open, one of them could be its answer.
+    pub fn hide_counters(&mut self) {
+        let trees = self.bands.iter_mut().flat_map(|band| &mut band.trees);
+        trees.chain(&mut self.brokers).for_each(Card::hide_counters);
+    }
 }
 
 /// The tree in which a topic has its readers. `None` if another tree or a region shows all of it.

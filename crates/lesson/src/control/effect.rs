@@ -1,0 +1,153 @@
+//! What a control does to the run: `keys:hot:40`, `acks:1`, `crash:b{leader of 0}`.
+
+use crate::target::Known;
+use partitura_engine::base::BrokerId;
+use partitura_engine::observe::{Measure, Readings, Unit};
+use partitura_engine::setup::{ScopedSetting, Setup, check_command, check_nodes, decimal, parse_action_for, validate};
+use partitura_engine::sim::{Command, Focus};
+
+/// A change of the run.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ControlChange {
+    /// A setting gets that value. It need not be a live one.
+    Setting(ScopedSetting, String),
+    /// An action.
+    Action(Command),
+}
+
+/// An entry of `do`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ControlEffect {
+    /// Always the same change.
+    Fixed(ControlChange),
+    /// A change with a number in it that the run has when the control is used.
+    Measured(MeasuredChange),
+}
+
+/// The parts of `consumers:{consumers + 1}` or `crash:b{leader of 0}`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MeasuredChange {
+    /// The texts before and after the braces.
+    around: [String; 2],
+    measure: &'static Measure,
+    partition: Option<u16>,
+    key: Option<String>,
+    plus: i64,
+}
+
+impl ControlChange {
+    fn parse(text: &str, setup: &Setup) -> Result<Self, String> {
+        let (name, rest) = text.split_once(':').unwrap_or((text, ""));
+        if name == "send" {
+            let (key, value) = rest.split_once(':').unwrap_or((rest, rest));
+            if key.is_empty() {
+                return Err("a record is sent with send:key:value".to_owned());
+            }
+            return Ok(Self::Action(Command::Send {
+                key: Some(key.to_owned()),
+                value: value.to_owned(),
+                partition: None,
+            }));
+        }
+        match ScopedSetting::named(name) {
+            Ok(scoped) => scoped.setting.canonical(rest).map(|value| Self::Setting(scoped, value)),
+            Err(_) => parse_action_for(text, &setup.broker_ids, setup.brokers).map(Self::Action),
+        }
+    }
+
+    /// Checks that a run with that setup can have the change.
+    fn check(&self, setup: &Setup) -> Result<(), String> {
+        let checked = match self {
+            Self::Setting(setting, value) if setting.setting.is_live() => {
+                return Self::Action(setting.command(value)?).check(setup);
+            }
+            Self::Setting(setting, value) => {
+                let mut changed = setup.clone();
+                setting.apply(value, &mut changed)?;
+                validate(&changed)
+            }
+            // Fewer partitions are possible, too: the run is then played again with them.
+            Self::Action(command @ Command::AddPartitions(_)) => check_command(command),
+            Self::Action(command) => check_command(command).and_then(|()| check_nodes(command, setup)),
+        };
+        // The mistakes of the setup itself are reported where they are.
+        checked.or_else(|problem| validate(setup).map_or(Ok(()), |()| Err(problem.message)))
+    }
+}
+
+impl ControlEffect {
+    /// Reads an action or a setting with its value, and checks it against the run.
+    pub(super) fn read(text: &str, known: &Known) -> Result<Self, String> {
+        let setup = known.setup();
+        let Some((before, rest)) = text.split_once('{') else {
+            let change = ControlChange::parse(text, setup)?;
+            return change.check(setup).map(|()| Self::Fixed(change));
+        };
+        let (inside, after) = rest.split_once('}').ok_or("this { has no closing }")?;
+        let measured = MeasuredChange::read(inside, [before, after], known)?;
+        let example = match measured.measure.unit {
+            Unit::Broker => setup.broker_ids.of(BrokerId(1)).into(),
+            _ => 1,
+        };
+        ControlChange::parse(&measured.text(example), setup)?;
+        Ok(Self::Measured(measured))
+    }
+
+    /// The change at this moment of the run.
+    ///
+    /// # Errors
+    ///
+    /// A sentence that says why it is impossible now, for example because the partition has no leader.
+    pub fn change(&self, world: Focus) -> Result<ControlChange, String> {
+        let measured = match self {
+            Self::Fixed(change) => return Ok(change.clone()),
+            Self::Measured(measured) => measured,
+        };
+        let number = Readings::new(world).get(measured.measure, measured.partition, measured.key.as_deref());
+        let number = number.ok_or_else(|| format!("There is no {} now.", measured.measure.name.replace('_', " ")))?;
+        let text = measured.text(number.saturating_add_signed(measured.plus));
+        ControlChange::parse(&text, world.setup()).map_err(|message| format!("That is not possible now: {message}."))
+    }
+}
+
+impl MeasuredChange {
+    /// Reads what is inside the braces: a measure, then perhaps `of` and a partition or a key, then perhaps `+ 1`.
+    fn read(inside: &str, around: [&str; 2], known: &Known) -> Result<Self, String> {
+        let words: Vec<&str> = inside.split_whitespace().collect();
+        let (words, plus) = match words[..] {
+            [ref words @ .., sign @ ("+" | "-"), number] => (words, format!("{sign}{number}").parse().ok()),
+            _ => (&words[..], Some(0)),
+        };
+        let (name, of, plus) = match (words, plus) {
+            ([], _) => return Err("{} stands for the value of a slider or a choice, and this has none".to_owned()),
+            ([name], Some(plus)) => (*name, None, plus),
+            ([name, "of", of], Some(plus)) => (*name, Some(*of), plus),
+            _ => {
+                let examples = "{leader of 0} or {consumers + 1}";
+                return Err(format!("write {{{}}} like {examples}", decimal::shorten(inside)));
+            }
+        };
+        let measure = Measure::named(name)?;
+        let partition = of.and_then(|of| of.parse().ok());
+        let key = of.filter(|_| partition.is_none());
+        partition.map_or(Ok(()), |index| known.check_partition(index))?;
+        key.map_or(Ok(()), |key| known.check_key(key))?;
+        if !measure.allows(partition.is_some(), key.is_some()) {
+            return Err(match of {
+                Some(of) => format!("there is no {name} of {of}"),
+                None => format!("{name} needs a partition or a key: {{{name} of 0}}"),
+            });
+        }
+        Ok(Self {
+            around: around.map(str::to_owned),
+            measure,
+            partition,
+            key: key.map(str::to_owned),
+            plus,
+        })
+    }
+
+    fn text(&self, number: u64) -> String {
+        self.around.join(&number.to_string())
+    }
+}

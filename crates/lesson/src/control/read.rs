@@ -1,0 +1,195 @@
+//! Reads `[step.control]`.
+
+use super::{Control, ControlEffect, ControlKind, ControlValue, Outcome};
+use crate::ask::read_when;
+use crate::file::error::FieldResult;
+use crate::file::faults::{Faults, Told};
+use crate::file::reader::{Table, Value};
+use crate::glossary::Glossary;
+use crate::target::Known;
+use crate::{Figure, Speed};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::check_key;
+use std::ops::Range;
+
+/// The fields of which a control has exactly one.
+const KINDS: [&str; 4] = ["slider", "choice", "button", "key"];
+const FIELDS: [&str; 14] = [
+    "name", "hint", "slider", "choice", "button", "key", "do", "words", "speed", "run", "from", "figure", "outcomes",
+    "after",
+];
+/// Stands for the value in `do` and `words`.
+const VALUE: &str = "{}";
+const MOST_STOPS: usize = 128;
+/// More options do not fit in one row.
+const MOST_OPTIONS: usize = 5;
+/// How long the run plays after a use, on the wall clock, unless the file says it.
+const WATCHED_MS: u64 = 30_000;
+/// The same for the time until an outcome is shown.
+const AWAITED_MS: u64 = 2_000;
+
+impl Control {
+    /// Reads the control of the step with that number, from 1, and that clip.
+    pub(crate) fn read(
+        table: &mut Table,
+        (step, clip): (usize, &Range<Micros>),
+        known: &Known,
+        glossary: &Glossary,
+        faults: &mut Faults,
+    ) -> Result<Self, Told> {
+        table.only(&FIELDS, faults);
+        let kind = read_kind(table, known, faults);
+        let label = if table.get("button").is_some() {
+            "button"
+        } else {
+            "name"
+        };
+        if let Some(name) = table.get("name").filter(|_| label == "button") {
+            faults.add(name.name_error("a button has its name on it, and needs no other".to_owned()));
+        }
+        let name = table.read(label, faults, |name| name.line().map(str::to_owned));
+        let hint = table.get("hint").map(|hint| glossary.paragraph(&hint, faults));
+        let permille = table.read_if_there("speed", faults, read_permille);
+        let run_us = table.read_if_there("run", faults, Value::seconds);
+        let after_us = table.read_if_there("after", faults, Value::seconds);
+        let from_us = table.read_if_there("from", faults, |from| match from.seconds()? {
+            at_us if (clip.start..=clip.end).contains(&at_us) => Ok(at_us),
+            _ => Err(from.error("from must be a moment of the step's clip".to_owned())),
+        });
+        let figure = table.get("figure").map(|value| {
+            let mut figure = faults.take(value.table("a figure"))?;
+            Figure::read(&mut figure, step, known, faults)
+        });
+        let outcomes = table.get("outcomes").map(|value| {
+            let tables = faults.take(value.tables("an outcome"))?;
+            faults.each(tables, |mut table, faults| {
+                table.only(&["text", "when"], faults);
+                let text = table
+                    .need("text", faults)
+                    .and_then(|text| glossary.paragraph(&text, faults));
+                let when = read_when(&table, "outcome true", step, known, faults)?;
+                Ok(Outcome { text: text?, when })
+            })
+        });
+        let permille = permille?.unwrap_or(1_000);
+        let after_us = after_us?.unwrap_or(AWAITED_MS * u64::from(permille));
+        let run_us = run_us?.unwrap_or((WATCHED_MS * u64::from(permille)).max(after_us));
+        let outcomes: Vec<Outcome> = outcomes.transpose()?.unwrap_or_default();
+        if run_us < after_us && !outcomes.is_empty() {
+            let message = "run is shorter than after, so the run would pause before it has an outcome";
+            return Err(faults.add(table.place().error(message.to_owned())));
+        }
+        Ok(Self {
+            name: name?,
+            hint: hint.transpose()?,
+            kind: kind?,
+            speed: Speed::Permille(permille),
+            run_us,
+            from_us: from_us?,
+            figure: figure.transpose()?,
+            outcomes,
+            after_us,
+        })
+    }
+}
+
+fn read_permille(speed: &Value) -> FieldResult<u32> {
+    match speed.scalar()?.parse().map_err(|message| speed.error(message))? {
+        Speed::Permille(permille) => Ok(permille),
+        Speed::Max => Err(speed.error("a control is there to be watched, so its speed cannot be max".to_owned())),
+    }
+}
+
+fn read_kind(table: &Table, known: &Known, faults: &mut Faults) -> Result<ControlKind, Told> {
+    let given: Vec<Value> = KINDS.iter().filter_map(|kind| table.get(kind)).collect();
+    let [value] = &given[..] else {
+        let misnamed = KINDS.iter().find_map(|kind| table.misnamed(kind));
+        let message = "a control has exactly one of slider, choice, button and key";
+        return Err(misnamed.unwrap_or_else(|| faults.add(table.place().error(message.to_owned()))));
+    };
+    match value.name() {
+        "slider" => read_values(table, value, MOST_STOPS, known, faults).map(ControlKind::Slider),
+        "choice" => read_values(table, value, MOST_OPTIONS, known, faults).map(ControlKind::Choice),
+        "button" => table
+            .read("do", faults, |effects| read_effects(effects, VALUE, known))
+            .map(ControlKind::Button),
+        _ => {
+            if let Some(effects) = table.get("do") {
+                faults.add(effects.name_error("a field for a key sends a record, and has no do".to_owned()));
+            }
+            let key = faults.take(value.line())?;
+            faults.take(check_key(key).map_err(|message| value.error(format!("the field {message}"))))?;
+            Ok(ControlKind::Key(key.to_owned()))
+        }
+    }
+}
+
+/// Reads `{ from = 10, to = 90, by = 5 }`, or a list such as `[{ words = "none", do = "key:subject" }, 2, 4]`.
+fn read_values(
+    control: &Table,
+    list: &Value,
+    most: usize,
+    known: &Known,
+    faults: &mut Faults,
+) -> Result<Vec<ControlValue>, Told> {
+    let entries: Vec<(String, Option<Table>)> = if list.is_table() {
+        let numbers = read_range(list, faults)?.take(most + 1);
+        numbers.map(|number| (number.to_string(), None)).collect()
+    } else {
+        let items = faults.take(list.list())?;
+        faults.each(&items, |item, faults| {
+            if !item.is_table() {
+                return Ok((faults.take(item.scalar())?, None));
+            }
+            let mut own = faults.take(item.table("a value of a control"))?;
+            own.only(&["value", "words", "do"], faults);
+            if own.get("words").is_none() || own.get("do").is_none() {
+                own.need("value", faults)?;
+            }
+            let value = own.read_if_there("value", faults, Value::scalar)?;
+            Ok((value.unwrap_or_default(), Some(own)))
+        })?
+    };
+    if !(2..=most).contains(&entries.len()) {
+        return Err(faults.add(list.error(format!("a {} has 2 to {most} values", list.name()))));
+    }
+    // A wrong `do` is wrong for most values, so only the first mistake is reported.
+    let read = |(value, own): &(String, Option<Table>)| {
+        let source = |name| own.as_ref().filter(|own| own.get(name).is_some()).unwrap_or(control);
+        let words = source("words").read_if_there("words", faults, Value::line)?;
+        let effects = source("do").read("do", faults, |effects| read_effects(effects, value, known))?;
+        let words = words.unwrap_or(VALUE).replace(VALUE, value);
+        Ok(ControlValue { words, effects })
+    };
+    let values: Vec<ControlValue> = entries.iter().map(read).collect::<Result<_, Told>>()?;
+    if let Some([one, other]) = values.windows(2).find(|pair| pair[0].effects == pair[1].effects) {
+        let (one, other) = (&one.words, &other.words);
+        let message = format!("\"{one}\" and \"{other}\" do the same: write {VALUE} in do, where the value belongs");
+        return Err(faults.add(list.error(message)));
+    }
+    Ok(values)
+}
+
+fn read_range(value: &Value, faults: &mut Faults) -> Result<impl Iterator<Item = u64> + use<>, Told> {
+    let mut range = faults.take(value.table("a range of values"))?;
+    range.only(&["from", "to", "by"], faults);
+    let [from, to] = ["from", "to"].map(|name| range.read(name, faults, |end| end.integer(0..=u64::MAX)));
+    let by = range.read_if_there("by", faults, |by| by.integer(1..=u32::MAX.into()))?;
+    Ok((from?..=to?).step_by(by.unwrap_or(1) as usize))
+}
+
+/// Reads `do`, which is one effect or a list of them, for that value.
+fn read_effects(effects: &Value, value: &str, known: &Known) -> FieldResult<Vec<ControlEffect>> {
+    let items = if effects.is_list() {
+        effects.list()?
+    } else {
+        vec![effects.clone()]
+    };
+    if items.is_empty() {
+        return Err(effects.error("do is empty".to_owned()));
+    }
+    let read = |item: &Value| {
+        ControlEffect::read(&item.line()?.replace(VALUE, value), known).map_err(|message| item.error(message))
+    };
+    items.iter().map(read).collect()
+}

@@ -1,0 +1,219 @@
+//! The control of the open step. Its changes are part of the lesson: they last until another step opens.
+//!
+//! A change that the running world can take is an action at this moment. For any other, a second run is played out of
+//! sight, and takes the place of the first when it has reached the moment. So the picture is never empty.
+
+mod change;
+
+use super::{Answer, Playback};
+use crate::Run;
+use partitura_engine::base::Micros;
+use partitura_lesson::{Control, ControlCounts, Outcome};
+
+/// What the reader does with a control.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ControlInput {
+    /// Chooses a value of a slider or a choice, by its index.
+    Value(usize),
+    /// Presses the button.
+    Press,
+    /// Sends a record with that key.
+    Send(String),
+}
+
+/// The last use of the open step's control. A link has it, too.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ControlUse {
+    /// The moment of its change.
+    pub at_us: Micros,
+    /// The index of the value that was chosen; `None` for a button and a key.
+    pub value: Option<usize>,
+}
+
+/// A use, with the counts at its moment once the run has been there.
+pub(super) type CountedUse = (ControlUse, Option<ControlCounts>);
+
+/// The control of the open step, as the reader has left it.
+#[derive(Default)]
+pub(super) struct ControlState {
+    /// `Some` while all changes of the run are those of the control.
+    pub(super) used: Option<CountedUse>,
+    /// An input that has come too soon after the one before, or during a jump. A later one replaces it.
+    waiting: Option<ControlInput>,
+    /// The run that is played out of sight.
+    replay: Option<(Box<Run>, ControlUse)>,
+    /// The wall clock at the last frame, and at the last change.
+    wall_us: u64,
+    changed_us: Option<u64>,
+}
+
+impl ControlState {
+    /// A drag makes at most one change in this time, so that the run does not fill up with actions.
+    const SPACING_US: u64 = 200_000;
+    /// Values that follow each other within this time are undone together.
+    const GESTURE_US: u64 = 1_500_000;
+
+    fn has_changed_within(&self, span_us: u64) -> bool {
+        self.changed_us
+            .is_some_and(|changed_us| self.wall_us < changed_us + span_us)
+    }
+
+    /// Drops the inputs that have not changed the run yet.
+    pub(super) fn cancel(&mut self) {
+        (self.waiting, self.replay, self.changed_us) = (None, None, None);
+    }
+}
+
+impl Playback {
+    /// The control of the open step, if it can be used now: not before the step's question has its answer, and not in
+    /// a run with other changes.
+    pub fn control(&self) -> Option<&Control> {
+        let is_barred = self.is_asking() || self.awaits_verdict() || self.is_off_the_story() || self.is_comparing();
+        self.step()?.control.as_ref().filter(|_| !is_barred)
+    }
+
+    /// The last use of the control, while its changes are in the run. The text of the step may be false then.
+    pub fn control_use(&self) -> Option<ControlUse> {
+        self.control.used.as_ref().map(|(used, _)| *used)
+    }
+
+    /// The index of the value that a slider or a choice shows: the one that was asked for last, or else the one that
+    /// the run has. `None` if the run has none of its values.
+    pub fn control_value(&self) -> Option<usize> {
+        let state = &self.control;
+        let used = self.control_use().filter(|used| used.at_us <= self.moment());
+        match (&state.waiting, &state.replay, used) {
+            (Some(ControlInput::Value(index)), ..) => Some(*index),
+            (_, Some((_, used)), _) => used.value,
+            (.., Some(used)) => used.value,
+            _ => self.run().value_among(self.control()?.values()),
+        }
+    }
+
+    /// The outcomes that hold now. There are none until the change has had its time.
+    pub fn control_outcomes(&self) -> Vec<&Outcome> {
+        let state = &self.control;
+        let is_settled = state.waiting.is_none() && state.replay.is_none();
+        match (self.control(), &state.used) {
+            (Some(control), Some((used, Some(counts))))
+                if is_settled && self.now() >= used.at_us + control.after_us =>
+            {
+                control.true_outcomes(counts, self.run().world())
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Takes the changes of a link as those of the open step's control. Without a control, they stay other changes.
+    #[must_use]
+    pub fn with_control(mut self, used: Option<ControlUse>) -> Self {
+        let control = self.step().and_then(|step| step.control.as_ref());
+        let fits = |(used, control): &(ControlUse, &Control)| used.value.is_none_or(|at| at < control.values().len());
+        if let Some((used, control)) = used.zip(control).filter(fits) {
+            let speed = control.speed;
+            self.player.set_speed(speed);
+            self.pass_question();
+            self.control.used = Some((used, None));
+        }
+        self
+    }
+
+    pub(super) fn operate(&mut self, input: ControlInput) -> Answer {
+        if self.control().is_none() {
+            return Answer::Refused("This step has no control now.".to_owned());
+        }
+        if self.must_wait(&input) {
+            self.control.waiting = Some(input);
+            return Answer::Done;
+        }
+        self.control.waiting = None;
+        let continues_drag = is_value(&input) && self.control.has_changed_within(ControlState::GESTURE_US);
+        let before = self.control_version().filter(|_| !continues_drag);
+        if let Err(problem) = self.apply_control(&input) {
+            return Answer::Refused(problem);
+        }
+        before.into_iter().for_each(|before| self.keep_version(before));
+        self.control.changed_us = Some(self.control.wall_us);
+        Answer::Done
+    }
+
+    fn must_wait(&self, input: &ControlInput) -> bool {
+        self.seek.is_some() || is_value(input) && self.control.has_changed_within(ControlState::SPACING_US)
+    }
+
+    /// Does the control's part of a frame. Returns whether a replay has taken the frame.
+    pub(super) fn control_frame(&mut self, wall_us: u64, may_go_on: impl FnMut() -> bool) -> bool {
+        self.control.wall_us = wall_us;
+        if let Some(input) = self.control.waiting.clone().filter(|input| !self.must_wait(input)) {
+            self.control.waiting = None;
+            if let Answer::Refused(problem) = self.operate(input) {
+                self.news = Some(problem);
+            }
+        }
+        let is_replaying = self.control.replay.is_some();
+        self.continue_replay(may_go_on);
+        is_replaying
+    }
+
+    /// Plays the run that is out of sight, and shows it if it has arrived.
+    fn continue_replay(&mut self, may_go_on: impl FnMut() -> bool) {
+        let has_arrived = |(run, used): &mut (Box<Run>, ControlUse)| run.advance_to(used.at_us, may_go_on);
+        if let Some((run, used)) = self.control.replay.take_if(has_arrived) {
+            self.runs.left = *run;
+            (self.run_number, self.jumps) = (self.run_number + 1, self.jumps + 1);
+            self.watch_use(used);
+        }
+    }
+
+    /// Plays on from a use whose change is in the run.
+    fn watch_use(&mut self, used: ControlUse) {
+        self.control.used = Some((used, None));
+        self.count_control();
+        (self.seen, self.later, self.ahead, self.outlook) = (None, None, None, None);
+        if let Some(speed) = self.control().map(|control| control.speed) {
+            self.player.set_speed(speed);
+        }
+        self.play_controlled();
+    }
+
+    /// Plays for as long as the control says.
+    pub(super) fn play_controlled(&mut self) {
+        self.pause_at = self.control().map(|control| self.moment() + control.run_us);
+        if !self.is_playing() {
+            self.set_playing(true);
+        }
+    }
+
+    /// The moment of the last use, if the run has yet to be counted there.
+    pub(super) fn uncounted_use(&self) -> Option<Micros> {
+        let (used, counts) = self.control.used.as_ref()?;
+        (counts.is_none() && self.now() <= used.at_us).then_some(used.at_us)
+    }
+
+    /// Notes the counts from which the control's figure and outcomes count.
+    pub(super) fn count_control(&mut self) {
+        let control = self.step().and_then(|step| step.control.as_ref());
+        let now = control.map(|control| control.counts(self.run().world()));
+        if let Some((_, counts)) = &mut self.control.used {
+            *counts = now;
+        }
+    }
+
+    /// Takes the changes of the control back, if there are any. The run is at its start then.
+    pub(super) fn take_control_back(&mut self) {
+        self.control.cancel();
+        if self.control.used.take().is_some() {
+            let forgotten = self.runs.left.forget();
+            forgotten.expect("invariant plan-was-played-before");
+            self.restart();
+            (self.seen, self.pause_at) = (None, None);
+        }
+    }
+}
+
+fn is_value(input: &ControlInput) -> bool {
+    matches!(input, ControlInput::Value(_))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,143 @@
+//! Puts the change of a control into the run, or into the plan of a replay.
+
+use super::{ControlInput, ControlUse};
+use crate::playback::Playback;
+use crate::{Action, Plan, Run};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::{ScopedSetting, Setting, check_command};
+use partitura_engine::sim::Command;
+use partitura_lesson::{Control, ControlChange, ControlEffect, ControlKind, ControlValue};
+
+/// With more actions, the next use starts from the story again. So the link stays short enough.
+const MOST_ACTIONS: usize = Plan::MOST_ACTIONS / 2;
+/// A replay of about 50,000 inputs is shown at once. Frames play a longer one.
+const SLICES_AT_ONCE: u32 = 200;
+
+impl Playback {
+    /// On an error, nothing has changed.
+    pub(super) fn apply_control(&mut self, input: &ControlInput) -> Result<(), String> {
+        let scenario = self.run().scenario().clone();
+        let step = &scenario.steps[self.step];
+        let Some(control) = &step.control else { return Ok(()) };
+        let (run, now) = (self.run(), self.now());
+        let changes = run.changes_for(control, input)?;
+        let is_full = run.plan().actions.len() >= MOST_ACTIONS;
+        let start_us = control.from_us.or(is_full.then(|| now.min(step.until_us())));
+        let used = ControlUse {
+            at_us: start_us.unwrap_or(now),
+            value: match input {
+                ControlInput::Value(index) => Some(*index),
+                ControlInput::Press | ControlInput::Send(_) => None,
+            },
+        };
+        let commands: Option<Vec<Command>> = changes.iter().map(|change| run.live_command(change)).collect();
+        if let Some(commands) = commands.filter(|_| start_us.is_none()) {
+            commands.iter().try_for_each(|command| run.check(command))?;
+            for command in commands {
+                self.runs.left.act_instead(command, Micros::MAX)?;
+            }
+            self.control.replay = None;
+            self.watch_use(used);
+            return Ok(());
+        }
+
+        let mut plan = start_us.map_or_else(|| run.plan().clone(), |_| Plan::new(scenario.clone()));
+        plan.actions.retain(|action| action.at_us <= used.at_us);
+        // A clip that is played again keeps its own events.
+        let hold_us = control.from_us.map_or(used.at_us, |_| step.until_us());
+        if plan.has_more_script(hold_us) {
+            plan.actions.push(Action {
+                at_us: hold_us,
+                command: Command::HoldScript,
+            });
+        }
+        for change in &changes {
+            run.add_change(&mut plan, change, used.at_us)?;
+        }
+        plan.actions.sort_by_key(|action| action.at_us);
+        let mut replay = self.open_beside(plan)?;
+        replay.open_step(self.step);
+        replay.keep_keyframes(self.span(), 1);
+        self.control.replay = Some((Box::new(replay), used));
+        let mut slices = 0..SLICES_AT_ONCE;
+        self.continue_replay(|| slices.next().is_some());
+        Ok(())
+    }
+}
+
+impl Run {
+    fn changes_for(&self, control: &Control, input: &ControlInput) -> Result<Vec<ControlChange>, String> {
+        let effects = match (input, &control.kind) {
+            (ControlInput::Value(index), _) if *index < control.values().len() => &control.values()[*index].effects,
+            (ControlInput::Press, ControlKind::Button(effects)) => effects,
+            (ControlInput::Send(key), ControlKind::Key(_)) => {
+                let send = Command::Send {
+                    key: Some(key.clone()),
+                    value: key.clone(),
+                    partition: None,
+                };
+                check_command(&send).map_err(|problem| problem.message)?;
+                return Ok(vec![ControlChange::Action(send)]);
+            }
+            _ => return Err("The control of this step cannot do that.".to_owned()),
+        };
+        effects.iter().map(|effect| effect.change(self.focus())).collect()
+    }
+
+    /// The command that makes a change in the running world. `None` if it needs a replay.
+    fn live_command(&self, change: &ControlChange) -> Option<Command> {
+        match change {
+            ControlChange::Setting(setting, value) => setting.command(value).ok(),
+            // Kafka cannot remove partitions.
+            ControlChange::Action(Command::AddPartitions(count)) if *count <= self.partition_count() => None,
+            ControlChange::Action(command) => Some(command.clone()),
+        }
+    }
+
+    fn add_change(&self, plan: &mut Plan, change: &ControlChange, at_us: Micros) -> Result<(), String> {
+        match (self.live_command(change), change) {
+            (Some(command), _) => {
+                let command = self.addressed(command);
+                plan.actions.push(Action { at_us, command });
+                Ok(())
+            }
+            (None, ControlChange::Setting(setting, value)) => plan.set(self.scoped_if_plain(setting), value),
+            (None, ControlChange::Action(command)) => {
+                let Command::AddPartitions(count) = command else {
+                    return Ok(());
+                };
+                let adds = |action: &Action| matches!(action.command.split().1, Command::AddPartitions(_));
+                plan.actions.retain(|action| !adds(action));
+                self.set_in(plan, Setting::named("partitions")?, &count.to_string())
+            }
+        }
+    }
+
+    /// A setting without a name in front is for the topic or the group that is shown.
+    fn scoped_if_plain(&self, setting: &ScopedSetting) -> ScopedSetting {
+        match setting.of {
+            Some(_) => setting.clone(),
+            None => self.scoped(setting.setting),
+        }
+    }
+
+    fn partition_count(&self) -> u16 {
+        u16::try_from(self.focus().view().partitions.len()).unwrap_or(u16::MAX)
+    }
+
+    /// The index of the value that the run has now. An action leaves no value behind, so the first value counts as
+    /// that of the story if it is an action.
+    pub(super) fn value_among(&self, values: &[ControlValue]) -> Option<usize> {
+        let partitions = std::cell::LazyCell::new(|| self.partition_count());
+        let is_set = |effect: &ControlEffect| match effect {
+            ControlEffect::Fixed(ControlChange::Setting(setting, value)) => {
+                Some(self.value_of(&self.scoped_if_plain(setting)) == *value)
+            }
+            ControlEffect::Fixed(ControlChange::Action(Command::AddPartitions(count))) => Some(*count == *partitions),
+            _ => None,
+        };
+        let holds = |value: &ControlValue| value.effects.iter().filter_map(is_set).reduce(|all, one| all && one);
+        let found = values.iter().position(|value| holds(value) == Some(true));
+        found.or_else(|| holds(values.first()?).is_none().then_some(0))
+    }
+}

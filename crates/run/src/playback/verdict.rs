@@ -1,0 +1,44 @@
+//! The time between a guess and its verdict. The reader watches the clip, and the explanation comes after it.
+
+use super::Playback;
+use crate::guess::{Given, Guess};
+
+impl Playback {
+    /// Whether the open step's question has got a guess, and its clip has yet to show the answer.
+    pub fn awaits_verdict(&self) -> bool {
+        let is_open = |guess: &Guess| guess.is_watched && guess.solution.is_none();
+        self.is_lesson && self.guess().is_some_and(is_open)
+    }
+
+    /// How much of the open step's clip has been watched, in thousandths of its viewing time.
+    pub fn clip_permille(&self) -> u64 {
+        let Some(step) = self.step() else { return 0 };
+        let [seen, whole] = [self.now(), step.until_us()].map(|until| step.viewing_us(&(step.at_us..until)));
+        (seen * 1000).checked_div(whole).unwrap_or(0)
+    }
+
+    /// The title of that step, from 0, unless it would give an answer away.
+    pub fn title_of(&self, step: usize) -> Option<&str> {
+        let is_secret = !self.is_told(step) || step == self.step && self.awaits_verdict();
+        let step = self.run().scenario().steps.get(step).filter(|_| !is_secret)?;
+        Some(&step.title)
+    }
+
+    /// Closes an open question without a guess, and without a wait for its clip.
+    pub(super) fn pass_question(&mut self) {
+        if self.is_asking() {
+            let mut passed = Guess::new(self.step, Given::Pass);
+            passed.is_watched = false;
+            self.guesses.push(passed);
+        }
+    }
+
+    /// Pauses at the end of the clip, with the verdict.
+    pub(super) fn finish_clip(&mut self) {
+        let is_story = !self.is_asking() && self.control_use().is_none();
+        if let Some(until_us) = self.step().filter(|_| is_story).map(|step| step.until_us()) {
+            self.count_clip_until(until_us);
+            self.jump(until_us);
+        }
+    }
+}

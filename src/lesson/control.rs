@@ -1,0 +1,156 @@
+//! The control of the open step, and the live line that takes the place of the step's text once it is used.
+
+use super::text::prose;
+use crate::components::button::button;
+use crate::context::{Pace, PageState, RunContext, use_run};
+use partitura_engine::setup::MAX_KEY_BYTES;
+use partitura_keys::KeyEncoding;
+use partitura_lesson::{Control, ControlKind, ControlValue};
+use partitura_run::intent::Intent;
+use partitura_run::playback::{ControlInput, Playback};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// Draws nothing if the step has no control now.
+#[component]
+pub fn StepControl() -> Html {
+    let context = use_run(Pace::Controls);
+    let page = context.read();
+    let playback = &page.playback;
+    let Some(control) = playback.control() else {
+        return Html::default();
+    };
+    let (chosen, on_input) = (playback.control_value(), context.on_intent().reform(Intent::Control));
+    let handle = match &control.kind {
+        ControlKind::Slider(values) => slider(&control.name, values, chosen, &on_input),
+        ControlKind::Choice(values) => choice(&control.name, values, chosen, &on_input),
+        ControlKind::Button(_) => button("control-button", "control-button")
+            .on(on_input.reform(|_| ControlInput::Press))
+            .text(control.name.clone()),
+        ControlKind::Key(_) => key_field(&control.name, &page, &context),
+    };
+    let glossary = &playback.run().scenario().glossary;
+    html! {
+        <section class="control" key={playback.step_number()} aria-label="Try it" data-screen-only="" data-testid="control">
+            { handle }
+            if let Some(hint) = &control.hint { <p class="control-hint">{ prose(hint, glossary) }</p> }
+        </section>
+    }
+}
+
+fn slider(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: &Callback<ControlInput>) -> Html {
+    let (place, last) = (chosen.unwrap_or(0), values.len() - 1);
+    let words = chosen.map_or("–", |index| &values[index].words);
+    let oninput = on_input.reform(|event: InputEvent| {
+        ControlInput::Value(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize)
+    });
+    html! {
+        <>
+            <p class="control-name" aria-hidden="true">{ name }<b data-testid="control-value">{ words }</b></p>
+            <input
+                type="range"
+                min="0"
+                max={last.to_string()}
+                value={place.to_string()}
+                style={format!("--at: {}%", place * 100 / last)}
+                aria-label={name.to_owned()}
+                aria-valuetext={words.to_owned()}
+                data-testid="control-slider"
+                {oninput}
+            />
+        </>
+    }
+}
+
+fn choice(name: &str, values: &[ControlValue], chosen: Option<usize>, on_input: &Callback<ControlInput>) -> Html {
+    let option = |(index, value): (usize, &ControlValue)| {
+        button("", format!("control-choice-{}", index + 1))
+            .pressed(chosen == Some(index))
+            .on(on_input.reform(move |_| ControlInput::Value(index)))
+            .text(value.words.clone())
+    };
+    html! {
+        <>
+            <p class="control-name" aria-hidden="true">{ name }</p>
+            <div class="control-options" role="group" aria-label={name.to_owned()}>
+                { for values.iter().enumerate().map(option) }
+            </div>
+        </>
+    }
+}
+
+/// The picture shows where the key would go while it is typed. Only a record changes the run.
+fn key_field(name: &str, page: &PageState, context: &RunContext) -> Html {
+    let key = page.layout.key.clone().unwrap_or_default().0;
+    let oninput = context.on_change(|page, event: InputEvent| {
+        let typed = event.target_unchecked_into::<HtmlInputElement>().value();
+        page.layout.key = Some((typed, KeyEncoding::Text)).filter(|(typed, _)| !typed.is_empty());
+        (page.is_touched, page.is_dragged) = (true, true);
+    });
+    let onsubmit = context.on_change(|page, event: SubmitEvent| {
+        event.prevent_default();
+        if let Some((key, _)) = page.layout.key.clone() {
+            page.execute(Intent::Control(ControlInput::Send(key)));
+        }
+    });
+    html! {
+        <>
+            <p class="control-name" aria-hidden="true">{ name }</p>
+            <form class="control-key" {onsubmit}>
+                <input
+                    class="field"
+                    autocomplete="off"
+                    autocapitalize="off"
+                    spellcheck="false"
+                    enterkeyhint="send"
+                    maxlength={MAX_KEY_BYTES.to_string()}
+                    aria-label={name.to_owned()}
+                    data-testid="control-key"
+                    value={key.clone()}
+                    {oninput}
+                />
+                <button type="submit" class="control-button" disabled={key.is_empty()} data-testid="control-send">
+                    { "Send" }
+                </button>
+            </form>
+        </>
+    }
+}
+
+/// The outcome of the last use, or else what to wait for. `None` before the control is used.
+pub fn outcome(playback: &Playback) -> Option<Html> {
+    let control = playback.control_use().and(playback.control())?;
+    Some(match playback.control_outcomes().first() {
+        Some(outcome) => prose(&outcome.text, &playback.run().scenario().glossary),
+        None if control.outcomes.is_empty() => html! { "Your turn" },
+        None => html! { "Watch the picture …" },
+    })
+}
+
+/// What the reader has done, as a sentence.
+fn deed(control: &Control, playback: &Playback) -> Html {
+    let value = playback.control_value().and_then(|index| control.values().get(index));
+    match (&control.kind, value) {
+        (ControlKind::Key(_), _) => html! { "You sent a record with your own key." },
+        (_, Some(value)) => html! { <>{ &control.name }{ ": " }<strong>{ &value.words }</strong>{ "." }</> },
+        (_, None) => html! { <>{ "You pressed " }<strong>{ &control.name }</strong>{ "." }</> },
+    }
+}
+
+/// Stands in for the title and the text of the step, which may be false after a change.
+pub fn live_text(playback: &Playback, on_intent: &Callback<Intent>) -> Option<Html> {
+    let (outcome, control) = (outcome(playback)?, playback.control()?);
+    Some(html! {
+        <div class="control-live" data-testid="control-live">
+            <h2 data-testid="control-outcome">{ outcome }</h2>
+            <p>{ deed(control, playback) }</p>
+            { back_to_story("quiet", on_intent) }
+        </div>
+    })
+}
+
+pub fn back_to_story(class: &'static str, on_intent: &Callback<Intent>) -> Html {
+    let back = button(class, "back-to-story").screen_only();
+    back.on(on_intent.reform(|_| Intent::BackToLesson))
+        .text("Back to the story")
+}
