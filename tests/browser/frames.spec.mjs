@@ -89,7 +89,9 @@ test("a frame computes the styles of what has changed, and not those of the whol
     await applyStyles();
   }
   const { traceEvents } = JSON.parse(await browser.stopTracing());
-  const styled = traceEvents.filter(({ name }) => name === "UpdateLayoutTree").map(({ args }) => args.elementCount ?? 0);
+  const styled = traceEvents
+    .filter(({ name }) => name === "UpdateLayoutTree")
+    .map(({ args }) => args.elementCount ?? 0);
   expect(Math.max(...styled)).toBeGreaterThan(0);
   expect(Math.max(...styled)).toBeLessThan((await page.locator("#app *").count()) / 4);
 });

@@ -1,6 +1,16 @@
 // The Retries tab: retry topics, dead letters, the journey of a record, and the cost of each policy.
 
-import { arrive, expect, expectAccessibleEverywhere, id, open, openDetail, playUntil, test, value } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessibleEverywhere,
+  id,
+  open,
+  openDetail,
+  playUntil,
+  test,
+  value,
+} from "./support.mjs";
 
 const run = "./#v1;scenario=world-cup;partitions=2;rate=60;processing.ms=1";
 const topics = `${run};failure.policy=retry-topics;retry.delays.ms=2000,5000`;
