@@ -50,6 +50,15 @@ pub(crate) fn run_monkey(chromium: &Chromium, arguments: &[&str]) -> Outcome {
     )
 }
 
+/// Writes the animated picture of the README, from frames of the built page.
+pub(crate) fn make_picture(chromium: &Chromium) -> Outcome {
+    node::ensure()?;
+    run(
+        &mut in_node(chromium, &["picture.mjs"]),
+        "There is no new picture: see the message above.",
+    )
+}
+
 fn in_node(chromium: &Chromium, arguments: &[&str]) -> Command {
     let mut node = Command::new("node");
     node.args(arguments)

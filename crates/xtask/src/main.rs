@@ -12,6 +12,7 @@ mod format;
 mod modules;
 mod node;
 mod part;
+mod picture;
 mod run;
 mod rust;
 mod serve;
@@ -36,6 +37,7 @@ cargo xtask test [native | page]
 cargo xtask monkey [SEED [ACTIONS | steps]]
                      random clicks and keys on the built page, or a look at every step of every lesson
 cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` measures another build beside
+cargo xtask picture  make the animated picture of the README from the built page
 cargo xtask format   format the Rust code with rustfmt, and the JavaScript with Biome
 cargo xtask ci       check the format and the lints, then all tests
 
@@ -69,6 +71,7 @@ fn main() -> ExitCode {
         ["monkey", arguments @ ..] => test::monkey(arguments),
         ["bench"] => bench::bench(None).map(|()| true),
         ["bench", other] => bench::bench(Some(other)).map(|()| true),
+        ["picture"] => picture::picture(),
         ["format"] => format::write().map(|()| true),
         ["ci"] => ci::ci(),
         ["finish-site"] => site::finish().map(|()| true),

@@ -33,7 +33,7 @@ pub(crate) fn ensure() -> Outcome {
     if fs::read(&installed).is_ok_and(|installed| installed == wanted) {
         return Ok(());
     }
-    say("Installing Playwright, axe-core and Biome (a few seconds, once)");
+    say("Installing Playwright, axe-core, Biome and sharp (a few seconds, once)");
     let Some(npm) = find("npm").or_else(|| find("npm.cmd")) else {
         return Err("npm is missing: install it, it belongs to Node.js.".into());
     };

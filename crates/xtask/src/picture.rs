@@ -1,0 +1,14 @@
+//! `picture`: the animated picture of the README.
+
+use crate::run::say;
+use crate::{Outcome, browser, build, chromium};
+
+/// Builds the page, and films it. Returns `false` if the build has a problem.
+pub(crate) fn picture() -> Outcome<bool> {
+    let built = build::build()?;
+    if built {
+        say("Taking the frames in Chromium");
+        browser::make_picture(&chromium::ensure()?)?;
+    }
+    Ok(built)
+}
