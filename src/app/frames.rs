@@ -177,9 +177,8 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
         }
         state.targets.playhead.move_to(playback.run().now());
         // A new text makes the browser lay out the page, so the clock waits for a frame that does that anyway.
-        if due.is_some() || motion == Motion::Resting {
-            write_clock(&state.targets.clock, playback.run().now(), &mut drawn);
-        }
+        let is_due = due.is_some() || motion == Motion::Resting;
+        write_clock(&state.targets.clock, playback.run().now(), is_due, &mut drawn);
         if motion != Motion::Resting {
             wake_frames();
         }
@@ -227,10 +226,10 @@ fn draw(targets: &Targets, playback: &Playback, drawn: &mut Drawn) {
     }
 }
 
-fn write_clock(nodes: &ClockNodes, now: Micros, drawn: &mut Drawn) {
+fn write_clock(nodes: &ClockNodes, now: Micros, is_due: bool, drawn: &mut Drawn) {
     // The clock comes and goes with the lab and with slides, also while the run stands still.
     let node = nodes.moment.get();
-    if drawn.now != Some(now) || drawn.clock != node {
+    if (is_due && drawn.now != Some(now)) || drawn.clock != node {
         (drawn.now, drawn.clock) = (Some(now), node);
         let (moment, micros) = clock(now);
         for (place, text) in [(&nodes.moment, &moment), (&nodes.micros, &micros)] {

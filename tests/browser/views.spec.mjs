@@ -72,6 +72,16 @@ test("in Brokers Enter leads inside a copy or the producers, and Shift+Enter ope
   }
 });
 
+test("the header of a lesson is one row at each width", async ({ page }) => {
+  await visit(page, "./#v1;scenario=celebrity-ad");
+  for (const width of [1440, 1121, 1120, 1001, 1000, 761, 760, 360]) {
+    await page.setViewportSize({ width, height: 800 });
+    const [first, last] = await Promise.all(["lessons", "lab"].map((name) => id(page, name).boundingBox()));
+    expect(Math.abs(first.y - last.y), `at ${width}`).toBeLessThan(8);
+    await expect(id(page, "lab"), `at ${width}`).toBeInViewport({ ratio: 1 });
+  }
+});
+
 test("on a small phone the header and the speed slider fit, and no hint covers Play", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await visit(page, "./#v1;scenario=broker-dies;step=1");
