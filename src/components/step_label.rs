@@ -3,5 +3,5 @@
 use yew::{Html, html};
 
 pub fn step_label(text: &str) -> Html {
-    html! { <b class="step-label">{ text }</b> }
+    html! { <b class="step-label" data-lesson-label="">{ text }</b> }
 }

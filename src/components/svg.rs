@@ -1,6 +1,6 @@
 //! Plain shapes in SVG.
 
-use partitura_scene::brokers::geometry::Rect;
+use partitura_scene::brokers::geometry::{Point, Rect};
 use std::fmt::Write;
 use yew::{AttrValue, Classes, Html, html};
 
@@ -33,4 +33,14 @@ pub fn path(class: impl Into<Classes>, d: String) -> Html {
 pub fn boxes(path: &mut String, rect: &Rect) {
     let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(px);
     let _ = write!(path, "M{x} {y}h{w}v{h}h-{w}z");
+}
+
+/// The path of straight lines through the points.
+pub fn polyline(points: &[Point]) -> String {
+    let mut path = String::new();
+    for point in points {
+        let verb = if path.is_empty() { 'M' } else { 'L' };
+        let _ = write!(path, "{verb}{} {}", px(point.x), px(point.y));
+    }
+    path
 }

@@ -61,7 +61,7 @@ const most = (costs, name) => Math.max(...costs.map((cost) => cost[name]));
 // benchmark.
 for (const { name, scene, turns, calls, elements } of [
   { name: "one run", scene: oneRun, turns: 20, calls: 3_800, elements: 55 },
-  { name: "two runs", scene: twoRuns, turns: 30, calls: 6_400, elements: 58 },
+  { name: "two runs", scene: twoRuns, turns: 30, calls: 6_400, elements: 75 },
 ]) {
   test(`${name}: most frames draw only records, and no frame draws the whole page`, async ({ page }) => {
     const costs = await playCounted(page, scene);

@@ -20,17 +20,17 @@ test("a crashed consumer loses its partitions, stays visible, and can be started
   await choose(page, /^Crash/);
   await expect(first).toContainText("crashed");
   await expect(first).toContainText("again…");
-  await expect(first).toHaveAttribute("aria-label", /session\.timeout\.ms/);
+  await expect(first).toHaveAttribute("aria-description", /session\.timeout\.ms/);
   const cell = page.locator("[data-testid^='cell-P0-']").first();
   await expect(cell).toHaveAttribute(
-    "aria-label",
+    "aria-description",
     /Committed \d+: the next record to read after a restart\. No consumer owns it/,
   );
   await playFast(page);
   await playUntil(page, (expect) => expect(id(page, "group")).toContainText(/gen 2/));
   await playUntil(page, (expect) => expect(id(page, "consumer-2")).toContainText("P0"));
   await playUntil(page, (expect) =>
-    expect(cell).toHaveAttribute("aria-label", /Position \d+: the next one to process/),
+    expect(cell).toHaveAttribute("aria-description", /Position \d+: the next one to process/),
   );
   await pause(page);
   await expect(first).toHaveClass(/crashed/);
@@ -52,7 +52,7 @@ test("a member can be added, and an application can be stalled and resumed", asy
   await id(page, "consumer-2").click(name);
   await choose(page, /^Stall/);
   await expect(id(page, "consumer-2")).toContainText("no poll()");
-  await expect(id(page, "consumer-2")).toHaveAttribute("aria-label", /heartbeats until max\.poll\.interval\.ms/);
+  await expect(id(page, "consumer-2")).toHaveAttribute("aria-description", /heartbeats until max\.poll\.interval\.ms/);
   await id(page, "consumer-2").click(name);
   await choose(page, /^Resume the application/);
   await expect(id(page, "consumer-2")).not.toContainText("no poll()");
@@ -76,12 +76,12 @@ test("offsets can be reset only if the group has no members", async ({ page }) =
   await playUntil(page, (expect) => expect(id(page, "group")).toContainText("Empty"));
   await pause(page);
   const cell = page.locator("[data-testid^='cell-P0-']").first();
-  await expect(cell).toHaveAttribute("aria-label", /Committed [1-9]/);
+  await expect(cell).toHaveAttribute("aria-description", /Committed [1-9]/);
   await id(page, "group").click();
   await choose(page, /^Reset offsets/);
   await choose(page, /^To earliest/);
   await playFast(page);
-  await playUntil(page, (expect) => expect(cell).toHaveAttribute("aria-label", /Committed 0:/));
+  await playUntil(page, (expect) => expect(cell).toHaveAttribute("aria-description", /Committed 0:/));
 });
 
 test("another group reads the same records, and can be selected", async ({ page }) => {
@@ -91,7 +91,7 @@ test("another group reads the same records, and can be selected", async ({ page 
   await choose(page, /^Add group billing/);
   await playFast(page);
   await playUntil(page, (expect) =>
-    expect(id(page, "group")).toHaveAttribute("aria-label", /Other groups on the topic: billing lag/),
+    expect(id(page, "group")).toHaveAttribute("aria-description", /Other groups on the topic: billing lag/),
   );
   await expect(id(page, "group")).toContainText("+ billing");
   await frames(page, 15);

@@ -37,13 +37,13 @@ for (const [width, height] of sizes) {
       await expect(page.locator("body")).not.toContainText("Nine seconds without a leader");
       await expect(id(page, "guess")).toContainText("At once");
 
-      await playUntil(page, (expect) => expect(id(page, "figure")).toHaveText(/No writes to P0 for\s*0\.[1-9] s/));
+      await playUntil(page, (expect) => expect(id(page, "figure")).toHaveText(/Records confirmed\s*0$/));
       await playUntil(page, (expect) => expect(id(page, "fast-forward")).toBeVisible());
       await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Broker 1 now leads P0"));
       await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “At once”"));
       await expect(id(page, "step-title")).toHaveText("Nine seconds without a leader");
       await expect(id(page, "verdict")).toContainText("After about 9 seconds");
-      await expect(id(page, "figure")).toHaveText(/No writes to P0 for\s*(8|9)\.\d s/);
+      await expect(id(page, "figure")).toHaveText(/Records confirmed\s*[1-9]/);
       await expectAccessible(page);
       await expectNothingSticksOut(page);
 
@@ -91,7 +91,7 @@ async function atEachSize(page, check) {
 
 test("the subject of the text has a label on the stage", async ({ page }) => {
   await visit(page, LEADER_DIES);
-  const label = id(page, "tags").getByText("first leader of P0");
+  const label = id(page, "tags").getByText("leads P0");
   await atEachSize(page, () => expect(label).toBeInViewport({ ratio: 1 }));
 });
 
@@ -99,7 +99,7 @@ test("the stage of a lesson shows only the details that its step draws", async (
   await visit(page, `${LEADER_DIES};step=1`);
   const figures = {
     lag: id(page, "consumer-1").getByText("lag"),
-    heartbeats: id(page, "broker-B1").locator(".beats"),
+    heartbeats: id(page, "broker-B1").locator(".session, .beats"),
     hash: id(page, "computation"),
   };
   const look = async () => {
@@ -108,9 +108,6 @@ test("the stage of a lesson shows only the details that its step draws", async (
     for (const [name, figure] of Object.entries(figures)) if (await figure.isVisible()) shown.push(name);
     return shown;
   };
-  expect(await look()).toEqual([]);
-  await id(page, "next").click();
-  await id(page, "show-me").click();
   expect(await look()).toEqual(["heartbeats"]);
   await id(page, "lab").click();
   expect(await look()).toEqual(["lag", "heartbeats", "hash"]);

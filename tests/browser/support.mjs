@@ -200,7 +200,9 @@ export async function expectAccessible(page, rules) {
   // axe-core waits for timers, but the page's clock stands still. So axe-core gets the real `setTimeout`.
   await page.evaluate(`if (!globalThis.axe) ((setTimeout) => { ${axeCore} })(realSetTimeout)`);
   const lines = await page.evaluate(async (runOnly) => {
-    const { violations } = await axe.run(document, { resultTypes: ["violations"], ...(runOnly && { runOnly }) });
+    // This rule (WCAG 2.5.3) is off by default.
+    const rules = runOnly ? {} : { "label-content-name-mismatch": { enabled: true } };
+    const { violations } = await axe.run(document, { resultTypes: ["violations"], rules, ...(runOnly && { runOnly }) });
     return violations.flatMap(({ id, help, nodes }) => nodes.map((node) => `${id}: ${help}: ${node.target.join(" ")}`));
   }, rules);
   expect(lines, "violations found by axe-core").toEqual([]);

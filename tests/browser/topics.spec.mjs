@@ -64,7 +64,7 @@ test("each step of a lesson shows its topic, and the bar says how the others are
 
 test("brokers with ids of their own have them everywhere on the page, and in the link", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup;@5.000=crash:b70;broker.ids=70,80,90;rate=40;at=16.000");
-  await expect(id(page, "broker-B1")).toHaveAttribute("aria-label", /Broker 70.*crashed/);
+  await expect(id(page, "broker-B1")).toHaveAttribute("aria-description", /Broker 70.*crashed/);
   await page.getByRole("tab", { name: "Events" }).click();
   await id(page, "broker-B2").click({ position: { x: 30, y: 16 } });
   await expect(id(page, "menu")).toContainText("Broker 80");

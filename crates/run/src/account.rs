@@ -14,7 +14,7 @@ use crate::landmark::{Landmark, Landmarks};
 use crate::trouble::TroubleWatch;
 use crate::why::Words;
 use milestones::{Milestones, mark_of};
-use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, NodeId};
+use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, Micros, NodeId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_lesson::ShownEvent;
@@ -23,6 +23,15 @@ use reason::Reasons;
 use spells::Spells;
 use std::collections::BTreeMap;
 use tally::Tally;
+
+/// A broker has stopped being the leader of a partition.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct LeaderChange {
+    /// The old leader.
+    pub from: BrokerId,
+    /// When the controller chose the new leader. While there is none: when it gave up the old one.
+    pub at_us: Micros,
+}
 
 /// Everything in it is bounded.
 #[derive(Debug, Clone, Default)]
@@ -43,6 +52,7 @@ pub struct Account {
     pub(crate) watch: TroubleWatch,
     /// The last election of each partition, because the trace forgets old events.
     elections: BTreeMap<u16, Event>,
+    leader_changes: BTreeMap<u16, LeaderChange>,
     fenced: Vec<BrokerId>,
     /// Records that were acknowledged and then lost.
     lost: u64,
@@ -131,7 +141,7 @@ impl Account {
                 Fact::LeaderElected { partition, .. } | Fact::LeaderLost { partition, .. }
                     if Some(partition.topic) == topic =>
                 {
-                    self.elections.insert(partition.index, *event);
+                    self.note_election(partition.index, event);
                     may_lose = Some(*event);
                 }
                 // The log of a new leader counts from the moment at which it learns of its election.
@@ -151,6 +161,20 @@ impl Account {
     /// The last `LeaderElected` or `LeaderLost` event of that partition of the shown topic; `None` before the first.
     pub fn election(&self, partition: u16) -> Option<&Event> {
         self.elections.get(&partition)
+    }
+
+    /// The last change of that partition's leader; `None` while it has its first one.
+    pub fn leader_change(&self, partition: u16) -> Option<LeaderChange> {
+        self.leader_changes.get(&partition).copied()
+    }
+
+    fn note_election(&mut self, partition: u16, event: &Event) {
+        let from = match self.elections.insert(partition, *event).map(|last| last.fact) {
+            Some(Fact::LeaderElected { leader, .. }) => Some(leader),
+            _ => self.leader_change(partition).map(|change| change.from),
+        };
+        let change = from.map(|from| (partition, LeaderChange { from, at_us: event.at }));
+        self.leader_changes.extend(change);
     }
 
     /// Reports the return of a fenced broker. At the start of a run, that is no news.

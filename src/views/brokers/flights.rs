@@ -5,7 +5,7 @@ use gloo::utils::window;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::{Flight, FlightKind};
 use partitura_scene::brokers::geometry::Point;
-use partitura_scene::brokers::journey::{CrownFlight, Crowns, Journey, Rates, in_line};
+use partitura_scene::brokers::journey::{Journey, Rates, in_line};
 use partitura_scene::brokers::layout::Layout;
 use partitura_scene::palette::{Colour, Palette};
 use std::cell::RefCell;
@@ -32,11 +32,10 @@ impl FlightHandle {
         self.with(|canvas| canvas.draw(flights, now_us, f64::from(flow)));
     }
 
-    /// Forgets rates and leaders, for a run that restarts or jumps.
+    /// Forgets rates, for a run that restarts or jumps.
     pub fn clear(&self) {
         self.with(|canvas| {
             canvas.rates = Rates::default();
-            canvas.crowns = Crowns::default();
             canvas.last = None;
         });
     }
@@ -72,8 +71,6 @@ struct FlightCanvas {
     scene: Option<(Rc<Layout>, Rc<Palette>)>,
     dots: Dots,
     rates: Rates,
-    crowns: Crowns,
-    crowned: bool,
     /// With `prefers-reduced-motion`: counts instead of moving records.
     still: bool,
     /// Virtual and wall-clock time of the last frame.
@@ -100,9 +97,6 @@ impl FlightCanvas {
         let shown = self.pen.as_ref().and_then(|pen| pen.context.canvas());
         if shown.as_ref() != canvas {
             self.pen = canvas.and_then(context_of).map(Pen::new);
-        }
-        if let Some((now_us, _)) = self.last {
-            self.crowns.look(&layout, now_us, now_ms());
         }
         self.scene = Some((layout, palette));
         self.drawn = None;
@@ -132,8 +126,7 @@ impl FlightCanvas {
             flights: flights.len(),
             pixel_ratio,
         };
-        let crowns = self.crowns.flying(real_ms);
-        if self.drawn.as_ref() == Some(&frame) && crowns.is_empty() && !self.crowned {
+        if self.drawn.as_ref() == Some(&frame) {
             return;
         }
         clear();
@@ -150,13 +143,6 @@ impl FlightCanvas {
             self.dots.find(flights, now_us, &layout, &palette);
             self.dots.draw(&pen, &layout, &palette, 1.0 - rates);
         }
-        let crowns = self.crowns.flying(real_ms);
-        // One more frame after the last crown removes it.
-        self.crowned = !crowns.is_empty();
-        if self.crowned {
-            wake_frames();
-        }
-        pen.crowns(crowns, &layout, real_ms);
     }
 
     /// Updates the rates while time moves. Returns whether it does.
@@ -184,17 +170,6 @@ fn smooth(flow: f64) -> f64 {
     let x = flow.clamp(0.0, 1.0);
     x * x * (3.0 - 2.0 * x)
 }
-
-/// Corners of the crown around its centre, as in [`super::parts::CROWN`].
-const CORNERS: [(f64, f64); 7] = [
-    (-6.0, 4.5),
-    (-7.6, -3.4),
-    (-3.4, -0.6),
-    (0.0, -6.2),
-    (3.4, -0.6),
-    (7.6, -3.4),
-    (6.0, 4.5),
-];
 
 #[derive(Clone, Copy)]
 struct Dot {
@@ -235,7 +210,12 @@ impl Dots {
             for (i, along) in in_line(progress, way.length(), 2.0 * radius + 2.0, count) {
                 let key = flight.subjects[i];
                 let at = way.rounded(along, 1.6 * radius);
-                into[palette.colour(key).index()].push(Dot { at, key });
+                let colour = if layout.grid.parts.close_up {
+                    Colour::NONE
+                } else {
+                    palette.colour(key)
+                };
+                into[colour.index()].push(Dot { at, key });
                 let behind = along - 3.2 * radius;
                 if i + 1 == count && flight.records as usize > count && behind > 0.0 {
                     more.push((way.rounded(behind, 1.6 * radius), flight.records - count as u32));
@@ -248,7 +228,10 @@ impl Dots {
     fn draw(&self, pen: &Pen, layout: &Layout, palette: &Palette, alpha: f64) {
         let (context, inks) = (&pen.context, &pen.inks);
         let radius = layout.grid.record_radius();
-        let letters = radius >= 6.0;
+        // A close-up has no keys: all its records have one colour.
+        let close_up = layout.grid.parts.close_up;
+        let colours = || inks.keys.iter().map(|key| if close_up { &inks.produce } else { key });
+        let letters = radius >= 6.0 && !close_up;
         context.set_global_alpha(alpha);
         context.set_text_align("center");
         if letters {
@@ -258,14 +241,14 @@ impl Dots {
                 let _ = context.fill_text(&format!("+{count}"), at.x, at.y + 3.2);
             }
         }
-        for (dots, colour) in self.whole.iter().zip(&inks.keys).filter(|(dots, _)| !dots.is_empty()) {
+        for (dots, colour) in self.whole.iter().zip(colours()).filter(|(dots, _)| !dots.is_empty()) {
             circles(context, dots, radius);
             context.set_fill_style_str(colour);
             context.fill();
         }
         let ring = (radius * 0.27).max(1.0);
         context.set_line_width(ring);
-        for (dots, colour) in self.rings.iter().zip(&inks.keys).filter(|(dots, _)| !dots.is_empty()) {
+        for (dots, colour) in self.rings.iter().zip(colours()).filter(|(dots, _)| !dots.is_empty()) {
             circles(context, dots, radius - ring / 2.0 - 0.25);
             context.set_fill_style_str(&inks.paper);
             context.fill();
@@ -325,9 +308,8 @@ fn lane_label(way: &Journey, kind: FlightKind) -> Point {
 struct Pen {
     context: CanvasRenderingContext2d,
     inks: Inks,
-    /// Line patterns: moving dashes, the dots of a crown's path, a solid line.
+    /// Line patterns: moving dashes, and a solid line.
     dashes: JsValue,
-    dots: JsValue,
     solid: JsValue,
 }
 
@@ -338,40 +320,8 @@ impl Pen {
             context,
             inks: Inks::from_theme(),
             dashes: pattern(9.0, 15.0),
-            dots: pattern(2.0, 4.0),
             solid: Array::new().into(),
         })
-    }
-
-    /// Draws the crowns at that wall-clock time.
-    fn crowns(&self, flights: &[CrownFlight], layout: &Layout, wall_ms: f64) {
-        let (context, inks) = (&self.context, &self.inks);
-        for flight in flights {
-            let Some(way) = flight.way(layout) else { continue };
-            let (flown, seen) = flight.progress(wall_ms);
-            context.set_global_alpha(seen);
-            context.set_stroke_style_str(&inks.bad);
-            context.set_fill_style_str(&inks.paper);
-            context.set_line_width(1.5);
-            let _ = context.set_line_dash(&self.dots);
-            context.begin_path();
-            context.move_to(way.from.x, way.from.y);
-            context.quadratic_curve_to(way.pull.x, way.pull.y, way.to.x, way.to.y);
-            context.stroke();
-            let _ = context.set_line_dash(&self.solid);
-            let Point { x, y } = way.at(flown);
-            context.begin_path();
-            let _ = context.arc(x, y, 12.0, 0.0, TAU);
-            context.fill();
-            context.stroke();
-            context.set_fill_style_str(&inks.bad);
-            context.begin_path();
-            for (right, down) in CORNERS {
-                context.line_to(x + 0.8 * right, y + 0.8 * down);
-            }
-            context.fill();
-        }
-        context.set_global_alpha(1.0);
     }
 
     /// The busiest lane is the widest. Dashes move by `phase`; without a phase, nothing moves.
@@ -386,6 +336,8 @@ impl Pen {
                 continue;
             };
             let strength = (lane.per_s / most).sqrt();
+            // A lane whose traffic has stopped fades away.
+            let alpha = alpha * (strength * 5.0 - 0.25).clamp(0.0, 1.0);
             context.set_stroke_style_str(inks.of(lane.kind));
             trace(context, &way);
             context.set_line_width(1.0 + (widest - 1.0) * strength);
@@ -430,7 +382,6 @@ struct Inks {
     on_key: String,
     ink: String,
     soft: String,
-    bad: String,
     paper: String,
     /// Records from producers.
     produce: String,
@@ -450,7 +401,6 @@ impl Inks {
             on_key: read("--on-key", "#000"),
             ink: read("--ink", "#777"),
             soft: read("--soft", "#777"),
-            bad: read("--bad", "#c33"),
             paper: read("--paper", "#fff"),
             produce: read("--focus", "#777"),
             consume: read("--ok", "#777"),

@@ -1,5 +1,6 @@
 //! The view *Brokers*: partitions as rows, brokers as columns, replicas as cells, records in flight above them.
 
+mod failover;
 mod flights;
 mod parts;
 mod picture;
@@ -8,8 +9,9 @@ use super::ViewProps;
 use crate::context::{MenuOf, Pace, RunContext, use_run};
 use flights::FlightHandle;
 use partitura_run::Side;
-use partitura_scene::brokers::Counts;
+use partitura_scene::brokers::{Captions, Counts};
 use picture::BrokersPicture;
+use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::{Store, use_store_value};
 
@@ -27,6 +29,7 @@ impl FlightCanvases {
 pub fn BrokersView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let canvases = use_store_value::<FlightCanvases>();
+    let rows_page = use_state(|| 0);
     let (page, shown) = (context.read(), context.shown(side));
     let beside = page.playback.is_comparing().then(|| Counts {
         computes: !page.layout.is_presenting,
@@ -37,14 +40,17 @@ pub fn BrokersView(&ViewProps { side }: &ViewProps) -> Html {
     });
     // A slide has no bar that leads back.
     let on_inside = (!page.layout.is_presenting).then(|| context.callback_of(side, RunContext::open_view));
+    let selected = page.layout.selected.filter(|_| page.layout.side == side);
+    let captions = Captions::for_brokers(&shown, &page.playback, side, selected, *rows_page);
     html! {
         <BrokersPicture
             view={shown.view.clone()}
             palette={shown.palette.clone()}
-            captions={shown.captions.clone()}
-            highlights={shown.pointed.targets.clone()}
+            captions={Rc::new(captions)}
+            on_next_page={move |()| rows_page.set(*rows_page + 1)}
+            highlights={shown.pointed.ringed.clone()}
             labels={shown.pointed.labels.clone()}
-            selected={page.layout.selected.filter(|_| page.layout.side == side)}
+            {selected}
             {on_inside}
             {on_menu}
             flights={canvases.0[side as usize].clone()}

@@ -1,12 +1,15 @@
 //! The parts of a layout as SVG. However many records a cell has, they are one path for each colour and one text.
 
+use super::failover;
 use crate::components::record_chip::svg::{key_dot, tiles};
-use crate::components::svg::{boxes, outline, path, px, rect};
-use partitura_scene::brokers::cells::{ReplicaCell, Role};
+use crate::components::svg::{boxes, outline, path, polyline, px, rect};
+use partitura_run::trouble::Severity;
+use partitura_scene::brokers::cells::{RecordTile, ReplicaCell};
 use partitura_scene::brokers::columns::{BrokerHead, ControllerSeat};
 use partitura_scene::brokers::consumer_box::ConsumerBox;
 use partitura_scene::brokers::consumers::GroupHead;
 use partitura_scene::brokers::cursors::Flag;
+use partitura_scene::brokers::excerpt::SummaryRow;
 use partitura_scene::brokers::focus::Target;
 use partitura_scene::brokers::geometry::Rect;
 use partitura_scene::brokers::grid::Detail;
@@ -15,15 +18,10 @@ use partitura_scene::brokers::layout::Layout;
 use partitura_scene::brokers::rows::RowHead;
 use partitura_scene::brokers::strip::ProducerStrip;
 use partitura_scene::brokers::warmth::HeatBar;
-use partitura_scene::palette::Colour;
 use std::fmt::Write;
 use std::rc::Rc;
 use yew::html;
 use yew::prelude::*;
-
-/// A crown around the origin, 16 wide and 13 high.
-pub(super) const CROWN: &str = "M-6 4.5 -7.6 -3.4 -3.4 -.6 0 -6.2 3.4 -.6 7.6 -3.4 6 4.5Z M-5.8 6.4H5.8";
-const CROWN_WIDTH: f64 = 16.0;
 
 /// A part of a layout that can be clicked and focused.
 #[derive(PartialEq)]
@@ -78,7 +76,11 @@ pub(super) fn Part(props: &PartProps) -> Html {
     };
     let (class, title, id, inner) = match thing {
         Thing::Broker(it) => (
-            classes!("broker", it.status.outline_class()),
+            classes!(
+                "broker",
+                it.status.outline_class(),
+                it.disk_trouble.map(Severity::class)
+            ),
             &it.title,
             format!("broker-B{}", it.broker.0),
             broker(it),
@@ -96,15 +98,9 @@ pub(super) fn Part(props: &PartProps) -> Html {
             row(it),
         ),
         Thing::Replica(it) => {
-            let strip = props.layout.grid.detail == Detail::Strip;
-            let class = classes!(
-                "cell",
-                it.role.look().0,
-                strip.then_some("strip"),
-                it.faded.then_some("faded")
-            );
+            let class = classes!("cell", it.role.look().0, it.faded.then_some("faded"));
             let id = format!("cell-P{}-B{}", it.partition, it.broker.0);
-            (class, &it.title, id, cell(it, strip))
+            (class, &it.title, id, cell(it))
         }
         Thing::Group(it) => (
             classes!("group"),
@@ -114,18 +110,28 @@ pub(super) fn Part(props: &PartProps) -> Html {
         ),
         Thing::Consumer(it) => {
             let marks = (it.behind.then_some("behind"), it.idle.then_some("idle"));
-            let class = classes!("consumer", marks.0, marks.1, it.status.outline_class());
+            let class = classes!(
+                "consumer",
+                marks.0,
+                marks.1,
+                it.severity.map(Severity::class),
+                it.status.outline_class()
+            );
             (class, &it.title, format!("consumer-{}", it.number), consumer(it))
         }
-        Thing::Producers(it) => (classes!("producers"), &it.title, "producers".to_owned(), strip(it)),
+        Thing::Producers(it) => {
+            let class = classes!("producers", it.is_stuck.then_some("stuck"));
+            (class, &it.title, "producers".to_owned(), strip(it))
+        }
     };
+    // A thing is named by the words that it shows, so that a person can say what they see (WCAG 2.5.3).
     html! {
         <g
             class={classes!("thing", class, props.selected.then_some("selected"))}
             role="button"
             tabindex={if props.tab { "0" } else { "-1" }}
             aria-haspopup={props.target.inside().is_none().then_some("menu")}
-            aria-label={title.clone()}
+            aria-description={title.clone()}
             data-target={props.target.hook()}
             data-testid={id}
         >{ inner }</g>
@@ -140,8 +146,10 @@ fn broker(broker: &BrokerHead) -> Html {
             { outline("outline", &broker.rect, 12.0) }
             { for broker.labels.iter().map(text) }
             { for broker.badges.iter().map(badge) }
+            { for broker.ring.iter().map(failover::session_ring) }
+            { path("pulse", polyline(&broker.pulse)) }
             { for broker.beat_line.iter().map(|line| rect("beat-line", line, 0.0)) }
-            <path class="beats" d={beats} />
+            { path("beats", beats) }
             { for broker.heat.iter().map(heat_bar) }
         </>
     }
@@ -187,6 +195,7 @@ fn strip(strip: &ProducerStrip) -> Html {
     html! {
         <>
             { outline("outline", &strip.rect, 10.0) }
+            { for strip.vessels.iter().map(|buffer| failover::buffer(buffer, &strip.rect)) }
             { for strip.labels.iter().map(text) }
             if let Some(buffer) = &strip.buffer {
                 <g class={classes!("buffer", buffer.full.then_some("is-over"))} data-testid="buffer">
@@ -224,20 +233,19 @@ fn heat_bar(bar: &HeatBar) -> Html {
     }
 }
 
-fn cell(cell: &ReplicaCell, is_strip: bool) -> Html {
+fn cell(cell: &ReplicaCell) -> Html {
     let corner = (cell.rect.h / 5.0).clamp(2.0, 9.0);
-    let crown = cell.crown.map(|(at, width)| {
-        let transform = format!("translate({} {}) scale({:.3})", px(at.x), px(at.y), width / CROWN_WIDTH);
-        html! { <path class="crown" d={CROWN} {transform} /> }
-    });
     let warm = cell.warmth.class();
     html! {
         <>
             { outline("outline", &cell.rect, corner) }
             { for warm.map(|warm| outline(classes!("warm-edge", warm), &cell.rect.inset(-2.0), corner + 2.0)) }
-            { for crown }
+            <text class="spoken" x={px(cell.rect.x)} y={px(cell.rect.centre().y)} font-size="10" data-screen-only="">
+                { format!("P{} ", cell.partition) }
+            </text>
             { for cell.labels.iter().map(text) }
-            if !is_strip { { records(cell) } }
+            { records(cell) }
+            { for cell.length.iter().map(failover::log_length) }
             if let Some((frame, label)) = &cell.sign {
                 <g class={classes!("heat-sign", warm)}>{ rect("frame", frame, frame.h / 2.0) }{ text(label) }</g>
             }
@@ -246,14 +254,25 @@ fn cell(cell: &ReplicaCell, is_strip: bool) -> Html {
 }
 
 fn records(cell: &ReplicaCell) -> Html {
-    let (mut dots, mut crosses) = (String::new(), String::new());
-    for at in cell.tiles.iter().filter_map(|tile| tile.dot) {
-        let _ = write!(dots, "M{} {}h.01", px(at.x), px(at.y));
+    let [mut dots, mut ticks, mut slashes, mut lost, mut crosses, mut empty]: [String; 6] = Default::default();
+    for tile in &cell.tiles {
+        match (tile.dot, tile.acknowledged) {
+            (Some(at), false) => _ = write!(dots, "M{} {}h.01", px(at.x), px(at.y)),
+            (Some(at), true) => _ = write!(ticks, "M{} {}l3 3 5-6", px(at.x - 4.0), px(at.y)),
+            (None, _) => {}
+        }
+        match (tile.missing, tile.acknowledged) {
+            (true, true) => {
+                boxes(&mut lost, &tile.rect);
+                failover::cross(&mut crosses, &tile.rect);
+            }
+            (true, false) => slash(&mut slashes, tile),
+            (false, _) => {}
+        }
     }
-    for rect in cell.tiles.iter().filter(|tile| tile.missing).map(|tile| tile.rect) {
-        let [left, top, right, bottom] = [rect.x, rect.y, rect.right(), rect.bottom()].map(px);
-        let _ = write!(crosses, "M{left} {bottom}L{right} {top}");
-    }
+    cell.empty_slots
+        .iter()
+        .for_each(|slot| boxes(&mut empty, &slot.inset(1.0)));
     let watermark = cell.watermark.map(|line| {
         let d = format!("M{} {}V{}", px(line.x), px(line.top), px(line.bottom));
         path(classes!("watermark", line.counts.then_some("counts")), d)
@@ -262,13 +281,22 @@ fn records(cell: &ReplicaCell) -> Html {
         <>
             { tiles(&cell.tiles, cell.letters) }
             { path("unacknowledged", dots) }
-            { path("missing", crosses) }
+            { path("acknowledged", ticks) }
+            { path("empty-slot", empty) }
+            { path("missing", slashes) }
+            { path("lost-record", lost) }
+            { path("lost-cross", crosses) }
             { fallen(cell) }
             { for watermark }
             { for cell.cursors.committed.map(|flag| cursor(flag, "committed")) }
             { for cell.cursors.position.map(|flag| cursor(flag, "position")) }
         </>
     }
+}
+
+fn slash(path: &mut String, RecordTile { rect, .. }: &RecordTile) {
+    let [left, top, right, bottom] = [rect.x, rect.y, rect.right(), rect.bottom()].map(px);
+    let _ = write!(path, "M{left} {bottom}L{right} {top}");
 }
 
 fn cursor(Flag { x, pole, cloth, beyond }: Flag, class: &'static str) -> Html {
@@ -303,36 +331,32 @@ fn fallen(cell: &ReplicaCell) -> Html {
     }
 }
 
-/// The records of all heat strips together: at most three paths for each colour, even for hundreds of cells.
-pub(super) fn record_strips(layout: &Layout) -> Html {
-    let mut paths: [[String; 3]; Colour::COUNT + 1] = Default::default();
-    // Strips have no space for flags: a line marks the committed offset, half a line the position.
-    let mut lines: [String; 2] = Default::default();
-    for cell in &layout.cells {
-        for tile in &cell.tiles {
-            let kind = match cell.role {
-                Role::Offline(_) | Role::Fenced(_) => 2,
-                _ => usize::from(!tile.committed),
-            };
-            boxes(&mut paths[tile.colour.index()][kind], &tile.rect);
-        }
-        let halves = [(cell.cursors.committed, 1.0), (cell.cursors.position, 0.5)];
-        for (line, (flag, part)) in lines.iter_mut().zip(halves) {
-            if let Some(Flag { x, pole, .. }) = flag {
-                let _ = write!(line, "M{} {}v{}", px(x), px(pole.0), px((pole.1 - pole.0) * part));
-            }
-        }
-    }
-    let paths = Colour::all().into_iter().zip(paths).flat_map(|(colour, paths)| {
-        let kinds = paths.into_iter().zip([None, Some("open"), Some("off")]);
-        kinds.map(move |(d, kind)| path(classes!("record", colour.class(), kind), d))
+/// The row that sums up what has no place. However many partitions it marks, they are one path for each colour.
+pub(super) fn summary_row(summary: &SummaryRow, on_next_page: &Callback<()>) -> Html {
+    let marks = summary.marks.chunk_by(|a, b| a.0 == b.0).map(|alike| {
+        let mut d = String::new();
+        alike.iter().for_each(|(_, mark)| boxes(&mut d, mark));
+        path(classes!("summary-mark", alike[0].0.class()), d)
     });
-    let [committed, position] = lines;
+    let inner = html! {
+        <>{ outline("outline", &summary.rect, 8.0) }{ for summary.labels.iter().map(text) }{ for marks }</>
+    };
+    if !summary.has_pages {
+        return html! { <g class="summary" data-testid="summary-row">{ inner }</g> };
+    }
+    let on_next_page = on_next_page.clone();
+    let onclick = on_next_page.reform(|_: MouseEvent| ());
+    let onkeydown = move |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.prevent_default();
+            event.stop_propagation();
+            on_next_page.emit(());
+        }
+    };
     html! {
-        <g class="heat" aria-hidden="true">
-            { for paths }
-            <path class="cursor committed" d={committed} />
-            <path class="cursor position" d={position} />
+        <g class="thing summary" role="button" tabindex="0" aria-description={summary.title.clone()}
+            data-testid="summary-row" {onclick} {onkeydown}>
+            { inner }
         </g>
     }
 }
@@ -360,9 +384,14 @@ pub(super) fn backdrop(layout: &Layout) -> Html {
     for blank in &layout.blanks {
         let _ = write!(blanks, "M{} {}h.01", px(blank.x), px(blank.y));
     }
+    let faulty = layout
+        .rows
+        .iter()
+        .filter(|row| row.is_faulty && !layout.grid.parts.close_up);
     html! {
         <g class="backdrop" aria-hidden="true">
             { for layout.rows.iter().filter(|row| row.hot).map(|row| rect("hot-band", &row.band, 10.0)) }
+            { for faulty.map(|row| rect("fault-band", &row.band, 10.0)) }
             <path class={classes!("lane", thin.then_some("thin"))} d={outer} />
             <path class="lane inner" d={inner} />
             <path class="lane" d={producer_line(layout)} />
@@ -375,7 +404,7 @@ pub(super) fn backdrop(layout: &Layout) -> Html {
 
 /// From the producers up to the first row.
 fn producer_line(layout: &Layout) -> String {
-    let Some(top) = layout.lanes.first() else {
+    let Some(top) = layout.lanes.first().filter(|_| layout.grid.buffer.is_none()) else {
         return String::new();
     };
     let (strip, x) = (layout.strip.rect, layout.grid.producer_line_x());

@@ -1,16 +1,17 @@
 //! The picture as SVG, with the canvas of the flights above it.
 
+use super::failover;
 use super::flights::FlightHandle;
-use super::parts::{Part, backdrop, record_strips, text};
+use super::parts::{Part, backdrop, summary_row, text};
 use crate::components::size::use_size;
-use crate::components::svg::{px, rect};
+use crate::components::svg::{path, polyline, px, rect};
 use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
 use partitura_engine::observe::ClusterView;
 use partitura_scene::brokers::describe::describe;
-use partitura_scene::brokers::focus::{self, FocusStep, Target};
+use partitura_scene::brokers::focus::{FocusStep, Target};
 use partitura_scene::brokers::geometry::Rect;
-use partitura_scene::brokers::grid::{Counts, Detail};
+use partitura_scene::brokers::grid::Counts;
 use partitura_scene::brokers::layout::{Captions, Layout};
 use partitura_scene::brokers::tags::{Tag, Tagged};
 use partitura_scene::destination::Destination;
@@ -38,6 +39,8 @@ pub struct PictureProps {
     pub on_inside: Option<Callback<Destination>>,
     /// Opens the menu of a thing, at that place of the window.
     pub on_menu: Callback<(Target, f64, f64)>,
+    /// After a click on the row that sums up the other partitions.
+    pub on_next_page: Callback<()>,
     /// The canvas of the frame loop.
     pub flights: FlightHandle,
     /// The counts of the other picture, if there are two: both are drawn to one scale.
@@ -72,9 +75,10 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
     }
     let summary = use_description(&props.view, &props.captions);
     let focused = use_state(|| None::<Target>);
-    let current = focused
-        .filter(|target| focus::is_there(&props.view, *target))
-        .unwrap_or_else(|| focus::first(&props.view));
+    let current = |layout: &Layout| {
+        let focused = focused.filter(|target| layout.focus.contains(*target));
+        focused.unwrap_or_else(|| layout.focus.first())
+    };
 
     let hovered = use_state_eq(|| None::<Target>);
     let hover = {
@@ -120,7 +124,7 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
         }
     };
     let onkeydown = {
-        let (focused, host, view) = (focused.clone(), host.clone(), props.view.clone());
+        let (focused, host, layout) = (focused.clone(), host.clone(), layout.clone());
         move |event: KeyboardEvent| {
             let Some(target) = target_of(event.target()) else {
                 return;
@@ -130,8 +134,8 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
             }
             if matches!(event.key().as_str(), "Enter" | " ") {
                 chosen.emit(target, event.shift_key(), None, event.target());
-            } else if let Some(step) = FocusStep::from_key(&event.key()) {
-                let next = focus::next(&view, target, step);
+            } else if let (Some(step), Some(layout)) = (FocusStep::from_key(&event.key()), &*layout) {
+                let next = layout.focus.next(target, step);
                 focused.set(Some(next));
                 move_focus(&host, next);
             } else {
@@ -149,7 +153,7 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
             if let Some(layout) = &*layout {
                 <div class="stage-sheet" style={format!("height:{}px", layout.size().1)}>
                     <svg
-                        class="picture"
+                        class={classes!("picture", layout.grid.parts.close_up.then_some("close-up"))}
                         width={px(layout.size().0)}
                         height={px(layout.size().1)}
                         viewBox={format!("0 0 {} {}", px(layout.grid.size.0), px(layout.grid.size.1))}
@@ -164,7 +168,7 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
                         {onfocusout}
                         {onkeydown}
                     >
-                        { drawing(layout, props, current) }
+                        { drawing(layout, props, current(layout)) }
                     </svg>
                     <canvas ref={canvas} class="flights" aria-hidden="true" data-testid="flights" />
                     if let Some(target) = *hovered {
@@ -188,15 +192,17 @@ fn drawing(layout: &Rc<Layout>, props: &PictureProps, current: Target) -> Html {
     html! {
         <>
             <g>{ parts(layout.columns.iter().map(|one| Target::Broker(one.broker)).collect()) }</g>
+            { failover::below_cells(layout) }
             { backdrop(layout) }
             <g>{ parts(layout.quorum.seats.iter().map(|one| Target::Controller(one.number)).collect()) }</g>
             <g>{ parts(layout.rows.iter().map(|one| Target::Partition(one.partition)).collect()) }</g>
             <g>{ parts(layout.cells.iter().map(|one| Target::Replica(one.partition, one.broker)).collect()) }</g>
-            if layout.grid.detail == Detail::Strip { { record_strips(layout) } }
-            { part((0, Target::Group)) }
+            if !layout.grid.parts.close_up { { part((0, Target::Group)) } }
             <g>{ parts(layout.consumers.iter().map(|one| Target::Consumer(one.number)).collect()) }</g>
             { part((0, Target::Producers)) }
-            <g class="highlights" aria-hidden="true">{ for rings.iter().map(ring) }</g>
+            { for layout.summary.iter().map(|summary| summary_row(summary, &props.on_next_page)) }
+            { failover::above_cells(layout) }
+            <g class="highlights" data-lesson-label="" aria-hidden="true">{ for rings.iter().map(ring) }</g>
             <g class="tags" data-testid="tags">{ for layout.tags(&props.labels).iter().map(tag) }</g>
         </>
     }
@@ -232,7 +238,14 @@ fn ring(place: &Rect) -> Html {
 }
 
 fn tag(tag: &Tag) -> Html {
-    html! { <>{ for tag.ring.iter().map(ring) }{ rect("tag", &tag.frame, 9.0) }{ text(&tag.label) }</> }
+    html! {
+        <g data-lesson-label="">
+            { for tag.ring.iter().map(ring) }
+            { path("tag-line", tag.line.map_or_else(String::new, |line| polyline(&line))) }
+            { rect("tag", &tag.frame, tag.frame.h / 2.0) }
+            { text(&tag.label) }
+        </g>
+    }
 }
 
 /// Width of a tooltip, and the greatest height that one usually has, in CSS pixels.

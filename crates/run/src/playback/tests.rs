@@ -374,7 +374,7 @@ fn in_a_lesson_the_text_follows_the_timeline_and_an_answer_can_be_taken_back() {
     playback.set_lesson(true);
     does(&mut playback, Intent::Scrub(0.5));
     assert!(playback.is_asking(), "the question stops the way");
-    assert_eq!((playback.step_number(), playback.moment()), (1, 6_250_000));
+    assert_eq!((playback.step_number(), playback.moment()), (1, 6_500_000));
 
     does(&mut playback, Intent::Answer(Given::Choice(0)));
     does(&mut playback, Intent::Scrub(0.25));
@@ -386,7 +386,7 @@ fn in_a_lesson_the_text_follows_the_timeline_and_an_answer_can_be_taken_back() {
     assert_eq!(playback.figure().map(|(_, value)| value), figure);
 
     does(&mut playback, Intent::Revert(UndoDirection::Undo));
-    assert!(playback.is_asking() && playback.moment() == 6_250_000);
+    assert!(playback.is_asking() && playback.moment() == 6_500_000);
     let marks = playback.history(Side::Left).unwrap().marks();
     assert!(marks.iter().all(|mark| mark.at_us <= playback.moment()));
 }

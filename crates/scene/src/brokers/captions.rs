@@ -2,11 +2,17 @@
 //! and how the lags develop.
 
 use super::computation::lines;
-use crate::brokers::Captions;
+use super::failover::facts::FailoverFacts;
+use super::parts::GridParts;
+use crate::brokers::{Captions, Target};
+use crate::lesson::points::pointed;
+use crate::shown::ShownRun;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
+use partitura_run::Side;
 use partitura_run::format::{counted, grouped};
+use partitura_run::playback::Playback;
 
 /// The captions at one moment. They explain the partition of `about`, or of the last key if `about` is `None`.
 #[must_use]
@@ -27,6 +33,39 @@ pub fn captions(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Capti
         },
         drains: world.drain(),
         buffer_memory: world.topic().producer.buffer_memory,
+        ..Captions::default()
+    }
+}
+
+impl Captions {
+    /// The captions of `shown`, with what only the view *Brokers* needs. `selected` keeps its row, and `page` counts the
+    /// requests for the next partitions.
+    pub fn for_brokers(
+        shown: &ShownRun,
+        playback: &Playback,
+        side: Side,
+        selected: Option<Target>,
+        page: usize,
+    ) -> Self {
+        let parts = shown.details.chosen().map_or(GridParts::FREE, GridParts::from_details);
+        // The rows of a step are the same before and after its question.
+        let pointers = playback
+            .step()
+            .filter(|_| playback.is_lesson())
+            .map_or(&[][..], |step| &step.highlight);
+        let run = playback.runs().or_left(side);
+        let mut pinned = pointed(pointers, &shown.view, run.world().dictionary(), |_, _| None).targets;
+        pinned.extend(selected.filter(|_| !parts.close_up));
+        pinned.sort_unstable();
+        pinned.dedup();
+        Self {
+            parts,
+            troubles: shown.troubles.clone(),
+            failover: FailoverFacts::new(run, &shown.troubles, parts.close_up),
+            pinned,
+            page,
+            ..(*shown.captions).clone()
+        }
     }
 }
 

@@ -1,5 +1,6 @@
 //! A replica: role, last records, high watermark.
 
+use super::close_up::LogLength;
 use super::cursors::{self, Cursors};
 use super::face::Face;
 use super::geometry::{Point, Rect};
@@ -74,12 +75,16 @@ pub struct ReplicaCell {
     pub rect: Rect,
     /// Decides the style of the frame, and the first word in it.
     pub role: Role,
-    /// Centre and width of the leader's crown.
-    pub crown: Option<(Point, f64)>,
+    /// Centre and width of the crown, if this replica leads; `None` without space.
+    pub crown_place: Option<(Point, f64)>,
     /// Role, epoch or lag, offsets, high watermark.
     pub labels: Vec<Label>,
     /// The last records, oldest first.
     pub tiles: Vec<RecordTile>,
+    /// In a close-up: the places of the newest records that it has not copied.
+    pub empty_slots: Vec<Rect>,
+    /// In a close-up: how long its log is.
+    pub length: Option<LogLength>,
     /// Font size of the letters on the tiles; `None` without space for letters.
     pub letters: Option<f64>,
     /// The high watermark that this replica knows.
@@ -117,9 +122,11 @@ pub struct RecordTile {
     pub committed: bool,
     /// The leader does not have it, so it will be truncated.
     pub missing: bool,
+    /// Its producer treats it as stored. If it is also missing, it is lost.
+    pub acknowledged: bool,
     /// It was sent without a key. It still has the letter of its subject.
     pub keyless: bool,
-    /// Place of the dot beneath a record that is not acknowledged yet.
+    /// Place of the sign beneath it that says whether it is acknowledged; `None` if it has none.
     pub dot: Option<Point>,
 }
 
@@ -150,6 +157,9 @@ pub struct Watermark {
 impl ReplicaCell {
     /// Lays out a replica in `rect`. The grid's [`Detail`] decides what is left out.
     pub fn new(view: &ReplicaInCluster, grid: &Grid, rect: Rect, palette: &Palette) -> Self {
+        if grid.parts.close_up {
+            return Self::close_up(view, grid, rect, palette);
+        }
         let role = view.role();
         let face = Face::new(grid, rect);
         let replica = view.replica;
@@ -166,6 +176,7 @@ impl ReplicaCell {
             label: palette.label(record.subject).to_owned(),
             committed: record.offset < replica.high_watermark,
             missing: record.offset >= replica.parts_at,
+            acknowledged: record.acknowledged,
             keyless: record.key.is_none(),
             dot: (!record.acknowledged && face.has_dots).then(|| {
                 let middle = face.slots.x + slot * (i as f64 + 0.5) - gap / 2.0;
@@ -212,7 +223,9 @@ impl ReplicaCell {
                 .word()
                 .filter(|_| grid.detail >= Detail::Medium)
                 .map(|word| sign(word, warmth, rect)),
-            crown: role.has_crown().then_some(face.crown).flatten(),
+            crown_place: face.crown,
+            empty_slots: Vec::new(),
+            length: None,
             labels: face.labels(view, role, &tiles, watermark, cursors.beyond(view.partition)),
             tiles,
             letters,
@@ -244,6 +257,8 @@ pub struct ReplicaInCluster<'v> {
     pub partition: &'v PartitionView,
     /// Log end of the leader.
     pub leader_end: Option<u64>,
+    /// The highest log end among the replicas of the partition.
+    pub longest_end: u64,
     /// The state of its broker.
     pub status: ProcessStatus,
     /// Whether its broker is registered and unfenced.
@@ -258,7 +273,7 @@ impl ReplicaInCluster<'_> {
     /// How long a truncation is shown, in virtual time.
     const FRESH_US: Micros = 5_000_000;
 
-    fn role(&self) -> Role {
+    pub(super) fn role(&self) -> Role {
         let ReplicaView {
             broker,
             is_leader,
@@ -299,7 +314,7 @@ impl ReplicaInCluster<'_> {
         Warmth::from_permille(asked.filter(|_| self.limited && matches!(role, Role::Leader(_))))
     }
 
-    fn title(&self, role: Role, palette: &Palette) -> String {
+    pub(super) fn title(&self, role: Role, palette: &Palette) -> String {
         let ReplicaView {
             partition,
             broker,

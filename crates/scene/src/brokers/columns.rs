@@ -1,8 +1,10 @@
 //! A broker: its name, its state, its rack, its heartbeat.
 
+use super::failover::heartbeats::SessionRing;
 use super::geometry::{Point, Rect};
 use super::grid::Grid;
 use super::label::{Badge, Kind, Label, LabelTone, seconds};
+use super::layout::Captions;
 use super::offices::{controller_title, offices, place_badges};
 use super::warmth::{HeatBar, load};
 use crate::process::ProcessStatus;
@@ -10,6 +12,7 @@ use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{BrokerView, ClusterView, ControllerView};
 use partitura_lesson::Detail;
 use partitura_run::format::counted;
+use partitura_run::trouble::{Severity, TroubleKind};
 
 /// The column of a broker, with its head.
 #[derive(Debug, Clone, PartialEq)]
@@ -28,6 +31,12 @@ pub struct BrokerHead {
     pub beats: Vec<Rect>,
     /// The time axis.
     pub beat_line: Option<Rect>,
+    /// How bad it is that its disk is full or slow; `None` if it is neither.
+    pub disk_trouble: Option<Severity>,
+    /// What is left of its session. With a ring, the head has no other clock.
+    pub ring: Option<SessionRing>,
+    /// In a close-up: its last heartbeats as a line with spikes.
+    pub pulse: Vec<Point>,
     /// Load; `None` without a capacity.
     pub heat: Option<HeatBar>,
     /// Text for the tooltip and for screen readers.
@@ -47,7 +56,7 @@ const FIRST_PAUSE_US: Micros = 2_000_000;
 
 impl BrokerHead {
     /// Lays out the head at the top of `rect`: in three lines if the grid is spacious, and else in two.
-    pub fn new(broker: &BrokerView, view: &ClusterView, grid: &Grid, rect: Rect) -> Self {
+    pub fn new(broker: &BrokerView, view: &ClusterView, captions: &Captions, grid: &Grid, rect: Rect) -> Self {
         let status = ProcessStatus::from_broker(broker, view);
         let silence = silence(broker, view.now_us);
         let pad = if rect.w >= 108.0 {
@@ -55,6 +64,8 @@ impl BrokerHead {
         } else {
             (rect.w * 0.12).clamp(2.0, 8.0)
         };
+        let mut troubles = captions.troubles.iter();
+        let disk = troubles.find(|one| one.kind == TroubleKind::DiskLimited && one.nodes.contains(&broker.id.into()));
         let mut head = Self {
             broker: broker.id,
             rect,
@@ -63,11 +74,16 @@ impl BrokerHead {
             badges: Vec::new(),
             beats: Vec::new(),
             beat_line: None,
+            ring: SessionRing::new(broker, view, &captions.failover, grid, &rect),
+            disk_trouble: disk.map(|trouble| trouble.severity),
+            pulse: Vec::new(),
             heat: None,
             title: title(broker, view, status, silence),
         };
         let space = (rect.x + pad, rect.right() - pad);
-        if grid.spacious {
+        if grid.parts.close_up {
+            head.close_up(broker, view, grid);
+        } else if grid.spacious {
             head.three_lines(broker, view, silence, space);
         } else {
             head.two_lines(broker, view, silence, space);
@@ -103,8 +119,9 @@ impl BrokerHead {
         self.heat = Some(bar);
     }
 
-    fn tone(&self) -> LabelTone {
+    pub(super) fn tone(&self) -> LabelTone {
         match self.status {
+            ProcessStatus::Running if self.disk_trouble == Some(Severity::Fault) => LabelTone::Bad,
             ProcessStatus::Running => LabelTone::Ink,
             status => status.tone(),
         }
@@ -120,11 +137,17 @@ impl BrokerHead {
         (left, right): (f64, f64),
     ) {
         let (y, tone) = (self.rect.y, self.tone());
-        let name = Label::new(left, y + 23.0, 14.0, tone, "").strong();
-        let name = named(name, view.broker_ids.of(broker.id), right - left, 0.0);
+        // The first two lines stand beside the ring, and may use the margin.
+        let (start, end) = match &self.ring {
+            Some(ring) => (ring.centre.x + ring.radius + 7.0, self.rect.right() - 3.0),
+            None => (left, right),
+        };
+        let silence = silence.filter(|_| self.ring.is_none());
+        let name = Label::new(start, y + 23.0, 14.0, tone, "").strong();
+        let name = named(name, view.broker_ids.of(broker.id), end - start, 0.0);
         let line = (right - name.bounds().right() - 6.0).min(44.0);
         self.labels.push(name);
-        if line >= SHORTEST_LINE {
+        if line >= SHORTEST_LINE && self.ring.is_none() {
             self.heartbeat(broker, view.now_us, Rect::new(right - line, y + 11.0, line, 12.0));
         }
         self.badges = place_badges(&offices(broker, view), left, right, y + 58.0);
@@ -134,11 +157,13 @@ impl BrokerHead {
         } else {
             LabelTone::Bad
         };
-        let line = |tone: LabelTone, text: String| Label::new(left, y + 41.0, 11.0, tone, text);
-        let second = match (self.status.notice(), &broker.rack) {
-            (Some(word), _) => line(tone, self.said(&word, broker))
-                .strong()
-                .or(line(tone, word).strong(), right - left),
+        let line = |tone: LabelTone, text: String| Label::new(start, y + 41.0, 11.0, tone, text);
+        let second = match (self.notice(), &broker.rack) {
+            (Some(word), _) => {
+                let long = line(tone, self.said(&word, broker));
+                let shorter = long.clone().size(10.0).or(line(tone, word).strong(), end - start);
+                long.strong().or(shorter, end - start)
+            }
             (None, Some(rack)) if rack.starts_with("rack") => line(LabelTone::Soft, rack.clone()),
             (None, Some(rack)) => line(LabelTone::Soft, format!("rack {rack}")),
             (None, None) => line(LabelTone::Soft, format!("leads {}", broker.leads)),
@@ -163,11 +188,17 @@ impl BrokerHead {
             }
             None => {}
         }
-        self.labels.push(second.fit(right - left));
+        self.labels.push(second.fit(end - start));
+    }
+
+    /// What is unusual about it, in a word or two.
+    pub(super) fn notice(&self) -> Option<String> {
+        let is_full = self.disk_trouble == Some(Severity::Fault);
+        self.status.notice().or_else(|| is_full.then(|| "disk full".to_owned()))
     }
 
     /// The controller fences a dead broker only when it notices.
-    fn said(&self, word: &str, broker: &BrokerView) -> String {
+    pub(super) fn said(&self, word: &str, broker: &BrokerView) -> String {
         if !broker.unfenced && self.status != ProcessStatus::Fenced {
             format!("{word}, fenced")
         } else {
@@ -190,7 +221,7 @@ impl BrokerHead {
         self.badges = place_badges(&offices, name.bounds().right() + 4.0, right, y + 17.5);
         self.labels.push(name);
         let line = Label::new(left, y + 33.0, 10.0, tone, String::new());
-        match (self.status.notice(), silence) {
+        match (self.notice(), silence) {
             (Some(word), _) => self.labels.push(line.text(word).fit(right - left)),
             (None, Some(us)) if right - left >= 40.0 => {
                 self.labels.push(line.text(seconds(us)).tone(LabelTone::Warn).mono());
@@ -323,6 +354,18 @@ impl Quorum {
         };
         let isolated = || view.controllers.iter().filter(|c| c.with_broker.is_none());
         let count = isolated().count() as f64;
+        // The active controller has a box of its own. The seats are a list beside it, as far as they fit.
+        if let Some(active) = grid.controller {
+            let left = grid.group.right() - SEAT * count;
+            let y = active.y + 12.0;
+            let seats = isolated().enumerate().filter(|_| left >= active.right() + 8.0);
+            return Self {
+                seats: seats
+                    .map(|(place, one)| seat(view, one, left + SEAT * place as f64, y))
+                    .collect(),
+                ..Self::default()
+            };
+        }
         // With captions, the line ends where the group does, and the message takes the place of the captions.
         let right = grid.group.right();
         let left = if grid.captions.is_some() {

@@ -1,6 +1,7 @@
 //! Explains in two lines how the partitioner found the partition of the last record.
 
 use crate::brokers::captions::signed;
+use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{Dictionary, KeyId, NodeId};
 use partitura_engine::client::producer::key_hash::{Algorithm, KeyHash, Sign};
 use partitura_engine::client::producer::keyless::Keyless;
@@ -13,7 +14,7 @@ use partitura_run::format::{grouped, shortened};
 const MOST_LETTERS: usize = 24;
 
 /// The lines for the last record of all producers; empty before the first one. If that record has a key,
-/// `about` replaces that key.
+/// the key of the subject `about` replaces it.
 #[must_use]
 pub fn lines(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Vec<String> {
     let sent = view
@@ -36,11 +37,25 @@ pub fn lines(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Vec<Stri
     };
     match last.key.filter(|_| !ignores) {
         Some(_) => about
+            .and_then(|subject| key_of(subject, view, world.key_rule()))
             .and_then(|key| sent.as_if(key, &class))
             .unwrap_or(sent)
             .with_key(&class),
         None => sent.without_key(&class, if ignores { IGNORED } else { "no key" }),
     }
+}
+
+/// The key that a record about that subject was sent with. With a salt or a second part it is not the subject itself,
+/// so it is taken from the newest such record; `None` if none is in sight.
+fn key_of(subject: KeyId, view: &ClusterView, rule: &KeyRule) -> Option<KeyId> {
+    if *rule == KeyRule::Subject {
+        return Some(subject);
+    }
+    let stored = view.replicas.iter().flat_map(|replica| &replica.last);
+    stored
+        .filter(|record| record.subject == subject)
+        .max_by_key(|record| record.sent_us)?
+        .key
 }
 
 const IGNORED: &str = "the key is ignored";
@@ -208,6 +223,21 @@ mod tests {
             said("default", "match-7", other),
             ["\"match-7\"".to_owned(), format!("→ P{other}")]
         );
+    }
+
+    #[test]
+    fn a_subject_stands_for_its_salted_key() {
+        let mut view = crate::brokers::sample::view(1, 1, 0, 1);
+        let keys = crate::brokers::sample::keys().1;
+        let (subject, salted) = (keys[18], keys[19]);
+        let salt = KeyRule::Salt {
+            shards: 8,
+            only: Vec::new(),
+        };
+        assert_eq!(key_of(subject, &view, &KeyRule::Subject), Some(subject));
+        assert_eq!(key_of(subject, &view, &salt), None, "its salt is not known");
+        (view.replicas[0].last[0].subject, view.replicas[0].last[0].key) = (subject, Some(salted));
+        assert_eq!(key_of(subject, &view, &salt), Some(salted));
     }
 
     #[test]

@@ -9,6 +9,7 @@ use crate::process::ProcessStatus;
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, Drain, Drains, GroupView};
 use partitura_lesson::Detail;
+use partitura_run::trouble::{Severity, Trouble};
 
 /// A consumer with at least this lag is marked.
 pub const LAG_TO_WATCH: u64 = 100;
@@ -30,6 +31,8 @@ pub struct ConsumerBox {
     pub busy: bool,
     /// Its lag is at least [`LAG_TO_WATCH`].
     pub behind: bool,
+    /// How bad its worst trouble is.
+    pub severity: Option<Severity>,
     /// Owns no partition.
     pub idle: bool,
     /// Decides the style of the box.
@@ -50,6 +53,21 @@ impl ConsumerBox {
         let gone = status.is_gone();
         let idle = view.owned.is_empty() && view.owned_elsewhere == 0 && !gone;
         let behind = view.lag >= LAG_TO_WATCH && !gone;
+        let troubles = &captions.troubles;
+        let of_group = troubles
+            .iter()
+            .find(|trouble| trouble.is_of_group && trouble.is_fault());
+        let severity = troubles
+            .of_consumer(number)
+            .or(of_group)
+            .map(|trouble| trouble.severity);
+        // A lag of 0 is no good news during a fault: the records may not get as far as the log.
+        let lag_tone = match severity {
+            Some(severity) => severity.into(),
+            None if behind => LabelTone::Warn,
+            None if troubles.worst().is_some_and(Trouble::is_fault) => LabelTone::Soft,
+            None => LabelTone::Ok,
+        };
         let pad = if rect.w >= 90.0 { 12.0 } else { 6.0 };
         let (left, right, space) = (rect.x + pad, rect.right() - pad, rect.w - 2.0 * pad);
         let name = |y: f64, size: f64, space: f64| {
@@ -65,8 +83,7 @@ impl ConsumerBox {
             if is_long { long } else { long.text(format!("c{number}")) }
         };
         let lag = |y: f64, size: f64| {
-            let tone = if behind { LabelTone::Warn } else { LabelTone::Ok };
-            let long = Label::new(left, rect.y + y, size, tone, format!("lag {}", grouped(view.lag)));
+            let long = Label::new(left, rect.y + y, size, lag_tone, format!("lag {}", grouped(view.lag)));
             let long = long.mono().strong().detail(Detail::Lag);
             let short = long
                 .clone()
@@ -190,6 +207,7 @@ impl ConsumerBox {
             light,
             busy: view.busy,
             behind,
+            severity,
             idle,
             status,
             title,
@@ -263,7 +281,7 @@ pub(super) fn owns(view: &ConsumerView) -> String {
 }
 
 /// Ascending.
-pub(super) fn own_rows(consumer: &ConsumerView) -> Vec<usize> {
+fn own_rows(consumer: &ConsumerView) -> Vec<usize> {
     let mut rows: Vec<usize> = consumer.owned.iter().map(|owned| owned.partition as usize).collect();
     rows.sort_unstable();
     rows.dedup();

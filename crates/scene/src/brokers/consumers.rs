@@ -1,6 +1,6 @@
 //! The group: its head, and its consumers beside the rows that they own.
 
-use super::consumer_box::{ConsumerBox, number, own_rows};
+use super::consumer_box::{ConsumerBox, number};
 use super::geometry::Rect;
 use super::grid::Grid;
 use super::label::{Label, LabelTone, brief};
@@ -22,7 +22,8 @@ pub struct GroupHead {
 }
 
 /// Lays out the head of the shown group, and a box for each of its consumers, in the order of the view.
-pub fn place(view: &ClusterView, captions: &Captions, grid: &Grid) -> (GroupHead, Vec<ConsumerBox>) {
+/// `count` includes the consumers that are not drawn.
+pub fn place(view: &ClusterView, count: usize, captions: &Captions, grid: &Grid) -> (GroupHead, Vec<ConsumerBox>) {
     let owned = rows_of(view);
     let seats = seats(grid.rows, &owned);
     let benched = seats
@@ -50,13 +51,22 @@ pub fn place(view: &ClusterView, captions: &Captions, grid: &Grid) -> (GroupHead
             ConsumerBox::new(consumer, captions, &view.group, rect, also)
         })
         .collect();
-    (GroupHead::new(view, captions, grid), boxes)
+    (GroupHead::new(view, count, captions, grid), boxes)
 }
 
 /// The rows of each consumer. A consumer that is gone keeps only the rows without another owner; so does one that
 /// missed a rebalance, if another consumer owns the row in a later generation.
 fn rows_of(view: &ClusterView) -> Vec<Vec<usize>> {
-    let mut owned: Vec<Vec<usize>> = view.consumers.iter().map(own_rows).collect();
+    let rows = |consumer: &ConsumerView| {
+        let owns = |row: &usize| {
+            consumer
+                .owned
+                .iter()
+                .any(|owned| owned.partition == view.partitions[*row].index)
+        };
+        (0..view.partitions.len()).filter(owns).collect()
+    };
+    let mut owned: Vec<Vec<usize>> = view.consumers.iter().map(rows).collect();
     for (place, consumer) in view.consumers.iter().enumerate() {
         let is_passed = |other: &ConsumerView| {
             let (one, other) = (
@@ -106,7 +116,7 @@ fn bench(grid: &Grid, place: usize, of: usize) -> Rect {
 }
 
 impl GroupHead {
-    fn new(view: &ClusterView, captions: &Captions, grid: &Grid) -> Self {
+    fn new(view: &ClusterView, count: usize, captions: &Captions, grid: &Grid) -> Self {
         let top = grid.top - 8.0 - grid.header;
         let rect = Rect::new(grid.group.x, top, grid.group.w, grid.header);
         let group = &view.group;
@@ -148,7 +158,12 @@ impl GroupHead {
         if name.width() > rect.w {
             name.size = (rect.w * 0.99 / name.width() * size).max(9.5);
         }
-        let mut labels = vec![name.fit(rect.w), how.fit(rect.w).detail(Detail::Group)];
+        let mut faults = captions.troubles.iter().filter(|trouble| trouble.is_fault());
+        let how = match faults.find(|fault| fault.is_of_group) {
+            Some(fault) => line(fault.kind.label(), LabelTone::Bad).strong(),
+            None => how.detail(Detail::Group),
+        };
+        let mut labels = vec![name.fit(rect.w), how.fit(rect.w)];
         if grid.spacious {
             let third = |text: &str| Label::new(rect.x, top + 59.0, 10.5, LabelTone::Faint, text);
             let legend = third("◂ committed  ▹ position").detail(Detail::Commits);
@@ -161,7 +176,7 @@ impl GroupHead {
         Self {
             rect,
             labels,
-            title: title(view, captions),
+            title: title(view, count, captions),
         }
     }
 }
@@ -179,7 +194,7 @@ fn others(view: &ClusterView) -> Option<String> {
     (!said.is_empty()).then_some(said)
 }
 
-fn title(view: &ClusterView, captions: &Captions) -> String {
+fn title(view: &ClusterView, count: usize, captions: &Captions) -> String {
     let group = &view.group;
     let state = match group.state {
         "" => "not yet known to a coordinator",
@@ -193,7 +208,7 @@ fn title(view: &ClusterView, captions: &Captions) -> String {
     if !captions.assignor.is_empty() {
         title += &format!("{}, ", captions.assignor);
     }
-    title += &format!("{} consumers.", view.consumers.len());
+    title += &format!("{count} consumers.");
     if let Some(broker) = group.coordinator {
         title += &format!(" Its coordinator is broker {}.", view.broker_ids.of(broker));
     }

@@ -94,7 +94,6 @@ pub(super) fn said(partition: &PartitionView) -> String {
 mod tests {
     use super::super::cells::ReplicaCell;
     use super::super::geometry::Rect;
-    use super::super::grid::Detail;
     use super::super::layout::Layout;
     use super::super::sample;
     use super::*;
@@ -144,7 +143,7 @@ mod tests {
                             row.lag = ends[0];
                         }
                     });
-                    for cell in layout.cells.iter().filter(|_| layout.grid.detail > Detail::Strip) {
+                    for cell in &layout.cells {
                         let case = format!("{partitions} rows, {size:?}, {ends:?}: {cell:?}");
                         let [committed, position] =
                             [cell.cursors.committed, cell.cursors.position].map(|flag| bounds(&flag.expect("a flag")));

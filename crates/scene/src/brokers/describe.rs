@@ -24,6 +24,7 @@ pub fn describe(view: &ClusterView, captions: &Captions) -> String {
         counted(view.partitions.len() as u64, "partition"),
         counted(view.brokers.len() as u64, "broker"),
     )];
+    said.extend(captions.troubles.description());
     for broker in &view.brokers {
         let status = ProcessStatus::from_broker(broker, view);
         if let Some(word) = status.notice().filter(|_| status != ProcessStatus::Fenced) {

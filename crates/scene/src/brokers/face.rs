@@ -59,10 +59,8 @@ impl Face {
                     crown,
                 )
             }
-            Detail::Strip => (Rect::new(rect.x + 4.0, rect.y + 1.0, rect.w - 5.0, rect.h - 2.0), None),
         };
-        let least = if detail == Detail::Strip { 3.0 } else { 11.0 };
-        let tiles = ((slots.w / least).floor() as usize).clamp(2, ReplicaView::LAST);
+        let tiles = ((slots.w / 11.0).floor() as usize).clamp(2, ReplicaView::LAST);
         Self {
             detail,
             rect,
@@ -79,7 +77,6 @@ impl Face {
             Detail::Full => 21.0,
             Detail::Medium => 17.0,
             Detail::Line => -1.0,
-            Detail::Strip => return (self.slots.y, self.slots.bottom()),
         };
         let bottom = self.slots.y - 1.0;
         ((bottom - 7.0).max(self.rect.y + header), bottom)

@@ -38,12 +38,9 @@ impl FocusStep {
     }
 }
 
-/// The thing that has the focus at first: the first row.
-pub fn first(view: &ClusterView) -> Target {
-    view.partitions
-        .first()
-        .map_or(Target::Producers, |partition| Target::Partition(partition.index))
-}
+/// The things that the keyboard can reach, each with its row and its column.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FocusGrid(Vec<((i64, i64), Target)>);
 
 /// All things in a grid of rows and columns. Above the rows are the brokers and the controllers, below them the
 /// producers; left of the cells are the partitions, right of them the consumers.
@@ -80,30 +77,43 @@ fn things(view: &ClusterView) -> Vec<((i64, i64), Target)> {
     things
 }
 
-/// Whether the keyboard can reach that thing. A thing that has vanished must give up the focus.
-pub fn is_there(view: &ClusterView, target: Target) -> bool {
-    things(view).iter().any(|(_, thing)| *thing == target)
-}
+impl FocusGrid {
+    /// The things of a view for which `is_drawn` holds.
+    pub(super) fn new(view: &ClusterView, is_drawn: impl Fn(Target) -> bool) -> Self {
+        Self(things(view).into_iter().filter(|(_, thing)| is_drawn(*thing)).collect())
+    }
 
-/// The thing that gets the focus after a step. At an edge, the focus stays.
-pub fn next(view: &ClusterView, from: Target, step: FocusStep) -> Target {
-    let things = things(view);
-    let place = things.iter().find(|(_, thing)| *thing == from).map(|(place, _)| *place);
-    let (row, column) = place.unwrap_or_default();
-    let is_ahead = |((r, c), thing): &&((i64, i64), Target)| match step {
-        FocusStep::Up => *c == column && *r < row && *thing != from,
-        FocusStep::Down => *c == column && *r > row && *thing != from,
-        FocusStep::Left => *r == row && *c < column && *thing != from,
-        FocusStep::Right => *r == row && *c > column && *thing != from,
-        FocusStep::First | FocusStep::Last => *r == row,
-    };
-    let distance = |((r, c), _): &&((i64, i64), Target)| match step {
-        FocusStep::First => *c,
-        FocusStep::Last => -c,
-        _ => (r - row).abs() + (c - column).abs(),
-    };
-    let nearest = things.iter().filter(is_ahead).min_by_key(distance);
-    nearest.map_or(from, |(_, thing)| *thing)
+    /// The thing that has the focus at first: the first row.
+    pub fn first(&self) -> Target {
+        let row = self.0.iter().find(|(place, _)| *place == (0, -1));
+        row.map_or(Target::Producers, |(_, thing)| *thing)
+    }
+
+    /// Whether the keyboard can reach that thing. A thing that has vanished must give up the focus.
+    pub fn contains(&self, target: Target) -> bool {
+        self.0.iter().any(|(_, thing)| *thing == target)
+    }
+
+    /// The thing that gets the focus after a step. At an edge, the focus stays.
+    pub fn next(&self, from: Target, step: FocusStep) -> Target {
+        let things = &self.0;
+        let place = things.iter().find(|(_, thing)| *thing == from).map(|(place, _)| *place);
+        let (row, column) = place.unwrap_or_default();
+        let is_ahead = |((r, c), thing): &&((i64, i64), Target)| match step {
+            FocusStep::Up => *c == column && *r < row && *thing != from,
+            FocusStep::Down => *c == column && *r > row && *thing != from,
+            FocusStep::Left => *r == row && *c < column && *thing != from,
+            FocusStep::Right => *r == row && *c > column && *thing != from,
+            FocusStep::First | FocusStep::Last => *r == row,
+        };
+        let distance = |((r, c), _): &&((i64, i64), Target)| match step {
+            FocusStep::First => *c,
+            FocusStep::Last => -c,
+            _ => (r - row).abs() + (c - column).abs(),
+        };
+        let nearest = things.iter().filter(is_ahead).min_by_key(distance);
+        nearest.map_or(from, |(_, thing)| *thing)
+    }
 }
 
 /// A thing in the picture that can be clicked, focused or pointed at. Partitions are given by their index.
@@ -139,6 +149,14 @@ impl Target {
         match self {
             Target::Replica(index, broker) => Some(Destination::ReplicaLog(index, broker)),
             Target::Producers => Some(ViewId::Keys.into()),
+            _ => None,
+        }
+    }
+
+    /// The partition in whose row it is.
+    pub fn partition(self) -> Option<u16> {
+        match self {
+            Target::Partition(p) | Target::Replica(p, _) | Target::Leader(p) | Target::HighWatermark(p) => Some(p),
             _ => None,
         }
     }
@@ -189,28 +207,28 @@ mod tests {
     use super::*;
     use partitura_engine::base::BrokerId;
 
-    fn after_steps(view: &ClusterView, from: Target, steps: &[FocusStep]) -> Target {
-        steps.iter().fold(from, |at, step| next(view, at, *step))
+    fn after_steps(grid: &FocusGrid, from: Target, steps: &[FocusStep]) -> Target {
+        steps.iter().fold(from, |at, step| grid.next(at, *step))
     }
 
     #[test]
     fn arrow_keys_move_the_focus_along_the_grid() {
-        let view = sample::view(4, 3, 3, 3);
-        let start = first(&view);
+        let grid = FocusGrid::new(&sample::view(4, 3, 3, 3), |_| true);
+        let start = grid.first();
         assert_eq!(start, Target::Partition(0));
-        assert_eq!(next(&view, start, FocusStep::Right), Target::Replica(0, BrokerId(1)));
+        assert_eq!(grid.next(start, FocusStep::Right), Target::Replica(0, BrokerId(1)));
         assert_eq!(
-            after_steps(&view, start, &[FocusStep::Right, FocusStep::Up]),
+            after_steps(&grid, start, &[FocusStep::Right, FocusStep::Up]),
             Target::Broker(BrokerId(1))
         );
-        assert_eq!(next(&view, start, FocusStep::Last), Target::Consumer(1));
+        assert_eq!(grid.next(start, FocusStep::Last), Target::Consumer(1));
         assert_eq!(
-            after_steps(&view, start, &[FocusStep::Last, FocusStep::Up]),
+            after_steps(&grid, start, &[FocusStep::Last, FocusStep::Up]),
             Target::Group
         );
         assert_eq!(
             after_steps(
-                &view,
+                &grid,
                 start,
                 &[
                     FocusStep::Right,
@@ -223,7 +241,7 @@ mod tests {
             Target::Producers
         );
         assert_eq!(
-            next(&view, start, FocusStep::Up),
+            grid.next(start, FocusStep::Up),
             start,
             "above the first row's name is nothing"
         );
@@ -231,27 +249,27 @@ mod tests {
 
     #[test]
     fn a_place_without_a_replica_is_skipped() {
-        let view = sample::view(4, 4, 2, 1);
+        let grid = FocusGrid::new(&sample::view(4, 4, 2, 1), |_| true);
         assert_eq!(
-            next(&view, Target::Partition(2), FocusStep::Right),
+            grid.next(Target::Partition(2), FocusStep::Right),
             Target::Replica(2, BrokerId(3))
         );
         assert_eq!(
-            next(&view, Target::Replica(2, BrokerId(3)), FocusStep::Right),
+            grid.next(Target::Replica(2, BrokerId(3)), FocusStep::Right),
             Target::Consumer(2)
         );
     }
 
     #[test]
     fn the_arrow_keys_reach_everything() {
-        let view = sample::view(5, 3, 8, 2);
-        let mut reached = vec![first(&view)];
+        let grid = FocusGrid::new(&sample::view(5, 3, 8, 2), |_| true);
+        let mut reached = vec![grid.first()];
         let mut i = 0;
         while let Some(at) = reached.get(i).copied() {
             for step in [FocusStep::Up, FocusStep::Down, FocusStep::Left, FocusStep::Right] {
-                let next = next(&view, at, step);
+                let next = grid.next(at, step);
                 if !reached.contains(&next) {
-                    assert!(is_there(&view, next), "{next:?}");
+                    assert!(grid.contains(next), "{next:?}");
                     reached.push(next);
                 }
             }

@@ -76,6 +76,13 @@ impl Rect {
         self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
     }
 
+    /// The area that they share.
+    pub fn overlap_area(&self, other: &Rect) -> f64 {
+        let width = self.right().min(other.right()) - self.x.max(other.x);
+        let height = self.bottom().min(other.bottom()) - self.y.max(other.y);
+        width.max(0.0) * height.max(0.0)
+    }
+
     /// Whether the other one lies within, apart from rounding.
     pub fn contains(&self, other: &Rect) -> bool {
         const SLACK: f64 = 1e-6;

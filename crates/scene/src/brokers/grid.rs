@@ -1,63 +1,22 @@
 //! The places of rows and columns. They depend only on counts and the size, so that nothing moves while a run plays.
 
+mod close_up;
+mod counts;
+
+pub use counts::Counts;
+
 use super::geometry::{Point, Rect};
-use super::warmth::is_limited;
-use partitura_engine::observe::ClusterView;
+use super::parts::GridParts;
 
 /// How much a row shows, by its height.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Detail {
-    /// A heat strip: records as bars.
-    Strip,
     /// One line of tiles.
     Line,
     /// Roles and tiles.
     Medium,
     /// Roles, tiles, offsets, the high watermark by name.
     Full,
-}
-
-/// What the grid depends on.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Counts {
-    /// Of the shown topic. Each has a row.
-    pub partitions: usize,
-    /// Running or not. Each has a column.
-    pub brokers: usize,
-    /// Of the shown group. Those beyond the number of partitions need space on the bench.
-    pub consumers: usize,
-    /// Controllers that have a process of their own.
-    pub controllers: usize,
-    /// Whether brokers have a capacity: their heads then have a line for the load.
-    pub limited: bool,
-    /// Whether the strip of the producers has lines for the computation of a partition.
-    pub computes: bool,
-}
-
-impl Counts {
-    /// The counts of one picture, with space for the computation.
-    pub fn from_view(view: &ClusterView) -> Self {
-        Self {
-            partitions: view.partitions.len(),
-            brokers: view.brokers.len(),
-            consumers: view.consumers.len(),
-            controllers: view.controllers.iter().filter(|c| c.with_broker.is_none()).count(),
-            limited: is_limited(view),
-            computes: true,
-        }
-    }
-
-    /// The larger of both: two pictures side by side are drawn to one scale.
-    pub fn most(self, other: Self) -> Self {
-        Self {
-            partitions: self.partitions.max(other.partitions),
-            brokers: self.brokers.max(other.brokers),
-            consumers: self.consumers.max(other.consumers),
-            controllers: self.controllers.max(other.controllers),
-            limited: self.limited || other.limited,
-            computes: self.computes || other.computes,
-        }
-    }
 }
 
 /// The frame of the picture: where its rows, columns and strips are, in units of the drawing.
@@ -95,14 +54,25 @@ pub struct Grid {
     pub strip: Rect,
     /// Space for consumers without a partition.
     pub bench: Rect,
+    /// The optional parts that have a place.
+    pub parts: GridParts,
+    /// The active controller, above the columns.
+    pub controller: Option<Rect>,
+    /// The column of the producers' buffer. In a close-up it is also their strip.
+    pub buffer: Option<Rect>,
+    /// The row that sums up what has no place.
+    pub summary: Option<Rect>,
 }
 
 /// The smallest space that is drawn; less is clipped.
 const LEAST: (f64, f64) = (240.0, 200.0);
 /// A space of less height is [low](Grid::low).
 const LOW: f64 = 400.0;
-/// The least pitch at which the rows of a low space have letters.
+/// The least distance between two rows, in a low space and in any other.
 const LOW_LINE: f64 = 15.0;
+const LINE: f64 = 22.0;
+/// Width of the producers' buffer, and of the gap beside it.
+const BUFFER: (f64, f64) = (60.0, 16.0);
 /// Gaps above and below the strip.
 const BELOW_COLUMNS: f64 = 16.0;
 const BELOW_STRIP: f64 = 14.0;
@@ -110,8 +80,6 @@ const BELOW_STRIP: f64 = 14.0;
 impl Grid {
     /// Width and height of a consumer without a partition, and the gap between two.
     pub const CHIP: (f64, f64, f64) = (42.0, 22.0, 4.0);
-    /// The least distance between two rows. If they do not fit even then, the picture scrolls.
-    pub const LEAST_PITCH: f64 = 7.0;
     const MOST_PITCH: f64 = 160.0;
     const WIDEST_COLUMN: f64 = 280.0;
     /// A narrower strip puts its texts below each other.
@@ -122,12 +90,22 @@ impl Grid {
     /// Shares out `space`, which is a width and a height.
     pub fn new(counts: Counts, space: (f64, f64)) -> Self {
         let (width, space_height) = (space.0.max(LEAST.0), space.1.max(LEAST.1));
+        if counts.parts.close_up {
+            return Self::close_up(counts, (width, space_height));
+        }
         let wide = width >= 640.0;
-        let across = Across::new(width, wide, counts.brokers);
         let low = space_height < LOW;
+        let has_buffer = counts.parts.buffer && width >= 780.0 && !low;
+        let across = Across::new(width, wide, counts.brokers, has_buffer);
         let spacious = across.column >= 108.0 && space_height >= if counts.partitions == 1 { 240.0 } else { 460.0 };
         let captioned = wide && space_height >= 520.0;
+        let parts = GridParts {
+            buffer: has_buffer,
+            heartbeats: counts.parts.heartbeats && captioned && across.column >= 140.0 && counts.partitions <= 6,
+            ..counts.parts
+        };
         let columns_top = match (captioned, counts.controllers) {
+            _ if parts.heartbeats => 52.0,
             (true, _) => 40.0,
             _ if low => 17.0,
             (false, 0) => 10.0,
@@ -143,7 +121,11 @@ impl Grid {
         let top = columns_top + header + 8.0;
 
         let end = across.columns + across.step() * counts.brokers as f64 - across.gap;
-        let strip_left = if wide && !low { across.columns } else { across.heads.0 };
+        let strip_left = match across.buffer {
+            Some(left) => left,
+            None if wide && !low => across.columns,
+            None => across.heads.0,
+        };
         let strip_width = end - strip_left;
         let (below_columns, below_strip) = if low { (5.0, 3.0) } else { (BELOW_COLUMNS, BELOW_STRIP) };
         // In a low space, the rows come before the computation.
@@ -156,11 +138,16 @@ impl Grid {
         };
         let waiting = counts.consumers.saturating_sub(counts.partitions);
         let bench_height = bench_height(waiting, across.group.1);
-        let foot = below_columns + bench_height.max(strip_height) + below_strip;
+        let summary_height = match (counts.has_summary, low) {
+            (false, _) => 0.0,
+            (true, true) => 20.0,
+            (true, false) => 50.0,
+        };
+        let foot = summary_height + below_columns + bench_height.max(strip_height) + below_strip;
 
         let rows = counts.partitions;
         let pitch = ((space_height - top - 10.0 - foot) / rows.max(1) as f64).floor();
-        let pitch = pitch.clamp(Self::LEAST_PITCH, Self::MOST_PITCH);
+        let pitch = pitch.clamp(if low { LOW_LINE } else { LINE }, Self::MOST_PITCH);
         // With few rows, the spare height is shared between above and below.
         let spare = (space_height - top - pitch * rows.max(1) as f64 - 8.0 - foot).max(0.0);
         let down = (spare * 0.35).floor();
@@ -170,7 +157,7 @@ impl Grid {
         let quorum = Point::new(quorum_left, columns_top - if low { 5.0 } else { 14.0 });
         let quorum = (captioned || low || counts.controllers > 0).then_some(quorum);
         let rows_bottom = top + pitch * rows.max(1) as f64;
-        let strip_top = rows_bottom + 8.0 + below_columns;
+        let strip_top = rows_bottom + 8.0 + summary_height + below_columns;
         let columns = (0..counts.brokers)
             .map(|i| {
                 Rect::new(
@@ -181,9 +168,19 @@ impl Grid {
                 )
             })
             .collect();
-        Self {
+        let summary = counts.has_summary.then(|| {
+            let (left, gap) = (across.heads.0 - 4.0, if low { 2.0 } else { 6.0 });
+            let width = across.group.0 + across.group.1 - left;
+            Rect::new(left, rows_bottom + 8.0 + gap, width, summary_height - gap)
+        });
+        let buffer = |left| Rect::new(left, columns_top, BUFFER.0, strip_top + strip_height - columns_top);
+        let mut grid = Self {
+            parts,
+            controller: None,
+            buffer: across.buffer.map(buffer),
+            summary,
             size: (width, (rows_bottom + 8.0 + foot).max(space_height)),
-            detail: detail(pitch, low),
+            detail: detail(pitch),
             low,
             spacious,
             captions,
@@ -203,7 +200,61 @@ impl Grid {
                 across.group.1,
                 bench_height.max(strip_height),
             ),
+        };
+        grid.place_controller(columns_top - 50.0, 26.0);
+        grid
+    }
+
+    /// Centres the controller above the rings, if there are any.
+    fn place_controller(&mut self, top: f64, height: f64) {
+        let ring_x = |column: Option<&Rect>| Some(self.ring(column?)?.0.x);
+        let ends = ring_x(self.columns.first()).zip(ring_x(self.columns.last()));
+        let width = if height >= 40.0 {
+            210.0
+        } else {
+            180.0_f64.min(self.size.0 * 0.4)
+        };
+        self.controller = ends.map(|(first, last)| {
+            let left = ((first + last - width) / 2.0).clamp(2.0, self.size.0 - width - 2.0);
+            Rect::new(left.floor(), top, width, height)
+        });
+    }
+
+    /// Centre and radius of the session ring in the head of a column; `None` if heartbeats are not drawn.
+    pub fn ring(&self, column: &Rect) -> Option<(Point, f64)> {
+        let (pad, radius, middle) = if self.parts.close_up {
+            let radius = (self.header * 0.42).min(column.w * 0.19);
+            ((column.w * 0.05).clamp(2.0, 14.0), radius, self.header * 0.52)
+        } else {
+            (7.0, 18.0, 25.0)
+        };
+        let centre = Point::new(column.x + pad + radius, column.y + middle);
+        self.parts.heartbeats.then_some((centre, radius))
+    }
+
+    /// How far the outline of an ISR is from its cells; `None` if it is not drawn.
+    pub fn isr_margin(&self) -> Option<f64> {
+        match self.detail {
+            _ if !self.parts.isr => None,
+            _ if self.parts.close_up => Some(self.close_up_margin()),
+            Detail::Full => Some(4.0),
+            Detail::Medium => Some(3.0),
+            Detail::Line => None,
         }
+    }
+
+    /// The vessel of a row in the producers' buffer. It reaches down to the lane, on which its records leave.
+    pub fn vessel(&self, row: usize) -> Option<Rect> {
+        let (buffer, top) = (self.buffer?, self.row_top(row));
+        let pad = (buffer.w * 0.08).clamp(3.0, 12.0).floor();
+        let bottom = (self.lanes(row).0 + self.record_radius()).min(top + self.pitch - 2.0);
+        Some(Rect::new(buffer.x + pad, top, buffer.w - 2.0 * pad, bottom - top))
+    }
+
+    /// Where records from the producers enter a cell.
+    pub fn inlet(&self, row: usize, column: usize) -> Point {
+        let cell = self.cell(row, column);
+        Point::new(cell.x + cell.w * 0.25, cell.bottom())
     }
 
     /// Keeps only the rows and columns that are there, in a grid that was made for more.
@@ -222,13 +273,12 @@ impl Grid {
     pub fn cell_height(&self) -> f64 {
         self.pitch
             - match self.detail {
+                _ if self.parts.close_up => self.close_up_gap(),
                 Detail::Full => 28.0,
                 Detail::Medium if self.low => 14.0,
                 Detail::Medium => 18.0,
                 Detail::Line if self.low => (self.pitch / 3.0 - 3.0).floor().min(9.0),
                 Detail::Line => 9.0,
-                Detail::Strip if self.pitch >= 12.0 => 4.0,
-                Detail::Strip => 2.0,
             }
     }
 
@@ -236,6 +286,7 @@ impl Grid {
     pub fn cell(&self, row: usize, column: usize) -> Rect {
         let column = self.columns[column];
         let pad = match column.w {
+            w if self.parts.close_up => self.close_up_margin() + (w * 0.025).floor(),
             w if w >= 108.0 => 8.0,
             w if w >= 48.0 => 4.0,
             _ => 2.0,
@@ -271,10 +322,11 @@ impl Grid {
         let below = self.row_top(row) + self.cell_height();
         let space = self.pitch - self.cell_height();
         match self.detail {
+            _ if self.parts.close_up => (below + space * 0.42, below + space * 0.64),
             Detail::Full => (below + 8.0, below + 19.0),
             Detail::Medium if self.low => (below + 4.0, below + 10.0),
             Detail::Medium => (below + 5.5, below + 12.5),
-            Detail::Line | Detail::Strip => (below + space / 2.0, below + space / 2.0),
+            Detail::Line => (below + space / 2.0, below + space / 2.0),
         }
     }
 
@@ -293,10 +345,10 @@ impl Grid {
     /// Radius of a record in flight.
     pub fn record_radius(&self) -> f64 {
         match self.detail {
+            _ if self.parts.close_up => (self.close_up_gap() * 0.16).max(3.0),
             Detail::Full => 7.5,
             Detail::Medium => 6.0,
             Detail::Line => 3.5,
-            Detail::Strip => 2.2,
         }
     }
 
@@ -305,12 +357,11 @@ impl Grid {
     }
 }
 
-fn detail(pitch: f64, low: bool) -> Detail {
+fn detail(pitch: f64) -> Detail {
     match pitch {
         p if p >= 98.0 => Detail::Full,
         p if p >= 54.0 => Detail::Medium,
-        p if p >= 22.0 || low && p >= LOW_LINE => Detail::Line,
-        _ => Detail::Strip,
+        _ => Detail::Line,
     }
 }
 
@@ -323,6 +374,8 @@ fn bench_height(waiting: usize, width: f64) -> f64 {
 
 /// Shares out the width.
 struct Across {
+    /// The left edge of the producers' buffer.
+    buffer: Option<f64>,
     heads: (f64, f64),
     columns: f64,
     column: f64,
@@ -331,13 +384,13 @@ struct Across {
 }
 
 impl Across {
-    fn new(width: f64, wide: bool, brokers: usize) -> Self {
+    fn new(width: f64, wide: bool, brokers: usize, has_buffer: bool) -> Self {
         let brokers = brokers.max(1) as f64;
         let (margin, heads, gutter, exit, group) = if wide {
             (
                 20.0,
                 (width * 0.135).clamp(84.0, 168.0).floor(),
-                38.0,
+                if has_buffer { 20.0 } else { 38.0 },
                 18.0,
                 (width * 0.165).clamp(106.0, 220.0).floor(),
             )
@@ -349,15 +402,17 @@ impl Across {
             (true, 0.0..=6.0) => 8.0,
             _ => 4.0,
         };
-        let around = 2.0 * margin + heads + gutter + exit + group;
+        let buffer = if has_buffer { BUFFER.0 + BUFFER.1 } else { 0.0 };
+        let around = 2.0 * margin + buffer + heads + gutter + exit + group;
         let column = ((width - around - gap * (brokers - 1.0)) / brokers)
             .min(Grid::WIDEST_COLUMN)
             .floor();
         let spare = width - around - column * brokers - gap * (brokers - 1.0);
-        let left = (margin + spare / 2.0).floor();
+        let left = (margin + spare / 2.0).floor() + buffer;
         let columns = left + heads + gutter;
         let group_left = columns + (column + gap) * brokers - gap + exit;
         Self {
+            buffer: has_buffer.then_some(left - buffer),
             heads: (left, heads),
             columns,
             column,

@@ -4,7 +4,6 @@ use super::geometry::Point;
 use super::layout::Layout;
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::{Flight, FlightKind};
-use std::collections::BTreeMap;
 
 /// A path of straight lines. It allocates nothing, because each flight makes one in each frame.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -83,7 +82,13 @@ impl Layout {
         };
         match kind {
             FlightKind::Produce => {
-                let (strip, line_x, into) = (self.grid.strip, self.grid.producer_line_x(), port(to, 0.25)?);
+                let NodeId::Broker(leader) = to else { return None };
+                let into = self.grid.inlet(row, self.column(BrokerId(leader))?);
+                if let Some(vessel) = self.grid.vessel(row) {
+                    let lane = [Point::new(vessel.right(), outer), Point::new(into.x, outer)];
+                    return Some(Journey::through(&[lane[0], lane[1], into]));
+                }
+                let (strip, line_x) = (self.grid.strip, self.grid.producer_line_x());
                 let start = if strip.x > line_x { strip.x } else { line_x };
                 let height = if strip.x > line_x { strip.centre().y } else { strip.y };
                 let (start, corner) = (Point::new(start, height), Point::new(line_x, height));
@@ -141,6 +146,8 @@ pub struct Traffic {
 #[derive(Debug, Clone, Default)]
 pub struct Rates {
     lanes: Vec<Traffic>,
+    /// The rate of the busiest lane. It falls slowly, so that lanes fade when all traffic stops.
+    peak_per_s: f64,
 }
 
 /// Time constant of the smoothing: after this long, two thirds of a change are visible.
@@ -169,6 +176,8 @@ impl Rates {
         for lane in &mut self.lanes {
             lane.per_s = lane.per_s * keep + lane.seen_per_s * (1.0 - keep);
         }
+        let peak = self.peak_per_s * keep.powf(0.1);
+        self.peak_per_s = self.lanes.iter().map(|lane| lane.per_s).fold(peak, f64::max);
         self.lanes
             .retain(|lane| lane.in_flight > 0 || lane.per_s >= LEAST_PER_S);
     }
@@ -178,9 +187,9 @@ impl Rates {
         &self.lanes
     }
 
-    /// The rate of the busiest lane, in records per second of virtual time; 0 without traffic.
+    /// The recent peak of the busiest lane, in records per second of virtual time; 0 before any traffic.
     pub fn most_per_s(&self) -> f64 {
-        self.lanes.iter().map(|lane| lane.per_s).fold(0.0, f64::max)
+        self.peak_per_s
     }
 
     fn lane(&mut self, flight: &Flight) -> Option<&mut Traffic> {
@@ -210,104 +219,6 @@ impl Rates {
             }
         };
         self.lanes.get_mut(place)
-    }
-}
-
-/// The last leaders, and the crowns in flight.
-#[derive(Debug, Default)]
-pub struct Crowns {
-    /// The last leader of each partition, also while there is none.
-    leaders: BTreeMap<u16, BrokerId>,
-    flights: Vec<CrownFlight>,
-    /// The last moment of the run that was looked at.
-    seen_us: f64,
-}
-
-/// A crown on its way from the old leader to the new one.
-#[derive(Debug, Clone, PartialEq)]
-pub struct CrownFlight {
-    /// The index of the partition whose leader has changed.
-    pub partition: u16,
-    from: BrokerId,
-    to: BrokerId,
-    started_ms: f64,
-}
-
-/// Duration of a flight on the wall clock, and how long its path stays visible after it.
-const FLIES_MS: f64 = 900.0;
-const STAYS_MS: f64 = 700.0;
-/// If the run jumps further than this between two looks, no crown flies.
-const LEAP_US: f64 = 3_000_000.0;
-
-impl Crowns {
-    /// Compares the leaders at that moment of the run. `wall_ms` is the wall-clock time.
-    pub fn look(&mut self, layout: &Layout, now_us: f64, wall_ms: f64) {
-        let leapt = now_us < self.seen_us || now_us - self.seen_us > LEAP_US;
-        self.seen_us = now_us;
-        for cell in layout.cells.iter().filter(|cell| cell.role.has_crown()) {
-            let before = self.leaders.insert(cell.partition, cell.broker);
-            let Some(from) = before.filter(|from| *from != cell.broker && !leapt) else {
-                continue;
-            };
-            self.flights.retain(|flight| flight.partition != cell.partition);
-            self.flights.push(CrownFlight {
-                partition: cell.partition,
-                from,
-                to: cell.broker,
-                started_ms: wall_ms,
-            });
-        }
-    }
-
-    /// The crowns in flight at that wall-clock time. Forgets those that have arrived.
-    pub fn flying(&mut self, wall_ms: f64) -> &[CrownFlight] {
-        self.flights
-            .retain(|flight| wall_ms - flight.started_ms < FLIES_MS + STAYS_MS);
-        &self.flights
-    }
-}
-
-/// A quadratic curve from one cell to another; `pull` is its control point.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub struct FlightCurve {
-    /// The centre of the old leader's cell.
-    pub from: Point,
-    /// Below the middle of both ends, so that the curve sags.
-    pub pull: Point,
-    /// The centre of the new leader's cell.
-    pub to: Point,
-}
-
-impl CrownFlight {
-    /// The path in that layout; `None` if one of the cells is gone.
-    pub fn way(&self, layout: &Layout) -> Option<FlightCurve> {
-        let place = |broker| layout.cell(self.partition, broker).map(|cell| cell.rect.centre());
-        let (from, to) = (place(self.from)?, place(self.to)?);
-        let sag = (from.distance(to) * 0.22).clamp(16.0, 70.0).min(layout.grid.pitch);
-        let pull = Point::new((from.x + to.x) / 2.0, (from.y + to.y) / 2.0 + 2.0 * sag);
-        Some(FlightCurve { from, pull, to })
-    }
-
-    /// Progress from 0 to 1, and opacity from 1 to 0.
-    pub fn progress(&self, wall_ms: f64) -> (f64, f64) {
-        let since = wall_ms - self.started_ms;
-        let flown = (since / FLIES_MS).clamp(0.0, 1.0);
-        let eased = flown * flown * (3.0 - 2.0 * flown);
-        (eased, 1.0 - ((since - FLIES_MS) / STAYS_MS).clamp(0.0, 1.0))
-    }
-}
-
-impl FlightCurve {
-    /// The point at `t`, from 0 to 1.
-    pub fn at(&self, t: f64) -> Point {
-        let mix = |from: f64, pull: f64, to: f64| {
-            let (a, b) = (from + (pull - from) * t, pull + (to - pull) * t);
-            a + (b - a) * t
-        };
-        Point::new(
-            mix(self.from.x, self.pull.x, self.to.x),
-            mix(self.from.y, self.pull.y, self.to.y),
-        )
     }
 }
 
@@ -421,41 +332,5 @@ mod tests {
         assert_eq!(rates.lanes().len(), 1);
         rates.observe(&[], 20.0);
         assert!(rates.lanes().is_empty());
-    }
-
-    fn layout(leader: Option<u8>) -> Layout {
-        let mut view = sample::view(3, 4, 0, 4);
-        view.partitions[1].leader = leader.map(BrokerId);
-        for replica in view.replicas.iter_mut().filter(|replica| replica.partition == 1) {
-            replica.is_leader = Some(replica.broker.0) == leader;
-        }
-        sample::drawn(&view, (900.0, 700.0))
-    }
-
-    #[test]
-    fn a_crown_flies_once_from_the_old_leader_to_the_new_one() {
-        let mut crowns = Crowns::default();
-        crowns.look(&layout(Some(2)), 1e6, 0.0);
-        assert!(crowns.flying(0.0).is_empty(), "the first leader comes from nowhere");
-        crowns.look(&layout(None), 2e6, 100.0);
-        let new = layout(Some(4));
-        crowns.look(&new, 3e6, 200.0);
-        crowns.look(&new, 3.1e6, 300.0);
-        let flying = crowns.flying(300.0).to_vec();
-        assert_eq!(flying.len(), 1);
-        let way = flying[0].way(&new).unwrap();
-        assert_eq!(way.at(0.0), new.cell(1, BrokerId(2)).unwrap().rect.centre());
-        assert_eq!(way.at(1.0), new.cell(1, BrokerId(4)).unwrap().rect.centre());
-        assert!(way.at(0.5).y > way.from.y, "it sags");
-        assert!(crowns.flying(5_000.0).is_empty());
-    }
-
-    #[test]
-    fn no_crown_flies_after_a_jump_in_time() {
-        let mut crowns = Crowns::default();
-        crowns.look(&layout(Some(2)), 9e6, 0.0);
-        crowns.look(&layout(Some(4)), 1e6, 100.0);
-        crowns.look(&layout(Some(2)), 9e6, 200.0);
-        assert!(crowns.flying(200.0).is_empty());
     }
 }

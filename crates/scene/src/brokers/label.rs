@@ -4,6 +4,7 @@
 use super::geometry::{Point, Rect};
 use partitura_engine::setup::decimal::thousands;
 use partitura_lesson::Detail;
+use partitura_run::trouble::Severity;
 
 /// The colour of a text. The words say the same.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -28,6 +29,15 @@ impl LabelTone {
     /// Its CSS class in `brokers.css`.
     pub fn class(self) -> &'static str {
         ["ink", "soft", "faint", "ok", "warn", "bad", "focus"][self as usize]
+    }
+}
+
+impl From<Severity> for LabelTone {
+    fn from(severity: Severity) -> Self {
+        match severity {
+            Severity::Fault => Self::Bad,
+            Severity::Warning => Self::Warn,
+        }
     }
 }
 

@@ -4,16 +4,22 @@ use super::cells::{ReplicaCell, ReplicaInCluster};
 use super::columns::{BrokerHead, Quorum};
 use super::consumer_box::ConsumerBox;
 use super::consumers::{self, GroupHead};
-use super::focus::Target;
+use super::excerpt::{Excerpt, SummaryRow};
+use super::failover::FailoverLayout;
+use super::failover::facts::FailoverFacts;
+use super::focus::{FocusGrid, Target};
 use super::geometry::{Point, Rect};
 use super::grid::{Counts, Detail, Grid};
 use super::label::{Label, LabelTone};
+use super::parts::GridParts;
 use super::rows::{RowFacts, RowHead};
 use super::strip::ProducerStrip;
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, Drain, ReplicaView};
+use partitura_run::trouble::Troubles;
+use std::rc::Rc;
 
 /// What a [`ClusterView`] does not hold: texts, and figures that are computed over time.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -30,6 +36,16 @@ pub struct Captions {
     pub drains: Vec<Drain>,
     /// `buffer.memory` of each producer, in bytes.
     pub buffer_memory: u64,
+    /// The optional parts to draw.
+    pub parts: GridParts,
+    /// What is wrong now.
+    pub troubles: Rc<Troubles>,
+    /// Sessions, waiting records and elections.
+    pub failover: FailoverFacts,
+    /// Things that get a place even if not all fit. A close-up with pinned partitions has only those.
+    pub pinned: Vec<Target>,
+    /// If not all partitions fit: how many times the person has asked for the next ones.
+    pub page: usize,
 }
 
 /// The drawing of one moment.
@@ -43,7 +59,7 @@ pub struct Layout {
     pub notes: Vec<Label>,
     /// Controllers with a process of their own.
     pub quorum: Quorum,
-    /// One for each partition, by ascending index.
+    /// One for each partition, by ascending index. If not all fit: for the worst ones, the worst first.
     pub rows: Vec<RowHead>,
     /// One for each broker, by ascending id.
     pub columns: Vec<BrokerHead>,
@@ -59,12 +75,35 @@ pub struct Layout {
     pub strip: ProducerStrip,
     /// One or two lines below each row.
     pub lanes: Vec<FlightLane>,
+    /// Heartbeats, ISRs, crowns and lost records.
+    pub failover: FailoverLayout,
+    /// The partitions and consumers that do not fit.
+    pub summary: Option<SummaryRow>,
+    /// Where the arrow keys lead.
+    pub focus: FocusGrid,
 }
 
 impl Captions {
     /// The forecast for the partition with that index; `None` if there is none yet.
     pub fn drain(&self, partition: u16) -> Option<&Drain> {
         self.drains.iter().find(|drain| drain.partition == partition)
+    }
+
+    /// What is wanted of a view with those counts, however much space there is.
+    fn wanted(&self, counts: Counts, computes: bool) -> Counts {
+        let close_up = self.parts.close_up;
+        let pinned = self
+            .pinned
+            .iter()
+            .filter(|target| matches!(target, Target::Partition(_)));
+        let only = Some(pinned.count()).filter(|pinned| close_up && *pinned > 0);
+        Counts {
+            partitions: only.map_or(counts.partitions, |only| only.min(counts.partitions)),
+            consumers: if close_up { 0 } else { counts.consumers },
+            computes: computes && !self.no_computation,
+            parts: self.parts,
+            ..counts
+        }
     }
 }
 
@@ -84,15 +123,20 @@ impl Layout {
         space: (f64, f64),
         other: Counts,
     ) -> Self {
-        let computes = |counts: Counts| Counts {
-            computes: !captions.no_computation && other.computes,
-            ..counts
+        let wanted = |counts: Counts| captions.wanted(counts, other.computes);
+        let own = wanted(Counts::from_view(view));
+        let both = own.most(wanted(other)).fitting(space);
+        let (mut grid, scale) = zoomed(both, space);
+        let counts = Counts {
+            partitions: own.partitions.min(both.partitions),
+            consumers: own.consumers.min(both.consumers),
+            ..own
         };
-        let counts = computes(Counts::from_view(view));
-        let (mut grid, scale) = zoomed(counts.most(computes(other)), space);
         grid.keep(counts);
         let share = super::rows::share_of(view);
         let busiest = view.partitions.iter().map(share).max().unwrap_or(0);
+        let (whole, excerpt) = (view, Excerpt::new(view, captions, counts));
+        let (view, facts) = (&*excerpt.view, &captions.failover);
         let rows = view.partitions.iter().enumerate();
         let rows = rows
             .map(|(row, partition)| {
@@ -102,6 +146,9 @@ impl Layout {
                     drain: captions.drain(partition.index),
                     share_permille: share(partition),
                     busiest_permille: busiest,
+                    trouble: captions.troubles.of_partition(partition.index),
+                    partitions: whole.partitions.len(),
+                    failover: facts.partition(partition.index),
                     limited: counts.limited,
                     now_us: view.now_us,
                 };
@@ -110,14 +157,23 @@ impl Layout {
             .collect();
         let columns = view.brokers.iter().zip(&grid.columns);
         let columns = columns
-            .map(|(broker, rect)| BrokerHead::new(broker, view, &grid, *rect))
+            .map(|(broker, rect)| BrokerHead::new(broker, view, captions, &grid, *rect))
             .collect();
         let cell = |replica| cell(view, replica, &grid, palette);
         let cells: Vec<ReplicaCell> = view.replicas.iter().filter_map(cell).collect();
-        let (group, consumers) = consumers::place(view, captions, &grid);
+        let (group, consumers) = consumers::place(view, whole.consumers.len(), captions, &grid);
+        let quorum = Quorum::new(view, &grid);
+        let is_drawn = |target| match target {
+            Target::Group => !grid.parts.close_up,
+            Target::Controller(number) => quorum.seats.iter().any(|seat| seat.number == number),
+            _ => true,
+        };
         Self {
-            notes: notes(view, &grid),
-            quorum: Quorum::new(view, &grid),
+            focus: FocusGrid::new(view, is_drawn),
+            failover: FailoverLayout::new(view, facts, &grid, &cells),
+            summary: excerpt.summary(&grid),
+            notes: notes(view, &grid, view.partitions.len() < whole.partitions.len()),
+            quorum,
             rows,
             columns,
             blanks: blanks(view, &grid),
@@ -163,6 +219,7 @@ impl Layout {
                 let seat = self.quorum.seats.iter().find(|seat| seat.number == n)?;
                 (seat.badge.rect, &seat.badge.title)
             }
+            Target::Group if self.grid.parts.close_up => return None,
             Target::Group => (self.group.rect.union(&self.grid.group), &self.group.title),
             Target::Key(_) => return None,
         })
@@ -202,7 +259,7 @@ impl Layout {
 
     /// The index of a partition in [`Layout::rows`].
     pub fn row(&self, partition: u16) -> Option<usize> {
-        self.rows.binary_search_by_key(&partition, |row| row.partition).ok()
+        self.rows.iter().position(|row| row.partition == partition)
     }
 }
 
@@ -213,7 +270,8 @@ fn zoomed(counts: Counts, space: (f64, f64)) -> (Grid, f64) {
     let mut scale = (most * 8.0).floor() / 8.0;
     while scale > 1.0 {
         let grid = Grid::new(counts, (space.0 / scale, space.1 / scale));
-        if grid.detail == plain.detail && grid.spacious == plain.spacious && grid.size.1 <= space.1 / scale + 0.5 {
+        let shows = |grid: &Grid| (grid.detail, grid.spacious, grid.parts);
+        if shows(&grid) == shows(&plain) && grid.size.1 <= space.1 / scale + 0.5 {
             return (grid, scale);
         }
         scale -= 0.125;
@@ -225,12 +283,18 @@ fn cell(view: &ClusterView, replica: &ReplicaView, grid: &Grid, palette: &Palett
     let row = view.partitions.iter().position(|row| row.index == replica.partition)?;
     let column = view.brokers.iter().position(|broker| broker.id == replica.broker)?;
     let partition = &view.partitions[row];
-    let leads = |other: &&ReplicaView| other.partition == replica.partition && Some(other.broker) == partition.leader;
+    let copies = || {
+        view.replicas
+            .iter()
+            .filter(|other| other.partition == replica.partition)
+    };
+    let leads = |other: &&ReplicaView| Some(other.broker) == partition.leader;
     let seen = ReplicaInCluster {
         ids: &view.broker_ids,
         replica,
         partition,
-        leader_end: view.replicas.iter().find(leads).map(|leader| leader.log_end),
+        leader_end: copies().find(leads).map(|leader| leader.log_end),
+        longest_end: copies().map(|copy| copy.log_end).max().unwrap_or(0),
         status: ProcessStatus::from_broker(&view.brokers[column], view),
         unfenced: view.brokers[column].unfenced,
         limited: grid.limited,
@@ -287,12 +351,16 @@ pub(super) fn lanes(grid: &Grid) -> Vec<FlightLane> {
     for row in 0..grid.rows {
         let (outer, inner) = grid.lanes(row);
         // The line from the producers bends into the first lane.
-        let (left, right) = (
-            grid.producer_line_x() + if row == 0 { 8.0 } else { 0.0 },
-            grid.consumer_line_x(),
-        );
+        let from_strip = grid.producer_line_x() + if row == 0 { 8.0 } else { 0.0 };
+        let left = grid.vessel(row).map_or(from_strip, |vessel| vessel.right());
+        let close_up = grid.parts.close_up;
+        let right = if close_up {
+            grid.inlet(row, grid.columns.len() - 1).x
+        } else {
+            grid.consumer_line_x()
+        };
         let middle = grid.row_top(row) + (grid.cell_height() / 2.0).round();
-        let bend = (grid.detail >= Detail::Medium).then_some(Point::new(grid.group.x, middle));
+        let bend = (grid.detail >= Detail::Medium && !close_up).then_some(Point::new(grid.group.x, middle));
         lanes.push(FlightLane {
             from: Point::new(left, outer),
             length: right - left,
@@ -313,18 +381,23 @@ pub(super) fn lanes(grid: &Grid) -> Vec<FlightLane> {
 }
 
 /// Captions of the axes, and a note while brokers or the topic do not exist.
-pub(super) fn notes(view: &ClusterView, grid: &Grid) -> Vec<Label> {
+pub(super) fn notes(view: &ClusterView, grid: &Grid, is_excerpt: bool) -> Vec<Label> {
     let mut notes = Vec::new();
     let left = grid.columns.first().map_or(grid.heads.0, |column| column.x);
     if let Some((columns, rows)) = grid.captions {
         // Without an active controller, this place has the message about that.
-        if view.active_controller.is_some() || view.controllers.is_empty() {
+        if grid.controller.is_none() && (view.active_controller.is_some() || view.controllers.is_empty()) {
             let text = "brokers hold the copies";
             notes.push(Label::new(left, columns, 11.0, LabelTone::Faint, text));
         }
         let width = left - grid.heads.0 - 8.0;
-        notes.push(Label::new(grid.heads.0, rows, 11.0, LabelTone::Faint, "partitions keep").fit(width));
-        notes.push(Label::new(grid.heads.0, rows + 16.0, 11.0, LabelTone::Faint, "records in order").fit(width));
+        let lines = if is_excerpt {
+            ["partitions,", "the worst first"]
+        } else {
+            ["partitions keep", "records in order"]
+        };
+        let line = |(text, y)| Label::new(grid.heads.0, y, 11.0, LabelTone::Faint, text).fit(width);
+        notes.extend(lines.into_iter().zip([rows, rows + 16.0]).map(line));
     }
     if grid.columns.is_empty() || view.partitions.is_empty() {
         let text = if grid.columns.is_empty() {

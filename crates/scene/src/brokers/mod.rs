@@ -8,6 +8,7 @@
 
 pub mod captions;
 pub mod cells;
+pub mod close_up;
 pub mod columns;
 pub mod computation;
 pub mod consumer_box;
@@ -15,7 +16,9 @@ pub mod consumers;
 pub mod cursors;
 pub mod describe;
 pub mod drains;
+pub mod excerpt;
 mod face;
+pub mod failover;
 pub mod focus;
 pub mod geometry;
 pub mod grid;
@@ -24,6 +27,7 @@ pub mod label;
 pub mod layout;
 mod metrics;
 mod offices;
+pub mod parts;
 pub mod rows;
 #[cfg(test)]
 pub(crate) mod sample;

@@ -1,6 +1,7 @@
 //! A partition: its name, its share of the traffic, its keys and its metrics.
 
 use super::drains;
+use super::failover::facts::PartitionFacts;
 use super::geometry::{Point, Rect};
 use super::grid::{Detail, Grid};
 use super::label::{Badge, Kind, Label, LabelTone, grouped, seconds};
@@ -10,6 +11,7 @@ use crate::palette::{Colour, Palette};
 use partitura_engine::base::{BrokerIds, KeyId, Micros};
 use partitura_engine::observe::{ClusterView, Drain, PartitionView};
 use partitura_lesson as lesson;
+use partitura_run::trouble::Trouble;
 
 /// The head of a partition's row, left of the brokers.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -35,6 +37,8 @@ pub struct RowHead {
     pub badges: Vec<Badge>,
     /// Gets much more than its fair share.
     pub hot: bool,
+    /// It has a fault, which colours the whole row.
+    pub is_faulty: bool,
     /// Text for the tooltip and for screen readers.
     pub title: String,
 }
@@ -60,6 +64,12 @@ pub struct RowFacts<'v> {
     pub share_permille: u32,
     /// The share of the busiest row, which has a full bar.
     pub busiest_permille: u32,
+    /// Its worst trouble.
+    pub trouble: Option<&'v Trouble>,
+    /// Number of partitions in the topic.
+    pub partitions: usize,
+    /// Records that wait for it or are lost.
+    pub failover: PartitionFacts,
     /// Whether brokers have a capacity, so that load has a place.
     pub limited: bool,
     /// The virtual time of the picture.
@@ -84,20 +94,24 @@ impl RowHead {
         let view = seen.partition;
         let (x, w) = grid.heads;
         let rect = Rect::new(x, grid.row_top(row), w, grid.cell_height());
-        let hot = is_hot(view, grid.rows);
+        let hot = is_hot(view, seen.partitions) && !grid.parts.close_up;
         let mut head = Self {
             partition: view.index,
             rect,
             band: grid.band(row),
             hot,
+            is_faulty: seen.trouble.is_some_and(Trouble::is_fault),
             title: title(seen, hot, palette),
             ..Self::default()
         };
         match grid.detail {
+            _ if grid.parts.close_up => {
+                let size = (w * 0.6).min(17.0);
+                head.labels.push(head.name(rect.h / 2.0 + size * 0.36, size));
+            }
             Detail::Full => head.full(seen, palette),
             Detail::Medium => head.medium(seen, palette),
             Detail::Line => head.line(seen),
-            Detail::Strip => head.strip(seen, row, grid.pitch),
         }
         head
     }
@@ -177,10 +191,12 @@ impl RowHead {
             let label = Label::new(x, rect.y + (rect.h - 3.0).min(93.0), 11.0, tone, text);
             label.clone().strong().or(label.size(10.0), w + 8.0)
         };
-        let unavailable = view.unavailable_since_us.map(|since| seen.now_us.saturating_sub(since));
-        if let Some(us) = unavailable.filter(|us| *us >= 100_000 && rect.h >= 90.0 && !taken) {
-            self.labels
-                .push(below(LabelTone::Bad, format!("no writes {}", seconds(us))));
+        let lost = Some(seen.failover.lost).filter(|lost| *lost > 0);
+        let fault = seen.trouble.filter(|trouble| trouble.is_fault());
+        let fault = fault.map(|fault| fault.kind.label().to_owned());
+        let fault = lost.map(|lost| format!("{} lost", grouped(lost))).or(fault);
+        if let Some(fault) = fault.filter(|_| rect.h >= 90.0 && !taken) {
+            self.labels.push(below(LabelTone::Bad, fault));
         } else if self.hot && rect.h >= 96.0 && !taken {
             self.labels
                 .push(below(LabelTone::Warn, why_hot(view)).detail(lesson::Detail::Load));
@@ -214,8 +230,8 @@ impl RowHead {
         };
         let counting = metrics(view);
         self.place(&counting, place.as_slice());
-        if place.is_none() {
-            self.warn(&counting, rect.y + 14.0, 11.0);
+        if self.badges.is_empty() {
+            self.warn(seen, rect.y + 14.0);
         }
         if aside && rect.h >= 42.0 {
             let space = self.badges.first().map_or(w, |badge| badge.rect.x - 4.0 - x);
@@ -229,7 +245,7 @@ impl RowHead {
         let middle = rect.h / 2.0;
         let baseline = middle + 4.0;
         self.labels.push(self.name(baseline, 12.0));
-        self.warn(&metrics(seen.partition), rect.y + baseline, 11.0);
+        self.warn(seen, rect.y + baseline);
         if w < 80.0 {
             return self.draw_bar(seen, x + 28.0, middle - THIN_BAR_PX / 2.0, w - 28.0, THIN_BAR_PX);
         }
@@ -255,19 +271,6 @@ impl RowHead {
         }
     }
 
-    /// A bar, and a name where there is space for one.
-    fn strip(&mut self, seen: &RowFacts, row: usize, pitch: f64) {
-        let (x, w, rect) = (self.rect.x, self.rect.w, self.rect);
-        self.warn(&metrics(seen.partition), rect.y + rect.h / 2.0 + 2.8, 8.0);
-        let every = (11.0 / pitch).ceil() as usize;
-        if row.is_multiple_of(every) {
-            let name = self.name(rect.h / 2.0 + 3.4, 9.5);
-            self.labels.push(name.tone(LabelTone::Soft).strong_if(false));
-        }
-        let height = (rect.h - 2.0).clamp(2.0, THIN_BAR_PX);
-        self.draw_bar(seen, x + 28.0, (rect.h - height) / 2.0, w - 28.0, height);
-    }
-
     /// Fills the places with badges, as far as they go.
     fn place(&mut self, counting: &[Metric], places: &[(f64, f64, f64)]) {
         let placed = counting.iter().zip(places);
@@ -276,13 +279,14 @@ impl RowHead {
     }
 
     /// Where no badge fits: a sign in the margin.
-    fn warn(&mut self, counting: &[Metric], y: f64, size: f64) {
-        let tone = match counting.first().map(|worst| worst.kind()) {
+    fn warn(&mut self, seen: &RowFacts, y: f64) {
+        let tone = match metrics(seen.partition).first().map(|worst| worst.kind()) {
+            _ if self.is_faulty => LabelTone::Bad,
             Some(Kind::Bad) => LabelTone::Bad,
             Some(Kind::Warn) => LabelTone::Warn,
             _ => return,
         };
-        let sign = Label::new(self.rect.x - 8.0, y, size, tone, "!");
+        let sign = Label::new(self.rect.x - 8.0, y, 11.0, tone, "!");
         self.labels.push(sign.strong());
     }
 }
@@ -382,6 +386,12 @@ pub(super) fn title(seen: &RowFacts, hot: bool, palette: &Palette) -> String {
     }
     if let Some(since) = view.unavailable_since_us {
         counted += &format!(" No writes for {}.", seconds(seen.now_us.saturating_sub(since)));
+    }
+    if let Some(trouble) = seen.trouble.filter(|trouble| trouble.is_fault()) {
+        counted += &format!(" {}.", trouble.sentence);
+    }
+    if seen.failover.lost > 0 {
+        counted += &format!(" Acknowledged records lost: {}.", grouped(seen.failover.lost));
     }
     if view.heat_permille.is_some() {
         counted += &format!(" Load: {} of what its leader can write.", load(view.heat_permille));

@@ -1,10 +1,12 @@
 //! The producers: who they are or what holds them up, and how the last key found its partition.
 
+use super::failover::piles::ProducerBuffer;
 use super::geometry::Rect;
 use super::grid::Grid;
 use super::label::{Label, LabelTone, grouped, seconds};
 use super::layout::Captions;
 use partitura_engine::observe::ClusterView;
+use partitura_run::trouble::{Trouble, TroubleKind};
 
 /// The strip below the brokers. It stands for all producers of the shown topic.
 #[derive(Debug, Clone, PartialEq)]
@@ -19,6 +21,10 @@ pub struct ProducerStrip {
     pub computation: Vec<Label>,
     /// The place of those lines, for a ring. It is the whole strip if they have no space.
     pub computation_rect: Rect,
+    /// The records that wait for each partition; `None` if the grid has no place for them.
+    pub vessels: Option<ProducerBuffer>,
+    /// Records are stuck in the producers, or fail there.
+    pub is_stuck: bool,
     /// Text for the tooltip and for screen readers.
     pub title: String,
 }
@@ -74,15 +80,35 @@ fn filled(view: &ClusterView, captions: &Captions) -> Option<u64> {
 }
 
 impl ProducerStrip {
-    /// Lays out [`Grid::strip`]. Its size decides whether the texts are beside or below each other.
+    /// Lays out [`Grid::strip`], and the vessels of the buffer.
     pub fn new(view: &ClusterView, captions: &Captions, grid: &Grid) -> Self {
+        let mut strip = Self::texts(view, captions, grid);
+        if grid.buffer == Some(strip.rect) {
+            (strip.labels, strip.buffer, strip.computation) = Default::default();
+            strip.computation_rect = strip.rect;
+        }
+        strip.vessels = ProducerBuffer::new(view, &captions.failover, grid);
+        strip.is_stuck = captions.troubles.of_producers().is_some_and(Trouble::is_fault);
+        strip
+    }
+
+    /// The size of the strip decides whether the texts are beside or below each other.
+    fn texts(view: &ClusterView, captions: &Captions, grid: &Grid) -> Self {
         let rect = grid.strip;
         let in_one = rect.w >= Grid::STRIP_IN_ONE;
         let pad = if in_one { 14.0 } else { 10.0 };
         let (left, space) = (rect.x + pad, rect.w - 2.0 * pad);
-        let troubles = producers(view);
+        let is_held_up = !producers(view).is_empty();
+        let kinds = [
+            TroubleKind::RecordsWait,
+            TroubleKind::SendsFail,
+            TroubleKind::SlowWrites,
+        ];
+        let worst = kinds.into_iter().filter_map(|kind| captions.troubles.of_kind(kind));
+        let worst = worst.map(|trouble| captions.troubles.summed_up(trouble));
+        let troubles: Vec<String> = worst.chain(producers(view)).collect();
         let filled = filled(view, captions);
-        let is_shown = |filled: &u64| grid.limited || !troubles.is_empty() || *filled >= BUFFER_TO_SHOW;
+        let is_shown = |filled: &u64| grid.limited || is_held_up || *filled >= BUFFER_TO_SHOW;
         let shown = filled.filter(is_shown);
         if rect.h <= Grid::STRIP_LINE {
             return Self::line(rect, captions, &troubles, filled, shown);
@@ -90,7 +116,11 @@ impl ProducerStrip {
         let name_y = rect.y + if in_one { 22.0 } else { 20.0 };
         let name = Label::new(left, name_y, 12.5, LabelTone::Ink, "Producers").strong();
         let mut labels = Vec::with_capacity(2);
-        let about_space = (space * 0.42).min(230.0);
+        let about_space = if captions.no_computation {
+            space - 24.0
+        } else {
+            (space * 0.42).min(270.0)
+        };
         let (x, width, first, step) = if in_one {
             (left + about_space + 12.0, space - about_space - 12.0, 22.0, 18.0)
         } else {
@@ -118,6 +148,8 @@ impl ProducerStrip {
             buffer,
             computation: computation(captions, x, rect.y + first, width, step),
             computation_rect: Rect::new(x - 8.0, rect.y + first - 16.0, width + 12.0, step + 24.0),
+            vessels: None,
+            is_stuck: false,
             title,
         }
     }
@@ -134,6 +166,8 @@ impl ProducerStrip {
             buffer: shown.map(|filled| Buffer::beside(filled, end, right, y)),
             computation: Vec::new(),
             computation_rect: rect,
+            vessels: None,
+            is_stuck: false,
             title: title(captions, troubles, filled),
         }
     }
@@ -193,7 +227,11 @@ fn about(troubles: &[String], captions: &Captions, size: f64, space: f64) -> Lab
     let (text, tone) = if troubles.is_empty() {
         (captions.producers.clone(), LabelTone::Soft)
     } else {
-        (troubles.join(" · "), LabelTone::Warn)
+        let worst = captions.troubles.of_producers();
+        (
+            troubles.join(" · "),
+            worst.map_or(LabelTone::Warn, |worst| worst.severity.into()),
+        )
     };
     let mut label = Label::new(0.0, 0.0, size, tone, text);
     label.size = (0.999 * space / label.width() * size).clamp(size - 1.0, size);

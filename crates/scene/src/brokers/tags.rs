@@ -1,9 +1,11 @@
 //! Labels and rings in the picture: what a lesson names (`leads P0`, `the goal`), and what it points at.
 
+use super::failover::crown::Crown;
 use super::focus::Target;
-use super::geometry::Rect;
+use super::geometry::{Point, Rect};
 use super::label::{Label, LabelTone};
 use super::layout::Layout;
+use super::rows::Chip;
 use partitura_engine::base::KeyId;
 
 /// What a label names.
@@ -22,7 +24,7 @@ pub enum Tagged {
     },
 }
 
-/// A label of a lesson, placed so that it covers no other one.
+/// A label of a lesson, placed so that it covers no words, no records and no other label.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Tag {
     /// The background of the text.
@@ -31,103 +33,167 @@ pub struct Tag {
     pub label: Label,
     /// The outline of a record, which has none of its own.
     pub ring: Option<Rect>,
+    /// From the frame to its thing, if they do not touch.
+    pub line: Option<[Point; 2]>,
 }
 
-const SIZE: f64 = 11.0;
-const HEIGHT: f64 = 18.0;
+/// Distance between two places that are tried for a label.
+const STEP: f64 = 6.0;
+/// How many steps a label may be away from its best place: sideways, and up or down.
+const REACH: (i32, i32) = (36, 20);
 
 impl Layout {
     /// The labels of all things that are visible.
     pub fn tags(&self, tagged: &[(Tagged, String)]) -> Vec<Tag> {
+        let mut taken = if tagged.is_empty() { Vec::new() } else { self.occupied() };
         let mut tags: Vec<Tag> = Vec::new();
         for (tagged, text) in tagged {
-            let tag = match *tagged {
-                Tagged::Thing(target) => self.highlight(target).map(|about| self.on(about, text)),
+            let found = match *tagged {
+                Tagged::Thing(target) => self.highlight(target).map(|about| (about, None, text.clone())),
                 Tagged::Record {
                     subject,
                     sequence,
                     partition,
                 } => {
-                    let seen = self.record(subject, sequence).map(|(tile, cell)| Tag {
-                        ring: Some(tile.inset(-3.0)),
-                        ..self.above(cell, tile.centre().x, text)
-                    });
-                    seen.or_else(|| self.further_back(partition?, text))
+                    let tile = self.record(subject, sequence).map(|tile| tile.inset(-3.0));
+                    // Newer records have pushed it out at the old end of the cell.
+                    let further_back = || {
+                        let cell = self.leader(partition?)?.rect;
+                        Some((Rect::new(cell.x, cell.y, 40.0, cell.h), None, format!("← {text}")))
+                    };
+                    tile.map(|tile| (tile, Some(tile), text.clone())).or_else(further_back)
                 }
             };
-            let Some(mut tag) = tag else { continue };
-            // Two records side by side: the second label stands above the first.
-            while tags.iter().any(|other| other.frame.overlaps(&tag.frame)) && tag.frame.y > HEIGHT {
-                tag.frame.y -= HEIGHT + 2.0;
-                tag.label.at.y -= HEIGHT + 2.0;
-            }
+            let Some((about, ring, text)) = found else { continue };
+            let tag = self.tag(about, ring, &text, &taken);
+            taken.push(tag.frame);
             tags.push(tag);
         }
         tags
     }
 
-    /// The label of a thing is centred above it, but does not cover what is left of its cell.
-    fn on(&self, about: Rect, text: &str) -> Tag {
-        let tag = self.tag(about.centre().x, self.top_of(about), text);
-        let part_of = |cell: &Rect| cell.contains(&about) && cell.w > about.w;
-        let cell = self.cells.iter().map(|cell| cell.rect).find(part_of);
-        match cell {
-            Some(cell) if tag.frame.x < cell.x => self.tag(cell.x + tag.frame.w / 2.0, tag.frame.y, text),
-            _ => tag,
+    /// The free place that is nearest to the middle of the thing's upper edge. If none is free, the one that covers
+    /// least.
+    fn tag(&self, about: Rect, ring: Option<Rect>, text: &str, taken: &[Rect]) -> Tag {
+        let (size, height) = match self.grid.size.0 {
+            _ if self.grid.low => (10.0, 14.0),
+            800.0.. if self.grid.parts.close_up => (13.0, 22.0),
+            _ => (11.0, 18.0),
+        };
+        let label = Label::new(0.0, 0.0, size, LabelTone::Ink, text).strong().middle();
+        let width = label.width() + 0.7 * height;
+        let best = Rect::new(about.centre().x - width / 2.0, about.y - height / 2.0, width, height);
+        let sheet = Rect::new(0.0, 0.0, self.grid.size.0, self.grid.size.1).inset(1.0);
+        let area = Rect::new(best.x, best.y, width, height).inset(-STEP * f64::from(REACH.0));
+        let near: Vec<&Rect> = taken.iter().filter(|other| other.overlaps(&area)).collect();
+        let (mut frame, mut least) = (best, f64::INFINITY);
+        for (right, down) in outwards(REACH.1).flat_map(|down| outwards(REACH.0).map(move |right| (right, down))) {
+            let x = (best.x + right).min(sheet.right() - width).max(sheet.x);
+            let y = (best.y + down).min(sheet.bottom() - height).max(sheet.y);
+            let place = Rect::new(x, y, width, height);
+            // A place that touches the thing needs no line, and is never taken for the label of a neighbour.
+            let [from, to] = shortest_line(&place, &about);
+            let mut cost = (x - best.x).abs() + 1.5 * (y - best.y).abs() + 4.0 * from.distance(to);
+            if cost < least {
+                let covered: f64 = near.iter().map(|other| other.overlap_area(&place)).sum();
+                cost += if covered > 0.0 { 2_000.0 + 10.0 * covered } else { 0.0 };
+            }
+            if cost < least {
+                (frame, least) = (place, cost);
+            }
         }
-    }
-
-    /// The upper end of a thing's label: on its upper edge, or higher if its name is right below that edge. Without
-    /// space above, the label is on the lower edge.
-    fn top_of(&self, about: Rect) -> f64 {
-        let is_tight = about.h < 88.0 || self.grid.size.0 < 600.0 || self.grid.low;
-        let above = about.y - if is_tight { HEIGHT - 3.0 } else { HEIGHT / 2.0 };
-        if above < 0.0 {
-            about.bottom() - HEIGHT / 2.0
-        } else {
-            above
-        }
-    }
-
-    /// A label without a ring, centred at `x` as far as there is space.
-    fn tag(&self, x: f64, y: f64, text: &str) -> Tag {
-        let label = Label::new(0.0, 0.0, SIZE, LabelTone::Ink, text).strong().middle();
-        let width = label.width() + 14.0;
-        let most = (self.grid.size.0 - width - 2.0).max(2.0);
-        let frame = Rect::new((x - width / 2.0).clamp(2.0, most), y.max(2.0), width, HEIGHT);
-        let label = label.at(frame.centre().x, frame.y + 13.0);
         Tag {
+            label: label.at(frame.centre().x, frame.centre().y + size * 0.36),
             frame,
-            label,
-            ring: None,
+            ring,
+            line: Some(shortest_line(&frame, &about)).filter(|[from, to]| from.distance(*to) > 2.0),
         }
     }
 
-    /// The label of a record stands above the cell, where it covers nothing of it.
-    fn above(&self, cell: Rect, x: f64, text: &str) -> Tag {
-        self.tag(x, cell.y - HEIGHT + 4.0, text)
+    /// The places of all words, records and signs.
+    pub(super) fn occupied(&self) -> Vec<Rect> {
+        let mut labels: Vec<&Label> = Vec::new();
+        let mut shapes: Vec<Rect> = Vec::new();
+        let failover = &self.failover;
+        for column in &self.columns {
+            labels.extend(&column.labels);
+            shapes.extend(column.badges.iter().map(|badge| badge.rect));
+            let ring = column.ring.as_ref();
+            shapes.extend(ring.map(|ring| Rect::new(ring.centre.x, ring.centre.y, 0.0, 0.0).inset(-ring.radius)));
+        }
+        for row in &self.rows {
+            labels.extend(row.labels.iter().chain(&row.share));
+            labels.extend(row.heat.iter().flat_map(|heat| &heat.label));
+            shapes.extend(
+                row.badges
+                    .iter()
+                    .map(|badge| badge.rect)
+                    .chain(row.chips.iter().map(Chip::rect)),
+            );
+        }
+        for cell in &self.cells {
+            labels.extend(&cell.labels);
+            let tiles = cell
+                .tiles
+                .iter()
+                .map(|tile| tile.rect)
+                .chain(cell.empty_slots.iter().copied());
+            shapes.extend(tiles.reduce(|all, tile| all.union(&tile)));
+        }
+        labels.extend(self.consumers.iter().flat_map(|consumer| &consumer.labels));
+        labels.extend(self.group.labels.iter().filter(|_| !self.grid.parts.close_up));
+        labels.extend(self.notes.iter().chain(&self.quorum.label).chain(&self.quorum.lost));
+        labels.extend(self.strip.labels.iter().chain(&self.strip.computation));
+        if let Some(buffer) = &self.strip.vessels {
+            labels.extend(
+                buffer
+                    .labels
+                    .iter()
+                    .chain(buffer.vessels.iter().flat_map(|vessel| &vessel.count)),
+            );
+        }
+        labels.extend(self.summary.iter().flat_map(|summary| &summary.labels));
+        labels.extend(failover.lost.iter().flat_map(|lost| &lost.label));
+        shapes.extend(
+            self.quorum
+                .seats
+                .iter()
+                .map(|seat| seat.badge.rect)
+                .chain(self.grid.controller),
+        );
+        shapes.extend(failover.crowns.iter().map(Crown::rect));
+        let trails = failover.crowns.iter().flat_map(|crown| &crown.trail);
+        shapes.extend(trails.map(|trail| Rect::new(trail.head[1].x, trail.head[1].y, 0.0, 0.0).inset(-12.0)));
+        shapes.extend(failover.isr.iter().filter_map(|isr| Some(isr.name.as_ref()?.0)));
+        shapes.extend(labels.into_iter().map(Label::bounds));
+        shapes
     }
 
-    /// The label of a record that newer ones have pushed out: at the old end of the cell.
-    fn further_back(&self, partition: u16, text: &str) -> Option<Tag> {
-        let cell = self.leader(partition)?.rect;
-        let text = format!("← {text}");
-        let half = self.tag(0.0, 0.0, &text).frame.w / 2.0;
-        Some(self.above(cell, cell.x + half + 2.0, &text))
-    }
-
-    /// The places of a record and its cell: on the leader, or else on any replica.
-    fn record(&self, subject: KeyId, sequence: u32) -> Option<(Rect, Rect)> {
+    /// The place of a record: on the leader, or else on any replica.
+    fn record(&self, subject: KeyId, sequence: u32) -> Option<Rect> {
         let place = |leads: bool| {
             let mut cells = self.cells.iter().filter(|cell| cell.role.has_crown() == leads);
             cells.find_map(|cell| {
                 let mut tiles = cell.tiles.iter();
                 let tile = tiles.find(|tile| tile.key == subject && tile.sequence == sequence);
-                tile.map(|tile| (tile.rect, cell.rect))
+                tile.map(|tile| tile.rect)
             })
         };
         place(true).or_else(|| place(false))
     }
+}
+
+/// 0, then one step to each side, then two, and so on.
+fn outwards(steps: i32) -> impl Iterator<Item = f64> {
+    (1..=2 * steps + 1).map(|n| STEP * f64::from(if n % 2 == 0 { -n / 2 } else { n / 2 }))
+}
+
+/// From one rectangle to the other. It has no length if they touch.
+fn shortest_line(from: &Rect, to: &Rect) -> [Point; 2] {
+    let nearest =
+        |rect: &Rect, to: Point| Point::new(to.x.clamp(rect.x, rect.right()), to.y.clamp(rect.y, rect.bottom()));
+    let end = nearest(to, from.centre());
+    [nearest(from, end), end]
 }
 
 impl Layout {
@@ -135,7 +201,8 @@ impl Layout {
     /// it is named. Things that are not there have none.
     pub fn pointers(&self, targets: &[Target]) -> Vec<Rect> {
         let row = |target: &Target| match target {
-            Target::Partition(p) => self.row(*p),
+            // A close-up marks its partitions by drawing no others.
+            Target::Partition(p) if !self.grid.parts.close_up => self.row(*p),
             _ => None,
         };
         let mut rows: Vec<usize> = targets.iter().filter_map(row).collect();
@@ -166,7 +233,7 @@ impl Layout {
         let chips = chips.filter(move |chip| chip.key == key);
         let tiles = self.cells.iter().flat_map(|cell| &cell.tiles);
         let tiles = tiles.filter(move |tile| tile.key == key);
-        chips.map(super::rows::Chip::rect).chain(tiles.map(|tile| tile.rect))
+        chips.map(Chip::rect).chain(tiles.map(|tile| tile.rect))
     }
 }
 
@@ -207,6 +274,16 @@ mod tests {
         assert_eq!(
             layout.tags(&[(Tagged::Thing(Target::Partition(99)), "gone".to_owned())]),
             []
+        );
+    }
+
+    #[test]
+    fn the_label_of_a_consumer_covers_no_other_row_on_a_slide() {
+        let layout = sample::drawn(&sample::view(6, 3, 6, 3), (711.0, 270.0));
+        let tags = layout.tags(&[(Tagged::Thing(Target::Consumer(4)), "can count 500".to_owned())]);
+        assert!(
+            layout.occupied().iter().all(|other| !other.overlaps(&tags[0].frame)),
+            "{tags:?}"
         );
     }
 

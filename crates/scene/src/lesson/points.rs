@@ -9,8 +9,10 @@ use partitura_run::RecordName;
 /// What a step points at.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Pointed {
-    /// The things that get a ring in the view *Brokers*.
+    /// The things in the view *Brokers* that the step points at, at any time of its clip.
     pub targets: Vec<Target>,
+    /// Those that it points at now. They get a ring.
+    pub ringed: Vec<Target>,
     /// Labels beside things in the picture.
     pub labels: Vec<(Tagged, String)>,
     /// Labels in the view of the logs: partition, offset, and the text while it is shown.
@@ -102,6 +104,9 @@ pub fn pointed(
             _ => {}
         }
         found.targets.extend(in_picture);
+        found
+            .ringed
+            .extend(in_picture.filter(|_| during.contains(&view.now_us)));
         let tagged = match target {
             lesson::Target::Record(subject, sequence) => texts.find_key(subject).map(|subject| Tagged::Record {
                 subject,
@@ -154,5 +159,6 @@ mod tests {
         let found = pointed(&targets, &view, &Dictionary::default(), |_, _| None);
         assert!(found.targets.contains(&Target::Broker(BrokerId(3))));
         assert!(found.labels.is_empty(), "their time is over");
+        assert!(found.ringed.is_empty());
     }
 }

@@ -1,5 +1,6 @@
 use super::*;
 use crate::brokers::sample;
+use partitura_engine::base::NodeSet;
 use partitura_engine::sim::CutView;
 
 fn statuses(view: &ClusterView) -> Vec<ProcessStatus> {

@@ -35,6 +35,16 @@ fn layout(partitions: u16, brokers: u8, consumers: u8, factor: u8, size: (f64, f
 }
 
 fn on(day: Day, partitions: u16, brokers: u8, consumers: u8, factor: u8, size: (f64, f64)) -> Layout {
+    with(
+        GridParts::default(),
+        day,
+        (partitions, brokers, consumers, factor),
+        size,
+    )
+}
+
+fn with(parts: GridParts, day: Day, counts: (u16, u8, u8, u8), size: (f64, f64)) -> Layout {
+    let (partitions, brokers, consumers, factor) = counts;
     let (dictionary, keys) = sample::keys();
     let mut captions = Captions {
         producers: "4 reporters · 240 records/s".to_owned(),
@@ -43,6 +53,7 @@ fn on(day: Day, partitions: u16, brokers: u8, consumers: u8, factor: u8, size: (
             "311 360 154 mod 4 = 2 → P2".to_owned(),
         ],
         assignor: "range".to_owned(),
+        parts,
         ..Captions::default()
     };
     let mut view = sample::view(partitions, brokers, consumers, factor);
@@ -89,7 +100,7 @@ const RULES: [fn(&Layout, &str); 6] = [
     no_two_boxes_overlap_and_all_are_on_the_canvas,
     tiles_and_watermarks_stay_in_their_cells,
     words_stay_in_their_boxes_and_apart,
-    it_scrolls_only_when_the_smallest_rows_do_not_fit,
+    it_scrolls_only_when_one_row_does_not_fit,
     everything_that_is_there_can_be_pointed_at,
     more_space_never_leaves_less_to_see,
 ];
@@ -112,6 +123,29 @@ fn the_rules_hold_on(day: Day) {
             let layout = on(day, partitions, brokers, consumers, 3, size);
             let case = format!("{day:?}: {partitions} × {brokers}, {consumers} consumers, {size:?}");
             RULES.iter().for_each(|rule| rule(&layout, &case));
+        }
+    }
+}
+
+#[test]
+fn the_rules_hold_with_the_parts_of_a_failover() {
+    let close_up = GridParts {
+        close_up: true,
+        lost: true,
+        ..GridParts::FREE
+    };
+    for (parts, day) in [GridParts::FREE, close_up]
+        .map(|parts| [(parts, Day::Good), (parts, Day::Isolated)])
+        .concat()
+    {
+        for size in SIZES {
+            for counts in [(1, 3, 1, 3), (3, 3, 3, 3), (2, 1, 2, 1), (6, 5, 7, 3), (33, 4, 12, 3)] {
+                let (layout, case) = (
+                    with(parts, day, counts, size),
+                    format!("{day:?}: {parts:?}, {counts:?}, {size:?}"),
+                );
+                RULES.iter().for_each(|rule| rule(&layout, &case));
+            }
         }
     }
 }
@@ -200,11 +234,7 @@ fn words_stay_in_their_boxes_and_apart(layout: &Layout, case: &str) {
     let strip = &layout.strip;
     groups.push((strip.rect, strip.labels.iter().chain(&strip.computation).collect()));
     groups.extend(layout.rows.iter().map(|row| {
-        let space = if layout.grid.detail == Detail::Strip {
-            row.rect.inset(-4.0)
-        } else {
-            row.rect
-        };
+        let space = row.rect;
         let badges = row.badges.iter().map(|badge| &badge.label);
         (
             // To the left there is a margin for a sign.
@@ -246,8 +276,8 @@ fn the_crown_of_p2_is_on_broker_3_of_4() {
     let leaders: Vec<_> = of_p3.map(|cell| cell.role).collect();
     assert_eq!(leaders, [Role::Leader(5), Role::InSync(0), Role::InSync(0)]);
     let leader = layout.leader(1).expect("broker 2 leads P1");
-    assert_eq!((leader.broker, leader.crown.is_some()), (BrokerId(2), true));
-    let crown = leader.crown.expect("a crown").0;
+    assert_eq!(leader.broker, BrokerId(2));
+    let crown = layout.failover.crowns[1].centre;
     assert!(layout.grid.columns[1].contains(&Rect::new(crown.x, crown.y, 0.0, 0.0)));
     assert_eq!(layout.highlight(Target::Leader(1)), Some(leader.rect));
     // Broker 3 is fenced: what it says of itself does not count.
@@ -332,29 +362,24 @@ fn a_crashed_consumer_leaves_its_rows_to_their_new_owner() {
 #[test]
 fn more_rows_show_less_of_each() {
     let detail = |partitions| layout(partitions, 3, 3, 3, SIZES[0]).grid.detail;
-    assert_eq!(
-        [4, 6, 12, 64].map(detail),
-        [Detail::Full, Detail::Medium, Detail::Line, Detail::Strip]
-    );
+    assert_eq!([4, 6, 12].map(detail), [Detail::Full, Detail::Medium, Detail::Line]);
 }
 
-fn it_scrolls_only_when_the_smallest_rows_do_not_fit(layout: &Layout, case: &str) {
+fn it_scrolls_only_when_one_row_does_not_fit(layout: &Layout, case: &str) {
     let space = SIZES
         .iter()
         .find(|size| case.contains(&format!("{size:?}")))
         .expect("a size");
     assert!((layout.size().0 - space.0).abs() < 1e-9, "{case}");
     if layout.size().1 > space.1 + 1e-6 {
-        assert!(
-            (layout.grid.pitch - Grid::LEAST_PITCH).abs() < 1e-9,
-            "{case}: rows could be smaller"
-        );
+        assert_eq!(layout.rows.len(), 1, "{case}: more rows could be summed up");
     }
 }
 
 fn everything_that_is_there_can_be_pointed_at(layout: &Layout, case: &str) {
     let canvas = Rect::new(0.0, 0.0, layout.grid.size.0, layout.grid.size.1);
-    let mut targets = vec![Target::Producers, Target::Computation, Target::Group];
+    let mut targets = vec![Target::Producers, Target::Computation];
+    targets.extend(Some(Target::Group).filter(|_| !layout.grid.parts.close_up));
     targets.extend(layout.rows.iter().map(|row| Target::Partition(row.partition)));
     targets.extend(layout.columns.iter().map(|column| Target::Broker(column.broker)));
     targets.extend(
@@ -388,6 +413,8 @@ fn more_space_never_leaves_less_to_see(layout: &Layout, case: &str) {
             controllers: layout.quorum.seats.len(),
             limited: layout.grid.limited,
             computes: true,
+            parts: layout.grid.parts,
+            has_summary: layout.summary.is_some(),
         },
         layout.size(),
     );
@@ -395,8 +422,13 @@ fn more_space_never_leaves_less_to_see(layout: &Layout, case: &str) {
 }
 
 #[test]
-fn sixty_four_rows_fit() {
-    assert!((layout(64, 3, 3, 3, SIZES[0]).grid.size.1 - 700.0).abs() < 1e-9);
+fn sixty_four_rows_are_ten_and_a_summary() {
+    let layout = layout(64, 3, 3, 3, SIZES[0]);
+    assert!((layout.grid.size.1 - 700.0).abs() < 1e-9);
+    assert_eq!(
+        (layout.rows.len(), layout.summary.expect("a summary").marks.len()),
+        (10, 54)
+    );
 }
 
 #[test]

@@ -1,0 +1,40 @@
+//! The optional parts of the picture that need space of their own.
+
+use partitura_lesson::{Detail, Details};
+
+/// What the picture keeps space for. The grid leaves out a part that does not fit.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct GridParts {
+    /// Only the brokers and their copies, drawn large: no keys, no load and no consumers.
+    pub close_up: bool,
+    /// The controller above the brokers, the heartbeats to it, and a ring for each session.
+    pub heartbeats: bool,
+    /// An outline around the in-sync replicas of each partition.
+    pub isr: bool,
+    /// The producers' buffer, left of the rows.
+    pub buffer: bool,
+    /// In a close-up: the length of each log, and the lost records right of the rows.
+    pub lost: bool,
+}
+
+impl GridParts {
+    /// The parts outside of a lesson.
+    pub const FREE: Self = Self {
+        close_up: false,
+        heartbeats: true,
+        isr: true,
+        buffer: true,
+        lost: false,
+    };
+
+    /// The parts for a step that draws these details.
+    pub fn from_details(details: Details) -> Self {
+        Self {
+            close_up: details.has(Detail::CloseUp),
+            heartbeats: details.has(Detail::Heartbeats),
+            isr: details.has(Detail::Sync),
+            buffer: details.has(Detail::Buffer),
+            lost: details.has(Detail::CloseUp) && details.has(Detail::Lost),
+        }
+    }
+}
