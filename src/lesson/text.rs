@@ -12,7 +12,7 @@ use partitura_run::playback::Playback;
 use partitura_scene::lesson::order::{next_after, place_before_interview};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, SubmitEvent};
-use yew::{Callback, Html, MouseEvent, TargetCast, component, html};
+use yew::{Callback, Html, MouseEvent, TargetCast, classes, component, html};
 
 /// What the text is made from, and its callbacks.
 struct Shown<'a> {
@@ -49,6 +49,13 @@ fn view(shown: &Shown) -> Html {
     };
     let place = place_before_interview(&scenario.id).filter(|_| shown.before_interview);
     let is_summary = playback.is_at_summary();
+    let has_control = playback.control().is_some() && !is_summary;
+    let is_live = has_control && playback.control_use().is_some();
+    let class = classes!(
+        "lesson-body",
+        has_control.then_some("has-control"),
+        is_live.then_some("is-live")
+    );
     let beat = |beat: usize| match beat.cmp(&(number + usize::from(is_summary))) {
         std::cmp::Ordering::Less => "done",
         std::cmp::Ordering::Equal => "on",
@@ -67,7 +74,7 @@ fn view(shown: &Shown) -> Html {
                 <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
                 { fold.on(shown.on_fold.clone()).icon(Icon::FoldLeft) }
             </div>
-            <div class="lesson-body" key={number} tabindex="-1" aria-live="polite">
+            <div {class} key={number} tabindex="-1" aria-live="polite">
                 if playback.is_off_the_story() { { changed(shown) } }
                 if is_summary {
                     { summary(scenario) }
@@ -80,7 +87,7 @@ fn view(shown: &Shown) -> Html {
                     { for live_text(playback, &shown.on_intent) }
                 }
             </div>
-            if !is_summary { <StepControl /> }
+            if has_control { <StepControl /> }
             { way_on(shown, number + 1 == count && !playback.has_summary_next()) }
         </>
     }

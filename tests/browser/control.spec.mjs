@@ -1,6 +1,17 @@
 // The control of a step: the reader changes the run without leaving the lesson.
 
-import { arrive, expect, expectAccessible, expectNothingSticksOut, frames, id, phone, playUntil, test, visit } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessible,
+  expectNothingSticksOut,
+  frames,
+  id,
+  phone,
+  playUntil,
+  test,
+  visit,
+} from "./support.mjs";
 
 /** Opens the first step of a lesson that has that kind of control, and skips its question and its clip. */
 async function openControl(page, lesson, kind) {

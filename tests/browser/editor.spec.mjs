@@ -78,6 +78,39 @@ test("a lesson is built, recorded, written, previewed, saved, reopened and hande
   await expect(editor.getByRole("button", { name: "Back to the editor" })).toBeFocused();
 });
 
+test("the author chooses the view, the details and the control, and sees what the class will see", async ({ page }) => {
+  const shown = async () =>
+    Promise.all(["data-view", "data-draw"].map((name) => page.locator(".page").getAttribute(name)));
+  const record = async (title) => {
+    await press(page, "Record a step");
+    await frames(page, 3);
+    await press(page, "End the step");
+    await field(page, "Title of the step").last().fill(title);
+    await field(page, "Text").last().fill("Six consumers.");
+  };
+  await write(page);
+  await expect.poll(shown).toEqual(["brokers", "lag sync load"]);
+  await record("One");
+  await unfold(page, "What it shows");
+  await editorOf(page).getByLabel("View").selectOption("flow");
+  await field(page, "hash").check();
+  await field(page, "sync").uncheck();
+  await expect.poll(shown).toEqual(["flow", "lag load hash"]);
+  await unfold(page, /^Control/);
+  await press(page, "Slider");
+  await field(page, "To").fill("4");
+  await expectAccessible(page);
+
+  await unfold(page, "1. One");
+  await record("Two");
+  await expect.poll(shown).toEqual(["flow", "lag load hash"]);
+  await press(page, "Preview");
+  await expect(id(page, "step-title")).toHaveText("Two");
+  await expect.poll(shown).toEqual(["flow", "lag load hash"]);
+  await id(page, "back").click();
+  await expect(id(page, "control-slider")).toHaveAttribute("max", "3");
+});
+
 test("a copy of a lesson keeps its run and what the forms do not show", async ({ page }) => {
   const report = (file) => partitura("check", file).split("is well")[1];
   await visit(page, "./#v1;scenario=broker-dies");

@@ -126,7 +126,9 @@ test("a record that newer records have moved out of view keeps its label", async
 test("a question can be answered with a number key, and a right answer is confirmed", async ({ page }) => {
   await visit(page, `${LEADER_DIES};step=2`);
   await page.keyboard.press("2");
-  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “After about 9 seconds”. That is right."));
+  await playUntil(page, (expect) =>
+    expect(id(page, "verdict")).toContainText("You said “After about 9 seconds”. That is right."),
+  );
 });
 
 test("the wait for the answer can be skipped, and reduced motion has none", async ({ page }) => {

@@ -24,7 +24,7 @@ use crate::player::Player;
 use crate::view_id::{PagePlace, ViewId};
 use crate::{On, Run, RunChange, Sides, pair};
 use partitura_engine::base::Micros;
-use partitura_lesson::{Speed, Step};
+use partitura_lesson::{Details, Speed, Step};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -44,6 +44,8 @@ pub struct Playback {
     seek: Option<Seek>,
     /// Whether each step plays its clip and stops.
     is_lesson: bool,
+    /// The details of the step that an author is writing.
+    drafted_details: Option<Details>,
     /// The figure of the step at the start of the clip.
     counted: Option<u64>,
     guesses: Vec<Guess>,
@@ -145,6 +147,7 @@ impl Playback {
             pause_at: None,
             seek: None,
             is_lesson: false,
+            drafted_details: None,
             counted: None,
             guesses: Vec::new(),
             control: control::ControlState::default(),

@@ -14,10 +14,9 @@ pub enum ShownDetails {
 }
 
 impl ShownDetails {
-    /// Those of the open step in a lesson, and else [`Self::Free`].
+    /// Those of the open step in a lesson or in the editor, and else [`Self::Free`].
     pub fn from_playback(playback: &Playback) -> Self {
-        let step = playback.step().filter(|_| playback.is_lesson());
-        step.map_or(Self::Free, |step| Self::Chosen(step.details))
+        playback.details().map_or(Self::Free, Self::Chosen)
     }
 
     /// Whether that detail may be drawn. All may if no step decides.

@@ -80,6 +80,8 @@ impl PageState {
             self.layout.is_at_start = false;
             // A slide has no place for the editor.
             self.set_presenting(false);
+        } else {
+            self.playback.set_drafted_details(None);
         }
         self.layout.is_editing = is_editing;
         self.layout.is_text_folded = !self.has_text();

@@ -82,8 +82,10 @@ impl Fields<'_> {
                         ..self.number_props("Starts at (s)", &step.key("at"))
                     />
                     <NumberField has_decimals=true ..self.number_props("Plays for (s)", &step.key("run")) />
-                    { self.speed_field(&step.key("speed")) }
+                    { self.speed_field("Speed", "as before", &step.key("speed")) }
                 </div>
+                { self.picture_form(index) }
+                { self.control_form(index) }
                 { self.part(&format!("more.{index}"), "More text", "optional", more) }
                 { self.question_form(index) }
                 if self.draft.has_marks_and_checks(index) {
@@ -98,15 +100,19 @@ impl Fields<'_> {
             index + 1,
             if title.is_empty() { "Without a title" } else { &title }
         );
-        self.part(&step.to_string(), &title, &seconds(start_us), content)
+        let form = self.part(&step.to_string(), &title, &seconds(start_us), content);
+        // Not every browser gives the focus to what is clicked.
+        let picture = editor.on(move |editor| editor.picture_step(index));
+        html! { <div class="editor-step" onfocusin={picture.reform(drop)} onpointerdown={picture.reform(drop)}>{ form }</div> }
     }
 
-    fn speed_field(&self, path: &FieldPath) -> Html {
-        let field = self.text_props("Speed", path);
+    /// `otherwise` names the speed of a file without the field.
+    pub(super) fn speed_field(&self, label: &str, otherwise: &str, path: &FieldPath) -> Html {
+        let field = self.text_props(label, path);
         let own = Some(field.value.as_str()).filter(|speed| !speed.is_empty() && !SPEEDS.contains(speed));
         let speeds = SPEEDS.into_iter().chain(own).map(|speed| (speed, speed));
         let options = speeds
-            .chain([("", "as before")])
+            .chain([("", otherwise)])
             .map(|(value, text)| (value.to_owned(), text.to_owned()));
         let options: Vec<_> = options.collect();
         let (label, value, name) = (field.label, field.value, field.name);

@@ -2,6 +2,7 @@
 //! run and each typed letter goes into the draft at once. The rules are those of `partitura_lesson::Draft`.
 
 mod checks;
+mod control;
 mod drafts;
 mod fields;
 mod focus;
@@ -9,6 +10,7 @@ mod forms;
 mod handle;
 mod messages;
 mod opening;
+mod picture;
 mod question;
 mod recording;
 mod state;
@@ -60,6 +62,7 @@ pub fn Editor() -> Html {
         EditorHandle::new(&use_run(Pace::Still)),
         use_store_value::<EditorState>(),
     );
+    picture::use_step_picture(&state);
     let root = use_node_ref();
     use_effect({
         let (editor, root) = (editor.clone(), root.clone());

@@ -59,6 +59,7 @@ impl EditorHandle {
     pub(super) fn open_stored(&self, stored: StoredDraft) {
         self.update(|state| {
             (state.open, state.recorded, state.checks) = (Some(stored), None, state.checks + 1);
+            state.pictured = None;
             state.edit(|_| {});
         });
         if !self.context.read().layout.is_editing {

@@ -7,7 +7,6 @@ use partitura_engine::base::Micros;
 use partitura_lesson::{Draft, FieldPath, Speed, StepRecording};
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_run::view_id::ViewId;
 
 /// A new cluster has its topic and its group after this time.
 const READY_US: Micros = 4_000_000;
@@ -18,7 +17,7 @@ fn recording(page: &PageState) -> StepRecording {
         now_us: link.at_us.unwrap_or(0),
         speed: page.playback.speed(),
         selection: link.selection,
-        view: (view != ViewId::Brokers && view.is_of_the_run()).then(|| view.name()),
+        view: view.is_of_the_run().then(|| view.name()),
     }
 }
 
@@ -108,10 +107,16 @@ impl EditorHandle {
         if self.state().followed.is_none() {
             return self.replay();
         }
-        let now_us = recording(&self.context.read()).now_us;
+        let page = recording(&self.context.read());
+        let now_us = page.now_us;
         self.update(|state| {
             (state.message, state.checks) = (Message::None, state.checks + 1);
-            state.recorded = state.edit(|draft| draft.add_step(now_us));
+            state.recorded = state.edit(|draft| {
+                let step = draft.add_step(now_us);
+                draft.record_step(step, &page);
+                step
+            });
+            state.pictured = state.recorded;
         });
         self.context.change(PageState::play);
     }

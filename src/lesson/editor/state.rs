@@ -15,6 +15,8 @@ pub(super) struct EditorState {
     pub is_refused: bool,
     /// The index of the step that is being recorded.
     pub recorded: Option<usize>,
+    /// The index of the step whose form was used last.
+    pub pictured: Option<usize>,
     /// The plan on the page, as far as the draft has it. `None` if the run on the page is not that of the draft: in a
     /// preview, or if the draft cannot be played.
     pub followed: Option<Plan>,
@@ -85,6 +87,15 @@ impl EditorState {
             offers_saving: false,
         });
         Some(result)
+    }
+
+    /// The index of the step whose picture the stage has: the one that the author works on, or else the last one.
+    pub(super) fn pictured_step(&self) -> usize {
+        let last = self
+            .open
+            .as_ref()
+            .map_or(0, |open| open.draft.step_count().saturating_sub(1));
+        self.recorded.or(self.pictured).map_or(last, |step| step.min(last))
     }
 
     /// The index of the first step that is unfolded, or 0.

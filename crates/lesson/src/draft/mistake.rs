@@ -84,9 +84,10 @@ fn field_starts(file: &str) -> Vec<(usize, FieldPath)> {
 impl fmt::Display for DraftMistake {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let numbered = |name, list| self.path.index_in(list).map(|index| format!("{name} {}", index + 1));
-        let question = self.path.passes("ask").then(|| "question".to_owned());
+        let named = |name: &str, table| self.path.passes(table).then(|| name.to_owned());
+        let part = named("question", "ask").or(named("control", "control"));
         let outer = numbered("step", "step").or(numbered("variant", "variant"));
-        match (outer, numbered("choice", "choices").or(question)) {
+        match (outer, numbered("choice", "choices").or(part)) {
             (Some(outer), Some(inner)) => write!(f, "{outer}, {inner}: {}", self.message),
             (outer, _) => write!(f, "{}: {}", outer.as_deref().unwrap_or("lesson"), self.message),
         }

@@ -4,17 +4,20 @@
 //! part stay where that part was.
 
 mod comments;
+mod control;
 mod field;
 mod keys;
 mod list;
 mod mistake;
 mod path;
+mod picture;
 mod question;
 mod run;
 mod steps;
 mod store;
 mod stored_json;
 
+pub use control::ControlExample;
 pub use mistake::DraftMistake;
 pub use path::FieldPath;
 pub use question::Counted;
@@ -101,6 +104,10 @@ impl Draft {
             && is_list(&FieldPath::new("remember"))
             && has_tables(&steps)
             && self.entries(&steps).iter().all(|step| question_fits(step.key("ask")))
+            && self
+                .entries(&steps)
+                .iter()
+                .all(|step| is_table(&step.key("control")) && is_list(&step.key("draw")))
             && is_table(&script)
             && SCRIPT.iter().all(|name| has_tables(&script.key(name)))
     }

@@ -22,7 +22,7 @@ pub struct StepRecording {
     pub speed: Speed,
     /// The topic and the group that are shown.
     pub selection: Selection,
-    /// The name of the view, if the step has to open it.
+    /// The name of the view, if it is one that a step can open.
     pub view: Option<&'static str>,
 }
 
@@ -92,7 +92,9 @@ impl Draft {
         for (name, shown) in [("topic", &page.selection.topic), ("group", &page.selection.group)] {
             self.set_text(&step.key(name), shown.as_deref().unwrap_or_default());
         }
-        self.set_text(&step.key("view"), page.view.unwrap_or_default());
+        if let Some(view) = page.view {
+            self.set_step_view(index, view);
+        }
     }
 
     /// Sorts the steps by their starts. Returns the new index for each old one.

@@ -9,7 +9,7 @@ use crate::view_id::ViewId;
 use crate::{On, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
-use partitura_lesson::{Speed, Step};
+use partitura_lesson::{Details, Speed, Step};
 use std::ops::Range;
 
 /// Waiting that is skipped: `8 seconds later`.
@@ -51,6 +51,17 @@ impl Playback {
     /// Chooses between the lesson, where each step plays its clip and stops, and free play.
     pub fn set_lesson(&mut self, is_lesson: bool) {
         self.is_lesson = is_lesson;
+    }
+
+    /// The details that a step has chosen for the picture: the open step of a lesson, or the one in the editor.
+    pub fn details(&self) -> Option<Details> {
+        let step = self.step().filter(|_| self.is_lesson);
+        step.map(|step| step.details).or(self.drafted_details)
+    }
+
+    /// Gives a run without steps the picture of a step that is still being written. `None` ends that.
+    pub fn set_drafted_details(&mut self, details: Option<Details>) {
+        self.drafted_details = details;
     }
 
     /// The view of the open step, or else that of the lesson.

@@ -1,0 +1,106 @@
+//! What a step of a draft shows: its view, and the details in its picture.
+
+use super::{Draft, FieldPath};
+use crate::{Detail, Details, Target, VIEWS};
+use toml_edit::Array;
+
+/// The view of a lesson that names none.
+const USUAL_VIEW: &str = "brokers";
+
+impl Draft {
+    fn named_view(&self, path: &FieldPath) -> Option<&'static str> {
+        let name = self.text(path);
+        VIEWS.into_iter().find(|view| *view == name)
+    }
+
+    /// The view of all steps that name none.
+    #[must_use]
+    pub fn lesson_view(&self) -> &'static str {
+        self.named_view(&FieldPath::new("view")).unwrap_or(USUAL_VIEW)
+    }
+
+    /// The highlight by which an older file names the view of a step, and that view.
+    fn view_highlight(&self, step: usize) -> Option<(FieldPath, &'static str)> {
+        let mut highlights = self.entries(&FieldPath::step(step).key("highlight")).into_iter();
+        highlights.find_map(|path| self.text(&path).parse::<Target>().ok()?.view().map(|view| (path, view)))
+    }
+
+    /// The view that the class sees in a step.
+    #[must_use]
+    pub fn step_view(&self, step: usize) -> &'static str {
+        let own = self.named_view(&FieldPath::step(step).key("view"));
+        let older = || self.view_highlight(step).map(|(_, view)| view);
+        own.or_else(older).unwrap_or(self.lesson_view())
+    }
+
+    /// Lets a step show that view. The file names it only if the lesson has another one.
+    pub fn set_step_view(&mut self, step: usize, view: &str) {
+        if view == self.step_view(step) {
+            return;
+        }
+        if let Some((highlight, _)) = self.view_highlight(step) {
+            self.remove(&highlight);
+        }
+        let path = FieldPath::step(step).key("view");
+        if view == self.lesson_view() {
+            self.remove(&path);
+        } else {
+            self.set_text(&path, view);
+        }
+    }
+
+    /// The details that the class sees in a step: its own, or else those of the step before.
+    #[must_use]
+    pub fn step_details(&self, step: usize) -> Details {
+        let mut lists = (0..=step).rev().map(|step| FieldPath::step(step).key("draw"));
+        let Some(list) = lists.find(|list| self.has(list)) else {
+            return Details::USUAL;
+        };
+        let entries = self.entries(&list);
+        entries
+            .iter()
+            .filter_map(|entry| self.text(entry).parse().ok())
+            .collect()
+    }
+
+    /// Lets a step draw a detail, or leave it out. Later steps without a list of their own follow.
+    pub fn set_detail(&mut self, step: usize, detail: Detail, is_drawn: bool) {
+        let before = self.step_details(step);
+        let is_wanted = |other: &Detail| if *other == detail { is_drawn } else { before.has(*other) };
+        let names = Detail::ALL.into_iter().filter(is_wanted).map(Detail::name);
+        self.set(&FieldPath::step(step).key("draw"), Array::from_iter(names).into());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Scenario;
+
+    const FILE: &str = "format = 1\nid = 'a'\ntitle = 'A'\nsummary = 'A.'\nuntil = 9\nview = 'flow'\n\
+        [[step]]\nat = 1\ntitle = 'A'\ntext = 'A.'\nhighlight = ['view log', 'broker 1']\n\
+        [[step]]\nat = 2\ntitle = 'B'\ntext = 'B.'\n";
+
+    /// The view and the details of each step. The editor and the lesson must agree on them.
+    fn shown(draft: &Draft) -> Vec<String> {
+        let steps = Scenario::parse(&draft.file()).unwrap().steps;
+        let agreed = steps.iter().enumerate().map(|(index, step)| {
+            let (view, details) = (draft.step_view(index), draft.step_details(index));
+            assert_eq!((Some(view), details), (step.view, step.details));
+            format!("{view}: {details}")
+        });
+        agreed.collect()
+    }
+
+    #[test]
+    fn the_editor_shows_what_the_class_will_see() {
+        let mut draft = Draft::open(FILE).unwrap();
+        assert_eq!(shown(&draft), ["log: lag sync load", "flow: lag sync load"]);
+        draft.set_detail(0, Detail::Hash, true);
+        draft.set_step_view(0, "flow");
+        assert_eq!(shown(&draft), ["flow: lag sync load hash"; 2]);
+        draft.set_detail(1, Detail::Lag, false);
+        draft.set_step_view(1, "brokers");
+        assert_eq!(shown(&draft), ["flow: lag sync load hash", "brokers: sync load hash"]);
+    }
+}

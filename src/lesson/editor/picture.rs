@@ -1,0 +1,84 @@
+//! What a step shows: the form for its view and its details, and the same on the stage while the author works on it.
+
+use super::fields::Fields;
+use super::handle::EditorHandle;
+use super::state::EditorState;
+use crate::components::button::button;
+use crate::components::form::{SelectField, checkbox, note};
+use crate::context::{Pace, use_run};
+use partitura_lesson::{Detail, FieldPath, VIEWS};
+use partitura_run::view_id::ViewId;
+use yew::prelude::*;
+
+/// Gives the stage the view and the details of the step that the author works on. So it shows what the class will see.
+#[hook]
+pub(super) fn use_step_picture(state: &EditorState) {
+    let context = use_run(Pace::Still);
+    // The draft's run is opened again after most steps of the work, and starts with a plain picture then.
+    let opened = context.read().counts.subjects;
+    let draft = state
+        .open
+        .as_ref()
+        .filter(|_| !state.is_preview)
+        .map(|open| &open.draft);
+    let step = state.pictured_step();
+    let details = draft.map(|draft| draft.step_details(step));
+    use_effect_with((details, opened), {
+        let context = context.clone();
+        move |(details, _)| context.change(|page| page.playback.set_drafted_details(*details))
+    });
+    let view = draft.and_then(|draft| ViewId::named(draft.step_view(step)).ok());
+    let is_recording = state.recorded.is_some();
+    use_effect_with((view, step, opened), move |(view, ..)| {
+        // While a step is recorded, it takes its view from the stage.
+        if let Some(view) = view.filter(|_| !is_recording) {
+            context.open_view(view);
+        }
+    });
+}
+
+impl EditorHandle {
+    pub(super) fn picture_step(&self, step: usize) {
+        if self.state().pictured != Some(step) {
+            self.update(|state| state.pictured = Some(step));
+        }
+    }
+}
+
+impl Fields<'_> {
+    pub(super) fn picture_form(&self, step: usize) -> Html {
+        let (view, details) = (self.draft.step_view(step), self.draft.step_details(step));
+        let title = |name: &str| ViewId::named(name).map_or("", ViewId::title);
+        let options = Vec::from(VIEWS.map(|name| (name.to_owned(), title(name).to_owned())));
+        let on_choose = self.editor.callback(move |editor, name: String| {
+            editor.update(|state| _ = state.edit(|draft| draft.set_step_view(step, &name)));
+            if let Ok(view) = ViewId::named(&name) {
+                editor.context.open_view(view);
+            }
+        });
+        let switch = |detail: Detail| {
+            let toggle = self
+                .editor
+                .on_edit(move |draft, is_drawn| draft.set_detail(step, detail, is_drawn));
+            html! { <div title={detail.meaning()}>{ checkbox(detail.name(), details.has(detail), &toggle) }</div> }
+        };
+        let list = FieldPath::step(step).key("draw");
+        let has_own = self.draft.has(&list);
+        let inherit = button("ghost", "").on(self.editor.on_edit(move |draft, _| draft.remove(&list)));
+        let content = html! {
+            <>
+                <SelectField label="View" {options} value={view} {on_choose} />
+                <fieldset class="editor-details">
+                    <legend>{ "Details in the picture" }</legend>
+                    { for Detail::ALL.map(switch) }
+                </fieldset>
+                if step > 0 && has_own {
+                    <div class="stack-row">{ inherit.text("Draw what the step before draws") }</div>
+                } else if step > 0 {
+                    { note("These are the details of the step before.") }
+                }
+            </>
+        };
+        self.part(&format!("picture.{step}"), "What it shows", title(view), content)
+    }
+}
