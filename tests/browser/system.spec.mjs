@@ -38,14 +38,16 @@ test("a person loses a region, and fails over to the other one", async ({ page }
 test("a term leads to the moment that shows it, also with the keyboard", async ({ page }) => {
   await visit(page, "./#v1;scenario=fan-out;step=1");
   await page.locator(".answers button").first().click();
-  await playUntil(page, (expect) => expect(page.locator(".term").first()).toHaveText("lag"));
+  await id(page, "finish-clip").click();
+  await expect(page.locator(".term").first()).toHaveText("lag");
   await page.locator(".term").first().focus();
   await page.keyboard.press("Tab");
   const link = page.getByRole("tooltip").getByRole("link");
   await expect(link).toBeFocused();
   await expect(link).toHaveAttribute("href", /^#v1;scenario=[a-z-]+;step=\d$/);
   await page.keyboard.press("Tab");
-  await expect(page.getByRole("tooltip")).toContainText(/^consumer group/);
+  await expect(id(page, "step-why").locator("summary")).toBeFocused();
+  await expect(page.getByRole("tooltip")).toHaveCount(0);
 });
 
 test("the view is accessible in both themes, on a laptop and on a phone", async ({ page }) => {
