@@ -5,7 +5,9 @@ pub mod reading;
 pub mod reason;
 mod spells;
 pub mod tally;
+pub mod traffic;
 
+use crate::RecordName;
 use crate::format::counted;
 use crate::headline::Headline;
 use crate::history::{History, Mark};
@@ -23,6 +25,7 @@ use reason::Reasons;
 use spells::Spells;
 use std::collections::BTreeMap;
 use tally::Tally;
+use traffic::Traffic;
 
 /// A broker has stopped being the leader of a partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -44,6 +47,8 @@ pub struct Account {
     pub milestones: Milestones,
     /// What happened to the failed records of the shown group, for the view *Retries*.
     pub retries: Tally,
+    /// How records move from their keys to the consumers, for the view *Flow*.
+    pub traffic: Traffic,
     /// Why each rebalance began, for the view *Groups*.
     pub reasons: Reasons,
     /// The moments that *Previous* jumps back to.
@@ -77,8 +82,8 @@ impl Account {
     }
 
     /// Processes the events since the last call. `yours` says whether the person caused them, `shown` what the open
-    /// step is about.
-    pub fn absorb(&mut self, world: Focus, yours: bool, shown: &[ShownEvent]) {
+    /// step is about, and `story` which records the lesson points at.
+    pub fn absorb(&mut self, world: Focus, yours: bool, shown: &[ShownEvent], story: &[RecordName]) {
         let topic = world.topic_id();
         let words = Words {
             names: world.world().names(),
@@ -100,9 +105,11 @@ impl Account {
             self.group = world.group().consumer.group.clone();
             (self.reading, self.retries) = Default::default();
             self.lag.forget_commits();
+            self.traffic.forget_group();
         }
         let group = world.group_key(&self.group);
         let mut may_lose = None;
+        self.traffic.prepare(world, story);
         for event in world.trace().since(self.absorbed) {
             self.watch.absorb(event, world.world());
             if !world.concerns(event) {
@@ -110,7 +117,8 @@ impl Account {
             }
             // Other groups process the same records for themselves.
             if !matches!(event.node, NodeId::Consumer(_)) || world.is_of_group(event) {
-                self.reading.absorb(event);
+                let is_late = self.reading.absorb(event);
+                self.traffic.absorb(event, world, topic, is_late);
                 self.retries.absorb(event, topic);
             }
             self.milestones.absorb(event, topic);

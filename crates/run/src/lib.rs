@@ -71,6 +71,8 @@ pub struct Run {
     step: usize,
     /// The topic and the group that are shown. The account is kept for them.
     selection: Selection,
+    /// The records that the steps of the lesson point at.
+    story: Rc<[RecordName]>,
     account: Account,
     travel: Travel,
 }
@@ -84,6 +86,7 @@ impl Run {
         let setup = Rc::new(plan.setup()?);
         let world = World::new(&setup);
         Ok(Self {
+            story: RecordName::all_of(&plan.scenario).into(),
             plan,
             setup,
             world,
@@ -126,7 +129,8 @@ impl Run {
         let is_true = |step: &&Step| step.control.is_none() || self.plan.changes() == 0;
         let step = self.plan.scenario.steps.get(self.step).filter(is_true);
         let shown = step.map_or(&[][..], |step| &step.shows);
-        self.account.absorb(self.world.focus(&self.selection), yours, shown);
+        self.account
+            .absorb(self.world.focus(&self.selection), yours, shown, &self.story);
     }
 
     /// The scenario, the changes and the actions that the run is made from.

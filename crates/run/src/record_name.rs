@@ -1,5 +1,7 @@
 //! The name of a record, in links and in sentences.
 
+use partitura_lesson::{Scenario, Target};
+
 /// The identity of a record, which it keeps through all topics.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct RecordName {
@@ -20,6 +22,25 @@ impl RecordName {
             })
         };
         read().ok_or_else(|| "a record is subject:number, such as match-7:12".to_owned())
+    }
+
+    /// The records that the steps of a lesson point at.
+    pub fn all_of(scenario: &Scenario) -> Vec<Self> {
+        let pointers = scenario.steps.iter().flat_map(|step| &step.highlight);
+        pointers
+            .filter_map(|pointer| Self::from_target(&pointer.target))
+            .collect()
+    }
+
+    /// `None` if the target is no record.
+    pub fn from_target(target: &Target) -> Option<Self> {
+        match target {
+            Target::Record(subject, sequence) => Some(Self {
+                subject: subject.clone(),
+                sequence: *sequence,
+            }),
+            _ => None,
+        }
     }
 
     /// The form of links, which [`RecordName::parse`] reads.

@@ -153,6 +153,7 @@ impl Run {
             done: state.done,
             step: self.step,
             selection: self.selection.clone(),
+            story: self.story.clone(),
             account: state.account,
             travel: Travel::default(),
         }

@@ -67,8 +67,8 @@ impl ProcessedRecords {
         self.late
     }
 
-    /// Updates the list if the event is a `RecordProcessed`.
-    pub fn absorb(&mut self, event: &Event) {
+    /// Updates the list if the event is a `RecordProcessed`. Returns whether that record is late.
+    pub fn absorb(&mut self, event: &Event) -> bool {
         let Fact::RecordProcessed {
             partition,
             offset,
@@ -77,7 +77,7 @@ impl ProcessedRecords {
             ..
         } = event.fact
         else {
-            return;
+            return false;
         };
         if self.highest.len() <= subject.index() {
             self.highest.resize(subject.index() + 1, 0);
@@ -104,6 +104,7 @@ impl ProcessedRecords {
             }
             push(&mut self.about[subject.index()], record);
         }
+        after.is_some()
     }
 }
 

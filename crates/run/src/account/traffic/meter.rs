@@ -1,0 +1,116 @@
+//! A rate that follows a change within a few records, and then stays calm.
+//!
+//! The engine's rates are averages over five seconds, like Kafka's metrics. At a twentieth of the real speed, a picture
+//! would take 100 seconds to follow them.
+
+use partitura_engine::base::Micros;
+
+/// Counts records in a window that is halved whenever it gets too long.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct Meter {
+    records: f32,
+    since_us: Micros,
+    last_us: Micros,
+}
+
+impl Meter {
+    /// The window is halved at this length, if it has enough records for a calm rate.
+    const SHORT_US: Micros = 2_000_000;
+    const ENOUGH: f32 = 400.0;
+    /// It is halved at this length in any case.
+    const LONG_US: Micros = 6_000_000;
+    /// After a change, the past counts as much as this many records.
+    const PAST: f32 = 24.0;
+    /// Records come in batches, so a shorter pause means nothing.
+    const PAUSE_US: Micros = 600_000;
+    /// One record alone makes no rate.
+    const LEAST_SPAN_US: Micros = 1_000_000;
+
+    /// Counts a record. Returns the factor by which the earlier ones have lost weight; mostly 1.
+    #[inline]
+    pub(super) fn add(&mut self, at_us: Micros) -> f32 {
+        let span = at_us - self.since_us.min(at_us);
+        let factor = if self.records == 0.0 {
+            self.since_us = at_us;
+            1.0
+        } else if self.is_silent(at_us) {
+            // The pause is no part of the new rate.
+            self.since_us += at_us - self.last_us;
+            self.forget(at_us)
+        } else if span > Self::LONG_US || span > Self::SHORT_US && self.records > Self::ENOUGH {
+            self.shorten(0.5, at_us)
+        } else {
+            1.0
+        };
+        self.records += 1.0;
+        self.last_us = at_us;
+        factor
+    }
+
+    /// Keeps the rate, but lets the next records decide. Returns the factor by which the earlier ones have lost weight.
+    pub(super) fn forget(&mut self, now: Micros) -> f32 {
+        self.shorten((Self::PAST / self.records).min(1.0), now)
+    }
+
+    fn shorten(&mut self, factor: f32, now: Micros) -> f32 {
+        self.records *= factor;
+        self.since_us = now - (now.saturating_sub(self.since_us) as f64 * f64::from(factor)) as Micros;
+        factor
+    }
+
+    /// Whether eight records are overdue.
+    fn is_silent(&self, now: Micros) -> bool {
+        let pause = now.saturating_sub(self.last_us);
+        pause > Self::PAUSE_US && pause as f32 * self.records > 8.0 * self.span_us(self.last_us) as f32
+    }
+
+    fn span_us(&self, now: Micros) -> Micros {
+        let least = if self.records < 4.0 { Self::LEAST_SPAN_US } else { 1 };
+        now.saturating_sub(self.since_us).max(least)
+    }
+
+    /// Records per second of virtual time.
+    pub(super) fn per_s(&self, now: Micros) -> f64 {
+        f64::from(self.records) * self.per_record(now)
+    }
+
+    /// What one record in the window adds to the rate.
+    pub(super) fn per_record(&self, now: Micros) -> f64 {
+        if self.is_silent(now) {
+            return 0.0;
+        }
+        1e6 / self.span_us(now) as f64
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn count(meter: &mut Meter, from_us: Micros, records: u64, every_us: Micros) -> Micros {
+        for record in 1..=records {
+            meter.add(from_us + record * every_us);
+        }
+        from_us + records * every_us
+    }
+
+    #[test]
+    fn it_follows_a_change_within_a_few_records() {
+        let mut meter = Meter::default();
+        let now = count(&mut meter, 3_000_000, 20_000, 1_000);
+        assert!((meter.per_s(now) - 1_000.0).abs() < 5.0, "{}", meter.per_s(now));
+        meter.forget(now);
+        let now = count(&mut meter, now, 200, 2_000);
+        assert!((meter.per_s(now) - 500.0).abs() < 35.0, "{}", meter.per_s(now));
+    }
+
+    #[test]
+    fn a_pause_is_no_traffic_and_no_part_of_the_next_rate() {
+        let mut meter = Meter::default();
+        let now = count(&mut meter, 0, 500, 10_000);
+        assert!(meter.per_s(now + 400_000) > 80.0, "the next batch may come");
+        assert_eq!(meter.per_s(now + 700_000), 0.0);
+        let now = count(&mut meter, now + 60_000_000, 50, 10_000);
+        assert!((meter.per_s(now) - 100.0).abs() < 5.0, "{}", meter.per_s(now));
+    }
+}

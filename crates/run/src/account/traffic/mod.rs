@@ -1,0 +1,175 @@
+//! How records move from their keys through the partitions to the consumers, for the view *Flow*.
+//!
+//! All of it is counted from the events of the run, and bounded.
+
+mod detours;
+mod meter;
+mod named;
+mod routes;
+mod samples;
+#[cfg(test)]
+mod tests;
+mod work;
+
+pub use detours::{Detour, DetourPlace, Detours};
+pub use named::{NamedRecord, NamedRecords};
+pub use routes::{Route, RouteKey, Routes};
+pub use samples::{Sample, Samples};
+pub use work::{HandledRecord, Handler, Outcome, Work};
+
+use crate::RecordName;
+use partitura_engine::base::{KeyId, NodeId, PartitionId, TopicId};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::{CommandFact, Event, Fact};
+
+/// A record in all its topics: its subject, and its number within the subject, from 1.
+pub type RecordId = (KeyId, u32);
+
+/// The movement of the shown topic's records.
+#[derive(Debug, Clone, Default)]
+pub struct Traffic {
+    /// Which key goes to which partition, and how often.
+    pub routes: Routes,
+    /// Some of the last records that were sent.
+    pub sent: Samples,
+    /// Some of the last records that were processed.
+    pub processed: Samples,
+    /// What each consumer has done.
+    pub work: Work,
+    /// The failed records that are in a retry topic, or dead letters.
+    pub detours: Detours,
+    /// The records of the story.
+    pub named: NamedRecords,
+    /// By partition: records that were sent, and neither acknowledged nor given up.
+    unanswered: Vec<u64>,
+}
+
+impl Traffic {
+    /// Records for that partition that wait in a producer, or for its broker's answer.
+    pub fn unanswered(&self, partition: u16) -> u64 {
+        self.unanswered.get(usize::from(partition)).copied().unwrap_or(0)
+    }
+
+    /// Forgets what the consumers did, because another group is shown from now on.
+    pub(super) fn forget_group(&mut self) {
+        (self.work, self.detours, self.processed) = Default::default();
+    }
+
+    /// Call this before the events of a moment. `story` has the records that the lesson points at.
+    pub(super) fn prepare(&mut self, world: Focus, story: &[RecordName]) {
+        self.named.expect(story, world.dictionary());
+        self.routes.prepare(world);
+    }
+
+    /// `is_late` says of a processed record that a later one about its subject came first.
+    pub(super) fn absorb(&mut self, event: &Event, world: Focus, topic: Option<TopicId>, is_late: bool) {
+        let is_shown = |partition: PartitionId| Some(partition.topic) == topic;
+        match event.fact {
+            Fact::RecordSent {
+                partition,
+                key,
+                subject,
+                sequence,
+            } if is_shown(partition) => {
+                let key = self.routes.add(event.at, subject, key, partition.index);
+                let sample = Sample::new(event, (subject, sequence), key, partition.index);
+                self.sent.add(sample);
+                self.named.sent(&sample, world);
+                *grown(&mut self.unanswered, partition.index.into()) += 1;
+            }
+            Fact::BatchAcknowledged { partition, records, .. } | Fact::RecordsFailed { partition, records, .. }
+                if is_shown(partition) =>
+            {
+                let unanswered = grown(&mut self.unanswered, partition.index.into());
+                *unanswered = unanswered.saturating_sub(records.into());
+            }
+            Fact::Appended {
+                partition,
+                base_offset,
+                as_leader: true,
+                ..
+            } if is_shown(partition) => self.named.stored(event, partition, base_offset, world),
+            Fact::RecordProcessed {
+                partition,
+                offset,
+                subject,
+                sequence,
+                latency_us,
+            } => {
+                let mut record = HandledRecord::new(event, (subject, sequence), partition.index, latency_us);
+                let tier = self.detours.end(record.id);
+                let is_again = is_shown(partition) && self.work.pass(partition.index, offset);
+                record.outcome = Outcome::new(is_again, is_late);
+                let handler = match tier {
+                    _ if is_shown(partition) => Handler::Node(event.node),
+                    Some(tier) => Handler::Tier(tier),
+                    None => return,
+                };
+                self.handled(event, handler, record);
+            }
+            Fact::ShareProcessed {
+                partition,
+                subject,
+                sequence,
+                delivery_count,
+                ..
+            } if is_shown(partition) => {
+                let mut record = HandledRecord::new(event, (subject, sequence), partition.index, 0);
+                record.outcome = Outcome::new(delivery_count > 1, false);
+                self.handled(event, Handler::Node(event.node), record);
+            }
+            Fact::RecordSkipped {
+                partition,
+                offset,
+                subject,
+                sequence,
+            } => {
+                let mut record = HandledRecord::new(event, (subject, sequence), partition.index, 0);
+                record.outcome = Outcome::Skipped;
+                let tier = self.detours.end(record.id).filter(|_| !is_shown(partition));
+                if is_shown(partition) {
+                    self.work.pass(partition.index, offset);
+                }
+                self.handled(event, tier.map_or(Handler::Node(event.node), Handler::Tier), record);
+            }
+            Fact::RecordSentOn { partition, offset, .. } => {
+                if is_shown(partition) {
+                    self.work.pass(partition.index, offset);
+                    self.work
+                        .count_work(Handler::Node(event.node), partition.index, event.at);
+                }
+                self.detours.add(event, is_shown(partition));
+            }
+            Fact::PositionSet { partition, offset, .. } if is_shown(partition) => {
+                self.work.move_to(partition.index, offset);
+            }
+            Fact::PartitionsAdded { .. } => self.routes.partitions_changed(),
+            Fact::Commanded(CommandFact::Key(_)) => self.routes.rule_changed(event.at),
+            Fact::Commanded(
+                CommandFact::Rate(_) | CommandFact::Distribution(()) | CommandFact::Keys(()) | CommandFact::Weights(()),
+            ) => self.routes.load_changed(event.at),
+            _ => {}
+        }
+    }
+
+    fn handled(&mut self, event: &Event, handler: Handler, record: HandledRecord) {
+        let subject = record.id.0;
+        if let Handler::Node(node) = handler {
+            self.processed
+                .add(Sample::new(event, record.id, RouteKey::Own, record.partition));
+            if matches!(node, NodeId::ShareConsumer(_)) {
+                return self.work.add(handler, record, None);
+            }
+        }
+        self.named.handled(handler, &record);
+        self.work.add(handler, record, self.routes.place_of(subject));
+    }
+}
+
+/// The entry at that place, after the list has grown to have it.
+fn grown<T: Default>(list: &mut Vec<T>, place: usize) -> &mut T {
+    if place >= list.len() {
+        list.resize_with(place + 1, T::default);
+    }
+    &mut list[place]
+}

@@ -1,0 +1,136 @@
+//! The records of the story: those that the lesson points at, and the last ones that have a text.
+
+use super::{HandledRecord, Handler, RecordId, RouteKey, Sample};
+use crate::RecordName;
+use partitura_engine::base::{BrokerId, Dictionary, Micros, NodeId, Offset, PartitionId};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::Event;
+use std::rc::Rc;
+
+/// A record of the story, and how far it has come.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NamedRecord {
+    /// Its subject and its number.
+    pub id: RecordId,
+    /// Its value, if the scenario or a person gave it one.
+    pub text: Option<Rc<str>>,
+    /// The key of its route.
+    pub key: RouteKey,
+    /// When it was sent.
+    pub sent_us: Micros,
+    /// The partition that it was sent to.
+    pub partition: u16,
+    /// `None` until a leader has stored it. After a redrive, its new offset.
+    pub offset: Option<Offset>,
+    /// Who was done with it first, and how.
+    pub handled: Option<(Handler, HandledRecord)>,
+    /// Its place in the order in which the named records were handled, from 1; 0 before that.
+    pub turn: u32,
+}
+
+/// The named records, in the order in which they were sent.
+#[derive(Debug, Clone, Default)]
+pub struct NamedRecords {
+    records: Vec<NamedRecord>,
+    /// Those that the lesson points at, sorted.
+    expected: Vec<RecordId>,
+    turns: u32,
+}
+
+impl NamedRecords {
+    /// Records that are kept only for their text.
+    pub const WITH_TEXT: usize = 12;
+
+    /// The oldest first.
+    pub fn all(&self) -> &[NamedRecord] {
+        &self.records
+    }
+
+    pub(super) fn expect(&mut self, story: &[RecordName], texts: &Dictionary) {
+        if self.expected.len() < story.len() {
+            let found = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
+            self.expected = story.iter().filter_map(found).collect();
+            self.expected.sort_unstable();
+        }
+    }
+
+    #[inline]
+    pub(super) fn sent(&mut self, sample: &Sample, world: Focus) {
+        let id = sample.id;
+        let listed = &world.topic().workload.listed;
+        if listed.is_empty() && self.expected.is_empty() {
+            return;
+        }
+        // A listed event has its name from its first moment, and not only in the log.
+        let first = listed.partition_point(|event| event.at_us < sample.at_us);
+        let mut now = listed[first..].iter().take_while(|event| event.at_us == sample.at_us);
+        let event = now.find(|event| *event.key == **world.dictionary().key_text(id.0));
+        if (event.is_some() || self.expected.binary_search(&id).is_ok()) && self.find(id).is_none() {
+            self.add(id, sample.key, sample.at_us, sample.partition).text = event.map(|event| (&*event.value).into());
+        }
+    }
+
+    /// Looks for named records in the batch that a leader has appended.
+    pub(super) fn stored(&mut self, event: &Event, partition: PartitionId, base_offset: Offset, world: Focus) {
+        let NodeId::Broker(broker) = event.node else { return };
+        let replica = world.replica_at(BrokerId(broker), partition);
+        let Some(entry) = replica.and_then(|replica| replica.log().entries_from(base_offset).next()) else {
+            return;
+        };
+        for (place, record) in entry.batch.records().iter().enumerate() {
+            let id = (record.subject, record.sequence);
+            let value = record.value.filter(|_| !record.is_tombstone());
+            if value.is_some() && self.find(id).is_none() {
+                let key = match record.key {
+                    None => RouteKey::None,
+                    Some(key) if key == record.subject => RouteKey::Own,
+                    Some(key) => RouteKey::Part(key),
+                };
+                self.add(id, key, entry.batch.sent_us(place), partition.index);
+            }
+            if let Some(named) = self.find(id) {
+                (named.partition, named.offset) = (partition.index, Some(entry.offset_at(place)));
+                named.text = value.map(|value| world.dictionary().value_text(value).into());
+            }
+        }
+    }
+
+    #[inline]
+    pub(super) fn handled(&mut self, handler: Handler, record: &HandledRecord) {
+        let turn = self.turns + 1;
+        if let Some(named) = self.find(record.id).filter(|named| named.handled.is_none()) {
+            (named.handled, named.turn) = (Some((handler, *record)), turn);
+            self.turns = turn;
+        }
+    }
+
+    #[inline]
+    fn find(&mut self, id: RecordId) -> Option<&mut NamedRecord> {
+        self.records.iter_mut().find(|record| record.id == id)
+    }
+
+    fn add(&mut self, id: RecordId, key: RouteKey, sent_us: Micros, partition: u16) -> &mut NamedRecord {
+        let has_text_only = |record: &NamedRecord| self.expected.binary_search(&record.id).is_err();
+        if self.records.iter().filter(|record| has_text_only(record)).count() >= Self::WITH_TEXT {
+            // One that has been read goes first.
+            let read = |record: &NamedRecord| has_text_only(record) && record.handled.is_some();
+            let oldest = self.records.iter().position(read);
+            if let Some(place) = oldest.or_else(|| self.records.iter().position(has_text_only)) {
+                self.records.remove(place);
+            }
+        }
+        let place = self.records.partition_point(|record| record.sent_us <= sent_us);
+        let record = NamedRecord {
+            id,
+            text: None,
+            key,
+            sent_us,
+            partition,
+            offset: None,
+            handled: None,
+            turn: 0,
+        };
+        self.records.insert(place, record);
+        &mut self.records[place]
+    }
+}

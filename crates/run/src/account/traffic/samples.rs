@@ -1,0 +1,66 @@
+//! Every record, every second one, every fourth one and so on, each for a longer time. So a picture finds about the
+//! same number of real records to draw, at any rate and any speed.
+
+use super::{RecordId, RouteKey, grown};
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::trace::Event;
+use std::collections::VecDeque;
+
+/// A record at the moment at which it was sent or processed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Sample {
+    /// That moment.
+    pub at_us: Micros,
+    /// Its producer, or its consumer.
+    pub node: NodeId,
+    /// Its subject and its number.
+    pub id: RecordId,
+    /// The key of its route.
+    pub key: RouteKey,
+    /// Its partition.
+    pub partition: u16,
+}
+
+impl Sample {
+    pub(super) fn new(event: &Event, id: RecordId, key: RouteKey, partition: u16) -> Self {
+        Self {
+            at_us: event.at,
+            node: event.node,
+            id,
+            key,
+            partition,
+        }
+    }
+}
+
+/// The last samples of each density.
+#[derive(Debug, Clone, Default)]
+pub struct Samples {
+    /// Entry `n` has one of `2^n` records.
+    levels: Vec<VecDeque<Sample>>,
+    count: u64,
+}
+
+impl Samples {
+    /// Samples that are kept of each density.
+    pub const KEPT: usize = 128;
+    const LAST_LEVEL: u32 = 16;
+
+    /// One of `2^level` records, the newest first.
+    pub fn newest(&self, level: u32) -> impl Iterator<Item = &Sample> {
+        let level = level.min(Self::LAST_LEVEL) as usize;
+        self.levels.get(level).into_iter().flatten().rev()
+    }
+
+    #[inline]
+    pub(super) fn add(&mut self, sample: Sample) {
+        self.count += 1;
+        for level in 0..=self.count.trailing_zeros().min(Self::LAST_LEVEL) {
+            let kept = grown(&mut self.levels, level as usize);
+            if kept.len() == Self::KEPT {
+                kept.pop_front();
+            }
+            kept.push_back(sample);
+        }
+    }
+}

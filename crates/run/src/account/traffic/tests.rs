@@ -1,0 +1,74 @@
+use super::*;
+use crate::{Plan, Run};
+use partitura_engine::base::Micros;
+use partitura_lesson::Scenario;
+use std::rc::Rc;
+
+fn lesson_at(id: &str, at_us: Micros) -> Run {
+    let mut run = Run::open(Plan::new(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
+    assert!(run.advance_to(at_us, || true));
+    run
+}
+
+fn routes_of(run: &Run, subject: &str) -> Vec<Route> {
+    let subject = run.world().dictionary().find_key(subject);
+    let all = run.account().traffic.routes.all(run.now());
+    all.filter(|route| route.subject == subject).collect()
+}
+
+#[test]
+fn a_salt_splits_one_route_into_eight_with_the_same_rate() {
+    let mut run = lesson_at("celebrity-ad", 19_000_000);
+    let before = routes_of(&run, "ad-1");
+    assert_eq!((before.len(), before[0].partition), (1, 3));
+    assert!((before[0].per_s - 600.0).abs() < 40.0, "{before:?}");
+
+    run.advance_to(20_300_000, || true);
+    let after = routes_of(&run, "ad-1");
+    assert_eq!(after.len(), 8, "{after:?}");
+    assert!(after.iter().all(|route| matches!(route.key, RouteKey::Part(_))));
+    assert!((after.iter().map(|route| route.per_s).sum::<f64>() - 600.0).abs() < 90.0);
+}
+
+#[test]
+fn a_key_that_moves_leaves_its_old_partition() {
+    let run = lesson_at("twelve-instead-of-six", 17_000_000);
+    let routes = routes_of(&run, "order-1");
+    assert_eq!(routes.iter().map(|route| route.partition).collect::<Vec<_>>(), [10]);
+}
+
+#[test]
+fn the_counts_of_the_consumers_make_the_total() {
+    let run = lesson_at("celebrity-ad", 71_000_000);
+    let (traffic, ad) = (&run.account().traffic, run.focus().keys()[0]);
+    let place = traffic.routes.place_of(ad).unwrap();
+    let count = |number| traffic.work.count(Handler::Node(NodeId::Consumer(number)), place);
+    assert_eq!((1..=6).map(count).sum::<u64>(), run.focus().reads().total_about(ad).0);
+    assert!(routes_of(&run, "ad-1").iter().all(|route| route.per_s == 0.0));
+}
+
+#[test]
+fn a_poison_record_passes_each_retry_topic_and_comes_back() {
+    let mut run = lesson_at("retry-topics", 0);
+    let id = (run.world().dictionary().find_key("order-9").unwrap(), 14);
+    let mut places = Vec::new();
+    for at_us in (0..62_100_000).step_by(2_000) {
+        run.advance_to(at_us, || true);
+        places.push(run.account().traffic.detours.get(id).map(|detour| detour.place));
+    }
+    places.dedup();
+    let tier = |tier| Some(DetourPlace::Tier(tier));
+    let (dead, back) = (Some(DetourPlace::Dead), Some(DetourPlace::Main));
+    assert_eq!(places, [None, tier(1), tier(2), tier(3), dead, back, None]);
+}
+
+#[test]
+fn listed_events_are_named_and_know_their_turn() {
+    let run = lesson_at("world-cup", 2_300_000);
+    let named = run.account().traffic.named.all();
+    let turn = |start: &str| {
+        let has_text = |record: &&NamedRecord| record.text.as_ref().is_some_and(|text| text.starts_with(start));
+        named.iter().find(has_text).unwrap().turn
+    };
+    assert!(0 < turn("23' GOAL") && turn("23' GOAL") < turn("Kick-off"));
+}
