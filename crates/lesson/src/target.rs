@@ -246,6 +246,18 @@ impl<'a> Known<'a> {
 }
 
 impl Target {
+    /// The key that it names, if it names one.
+    #[must_use]
+    pub fn key(&self) -> Option<&str> {
+        match self {
+            Target::Key(key)
+            | Target::Record(key, _)
+            | Target::Partition(PartitionRef::OfKey(key))
+            | Target::Leader(PartitionRef::OfKey(key)) => Some(key),
+            _ => None,
+        }
+    }
+
     /// Reads a target that exists in the run. The text has the id of a broker, the target has its place.
     pub(crate) fn read(text: &str, known: &Known) -> Result<Self, String> {
         let Setup {

@@ -2,14 +2,15 @@
 
 use partitura_engine::base::{Dictionary, KeyId};
 use partitura_engine::observe::RecordView;
-use partitura_run::RecordName;
+use partitura_run::{RecordName, Run};
+use std::collections::BTreeSet;
 
 /// One of the eight colours of keys, or the neutral one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Colour(u8);
 
 impl Colour {
-    /// With more keys, the colours repeat, with other letters.
+    /// Further keys are neutral, so that no two keys have the same colour.
     pub const COUNT: usize = 8;
     /// For keys outside of the workload.
     pub const NONE: Colour = Colour(Self::COUNT as u8);
@@ -19,6 +20,11 @@ impl Colour {
     }
 
     /// The colour of the key of that rank, from 0.
+    pub fn for_key(rank: usize) -> Self {
+        Self(rank.min(Self::COUNT) as u8)
+    }
+
+    /// The colours in turn, for things that are no keys.
     pub fn from_rank(rank: usize) -> Self {
         Self((rank % Self::COUNT) as u8)
     }
@@ -34,35 +40,66 @@ impl Colour {
     }
 
     /// The custom property in `theme.css`.
-    pub fn token(self) -> String {
-        match self {
-            Self::NONE => "--key-none".to_owned(),
-            Self(index) => format!("--key-{index}"),
-        }
+    pub fn token(self) -> &'static str {
+        [
+            "--key-0",
+            "--key-1",
+            "--key-2",
+            "--key-3",
+            "--key-4",
+            "--key-5",
+            "--key-6",
+            "--key-7",
+            "--key-none",
+        ][self.index()]
     }
 }
 
-/// Colours and letters of keys by their place in the workload: the first key is an orange A.
+/// Colours and letters of keys by their place in the workload: the first key is orange.
 #[derive(Debug, Clone, Default)]
 pub struct Palette {
     texts: Dictionary,
     /// By the index in the dictionary; `None` for keys outside of the workload.
     ranks: Vec<Option<(Box<str>, Colour)>>,
+    story: Vec<KeyId>,
 }
 
 impl Palette {
     /// Keys outside of the workload are neutral, and have the first two letters of their text.
     pub fn new(texts: &Dictionary, keys: &[KeyId]) -> Self {
+        Self::with_story(texts, keys, Vec::new())
+    }
+
+    /// The palette of a run. The keys that its lesson speaks of get the first colours.
+    pub fn from_run(run: &Run) -> Self {
+        let (texts, keys) = (run.world().dictionary(), run.focus().known_keys());
+        let pointers = run.scenario().steps.iter().flat_map(|step| &step.highlight);
+        let named = pointers.filter_map(|pointer| texts.find_key(pointer.target.key()?));
+        let named: BTreeSet<KeyId> = named.collect();
+        let story = keys.iter().copied().filter(|key| named.contains(key));
+        Self::with_story(texts, keys, story.collect())
+    }
+
+    fn with_story(texts: &Dictionary, keys: &[KeyId], story: Vec<KeyId>) -> Self {
         let mut ranks = vec![None; texts.key_count()];
-        for (rank, key) in keys.iter().enumerate() {
+        let names: Vec<&str> = keys.iter().map(|key| &**texts.key_text(*key)).collect();
+        let mut next_colour = story.len();
+        for (key, label) in keys.iter().zip(labels(&names)) {
+            let rank = story.iter().position(|other| other == key).unwrap_or_else(|| {
+                next_colour += 1;
+                next_colour - 1
+            });
             if let Some(entry) = ranks.get_mut(key.index()) {
-                *entry = Some((letters(rank).into(), Colour::from_rank(rank)));
+                *entry = Some((label.into(), Colour::for_key(rank)));
             }
         }
-        Self {
-            texts: texts.clone(),
-            ranks,
-        }
+        let texts = texts.clone();
+        Self { texts, ranks, story }
+    }
+
+    /// The keys that the lesson speaks of, the most frequent first.
+    pub fn story(&self) -> &[KeyId] {
+        &self.story
     }
 
     /// The letters and the colour of a key together.
@@ -73,7 +110,7 @@ impl Palette {
         }
     }
 
-    /// One letter for the first 26 keys, then two.
+    /// The number that the key ends in, or its first letters. If those are not unique, `A` to `Z`, then `AA`.
     pub fn label(&self, key: KeyId) -> &str {
         match self.ranks.get(key.index()) {
             Some(Some((label, _))) => label,
@@ -105,6 +142,32 @@ impl PartialEq for Palette {
     fn eq(&self, other: &Self) -> bool {
         self.ranks == other.ranks
     }
+}
+
+/// A label for each key, made in the first way that tells all of them apart.
+fn labels(keys: &[&str]) -> Vec<String> {
+    let ways: [fn(&str) -> Option<String>; 3] = [
+        |key| {
+            let number = &key[key.trim_end_matches(|c: char| c.is_ascii_digit()).len()..];
+            (1..=2).contains(&number.len()).then(|| number.to_owned())
+        },
+        |key| initials(key, 1),
+        |key| initials(key, 2),
+    ];
+    let unique = |way: &fn(&str) -> Option<String>| {
+        let mut seen = BTreeSet::new();
+        keys.iter()
+            .map(|key| way(key).filter(|label| seen.insert(label.clone())))
+            .collect()
+    };
+    ways.iter()
+        .find_map(unique)
+        .unwrap_or_else(|| (0..keys.len()).map(letters).collect())
+}
+
+fn initials(key: &str, count: usize) -> Option<String> {
+    let first: String = key.chars().take(count).collect();
+    (!first.is_empty() && first.chars().all(char::is_alphanumeric)).then(|| partitura_run::format::capitalised(&first))
 }
 
 /// A … Z, AA … ZZ, AAA …
@@ -168,9 +231,9 @@ pub fn said(records: &[RecordView], palette: &Palette) -> String {
 /// How a key and its records look, everywhere on the page.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct KeyMark {
-    /// `A` to `Z`, then `AA`.
+    /// One or two characters of the key: `7` for `cart-7`, `D` for `dora`.
     pub letters: String,
-    /// It repeats after eight keys.
+    /// Neutral after eight keys.
     pub colour: Colour,
 }
 
@@ -187,7 +250,7 @@ impl KeyMark {
     pub fn from_rank(rank: usize) -> Self {
         Self {
             letters: letters(rank),
-            colour: Colour::from_rank(rank),
+            colour: Colour::for_key(rank),
         }
     }
 }
@@ -228,18 +291,12 @@ mod tests {
     }
 
     #[test]
-    fn the_first_key_is_an_orange_a_and_the_ninth_an_orange_i() {
+    fn the_first_key_is_orange_and_the_ninth_is_neutral() {
         let (dictionary, keys) = keys(9);
         let palette = Palette::new(&dictionary, &keys);
-        assert_eq!(
-            (palette.label(keys[0]), &*palette.colour(keys[0]).token()),
-            ("A", "--key-0")
-        );
-        assert_eq!(
-            (palette.label(keys[8]), &*palette.colour(keys[8]).token()),
-            ("I", "--key-0")
-        );
-        assert_eq!(palette.text(keys[8]), "match-8");
+        assert_eq!(palette.colour(keys[0]).token(), "--key-0");
+        assert_eq!(palette.colour(keys[8]), Colour::NONE);
+        assert_eq!((palette.label(keys[8]), palette.text(keys[8])), ("8", "match-8"));
     }
 
     #[test]
@@ -247,8 +304,24 @@ mod tests {
         let (dictionary, mut keys) = keys(3);
         keys.reverse();
         let palette = Palette::new(&dictionary, &keys);
-        assert_eq!(palette.label(keys[0]), "A");
+        assert_eq!(palette.colour(keys[0]).index(), 0);
         assert_eq!(palette.text(keys[0]), "match-2");
+    }
+
+    #[test]
+    fn a_key_of_the_story_has_a_colour_of_its_own() {
+        let (dictionary, keys) = keys(12);
+        let palette = Palette::with_story(&dictionary, &keys, vec![keys[10]]);
+        let orange: Vec<&KeyId> = keys.iter().filter(|key| palette.colour(**key).index() == 0).collect();
+        assert_eq!(orange, [&keys[10]]);
+    }
+
+    #[test]
+    fn a_label_is_a_part_of_its_key_if_that_tells_the_keys_apart() {
+        assert_eq!(labels(&["cart-7", "cart-12"]), ["7", "12"]);
+        assert_eq!(labels(&["anna", "dora"]), ["A", "D"]);
+        assert_eq!(labels(&["anna", "ada"]), ["An", "Ad"]);
+        assert_eq!(labels(&["eu-1", "eu-100", ""]), ["A", "B", "C"]);
     }
 
     #[test]

@@ -73,7 +73,7 @@ impl ShownRun {
         let palette = if made_for == before.made_for {
             before.palette.clone()
         } else {
-            Rc::new(Palette::new(world.dictionary(), world.known_keys()))
+            Rc::new(Palette::from_run(run))
         };
         Self {
             palette,

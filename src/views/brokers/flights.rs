@@ -397,7 +397,7 @@ impl Inks {
     fn from_theme() -> Self {
         let read = theme_values();
         Self {
-            keys: Colour::all().map(|colour| read(&colour.token(), "#999")),
+            keys: Colour::all().map(|colour| read(colour.token(), "#999")),
             on_key: read("--on-key", "#000"),
             ink: read("--ink", "#777"),
             soft: read("--soft", "#777"),
