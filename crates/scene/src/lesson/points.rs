@@ -31,6 +31,8 @@ pub struct Pointed {
     pub share_groups: bool,
     /// The record that is followed in the view of the retries.
     pub record: Option<RecordName>,
+    /// All records, each with its label while that is shown.
+    pub records: Vec<(RecordName, Option<String>)>,
     /// By name.
     pub settings: Vec<&'static str>,
 }
@@ -95,12 +97,7 @@ pub fn pointed(
             lesson::Target::Clock => found.clock = true,
             lesson::Target::ShareGroups => found.share_groups = true,
             lesson::Target::Setting(setting) => found.settings.push(setting.name),
-            lesson::Target::Record(subject, sequence) => {
-                found.record = Some(RecordName {
-                    subject: subject.clone(),
-                    sequence: *sequence,
-                });
-            }
+            lesson::Target::Record(..) => found.record = RecordName::from_target(target),
             _ => {}
         }
         found.targets.extend(in_picture);
@@ -116,6 +113,9 @@ pub fn pointed(
             _ => in_picture.map(Tagged::Thing),
         };
         let label = label.clone().filter(|_| during.contains(&view.now_us));
+        found
+            .records
+            .extend(RecordName::from_target(target).map(|name| (name, label.clone())));
         if let lesson::Target::Offset(of, offset) = target {
             found.offsets.push((row(of), *offset, label.clone()));
         }

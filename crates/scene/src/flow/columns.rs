@@ -1,0 +1,139 @@
+//! Where the columns of the picture are, and how many rows they have room for.
+
+use crate::destination::Destination;
+
+/// What the picture has, besides lanes and consumers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Extras {
+    /// The keys and the hash. Without them, the producers are one source.
+    pub(super) keys: bool,
+    /// Records wait in front of `send()`.
+    pub(super) backlog: bool,
+    /// The sum, or the order of the named records, right of the consumers.
+    pub(super) tail: bool,
+    /// Retry topics and the dead-letter topic.
+    pub(super) side_lanes: usize,
+}
+
+/// The edges of the columns, in units of the drawing.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Columns {
+    /// The width and the height of the picture.
+    pub size: (f64, f64),
+    /// A phone, or one of two runs: names are left out.
+    pub(super) is_narrow: bool,
+    pub(super) keys: f64,
+    /// Where the bands begin.
+    pub(super) source: f64,
+    /// The left and the right edge of the hash.
+    pub(super) gate: (f64, f64),
+    pub(super) lane: (f64, f64),
+    pub(super) card: (f64, f64),
+    pub(super) tail: (f64, f64),
+    /// Where failed records go down.
+    pub(super) rail: f64,
+    /// The upper and the lower edge of the topic's lanes.
+    pub(super) rows: (f64, f64),
+    /// The lower edge of the keys.
+    pub(super) keys_bottom: f64,
+    /// The height of the row of a retry topic.
+    pub(super) side_pitch: f64,
+    pub(super) most_lanes: usize,
+    pub(super) most_keys: usize,
+}
+
+/// The heading of a column. A click leads to the view that has more about it.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ColumnHead {
+    /// For tests: `keys`.
+    pub name: &'static str,
+    /// Its left edge and its width.
+    pub span: (f64, f64),
+    /// What it says.
+    pub text: String,
+    /// Where it leads, and what is there.
+    pub leads: Option<(Destination, &'static str)>,
+}
+
+impl Columns {
+    /// The headings are above this line.
+    pub(super) const HEAD: f64 = 24.0;
+    const LEAST_PITCH: f64 = 30.0;
+
+    pub(super) fn new((width, height): (f64, f64), partitions: usize, extras: Extras) -> Self {
+        let is_narrow = width < 620.0;
+        let pad = if is_narrow { 6.0 } else { 16.0 };
+        let keys_width = match (extras.keys, is_narrow) {
+            (true, false) => (0.11 * width).clamp(92.0, 124.0),
+            (true, true) => 24.0,
+            (false, false) => 92.0,
+            (false, true) => 14.0,
+        };
+        let rail = if extras.side_lanes > 0 { pad + 4.0 } else { 0.0 };
+        let tail_width = match (extras.tail, is_narrow) {
+            (false, _) => 0.0,
+            (true, true) => 0.24 * width,
+            (true, false) => (0.18 * width).min(200.0),
+        };
+        let card_width = match (is_narrow, extras.tail) {
+            (true, true) => 0.115 * width,
+            (true, false) => 0.25 * width,
+            (false, true) => (0.15 * width).min(176.0),
+            (false, false) => (0.2 * width).clamp(168.0, 230.0),
+        };
+        // Without the keys, the links are the subject: a rebalance needs room to cross them.
+        let link = width * if extras.keys { 0.04 } else { 0.095 };
+        let source = pad + keys_width;
+        let tail = (width - pad - rail - tail_width, width - pad - rail);
+        let card = (tail.0 - card_width, tail.0);
+        let room = card.0 - link - source;
+        let fan = room * if extras.keys { 0.41 } else { 0.17 };
+        let gate_width = if is_narrow { 12.0 } else { 22.0 };
+        let gate = source + 0.29 * fan;
+
+        let top = Self::HEAD + 8.0;
+        let sides = extras.side_lanes as f64;
+        let height = height.max(top + 8.0 + (partitions.clamp(3, 6) as f64 + 1.2 * sides) * Self::LEAST_PITCH);
+        let free = height - top - 8.0;
+        let side_pitch = (free / (partitions.clamp(1, 6) as f64 + sides)).clamp(1.2 * Self::LEAST_PITCH, 104.0);
+        let bottom = top + free - sides * side_pitch;
+        let keys_bottom = bottom - if extras.backlog { 40.0 } else { 0.0 };
+        Self {
+            size: (width, height),
+            is_narrow,
+            keys: pad,
+            source,
+            gate: (gate, gate + gate_width),
+            lane: (source + fan, card.0 - link),
+            card,
+            tail,
+            rail: width - pad - 2.0,
+            rows: (top, bottom),
+            keys_bottom,
+            side_pitch,
+            most_lanes: (((bottom - top) / Self::LEAST_PITCH) as usize).clamp(3, 16),
+            most_keys: (((keys_bottom - top) / 21.0) as usize).clamp(3, 16),
+        }
+    }
+}
+
+/// The centres of rows with those least heights, spread evenly between two edges. If they need more room than there is,
+/// all of them get less.
+pub(super) fn spread(least: &[f64], (top, bottom): (f64, f64), most_pitch: f64) -> Vec<f64> {
+    let room = bottom - top;
+    let (mut low, mut high) = (0.0, most_pitch);
+    for _ in 0..24 {
+        let pitch = (low + high) / 2.0;
+        let needed: f64 = least.iter().map(|least| least.max(pitch)).sum();
+        *(if needed > room { &mut high } else { &mut low }) = pitch;
+    }
+    let needed: f64 = least.iter().map(|least| least.max(low)).sum();
+    let scale = (room / needed).min(1.0);
+    let mut y = top + (room - needed * scale) / 2.0;
+    let centre = |least: &f64| {
+        let height = least.max(low) * scale;
+        y += height;
+        y - height / 2.0
+    };
+    least.iter().map(centre).collect()
+}

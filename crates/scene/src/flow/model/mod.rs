@@ -1,0 +1,219 @@
+//! What the picture shows of a run at one moment. It knows how many rows there is room for, but no places.
+
+mod consumers;
+mod lanes;
+mod retries;
+mod sources;
+mod story;
+mod tail;
+
+pub(super) use consumers::{FlowConsumer, FlowLink, Mood};
+pub(super) use lanes::FlowLane;
+pub(super) use retries::SideLane;
+pub(super) use sources::{FlowBand, FlowSource, TypedKey};
+pub(super) use story::Story;
+pub(super) use tail::{FlowSum, Tail};
+
+use super::columns::{Columns, Extras};
+use super::hash::{self, HashChain};
+use crate::brokers::{Tagged, Target};
+use crate::lesson::points::Pointed;
+use crate::shown::ShownRun;
+use partitura_engine::base::Micros;
+use partitura_engine::observe::{ClusterView, ShareGroupView};
+use partitura_engine::sim::{Command, Focus};
+use partitura_lesson::{Detail, Speed};
+use partitura_run::account::traffic::Traffic;
+use partitura_run::playback::Playback;
+use partitura_run::trouble::{Trouble, Troubles};
+use partitura_run::{RecordName, Run, Side};
+
+/// What the page asks for.
+#[derive(Clone, Copy)]
+pub struct FlowRequest<'a> {
+    /// The runs, their speed and the open step.
+    pub playback: &'a Playback,
+    /// The run to draw.
+    pub side: Side,
+    /// That run now.
+    pub shown: &'a ShownRun,
+    /// The room for the picture, in CSS pixels. It may get higher.
+    pub size: (f64, f64),
+    /// A key that a person has typed or clicked.
+    pub key: Option<&'a str>,
+    /// A record that a person follows.
+    pub record: Option<&'a RecordName>,
+    /// The share group that takes the place of the consumer group.
+    pub share_group: Option<&'a str>,
+}
+
+/// One moment of a run, as the view *Flow* shows it.
+#[derive(Debug, Clone, PartialEq)]
+pub struct FlowModel {
+    pub(super) columns: Columns,
+    pub(super) story: Story,
+    pub(super) topic: String,
+    pub(super) partitions: u16,
+    /// The name of the group, and its state unless that is stable.
+    pub(super) group: (String, Option<&'static str>),
+    pub(super) is_shared: bool,
+    pub(super) has_keys: bool,
+    /// What the producers do with a key: `mod 6`.
+    pub(super) partitioner: String,
+    pub(super) sources: Vec<FlowSource>,
+    pub(super) typed: Option<TypedKey>,
+    /// Records that wait in front of `send()`.
+    pub(super) backlog: u64,
+    pub(super) producers_trouble: Option<Trouble>,
+    pub(super) lanes: Vec<FlowLane>,
+    pub(super) consumers: Vec<FlowConsumer>,
+    pub(super) links: Vec<FlowLink>,
+    pub(super) side_lanes: Vec<SideLane>,
+    pub(super) tail: Option<Tail>,
+    /// The rate that has the full width, in records per second.
+    pub(super) full_rate: f64,
+    /// The lag that has half of the full length.
+    pub(super) half_lag: f64,
+    /// What the open step points at, each with its label.
+    pub(super) pointed: Vec<(Target, Option<String>)>,
+    pub(super) troubles: Troubles,
+    /// How the keys of the story find their partitions; empty if the keys are not drawn.
+    pub hash: Vec<HashChain>,
+    /// The share groups that could be shown.
+    pub share_groups: Vec<String>,
+}
+
+/// What the parts of the model are read from.
+struct Moment<'a> {
+    request: FlowRequest<'a>,
+    run: &'a Run,
+    world: Focus<'a>,
+    view: &'a ClusterView,
+    troubles: &'a Troubles,
+    traffic: &'a Traffic,
+    now: Micros,
+    shared: Option<&'a ShareGroupView>,
+}
+
+impl Moment<'_> {
+    fn draws(&self, detail: Detail) -> bool {
+        self.request.shown.details.has(detail)
+    }
+
+    fn is_lesson(&self) -> bool {
+        self.request.playback.is_lesson()
+    }
+}
+
+impl FlowModel {
+    /// Reads the run.
+    pub fn new(request: FlowRequest) -> Self {
+        let (shown, run) = (request.shown, request.playback.runs().or_left(request.side));
+        let (world, view) = (run.focus(), shown.own_view(run));
+        let share_groups = world.share_groups();
+        let shared = share_groups
+            .iter()
+            .find(|group| Some(&*group.id) == request.share_group);
+        let moment = Moment {
+            request,
+            run,
+            world,
+            view: &view,
+            troubles: &shown.troubles,
+            traffic: &run.account().traffic,
+            now: run.now(),
+            shared: shared.or(share_groups.first().filter(|_| shown.pointed.share_groups)),
+        };
+        let rate: f64 = moment.traffic.routes.all(moment.now).map(|route| route.per_s).sum();
+        let story = Story::new(&moment, rate, virtual_per_wall(request.playback.speed_now()));
+        let tail = Tail::new(&moment, &story);
+        let side_lanes = retries::side_lanes(&moment, &story, tail.as_ref());
+        let extras = Extras {
+            keys: moment.draws(Detail::Hash),
+            backlog: view.producers.iter().any(|producer| producer.backlog > 0),
+            tail: tail.is_some(),
+            side_lanes: side_lanes.len(),
+        };
+        let columns = Columns::new(request.size, view.partitions.len(), extras);
+        let usual_rate = usual_rate(world);
+        let half_lag = usual_rate.max(60.0);
+        let mut lanes = lanes::lanes(&moment, &story, &columns, half_lag);
+        let (consumers, links) = consumers::consumers(&moment, &story, &lanes, &columns, tail.as_ref());
+        lanes::add_travellers(&moment, &story, &mut lanes, &consumers);
+        let sources = sources::sources(&moment, &story, &lanes, &columns, extras.keys);
+        let hash = extras
+            .keys
+            .then(|| hash::chains(world, &view, &story, &sources, request.key));
+        let typed = sources::typed_key(&moment).filter(|_| extras.keys);
+        Self {
+            columns,
+            topic: world.topic().name.clone(),
+            partitions: view.partitions.len() as u16,
+            group: match moment.shared {
+                Some(group) => (group.id.clone(), None),
+                None => (view.group.id.clone(), consumers::group_notice(&moment)),
+            },
+            is_shared: moment.shared.is_some(),
+            has_keys: extras.keys,
+            partitioner: hash::rule_words(&view, &sources),
+            backlog: view.producers.iter().map(|producer| producer.backlog).sum(),
+            producers_trouble: shown.troubles.of_producers().cloned(),
+            full_rate: if rate > 1.3 * usual_rate { rate } else { usual_rate }.max(1.0),
+            half_lag,
+            pointed: pointed(&shown.pointed),
+            troubles: (*shown.troubles).clone(),
+            hash: hash.unwrap_or_default(),
+            share_groups: share_groups.iter().map(|group| group.id.clone()).collect(),
+            story,
+            sources,
+            typed,
+            lanes,
+            consumers,
+            links,
+            side_lanes,
+            tail,
+        }
+    }
+
+    /// The number of records in the dead-letter topic.
+    pub fn dead_letters(&self) -> u64 {
+        let dead = self.side_lanes.iter().find(|lane| lane.tier.is_none());
+        dead.map_or(0, |lane| lane.waiting)
+    }
+}
+
+/// The things that have a label now, and then the others, each of them once.
+fn pointed(pointed: &Pointed) -> Vec<(Target, Option<String>)> {
+    let labelled = pointed.labels.iter().filter_map(|(tagged, label)| match tagged {
+        Tagged::Thing(target) => Some((*target, Some(label.clone()))),
+        Tagged::Record { .. } => None,
+    });
+    let mut all: Vec<(Target, Option<String>)> = labelled.collect();
+    for target in &pointed.targets {
+        if all.iter().all(|(other, _)| other != target) {
+            all.push((*target, None));
+        }
+    }
+    all
+}
+
+/// Virtual time for each unit of wall time. The full speed counts as a hundred times the real one.
+fn virtual_per_wall(speed: Speed) -> f64 {
+    match speed {
+        Speed::Permille(permille) => f64::from(permille.max(1)) / 1_000.0,
+        Speed::Max => 100.0,
+    }
+}
+
+/// The highest rate of the scenario, so that the scales stay while it plays. A higher rate of now takes its place.
+fn usual_rate(world: Focus) -> f64 {
+    let later = world
+        .setup()
+        .commands_for(world.topic)
+        .filter_map(|(_, command)| match command {
+            Command::Rate(rate) => Some(*rate),
+            _ => None,
+        });
+    let rates = later.chain([world.topic().workload.rate.per_second, world.rate()]);
+    rates.max().unwrap_or(0).into()
+}

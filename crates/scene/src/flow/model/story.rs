@@ -1,0 +1,164 @@
+//! The keys and the records that the picture is about. They have colours and names, and the others step back.
+
+use super::Moment;
+use crate::brokers::Target;
+use crate::flow::record::{FlowRecord, RecordLook, RecordTitle, Station, TileId};
+use crate::palette::{Colour, KeyMark, Palette};
+use partitura_engine::base::{KeyId, Micros};
+use partitura_lesson::Detail;
+use partitura_run::RecordName;
+use partitura_run::account::traffic::{NamedRecord, RecordId};
+use std::rc::Rc;
+
+/// Up to this number of records in a second of wall time, the eye can follow each of them.
+const FOLLOWED_PER_S: f64 = 16.0;
+/// The most records that have a name at once.
+const MOST_NAMED: usize = 5;
+
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::flow) struct Story {
+    pub(in crate::flow) palette: Rc<Palette>,
+    /// The keys that stand out. If there are none, all keys are equal.
+    pub(in crate::flow) keys: Vec<KeyId>,
+    /// Whether the other keys lose their colours.
+    is_grey: bool,
+    /// In the order of sending.
+    pub(in crate::flow) named: Vec<NamedRecord>,
+    titles: Vec<(RecordId, RecordTitle)>,
+    pub(in crate::flow) now: Micros,
+    /// Virtual time for each unit of wall time.
+    pub(in crate::flow) speed: f64,
+    /// Whether each record travels as a tile. Otherwise some of them do, as dots.
+    pub(in crate::flow) is_slow: bool,
+}
+
+impl Story {
+    pub(super) fn new(moment: &Moment, rate: f64, speed: f64) -> Self {
+        let (request, texts) = (moment.request, moment.world.dictionary());
+        let (pointed, palette) = (&request.shown.pointed, &request.shown.palette);
+        let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
+        let title = |words: String, is_label| RecordTitle {
+            words,
+            is_label,
+            rank: None,
+        };
+        let all = moment.traffic.named.all();
+        let text = |id| {
+            all.iter()
+                .find(|record| record.id == id)?
+                .text
+                .as_deref()
+                .map(str::to_owned)
+        };
+        let mut titles: Vec<(RecordId, RecordTitle)> = Vec::new();
+        let chosen = request.record.filter(|_| !request.playback.is_asking());
+        let labels = pointed.records.iter().map(|(name, label)| (name, label.clone()));
+        for (name, label) in labels.chain(chosen.map(|name| (name, None))) {
+            let Some(id) = id(name) else { continue };
+            let own = match label {
+                Some(label) => title(label, true),
+                None => title(text(id).unwrap_or_else(|| name.words()), false),
+            };
+            match titles.iter_mut().find(|(other, _)| *other == id) {
+                Some((_, title)) if own.is_label => *title = own,
+                Some(_) => {}
+                None => titles.push((id, own)),
+            }
+        }
+        if pointed.records.is_empty() {
+            let step = request.playback.step().filter(|_| moment.is_lesson());
+            let since_us = step.map_or(moment.now.saturating_sub(20_000_000), |step| step.at_us);
+            let is_new = |record: &&NamedRecord| record.handled.is_none() || record.sent_us >= since_us;
+            let with_text = all
+                .iter()
+                .rev()
+                .filter(is_new)
+                .filter(|record| Some(record.id) != chosen.and_then(id));
+            let with_text = with_text.filter_map(|record| Some((record.id, title(text(record.id)?, false))));
+            titles.extend(with_text.take(MOST_NAMED));
+        }
+        let has_title = |record: &&NamedRecord| titles.iter().any(|(id, _)| *id == record.id);
+        let named: Vec<NamedRecord> = all.iter().filter(has_title).cloned().collect();
+        if moment.draws(Detail::Order) && titles.len() > 1 {
+            for (id, title) in &mut titles {
+                title.rank = named.iter().position(|record| record.id == *id).map(|place| place + 1);
+            }
+        }
+
+        let has_keys = moment.draws(Detail::Hash);
+        let typed = request.key.filter(|_| has_keys).and_then(|key| texts.find_key(key));
+        let of_step = pointed.targets.iter().filter_map(|target| match target {
+            Target::Key(key) => Some(*key),
+            _ => None,
+        });
+        let mut keys: Vec<KeyId> = match typed {
+            Some(key) => vec![key],
+            None if moment.is_lesson() => of_step.chain(titles.iter().map(|(id, _)| id.0)).collect(),
+            None => Vec::new(),
+        };
+        if keys.is_empty() && moment.is_lesson() && request.key.is_none() {
+            keys = palette.story().to_vec();
+        }
+        Self {
+            palette: palette.clone(),
+            keys,
+            is_grey: moment.is_lesson() && !has_keys,
+            named,
+            titles,
+            now: moment.now,
+            speed,
+            is_slow: rate.min(moment.world.rate().max(1).into()).max(0.5 * rate) * speed <= FOLLOWED_PER_S,
+        }
+    }
+
+    pub(in crate::flow) fn is_quiet(&self, subject: KeyId) -> bool {
+        (self.is_grey || !self.keys.is_empty()) && !self.keys.contains(&subject)
+    }
+
+    pub(in crate::flow) fn colour(&self, subject: KeyId) -> Colour {
+        if self.is_grey && self.is_quiet(subject) {
+            Colour::NONE
+        } else {
+            self.palette.colour(subject)
+        }
+    }
+
+    pub(in crate::flow) fn mark(&self, subject: KeyId) -> KeyMark {
+        KeyMark {
+            letters: self.palette.label(subject).to_owned(),
+            colour: self.colour(subject),
+        }
+    }
+
+    pub(in crate::flow) fn name(&self, (subject, sequence): RecordId) -> RecordName {
+        let subject = self.palette.text(subject).to_owned();
+        RecordName { subject, sequence }
+    }
+
+    /// How long ago that was, in milliseconds of wall time at this speed.
+    pub(in crate::flow) fn age_ms(&self, at_us: Micros) -> f64 {
+        self.now.saturating_sub(at_us) as f64 / self.speed / 1_000.0
+    }
+
+    /// A plain record that was sent at that time.
+    pub(super) fn record(&self, id: RecordId, partition: u16, station: Station, sent_us: Micros) -> FlowRecord {
+        let title = self.titles.iter().find(|(other, _)| *other == id);
+        FlowRecord {
+            id: TileId::Record(id),
+            mark: self.mark(id.0),
+            is_quiet: title.is_none() && self.is_quiet(id.0),
+            look: RecordLook::Plain,
+            travels: self.is_slow || title.is_some(),
+            title: title.map(|(_, title)| title.clone()),
+            timer: None,
+            key: self
+                .named
+                .iter()
+                .find(|record| record.id == id)
+                .map(|record| record.key),
+            partition,
+            station,
+            came: (Station::Source, self.age_ms(sent_us)),
+        }
+    }
+}

@@ -1,0 +1,158 @@
+//! Turns each change of the layout into a short movement, and keeps small changes of a measured rate out of it.
+
+use super::record::BandId;
+use partitura_engine::base::{KeyId, NodeId};
+use std::collections::BTreeMap;
+
+/// A part of the picture that keeps its identity.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Mover {
+    Source(Option<KeyId>),
+    Band(BandId),
+    /// `None` for the lane of all other partitions.
+    Lane(Option<u16>),
+    Consumer(Option<NodeId>),
+    Link(u16, NodeId),
+}
+
+#[derive(Debug, Clone, Copy)]
+struct Eased {
+    from: f64,
+    to: f64,
+    since_ms: f64,
+    is_used: bool,
+}
+
+/// The memory of one picture between two layouts.
+#[derive(Debug, Clone, Default)]
+pub struct Motion {
+    /// By the part and the name of one of its numbers.
+    eased: BTreeMap<(Mover, &'static str), Eased>,
+    /// With whether the last layout has asked for it.
+    settled: BTreeMap<Mover, (f64, bool)>,
+    now_ms: f64,
+    ends_ms: f64,
+    size: (f64, f64),
+    is_instant: bool,
+    is_still: bool,
+    is_exact: bool,
+}
+
+impl Motion {
+    /// The length of a movement, on the wall clock.
+    pub const LASTS_MS: f64 = 600.0;
+    /// A smaller change of a place is no movement.
+    const LEAST: f64 = 2.5;
+
+    /// Sets the wall clock for the next layout. `is_still` is `prefers-reduced-motion`. Only while the run plays are
+    /// rates kept calm.
+    pub fn at(&mut self, now_ms: f64, is_still: bool, is_playing: bool) -> &mut Self {
+        (self.now_ms, self.is_still, self.is_exact) = (now_ms, is_still, !is_playing);
+        self
+    }
+
+    /// Whether the last layout was in the middle of a movement.
+    pub fn is_moving(&self) -> bool {
+        self.now_ms < self.ends_ms
+    }
+
+    pub(super) fn begin(&mut self, size: (f64, f64)) {
+        self.is_instant = self.is_still || self.size != size;
+        self.size = size;
+    }
+
+    /// Forgets the parts that are gone.
+    pub(super) fn end(&mut self) {
+        self.eased.retain(|_, eased| std::mem::take(&mut eased.is_used));
+        self.settled.retain(|_, (_, is_used)| std::mem::take(is_used));
+    }
+
+    /// The last value, unless the new one differs by more than 7 %, and by more than `least`.
+    pub(super) fn settle(&mut self, mover: Mover, value: f64, least: f64) -> f64 {
+        let (kept, is_used) = self.settled.entry(mover).or_insert((value, true));
+        if self.is_exact || value == 0.0 || *kept == 0.0 || (*kept - value).abs() > least.max(0.07 * value) {
+            *kept = value;
+        }
+        *is_used = true;
+        *kept
+    }
+
+    /// Where that number is on its way to `to`.
+    pub(super) fn ease(&mut self, mover: Mover, name: &'static str, to: f64) -> f64 {
+        self.ease_from(mover, name, to, to)
+    }
+
+    /// The same for a part that begins at `from` when it is new.
+    pub(super) fn ease_from(&mut self, mover: Mover, name: &'static str, from: f64, to: f64) -> f64 {
+        let now_ms = self.now_ms;
+        let eased = self.eased.entry((mover, name)).or_insert(Eased {
+            from,
+            to: from,
+            since_ms: f64::NEG_INFINITY,
+            is_used: true,
+        });
+        eased.is_used = true;
+        if self.is_instant {
+            (eased.from, eased.to) = (to, to);
+        } else if (eased.to - to).abs() > Self::LEAST {
+            (eased.from, eased.since_ms) = (eased.value(now_ms), now_ms);
+            self.ends_ms = now_ms + Self::LASTS_MS;
+        }
+        eased.to = to;
+        eased.value(now_ms)
+    }
+
+    /// Where that number was in the last layout.
+    pub(super) fn last(&self, mover: Mover, name: &'static str) -> Option<f64> {
+        self.eased.get(&(mover, name)).map(|eased| eased.value(self.now_ms))
+    }
+
+    /// The links of the last layout.
+    pub(super) fn links(&self) -> Vec<(u16, NodeId)> {
+        let link = |(mover, _): &(Mover, &str)| match mover {
+            Mover::Link(partition, node) => Some((*partition, *node)),
+            _ => None,
+        };
+        self.eased.keys().filter_map(link).collect()
+    }
+}
+
+impl Eased {
+    /// It starts fast, so that a part still moves when it gets a new goal ten times a second.
+    fn value(&self, now_ms: f64) -> f64 {
+        let left = 1.0 - ((now_ms - self.since_ms) / Motion::LASTS_MS).clamp(0.0, 1.0);
+        self.to + (self.from - self.to) * left * left
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn place(motion: &mut Motion, now_ms: f64, is_still: bool, to: f64) -> f64 {
+        motion.at(now_ms, is_still, true).begin((800.0, 600.0));
+        let place = motion.ease(Mover::Lane(Some(0)), "y", to);
+        motion.end();
+        place
+    }
+
+    #[test]
+    fn a_change_is_a_short_movement() {
+        let mut motion = Motion::default();
+        assert_eq!(place(&mut motion, 0.0, false, 10.0), 10.0);
+        assert!(!motion.is_moving());
+        assert_eq!(place(&mut motion, 100.0, false, 110.0), 10.0);
+        assert_eq!(place(&mut motion, 400.0, false, 110.0), 85.0);
+        assert!(motion.is_moving());
+        assert_eq!(place(&mut motion, 700.0, false, 110.0), 110.0);
+        assert!(!motion.is_moving());
+    }
+
+    #[test]
+    fn nothing_moves_with_reduced_motion() {
+        let mut motion = Motion::default();
+        place(&mut motion, 0.0, true, 10.0);
+        assert_eq!(place(&mut motion, 100.0, true, 110.0), 110.0);
+        assert!(!motion.is_moving());
+    }
+}
