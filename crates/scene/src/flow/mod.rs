@@ -1,18 +1,33 @@
-//! The view *Flow*, from left to right: keys, the hash, a lane for each partition, consumers.
+//! The view *Flow*, from left to right: keys, the hash, a lane for each partition, consumers. Retry topics and the
+//! dead-letter topic are further lanes. A rate is a width, and a lag is a length.
+//!
+//! A [`FlowModel`] is what the run has at one moment. A [`FlowScene`] gives all of it a place, and [`Motion`] turns
+//! each change of a place into a short movement. [`Sprites`] and [`dots`] are the records in flight, once a frame.
+//!
+//! **Invariant:** each tile and each dot is a record of the run. The only exception is the key that a person types.
 
 mod columns;
+mod describe;
+mod dots;
 mod hash;
+mod layout;
 mod model;
 mod motion;
 mod record;
 mod shape;
+mod sprites;
 mod thing;
 mod tile;
+mod way;
 
 pub use columns::{ColumnHead, Columns};
+pub use describe::describe;
+pub use dots::{Dot, dots};
 pub use hash::{HashBox, HashChain};
+pub use layout::{FlowScene, Layer};
 pub use model::{FlowModel, FlowRequest};
 pub use motion::Motion;
 pub use shape::{Ink, Outline, Paint, Shape};
+pub use sprites::Sprites;
 pub use thing::{FlowTarget, FlowThing, next_thing};
 pub use tile::Tile;

@@ -1,0 +1,158 @@
+//! The picture in words, for screen readers and tooltips.
+
+use super::layout::rate_words;
+use super::model::{FlowConsumer, FlowLane, FlowModel, SideLane, Tail};
+use super::record::{FlowRecord, RecordLook, Station, TileId};
+use partitura_run::format::{counted, delay, grouped};
+
+/// The whole picture in a few sentences. What is wrong comes first.
+pub fn describe(model: &FlowModel) -> String {
+    let mut sentences: Vec<String> = model.troubles.description().into_iter().collect();
+    let partitions = counted(model.partitions.into(), "partition");
+    let kind = if model.is_shared { "share group" } else { "group" };
+    sentences.push(format!(
+        "Records flow through {partitions} of {} to the {kind} {}.",
+        model.topic, model.group.0
+    ));
+    let rate = |source: &&super::model::FlowSource| source.bands.iter().map(|band| band.per_s).sum::<f64>();
+    let keys = model.sources.iter().filter(|source| source.subject.is_some());
+    if let Some(source) = keys
+        .max_by(|a, b| rate(a).total_cmp(&rate(b)))
+        .filter(|source| rate(source) > 0.0)
+    {
+        let mut lanes: Vec<usize> = source.bands.iter().map(|band| band.lane).collect();
+        lanes.dedup();
+        let to = match lanes[..] {
+            [only] => lane_name(&model.lanes[only]),
+            _ => counted(lanes.len() as u64, "partition"),
+        };
+        sentences.push(format!(
+            "The busiest key is {}: {} go to {to}.",
+            source.name,
+            rate_words(rate(&source))
+        ));
+    }
+    if let Some(typed) = &model.typed {
+        sentences.push(format!("The key {} goes to P{}.", typed.text, typed.record.partition));
+    }
+    let moved = model
+        .sources
+        .iter()
+        .filter(|source| source.bands.iter().any(|band| band.moved_from.is_some()));
+    let moved: Vec<&str> = moved.map(|source| &*source.name).collect();
+    if !moved.is_empty() {
+        sentences.push(format!(
+            "These keys have moved to another partition: {}.",
+            moved.join(", ")
+        ));
+    }
+    sentences.push(
+        match model
+            .lanes
+            .iter()
+            .max_by_key(|lane| lane.waiting)
+            .filter(|lane| lane.waiting > 0)
+        {
+            Some(lane) => format!(
+                "The longest pile is in {}: {}.",
+                lane_name(lane),
+                counted(lane.waiting, "record")
+            ),
+            None => "No record waits for a consumer.".to_owned(),
+        },
+    );
+    let side_lanes = model.side_lanes.iter().filter(|lane| lane.waiting > 0);
+    sentences.extend(side_lanes.map(|lane| side_lane_words(lane) + "."));
+    match &model.tail {
+        Some(Tail::Sum(sum)) => {
+            let counts = counted(sum.counts.len() as u64, "consumer");
+            sentences.push(format!(
+                "The counts of {counts} for {} add up to {}.",
+                sum.name,
+                grouped(sum.total)
+            ));
+        }
+        Some(Tail::Order(records)) if !records.is_empty() => {
+            let names: Vec<String> = records.iter().map(|record| record_name(record, model)).collect();
+            sentences.push(format!("Read in this order: {}.", names.join("; ")));
+        }
+        _ => {}
+    }
+    sentences.join(" ")
+}
+
+fn lane_name(lane: &FlowLane) -> String {
+    lane.partition.map_or_else(
+        || counted(lane.count as u64, "other partition"),
+        |index| format!("P{index}"),
+    )
+}
+
+fn record_name(record: &FlowRecord, model: &FlowModel) -> String {
+    match (&record.title, record.id) {
+        (Some(title), _) => title.words.clone(),
+        (None, TileId::Record(id)) => model.story.name(id).words(),
+        (None, TileId::Typed(..)) => "your key".to_owned(),
+    }
+}
+
+pub(super) fn lane_words(lane: &FlowLane, per_s: f64) -> String {
+    let most = if lane.partition.is_none() { "at most " } else { "" };
+    let mut words = format!(
+        "{}: {} come, {most}{} waiting",
+        lane_name(lane),
+        rate_words(per_s),
+        grouped(lane.waiting)
+    );
+    match lane.uncommitted {
+        Some(records @ 1..) => words += &format!(", {} processed but not committed", grouped(records.unsigned_abs())),
+        Some(records @ ..=-1) => words += &format!(", {} committed but not processed", grouped(records.unsigned_abs())),
+        _ => {}
+    }
+    for trouble in [&lane.closed, &lane.held, &lane.weak].into_iter().flatten() {
+        words += &format!(". {}", trouble.sentence);
+    }
+    words
+}
+
+pub(super) fn consumer_words(consumer: &FlowConsumer, model: &FlowModel) -> String {
+    let links = model.links.iter().filter(|link| Some(link.node) == consumer.node);
+    let lanes: Vec<String> = links.map(|link| format!("P{}", link.partition)).collect();
+    let mut parts: Vec<String> = consumer.notice.iter().cloned().collect();
+    parts.extend((!lanes.is_empty()).then(|| format!("has {}", lanes.join(", "))));
+    parts.extend(consumer.busy.map(|busy| format!("{:.0} % busy", 100.0 * busy)));
+    format!("{}: {}", consumer.name, parts.join(", "))
+}
+
+pub(super) fn side_lane_words(lane: &SideLane) -> String {
+    match lane.tier {
+        Some((_, delay_us)) => format!(
+            "{} holds {} for {} each",
+            lane.topic,
+            counted(lane.waiting, "record"),
+            delay(delay_us)
+        ),
+        None => format!("{} has {}", lane.topic, counted(lane.waiting, "dead letter")),
+    }
+}
+
+pub(super) fn station_words(record: &FlowRecord) -> String {
+    let partition = record.partition;
+    match (record.station, record.look) {
+        (Station::Source | Station::Producer, _) => format!("on its way to P{partition}"),
+        (Station::Lane, RecordLook::Failed) => format!("has failed, and blocks P{partition}"),
+        (Station::Lane, _) => format!("waits in P{partition}"),
+        (_, RecordLook::Skipped) => "skipped after a failure".to_owned(),
+        (Station::Consumer(node) | Station::Listed(node), look) => {
+            let how = match look {
+                RecordLook::Late => ", after a later record",
+                RecordLook::Again => ", for the second time",
+                _ => "",
+            };
+            format!("processed by consumer {}{how}", node.number())
+        }
+        (Station::Retry(tier), _) => format!("waits in retry topic {tier}"),
+        (Station::RetryDone(tier), _) => format!("processed from retry topic {tier}"),
+        (Station::Dead, _) => "a dead letter".to_owned(),
+    }
+}

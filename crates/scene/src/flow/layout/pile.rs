@@ -1,0 +1,87 @@
+//! A lag is a length. The first records of a pile are tiles, and the others are pressed into a bar.
+
+use crate::brokers::geometry::Rect;
+use crate::flow::model::FlowLane;
+use crate::flow::shape::{Ink, PathData, Shape};
+use std::collections::BTreeMap;
+
+/// The length of a pile for each number of records. All lanes have the same scale, and it never changes while the run
+/// plays, so a pile that grows is seen to grow.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(in crate::flow) struct PileScale {
+    /// The number of records that have tiles.
+    pub(in crate::flow) tiles: u64,
+    pitch: f64,
+    /// The length that the bar comes near to, and the number of records that fills half of it.
+    bar: (f64, f64),
+}
+
+impl PileScale {
+    pub(super) fn new(room: f64, tile_width: f64, half_lag: f64) -> Self {
+        let pitch = tile_width + 3.0;
+        let tiles = ((0.3 * room / pitch) as u64).clamp(1, FlowLane::TILES);
+        let bar = ((room - tiles as f64 * pitch).max(1.0), 0.4 * half_lag);
+        Self { tiles, pitch, bar }
+    }
+
+    /// It grows with each record, and never reaches the end of the lane.
+    pub(in crate::flow) fn length(&self, records: u64) -> f64 {
+        let pressed = records.saturating_sub(self.tiles) as f64;
+        records.min(self.tiles) as f64 * self.pitch + self.bar.0 * pressed / (pressed + self.bar.1)
+    }
+
+    /// The distance from the front to the centre of the record that has that many in front of it.
+    pub(super) fn centre(&self, in_front: u64) -> f64 {
+        self.length(in_front) + self.pitch / 2.0
+    }
+
+    /// The bar of a lane whose pile begins at `front`. It widens from the height of a tile to that of the lane.
+    pub(super) fn bar(&self, lane: &FlowLane, front: f64, y: f64, (low, high): (f64, f64)) -> Vec<Shape> {
+        let start = self.length(self.tiles);
+        let mut paths: BTreeMap<(Ink, bool), PathData> = BTreeMap::new();
+        let mut add = |from: f64, to: f64, ink: Ink, is_quiet: bool| {
+            // Wide stripes are cut, so that the bar looks like the many records that it is.
+            let parts = ((to - from) / 5.0).round().max(1.0);
+            let width = (to - from) / parts;
+            for part in 0..parts as usize {
+                let near = from + width * part as f64;
+                let height = low + (high - low) * ((near - start) / 36.0).min(1.0);
+                let gap = if width > 2.5 { 1.0 } else { 0.0 };
+                let stripe = Rect::new(front - near - width, y - height / 2.0, width - gap, height);
+                paths.entry((ink, is_quiet)).or_default().add_box(stripe, 0.0);
+            }
+        };
+        if lane.partition.is_none() && lane.waiting > 0 {
+            add(0.0, self.length(lane.waiting), Ink::Edge, false);
+        }
+        let ends = lane
+            .stripes
+            .iter()
+            .skip(1)
+            .map(|(in_front, ..)| *in_front)
+            .chain([lane.waiting]);
+        for ((in_front, colour, is_quiet), end) in lane.stripes.iter().zip(ends) {
+            let (from, to) = ((*in_front).max(self.tiles), end.min(lane.waiting));
+            let again = lane.again.clamp(from, to.max(from));
+            if from < again {
+                add(self.length(from), self.length(again), Ink::Warn, false);
+            }
+            if again < to {
+                add(self.length(again), self.length(to), Ink::Key(*colour), *is_quiet);
+            }
+        }
+        let paint = |(ink, is_quiet): (Ink, bool)| ink.fill().faded(if is_quiet { 0.7 } else { 1.0 });
+        paths.into_iter().map(|(look, path)| paint(look).path(path)).collect()
+    }
+}
+
+/// A bar of records that have no colours of their own.
+pub(super) fn striped(rect: Rect, ink: Ink) -> Vec<Shape> {
+    let mut path = PathData::default();
+    for stripe in 0..(rect.w / 5.0).ceil() as usize {
+        let near = 5.0 * stripe as f64;
+        let width = (rect.w - near).min(4.0);
+        path.add_box(Rect::new(rect.right() - near - width, rect.y, width, rect.h), 0.0);
+    }
+    vec![ink.fill().path(path)]
+}

@@ -1,0 +1,159 @@
+//! The records that the eye follows. Each one goes to the place that the run has given it, along its way, and no faster
+//! than can be seen. So it may be a little behind the run, and is never ahead of it.
+
+use super::layout::FlowScene;
+use super::record::{Station, TileId};
+use super::shape::between;
+use super::tile::Tile;
+use crate::brokers::geometry::Point;
+use std::collections::{BTreeMap, VecDeque};
+
+/// The wall time in which a record crosses the whole picture. No way takes longer.
+const CROSSING_MS: f64 = 1_400.0;
+const DETOUR_MS: f64 = 900.0;
+
+#[derive(Debug, Clone)]
+struct Sprite {
+    tile: Tile,
+    at: Point,
+    /// The points that it has yet to pass.
+    way: VecDeque<Point>,
+    /// In units for each millisecond.
+    speed: f64,
+    /// The scene has no place for it any more. It ends its way, and is gone.
+    is_leaving: bool,
+}
+
+/// The travellers of one picture, from frame to frame.
+#[derive(Debug, Clone, Default)]
+pub struct Sprites {
+    all: BTreeMap<TileId, Sprite>,
+    width: f64,
+}
+
+impl Sprites {
+    /// Takes the places of a new scene.
+    pub fn follow(&mut self, scene: &FlowScene) {
+        if std::mem::replace(&mut self.width, scene.columns.size.0) != self.width {
+            self.all.clear();
+        }
+        let usual_speed = self.width / CROSSING_MS;
+        let mut before = std::mem::take(&mut self.all);
+        for tile in scene.travellers() {
+            let record = &tile.record;
+            let sprite = match before.remove(&record.id) {
+                Some(mut sprite) => {
+                    let from = std::mem::replace(&mut sprite.tile, tile.clone()).record.station;
+                    if from != record.station {
+                        // It may not have reached its last place, which is no part of its way any more.
+                        let next = scene.way(from, tile);
+                        let passed = sprite.way.back().copied().unwrap_or(sprite.at).x;
+                        let is_ahead = |point: &Point| from != Station::Producer || point.x > passed;
+                        sprite.way.extend(next.into_iter().filter(is_ahead));
+                        sprite.pace(usual_speed);
+                    }
+                    Sprite {
+                        is_leaving: false,
+                        ..sprite
+                    }
+                }
+                None => {
+                    let mut way: VecDeque<Point> = scene.way(record.came.0, tile).into();
+                    let mut sprite = Sprite {
+                        tile: tile.clone(),
+                        at: way.pop_front().unwrap_or(tile.rect.centre()),
+                        way,
+                        speed: usual_speed,
+                        is_leaving: false,
+                    };
+                    sprite.pace(usual_speed);
+                    sprite.advance(record.came.1);
+                    sprite
+                }
+            };
+            self.all.insert(record.id, sprite);
+        }
+        let leaving = before
+            .into_iter()
+            .filter(|(id, sprite)| matches!(id, TileId::Record(_)) && !sprite.way.is_empty());
+        self.all.extend(leaving.map(|(id, sprite)| {
+            (
+                id,
+                Sprite {
+                    is_leaving: true,
+                    ..sprite
+                },
+            )
+        }));
+    }
+
+    /// Lets that wall time pass.
+    pub fn advance(&mut self, ms: f64) {
+        self.all.values_mut().for_each(|sprite| sprite.advance(ms));
+        self.all
+            .retain(|_, sprite| !(sprite.is_leaving && sprite.way.is_empty()));
+    }
+
+    /// Whether any of them is not at its place.
+    pub fn is_moving(&self) -> bool {
+        self.all.values().any(|sprite| !sprite.has_arrived())
+    }
+
+    /// Forgets where they were, for a run that has jumped.
+    pub fn clear(&mut self) {
+        self.all.clear();
+    }
+
+    /// Each of them where it is now. The named ones are last, so that they are in front.
+    pub fn tiles(&self) -> Vec<Tile> {
+        let seen = self
+            .all
+            .values()
+            .filter(|sprite| !(sprite.tile.merges && sprite.has_arrived()));
+        let mut tiles: Vec<Tile> = seen.map(|sprite| sprite.tile.moved_to(sprite.at, self.width)).collect();
+        tiles.sort_by_key(|tile| tile.record.title.is_some());
+        tiles
+    }
+}
+
+impl Sprite {
+    fn has_arrived(&self) -> bool {
+        self.way.is_empty() && self.at == self.tile.rect.centre()
+    }
+
+    /// A failed record has a long way to its retry topic, and must be there before its delay is over.
+    fn pace(&mut self, usual_speed: f64) {
+        let is_detour = matches!(self.tile.record.station, Station::Retry(_));
+        self.speed = usual_speed.max(self.length() / if is_detour { DETOUR_MS } else { CROSSING_MS });
+    }
+
+    fn length(&self) -> f64 {
+        let points = self.way.iter().copied().chain([self.tile.rect.centre()]);
+        points
+            .fold((self.at, 0.0), |(from, sum), to| (to, sum + from.distance(to)))
+            .1
+    }
+
+    fn advance(&mut self, ms: f64) {
+        /// Near its place it slows down, so that a place that moves ten times a second is followed smoothly.
+        const SOFT_MS: f64 = 90.0;
+        let mut reach = self.speed * ms;
+        while let Some(next) = self.way.front().copied() {
+            let distance = self.at.distance(next);
+            if distance > reach {
+                self.at = between(self.at, next, reach / distance);
+                return;
+            }
+            (self.at, reach) = (next, reach - distance);
+            self.way.pop_front();
+        }
+        let place = self.tile.rect.centre();
+        let distance = self.at.distance(place);
+        let step = reach.min(distance * ms / SOFT_MS);
+        self.at = if distance - step < 0.4 {
+            place
+        } else {
+            between(self.at, place, step / distance)
+        };
+    }
+}
