@@ -1,6 +1,7 @@
 //! The views of a run. Each has a folder with its name on the screen, and keeps its own state there.
 
 pub mod brokers;
+pub mod flow;
 mod groups;
 mod keys;
 pub mod log;
@@ -27,7 +28,7 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
     let view = use_run(Pace::Still).read().layout.view;
     let picture = match view {
         // *Keys* takes the whole page. A slide shows the flow instead.
-        ViewId::Flow | ViewId::Keys => html! { <brokers::BrokersView {side} /> },
+        ViewId::Flow | ViewId::Keys => html! { <flow::FlowView {side} /> },
         ViewId::Brokers => html! { <brokers::BrokersView {side} /> },
         ViewId::System => html! { <system::SystemView {side} /> },
         ViewId::Log => html! { <log::LogView {side} /> },

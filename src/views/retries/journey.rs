@@ -7,6 +7,7 @@ use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::icon::Icon;
 use crate::components::record_chip::RecordChip;
 use partitura_engine::sim::Command;
+use partitura_run::RecordName;
 use partitura_run::format::moment;
 use partitura_run::intent::Intent;
 use partitura_scene::retries::followed::{Followed, RecordEvent, RecordPlace};
@@ -24,8 +25,12 @@ pub(super) fn followed(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
         }
         return Html::default();
     };
+    history(name, followed.as_ref(), on)
+}
+
+/// `followed` is `None` if the record has no history.
+pub(super) fn history(name: &RecordName, followed: Option<&Followed>, on: &Callback<Msg>) -> Html {
     let (chip, state) = followed
-        .as_ref()
         .map(|followed| {
             let chip = html! { <RecordChip mark={followed.tile.key.clone()} round=true decorative=true /> };
             (
@@ -41,7 +46,7 @@ pub(super) fn followed(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
             label={format!("The journey of {}", name.words())}
             before_title={chip.unwrap_or_default()}
             title={html! { <>{ name.words() }{ state }</> }}
-            after_title={buttons(followed.as_ref(), on)}
+            after_title={buttons(followed, on)}
             test_id="journey"
         >
             if let Some(followed) = followed {

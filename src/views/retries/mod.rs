@@ -11,16 +11,16 @@ use crate::components::button::Button;
 use crate::context::{Pace, RunContext, use_run};
 use crate::panel::events::show_causes_by_id;
 use flow::flow;
-use journey::followed;
 use lists::{costs, letters, skipped, stands};
 use partitura_engine::base::EventId;
-use partitura_run::RecordName;
 use partitura_run::intent::Intent;
+use partitura_run::{RecordName, Side};
 use partitura_scene::palette::RecordMark;
 use partitura_scene::panel::result::Trial;
+use partitura_scene::retries::followed;
 use partitura_scene::retries::scene::RetriesScene;
 use switches::{head, invitation};
-use yew::{Callback, Html, component, html};
+use yew::{Callback, Html, Properties, component, html};
 
 enum Msg {
     Intent(Intent),
@@ -54,6 +54,27 @@ pub fn RetriesView(&ViewProps { side }: &ViewProps) -> Html {
     )
 }
 
+#[derive(PartialEq, Properties)]
+pub(super) struct RecordHistoryProps {
+    pub side: Side,
+    pub name: RecordName,
+    pub on_close: Callback<()>,
+}
+
+/// The history of one record, for another view.
+#[component]
+pub(super) fn RecordHistory(RecordHistoryProps { side, name, on_close }: &RecordHistoryProps) -> Html {
+    let context = use_run(Pace::Panel);
+    let (page, shown, on_close) = (context.read(), context.shown(*side), on_close.clone());
+    let run = page.run(*side);
+    let followed = followed::followed(run, &shown.palette, &run.focus().retries(), name);
+    let on = context.callback_of(*side, move |context, msg| match msg {
+        Msg::Follow(_) => on_close.emit(()),
+        msg => update(context, msg),
+    });
+    journey::history(name, followed.as_ref(), &on)
+}
+
 /// `is_one`: no other run is beside this one.
 fn picture(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
     html! {
@@ -75,7 +96,7 @@ fn picture(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
                     { letters(scene, on) }
                     { costs(scene, is_one, on) }
                 </div>
-                { followed(scene, on) }
+                { journey::followed(scene, on) }
             </div>
         </section>
     }

@@ -1,0 +1,140 @@
+//! What moves in the picture, once a frame: the records on the canvas, and the layout while it changes.
+//!
+//! It asks for frames only while the run plays or something is on its way.
+
+use super::pen::Pen;
+use crate::browser::{now_ms, prefers_stillness};
+use gloo::render::{AnimationFrame, request_animation_frame};
+use partitura_scene::flow::{Dot, FlowModel, FlowScene, Motion, Sprites};
+use std::cell::RefCell;
+use std::rc::Rc;
+use web_sys::HtmlCanvasElement;
+use yew::Callback;
+
+type FindDots = dyn Fn(&FlowScene, &mut Vec<Dot>);
+
+/// Finds the dots of a scene at the present moment of its run.
+#[derive(Clone)]
+pub struct DotSource(Rc<FindDots>);
+
+impl DotSource {
+    pub fn new(find: impl Fn(&FlowScene, &mut Vec<Dot>) + 'static) -> Self {
+        Self(Rc::new(find))
+    }
+}
+
+impl PartialEq for DotSource {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Animator {
+    motion: Motion,
+    sprites: Sprites,
+    scene: Option<(Rc<FlowScene>, DotSource)>,
+    /// With the theme and the zoom that it was made for.
+    pen: Option<(Pen, [Option<String>; 2])>,
+    dots: Vec<Dot>,
+    jumps: (u64, u64),
+    is_playing: bool,
+    /// `prefers-reduced-motion`: all records are at their places, and there are no dots.
+    is_still: bool,
+    /// Whether the travellers are on the canvas. At rest they are SVG, which prints and exports well.
+    has_travellers: bool,
+    is_blank: bool,
+    last_frame_ms: Option<f64>,
+    next_frame: Option<AnimationFrame>,
+}
+
+impl Animator {
+    /// Lays out a moment. Also returns whether its travellers are on the canvas. `jumps` changes when the run jumps.
+    pub(super) fn lay_out(
+        &mut self,
+        model: &Rc<FlowModel>,
+        source: &DotSource,
+        is_playing: bool,
+        jumps: (u64, u64),
+    ) -> (Rc<FlowScene>, bool) {
+        (self.is_playing, self.is_still) = (is_playing, prefers_stillness());
+        let scene = Rc::new(FlowScene::new(
+            model,
+            self.motion.at(now_ms(), self.is_still, is_playing),
+        ));
+        if std::mem::replace(&mut self.jumps, jumps) != jumps || self.is_still {
+            self.sprites.clear();
+        }
+        if !self.is_still {
+            self.sprites.follow(&scene);
+        }
+        self.has_travellers = !self.is_still && (is_playing || self.sprites.is_moving());
+        self.scene = Some((scene.clone(), source.clone()));
+        (scene, self.has_travellers)
+    }
+
+    /// Call this after each render. `redraw` renders the picture again.
+    pub(super) fn show(shared: &Rc<RefCell<Self>>, canvas: &HtmlCanvasElement, redraw: Callback<()>) {
+        let mut animator = shared.borrow_mut();
+        let root = gloo::utils::document_element();
+        let made_for = ["data-theme", "style"].map(|name| root.get_attribute(name));
+        if animator.pen.as_ref().is_none_or(|(_, old)| *old != made_for) {
+            animator.pen = Pen::new(canvas).map(|pen| (pen, made_for));
+        }
+        if !animator.is_playing || animator.next_frame.is_none() {
+            animator.draw();
+        }
+        if animator.next_frame.is_none() && animator.is_busy() {
+            animator.last_frame_ms = None;
+            animator.next_frame = Some(ask_for_frame(shared, redraw));
+        }
+    }
+
+    fn is_busy(&self) -> bool {
+        self.has_travellers || self.motion.is_moving()
+    }
+
+    fn draw(&mut self) {
+        let (Some((scene, source)), Some((pen, _))) = (&self.scene, &mut self.pen) else {
+            return;
+        };
+        self.dots.clear();
+        if !self.is_still {
+            source.0(scene, &mut self.dots);
+        }
+        let tiles = if self.has_travellers {
+            self.sprites.tiles()
+        } else {
+            Vec::new()
+        };
+        let is_blank = self.dots.is_empty() && tiles.is_empty();
+        if std::mem::replace(&mut self.is_blank, is_blank) && is_blank {
+            return;
+        }
+        pen.clear(scene.columns.size);
+        pen.dots(&mut self.dots);
+        let shapes = tiles.iter().flat_map(|tile| tile.shapes());
+        let names = tiles.iter().flat_map(|tile| tile.name_shapes());
+        shapes.chain(names).for_each(|shape| pen.shape(&shape));
+    }
+}
+
+fn ask_for_frame(shared: &Rc<RefCell<Animator>>, redraw: Callback<()>) -> AnimationFrame {
+    /// A hidden tab gets no frames. Its records do not leap when it is shown again.
+    const LONGEST_FRAME_MS: f64 = 100.0;
+    let weak = Rc::downgrade(shared);
+    request_animation_frame(move |wall_ms| {
+        let Some(shared) = weak.upgrade() else { return };
+        let mut animator = shared.borrow_mut();
+        let passed_ms = wall_ms - animator.last_frame_ms.replace(wall_ms).unwrap_or(wall_ms - 16.0);
+        animator.sprites.advance(passed_ms.min(LONGEST_FRAME_MS));
+        animator.draw();
+        let has_settled = animator.has_travellers && !animator.is_playing && !animator.sprites.is_moving();
+        let is_due = has_settled || animator.motion.is_moving();
+        animator.next_frame = animator.is_busy().then(|| ask_for_frame(&shared, redraw.clone()));
+        drop(animator);
+        if is_due {
+            redraw.emit(());
+        }
+    })
+}

@@ -1,0 +1,133 @@
+//! The view *Flow*: keys, the hash, a lane for each partition, consumers.
+
+mod animator;
+mod hash;
+mod pen;
+mod picture;
+mod shapes;
+mod tools;
+
+pub use animator::DotSource;
+pub use picture::FlowPicture;
+
+use super::ViewProps;
+use super::retries::RecordHistory;
+use crate::components::size::use_size;
+use crate::context::{MenuOf, Pace, RunContext, use_run};
+use hash::HashStrip;
+use partitura_keys::KeyEncoding;
+use partitura_lesson::Detail;
+use partitura_run::{RecordName, Side};
+use partitura_scene::brokers::Target;
+use partitura_scene::destination::Destination;
+use partitura_scene::flow::{FlowModel, FlowRequest, FlowTarget, dots};
+use picture::Choice;
+use std::rc::Rc;
+use tools::FlowTools;
+use yew::prelude::*;
+use yewdux::{Store, use_store_value};
+
+/// What a person has chosen in the view. It holds for both of two runs.
+#[derive(Default, Clone, PartialEq, Store)]
+struct FlowChoices {
+    /// The record whose history is open, and the number of its run.
+    record: Option<(RecordName, u64)>,
+    share_group: Option<String>,
+}
+
+#[component]
+pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
+    let context = use_run(Pace::Picture(side));
+    let choices = use_store_value::<FlowChoices>();
+    let room = use_node_ref();
+    let size = use_size(room.clone());
+    let on_choice = use_memo(side, |side| context.callback_of(*side, choose));
+    let source = use_memo(side, |&side| {
+        let context = context.clone();
+        DotSource::new(move |scene, found| {
+            let page = context.read();
+            let run = page.run(side);
+            dots(scene, &run.account().traffic, run.now(), found);
+        })
+    });
+    let on_close = use_memo((), |()| {
+        context
+            .dispatch::<FlowChoices>()
+            .reduce_mut_callback(|choices| choices.record = None)
+    });
+
+    let (page, shown) = (context.read(), context.shown(side));
+    let playback = &page.playback;
+    let key = page
+        .layout
+        .key
+        .as_ref()
+        .filter(|(_, encoding)| *encoding == KeyEncoding::Text);
+    let record = choices.record.as_ref().filter(|(_, run)| *run == playback.run_number());
+    let record = record.map(|(name, _)| name);
+    let model = size.map(|size| {
+        Rc::new(FlowModel::new(FlowRequest {
+            playback,
+            side,
+            shown: &shown,
+            size,
+            key: key.map(|(key, _)| key.as_str()),
+            record,
+            share_group: choices.share_group.as_deref().filter(|_| !playback.is_lesson()),
+        }))
+    });
+    let has_tools = page.layout.is_lab && !page.layout.is_presenting && !playback.is_comparing();
+    let has_hash = shown.details.has(Detail::Hash) && !playback.is_comparing();
+    html! {
+        <div class="flow-view" data-testid="flow">
+            <div class="flow-room" ref={room} data-picture="">
+                if let Some(model) = &model {
+                    <FlowPicture
+                        model={model.clone()}
+                        is_playing={playback.is_playing()}
+                        jumps={(playback.run_number(), playback.jumps())}
+                        dots={(*source).clone()}
+                        on_choice={(*on_choice).clone()}
+                        summary={if side == Side::Left { "stage-summary" } else { "stage-summary-right" }}
+                    />
+                }
+            </div>
+            if has_hash || has_tools {
+                <div class="flow-foot" data-picture="">
+                    if has_tools {
+                        <FlowTools
+                            share_groups={model.as_ref().map(|model| model.share_groups.clone()).unwrap_or_default()}
+                            dead_letters={model.as_ref().map_or(0, |model| model.dead_letters())}
+                        />
+                    }
+                    <HashStrip chains={model.as_ref().map(|model| model.hash.clone()).unwrap_or_default()} />
+                </div>
+            }
+            if let Some(name) = record.filter(|_| page.layout.side == side) {
+                <div class="flow-history" data-screen-only="" tabindex="0" role="group" aria-label="History">
+                    <RecordHistory {side} name={name.clone()} on_close={(*on_close).clone()} />
+                </div>
+            }
+        </div>
+    }
+}
+
+fn choose(context: &RunContext, Choice { target, at, is_menu }: Choice) {
+    let menu = |target| context.change(|page| page.layout.menu = Some((MenuOf::Thing(target), at)));
+    match target {
+        FlowTarget::Key(key) => context.change(|page| {
+            let key = Some((key, KeyEncoding::Text));
+            page.layout.key = key.filter(|key| page.layout.key.as_ref() != Some(key));
+        }),
+        FlowTarget::Lane(index) if is_menu => menu(Target::Partition(index)),
+        FlowTarget::Lane(index) => context.open_view(Destination::PartitionLog(index)),
+        FlowTarget::Consumer(number) => menu(Target::Consumer(number)),
+        FlowTarget::Record(name) => {
+            let record = Some((name, context.read().playback.run_number()));
+            let toggle =
+                |choices: &mut FlowChoices| choices.record = record.filter(|new| choices.record.as_ref() != Some(new));
+            context.dispatch::<FlowChoices>().reduce_mut(toggle);
+        }
+        FlowTarget::Elsewhere(destination) => context.open_view(destination),
+    }
+}

@@ -1,0 +1,79 @@
+//! The shapes of a scene as SVG.
+
+use crate::components::svg::px;
+use partitura_scene::brokers::label::Align;
+use partitura_scene::flow::{Ink, Outline, Paint, Shape};
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ShapesProps {
+    pub shapes: Rc<[Shape]>,
+    /// For tests and for styles.
+    pub name: AttrValue,
+}
+
+#[component]
+pub(super) fn Shapes(props: &ShapesProps) -> Html {
+    html! { <g data-layer={props.name.clone()}>{ for props.shapes.iter().map(shape) }</g> }
+}
+
+fn colour(ink: Ink) -> AttrValue {
+    format!("var({})", ink.token()).into()
+}
+
+fn shape(shape: &Shape) -> Html {
+    match shape {
+        Shape::Figure(outline, paint) => figure(outline, paint),
+        Shape::Text(label, ink) => {
+            let anchor = match label.align {
+                Align::Start => None,
+                Align::Middle => Some("middle"),
+                Align::End => Some("end"),
+            };
+            html! {
+                <text
+                    class={classes!(label.strong.then_some("heavy"))}
+                    x={px(label.at.x)}
+                    y={px(label.at.y)}
+                    font-size={px(label.size)}
+                    text-anchor={anchor}
+                    fill={colour(*ink)}
+                >
+                    { &label.text }
+                </text>
+            }
+        }
+        Shape::Letters { letters, y, size } => {
+            let places: Vec<AttrValue> = letters.iter().map(|(_, x)| px(*x)).collect();
+            let places: Vec<&str> = places.iter().map(AttrValue::as_str).collect();
+            html! {
+                <text class="heavy" x={places.join(" ")} y={px(*y)} font-size={px(*size)} text-anchor="middle" fill={colour(Ink::OnKey)}>
+                    { letters.iter().map(|(letter, _)| letter).collect::<String>() }
+                </text>
+            }
+        }
+    }
+}
+
+fn figure(outline: &Outline, paint: &Paint) -> Html {
+    let fill = paint.fill.map_or(AttrValue::Static("none"), colour);
+    let (stroke, edge) = paint.stroke.map(|(ink, width)| (colour(ink), px(width))).unzip();
+    let dashes = paint
+        .is_dashed
+        .then(|| format!("{} {}", Paint::DASHES[0], Paint::DASHES[1]));
+    let opacity = (paint.opacity < 1.0).then(|| format!("0.{:02}", (100.0 * paint.opacity) as u8));
+    match outline {
+        Outline::Rect(rect, corner) => {
+            let [x, y, width, height, rx] = [rect.x, rect.y, rect.w.max(0.0), rect.h.max(0.0), corner.max(0.0)].map(px);
+            html! { <rect {x} {y} {width} {height} {rx} {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} {opacity} /> }
+        }
+        Outline::Circle(centre, radius) => {
+            let [cx, cy, r] = [centre.x, centre.y, *radius].map(px);
+            html! { <circle {cx} {cy} {r} {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} {opacity} /> }
+        }
+        Outline::Path(d) => {
+            html! { <path d={d.clone()} {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} {opacity} /> }
+        }
+    }
+}

@@ -1,0 +1,87 @@
+//! Below the picture, outside of a lesson: a field for a key, and the ways to the details of the view.
+
+use super::FlowChoices;
+use crate::components::button::button;
+use crate::context::{Pace, use_run};
+use partitura_engine::sim::Command;
+use partitura_keys::KeyEncoding;
+use partitura_run::intent::Intent;
+use partitura_run::view_id::ViewId;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+use yewdux::use_store;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct FlowToolsProps {
+    pub share_groups: Vec<String>,
+    pub dead_letters: u64,
+}
+
+#[component]
+pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
+    let context = use_run(Pace::Still);
+    let (choices, dispatch) = use_store::<FlowChoices>();
+    let key = context
+        .read()
+        .layout
+        .key
+        .clone()
+        .map(|(key, _)| key)
+        .unwrap_or_default();
+    let oninput = context.on_change(|page, event: InputEvent| {
+        let key = event.target_unchecked_into::<HtmlInputElement>().value();
+        page.layout.key = (!key.is_empty()).then_some((key, KeyEncoding::Text));
+    });
+    let onsubmit = context.callback(|context, event: SubmitEvent| {
+        event.prevent_default();
+        let key = context.read().layout.key.clone().map(|(key, _)| key);
+        if let Some(value) = key.clone() {
+            context.execute(Intent::Act(Command::Send {
+                key,
+                value,
+                partition: None,
+            }));
+        }
+    });
+    let detail = |view: ViewId, about: &'static str| {
+        let open = context.callback(move |context, _| context.open_view(view));
+        button("ghost", format!("to-{}", view.name()))
+            .title(about)
+            .on(open)
+            .text(format!("{} ›", view.title()))
+    };
+    let share_group = |name: &String| {
+        let (is_shown, chosen) = (choices.share_group.as_ref() == Some(name), name.clone());
+        let show =
+            dispatch.reduce_mut_callback(move |choices| choices.share_group = (!is_shown).then(|| chosen.clone()));
+        let toggle = button("quiet", "show-share-group").title("Show this share group on the same lanes");
+        toggle.pressed(is_shown).on(show).text(format!("Share group {name}"))
+    };
+    let redrive = context.on_intent().reform(|_| Intent::Act(Command::Redrive(None)));
+    html! {
+        <div class="flow-tools" data-screen-only="">
+            <form {onsubmit}>
+                <input
+                    type="text"
+                    class="mono"
+                    placeholder="Type a key"
+                    aria-label="A key: see where it goes"
+                    autocomplete="off"
+                    autocapitalize="off"
+                    spellcheck="false"
+                    maxlength="200"
+                    value={key.clone()}
+                    {oninput}
+                    data-testid="flow-key"
+                />
+                if !key.is_empty() { <button class="quiet" type="submit" data-testid="flow-send">{ "Send" }</button> }
+            </form>
+            { for props.share_groups.iter().map(share_group) }
+            if props.dead_letters > 0 {
+                { button("quiet", "flow-redrive").title("Send all dead letters back").on(redrive).text("Redrive") }
+            }
+            { detail(ViewId::Retries, "Make records fail, and see what retries cost") }
+            { detail(ViewId::Queue, "The same records on a work queue and in share groups") }
+        </div>
+    }
+}
