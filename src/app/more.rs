@@ -15,7 +15,7 @@ pub(super) fn choose(context: &RunContext, entry: MoreEntry) {
         MoreEntry::Sizing => sizing::open(context),
         MoreEntry::Cluster => your_cluster::open(context),
         MoreEntry::Console => console::open(context),
-        MoreEntry::Print => super::paper::print(context),
+        MoreEntry::Print => super::paper::print(),
         MoreEntry::Embed => embed::copy(context),
         MoreEntry::CopyPicture => run_script(context, "export/picture", "copy", Vec::new()),
         MoreEntry::Svg => save_made(context, ["export/picture", "svg"], format!("{id}.svg"), "image/svg+xml"),

@@ -3,23 +3,29 @@
 use crate::browser::announce;
 use crate::compare::ComparisonTable;
 use crate::components::theme::Theme;
-use crate::context::{Pace, RunContext, use_run};
+use crate::context::{Pace, use_run};
 use crate::lesson::{LessonText, Task};
 use gloo::events::EventListener;
 use partitura_run::format::moment;
+use std::pin::pin;
+use std::task;
 use yew::platform::spawn_local;
 use yew::prelude::*;
-use yewdux::{Store, use_dispatch, use_store};
-
-/// Whether the browser's print dialog opens as soon as the paper is drawn.
-#[derive(Default, Clone, PartialEq, Store)]
-struct PrintWish(bool);
+use yewdux::use_dispatch;
 
 /// Opens the browser's print dialog.
-pub(super) fn print(context: &RunContext) {
-    // The app cannot draw while it waits for the dialog, so it draws the paper first.
-    announce("beforeprint");
-    context.dispatch().set(PrintWish(true));
+pub(super) fn print() {
+    // The paper cannot be drawn from within a callback of Yew.
+    spawn_local(async {
+        announce("beforeprint");
+        _ = gloo::utils::window().print();
+    });
+}
+
+/// Draws all that is due. Left to itself, Yew puts off the rest of a slow update, and the browser prints without it.
+fn draw_now() {
+    // The first poll does the work.
+    _ = pin!(yew::scheduler::flush()).poll(&mut task::Context::from_waker(task::Waker::noop()));
 }
 
 /// Title, step and figures while the browser prints. `static/css/print.css` puts them around the picture.
@@ -35,16 +41,10 @@ pub(super) fn Paper() -> Html {
                 // Paper is white, whatever the theme is.
                 if is_printing { Theme::Light } else { *theme.get() }.apply();
                 setter.set(is_printing);
+                draw_now();
             })
         });
         move || drop(listeners)
-    });
-    let (wish, wishes) = use_store::<PrintWish>();
-    use_effect_with(wish.0, move |is_wished| {
-        if *is_wished {
-            wishes.set(PrintWish(false));
-            spawn_local(async { _ = gloo::utils::window().print() });
-        }
     });
     let page = context.read();
     if !*is_printing || !page.layout.view.is_of_the_run() {

@@ -85,6 +85,38 @@ test("picture, step and figures print on one page, dark on white", async ({ page
   await page.emulateMedia({ media: null });
 });
 
+test("a playing run prints on one page, with the real clock and while Yew has put off its work", async ({ browser, site }) => {
+  const context = await browser.newContext({ serviceWorkers: "block" });
+  const page = await context.newPage();
+  await page.goto(`${site.url}#v1;scenario=empty-cluster;rate=20;at=5`);
+  await page.locator("[data-picture]").waitFor();
+  await page.keyboard.press("Space");
+  await expect(id(page, "play")).toHaveAttribute("data-playing", "true");
+  // The slowest computer, on any computer: each update seems to take long, and Yew's timer for the rest never comes.
+  await page.evaluate(
+    () =>
+      new Promise((putOff) => {
+        const [now, later] = [Date.now, setTimeout];
+        let calls = 0;
+        Date.now = () => now() + 20 * calls++;
+        window.setTimeout = (run, ms) => (ms === 0 ? putOff() : later(run, ms));
+        addEventListener("beforeprint", () => {
+          window.printed = document.querySelector(".paper")?.textContent;
+        });
+      }),
+  );
+  const sheets = async () => (await page.pdf({ format: "A4", landscape: true })).toString("latin1").match(/\/Type \/Page\b/g);
+  expect(await sheets()).toHaveLength(1);
+  expect(await page.evaluate("window.printed")).toMatch(/^Empty cluster.*acknowledged/is);
+
+  // The style alone, without the parts that the app adds, gives the picture on one sheet, too.
+  await page.emulateMedia({ media: "print" });
+  await expect(page.locator(".paper")).toHaveCount(0);
+  await expect(id(page, "play")).toBeHidden();
+  await expect(page.locator("[data-picture]")).toBeInViewport({ ratio: 0.99 });
+  await context.close();
+});
+
 test("Print opens the browser's dialog when the paper is drawn", async ({ page }) => {
   await open(page, "./#v1;scenario=broker-dies");
   await page.evaluate(() => {
