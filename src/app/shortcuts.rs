@@ -3,7 +3,7 @@
 use crate::context::{PageState, RunContext};
 use crate::dialogs::legend;
 use crate::slides;
-use gloo::events::{EventListener, EventListenerOptions};
+use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use partitura_lesson::Answers;
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
@@ -39,40 +39,82 @@ enum Key {
 
 /// The shortcuts work until this is dropped.
 pub(super) struct Keyboard {
-    _keys: EventListener,
-    _pointer: EventListener,
+    _listeners: [EventListener; 3],
+}
+
+/// How the focus came to where it is.
+#[derive(Default)]
+struct FocusOrigin {
+    /// By a click. After a click on a button, Space pauses the run; after Tab, it presses the button.
+    is_clicked: Cell<bool>,
+    /// By a click in a picture, or in the menu of one of its parts.
+    is_picture_clicked: Cell<bool>,
 }
 
 pub(super) fn listen(context: &RunContext) -> Keyboard {
-    let context = context.clone();
-    // Whether the focused element was clicked. After a click on a button, Space pauses the run; after Tab, it presses
-    // the button.
-    let is_clicked = Rc::new(Cell::new(false));
-    let clicked = is_clicked.clone();
-    let options = EventListenerOptions::enable_prevent_default();
+    let origin = Rc::new(FocusOrigin::default());
     let window = gloo::utils::window();
+    let on_key = |phase: EventListenerPhase| {
+        let (context, origin) = (context.clone(), origin.clone());
+        let options = EventListenerOptions { phase, passive: false };
+        EventListener::new_with_options(&window, "keydown", options, move |event: &Event| {
+            if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
+                handle(&context, event, &origin, matches!(phase, EventListenerPhase::Capture));
+            }
+        })
+    };
+    let (first, last) = (on_key(EventListenerPhase::Capture), on_key(EventListenerPhase::Bubble));
+    let pointer = EventListener::new(&window, "pointerdown", move |event| {
+        origin.is_clicked.set(true);
+        origin
+            .is_picture_clicked
+            .set(is_within(event, "[data-picture], .menu, .menu-veil"));
+    });
     Keyboard {
-        _pointer: EventListener::new(&window, "pointerdown", move |_| clicked.set(true)),
-        _keys: EventListener::new_with_options(&window, "keydown", options, move |event: &Event| {
-            let Some(event) = event.dyn_ref::<KeyboardEvent>() else {
-                return;
-            };
-            if event.key() == "Tab" {
-                is_clicked.set(false);
-            }
-            // The practice has keys of its own, and Space and the arrows scroll there.
-            if context.read().layout.practice().is_some() {
-                return;
-            }
-            if let Some(key) = key_of(event, is_clicked.get()) {
-                event.prevent_default();
-                if key == Key::TogglePlay {
-                    leave_button();
-                }
-                press(&context, key);
-            }
-        }),
+        _listeners: [first, last, pointer],
     }
+}
+
+/// Sees each key twice: before the focused element (`is_first`), and after it.
+///
+/// A picture moves its focus with the arrows, but only for a person who has come to it by keyboard. After a click, all
+/// shortcuts come first. Shift with an arrow always does.
+fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_first: bool) {
+    let is_in_menu = is_within(event, ".menu");
+    if event.key() == "Tab" {
+        origin.is_clicked.set(false);
+    }
+    if event.key() == "Tab" || is_in_menu {
+        origin.is_picture_clicked.set(false);
+    }
+    // The practice has keys of its own, and Space and the arrows scroll there.
+    if context.read().layout.practice().is_some() {
+        return;
+    }
+    let Some(key) = key_of(event, origin.is_clicked.get()) else {
+        return;
+    };
+    let is_after_click =
+        origin.is_picture_clicked.get() && is_within(event, "[data-picture]") && !is_within(event, "[role=slider]");
+    if is_first {
+        if is_in_menu || !(is_after_click || matches!(key, Key::Skip(_))) {
+            return;
+        }
+        event.stop_propagation();
+    }
+    event.prevent_default();
+    match key {
+        Key::TogglePlay => leave_button(),
+        Key::Picture => origin.is_picture_clicked.set(false),
+        _ => {}
+    }
+    press(context, key);
+}
+
+/// Whether the target of the event is in an element with that selector.
+fn is_within(event: &Event, selector: &str) -> bool {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    target.is_some_and(|target| target.closest(selector).ok().flatten().is_some())
 }
 
 fn press(context: &RunContext, key: Key) {
@@ -154,19 +196,14 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
         digit @ ("1" | "2" | "3" | "4" | "5") => Key::Choice(digit.parse().unwrap_or(0)),
         _ => return None,
     };
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let within = |selector: &str| {
-        target
-            .as_ref()
-            .is_some_and(|t| t.closest(selector).ok().flatten().is_some())
-    };
+    let within = |selector: &str| is_within(event, selector);
     let taken = match key {
         // A remote control works while the field for a guess has the focus.
         Key::Next | Key::Back if event.key().starts_with("Page") && within(".slide") => false,
         // The slider of the timeline keeps its keys only for a person who has come to it by keyboard.
         _ if within(".scrubber") => !is_clicked && matches!(key, Key::Next | Key::Back | Key::Faster | Key::Slower),
-        // Only a text has an undo of its own.
-        Key::Revert(_) if within("select, [type=range], [type=checkbox]") && !within("dialog") => false,
+        // Only a text has an undo of its own, and a use for Shift with an arrow.
+        Key::Revert(_) | Key::Skip(_) if within("select, [type=range], [type=checkbox]") && !within("dialog") => false,
         _ if within("input, textarea, select, dialog, [contenteditable]") => true,
         Key::TogglePlay => !is_clicked && within("button, summary, [role=button], a"),
         // These keys scroll there.
