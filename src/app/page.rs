@@ -95,14 +95,15 @@ fn recover_focus() {
 fn Stage() -> Html {
     let context = use_run(Pace::Controls);
     let (playback, on_intent) = (&context.read().playback, context.on_intent());
+    let shown = context.shown(Side::Left);
     html! {
         <main class="place-stage" tabindex="-1">
             <BackBar />
-            { topics::bar(playback.run(), &on_intent) }
+            { topics::bar(playback.run(), &shown, &on_intent) }
             if playback.is_comparing() {
                 <Pair />
             } else {
-                { caption::view(playback, &on_intent) }
+                { caption::view(playback, &shown.troubles, &on_intent) }
                 <Picture side={Side::Left} />
             }
             <Seeking />

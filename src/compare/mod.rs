@@ -3,5 +3,5 @@
 mod pair;
 mod table;
 
-pub use pair::Pair;
+pub use pair::{Pair, SideStatus};
 pub use table::{ChosenFigures, ComparisonTable};

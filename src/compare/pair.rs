@@ -2,10 +2,12 @@
 
 use super::ComparisonTable;
 use crate::components::button::{button, choice};
+use crate::components::status_line::status_line;
 use crate::context::{Pace, Pane, use_run};
 use crate::views::{Picture, ViewProps};
 use partitura_run::Side;
 use partitura_run::intent::Intent;
+use partitura_run::status_line::StatusLine;
 use yew::prelude::*;
 
 #[component]
@@ -56,7 +58,16 @@ fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
                 <h2 class="mono" title={title.clone()} data-testid={format!("title-{}", side.word())}>{ title }</h2>
                 { keep.text("Keep") }
             </header>
+            <SideStatus {side} />
             <Picture {side} />
         </section>
     }
+}
+
+/// The headline of one of two runs. It keeps its place while there is nothing to report.
+#[component]
+pub fn SideStatus(&ViewProps { side }: &ViewProps) -> Html {
+    let context = use_run(Pace::Picture(side));
+    let line = StatusLine::from_playback(&context.read().playback, side, &context.shown(side).troubles);
+    html! { <div class="side-status">{ line.map(|line| status_line(&line, false)) }</div> }
 }

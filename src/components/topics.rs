@@ -1,36 +1,38 @@
 //! The topics of a run: the bar above the picture, and the buttons that add and remove one.
 
 use crate::components::button::button;
+use crate::components::trouble_badge::trouble_badge;
 use partitura_engine::sim::{Focus, Selection};
 use partitura_run::Run;
 use partitura_run::format::counted;
 use partitura_run::intent::Intent;
 use partitura_scene::panel::settings::Values;
+use partitura_scene::shown::ShownRun;
+use partitura_scene::trouble_marks::TroubleMark;
 use yew::html;
 use yew::prelude::*;
 
 /// A button for each topic, which says how it is doing. Nothing if the run has one topic.
-pub fn bar(run: &Run, on_intent: &Callback<Intent>) -> Html {
+pub fn bar(run: &Run, shown_run: &ShownRun, on_intent: &Callback<Intent>) -> Html {
     let shown = run.focus();
     if shown.setup().topics.len() == 1 {
         return Html::default();
     }
-    let partitions = |count: u16| counted(count.into(), "partition");
     let one = |topic: Focus| {
-        let (name, health) = (&topic.topic().name, topic.health());
-        let (class, state) = match (health.unwritable, health.under_replicated) {
-            (0, 0) => ("topic", partitions(health.partitions)),
-            (0, behind) => ("topic warn", partitions(behind) + " not in sync"),
-            (stopped, _) => ("topic bad", partitions(stopped) + " not writable"),
+        let name = &topic.topic().name;
+        let own = if topic.topic == shown.topic { shown } else { topic };
+        let state = match TroubleMark::from_worst(&shown_run.marked_troubles_of(run, own)) {
+            Some(mark) => trouble_badge(Some(&mark)),
+            None => html! { <small>{ counted(topic.partition_count().into(), "partition") }</small> },
         };
         let selection = Selection {
             topic: Some(name.clone()),
             group: None,
         };
-        button(class, format!("topic-{name}"))
+        button("topic", format!("topic-{name}"))
             .pressed(*name == shown.topic().name)
             .on(on_intent.reform(move |_| Intent::Show(selection.clone())))
-            .html(html! { <><b>{ name.clone() }</b><small>{ state }</small></> })
+            .html(html! { <><b>{ name.clone() }</b>{ state }</> })
     };
     html! {
         <div class="topics" role="group" aria-label="Topics" data-testid="topics">

@@ -3,23 +3,13 @@
 use crate::components::button::button;
 use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::{Icon, sign};
-use partitura_engine::base::Micros;
-use partitura_run::format::short_moment;
-use partitura_run::headline::{Headline, HeadlineTone};
+use crate::components::status_line::status_line;
+use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::playback::{Later, Playback};
+use partitura_run::status_line::StatusLine;
+use partitura_run::trouble::Troubles;
 use yew::{Callback, Html, html};
-
-/// The last headline, unless it is too old.
-pub fn news(playback: &Playback) -> Option<&Headline> {
-    /// Older headlines are left out.
-    const NEWS_US: Micros = 15_000_000;
-    let (run, now) = (playback.run(), playback.run().now());
-    let begun_us = playback.step().map_or(0, |step| step.at_us);
-    let begun_us = playback.control_use().map_or(begun_us, |used| used.at_us);
-    let is_news = |news: &&Headline| news.at_us >= begun_us || news.is_lasting() && news.at_us + NEWS_US >= now;
-    run.account().headline().filter(is_news)
-}
 
 /// Says that the clip plays fast now, or that it has skipped some time.
 pub fn time_sign(playback: &Playback) -> Html {
@@ -31,15 +21,15 @@ pub fn time_sign(playback: &Playback) -> Html {
     html! { <p class="later" role="status" data-screen-only="" data-testid={id}>{ sign(Icon::FastForward) }{ words }</p> }
 }
 
-pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
+pub fn view(playback: &Playback, troubles: &Troubles, on_intent: &Callback<Intent>) -> Html {
     let now = playback.run().now();
-    // While a question is open, a headline could be the answer.
-    let headline = news(playback).filter(|_| !playback.is_asking());
-    let (tone, text) = match headline {
-        Some(headline) => (headline.tone, headline.text.clone()),
-        None if playback.is_asking() => (HeadlineTone::Plain, "What happens next?".to_owned()),
-        None => (HeadlineTone::Plain, "Producers write, consumers read".to_owned()),
-    };
+    let line = StatusLine::from_playback(playback, Side::Left, troubles).unwrap_or_else(|| {
+        StatusLine::plain(if playback.is_asking() {
+            "What happens next?"
+        } else {
+            "Producers write, consumers read"
+        })
+    });
     let ahead = playback.ahead().map(|ahead| {
         let seconds = (ahead.at_us.saturating_sub(now) + 500_000) / 1_000_000;
         format!("In {seconds} s: {}.", ahead.text)
@@ -55,10 +45,7 @@ pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     };
     html! {
         <div class="caption">
-            <p class={format!("caption-text {}", tone.name())} role="status" data-testid="caption">
-                <i aria-hidden="true"></i><strong>{ text }</strong>
-                if let Some(headline) = headline { <small class="mono">{ short_moment(headline.at_us) }</small> }
-            </p>
+            { status_line(&line, true) }
             if let Some((name, value)) = playback.figure() {
                 <p class="step-figure" data-testid="figure">
                     <Figure form={FigureForm::NameFirst} name={name.to_owned()} {value} />

@@ -4,12 +4,16 @@ use super::Msg;
 use crate::components::button::button;
 use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::Icon;
+use crate::components::status_line::status_line;
 use crate::components::transport;
-use crate::lesson::{caption, control, text};
+use crate::lesson::{control, text};
 use partitura_lesson::{Ask, Text};
+use partitura_run::Side;
 use partitura_run::format::short_moment;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
+use partitura_run::status_line::StatusLine;
+use partitura_run::trouble::Troubles;
 use partitura_scene::slides::beat::Beat;
 use yew::{Callback, Html, html};
 
@@ -19,20 +23,24 @@ pub(super) fn open_question(playback: &Playback) -> Option<&Ask> {
     ask.filter(|_| playback.is_lesson() && playback.is_asking())
 }
 
-/// What has just happened, or else what the step or the run is about.
-pub(super) fn caption(playback: &Playback) -> Html {
-    let title = playback.title_of(playback.step_number()).unwrap_or("Watch the picture");
-    let (tone, text) = match (control::outcome(playback), caption::news(playback)) {
-        (Some(outcome), _) => ("plain", outcome),
-        (None, Some(news)) => (news.tone.name(), html! { &news.text }),
-        _ if playback.is_lesson() => ("plain", html! { title }),
-        _ => ("plain", html! { &playback.run().scenario().title }),
-    };
-    html! {
-        <p class={format!("caption-text {tone}")} role="status" data-testid="caption">
-            <i aria-hidden="true"></i><strong>{ text }</strong>
-        </p>
+/// What the step's control has done, what is wrong or has just happened, or else what the step or the run is about.
+pub(super) fn caption(playback: &Playback, troubles: &Troubles) -> Html {
+    if let Some(outcome) = control::outcome(playback) {
+        return html! {
+            <p class="caption-text plain" role="status" data-testid="caption">
+                <i aria-hidden="true"></i><strong>{ outcome }</strong>
+            </p>
+        };
     }
+    let line = StatusLine::from_playback(playback, Side::Left, troubles).unwrap_or_else(|| {
+        let title = playback.title_of(playback.step_number()).unwrap_or("Watch the picture");
+        StatusLine::plain(if playback.is_lesson() {
+            title
+        } else {
+            &playback.run().scenario().title
+        })
+    });
+    status_line(&line, false)
 }
 
 /// The number. A click shows another one, unless the step has chosen it.

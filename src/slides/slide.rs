@@ -1,6 +1,7 @@
 //! One slide: the picture, one caption and one number.
 
 use super::{Msg, SlidesState, parts, update};
+use crate::compare::SideStatus;
 use crate::components::button::button;
 use crate::components::topics;
 use crate::context::{Pace, PageState, address, use_run};
@@ -25,10 +26,15 @@ pub fn Slide() -> Html {
     let lag_matters = shown.details.has(Detail::Lag);
     let one_run = |(side, run): (Side, &Run)| {
         let head = match &contrast {
-            Some(contrast) => html! { <><h2>{ contrast.titles.or_left(side) }</h2>{ chosen(run) }</> },
+            Some(contrast) => html! {
+                <>
+                    <div class="slide-side"><h2>{ contrast.titles.or_left(side) }</h2><SideStatus {side} /></div>
+                    { chosen(run) }
+                </>
+            },
             None => html! {
                 <>
-                    { parts::caption(playback) }
+                    { parts::caption(playback, &shown.troubles) }
                     if let Some(figure) = playback.figure() {
                         { parts::number(figure, true, &on) }
                     } else if lag_matters {
@@ -47,7 +53,7 @@ pub fn Slide() -> Html {
     html! {
         <main class="slide" data-testid="slide">
             <h1 class="visually-hidden">{ &playback.run().scenario().title }</h1>
-            { topics::bar(playback.run(), &context.on_intent()) }
+            { topics::bar(playback.run(), &shown, &context.on_intent()) }
             <div class="slide-runs">{ for playback.runs().iter().map(one_run) }</div>
             if playback.step().is_none() { <Task /> }
             { parts::card(playback, state.beat(&page), &on) }

@@ -36,5 +36,16 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
         ViewId::Retries => html! { <retries::RetriesView {side} /> },
         ViewId::Queue => html! { <queue::QueueView {side} /> },
     };
-    html! { <div class="stage-frame">{ picture }</div> }
+    html! { <div class="stage-frame"><TroubleDescription {side} />{ picture }</div> }
+}
+
+/// The first sentences of the description in words, in every view.
+#[component]
+fn TroubleDescription(&ViewProps { side }: &ViewProps) -> Html {
+    let troubles = use_run(Pace::Picture(side)).shown(side).marked_troubles();
+    html! {
+        if let Some(description) = troubles.description() {
+            <p class="visually-hidden" data-testid="trouble-summary">{ description }</p>
+        }
+    }
 }

@@ -49,7 +49,7 @@ for (const [width, height] of sizes) {
 
       await id(page, "watch-again").click();
       await frames(page, 4);
-      await expect(id(page, "caption")).toContainText("Broker 3 crashed");
+      await expect(id(page, "caption")).toContainText("wait for broker 3");
     });
 
     test("a lesson shows settings, seed and events only on request", async ({ page }) => {

@@ -54,7 +54,7 @@ pub struct Account {
     /// The moments that *Previous* jumps back to.
     pub landmarks: Landmarks,
     /// What the troubles need to know of the past, for all topics and groups.
-    pub(crate) watch: TroubleWatch,
+    pub watch: TroubleWatch,
     /// The last election of each partition, because the trace forgets old events.
     elections: BTreeMap<u16, Event>,
     leader_changes: BTreeMap<u16, LeaderChange>,

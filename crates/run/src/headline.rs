@@ -14,6 +14,8 @@ use partitura_lesson::ShownEvent;
 pub enum HeadlineTone {
     /// Something has failed, or is lost.
     Bad,
+    /// Something works, but slowly or without a reserve.
+    Warn,
     /// Something works again.
     Good,
     /// Neither good nor bad news.
@@ -25,6 +27,7 @@ impl HeadlineTone {
     pub fn name(self) -> &'static str {
         match self {
             Self::Bad => "bad",
+            Self::Warn => "warn",
             Self::Good => "good",
             Self::Plain => "plain",
         }
@@ -42,6 +45,8 @@ pub struct Headline {
     pub text: String,
     /// Of two events in the same microsecond, the higher rank is shown, and of equal ranks the last one.
     rank: u8,
+    /// Whether it only repeats a command, and says nothing about its effect.
+    is_action: bool,
 }
 
 /// The rank of what the open step is about.
@@ -58,13 +63,13 @@ impl Headline {
         };
         let told = told(event, &words);
         let is_shown = shown.iter().find(|shown| shown.is(event, world));
+        let is_action = matches!(event.fact, Fact::Commanded(_));
         let (rank, tone, text) = match (is_shown, told) {
             (None, told) => told?,
             (Some(shown), told) => {
                 let tone = told.as_ref().map_or(HeadlineTone::Plain, |(_, tone, _)| *tone);
                 let text = shown.caption.clone().or(told.map(|(_, _, text)| text));
                 // The effect of an action is an event of its own, such as the crash of a broker.
-                let is_action = matches!(event.fact, Fact::Commanded(_));
                 let text = text.or_else(|| (!is_action).then(|| in_words(event, &words)))?;
                 (OF_THE_STEP, tone, text)
             }
@@ -74,7 +79,13 @@ impl Headline {
             tone,
             text,
             rank,
+            is_action: is_action && is_shown.is_none_or(|shown| shown.caption.is_none()),
         })
+    }
+
+    /// Whether it is what the open step wants to be seen: its own caption, or the effect that it shows.
+    pub fn is_of_the_step(&self) -> bool {
+        self.rank == OF_THE_STEP && !self.is_action
     }
 
     /// Whether it stays after the start of the next clip: something has broken, or works again.

@@ -38,6 +38,7 @@ mod scripted;
 mod side;
 mod span;
 pub mod speed;
+pub mod status_line;
 mod topics;
 mod travel;
 pub mod trial;

@@ -22,3 +22,4 @@ pub mod shown;
 pub mod slides;
 pub mod system;
 pub mod timeline;
+pub mod trouble_marks;

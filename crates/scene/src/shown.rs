@@ -6,13 +6,16 @@ use crate::brokers::{Captions, Tagged, Target};
 use crate::details::ShownDetails;
 use crate::lesson::points::{Pointed, after_a_change, before_the_answer, pointed};
 use crate::palette::Palette;
-use partitura_engine::base::KeyId;
+use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::observe::ClusterView;
+use partitura_engine::sim::Focus;
 use partitura_lesson::Detail;
 use partitura_run::playback::Playback;
 use partitura_run::trouble::Troubles;
 use partitura_run::{Run, Side};
 use std::borrow::Cow;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// One run at one moment. A part that has not changed keeps its pointer, so that it is not drawn again.
@@ -30,9 +33,19 @@ pub struct ShownRun {
     pub pointed: Rc<Pointed>,
     /// The details that the open step draws.
     pub details: ShownDetails,
+    /// Whether a question is open.
+    is_asking: bool,
+    /// The troubles of the other topics and groups that a view has asked for.
+    other_troubles: RefCell<BTreeMap<(usize, usize), OtherTroubles>>,
     /// What the palette was made for: the run, the number of its texts, and the keys.
     made_for: (u64, usize, Vec<KeyId>),
 }
+
+/// The troubles of a topic and a group that are not shown, and their moment.
+type OtherTroubles = (Micros, Rc<Troubles>);
+
+/// While the run plays, the troubles of other topics and groups are kept for this long. Each needs a snapshot.
+const OTHER_TROUBLES_US: Micros = 500_000;
 
 impl ShownRun {
     /// That side now, with the parts of `before` that still hold. Without `may_point`, the open step points at nothing.
@@ -75,7 +88,12 @@ impl ShownRun {
         } else {
             Rc::new(Palette::from_run(run))
         };
+        let mut other_troubles = before.other_troubles.borrow().clone();
+        let is_same_run = playback.is_playing() && made_for.0 == before.made_for.0;
+        other_troubles.retain(|_, (at_us, _)| is_same_run && (*at_us..*at_us + OTHER_TROUBLES_US).contains(&run.now()));
         Self {
+            is_asking: playback.is_asking(),
+            other_troubles: RefCell::new(other_troubles),
             palette,
             made_for,
             troubles: kept_or_new(&before.troubles, troubles),
@@ -84,6 +102,30 @@ impl ShownRun {
             view: Rc::new(view),
             details,
         }
+    }
+
+    /// The troubles that a view names in words: none while a question is open, because they could be its answer.
+    pub fn marked_troubles(&self) -> Rc<Troubles> {
+        if self.is_asking {
+            Rc::default()
+        } else {
+            self.troubles.clone()
+        }
+    }
+
+    /// The same for any topic and group of the run. They are computed on first use.
+    pub fn marked_troubles_of(&self, run: &Run, other: Focus) -> Rc<Troubles> {
+        let (shown, key) = (run.focus(), (other.topic, other.group));
+        if self.is_asking || key == (shown.topic, shown.group) {
+            return self.marked_troubles();
+        }
+        let compute = || (run.now(), Rc::new(Troubles::from_view(run, other, &other.view())));
+        self.other_troubles
+            .borrow_mut()
+            .entry(key)
+            .or_insert_with(compute)
+            .1
+            .clone()
     }
 
     /// `view` with the group of the run. The picture of the brokers may show the group of a retry topic instead.

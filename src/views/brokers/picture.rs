@@ -5,6 +5,7 @@ use super::flights::FlightHandle;
 use super::parts::{Part, backdrop, summary_row, text};
 use crate::components::size::use_size;
 use crate::components::svg::{path, polyline, px, rect};
+use crate::components::trouble_badge::trouble_badge;
 use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
 use partitura_engine::observe::ClusterView;
@@ -171,6 +172,7 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
                         { drawing(layout, props, current(layout)) }
                     </svg>
                     <canvas ref={canvas} class="flights" aria-hidden="true" data-testid="flights" />
+                    <p class="stage-mark">{ trouble_badge(layout.mark.as_ref()) }</p>
                     if let Some(target) = *hovered {
                         { tip(layout, target) }
                     }

@@ -4,6 +4,7 @@ use super::Msg;
 use crate::browser::under;
 use crate::components::size::use_size;
 use crate::components::svg::px;
+use crate::components::trouble_badge::trouble_badge;
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_scene::brokers::Target;
 use partitura_scene::groups::chart::{Chart, ROW, RebalanceBand};
@@ -96,7 +97,11 @@ fn name(lane: &ChartLane, chart: &Chart, props: &ChartProps) -> Html {
     let style = format!("top:{top}px;width:{width}px;min-height:{height}px");
     let id = format!("groups-lane-{}", lane.id);
     let Some(consumer) = lane.consumer else {
-        return html! { <div class="lane-name" {style} data-testid={id}><b>{ &lane.title }</b></div> };
+        return html! {
+            <div class="lane-name of-partition" {style} data-testid={id}>
+                <b>{ &lane.title }</b>{ trouble_badge(lane.mark.as_ref()) }
+            </div>
+        };
     };
     let menu = props
         .on
@@ -118,6 +123,7 @@ fn name(lane: &ChartLane, chart: &Chart, props: &ChartProps) -> Html {
         >
             <b>{ &lane.title }</b>
             { for lane.notes.iter().map(|note| html! { <span>{ note }</span> }) }
+            { trouble_badge(lane.mark.as_ref()) }
         </button>
     }
 }

@@ -8,6 +8,7 @@ use crate::components::button::{button, choice};
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::figure::Figure;
 use crate::components::icon::{Icon, sign};
+use crate::components::trouble_badge::trouble_badge;
 use crate::context::{MenuOf, Pace, RunContext, use_run};
 use crate::panel::events::show_causes_by_id;
 use chart::ChartPart;
@@ -72,7 +73,13 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     });
     let scene = GroupsScene {
         pointed: pointed.collect(),
-        ..GroupsScene::from_run(page.run(side), &shown.view, lanes, state.window)
+        ..GroupsScene::from_run(
+            page.run(side),
+            &shown.view,
+            &shown.marked_troubles(),
+            lanes,
+            state.window,
+        )
     };
     picture(&Rc::new(scene), &context.callback_of(side, update))
 }
@@ -180,6 +187,7 @@ fn groups(scene: &GroupsScene, on: &Callback<Msg>) -> Html {
                         { for scene.groups.iter().map(group) }
                     </div>
                 }
+                { trouble_badge(scene.mark.as_ref()) }
             </div>
     }
 }

@@ -6,6 +6,7 @@ mod feed;
 mod one_key;
 mod own_keys;
 mod rows;
+mod trouble;
 
 use crate::context::{Pace, PageState, use_run};
 use explorer::Explorer;

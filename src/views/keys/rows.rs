@@ -1,6 +1,7 @@
 //! The partitions as rows: the load of each one, and the place of the key.
 
 use super::explorer::{Explorer, ExplorerMsg};
+use super::trouble::RunTrouble;
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::figure::Figure;
@@ -26,6 +27,7 @@ impl Explorer {
         let run = props.run.partitions;
         let way = self.bytes().ok().map(|key| change::way(&key, n, run.max(1)));
         let (here, before) = way.unzip();
+        let before = before.filter(|_| n != run).map(|before| (before, run));
         let set = ctx.link().callback(ExplorerMsg::Partitions);
         html! {
             <main class="keys-middle">
@@ -36,6 +38,7 @@ impl Explorer {
                             { if self.is_own && self.has_figures() { "Your data. " } else { "The keys of this run. " } }
                             { "Each bar is the share of the load that a partition gets. The line is a fair share." }
                         </p>
+                        <p class="keys-trouble"><RunTrouble /></p>
                     </div>
                     <div class="keys-count">
                         { stepper("Partitions", "keys-n", n, MOST_PARTITIONS, &set) }
@@ -49,7 +52,7 @@ impl Explorer {
                         </p>
                     </div>
                 </header>
-                { rows(&self.figures, &self.key, here, before.filter(|_| n != run).map(|before| (before, run))) }
+                { rows(&self.figures, &self.key, here, before, n == run && !self.is_own) }
                 { self.changing(ctx) }
                 { without_key() }
             </main>
@@ -100,7 +103,8 @@ pub(super) fn tile(tile: &KeyMark, title: &str) -> Html {
 }
 
 /// `here` is the partition of the key. `before` is its partition in the run, with the number of partitions there.
-fn rows(figures: &LoadFigures, key: &str, here: Option<u32>, before: Option<(u32, u32)>) -> Html {
+/// If the rows are the partitions of the run, they show its troubles.
+fn rows(figures: &LoadFigures, key: &str, here: Option<u32>, before: Option<(u32, u32)>, is_of_run: bool) -> Html {
     let many = figures.rows.len() > SPACIOUS;
     let class = if many { "keys-rows many" } else { "keys-rows" };
     let style = format!("--here: {}; --fair: {}%", here.unwrap_or_default(), figures.fair_at);
@@ -109,7 +113,8 @@ fn rows(figures: &LoadFigures, key: &str, here: Option<u32>, before: Option<(u32
         let was = before
             .filter(|(was, _)| *was == place && Some(place) != here)
             .map(|(_, of)| of);
-        row(place, one, key, Some(place) == here, was, many)
+        let trouble = html! { if is_of_run { <RunTrouble partition={u16::try_from(place).ok()} /> } };
+        row(place, one, key, Some(place) == here, was, many, trouble)
     };
     html! {
         <ol {class} {style} data-testid="keys-rows" aria-label="Partitions">
@@ -119,7 +124,7 @@ fn rows(figures: &LoadFigures, key: &str, here: Option<u32>, before: Option<(u32
     }
 }
 
-fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>, many: bool) -> Html {
+fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>, many: bool, trouble: Html) -> Html {
     let word = match row.heat {
         Heat::Fair => "",
         Heat::Warm => "warm",
@@ -141,6 +146,7 @@ fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>,
                 <span class="keys-tiles">
                     if here { <span class="keys-here">{ if key.is_empty() { "the empty key" } else { key } }</span> }
                     if let Some(of) = was { <span class="keys-was">{ format!("was here with {of}") }</span> }
+                    { trouble }
                     { for row.tiles.iter().map(|(sign, text)| tile(sign, text)) }
                 </span>
                 <span class="keys-of mono">

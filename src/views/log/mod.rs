@@ -7,6 +7,7 @@ use crate::components::band::{Band, BandView};
 use crate::components::button::button;
 use crate::components::process_badge::ProcessBadge;
 use crate::components::step_label::step_label;
+use crate::components::trouble_badge::trouble_badge;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_engine::base::NodeId;
 use partitura_run::format::counted;
@@ -21,7 +22,9 @@ use yew::{Callback, Html, classes, component, html};
 pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let (page, shown) = (context.read(), context.shown(side));
-    let mut scene = LogScene::from_world(page.run(side).focus(), &shown.palette, &shown.pointed, page.layout.copy);
+    let run = page.run(side);
+    let mut scene = LogScene::from_world(run.focus(), &shown.palette, &shown.pointed, page.layout.copy)
+        .with_troubles(run.focus(), &|other| shown.marked_troubles_of(run, other));
     if page.playback.is_asking() {
         scene = scene.without_answers();
     }
@@ -57,9 +60,14 @@ fn topic(topic: &Topic, scene: &LogScene, on: &Callback<Intent>, on_open: &Callb
             class={classes!(topic.is_shown.then_some("shown"))}
             label={name.clone()}
             title={Html::from(name)}
-            after_title={html! { <p class={topic.is_usual.then_some("l-usual")}>{ &topic.policy }</p> }}
+            after_title={html! {
+                <>
+                    <p class={topic.is_usual.then_some("l-usual")}>{ &topic.policy }</p>
+                    { trouble_badge(topic.marks.title.as_ref()) }
+                </>
+            }}
         >
-            { for topic.copies.iter().map(|one| copy(one, &topic.name, on_open)) }
+            { for topic.copies.iter().map(|one| copy(one, topic, on_open)) }
             if topic.copies.is_empty() { <p class="band-note">{ "The topic does not exist." }</p> }
             if topic.hidden > 0 {
                 <p class="band-note">

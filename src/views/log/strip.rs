@@ -4,10 +4,11 @@ use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::record_chip::RecordChip;
 use crate::components::step_label::step_label;
+use crate::components::trouble_badge::trouble_badge;
 use partitura_run::format::grouped;
 use partitura_scene::log::files::HEADS;
 use partitura_scene::log::readers::Reader;
-use partitura_scene::log::scene::{CopyPlace, LogCopy, OpenedCopy};
+use partitura_scene::log::scene::{CopyPlace, LogCopy, OpenedCopy, Topic};
 use partitura_scene::log::strip::{ColumnContent, StripColumn};
 use std::ops::Range;
 use yew::{Callback, Html, classes, html};
@@ -29,9 +30,9 @@ fn tags(copy: &LogCopy, wanted: CopyPlace) -> Html {
         .collect()
 }
 
-pub(super) fn copy(copy: &LogCopy, topic: &str, on_open: &Callback<Option<OpenedCopy>>) -> Html {
+pub(super) fn copy(copy: &LogCopy, topic: &Topic, on_open: &Callback<Option<OpenedCopy>>) -> Html {
     let (id, is_open) = (copy.id, !copy.files.is_empty());
-    let name = format!("{topic}-{}-B{}", id.0.index, id.1.0);
+    let name = format!("{}-{}-B{}", topic.name, id.0.index, id.1.0);
     let files = button("ghost", format!("files-{name}")).pressed(is_open);
     let files = files.on(on_open.reform(move |_| Some(id).filter(|_| !is_open)));
     let class = match (copy.is_down, copy.is_in_transaction) {
@@ -44,6 +45,7 @@ pub(super) fn copy(copy: &LogCopy, topic: &str, on_open: &Callback<Option<Opened
             <p class="l-head">
                 <b>{ "P" }{ id.0.index }</b>
                 <span>{ &copy.place }</span>
+                { trouble_badge(topic.marks.partitions.get(&id.0.index)) }
                 <span class="l-figures tabular">{ &copy.figures }</span>
                 <span class="l-batch tabular">{ &copy.last_batch }</span>
                 { tags(copy, CopyPlace::Copy) }

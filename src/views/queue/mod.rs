@@ -30,7 +30,7 @@ pub fn QueueView(&ViewProps { side }: &ViewProps) -> Html {
         }
         context.execute(intent);
     });
-    let scene = QueueScene::from_run(run, &shown.own_view(run), &shown.palette);
+    let scene = QueueScene::from_run(run, &shown.own_view(run), &shown.palette, &shown.marked_troubles());
     picture(&scene, shown.pointed.share_groups, &on_intent)
 }
 

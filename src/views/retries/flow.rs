@@ -5,6 +5,7 @@ use crate::components::button::button;
 use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::{Icon, sign};
 use crate::components::record_chip::RecordChip;
+use crate::components::trouble_badge::trouble_badge;
 use partitura_run::format::grouped;
 use partitura_scene::retries::flow::{Arrow, ColumnExit, ColumnKind, TopicColumn, Waiting};
 use partitura_scene::retries::scene::RetriesScene;
@@ -54,7 +55,9 @@ fn column(one: &TopicColumn, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
                     value_id={id.clone() + "-waiting"}
                 />
             </p>
-            if one.of != ColumnKind::Main {
+            if one.of == ColumnKind::Main {
+                <p class="flow-mark">{ trouble_badge(scene.mark.as_ref()) }</p>
+            } else {
                 <ul class="flow-cells" aria-label={format!("Records in {}, next due first", one.topic)}>
                     { for one.cells.iter().map(|waiting| cell(waiting, scene, on)) }
                     if more > 0 && !one.cells.is_empty() {

@@ -46,7 +46,13 @@ pub fn RetriesView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let (page, shown) = (context.read(), context.shown(side));
     let run = page.run(side);
-    let scene = RetriesScene::from_run(run, &shown.own_view(run), &shown.palette, page.layout.record.as_ref());
+    let scene = RetriesScene::from_run(
+        run,
+        &shown.own_view(run),
+        &shown.palette,
+        &shown.marked_troubles(),
+        page.layout.record.as_ref(),
+    );
     picture(
         &scene,
         !page.playback.is_comparing(),

@@ -8,6 +8,7 @@ use crate::components::icon::Icon;
 use crate::components::process_badge::{ProcessBadge, ProcessButton};
 use crate::components::record_chip::RecordChip;
 use crate::components::step_label::step_label;
+use crate::components::trouble_badge::trouble_badge;
 use crate::context::{Pace, RunContext, use_run};
 use crate::dialogs::sizing;
 use crate::panel::events::show_causes_by_id;
@@ -42,7 +43,9 @@ fn update(context: &RunContext, msg: Msg) {
 pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let (page, shown) = (context.read(), context.shown(side));
-    let mut scene = SystemScene::from_world(page.run(side).focus(), &shown.palette, shown.pointed.parts.clone());
+    let run = page.run(side);
+    let mut scene = SystemScene::from_world(run.focus(), &shown.palette, shown.pointed.parts.clone())
+        .with_troubles(run.focus(), &|other| shown.marked_troubles_of(run, other));
     if page.playback.is_lesson() && page.playback.is_asking() {
         scene.hide_counters();
     }
@@ -64,7 +67,12 @@ fn picture(scene: &SystemScene, on: &Callback<Msg>) -> Html {
                     class={classes!("s-band", "s-brokers", scene.brokers_matter.then_some("matter"))}
                     label="Brokers"
                     title={Html::from("Brokers")}
-                    after_title={html! { <>{ actions("brokers", None, &rolls, on) }{ sizing.text("How big?") }</> }}
+                    after_title={html! {
+                        <>
+                            { actions("brokers", None, &rolls, on) }{ sizing.text("How big?") }
+                            { trouble_badge(scene.mark.as_ref()) }
+                        </>
+                    }}
                 >
                     <div>{ for scene.brokers.iter().map(|broker| card(broker, scene, on)) }</div>
                 </Band>
@@ -161,6 +169,7 @@ fn card(card: &Card, scene: &SystemScene, on: &Callback<Msg>) -> Html {
             { for card.lines.iter().map(|(tone, text)| html! {
                 <p class={format!("s-line tabular {}", tone.class())}>{ text }</p>
             }) }
+            if card.mark.is_some() { <p class="s-line">{ trouble_badge(card.mark.as_ref()) }</p> }
             { way_inside(card, on) }
             { actions(&card.id, card.switch.clone(), &card.actions, on) }
         </div>

@@ -267,8 +267,8 @@ fn process_trouble(process: ProcessState) -> Option<(Severity, &'static str)> {
         ProcessState::Running | ProcessState::ShuttingDown => None,
         ProcessState::Stopped => Some((Severity::Warning, "is stopped")),
         ProcessState::Paused => Some((Severity::Fault, "is paused")),
-        ProcessState::Crashed => Some((Severity::Fault, "has crashed")),
-        ProcessState::DiskLost => Some((Severity::Fault, "has lost its disk")),
+        ProcessState::Crashed => Some((Severity::Fault, "crashed")),
+        ProcessState::DiskLost => Some((Severity::Fault, "lost its disk")),
     }
 }
 

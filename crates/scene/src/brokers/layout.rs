@@ -16,6 +16,7 @@ use super::rows::{RowFacts, RowHead};
 use super::strip::ProducerStrip;
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
+use crate::trouble_marks::TroubleMark;
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, Drain, ReplicaView};
 use partitura_run::trouble::Troubles;
@@ -79,6 +80,8 @@ pub struct Layout {
     pub failover: FailoverLayout,
     /// The partitions and consumers that do not fit.
     pub summary: Option<SummaryRow>,
+    /// The worst trouble that the grid has no shape for. A close-up has only what its step is about.
+    pub mark: Option<TroubleMark>,
     /// Where the arrow keys lead.
     pub focus: FocusGrid,
 }
@@ -171,6 +174,7 @@ impl Layout {
         Self {
             focus: FocusGrid::new(view, is_drawn),
             failover: FailoverLayout::new(view, facts, &grid, &cells),
+            mark: TroubleMark::from_surroundings(&captions.troubles).filter(|_| !grid.parts.close_up),
             summary: excerpt.summary(&grid),
             notes: notes(view, &grid, view.partitions.len() < whole.partitions.len()),
             quorum,

@@ -45,7 +45,11 @@ pub fn figures(
 ) -> Vec<GroupFigure> {
     let is_modern = group.protocol == "consumer";
     let state = if group.state.is_empty() { UNKNOWN } else { group.state };
-    let members = counted(group.members.into(), "member");
+    // Only the coordinator knows the members.
+    let members = match group.coordinator {
+        Some(_) => counted(group.members.into(), "member"),
+        None => "no coordinator".to_owned(),
+    };
     let mut standing = figure("state", "State", state, members);
     standing.is_bad = !matches!(group.state, "Stable" | "");
     let assignor = if is_modern {

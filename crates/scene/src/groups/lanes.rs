@@ -2,6 +2,8 @@
 
 use super::chart::Axis;
 use super::scene::{Past, Person};
+use crate::process::history::member_state;
+use crate::trouble_marks::TroubleMark;
 use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::trace::{MemberDoes, OwnershipSpan, SpanEnd};
 use partitura_run::format::lasted;
@@ -17,6 +19,8 @@ pub struct ChartLane {
     pub title: String,
     /// `worker-1`, `working`
     pub notes: Vec<String>,
+    /// What is wrong with the member or the partition now. It stands in place of the state of a working member.
+    pub mark: Option<TroubleMark>,
     /// The present state of a member.
     pub does: Option<MemberDoes>,
     /// Whether the process of the member was killed.
@@ -132,13 +136,19 @@ pub fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
         }
         let mut notes = Vec::new();
         notes.extend(person.instance.clone());
-        notes.push(person.state.clone());
-        let h = (ABOVE_BARS + f64::from(rows) * (height + 2.0)).max(NAME + 12.0 * (notes.len() as f64 - 1.0));
+        let h = (ABOVE_BARS + f64::from(rows) * (height + 2.0)).max(NAME + 12.0 * notes.len() as f64);
+        // Any other state says more than the mark.
+        let mark = person
+            .mark
+            .clone()
+            .filter(|_| person.state == member_state(MemberDoes::Working).0);
+        notes.extend(mark.is_none().then(|| person.state.clone()));
         let lane = ChartLane {
             id: format!("c{}", person.consumer),
             consumer: Some(person.consumer),
             title: format!("consumer {}", person.consumer),
             notes,
+            mark,
             does: Some(person.does),
             is_crashed: person.is_crashed,
             y,
@@ -181,6 +191,7 @@ pub fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
             consumer: None,
             title: name.clone(),
             notes: Vec::new(),
+            mark: past.marks.get(partition).cloned(),
             does: None,
             is_crashed: false,
             y,

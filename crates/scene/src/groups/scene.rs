@@ -5,19 +5,25 @@ use super::head::{self, GroupFigure, Rival, rivals};
 use crate::brokers::consumer_box::number;
 use crate::process::ProcessStatus;
 use crate::process::history::member_state;
-use partitura_engine::base::{Micros, PartitionId};
+use crate::trouble_marks::TroubleMark;
+use partitura_engine::base::{Micros, NodeId, PartitionId};
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupView};
 use partitura_engine::trace::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Style};
 use partitura_run::Run;
 use partitura_run::account::reason::Reasons;
+use partitura_run::trouble::Troubles;
 use partitura_run::view_id::{ChartLanes, ChartWindow};
 use partitura_run::why::Words;
+use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// The content of the view *Groups*, for one group.
 #[derive(Debug, Clone, PartialEq)]
 pub struct GroupsScene {
     /// The `group.id` of the shown group.
     pub group: String,
+    /// The worst trouble, beside its name.
+    pub mark: Option<TroubleMark>,
     /// Names and states.
     pub groups: Vec<(String, &'static str)>,
     /// The figures above the chart, from left to right.
@@ -40,7 +46,13 @@ pub struct GroupsScene {
 
 impl GroupsScene {
     /// `view` is that of the shown group.
-    pub fn from_run(run: &Run, view: &ClusterView, reading: ChartLanes, window: ChartWindow) -> Self {
+    pub fn from_run(
+        run: &Run,
+        view: &ClusterView,
+        troubles: &Troubles,
+        reading: ChartLanes,
+        window: ChartWindow,
+    ) -> Self {
         let (world, group) = (run.focus(), &view.group);
         let (topic, trace) = (&world.topic().name, world.trace());
         let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));
@@ -51,7 +63,10 @@ impl GroupsScene {
         let mut past = history.map_or_else(Past::default, |history| {
             let people = history.present_spells().map(|spell| {
                 let consumer = view.consumers.iter().find(|one| number(one) == spell.consumer);
-                person(spell.consumer, spell.does, consumer, group)
+                Person {
+                    mark: troubles.of_node(NodeId::Consumer(spell.consumer)).map(Into::into),
+                    ..person(spell.consumer, spell.does, consumer, group)
+                }
             });
             let mut people: Vec<Person> = people.collect();
             people.sort_by_key(|person| person.consumer);
@@ -63,8 +78,13 @@ impl GroupsScene {
         (past.now_us, past.window) = (view.now_us, window);
         past.is_modern = group.protocol == "consumer";
         past.forget_the_gone();
+        past.wait_during(run.account().watch.outages());
+        let of_topic = past.places.iter().filter(|(place, _)| Some(place.topic) == words.topic);
+        let marks = of_topic.filter_map(|(place, _)| Some((*place, troubles.of_partition(place.index)?.into())));
+        past.marks = marks.collect();
         let is_of_topic = group.id == world.group().name();
         Self {
+            mark: TroubleMark::from_worst(troubles),
             groups: view.groups.iter().map(|one| (one.id.clone(), one.state)).collect(),
             figures: head::figures(group, history, run, &past.places, view.now_us),
             reading,
@@ -114,6 +134,7 @@ fn person(consumer: u8, does: MemberDoes, view: Option<&ConsumerView>, group: &G
             .and_then(ProcessStatus::notice)
             .unwrap_or_else(|| member_state(does).0.to_owned()),
         does,
+        mark: None,
     }
 }
 
@@ -130,6 +151,8 @@ pub struct Person {
     pub is_crashed: bool,
     /// Its state in words, more precise than `does`: `200 ms each`.
     pub state: String,
+    /// What is wrong with it, or with its partitions.
+    pub mark: Option<TroubleMark>,
 }
 
 /// A rebalance with its reason.
@@ -154,6 +177,8 @@ pub struct Past {
     pub people: Vec<Person>,
     /// All partitions that have had an owner, ascending, with their names.
     pub places: Vec<(PartitionId, String)>,
+    /// What is wrong with them now.
+    pub marks: BTreeMap<PartitionId, TroubleMark>,
     /// Which member has owned which partition, ascending.
     pub rows: Vec<(u8, PartitionId)>,
     /// In the order of their ends.
@@ -202,6 +227,7 @@ impl Past {
             window,
             is_modern: false,
             places: places.into_iter().map(|place| (place, called(place))).collect(),
+            marks: BTreeMap::new(),
             rows,
             spans,
             spells: spells(history, now_us, from_us),
@@ -217,6 +243,43 @@ impl Past {
 }
 
 impl Past {
+    /// A member keeps its partitions while no broker runs, but it can only wait. `outages` are ascending.
+    pub fn wait_during(&mut self, outages: &[Range<Micros>]) {
+        let mut spells = Vec::with_capacity(self.spells.len());
+        for mut spell in std::mem::take(&mut self.spells) {
+            let is_working = spell.does == MemberDoes::Working;
+            for outage in outages.iter().filter(|_| is_working) {
+                let (from_us, until_us) = (outage.start.max(spell.from_us), outage.end.min(spell.until_us));
+                if from_us < until_us {
+                    spells.push(Spell {
+                        until_us: from_us,
+                        ..spell
+                    });
+                    spells.push(Spell {
+                        does: MemberDoes::Waiting,
+                        from_us,
+                        until_us,
+                        ..spell
+                    });
+                    spell.from_us = until_us;
+                }
+            }
+            spells.push(spell);
+        }
+        spells.retain(|spell| spell.does != MemberDoes::Working || spell.from_us < spell.until_us);
+        self.spells = spells;
+        if outages.last().is_some_and(|outage| outage.contains(&self.now_us)) {
+            for person in self
+                .people
+                .iter_mut()
+                .filter(|person| person.does == MemberDoes::Working)
+            {
+                (person.does, person.mark) = (MemberDoes::Waiting, None);
+                "no broker".clone_into(&mut person.state);
+            }
+        }
+    }
+
     /// Drops the members whose process has ended and that have left nothing visible.
     pub fn forget_the_gone(&mut self) {
         let (from_us, _) = self.window.at(self.now_us);

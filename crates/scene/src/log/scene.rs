@@ -8,12 +8,16 @@ use super::writers::{self, Writer};
 use crate::brokers::{Tagged, Target};
 use crate::lesson::points::Pointed;
 use crate::palette::Palette;
+use crate::process::ProcessStatus;
+use crate::trouble_marks::TopicMarks;
 use partitura_engine::apps::application::Guarantee;
 use partitura_engine::base::{BrokerId, NodeId, PartitionId};
 use partitura_engine::log::{Codec, Log, LogConfig};
 use partitura_engine::observe::{ClusterView, Unit};
 use partitura_engine::sim::Focus;
 use partitura_run::format::{counted, grouped, with_unit};
+use partitura_run::trouble::Troubles;
+use std::rc::Rc;
 
 /// The most partitions that are shown. If all topics fit, all are shown.
 const PARTITIONS: usize = 8;
@@ -47,6 +51,8 @@ pub struct Topic {
     pub is_usual: bool,
     /// The leader of each partition, and the followers that are opened or pointed at.
     pub copies: Vec<LogCopy>,
+    /// What is wrong now, beside the title and at the partitions.
+    pub marks: TopicMarks,
     /// Number of partitions for which there is no space.
     pub hidden: usize,
     /// The applications that turn its records into those of another topic.
@@ -140,6 +146,16 @@ impl LogScene {
         }
     }
 
+    /// Marks the topics. `troubles_of` returns the troubles of a topic and a group of the run.
+    pub fn with_troubles(mut self, shown: Focus, troubles_of: &dyn Fn(Focus) -> Rc<Troubles>) -> Self {
+        for topic in &mut self.topics {
+            let other = shown.world().topics().find(|other| other.topic().name == topic.name);
+            let troubles = troubles_of(other.filter(|_| !topic.is_shown).unwrap_or(shown));
+            topic.marks = TopicMarks::new(&troubles, topic.copies.iter().map(|copy| copy.id.0.index));
+        }
+        self
+    }
+
     /// Leaves out the figures and forecasts that would answer an open question.
     pub fn without_answers(mut self) -> Self {
         for topic in &mut self.topics {
@@ -204,6 +220,7 @@ impl TopicFacts<'_> {
             policy: policy(config),
             is_usual: *config == LogConfig::default(),
             copies,
+            marks: TopicMarks::default(),
             hidden,
             applications: writers::applications(self.world, self.view),
         }
@@ -239,10 +256,11 @@ impl TopicFacts<'_> {
             (log.last_stable(committed), committed, "last stable offset"),
             (committed, log.end(), "high watermark"),
         ];
-        let role = match tasks {
-            None => "down",
-            Some(_) if replica.is_leader() => "leader",
-            Some(_) => "follower",
+        let state = self.view.brokers.iter().find(|one| one.id == broker)?;
+        let role = match ProcessStatus::from_broker(state, self.view) {
+            ProcessStatus::Running if replica.is_leader() => "leader".to_owned(),
+            ProcessStatus::Running => "follower".to_owned(),
+            status => status.broker_words(state),
         };
         Some(LogCopy {
             id: (id, broker),

@@ -6,7 +6,7 @@ use partitura_engine::trace::MemberDoes;
 pub fn member_state(does: MemberDoes) -> (&'static str, &'static str) {
     match does {
         MemberDoes::Gone => ("gone", "not running"),
-        MemberDoes::Waiting => ("waiting", "waits for its partitions: it joins, or the group rebalances"),
+        MemberDoes::Waiting => ("waiting", "waits: it joins, the group rebalances, or no broker runs"),
         MemberDoes::Working => ("working", "reads its partitions"),
         MemberDoes::Idle => ("idle", "has no partition: there are more members than partitions"),
         MemberDoes::Paused => ("paused", "its process is frozen: no heartbeats"),

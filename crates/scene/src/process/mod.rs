@@ -159,6 +159,15 @@ impl ProcessStatus {
         words.to_owned()
     }
 
+    /// The words for a broker in that state: `cut off, fenced`. The controller fences a broker only when it notices.
+    pub fn broker_words(self, broker: &BrokerView) -> String {
+        if broker.unfenced || self == Self::Fenced {
+            self.words()
+        } else {
+            self.words() + ", fenced"
+        }
+    }
+
     /// The same where it does not matter how a process has ended: `down`.
     pub fn simple_words(self) -> String {
         if self.is_gone() {

@@ -3,12 +3,14 @@
 use super::hand::Hand;
 use crate::palette::{Palette, RecordMark};
 use crate::process::ProcessStatus;
+use crate::trouble_marks::TopicMarks;
 use partitura_engine::base::{NodeId, Offset};
+use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupPartitionView, GroupView, PartitionView};
 use partitura_engine::setup::Setup;
-use partitura_engine::sim::Focus;
 use partitura_run::Run;
 use partitura_run::format::{counted, grouped};
+use partitura_run::trouble::Troubles;
 
 /// The topic at one moment.
 #[derive(Debug, Clone, PartialEq)]
@@ -25,6 +27,8 @@ pub struct TopicBand {
     pub groups: Vec<(String, u64)>,
     /// The consumers of the shown group.
     pub hands: Vec<Hand>,
+    /// What is wrong now, beside the title and in the rows.
+    pub marks: TopicMarks,
     /// Lag of the shown group in partitions without a running owner.
     pub held: u64,
     /// Number of consumers in the shown group that own a partition.
@@ -73,24 +77,24 @@ pub const GROUPS: usize = 4;
 impl TopicBand {
     /// The current state of the topic. `view` must be the view of the shown group.
     #[must_use]
-    pub fn from_run(run: &Run, view: &ClusterView, palette: &Palette) -> Self {
+    pub fn from_run(run: &Run, view: &ClusterView, palette: &Palette, troubles: &Troubles) -> Self {
         let world = run.focus();
         let shown = &*world.group().consumer.group;
         let groups: Vec<&GroupView> = groups(view, world.setup());
         let consumers = || view.consumers.iter().filter(|consumer| *consumer.group == *shown);
-        let ends = |index: u16| {
-            let leader = view.replicas.iter().find(|r| r.partition == index && r.is_leader);
-            leader.map_or((0, 0), |replica| (replica.log_start, replica.log_end))
-        };
-        let row =
-            |partition: &PartitionView| row(world, view, palette, partition.index, &groups, ends(partition.index));
-        let kept = view.partitions.iter().map(|partition| ends(partition.index));
+        // A log stays on its disk while its broker is down.
+        let logs: Vec<&Log> = world.longest_logs().map(|replica| replica.log()).collect();
+        let row = |(partition, log): (&PartitionView, &&Log)| row(view, palette, partition, &groups, log);
         let of_shown = groups.first().into_iter().flat_map(|group| &group.partitions);
 
         Self {
             topic: world.topic().name.clone(),
-            kept: kept.map(|(start, end)| end.saturating_sub(start)).sum(),
-            rows: view.partitions.iter().take(ROWS).map(row).collect(),
+            kept: logs.iter().map(|log| log.end().saturating_sub(log.start())).sum(),
+            rows: view.partitions.iter().zip(&logs).take(ROWS).map(row).collect(),
+            marks: TopicMarks::new(
+                troubles,
+                view.partitions.iter().take(ROWS).map(|partition| partition.index),
+            ),
             partitions: view.partitions.len(),
             groups: groups.iter().map(|group| (group.id.clone(), group.processed)).collect(),
             hands: consumers().map(hand).collect(),
@@ -119,16 +123,16 @@ fn is_read(part: &GroupPartitionView, view: &ClusterView) -> bool {
 }
 
 fn row(
-    world: Focus,
     view: &ClusterView,
     palette: &Palette,
-    index: u16,
+    partition: &PartitionView,
     groups: &[&GroupView],
-    (start, end): (Offset, Offset),
+    log: &Log,
 ) -> PartitionRow {
+    let (index, start, end) = (partition.index, log.start(), log.end());
     let from = end.saturating_sub(CELLS as u64).max(start);
     let cell = |offset| {
-        let record = world.record_at(index, offset)?;
+        let (_, record) = log.entries_from(offset).next()?.record_at(offset)?;
         Some(RecordMark::new(palette, record.subject, record.sequence))
     };
     let reach = |group: &&GroupView| reach(group, view, index, (from, end));
@@ -160,7 +164,10 @@ fn reach(group: &GroupView, view: &ClusterView, index: u16, (from, end): (Offset
         committed,
         position,
         owner,
-        lag: part.map_or(0, |part| part.lag),
+        // Without a leader, Kafka's tools know no lag. The records are there all the same.
+        lag: part
+            .filter(|part| part.end.is_some())
+            .map_or(end.saturating_sub(committed), |part| part.lag),
         cells: (cells(committed), cells(upto)),
     }
 }
@@ -174,7 +181,10 @@ fn hand(consumer: &ConsumerView) -> Hand {
     if consumer.owned.len() > 3 {
         note.push('…');
     }
-    let status = ProcessStatus::from_work(consumer.process, consumer.busy);
+    let status = match ProcessStatus::from_consumer(consumer) {
+        ProcessStatus::Stalled => ProcessStatus::Stalled,
+        _ => ProcessStatus::from_work(consumer.process, consumer.busy),
+    };
     if consumer.owned.is_empty() && !status.is_gone() {
         note.push_str(if consumer.state == "stable" {
             "owns nothing"

@@ -7,7 +7,9 @@ use super::standing::{LetterRow, SkippedRow, StandRow, letters, skipped, stands}
 use super::switches::Switches;
 use crate::palette::Palette;
 use crate::panel::result::Trial;
+use crate::trouble_marks::TroubleMark;
 use partitura_engine::observe::ClusterView;
+use partitura_run::trouble::Troubles;
 use partitura_run::{RecordName, Run};
 
 /// The content of the view *Retries*, for the shown group.
@@ -19,6 +21,8 @@ pub struct RetriesScene {
     pub has_failed: bool,
     /// From left to right.
     pub columns: Vec<TopicColumn>,
+    /// The worst trouble, on the column of the main topic.
+    pub mark: Option<TroubleMark>,
     /// The records that block a partition now.
     pub stands: Vec<StandRow>,
     /// The last skipped records, the newest first.
@@ -37,7 +41,13 @@ pub struct RetriesScene {
 
 impl RetriesScene {
     /// `view` must be that of the shown group. `chosen` is the record that the user follows.
-    pub fn from_run(run: &Run, view: &ClusterView, palette: &Palette, chosen: Option<&RecordName>) -> Self {
+    pub fn from_run(
+        run: &Run,
+        view: &ClusterView,
+        palette: &Palette,
+        troubles: &Troubles,
+        chosen: Option<&RecordName>,
+    ) -> Self {
         let retries = run.focus().retries();
         let stands = stands(run, view, palette);
         let chosen = chosen.map(|name| (name.clone(), followed(run, palette, &retries, name)));
@@ -45,6 +55,7 @@ impl RetriesScene {
             switches: Switches::from_run(run, view),
             has_failed: retries.counters.failed_attempts > 0,
             columns: columns(run, view, palette, &retries),
+            mark: TroubleMark::from_worst(troubles),
             skipped: skipped(run, palette),
             letters: letters(&retries, palette, run.now()),
             dead: retries.dead,

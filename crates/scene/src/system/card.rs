@@ -3,6 +3,7 @@
 use crate::destination::Destination;
 use crate::palette::{Palette, RecordMark};
 use crate::process::{ProcessStatus, ProcessSwitch};
+use crate::trouble_marks::TroubleMark;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::sim::{Command, World};
 use partitura_run::format::grouped;
@@ -46,6 +47,8 @@ pub struct Card {
     pub lines: Vec<(CardTone, String)>,
     /// The texts of those lines that count something: `3 lost`.
     pub(super) counters: Vec<String>,
+    /// What is wrong with it now.
+    pub mark: Option<TroubleMark>,
     /// Some of the records that it holds; at most [`TILES`].
     pub tiles: Vec<RecordMark>,
     /// How much of something is done or used, in percent.

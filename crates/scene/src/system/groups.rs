@@ -121,9 +121,8 @@ fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
 }
 
 fn troubles(card: &mut Card, group: Focus) {
-    if group.is_sink_down() {
-        card.say(CardTone::Bad, "its sink is down");
-    } else if group.reads().retries.failed_attempts > 0 {
+    // While the service is down, the mark of the card says so.
+    if !group.is_sink_down() {
         card.count(CardTone::Bad, group.reads().retries.failed_attempts, "failed attempts");
     }
     for (_, app) in group.own_apps() {

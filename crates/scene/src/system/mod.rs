@@ -5,6 +5,7 @@
 
 pub mod card;
 mod groups;
+mod marks;
 pub mod operations;
 mod other_brokers;
 mod regions;

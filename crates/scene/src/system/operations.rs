@@ -1,8 +1,9 @@
 //! The brokers as an operator sees them, and the alerts.
 
 use super::card::{Card, CardTone};
+use crate::process::ProcessStatus;
 use partitura_engine::base::EventId;
-use partitura_engine::sim::{Command, Focus, Metric, ProcessState, Rolled};
+use partitura_engine::sim::{Command, Focus, Metric, Rolled};
 use partitura_run::format::counted;
 use partitura_run::view_id::ViewId;
 
@@ -60,19 +61,28 @@ pub(super) fn brokers(world: Focus) -> Vec<Card> {
         let mut card = Card::new(&format!("broker {}", broker.id.0), "", &format!("Broker {id}"));
         card.inside = Some(ViewId::Brokers.into());
         card.run_by(broker.id.into(), &world);
-        let own = view
-            .partitions
-            .iter()
-            .filter(|partition| partition.replicas.contains(&broker.id));
-        let behind = own.filter(|partition| !partition.isr.contains(&broker.id)).count();
-        match broker.process {
-            ProcessState::ShuttingDown => card.say(CardTone::Warn, "hands over its partitions"),
-            ProcessState::Running if behind > 0 || !broker.unfenced => card.say(CardTone::Warn, "not in sync yet"),
-            ProcessState::Running => card.say(
-                CardTone::Plain,
-                &format!("leads {}", counted(broker.leads.into(), "partition")),
-            ),
-            _ => {}
+        // The topics of the setup, without Kafka's own.
+        let partitions = || {
+            let all = world.authoritative_image().partitions.iter();
+            all.filter(|(id, _)| world.is_listed(id.topic)).map(|(_, state)| state)
+        };
+        let is_behind =
+            partitions().any(|state| state.replicas.contains(&broker.id) && !state.isr.contains(&broker.id));
+        let status = ProcessStatus::from_broker(broker, &view);
+        card.status = None;
+        match status {
+            ProcessStatus::Running if is_behind => card.say(CardTone::Warn, "not in sync"),
+            ProcessStatus::Running => {
+                let leads = partitions().filter(|state| state.leader == Some(broker.id)).count();
+                card.say(
+                    CardTone::Plain,
+                    &format!("leads {}", counted(leads as u64, "partition")),
+                );
+            }
+            ProcessStatus::Stopping | ProcessStatus::Stopped | ProcessStatus::Fenced => {
+                card.say(CardTone::Warn, &status.broker_words(broker));
+            }
+            _ => card.say(CardTone::Bad, &status.broker_words(broker)),
         }
         match world
             .rolling()

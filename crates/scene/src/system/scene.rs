@@ -4,6 +4,7 @@ use super::card::Card;
 use super::operations::{self, Lamp};
 use super::{groups, other_brokers, regions, service, topics};
 use crate::palette::Palette;
+use crate::trouble_marks::TroubleMark;
 use partitura_engine::sim::{Command, Focus};
 use partitura_engine::trace::Region;
 
@@ -16,6 +17,8 @@ pub struct SystemScene {
     pub lamps: Vec<Lamp>,
     /// One card for each broker.
     pub brokers: Vec<Card>,
+    /// The worst trouble that may have no card, beside the heading of the brokers.
+    pub mark: Option<TroubleMark>,
     /// Whether a lesson needs the brokers.
     pub brokers_matter: bool,
     /// The parts that the open step points at, each with its label.
@@ -61,6 +64,7 @@ impl SystemScene {
             bands,
             lamps: operations::lamps(shown),
             brokers: operations::brokers(shown),
+            mark: None,
             brokers_matter: operations::matter(shown),
             pointed,
         }

@@ -79,7 +79,6 @@ pub(super) fn alone(topic: Focus, palette: &Palette) -> Card {
     let shown = latest.iter().skip(latest.len().saturating_sub(TILES));
     card.hold(&mut shown.map(|(_, subject, sequence)| (*subject, *sequence)), palette);
     card.show(records, if records == 1 { "record" } else { "records" });
-    let health = topic.health();
     let compacted = if topic.topic().log.cleanup.compact {
         ", compacted"
     } else {
@@ -87,9 +86,8 @@ pub(super) fn alone(topic: Focus, palette: &Palette) -> Card {
     };
     card.say(
         CardTone::Plain,
-        &(counted(health.partitions.into(), "partition") + compacted),
+        &(counted(topic.partition_count().into(), "partition") + compacted),
     );
-    card.count(CardTone::Bad, health.unwritable.into(), "cannot be written");
     card
 }
 

@@ -16,9 +16,13 @@ use partitura_engine::trace::{CommandFact, Event, Fact};
 use partitura_engine::wire::{IsolationLevel, QuorumRole};
 use sends::Sends;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 /// A client counts as throttled for this time after its last delay, because delays come one after the other.
 const THROTTLED_US: Micros = 2_000_000;
+
+/// Older outages of the cluster are forgotten.
+const MOST_OUTAGES: usize = 32;
 
 /// Follows the events of a run for its [`Troubles`](super::Troubles). Its size is bounded by the size of the cluster.
 #[derive(Debug, Clone, Default)]
@@ -32,6 +36,10 @@ pub struct TroubleWatch {
     throttled_until_us: BTreeMap<NodeId, Micros>,
     /// The brokers that have been unfenced at least once.
     served: NodeSet,
+    /// The brokers that do not run.
+    down: BTreeSet<NodeId>,
+    /// The last times in which no broker ran. One that lasts ends at `Micros::MAX`.
+    outages: Vec<Range<Micros>>,
     has_had_controller: bool,
     impaired: Option<NodeSet>,
     last_failure_us: Option<Micros>,
@@ -57,6 +65,7 @@ impl TroubleWatch {
         match event.node {
             NodeId::Producer(_) => self.absorb_of_producer(event, world),
             NodeId::Consumer(_) => self.absorb_of_consumer(event, world),
+            NodeId::Broker(_) => self.absorb_of_broker(event, world),
             _ => {}
         }
         match event.fact {
@@ -87,6 +96,30 @@ impl TroubleWatch {
             },
             _ => {}
         }
+    }
+
+    fn absorb_of_broker(&mut self, event: &Event, world: &World) {
+        match event.fact {
+            Fact::ProcessCrashed | Fact::ProcessStopped | Fact::ProcessPaused => {
+                if self.down.insert(event.node) && self.down.len() == usize::from(world.setup().brokers) {
+                    self.outages
+                        .drain(..self.outages.len().saturating_sub(MOST_OUTAGES - 1));
+                    self.outages.push(event.at..Micros::MAX);
+                }
+            }
+            Fact::BrokerStarted | Fact::ProcessResumed => {
+                self.down.remove(&event.node);
+                if let Some(last) = self.outages.last_mut() {
+                    last.end = last.end.min(event.at);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// The last times in which no broker ran, the oldest first. One that lasts ends at `Micros::MAX`.
+    pub fn outages(&self) -> &[Range<Micros>] {
+        &self.outages
     }
 
     fn absorb_of_producer(&mut self, event: &Event, world: &World) {

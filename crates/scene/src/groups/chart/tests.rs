@@ -9,6 +9,7 @@ use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_lesson::Scenario;
 use partitura_run::Run;
 use partitura_run::plan::{Action, Plan};
+use partitura_run::trouble::Troubles;
 use partitura_run::view_id::{ChartLanes, ChartWindow};
 use std::rc::Rc;
 
@@ -38,7 +39,7 @@ fn run(settings: &[(&str, &str)], seconds: u64) -> Run {
 }
 
 fn scene(run: &Run, reading: ChartLanes, window: ChartWindow) -> GroupsScene {
-    GroupsScene::from_run(run, &run.focus().view(), reading, window)
+    GroupsScene::from_run(run, &run.focus().view(), &Troubles::from_run(run), reading, window)
 }
 
 fn chart(run: &Run, reading: ChartLanes, window: ChartWindow, width: f64) -> Chart {

@@ -95,7 +95,10 @@ fn an_opened_follower_is_shown_with_its_files() {
     let [down, leader] = &scene.topics[0].copies[..] else {
         panic!("two copies")
     };
-    assert_eq!((&*down.place, &*leader.place), ("broker 3 · down", "broker 1 · leader"));
+    assert_eq!(
+        (&*down.place, &*leader.place),
+        ("broker 3 · stopped, fenced", "broker 1 · leader")
+    );
     assert_eq!(
         (drawn(down), down.files.len(), leader.files.len()),
         ("[active: ABC]".to_owned(), 1, 0)

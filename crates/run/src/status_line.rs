@@ -1,0 +1,101 @@
+//! The line above the picture: the worst [trouble](crate::trouble) while there is one, and else the last
+//! [event](crate::headline) worth a line.
+
+use crate::Side;
+use crate::headline::{Headline, HeadlineTone};
+use crate::playback::Playback;
+use crate::trouble::{Trouble, Troubles};
+use partitura_engine::base::Micros;
+
+/// A lasting event of an earlier step is shown for this long.
+const LASTING_US: Micros = 15_000_000;
+/// Bad news comes before a warning for this long.
+const FRESH_US: Micros = 3_000_000;
+/// Other news stands beside a trouble for this long.
+const BESIDE_US: Micros = 10_000_000;
+
+/// What the page says about one run at one moment.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StatusLine {
+    /// Its colour. It is never good while there is a trouble, unless the lesson says so itself.
+    pub tone: HeadlineTone,
+    /// One sentence without a full stop.
+    pub text: String,
+    /// The time of its event; `None` for a trouble, which is about now.
+    pub at_us: Option<Micros>,
+    /// An event that a trouble has taken the place of: `Broker 2 now leads P1`.
+    pub beside: Option<String>,
+    /// The same for a screen reader. It has no number that changes all the time.
+    pub announcement: String,
+}
+
+impl StatusLine {
+    /// `troubles` are those of that side. `None` if there is nothing to report, and while a question is open: the line
+    /// could be its answer.
+    pub fn from_playback(playback: &Playback, side: Side, troubles: &Troubles) -> Option<Self> {
+        if playback.is_asking() {
+            return None;
+        }
+        let run = playback.runs().or_left(side);
+        let begun_us = playback.step().map_or(0, |step| step.at_us);
+        let begun_us = playback.control_use().map_or(begun_us, |used| used.at_us);
+        let is_within = |news: &Headline, us: Micros| run.now() <= news.at_us + us;
+        let is_news = |news: &&Headline| news.at_us >= begun_us || news.is_lasting() && is_within(news, LASTING_US);
+        let news = run.account().headline().filter(is_news);
+        let Some(trouble) = troubles.worst() else {
+            return news.map(Self::from_news);
+        };
+        let is_story = playback.is_lesson() && !playback.is_off_the_story();
+        let wins = |news: &&Headline| {
+            is_story && news.is_of_the_step() && news.at_us >= begun_us
+                || !trouble.is_fault() && news.tone == HeadlineTone::Bad && is_within(news, FRESH_US)
+        };
+        if let Some(news) = news.filter(wins) {
+            return Some(Self::from_news(news));
+        }
+        // Bad news would say the same as the trouble.
+        let beside = news.filter(|news| news.tone == HeadlineTone::Good && is_within(news, BESIDE_US));
+        Some(Self::from_trouble(trouble, troubles, beside))
+    }
+
+    /// A line that is neither good nor bad news.
+    pub fn plain(text: &str) -> Self {
+        Self {
+            tone: HeadlineTone::Plain,
+            text: text.to_owned(),
+            at_us: None,
+            beside: None,
+            announcement: text.to_owned(),
+        }
+    }
+
+    fn from_news(news: &Headline) -> Self {
+        Self {
+            tone: news.tone,
+            at_us: Some(news.at_us),
+            ..Self::plain(&news.text)
+        }
+    }
+
+    fn from_trouble(trouble: &Trouble, troubles: &Troubles, beside: Option<&Headline>) -> Self {
+        let beside = beside.map(|news| news.text.clone());
+        let news = beside.iter().map(|text| format!(" {text}."));
+        Self {
+            tone: if trouble.is_fault() {
+                HeadlineTone::Bad
+            } else {
+                HeadlineTone::Warn
+            },
+            text: troubles.summed_up(trouble),
+            at_us: None,
+            announcement: [format!("Trouble: {}.", trouble.kind.label())]
+                .into_iter()
+                .chain(news)
+                .collect(),
+            beside,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,101 @@
+//! [Troubles](partitura_run::trouble) as the views mark them: a few words on the thing that they are about.
+
+use partitura_run::format::grouped;
+use partitura_run::trouble::{Severity, Trouble, TroubleKind, Troubles};
+use std::collections::BTreeMap;
+
+/// A badge on a thing that has a trouble.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct TroubleMark {
+    /// Its colour and its sign.
+    pub severity: Severity,
+    /// A few words: `no leader`.
+    pub label: String,
+    /// The whole sentence, for a tooltip and for screen readers.
+    pub sentence: String,
+}
+
+impl From<&Trouble> for TroubleMark {
+    fn from(trouble: &Trouble) -> Self {
+        Self {
+            severity: trouble.severity,
+            label: trouble.kind.label().to_owned(),
+            sentence: trouble.sentence.clone(),
+        }
+    }
+}
+
+impl TroubleMark {
+    /// The mark of a partition. Records that are stuck on their way to it are in no log, so the mark counts them.
+    pub fn from_partition(troubles: &Troubles, index: u16) -> Option<Self> {
+        let mark = Self::from(troubles.of_partition(index)?);
+        Some(mark.with_waiting(troubles.waiting_for(index)))
+    }
+
+    /// The mark of a view as a whole: its worst trouble, which may be about a thing that the view does not draw.
+    pub fn from_worst(troubles: &Troubles) -> Option<Self> {
+        let worst = troubles.worst()?;
+        let stuck = troubles
+            .iter()
+            .filter(|trouble| trouble.kind == TroubleKind::RecordsWait);
+        let mark = Self {
+            sentence: troubles.summed_up(worst),
+            ..Self::from(worst)
+        };
+        Some(mark.with_waiting(stuck.map(|trouble| trouble.size).sum()))
+    }
+
+    /// The worst trouble of what surrounds the brokers and the group: the network, other processes, another region.
+    pub fn from_surroundings(troubles: &Troubles) -> Option<Self> {
+        use TroubleKind::{NetworkCut, NetworkSlow, ProcessDown, RegionDown};
+        let mut all = troubles.iter();
+        all.find(|trouble| matches!(trouble.kind, NetworkCut | NetworkSlow | ProcessDown | RegionDown))
+            .map(Self::from)
+    }
+
+    fn with_waiting(mut self, records: u64) -> Self {
+        match records {
+            0 => {}
+            1 => "1 waits in a producer".clone_into(&mut self.label),
+            _ => self.label = format!("{} wait in producers", grouped(records)),
+        }
+        self
+    }
+
+    /// The same mark with its whole sentence, for a place that has the space.
+    pub fn spelled_out(self) -> Self {
+        Self {
+            label: self.sentence.clone(),
+            ..self
+        }
+    }
+}
+
+/// The marks of a view that has a title, and a row for each partition.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct TopicMarks {
+    /// Beside the title: the worst trouble, unless the rows show all of it.
+    pub title: Option<TroubleMark>,
+    /// By the index of the partition; only for the rows that are drawn.
+    pub partitions: BTreeMap<u16, TroubleMark>,
+}
+
+impl TopicMarks {
+    /// The marks for these rows.
+    pub fn new(troubles: &Troubles, rows: impl Iterator<Item = u16>) -> Self {
+        let marks = rows.filter_map(|index| Some((index, TroubleMark::from_partition(troubles, index)?)));
+        let partitions: BTreeMap<u16, TroubleMark> = marks.collect();
+        let is_in_rows = |worst: &Trouble| {
+            !worst.is_of_group
+                && !worst.partitions.is_empty()
+                && worst.partitions.iter().all(|index| partitions.contains_key(index))
+        };
+        Self {
+            title: TroubleMark::from_worst(troubles).filter(|_| !troubles.worst().is_some_and(is_in_rows)),
+            partitions,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,203 @@
+//! Plays every kind of fault, and demands that no view looks healthy. Each view answers from what its scene draws.
+
+mod looks;
+
+use crate::shown::ShownRun;
+use looks::{Moment, VIEWS};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::parse_action;
+use partitura_engine::trace::{ActionForm, MemberDoes};
+use partitura_run::link::Link;
+use partitura_run::playback::Playback;
+use partitura_run::trouble::TroubleKind::{self, *};
+use partitura_run::{Run, Side};
+
+const SECOND: Micros = 1_000_000;
+const TWO_REGIONS: &str = "more.topics=west.events;group.topics=events,west.events;mirror.topic=events;";
+
+/// Settings, the fault at 5 s, the trouble at 12 s, and the actions at 13 s that end it.
+const FAULTS: &[(&str, &str, TroubleKind, &str)] = &[
+    ("", "crash:b1", BrokerDown, "start:b1"),
+    ("", "stop:b1", BrokerDown, "start:b1"),
+    ("", "pause:b1", RecordsWait, "resume:b1"),
+    ("", "lose-disk:b1", BrokerDown, "start:b1"),
+    ("", "slow-disk:b1:200", DiskLimited, "slow-disk:b1:off"),
+    ("", "full-disk:b1", DiskLimited, "slow-disk:b1:off start:b1"),
+    ("", "cut:b1:all", BrokerCutOff, "heal"),
+    ("", "cut:p:b", RecordsWait, "heal"),
+    ("", "cut:c2:all", NetworkCut, "heal"),
+    ("", "cut-one-way:b1:p1", RecordsWait, "heal"),
+    ("", "impair:b1:b2:50:20", NetworkSlow, "heal"),
+    ("", "crash:b1 crash:b2", NoController, "start:b1 start:b2"),
+    (
+        "",
+        "crash:b1 crash:b2 crash:b3",
+        ClusterDown,
+        "start:b1 start:b2 start:b3",
+    ),
+    (
+        "replication.factor=1;min.insync.replicas=1;",
+        "stop:b1",
+        NoLeader,
+        "start:b1",
+    ),
+    (
+        "process.roles=controller;",
+        "crash:ctrl2",
+        ControllerDown,
+        "start:ctrl2",
+    ),
+    ("", "crash:c2", ConsumerDown, "start:c2"),
+    ("", "pause:c2", ConsumerDown, "resume:c2"),
+    ("", "stall:c2", ConsumerDown, "go-on:c2"),
+    ("", "slow:c2:500", LagGrows, "slow:c2:off"),
+    ("", "stop:c1 stop:c2 stop:c3", NoOwner, "start:c1 start:c2 start:c3"),
+    (
+        "failure.policy=stop;",
+        "failure.percent:100",
+        PartitionBlocked,
+        "failure.percent:0",
+    ),
+    ("", "downstream:down", SinkDown, "downstream:up"),
+    (
+        TWO_REGIONS,
+        "region:east:down",
+        ClusterDown,
+        "region:east:up failover:east",
+    ),
+    (TWO_REGIONS, "region:west:down", RegionDown, "region:west:up"),
+];
+
+/// The empty cluster with traffic and these parts of a link, at that second.
+fn play(parts: &str, seconds: u64) -> Playback {
+    let (link, problems) = Link::parse(&format!("v1;scenario=empty-cluster;events/rate=20;{parts}"));
+    assert_eq!(problems, [], "{parts}");
+    let run = Run::open(link.plan(link.lesson())).unwrap();
+    let mut playback = Playback::at(run, None, Some(seconds * SECOND));
+    let mut frames = 0..;
+    while playback.seek().is_some() {
+        playback.frame(frames.next().unwrap() * SECOND, || true);
+    }
+    playback
+}
+
+fn moment(playback: &Playback) -> Moment<'_> {
+    Moment {
+        playback,
+        run: playback.run(),
+        shown: ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default()),
+    }
+}
+
+/// Actions with spaces between them, as parts of a link.
+fn at(second: u64, actions: &str) -> String {
+    let parts: Vec<String> = actions.split(' ').map(|action| format!("@{second}={action}")).collect();
+    parts.join(";")
+}
+
+/// The views that look healthy, and those that do not.
+fn views(moment: &Moment) -> (Vec<&'static str>, Vec<&'static str>) {
+    let (healthy, troubled): (Vec<_>, Vec<_>) = VIEWS.iter().partition(|(_, alarm)| alarm(moment).is_none());
+    let names = |views: Vec<&(&'static str, _)>| views.into_iter().map(|(name, _)| *name).collect();
+    (names(healthy), names(troubled))
+}
+
+#[test]
+fn every_fault_in_the_table_of_commands_is_played() {
+    let name = |action: &'static str| action.split(':').next();
+    let faults = ActionForm::all().filter(|form| parse_action(form.example).unwrap().fact().is_fault());
+    let faults: Vec<_> = faults.map(|form| name(form.example)).collect();
+    assert!(faults.len() >= 10, "{faults:?}");
+    for fault in faults {
+        assert!(
+            FAULTS.iter().any(|(_, played, ..)| name(played) == fault),
+            "add {fault:?} to FAULTS"
+        );
+    }
+}
+
+#[test]
+fn no_view_looks_healthy_during_a_fault() {
+    for (settings, fault, kind, _) in FAULTS {
+        let playback = play(&format!("{settings}{}", at(5, fault)), 12);
+        let moment = moment(&playback);
+        let troubles = &moment.shown.troubles;
+        assert!(troubles.of_kind(*kind).is_some(), "{fault}: {troubles:#?}");
+        assert_eq!(views(&moment).0, [""; 0], "{fault}: these views look healthy");
+    }
+}
+
+#[test]
+fn all_views_look_healthy_without_a_fault_and_after_its_end() {
+    let healed = FAULTS
+        .iter()
+        .map(|(settings, fault, _, cure)| format!("{settings}{};{}", at(5, fault), at(13, cure)));
+    for parts in healed.chain(["linger.ms=100".to_owned()]) {
+        // A group waits for 45 s before it gives up on a member.
+        let playback = play(&parts, 90);
+        let moment = moment(&playback);
+        assert!(
+            moment.shown.troubles.is_empty(),
+            "{parts}: {:#?}",
+            moment.shown.troubles
+        );
+        assert_eq!(views(&moment).1, [""; 0], "{parts}: these views show a trouble");
+    }
+}
+
+#[test]
+fn stuck_records_are_marked_at_their_partition_and_their_producers() {
+    let playback = play("@18=cut:b1:all", 42);
+    let moment = moment(&playback);
+    let waiting = moment.shown.troubles.waiting_for(1);
+    let label = format!("{waiting} wait in producers");
+    assert!(waiting > 300);
+    assert_eq!(moment.queue().topic.marks.partitions[&1].label, label);
+    assert_eq!(moment.log().topics[0].marks.partitions[&1].label, label);
+    let system = moment.system();
+    let producers = &system.bands[0].trees[0];
+    assert_eq!(
+        producers.mark.as_ref().unwrap().label,
+        format!("{waiting} records wait for broker 1")
+    );
+    assert_eq!(producers.next[0].mark.as_ref().unwrap().label, "not writable");
+    assert_eq!(system.brokers[0].lines[0].1, "cut off, fenced");
+}
+
+#[test]
+fn without_brokers_the_records_stay_and_the_consumers_wait() {
+    let crashes = at(10, "crash:b1 crash:b2 crash:b3");
+    let before = play(&crashes, 10);
+    let playback = play(&crashes, 40);
+    let (before, moment) = (moment(&before), moment(&playback));
+    let (queue, groups) = (moment.queue().topic, moment.groups());
+    assert_eq!((queue.kept, before.queue().topic.kept), (170, 170));
+    assert_eq!(queue.rows[1].cells.iter().flatten().count(), crate::queue::topic::CELLS);
+    assert_eq!(queue.marks.title.unwrap().label, "611 wait in producers");
+    assert_eq!(groups.mark.unwrap().label, "611 wait in producers");
+    assert_eq!(groups.figures[0].note, "no coordinator");
+    let states: Vec<&str> = groups.past.people.iter().map(|person| &*person.state).collect();
+    assert_eq!(states, ["no broker"; 3]);
+    let working = groups
+        .past
+        .spells
+        .iter()
+        .filter(|spell| spell.does == MemberDoes::Working);
+    assert_eq!(working.map(|spell| spell.until_us).max(), Some(10 * SECOND));
+}
+
+#[test]
+fn system_counts_the_leaders_of_all_topics_and_marks_each_topic_with_its_own_trouble() {
+    let parts =
+        "more.topics=payments;payments/rate=20;more.groups=sink:1;sink/group.topics=payments;sink/processing.ms=500";
+    let playback = play(parts, 12);
+    let moment = moment(&playback);
+    let system = moment.system();
+    let leads: Vec<&str> = system.brokers.iter().map(|card| &*card.lines[0].1).collect();
+    assert_eq!(leads, ["leads 2 partitions"; 3]);
+    let cards = system.bands[0].trees.iter().flat_map(|tree| tree.all());
+    let marked: Vec<_> = cards
+        .filter_map(|card| Some((&*card.id, &*card.mark.as_ref()?.label)))
+        .collect();
+    assert_eq!(marked, [("sink", "lag grows")]);
+}

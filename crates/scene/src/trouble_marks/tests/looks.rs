@@ -1,0 +1,134 @@
+//! How each view looks: the worst mark or tone in its scene. Counts of what has happened in the past are left out.
+
+use crate::brokers::Captions;
+use crate::brokers::label::LabelTone;
+use crate::brokers::layout::Layout;
+use crate::groups::GroupsScene;
+use crate::groups::chart::Chart;
+use crate::log::scene::LogScene;
+use crate::queue::QueueScene;
+use crate::retries::scene::RetriesScene;
+use crate::shown::ShownRun;
+use crate::system::SystemScene;
+use crate::system::card::{Card, CardTone};
+use crate::trouble_marks::{TopicMarks, TroubleMark};
+use partitura_run::Run;
+use partitura_run::Side;
+use partitura_run::playback::Playback;
+use partitura_run::trouble::Severity;
+use partitura_run::view_id::{ChartLanes, ChartWindow};
+
+/// The worst thing that a view draws; `None` if it looks healthy.
+type Alarm = fn(&Moment) -> Option<Severity>;
+
+/// A new view gets a line here.
+pub(super) const VIEWS: &[(&str, Alarm)] = &[
+    ("System", system),
+    ("Brokers", brokers),
+    ("Log", |moment| {
+        moment
+            .log()
+            .topics
+            .iter()
+            .filter_map(|topic| of_topic(&topic.marks))
+            .min()
+    }),
+    ("Groups", groups),
+    ("Retries", |moment| worst(&moment.retries().mark)),
+    ("Queue", |moment| of_topic(&moment.queue().topic.marks)),
+    ("Keys and the bar of topics", |moment| {
+        worst(&TroubleMark::from_worst(&moment.shown.marked_troubles()))
+    }),
+];
+
+/// What the page makes its scenes from.
+pub(super) struct Moment<'r> {
+    pub(super) playback: &'r Playback,
+    pub(super) run: &'r Run,
+    pub(super) shown: ShownRun,
+}
+
+impl Moment<'_> {
+    pub(super) fn system(&self) -> SystemScene {
+        let (run, shown) = (self.run, &self.shown);
+        SystemScene::from_world(run.focus(), &shown.palette, Vec::new())
+            .with_troubles(run.focus(), &|other| shown.marked_troubles_of(run, other))
+    }
+
+    pub(super) fn log(&self) -> LogScene {
+        let (run, shown) = (self.run, &self.shown);
+        LogScene::from_world(run.focus(), &shown.palette, &shown.pointed, None)
+            .with_troubles(run.focus(), &|other| shown.marked_troubles_of(run, other))
+    }
+
+    pub(super) fn groups(&self) -> GroupsScene {
+        let (view, troubles) = (&self.shown.view, self.shown.marked_troubles());
+        GroupsScene::from_run(self.run, view, &troubles, ChartLanes::Members, ChartWindow::default())
+    }
+
+    fn retries(&self) -> RetriesScene {
+        let shown = &self.shown;
+        RetriesScene::from_run(self.run, &shown.view, &shown.palette, &shown.marked_troubles(), None)
+    }
+
+    pub(super) fn queue(&self) -> QueueScene {
+        let shown = &self.shown;
+        QueueScene::from_run(self.run, &shown.view, &shown.palette, &shown.marked_troubles())
+    }
+}
+
+fn worst<'m>(marks: impl IntoIterator<Item = &'m TroubleMark>) -> Option<Severity> {
+    marks.into_iter().map(|mark| mark.severity).min()
+}
+
+fn of_topic(marks: &TopicMarks) -> Option<Severity> {
+    worst(marks.title.iter().chain(marks.partitions.values()))
+}
+
+fn system(moment: &Moment) -> Option<Severity> {
+    let scene = moment.system();
+    let cards = scene.bands.iter().flat_map(|band| &band.trees).flat_map(Card::all);
+    let marks = cards.chain(&scene.brokers).filter_map(|card| card.mark.as_ref());
+    let states = scene
+        .brokers
+        .iter()
+        .flat_map(|card| &card.lines)
+        .filter_map(|(tone, _)| match tone {
+            CardTone::Bad => Some(Severity::Fault),
+            CardTone::Warn => Some(Severity::Warning),
+            CardTone::Plain | CardTone::Good => None,
+        });
+    states.chain(worst(marks.chain(&scene.mark))).min()
+}
+
+fn groups(moment: &Moment) -> Option<Severity> {
+    let scene = moment.groups();
+    let chart = Chart::new(&scene.past, scene.reading, 800.0);
+    worst(
+        chart
+            .lanes
+            .iter()
+            .filter_map(|lane| lane.mark.as_ref())
+            .chain(&scene.mark),
+    )
+}
+
+fn brokers(moment: &Moment) -> Option<Severity> {
+    let shown = &moment.shown;
+    let captions = Captions::for_brokers(shown, moment.playback, Side::Left, None, 0);
+    let layout = Layout::from_view(&shown.view, &shown.palette, &captions, (1000.0, 600.0));
+    let labels = layout.columns.iter().flat_map(|column| &column.labels);
+    let labels = labels.chain(&layout.group.labels).chain(&layout.strip.labels);
+    let tones = labels.filter_map(|label| match label.tone {
+        LabelTone::Bad => Some(Severity::Fault),
+        LabelTone::Warn => Some(Severity::Warning),
+        _ => None,
+    });
+    let is_red = layout.rows.iter().any(|row| row.is_faulty) || layout.quorum.seats.iter().any(|seat| seat.down);
+    let consumers = layout.consumers.iter().filter_map(|consumer| consumer.severity);
+    tones
+        .chain(consumers)
+        .chain(is_red.then_some(Severity::Fault))
+        .chain(worst(&layout.mark))
+        .min()
+}

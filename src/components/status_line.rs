@@ -1,0 +1,19 @@
+//! The line above a picture: what is wrong now, or what has just happened.
+
+use partitura_run::format::short_moment;
+use partitura_run::status_line::StatusLine;
+use yew::{Html, classes, html};
+
+/// With `has_time`, it says when its event happened.
+pub fn status_line(line: &StatusLine, has_time: bool) -> Html {
+    html! {
+        <>
+            <p class={classes!("caption-text", line.tone.name())} data-testid="caption">
+                <i aria-hidden="true"></i><strong class="tabular">{ &line.text }</strong>
+                if let Some(news) = line.beside.as_ref().filter(|_| has_time) { <small class="beside">{ news }</small> }
+                if let Some(at_us) = line.at_us.filter(|_| has_time) { <small class="mono">{ short_moment(at_us) }</small> }
+            </p>
+            <p class="visually-hidden" role="status">{ &line.announcement }</p>
+        </>
+    }
+}
