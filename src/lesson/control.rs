@@ -117,12 +117,13 @@ fn key_field(name: &str, page: &PageState, context: &RunContext) -> Html {
     }
 }
 
-/// The outcome of the last use, or else what to wait for. `None` before the control is used.
+/// The outcome of the last use, or else what to wait for. A control without outcomes says what was done.
+/// `None` before the control is used.
 pub fn outcome(playback: &Playback) -> Option<Html> {
     let control = playback.control_use().and(playback.control())?;
     Some(match playback.control_outcomes().first() {
         Some(outcome) => prose(&outcome.text, &playback.run().scenario().glossary),
-        None if control.outcomes.is_empty() => html! { "Your turn" },
+        None if control.outcomes.is_empty() => deed(control, playback),
         None => html! { "Watch the picture …" },
     })
 }
@@ -132,8 +133,8 @@ fn deed(control: &Control, playback: &Playback) -> Html {
     let value = playback.control_value().and_then(|index| control.values().get(index));
     match (&control.kind, value) {
         (ControlKind::Key(_), _) => html! { "You sent a record with your own key." },
-        (_, Some(value)) => html! { <>{ &control.name }{ ": " }<strong>{ &value.words }</strong>{ "." }</> },
-        (_, None) => html! { <>{ "You pressed " }<strong>{ &control.name }</strong>{ "." }</> },
+        (_, Some(value)) => html! { <>{ &control.name }{ ": " }{ &value.words }</> },
+        (_, None) => html! { { format!("You pressed “{}”.", control.name) } },
     }
 }
 
@@ -143,7 +144,7 @@ pub fn live_text(playback: &Playback, on_intent: &Callback<Intent>) -> Option<Ht
     Some(html! {
         <div class="control-live" data-testid="control-live">
             <h2 data-testid="control-outcome">{ outcome }</h2>
-            <p>{ deed(control, playback) }</p>
+            if !control.outcomes.is_empty() { <p>{ deed(control, playback) }</p> }
             { back_to_story("quiet", on_intent) }
         </div>
     })

@@ -74,6 +74,25 @@ fn outcomes_count_from_the_use() {
 }
 
 #[test]
+fn the_examples_in_the_reference_are_valid() {
+    let reference = include_str!("../../../../scenarios/README.md");
+    let examples: Vec<&str> = reference
+        .lines()
+        .filter(|line| line.starts_with("    control = "))
+        .collect();
+    assert!(examples.len() > 4);
+    for example in examples {
+        let head = "format = 1\nid = 'x'\ntitle = 'X'\nsummary = 'X.'\nuntil = 10\n[settings]\nown.keys = ['ad-1']";
+        let file = format!("{head}\n[[step]]\nat = 5\ntitle = 'X'\ntext = 'X.'\nrun = 2\n{example}");
+        assert_eq!(
+            Scenario::parse(&file).err().map(|error| error.to_string()),
+            None,
+            "{example}"
+        );
+    }
+}
+
+#[test]
 fn a_bad_control_is_reported_with_its_place() {
     let cases = [
         ("name = 'N'", "14:1: a control has exactly one of"),

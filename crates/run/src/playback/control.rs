@@ -45,6 +45,8 @@ pub(super) struct ControlState {
     /// The wall clock at the last frame, and at the last change.
     wall_us: u64,
     changed_us: Option<u64>,
+    /// Whether no frame has followed the last change. A paused page has no frames, so `wall_us` may be old then.
+    is_unstamped: bool,
 }
 
 impl ControlState {
@@ -60,7 +62,7 @@ impl ControlState {
 
     /// Drops the inputs that have not changed the run yet.
     pub(super) fn cancel(&mut self) {
-        (self.waiting, self.replay, self.changed_us) = (None, None, None);
+        (self.waiting, self.replay, self.changed_us, self.is_unstamped) = (None, None, None, false);
     }
 }
 
@@ -133,7 +135,7 @@ impl Playback {
             return Answer::Refused(problem);
         }
         before.into_iter().for_each(|before| self.keep_version(before));
-        self.control.changed_us = Some(self.control.wall_us);
+        (self.control.changed_us, self.control.is_unstamped) = (Some(self.control.wall_us), true);
         Answer::Done
     }
 
@@ -144,6 +146,9 @@ impl Playback {
     /// Does the control's part of a frame. Returns whether a replay has taken the frame.
     pub(super) fn control_frame(&mut self, wall_us: u64, may_go_on: impl FnMut() -> bool) -> bool {
         self.control.wall_us = wall_us;
+        if std::mem::take(&mut self.control.is_unstamped) {
+            self.control.changed_us = Some(wall_us);
+        }
         if let Some(input) = self.control.waiting.clone().filter(|input| !self.must_wait(input)) {
             self.control.waiting = None;
             if let Answer::Refused(problem) = self.operate(input) {

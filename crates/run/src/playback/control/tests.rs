@@ -114,12 +114,14 @@ fn a_live_change_plays_on_inside_the_lesson_and_ends_with_its_step() {
 #[test]
 fn a_drag_leaves_one_pin_and_one_step_to_undo() {
     let mut page = Page::with_control(RATE);
+    // The page has rested without frames.
+    page.wall_us += 60 * SECOND;
     for index in (0..10).chain((0..10).rev()).cycle().take(95) {
         page.choose(index);
         assert_eq!(page.playback.control_value(), Some(index));
         page.frames(1);
     }
-    page.frames(5);
+    page.frames(6);
     assert_eq!(page.value("rate"), "50");
     let marks = page.playback.run().account().history.marks();
     assert_eq!(marks.iter().filter(|mark| mark.kind == MarkKind::You).count(), 1);
@@ -141,7 +143,7 @@ fn an_endless_drag_is_never_refused() {
     let mut page = Page::with_control(RATE);
     for index in (0..2).cycle().take(Plan::MOST_ACTIONS + 10) {
         page.choose(index);
-        page.frames(4);
+        page.frames(5);
     }
     assert_eq!((page.value("rate"), page.playback.take_news()), ("10".to_owned(), None));
 }
