@@ -21,7 +21,7 @@ impl ControlExample {
         },
         Self {
             title: "Choice",
-            fields: "name = \"The service behind the consumers\"\nchoice = [\"up\", \"down\"]\ndo = \"downstream:{}\"\n",
+            fields: "name = \"The downstream service\"\nchoice = [\"up\", \"down\"]\ndo = \"downstream:{}\"\n",
         },
         Self {
             title: "Button",

@@ -1,12 +1,12 @@
 //! Reads a link. Parts that cannot be read are reported and left out.
 
+mod control;
 mod own;
 
 pub(super) use own::read_unpacked;
 
 use super::{Link, LinkProblem, Versus, agree, packing, versus};
 use crate::plan::with_script;
-use crate::playback::ControlUse;
 use crate::view_id::ViewId;
 use crate::{Action, Plan, RecordName};
 use partitura_engine::base::{BrokerIds, Micros};
@@ -232,7 +232,7 @@ impl Reader {
             "path" if value == "interview" => self.link.before_interview = true,
             "path" => return Err("path can only be interview".to_owned()),
             "at" => self.link.at_us = Some(moment(&value)?),
-            "control" => self.link.control = Some(control_use(&value)?),
+            "control" => self.link.control = Some(control::read(&value)?),
             "room" => self.link.view_id = Some(ViewId::named(&value)?),
             "room.key" => self.link.view_key = value,
             "room.as" => {
@@ -432,19 +432,6 @@ fn act(wanted: &mut Vec<LinkAction>, at: &str, action: &str, ids: &BrokerIds, pa
         text: part.text.to_owned(),
     });
     Ok(())
-}
-
-/// `12.350`, or `12.350,3` for the third value.
-fn control_use(text: &str) -> Result<ControlUse, String> {
-    let (at, number) = text
-        .split_once(',')
-        .map_or((text, None), |(at, number)| (at, Some(number)));
-    let index = |number: &str| number.parse::<usize>().ok()?.checked_sub(1);
-    let value = number.map(|number| index(number).ok_or("the values of a control count from 1"));
-    Ok(ControlUse {
-        at_us: moment(at)?,
-        value: value.transpose()?,
-    })
 }
 
 fn seed(value: &str) -> Result<u64, String> {

@@ -2,6 +2,7 @@
 
 use super::Playback;
 use crate::guess::{Given, Guess};
+use partitura_lesson::Step;
 
 impl Playback {
     /// Whether the open step's question has got a guess, and its clip has yet to show the answer.
@@ -36,7 +37,7 @@ impl Playback {
     /// Pauses at the end of the clip, with the verdict.
     pub(super) fn finish_clip(&mut self) {
         let is_story = !self.is_asking() && self.control_use().is_none();
-        if let Some(until_us) = self.step().filter(|_| is_story).map(|step| step.until_us()) {
+        if let Some(until_us) = self.step().filter(|_| is_story).map(Step::until_us) {
             self.count_clip_until(until_us);
             self.jump(until_us);
         }

@@ -44,7 +44,8 @@ impl Page {
     /// The first of two steps has that control. Its clip is from 4 to 6 s. The script changes the rate at 5 and 8 s.
     fn with_control(control: &str) -> Self {
         let file = format!(
-            "format = 1\nid = 'x'\ntitle = 'X'\nsummary = 'X.'\nuntil = 20\n[settings]\nrate = 10\nown.keys = ['a', 'b']\n\
+            "format = 1\nid = 'x'\ntitle = 'X'\nsummary = 'X.'\nuntil = 20\n\
+             [settings]\nrate = 10\nown.keys = ['a', 'b']\n\
              [script]\nactions = [{{ at = 5, do = 'rate:20' }}, {{ at = 8, do = 'rate:70' }}]\n\
              [[step]]\nat = 4\ntitle = 'A'\ntext = 'A.'\nspeed = '1×'\nrun = 2\n[step.control]\n{control}\n\
              [[step]]\nat = 9\ntitle = 'B'\ntext = 'B.'"

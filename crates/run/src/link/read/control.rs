@@ -1,0 +1,17 @@
+//! Reads the part `control`: the last use of the step's control.
+
+use super::moment;
+use crate::playback::ControlUse;
+
+/// Reads `12.350`, or `12.350,3` for the third value.
+pub(super) fn read(text: &str) -> Result<ControlUse, String> {
+    let (at, number) = text
+        .split_once(',')
+        .map_or((text, None), |(at, number)| (at, Some(number)));
+    let index = |number: &str| number.parse::<usize>().ok()?.checked_sub(1);
+    let value = number.map(|number| index(number).ok_or("the values of a control count from 1"));
+    Ok(ControlUse {
+        at_us: moment(at)?,
+        value: value.transpose()?,
+    })
+}
