@@ -257,15 +257,16 @@ fn mark(placed: &PlacedMark, props: &AxisProps) -> Html {
         _ if planned => Some(props.on_intent.reform(move |_: MouseEvent| Intent::GoToMark(at_us))),
         event => event.map(|event| props.on_why.reform(move |_| event)),
     };
+    let cut = placed.label_px.map(|width| format!("max-width: {width:.0}px"));
     let planned = if planned { "planned" } else { "" };
     html! {
         <li
             class={format!("mark {class} row-{} {planned}", placed.row)}
-            style={format!("left: {:.3}%", placed.x * 100.0)}
+            style={format!("left: {:.3}%; --shift: {:.0}px", placed.x * 100.0, placed.shift_px)}
         >
             <button type="button" {title} disabled={onclick.is_none()} {onclick}>
                 <i>{ sign(icon) }</i>
-                <span class={(!placed.labelled).then_some("visually-hidden")}>{ &mark.label }</span>
+                <span class={(!placed.labelled).then_some("visually-hidden")} style={cut}>{ &mark.label }</span>
             </button>
             if placed.more > 0 {
                 <b class="mono" title={counted(placed.more as u64, "more event")}>{ format!("+{}", placed.more) }</b>

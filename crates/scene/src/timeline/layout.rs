@@ -109,17 +109,23 @@ pub struct PlacedMark {
     pub mark: Mark,
     /// Number of further marks in this place.
     pub more: usize,
-    /// From 0 to 1.
+    /// The place of its time, from 0 to 1. Its stem stands there.
     pub x: f64,
+    /// How far its sign and its label stand to the right of the stem, in pixels, because other signs are in the way.
+    pub shift_px: f64,
     /// 0 is the upper row.
     pub row: usize,
     /// Whether there is space for its label.
     pub labelled: bool,
+    /// The width to which its label is cut, in pixels, because later trouble needs the space.
+    pub label_px: Option<f64>,
 }
 
 /// Width of a sign, and of a letter of a label.
 const SIGN_PX: f64 = 22.0;
 const LETTER_PX: f64 = 6.4;
+/// A label that would be cut to less is left out.
+const SHORTEST_LABEL_PX: f64 = 44.0;
 /// Number of rows of marks.
 pub const ROWS: usize = 2;
 
@@ -157,11 +163,9 @@ pub fn place_marks(marks: &[Mark], span: Micros, width: f64) -> Vec<PlacedMark> 
         rows.placed.push(PlacedMark {
             mark: mark.clone(),
             more: spot.more,
-            x: if width > 0.0 {
-                (spot.left + SIGN_PX / 2.0) / width
-            } else {
-                0.0
-            },
+            x: place(mark.at_us, span),
+            shift_px: spot.left - left,
+            label_px: None,
             row: spot.row,
             labelled,
         });
@@ -198,7 +202,8 @@ impl Rows {
         (0..ROWS).find(|row| self.free[*row] <= left)
     }
 
-    /// Makes space for trouble: another mark loses its label or its sign; beside other trouble, it moves to the right.
+    /// Makes space for trouble: another mark loses a part of its label, or its sign. If signs of other trouble are in
+    /// both rows, its own sign moves to the right of them, but not its stem.
     /// Returns `None` if the same trouble is there already, or a fault of the same moment; that mark is then the last
     /// one placed.
     fn spot_for_trouble(&mut self, mark: &Mark, left: f64) -> Option<Spot> {
@@ -208,7 +213,8 @@ impl Rows {
         let lasts: Vec<usize> = (0..ROWS)
             .filter_map(|row| self.placed.iter().rposition(|placed| placed.row == row))
             .collect();
-        let end = |placed: &PlacedMark| placed.x * self.width + SIGN_PX / 2.0;
+        let width = self.width;
+        let end = |placed: &PlacedMark| placed.x * width + placed.shift_px + SIGN_PX / 2.0;
         let is_trouble = |placed: &PlacedMark| is_trouble(&placed.mark);
         let without_words = |place: &&usize| end(&self.placed[**place]) <= left && !is_trouble(&self.placed[**place]);
         if let Some(place) = lasts.iter().find(without_words).copied() {
@@ -233,9 +239,21 @@ impl Rows {
             self.placed.push(same);
             return None;
         }
-        let row = usize::from(self.free[1] < self.free[0]);
-        let left = self.free[row].min(self.width - SIGN_PX).max(left);
-        Some(Spot { row, left, more: 0 })
+        let earliest = lasts
+            .into_iter()
+            .min_by(|a, b| end(&self.placed[*a]).total_cmp(&end(&self.placed[*b])))?;
+        let before = &mut self.placed[earliest];
+        // Its count of further marks keeps its space.
+        let count_px = if before.more > 0 { SIGN_PX } else { 0.0 };
+        let left = (end(before) + count_px).min(width - SIGN_PX).max(left);
+        let space = left - end(before) - count_px - 8.0;
+        before.labelled &= space >= SHORTEST_LABEL_PX;
+        before.label_px = before.labelled.then_some(space);
+        Some(Spot {
+            row: before.row,
+            left,
+            more: 0,
+        })
     }
 }
 
@@ -358,6 +376,31 @@ mod tests {
             .collect();
         assert_eq!(placed.iter().map(|p| p.more + 1).sum::<usize>(), marks.len());
         assert!(signs.contains(&("record limit", true, 2)), "{signs:?}");
+    }
+
+    #[test]
+    fn a_pin_stands_at_its_time_however_long_the_labels_before_it_are() {
+        let long = "alert: UnderReplicatedPartitions";
+        let marks = [
+            (14, long),
+            (15, "broker 2 stops for good"),
+            (20, "crash broker 3"),
+            (20, "P0 offline"),
+            (20, "P1 offline"),
+            (27, "an alert"),
+        ];
+        let marks = marks.map(|(at_s, label)| trouble(at_s, label));
+        let placed = place_marks(&marks, 90 * SECOND, 1200.0);
+        assert_eq!(placed.len(), marks.len());
+        for pin in &placed {
+            assert!((pin.x - place(pin.mark.at_us, 90 * SECOND)).abs() < 1e-9, "{pin:?}");
+        }
+        let shifted: Vec<_> = placed.iter().filter(|pin| pin.shift_px > 0.0).collect();
+        assert!(
+            shifted.len() == 1 && shifted[0].shift_px <= SIGN_PX + 1e-9,
+            "only the third of one moment"
+        );
+        assert!(placed[0].label_px.is_some_and(|px| px < 80.0), "the label gives way");
     }
 
     #[test]
