@@ -24,6 +24,7 @@ pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
     let (page, shown) = (context.read(), context.shown(side));
     let run = page.run(side);
     let mut scene = LogScene::from_world(run.focus(), &shown.palette, &shown.pointed, page.layout.copy)
+        .with_details(shown.details)
         .with_troubles(run.focus(), &|other| shown.marked_troubles_of(run, other));
     if page.playback.is_asking() {
         scene = scene.without_answers();
@@ -38,9 +39,14 @@ pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
 fn picture(scene: &LogScene, on: &Callback<Intent>, on_open: &Callback<Option<OpenedCopy>>) -> Html {
     let has_applications = scene.topics.iter().any(|topic| !topic.applications.is_empty());
     let copies: usize = scene.topics.iter().map(|topic| topic.copies.len()).sum();
+    let class = classes!(
+        "bands",
+        has_applications.then_some("l-flow"),
+        (!scene.has_segments).then_some("l-plain")
+    );
     html! {
         <BandView name="logs" label="Logs" heading="The logs of the partitions">
-            <div class={classes!("bands", has_applications.then_some("l-flow"))} data-copies={copies.to_string()}>
+            <div {class} data-copies={copies.to_string()}>
                 { for scene.topics.iter().map(|one| topic(one, scene, on, on_open)) }
                 if !scene.transactions.is_empty() {
                     <Band label="Transactions" test_id="transactions">
@@ -108,23 +114,20 @@ fn writer(writer: &Writer, scene: &LogScene, on: &Callback<Intent>) -> Html {
 
 /// Explains the signs that are on the screen.
 fn legend(scene: &LogScene) -> Html {
-    let columns = || {
-        scene
-            .topics
-            .iter()
-            .flat_map(|topic| &topic.copies)
-            .flat_map(|copy| &copy.strip.columns)
-    };
+    let copies = || scene.topics.iter().flat_map(|topic| &topic.copies);
+    let columns = || copies().flat_map(|copy| &copy.strip.columns);
     let has = |is_it: fn(&ColumnContent) -> bool| columns().any(|column| is_it(&column.content));
     let signs = [
+        (true, "A tile is a record, with its offset."),
+        (copies().any(|copy| !copy.widths.is_empty()), " Its width is its bytes."),
+        (scene.has_segments, " A frame is a segment."),
         (
-            true,
-            "A frame is a segment, a tile is a record, and the number is its offset. A dot is a record that the \
-             group has got.",
+            copies().any(|copy| !copy.readers.is_empty()),
+            " A dot: the group has got it.",
         ),
         (
             has(|content| matches!(content, ColumnContent::Marker { .. })),
-            " ✓ and ✕ are the markers of a commit and an abort.",
+            " ✓ and ✕ mark a commit and an abort.",
         ),
         (
             has(|content| matches!(content, ColumnContent::Record { is_tombstone: true, .. })),

@@ -9,7 +9,7 @@ use partitura_run::format::grouped;
 use partitura_scene::log::files::HEADS;
 use partitura_scene::log::readers::Reader;
 use partitura_scene::log::scene::{CopyPlace, LogCopy, OpenedCopy, Topic};
-use partitura_scene::log::strip::{ColumnContent, StripColumn};
+use partitura_scene::log::strip::{COLUMNS, ColumnContent, StripColumn};
 use std::ops::Range;
 use yew::{Callback, Html, classes, html};
 
@@ -17,6 +17,8 @@ use yew::{Callback, Html, classes, html};
 const SEGMENTS_ROW: usize = 5;
 /// With more columns, a phone has no space for a number below each.
 const LONG: usize = 16;
+/// A column of less than this part of the full width has no space for a letter or a number.
+const THIN: f64 = 0.6;
 
 fn at(row: usize, columns: &Range<usize>) -> String {
     format!("grid-area:{row}/{}/{}/{}", columns.start + 1, row + 1, columns.end + 1)
@@ -40,13 +42,17 @@ pub(super) fn copy(copy: &LogCopy, topic: &Topic, on_open: &Callback<Option<Open
         (_, true) => "l-copy in-transaction",
         _ => "l-copy",
     };
+    let figures: Vec<&str> = [&*copy.figures, &copy.size]
+        .into_iter()
+        .filter(|words| !words.is_empty())
+        .collect();
     html! {
         <div {class} data-testid={format!("log-{name}")}>
             <p class="l-head">
                 <b>{ "P" }{ id.0.index }</b>
                 <span>{ &copy.place }</span>
                 { trouble_badge(topic.marks.partitions.get(&id.0.index)) }
-                <span class="l-figures tabular">{ &copy.figures }</span>
+                <span class="l-figures tabular">{ figures.join(" · ") }</span>
                 <span class="l-batch tabular">{ &copy.last_batch }</span>
                 { tags(copy, CopyPlace::Copy) }
                 <span class="l-next tabular">{ &copy.next }</span>
@@ -67,9 +73,10 @@ fn files_table(copy: &LogCopy) -> Html {
 fn strip(copy: &LogCopy) -> Html {
     let strip = &copy.strip;
     // A label in the right half is on the left of its line.
-    let is_right = |place: usize| place * 2 > strip.columns.len().max(14);
+    let is_right = |place: usize| place * 2 > strip.columns.len().max(5);
     let frames = strip.frames.iter().zip(&copy.states).map(|(frame, (class, state))| {
-        html! { <span class={format!("l-frame {class}")} style={at(SEGMENTS_ROW, &frame.columns)}>{ state }</span> }
+        let style = at(SEGMENTS_ROW, &frame.columns);
+        html! { <span class={format!("l-frame {class}")} {style}><span>{ state }</span></span> }
     });
     let brackets = copy.brackets.iter().map(|bracket| {
         let (outcome, style) = (bracket.outcome, at(SEGMENTS_ROW - 1 - bracket.level, &bracket.columns));
@@ -118,8 +125,17 @@ fn strip(copy: &LogCopy) -> Html {
         copy.reserves[0].then_some("labelled"),
         copy.reserves[1].then_some("bracketed"),
     );
+    let mut style = format!("--columns:{}", strip.columns.len());
+    if !copy.widths.is_empty() {
+        // The unit is the same in all strips, however many columns they have.
+        let tracks = copy
+            .widths
+            .iter()
+            .map(|width| format!("{:.2}% ", width * 100.0 / COLUMNS as f64));
+        style += &format!(";grid-template-columns:{}minmax(0,1fr)", tracks.collect::<String>());
+    }
     html! {
-        <div {class} style={format!("--columns:{}", strip.columns.len())}>
+        <div {class} {style}>
             { for frames }{ for brackets }{ for batches }
             { for strip.columns.iter().enumerate().map(|(place, one)| column(one, place, copy)) }
             { for lines }{ for pointers }{ for readers }
@@ -176,6 +192,8 @@ fn column(column: &StripColumn, place: usize, copy: &LogCopy) -> Html {
             )
         }
     };
+    let is_thin = copy.widths.get(place).is_some_and(|width| *width < THIN);
+    let class = classes!(class, is_thin.then_some("thin"));
     html! {
         <span {class} style={at(SEGMENTS_ROW, &(place..place + 1))} role="img" aria-label={title.clone()} {title}>
             { sign }<small>{ number }</small>

@@ -60,7 +60,7 @@ impl Reader {
                 && !(hides && column.transaction.is_some_and(is_aborted))
         };
         let committed = own.committed.map_or("no commit".to_owned(), |offset| {
-            format!("committed {}", grouped(offset))
+            format!("committed offset {}", grouped(offset))
         });
         let effects = focus.effects();
         let troubles = [

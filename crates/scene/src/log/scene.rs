@@ -6,6 +6,7 @@ use super::readers::Reader;
 use super::strip::{COLUMNS, LogStrip, describe};
 use super::writers::{self, Writer};
 use crate::brokers::{Tagged, Target};
+use crate::details::ShownDetails;
 use crate::lesson::points::Pointed;
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
@@ -15,6 +16,7 @@ use partitura_engine::base::{BrokerId, NodeId, PartitionId};
 use partitura_engine::log::{Codec, Log, LogConfig};
 use partitura_engine::observe::{ClusterView, Unit};
 use partitura_engine::sim::Focus;
+use partitura_lesson::Detail;
 use partitura_run::format::{counted, grouped, with_unit};
 use partitura_run::trouble::Troubles;
 use std::rc::Rc;
@@ -34,6 +36,8 @@ pub struct LogScene {
     pub topics: Vec<Topic>,
     /// The transactional ids; at most six.
     pub transactions: Vec<Writer>,
+    /// Whether the segments are drawn as frames.
+    pub has_segments: bool,
     /// The label of the open step for a writer, or for all producers.
     pub tags: Vec<(Option<NodeId>, String)>,
 }
@@ -82,8 +86,12 @@ pub struct LogCopy {
     pub lines: Vec<(usize, &'static str)>,
     /// At most three groups. Only the copy that consumers read has any.
     pub readers: Vec<Reader>,
-    /// Its offsets and its size, in words.
+    /// Its first and its next offset, in words.
     pub figures: String,
+    /// Its size, in words.
+    pub size: String,
+    /// For each column: its width, from 0 to 1, in proportion to its bytes. Empty if all columns are equally wide.
+    pub widths: Vec<f64>,
     /// What happens to it next.
     pub next: String,
     /// The newest batch of a busy log, in words.
@@ -142,6 +150,7 @@ impl LogScene {
         Self {
             topics: topics.iter().zip(&views).map(topic).collect(),
             transactions: writers::transactions(shown, &views),
+            has_segments: true,
             tags: writers.collect(),
         }
     }
@@ -156,12 +165,46 @@ impl LogScene {
         self
     }
 
+    /// Leaves out segments, offsets and bytes, unless they are among the details. With bytes, the records of busy logs
+    /// get their widths, to one scale.
+    #[must_use]
+    pub fn with_details(mut self, details: ShownDetails) -> Self {
+        self.has_segments = details.has(Detail::Segments);
+        let busy = self
+            .topics
+            .iter()
+            .flat_map(|topic| &topic.copies)
+            .filter(|copy| !copy.last_batch.is_empty());
+        let largest = busy
+            .flat_map(|copy| &copy.strip.columns)
+            .filter_map(|column| column.bytes)
+            .max();
+        for copy in self.topics.iter_mut().flat_map(|topic| &mut topic.copies) {
+            if !details.has(Detail::Offsets) {
+                copy.figures.clear();
+            }
+            if !details.has(Detail::Bytes) {
+                (copy.size, copy.last_batch) = Default::default();
+            }
+            if let Some(largest) = largest.filter(|_| !copy.last_batch.is_empty()) {
+                let width = |bytes: u32| f64::from(bytes) / f64::from(largest.max(1));
+                copy.widths = copy
+                    .strip
+                    .columns
+                    .iter()
+                    .map(|column| column.bytes.map_or(1.0, width))
+                    .collect();
+            }
+        }
+        self
+    }
+
     /// Leaves out the figures and forecasts that would answer an open question.
     pub fn without_answers(mut self) -> Self {
         for topic in &mut self.topics {
             topic.policy.clear();
             for copy in &mut topic.copies {
-                (copy.figures, copy.next, copy.last_batch) = Default::default();
+                (copy.figures, copy.size, copy.next, copy.last_batch, copy.widths) = Default::default();
                 copy.states
                     .iter_mut()
                     .filter(|(class, _)| *class == "closed")
@@ -279,12 +322,9 @@ impl TopicFacts<'_> {
                 .filter(|(at, next, _)| at < next && is_read)
                 .map(|(at, _, name)| (strip.border(at), name))
                 .collect(),
-            figures: format!(
-                "start {} · end {} · {}",
-                grouped(log.start()),
-                grouped(log.end()),
-                with_unit(log.bytes(), Unit::Bytes)
-            ),
+            figures: format!("start {} · end {}", grouped(log.start()), grouped(log.end())),
+            size: with_unit(log.bytes(), Unit::Bytes),
+            widths: Vec::new(),
             next: cleanup.next(),
             last_batch: last_batch(log).unwrap_or_default(),
             reserves: [

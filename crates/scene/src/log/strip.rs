@@ -28,6 +28,8 @@ pub struct StripColumn {
     pub transaction: Option<ProducerId>,
     /// The first offset of its batch.
     pub batch: Option<Offset>,
+    /// Its share of the bytes of its batch, as that is stored; `None` without a batch.
+    pub bytes: Option<u32>,
 }
 
 /// What a column shows.
@@ -157,6 +159,7 @@ fn column(offsets: Range<Offset>, content: ColumnContent) -> StripColumn {
         content,
         transaction: None,
         batch: None,
+        bytes: None,
     }
 }
 
@@ -178,6 +181,7 @@ fn last_columns(log: &Log, place: usize, most: usize, describe: Describe) -> Vec
                 content,
                 transaction: entry.batch.transaction(),
                 batch: Some(entry.base_offset),
+                bytes: Some(entry.batch.size_bytes() / entry.batch.len().max(1)),
             });
             next = offset + 1;
         }

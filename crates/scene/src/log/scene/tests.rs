@@ -206,3 +206,25 @@ fn the_retention_of_a_topic_is_not_rounded() {
         );
     }
 }
+
+#[test]
+fn with_bytes_a_compressed_batch_is_narrower() {
+    let bytes = ShownDetails::Chosen(partitura_lesson::Details::NONE.with(Detail::Bytes));
+    let scene = at(&mut run("batches", &[]), 11_000, None).with_details(bytes);
+    let last = |topic: usize| *scene.topics[topic].copies[0].widths.last().unwrap();
+    assert!(last(0) > 0.9 && last(1) > last(0), "a single record grows a little");
+    assert!((0.1..0.17).contains(&last(2)), "a seventh, not {}", last(2));
+    assert!(scene.without_answers().topics[2].copies[0].widths.is_empty());
+}
+
+#[test]
+fn segments_and_bytes_are_left_out_unless_the_step_draws_them() {
+    let scene = at(&mut run("batches", &[]), 11_000, None);
+    let plain = scene
+        .clone()
+        .with_details(ShownDetails::Chosen(partitura_lesson::Details::NONE));
+    let copy = &plain.topics[0].copies[0];
+    assert!(!plain.has_segments && copy.size.is_empty() && copy.last_batch.is_empty() && copy.widths.is_empty());
+    let free = scene.with_details(ShownDetails::Free);
+    assert!(free.has_segments && free.topics[0].copies[0].size.ends_with("kB"));
+}
