@@ -1,43 +1,57 @@
 //! The topics of a run: the bar above the picture, and the buttons that add and remove one.
 
 use crate::components::button::button;
+use crate::components::form::SelectField;
 use crate::components::trouble_badge::trouble_badge;
-use partitura_engine::sim::{Focus, Selection};
+use partitura_engine::sim::Selection;
 use partitura_run::Run;
-use partitura_run::format::counted;
 use partitura_run::intent::Intent;
 use partitura_scene::panel::settings::Values;
 use partitura_scene::shown::ShownRun;
-use partitura_scene::trouble_marks::TroubleMark;
+use partitura_scene::topic_bar::{TopicBar, TopicEntry};
 use yew::html;
 use yew::prelude::*;
 
-/// A button for each topic, which says how it is doing. Nothing if the run has one topic.
+/// A button for each topic, which says how it is doing, and a list of those without space. Nothing if the run has one
+/// topic.
 pub fn bar(run: &Run, shown_run: &ShownRun, on_intent: &Callback<Intent>) -> Html {
-    let shown = run.focus();
-    if shown.setup().topics.len() == 1 {
+    if run.world().setup().topics.len() == 1 {
         return Html::default();
     }
-    let one = |topic: Focus| {
-        let name = &topic.topic().name;
-        let own = if topic.topic == shown.topic { shown } else { topic };
-        let state = match TroubleMark::from_worst(&shown_run.marked_troubles_of(run, own)) {
-            Some(mark) => trouble_badge(Some(&mark)),
-            None => html! { <small>{ counted(topic.partition_count().into(), "partition") }</small> },
-        };
-        let selection = Selection {
-            topic: Some(name.clone()),
+    let bar = TopicBar::new(run, shown_run);
+    let show = on_intent.reform(|name| {
+        Intent::Show(Selection {
+            topic: Some(name),
             group: None,
+        })
+    });
+    let one = |topic: &TopicEntry| {
+        let state = match &topic.mark {
+            Some(mark) => trouble_badge(Some(mark)),
+            None => html! { <small>{ &topic.size }</small> },
         };
+        let name = topic.name.clone();
         button("topic", format!("topic-{name}"))
-            .pressed(*name == shown.topic().name)
-            .on(on_intent.reform(move |_| Intent::Show(selection.clone())))
-            .html(html! { <><b>{ name.clone() }</b>{ state }</> })
+            .pressed(topic.is_shown)
+            .on(show.reform(move |_| name.clone()))
+            .html(html! { <><b>{ &topic.name }</b>{ state }</> })
     };
+    let others = bar.summary().map(|summary| {
+        let option = |topic: &TopicEntry| {
+            let state = topic.mark.as_ref().map_or(&topic.size, |mark| &mark.label);
+            (topic.name.clone(), format!("{}: {state}", topic.name))
+        };
+        let options = [(String::new(), summary)]
+            .into_iter()
+            .chain(bar.others.iter().map(option));
+        let options: Vec<_> = options.collect();
+        html! { <SelectField label="More topics" {options} value="" on_choose={show.clone()} /> }
+    });
     html! {
         <div class="topics" role="group" aria-label="Topics" data-testid="topics">
             <span class="eyebrow">{ "Topics" }</span>
-            { for shown.topics().map(one) }
+            { for bar.buttons.iter().map(one) }
+            { others }
         </div>
     }
 }

@@ -9,7 +9,7 @@ use partitura_run::intent::Intent;
 use partitura_run::playback::{Later, Playback};
 use partitura_run::status_line::StatusLine;
 use partitura_run::trouble::Troubles;
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, classes, html};
 
 /// Says that the clip plays fast now, or that it has skipped some time.
 pub fn time_sign(playback: &Playback) -> Html {
@@ -18,7 +18,12 @@ pub fn time_sign(playback: &Playback) -> Html {
         (None, Some(_)) => ("fast-forward", "fast forward".to_owned()),
         (None, None) => return Html::default(),
     };
-    html! { <p class="later" role="status" data-screen-only="" data-testid={id}>{ sign(Icon::FastForward) }{ words }</p> }
+    let class = classes!("later", playback.later().is_none().then_some("is-fast"));
+    html! {
+        <p {class} role="status" data-screen-only="" data-testid={id}>
+            { sign(Icon::FastForward) }<span>{ words }</span>
+        </p>
+    }
 }
 
 pub fn view(playback: &Playback, troubles: &Troubles, on_intent: &Callback<Intent>) -> Html {

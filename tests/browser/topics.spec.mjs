@@ -74,3 +74,16 @@ test("brokers with ids of their own have them everywhere on the page, and in the
   const html = await page.locator(".page").innerHTML();
   expect(html.match(/.{20}broker [123]\b.{20}/gi)).toBeNull();
 });
+
+test("of twelve topics, four have a button and the others are in a list", async ({ page }) => {
+  const more = Array.from({ length: 11 }, (_, number) => `topic-${number}`).join(",");
+  await open(page, `./#v1;scenario=empty-cluster;more.topics=${more};at=5`);
+  const list = id(page, "topics").getByRole("combobox");
+  await expect(id(page, "topics").getByRole("button")).toHaveCount(4);
+  await expect(list).toBeInViewport({ ratio: 1 });
+  await expect(list.getByRole("option").first()).toHaveText("8 more topics");
+  await list.selectOption("topic-9");
+  await arrive(page);
+  await expect(id(page, "topic-topic-9")).toHaveAttribute("aria-pressed", "true");
+  await expectAccessible(page);
+});

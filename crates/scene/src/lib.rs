@@ -22,4 +22,5 @@ pub mod shown;
 pub mod slides;
 pub mod system;
 pub mod timeline;
+pub mod topic_bar;
 pub mod trouble_marks;

@@ -1,0 +1,113 @@
+//! The bar of topics. If there are many, the worst ones have a button, and the rest is summed up.
+
+use crate::shown::ShownRun;
+use crate::trouble_marks::TroubleMark;
+use partitura_run::Run;
+use partitura_run::format::counted;
+
+/// The most buttons. With more topics, one place goes to the list of the others.
+const MOST_BUTTONS: usize = 5;
+
+/// A topic, and how it is doing.
+#[derive(Debug, Clone, PartialEq)]
+pub struct TopicEntry {
+    /// As Kafka knows it.
+    pub name: String,
+    /// Whether the page shows it.
+    pub is_shown: bool,
+    /// Its worst trouble.
+    pub mark: Option<TroubleMark>,
+    /// `3 partitions`.
+    pub size: String,
+}
+
+/// All topics of a run.
+#[derive(Debug, Clone, PartialEq)]
+pub struct TopicBar {
+    /// Those with a button. The shown topic always has one.
+    pub buttons: Vec<TopicEntry>,
+    /// The rest, the worst first.
+    pub others: Vec<TopicEntry>,
+}
+
+impl TopicBar {
+    /// Few topics keep the order of the setup. Of many, the worst come first.
+    pub fn new(run: &Run, shown_run: &ShownRun) -> Self {
+        let shown = run.focus();
+        let entries = shown.topics().map(|topic| {
+            let is_shown = topic.topic == shown.topic;
+            let troubles = shown_run.marked_troubles_of(run, if is_shown { shown } else { topic });
+            TopicEntry {
+                name: topic.topic().name.clone(),
+                is_shown,
+                mark: TroubleMark::from_worst(&troubles),
+                size: counted(topic.partition_count().into(), "partition"),
+            }
+        });
+        Self::from_entries(entries.collect())
+    }
+
+    fn from_entries(mut buttons: Vec<TopicEntry>) -> Self {
+        let mut others = Vec::new();
+        if buttons.len() > MOST_BUTTONS {
+            buttons.sort_by_key(|entry| (entry.mark.is_none(), entry.mark.as_ref().map(|mark| mark.severity)));
+            let last = MOST_BUTTONS - 2;
+            if let Some(shown) = buttons.iter().position(|entry| entry.is_shown).filter(|at| *at > last) {
+                buttons[last..=shown].rotate_right(1);
+            }
+            others = buttons.split_off(last + 1);
+        }
+        Self { buttons, others }
+    }
+
+    /// `8 more topics, 2 in trouble`; `None` if all have a button.
+    pub fn summary(&self) -> Option<String> {
+        let more = counted(self.others.len() as u64, "more topic");
+        match self.others.iter().filter(|entry| entry.mark.is_some()).count() {
+            _ if self.others.is_empty() => None,
+            0 => Some(more),
+            troubled => Some(format!("{more}, {troubled} in trouble")),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_run::trouble::Severity;
+
+    fn bar(count: usize, shown: usize, troubled: &[(usize, Severity)]) -> TopicBar {
+        let entry = |number: usize| TopicEntry {
+            name: number.to_string(),
+            is_shown: number == shown,
+            mark: troubled
+                .iter()
+                .find(|(of, _)| *of == number)
+                .map(|(_, severity)| TroubleMark {
+                    severity: *severity,
+                    label: String::new(),
+                    sentence: String::new(),
+                }),
+            size: String::new(),
+        };
+        TopicBar::from_entries((0..count).map(entry).collect())
+    }
+
+    fn names(bar: &TopicBar) -> Vec<&str> {
+        bar.buttons.iter().map(|entry| entry.name.as_str()).collect()
+    }
+
+    #[test]
+    fn few_topics_keep_their_order() {
+        let bar = bar(5, 0, &[(4, Severity::Fault)]);
+        assert_eq!((names(&bar), bar.summary()), (vec!["0", "1", "2", "3", "4"], None));
+    }
+
+    #[test]
+    fn of_many_topics_the_worst_come_first_and_the_shown_one_keeps_a_button() {
+        let (fault, warning) = (Severity::Fault, Severity::Warning);
+        let bar = bar(12, 7, &[(2, warning), (3, warning), (9, fault), (11, fault)]);
+        assert_eq!(names(&bar), ["9", "11", "2", "7"]);
+        assert_eq!(bar.summary().unwrap(), "8 more topics, 1 in trouble");
+    }
+}
