@@ -45,12 +45,13 @@ details! {
     Group = "group", "The assignor, the generation and the state of a group.";
     Offices = "offices", "Which broker is the controller, and which the coordinator.";
     Heartbeats = "heartbeats", "The heartbeats of each broker, and what is left of its session.";
+    Countdown = "countdown", "The seconds that are left of the session of a silent broker, in its ring.";
     Acks = "acks", "Records without an acknowledgement.";
     Buffer = "buffer", "The records that wait in the producers, by partition.";
     CloseUp = "close-up", "Only brokers and copies, drawn large. If the step marks partitions, only those are drawn.";
     Lost = "lost", "In a close-up: the length of each log, and a pile of the lost records.";
-    Segments = "segments", "The segments of a log.";
-    Bytes = "bytes", "The size of batches and segments, as a width and as a number.";
+    Segments = "segments", "In Log: the segments of each log.";
+    Bytes = "bytes", "In Log: the size of each log, and the bytes of a record as its width.";
     Hash = "hash", "How a key finds its partition.";
     Sum = "sum", "How the consumers' counts of a key add up to one total.";
     Order = "order", "What each consumer has handled last, and what has overtaken what.";

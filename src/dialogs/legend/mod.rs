@@ -73,7 +73,47 @@ const MARKS: &[Mark] = &[
         "Heartbeats of a broker. When they stop, the controller takes it out of service.",
     )
     .if_drawn(".beats"),
-    mark("record k0", "A", "A record. The letter stands for its key."),
+    mark(
+        "heart",
+        "♥",
+        "A heartbeat on its way to the controller. It is drawn much slower than it is.",
+    )
+    .if_drawn(".wire"),
+    mark(
+        "session",
+        "",
+        "What is left of the session timeout. Each heartbeat fills the ring again.",
+    )
+    .if_drawn(".session"),
+    mark(
+        "isr",
+        "in sync",
+        "The copies that have kept up (ISR). The next leader comes from this set.",
+    )
+    .if_drawn(".isr"),
+    mark(
+        "waiting",
+        "",
+        "Records that wait in the producers. In a high pile, a square is several records.",
+    )
+    .if_drawn(".vessel"),
+    mark("barrier", "", "The copy that the waiting records wait for.").if_drawn(".blocked"),
+    mark("record k0", "A", "A record. The letter stands for its key.").if_drawn(".picture:not(.close-up) .cell"),
+    mark("record k1", "41", "A record, with the last digits of its offset.").if_drawn(".close-up .cell"),
+    mark("empty", "", "A record that this copy does not have yet.").if_drawn(".empty-slot"),
+    mark("text", "✓", "The producer has the acknowledgement for this record.").if_drawn(".acknowledged"),
+    mark(
+        "record lost",
+        "✕",
+        "Lost: it was acknowledged, but the leader does not have it.",
+    )
+    .if_drawn(".lost-record"),
+    mark(
+        "length",
+        "",
+        "The length of the log. The leader does not have the red part.",
+    )
+    .if_drawn(".log-length"),
     mark("chip k0", "A", "The keys that have records in this partition.").if_drawn(".row circle"),
     mark("record open k0", "A", "Not committed yet: consumers cannot read it.").if_drawn(".record.open"),
     mark(
@@ -125,7 +165,7 @@ const MARKS: &[Mark] = &[
         "Records on their way from the producers to the leaders.",
     ),
     mark("line copy", "", "Records on their way from a leader to its followers."),
-    mark("line read", "", "Records on their way to the consumers."),
+    mark("line read", "", "Records on their way to the consumers.").if_drawn(".consumer"),
     mark("text", "lag 4", "Records that wait for this consumer.").if_drawn(".consumer .of-lag"),
     mark(
         "text",

@@ -16,6 +16,8 @@ use yew::prelude::*;
 /// Signs around the origin, each [`SIGN_WIDTH`] wide.
 const CROWN: &str = "M-6 4.5 -7.6 -3.4 -3.4 -.6 0 -6.2 3.4 -.6 7.6 -3.4 6 4.5Z M-5.8 6.4H5.8";
 const HEART: &str = "M0 7C-5 3.2-8 .4-8-3A4.2 4.2 0 0 1 0-4.4 4.2 4.2 0 0 1 8-3C8 .4 5 3.2 0 7Z";
+const BROKEN_HEART: &str =
+    "M0 7C-5 3.2-8 .4-8-3A4.2 4.2 0 0 1 0-4.4 4.2 4.2 0 0 1 8-3C8 .4 5 3.2 0 7ZM0-4.4-1.6-1.4 1.6 1.2 0 4";
 const CROSS: &str = "M-6 -6 6 6M6 -6-6 6";
 const QUESTION: &str = "M-4 -3.5C-4-9 4.5-9 4.5-3.5 4.5-.5 0-.5 0 3M0 7v.1";
 const SIGN_WIDTH: f64 = 16.0;
@@ -122,7 +124,10 @@ pub(super) fn session_ring(ring: &SessionRing) -> Html {
     let dashes = format!("{} {}", px(TAU * middle * ring.left), px(TAU * middle));
     let inside = match ring.state {
         SessionState::Alive => sign("heart", HEART, centre, radius * 0.8),
-        SessionState::Expiring => ring.countdown.iter().map(text).collect(),
+        SessionState::Expiring => ring
+            .countdown
+            .as_ref()
+            .map_or_else(|| sign("broken-heart", BROKEN_HEART, centre, radius * 0.8), text),
         SessionState::Over => sign("cross", CROSS, centre, radius * 0.9),
         SessionState::Unwatched => sign("cross", QUESTION, centre, radius * 0.9),
     };

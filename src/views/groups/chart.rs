@@ -144,7 +144,6 @@ fn label(band: &RebalanceBand, chart: &Chart, props: &ChartProps) -> Html {
             class={classes!("band-label", band.is_open.then_some("open"), label.is_left.then_some("left"))}
             {style}
             title={band.title.clone()}
-            aria-label={band.title.clone()}
             data-testid="groups-band"
             data-generation={band.generation.to_string()}
             onclick={props.on.reform(move |_| Msg::WhyOf(reason))}

@@ -47,7 +47,7 @@ impl Captions {
         selected: Option<Target>,
         page: usize,
     ) -> Self {
-        let parts = shown.details.chosen().map_or(GridParts::FREE, GridParts::from_details);
+        let mut parts = shown.details.chosen().map_or(GridParts::FREE, GridParts::from_details);
         // The rows of a step are the same before and after its question.
         let pointers = playback
             .step()
@@ -58,10 +58,16 @@ impl Captions {
         pinned.extend(selected.filter(|_| !parts.close_up));
         pinned.sort_unstable();
         pinned.dedup();
+        let mut failover = FailoverFacts::new(run, &shown.troubles, parts.close_up);
+        // These numbers could be the answer to an open question.
+        if playback.is_asking() && playback.is_lesson() {
+            parts.countdown = false;
+            failover.partitions.iter_mut().for_each(|partition| partition.lost = 0);
+        }
         Self {
             parts,
-            troubles: shown.troubles.clone(),
-            failover: FailoverFacts::new(run, &shown.troubles, parts.close_up),
+            troubles: shown.marked_troubles(),
+            failover,
             pinned,
             page,
             ..(*shown.captions).clone()

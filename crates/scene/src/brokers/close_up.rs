@@ -179,6 +179,10 @@ fn cell_labels(view: &ReplicaInCluster, role: Role, face: &CellFace, crown_place
         _ => ("out of sync", LabelTone::Warn),
     };
     let name = line(left, tone, word).strong_if(role.has_crown());
+    // Without a crown, the word may take its place.
+    let is_crowded = name.width() > right - left && !role.has_crown() && role != Role::Deposed;
+    let left = if is_crowded { face.slots.x } else { left };
+    let name = name.at(left, crown_place.y + size * 0.4);
     let short = name.clone().text(word.split(' ').next().unwrap_or(word));
     let name = name.or(short, right - left);
     let behind = view.longest_end.saturating_sub(view.replica.log_end);
@@ -207,15 +211,17 @@ impl BrokerHead {
             Label::new(left, rect.y + header * part + size * 0.36, size, self.tone(), text).strong()
         };
         let id = view.broker_ids.of(broker.id);
+        let slow = self.disk_trouble.map(|_| "slow disk".to_owned());
         let name = line(first, size, &format!("Broker {id}")).or(line(first, size, &format!("B{id}")), space);
-        let state = self.notice().map(|word| {
+        let state = self.notice().or(slow).map(|word| {
             let word = if self.status == ProcessStatus::Paused {
                 "frozen".to_owned()
             } else {
                 word
             };
             let size = (size - 5.0).max(10.0);
-            line(second, size, &self.said(&word, broker)).or(line(second, size, &word), space)
+            let short = line(second, size, &word).or(line(second, size, &self.status.simple_words()), space);
+            line(second, size, &self.said(&word, broker)).or(short, space)
         });
         self.labels.extend(state.into_iter().chain([name]));
         if has_pulse {

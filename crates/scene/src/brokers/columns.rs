@@ -121,8 +121,7 @@ impl BrokerHead {
 
     pub(super) fn tone(&self) -> LabelTone {
         match self.status {
-            ProcessStatus::Running if self.disk_trouble == Some(Severity::Fault) => LabelTone::Bad,
-            ProcessStatus::Running => LabelTone::Ink,
+            ProcessStatus::Running => self.disk_trouble.map_or(LabelTone::Ink, LabelTone::from),
             status => status.tone(),
         }
     }
@@ -354,11 +353,12 @@ impl Quorum {
         };
         let isolated = || view.controllers.iter().filter(|c| c.with_broker.is_none());
         let count = isolated().count() as f64;
-        // The active controller has a box of its own. The seats are a list beside it, as far as they fit.
+        // The active controller has a box of its own. The seats are a list in the corner, as far as they fit.
         if let Some(active) = grid.controller {
-            let left = grid.group.right() - SEAT * count;
+            let left = grid.buffer.map_or(grid.heads.0, |buffer| buffer.x);
+            let wire = grid.columns.first().map_or(active.x, |column| column.x.min(active.x));
             let y = active.y + 12.0;
-            let seats = isolated().enumerate().filter(|_| left >= active.right() + 8.0);
+            let seats = isolated().enumerate().filter(|_| left + SEAT * count <= wire);
             return Self {
                 seats: seats
                     .map(|(place, one)| seat(view, one, left + SEAT * place as f64, y))

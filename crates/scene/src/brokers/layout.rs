@@ -270,7 +270,14 @@ impl Layout {
 /// Larger type in a large window, as long as rows show as much as before.
 fn zoomed(counts: Counts, space: (f64, f64)) -> (Grid, f64) {
     let plain = Grid::new(counts, space);
-    let most = (space.0 / 880.0).min(space.1 / 720.0).clamp(1.0, 2.0);
+    // Few brokers or rows need less space before their type can grow.
+    let width = (430.0 + 150.0 * counts.brokers as f64).min(880.0);
+    let height = if counts.partitions == 1 && !counts.parts.close_up {
+        400.0
+    } else {
+        720.0
+    };
+    let most = (space.0 / width).min(space.1 / height).clamp(1.0, 2.0);
     let mut scale = (most * 8.0).floor() / 8.0;
     while scale > 1.0 {
         let grid = Grid::new(counts, (space.0 / scale, space.1 / scale));

@@ -9,6 +9,8 @@ pub struct GridParts {
     pub close_up: bool,
     /// The controller above the brokers, the heartbeats to it, and a ring for each session.
     pub heartbeats: bool,
+    /// The seconds that are left of a session that expires.
+    pub countdown: bool,
     /// An outline around the in-sync replicas of each partition.
     pub isr: bool,
     /// The producers' buffer, left of the rows.
@@ -22,6 +24,7 @@ impl GridParts {
     pub const FREE: Self = Self {
         close_up: false,
         heartbeats: true,
+        countdown: true,
         isr: true,
         buffer: true,
         lost: false,
@@ -32,6 +35,7 @@ impl GridParts {
         Self {
             close_up: details.has(Detail::CloseUp),
             heartbeats: details.has(Detail::Heartbeats),
+            countdown: details.has(Detail::Countdown),
             isr: details.has(Detail::Sync),
             buffer: details.has(Detail::Buffer),
             lost: details.has(Detail::CloseUp) && details.has(Detail::Lost),

@@ -247,7 +247,8 @@ impl RowHead {
         self.labels.push(self.name(baseline, 12.0));
         self.warn(seen, rect.y + baseline);
         if w < 80.0 {
-            return self.draw_bar(seen, x + 28.0, middle - THIN_BAR_PX / 2.0, w - 28.0, THIN_BAR_PX);
+            let name = if seen.partitions > 100 { 35.0 } else { 28.0 };
+            return self.draw_bar(seen, x + name, middle - THIN_BAR_PX / 2.0, w - name, THIN_BAR_PX);
         }
         let (is_heat, worded) = (seen.has_heat(), w >= 100.0);
         let left = match (worded, is_heat, self.hot) {

@@ -1,6 +1,6 @@
 //! Labels and rings in the picture: what a lesson names (`leads P0`, `the goal`), and what it points at.
 
-use super::failover::crown::Crown;
+use super::failover::crown::{Crown, CrownTrail};
 use super::focus::Target;
 use super::geometry::{Point, Rect};
 use super::label::{Label, LabelTone};
@@ -163,7 +163,7 @@ impl Layout {
         );
         shapes.extend(failover.crowns.iter().map(Crown::rect));
         let trails = failover.crowns.iter().flat_map(|crown| &crown.trail);
-        shapes.extend(trails.map(|trail| Rect::new(trail.head[1].x, trail.head[1].y, 0.0, 0.0).inset(-12.0)));
+        shapes.extend(trails.flat_map(CrownTrail::places));
         shapes.extend(failover.isr.iter().filter_map(|isr| Some(isr.name.as_ref()?.0)));
         shapes.extend(labels.into_iter().map(Label::bounds));
         shapes

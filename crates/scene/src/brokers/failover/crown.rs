@@ -78,6 +78,16 @@ impl Crown {
 }
 
 impl CrownTrail {
+    /// Small squares along the arrow, which labels keep clear of.
+    pub(crate) fn places(&self) -> impl Iterator<Item = Rect> {
+        const COUNT: u32 = 24;
+        let along = (0..=COUNT).map(|step| point_on(&self.curve, f64::from(step) / f64::from(COUNT)));
+        along
+            .chain(self.head)
+            .chain([self.origin])
+            .map(|at| Rect::new(at.x, at.y, 0.0, 0.0).inset(-2.0))
+    }
+
     fn new(origin: Point, target: Point, width: f64, is_claimed: bool) -> Self {
         let side = (target.x - origin.x).signum();
         let beside = |crown: Point, side: f64| Point::new(crown.x + side * width * 0.55, crown.y - width * 0.55);

@@ -156,7 +156,7 @@ pub struct SessionRing {
     pub left: f64,
     /// Decides its colour, and the sign in it.
     pub state: SessionState,
-    /// The seconds that are left, while the session expires.
+    /// The seconds that are left, while the session expires, if they are drawn.
     pub countdown: Option<Label>,
 }
 
@@ -180,7 +180,7 @@ impl SessionRing {
             Some(_) if is_late || !is_heard(broker, view) => SessionState::Expiring,
             Some(_) => SessionState::Alive,
         };
-        let countdown = (state == SessionState::Expiring).then(|| {
+        let countdown = (state == SessionState::Expiring && grid.parts.countdown).then(|| {
             let size = (radius * 0.44).max(10.0);
             let label = Label::new(centre.x, centre.y + size * 0.36, size, LabelTone::Bad, seconds(left_us));
             let (label, whole) = (label.strong().middle(), left_us.div_ceil(1_000_000));

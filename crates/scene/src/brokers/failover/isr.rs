@@ -35,7 +35,7 @@ impl IsrOutline {
         let whole = runs.first()?.union(runs.last()?);
         let name = (margin >= 6.0).then(|| {
             let (tone, text) = if partition.under_min_isr {
-                (LabelTone::Bad, "too few in sync")
+                (LabelTone::Bad, "too few")
             } else {
                 (LabelTone::Ok, "in sync")
             };

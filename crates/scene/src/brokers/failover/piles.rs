@@ -104,11 +104,12 @@ impl ProducerBuffer {
             1 => "Producer",
             _ => "Producers",
         };
-        let mut labels = vec![line(0.32, size, LabelTone::Ink, name).strong().fit(space)];
+        let title = |text| line(0.32, size, LabelTone::Ink, text).strong();
+        let mut labels = vec![title(name).or(title("buffer"), space)];
         if grid.parts.close_up && stuck > 0 {
             let count = |text: String| line(0.7, size, LabelTone::Warn, &text).strong();
             labels.push(count(format!("{} wait", grouped(stuck))).or(count(brief(stuck)), space));
-        } else if grid.parts.close_up {
+        } else if labels[0].text != "buffer" {
             labels.push(line(0.7, (size - 4.0).max(10.0), LabelTone::Soft, "buffer").fit(space));
         }
         Some(Self {
@@ -135,7 +136,9 @@ impl Vessel {
         let level = 1.0 - (-(facts.waiting as f64) / scale).exp();
         let squares = (level * f64::from(pile.capacity())).ceil() as u64;
         pile.count = squares.min(facts.waiting) as u32;
-        let count = (facts.is_stuck && head > 0.0).then(|| {
+        // The only vessel of a close-up has its number in the head of the column.
+        let is_counted = grid.rows > 1 || !grid.parts.close_up;
+        let count = (facts.is_stuck && head > 0.0 && is_counted).then(|| {
             let top = pile.squares().last().map_or(space.bottom(), |square| square.y);
             let size = if rect.w >= 90.0 { 14.0 } else { 11.0 };
             let label = Label::new(
@@ -187,11 +190,12 @@ fn blocked_way(
     if is_silent(target) || partition.leader != Some(target.id) || partition.unavailable_since_us.is_some() {
         return vec![start, inlet];
     }
-    // With acks=all the leader waits for a follower that is silent, and still in the ISR.
-    let follower = view
-        .brokers
-        .iter()
-        .position(|one| partition.isr.contains(&one.id) && is_silent(one));
+    // With acks=all the leader waits for a follower that is silent or slow, and still in the ISR.
+    let follower = view.brokers.iter().position(|one| {
+        partition.isr.contains(&one.id)
+            && (is_silent(one) || one.disk_bytes_per_s.is_some())
+            && Some(one.id) != partition.leader
+    });
     follower.map_or_else(Vec::new, |follower| {
         let end = Point::new(grid.cell(row, follower).centre().x, inner);
         vec![start, inlet, Point::new(inlet.x, inner), end]

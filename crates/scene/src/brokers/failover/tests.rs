@@ -120,6 +120,24 @@ fn the_dead_broker_leaves_the_isr_and_the_crown_moves_to_a_member() {
 }
 
 #[test]
+fn the_picture_of_a_question_has_no_countdown_and_no_lost_pile() {
+    let asked = |lesson: &str, step: usize| {
+        let mut playback = open(lesson);
+        playback.set_lesson(true);
+        playback.execute(Intent::GoToStep(step));
+        let at_us = playback.step().unwrap().at_us;
+        go_to(&mut playback, at_us);
+        assert!(playback.is_asking());
+        drawn(&playback, DESKTOP, 0).0
+    };
+    let countdown = |layout: &Layout| layout.columns[2].ring.clone().unwrap().countdown;
+    assert!(
+        countdown(&asked("broker-dies", 1)).is_none() && countdown(&frames("broker-dies", 1, [6_500])[0]).is_some()
+    );
+    assert_eq!(asked("network-cut", 2).failover.lost[0].label, None);
+}
+
+#[test]
 fn an_isr_with_a_gap_is_still_one_shape() {
     let [layout] = frames("three-ways", 1, [45_000]);
     assert_eq!([1, 2, 3].map(|broker| holds(&layout, 0, broker)), [true, false, true]);

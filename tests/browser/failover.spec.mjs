@@ -1,0 +1,77 @@
+// The picture of a failover in the view Brokers, and that view at the limits.
+
+import {
+  arrive,
+  expect,
+  expectAccessibleEverywhere,
+  expectAccessibleInBothThemes,
+  frames,
+  id,
+  open,
+  playUntil,
+  test,
+  visit,
+} from "./support.mjs";
+
+const middle = async (thing) => {
+  const { x, width } = await thing.boundingBox();
+  return x + width / 2;
+};
+const isAbove = async (thing, cell) => {
+  const [at, { x, width }] = [await middle(thing), await cell.boundingBox()];
+  return x < at && at < x + width;
+};
+
+test.describe("with reduced motion", () => {
+  test.use({ reducedMotion: "reduce" });
+
+  test("the wait is played: the ring runs down, the buffer fills, and the crown moves", async ({ page }) => {
+    await visit(page, "./#v1;scenario=broker-dies;step=2");
+    await id(page, "show-me").click();
+    const ring = id(page, "broker-B3").getByTestId("session");
+    await playUntil(page, (expect) => expect(ring).toHaveText(/^[45]\.\d\ss$/));
+    await expect(id(page, "fast-forward")).toBeVisible();
+    await expect(id(page, "wire-B3").locator(".heart")).toHaveCount(0);
+    await expect(id(page, "vessel-P0")).toHaveText(/^\d{3}$/);
+    expect(await isAbove(id(page, "crown-P0"), id(page, "cell-P0-B3"))).toBe(true);
+    const withThree = (await id(page, "isr-P0").boundingBox()).width;
+
+    await playUntil(page, (expect) => expect(id(page, "broker-B3")).toContainText("fenced"));
+    await frames(page, 2);
+    await expect(id(page, "fast-forward")).toHaveCount(0);
+    expect(await isAbove(id(page, "crown-P0"), id(page, "cell-P0-B1"))).toBe(true);
+    expect((await id(page, "isr-P0").boundingBox()).width).toBeLessThan(withThree * 0.75);
+    await expect(page.locator(".picture .highlight")).toHaveCount(1);
+    await expectAccessibleInBothThemes(page);
+  });
+});
+
+test("lost records lie in a pile, and another acks saves them", async ({ page }) => {
+  await visit(page, "./#v1;scenario=what-acks-buys;step=2");
+  await id(page, "show-me").click();
+  await playUntil(page, (expect) => expect(id(page, "lost-pile")).toHaveText("3 lost"));
+  await playUntil(page, (expect) => expect(id(page, "control")).toBeVisible());
+  await id(page, "control").getByText("all", { exact: true }).click();
+  await playUntil(page, (expect) => expect(page.locator("body")).toContainText("No confirmed order is lost"));
+  await expect(id(page, "lost-pile")).toHaveCount(0);
+});
+
+test("records that wait for a broker that is cut off are in the picture", async ({ page }) => {
+  await open(page, "./#v1;scenario=empty-cluster;rate=20;at=42;room=brokers;@18=cut:b1:all");
+  await expect(id(page, "producers")).toContainText("393 records wait for broker 1");
+  await expect(page.locator(".consumer text.ok")).toHaveCount(0);
+  await expectAccessibleEverywhere(page);
+});
+
+test("at the limits few things are drawn, and the last row leads to the others", async ({ page }) => {
+  await open(page, "./#v1;scenario=empty-cluster;brokers=12;partitions=128;consumers=64;rate=50;at=5;room=brokers");
+  const rows = () => page.locator("[data-testid^='row-P']").evaluateAll((all) => all.map((row) => row.dataset.testid));
+  const first = await rows();
+  await expect(id(page, "summary-row")).toContainText(`${128 - first.length} more partitions`);
+  expect(await page.locator(".picture *").count()).toBeLessThan(700);
+  await id(page, "summary-row").focus();
+  await page.keyboard.press("Enter");
+  await arrive(page);
+  expect((await rows()).filter((row) => first.includes(row))).toEqual([]);
+  await expectAccessibleEverywhere(page);
+});
