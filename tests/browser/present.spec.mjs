@@ -104,7 +104,7 @@ test("type has 1/40 of the height in each view, and with two runs side by side",
     ["stop-the-world;step=3", ".gantt .owned"],
     ["retry-topics;step=3", ".journey"],
     ["queue-or-stream;step=2", ".q-work"],
-    ["queue-or-stream;step=4", ".q-share"],
+    ["queue-or-stream;room=queue;step=4", ".q-share"],
   ]) {
     await visit(page, `./#v1;scenario=${step}`);
     await expect(id(page, "slide-place")).toContainText(`${step.at(-1)} of`);
