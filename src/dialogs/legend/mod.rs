@@ -54,6 +54,16 @@ const MARKS: &[Mark] = &[
         "A follower that has kept up (ISR). −3 means: three records behind.",
     )
     .if_drawn(".in-sync .of-sync"),
+    mark(
+        "trouble-badge bad",
+        "✕",
+        "A fault: records are stuck or lost, or a process has failed.",
+    ),
+    mark(
+        "trouble-badge warn",
+        "!",
+        "A warning: it works, but slowly or without a reserve.",
+    ),
     mark("gone", "crashed", "A broker that is down. What it stored fades.").if_drawn(".gone"),
     mark(
         "badge",

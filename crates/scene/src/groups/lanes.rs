@@ -19,7 +19,7 @@ pub struct ChartLane {
     pub title: String,
     /// `worker-1`, `working`
     pub notes: Vec<String>,
-    /// What is wrong with the member or the partition now. It stands in place of the state of a working member.
+    /// What is wrong with the member or the partition now. It stands in place of the note `working`.
     pub mark: Option<TroubleMark>,
     /// The present state of a member.
     pub does: Option<MemberDoes>,
@@ -136,13 +136,12 @@ pub fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
         }
         let mut notes = Vec::new();
         notes.extend(person.instance.clone());
-        let h = (ABOVE_BARS + f64::from(rows) * (height + 2.0)).max(NAME + 12.0 * notes.len() as f64);
-        // Any other state says more than the mark.
-        let mark = person
-            .mark
-            .clone()
-            .filter(|_| person.state == member_state(MemberDoes::Working).0);
-        notes.extend(mark.is_none().then(|| person.state.clone()));
+        // The mark of a member that does not work would repeat its state.
+        let mark = person.mark.clone().filter(|_| person.does == MemberDoes::Working);
+        let is_plain = person.state == member_state(MemberDoes::Working).0;
+        notes.extend((mark.is_none() || !is_plain).then(|| person.state.clone()));
+        let lines = notes.len() + usize::from(mark.is_some());
+        let h = (ABOVE_BARS + f64::from(rows) * (height + 2.0)).max(NAME + 12.0 * (lines as f64 - 1.0));
         let lane = ChartLane {
             id: format!("c{}", person.consumer),
             consumer: Some(person.consumer),

@@ -11,7 +11,7 @@ use partitura_engine::observe::{ClusterView, ConsumerView, GroupView};
 use partitura_engine::trace::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Style};
 use partitura_run::Run;
 use partitura_run::account::reason::Reasons;
-use partitura_run::trouble::Troubles;
+use partitura_run::trouble::{TroubleKind, Troubles};
 use partitura_run::view_id::{ChartLanes, ChartWindow};
 use partitura_run::why::Words;
 use std::collections::BTreeMap;
@@ -80,7 +80,11 @@ impl GroupsScene {
         past.forget_the_gone();
         past.wait_during(run.account().watch.outages());
         let of_topic = past.places.iter().filter(|(place, _)| Some(place.topic) == words.topic);
-        let marks = of_topic.filter_map(|(place, _)| Some((*place, troubles.of_partition(place.index)?.into())));
+        let marks = of_topic.filter_map(|(place, _)| {
+            // A missing replica does not concern the group.
+            let trouble = troubles.of_partition(place.index)?;
+            (trouble.kind != TroubleKind::UnderReplicated).then(|| (*place, trouble.into()))
+        });
         past.marks = marks.collect();
         let is_of_topic = group.id == world.group().name();
         Self {
