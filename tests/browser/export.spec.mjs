@@ -85,7 +85,10 @@ test("picture, step and figures print on one page, dark on white", async ({ page
   await page.emulateMedia({ media: null });
 });
 
-test("a playing run prints on one page, with the real clock and while Yew has put off its work", async ({ browser, site }) => {
+test("a playing run prints on one page, with the real clock and while Yew has put off its work", async ({
+  browser,
+  site,
+}) => {
   const context = await browser.newContext({ serviceWorkers: "block" });
   const page = await context.newPage();
   await page.goto(`${site.url}#v1;scenario=empty-cluster;rate=20;at=5`);
@@ -105,7 +108,8 @@ test("a playing run prints on one page, with the real clock and while Yew has pu
         });
       }),
   );
-  const sheets = async () => (await page.pdf({ format: "A4", landscape: true })).toString("latin1").match(/\/Type \/Page\b/g);
+  const sheets = async () =>
+    (await page.pdf({ format: "A4", landscape: true })).toString("latin1").match(/\/Type \/Page\b/g);
   expect(await sheets()).toHaveLength(1);
   expect(await page.evaluate("window.printed")).toMatch(/^Empty cluster.*acknowledged/is);
 

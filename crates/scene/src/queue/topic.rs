@@ -7,6 +7,7 @@ use crate::trouble_marks::TopicMarks;
 use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupPartitionView, GroupView, PartitionView};
+use partitura_engine::server::broker::Replica;
 use partitura_engine::setup::Setup;
 use partitura_run::Run;
 use partitura_run::format::{counted, grouped};
@@ -83,7 +84,7 @@ impl TopicBand {
         let groups: Vec<&GroupView> = groups(view, world.setup());
         let consumers = || view.consumers.iter().filter(|consumer| *consumer.group == *shown);
         // A log stays on its disk while its broker is down.
-        let logs: Vec<&Log> = world.longest_logs().map(|replica| replica.log()).collect();
+        let logs: Vec<&Log> = world.longest_logs().map(Replica::log).collect();
         let row = |(partition, log): (&PartitionView, &&Log)| row(view, palette, partition, &groups, log);
         let of_shown = groups.first().into_iter().flat_map(|group| &group.partitions);
 

@@ -101,7 +101,8 @@ impl TroubleWatch {
     fn absorb_of_broker(&mut self, event: &Event, world: &World) {
         match event.fact {
             Fact::ProcessCrashed | Fact::ProcessStopped | Fact::ProcessPaused => {
-                if self.down.insert(event.node) && self.down.len() == usize::from(world.setup().brokers) {
+                let is_new = self.down.insert(event.node);
+                if is_new && self.down.len() == usize::from(world.setup().brokers) {
                     self.outages
                         .drain(..self.outages.len().saturating_sub(MOST_OUTAGES - 1));
                     self.outages.push(event.at..Micros::MAX);
