@@ -1,7 +1,7 @@
 // A seeded monkey for the page in dist/. It is no part of CI: `cargo xtask monkey` builds the page and runs it.
 //
 //   node monkey.mjs SEED [ACTIONS]    random actions (default 500), 50 in each lesson
-//   node monkey.mjs SEED steps[:N]    opens every step of every lesson by link (or every Nth)
+//   node monkey.mjs SEED steps[:N]    opens every step of every lesson by link (or every Nth), and uses its control
 //
 // After each action it looks for console errors, panics, a blank screen, "null", "undefined" or "NaN" in visible text, and
 // things that stick out of the screen. After each lesson it opens the shared link in a fresh page and compares the digests.
@@ -45,7 +45,7 @@ const SIZES = [
   [844, 390],
 ];
 const KEYS =
-  "Space ArrowRight ArrowLeft PageDown PageUp Shift+ArrowLeft Shift+ArrowRight , . 1 2 3 n p ? Escape Escape Tab Enter ArrowDown".split(
+  "Space ArrowRight ArrowLeft PageDown PageUp Shift+ArrowLeft Shift+ArrowRight , . 1 2 3 g n p v ? Escape Escape Tab Enter ArrowDown".split(
     " ",
   );
 const NUMBERS = "0 1 1 2 2 3 3 4 5 6 8 12 13 64 100 128 500 1000 -1 0.5 1e3 99999999999999999999".split(" ");
@@ -220,6 +220,19 @@ async function press(key) {
   await page.keyboard.press(key);
   return `key ${key}`;
 }
+
+/** Uses the control of the open step. A step hides it until its question is answered and its clip has ended. */
+async function useControl() {
+  for (const name of ["show-me", "finish-clip"]) if (await click(`[data-testid=${name}]`)) await draw(page);
+  const did = await click("[data-testid=control] :is(input, button)", { along: 0.05 + 0.9 * random() });
+  if (did !== "click control-key") return did;
+  const key = pick(WORDS);
+  await page.keyboard.insertText(key);
+  await page.keyboard.press("Enter");
+  await page.evaluate(() => chosen.blur());
+  return `type control-key=${key.slice(0, 24)}`;
+}
+
 const CONTROLS = "button, summary, a[href], [role^=menuitem], [type=checkbox], [type=radio]";
 const ACTIONS = [
   [30, () => click(CONTROLS)],
@@ -235,6 +248,19 @@ const ACTIONS = [
       return node && `${node}, ${await click("[role^=menuitem]")}`;
     },
   ],
+  [
+    12,
+    async () => {
+      const thing = await click(".flow-things rect, .flow-head button", {
+        along: 0.1 + 0.8 * random(),
+        button: pick(["left", "left", "right"]),
+      });
+      if (!thing) return click("[data-testid=view-flow]");
+      await draw(page, 1);
+      return [thing, await click("[role^=menuitem], .flow-history button")].filter(Boolean).join(", ");
+    },
+  ],
+  [12, useControl],
   [
     16,
     async () => {
@@ -375,6 +401,11 @@ if (amount.startsWith("steps")) {
         await check();
         // Skip the question, and look at the explanation, too.
         await page.evaluate(() => document.querySelector("[data-testid=show-me]")?.click());
+        await draw(page, 5);
+        await check();
+        const did = await useControl();
+        if (!did) return;
+        recent.push(did);
         await draw(page, 5);
         await check();
       });

@@ -17,7 +17,7 @@ import { Complaints } from "./support.mjs";
 
 const sizes = [
   [1440, 900],
-  [1920, 1080],
+  [1280, 720],
   [390, 844],
 ];
 const themes = ["dark", "light"];
