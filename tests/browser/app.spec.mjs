@@ -8,29 +8,23 @@ import {
   goOn,
   id,
   open,
+  paintedPixels,
   pause,
   playUntil,
   set,
   test,
 } from "./support.mjs";
 
+const GRID = "./#v1;scenario=world-cup;room=brokers";
+
 const text = (page, name) => id(page, name).innerText();
 const digest = async (page) => (await text(page, "digest")).match(/[0-9a-f]{16}/)[0];
 const events = async (page) => Number((await text(page, "events")).replace(/\D/g, ""));
 
-/** Counts the painted pixels on the canvas with the records in flight. */
-const dots = (page) =>
-  id(page, "flights").evaluate((canvas) => {
-    const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
-    let painted = 0;
-    for (let i = 3; i < data.length; i += 4) painted += data[i] > 0;
-    return painted;
-  });
-
 test("a run plays: the clock advances, records are in flight, and tiles fill the cells", async ({ page }) => {
-  await open(page);
+  await open(page, GRID);
   const before = await text(page, "clock");
-  await playUntil(page, async (expect) => expect(await dots(page), "records in flight").toBeGreaterThan(50));
+  await playUntil(page, async (expect) => expect(await paintedPixels(page), "records in flight").toBeGreaterThan(50));
   await playUntil(page, async (expect) => expect(await text(page, "clock")).not.toBe(before));
   await expect(id(page, "stage")).toContainText("leader");
   await expect(id(page, "row-P0")).toContainText("P0");
@@ -62,7 +56,7 @@ test("a restart with the same seed has the same digest at the same moment", asyn
 });
 
 test("more partitions and more brokers appear on the stage", async ({ page }) => {
-  await open(page);
+  await open(page, GRID);
   await set(page, "partitions", 8);
   await expect(id(page, "row-P7")).toBeVisible();
   await expect(id(page, "row-P8")).toHaveCount(0);
@@ -103,7 +97,7 @@ test("a damaged or newer link is explained, and its valid parts are used", async
   await expect(problems).toHaveCount(0);
 
   await page.goto("about:blank");
-  await open(page, "./#v9;scenario=world-cup;partitions=5");
+  await open(page, "./#v9;scenario=world-cup;partitions=5;room=brokers");
   await expect(id(page, "problems")).toContainText(/v9|newer/);
   await expect(id(page, "row-P4")).toBeVisible();
 
@@ -131,8 +125,8 @@ test("pasted keys become the keys of the records", async ({ page }) => {
   await playUntil(page, (expect) => expect(page.url()).toContain("anna"));
 });
 
-test("a key keeps its letter when other keys are added", async ({ page }) => {
-  await open(page, "./#v1;scenario=world-cup;step=3");
+test("a key keeps its sign when other keys are added", async ({ page }) => {
+  await open(page, "./#v1;scenario=world-cup;step=3;room=brokers");
   await pause(page);
   const letters = () =>
     page.locator(".cell.leader .letters").evaluateAll((texts) =>
@@ -151,7 +145,7 @@ test("a key keeps its letter when other keys are added", async ({ page }) => {
 });
 
 test("the producers show that the record limit is reached", async ({ page }) => {
-  await open(page, "./#v1;scenario=world-cup;records.max=100;rate=5000");
+  await open(page, "./#v1;scenario=world-cup;records.max=100;rate=5000;room=brokers");
   for (let i = 0; i < 8; i++) await page.keyboard.press("ArrowUp");
   await playUntil(page, (expect) => expect(id(page, "producers")).toContainText("stopped at 100 records"));
 });
@@ -205,7 +199,7 @@ test("Space pauses even after a click, but presses a button that was focused wit
 });
 
 test("the stage is accessible, and the page cannot be scrolled sideways", async ({ page }) => {
-  await open(page);
+  await open(page, GRID);
   await pause(page);
   await expectAccessibleEverywhere(page);
 });
@@ -225,7 +219,8 @@ test("help, play and speed work from the keyboard, and the focus is visible", as
       const style = getComputedStyle(document.activeElement);
       // A slider shows the focus on its thumb, and the stage in a ring of its own. Scripts cannot read either outline.
       const thumb = document.activeElement.matches("body, input[type=range], svg g");
-      const outline = thumb || style.outlineStyle !== "none" || style.boxShadow !== "none";
+      const hasStroke = document.activeElement.matches("rect") && style.stroke !== "none";
+      const outline = thumb || hasStroke || style.outlineStyle !== "none" || style.boxShadow !== "none";
       return [outline, document.activeElement.outerHTML.slice(0, 120)];
     });
     expect(seen, element).toBe(true);

@@ -3,7 +3,8 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { expect, id, open, test } from "./support.mjs";
+import { HOT, layer, openFlow, POISON } from "./flow.mjs";
+import { expect, frames, id, open, playInRealTime, test } from "./support.mjs";
 
 const inProject = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
@@ -11,6 +12,28 @@ async function download(page, name) {
   await id(page, "more").click();
   const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("menuitem", { name }).click()]);
   return readFileSync(await file.path());
+}
+
+/** Saves the picture in both formats. Returns the texts of the SVG, and the PNG's pixels in the first key's colour. */
+async function exportPicture(page) {
+  const files = [String(await download(page, "SVG")), (await download(page, "PNG")).toString("base64")];
+  // An image in the file is text in Base64, which can have any three letters.
+  expect(files[0].replace(/base64,[^"]*/g, "")).not.toMatch(/var\(|foreignObject|NaN/);
+  const found = await page.evaluate(async ([svg, png]) => {
+    const file = new DOMParser().parseFromString(svg, "image/svg+xml");
+    const image = Object.assign(new Image(), { src: `data:image/png;base64,${png}` });
+    await image.decode();
+    const pen = new OffscreenCanvas(image.width, image.height).getContext("2d");
+    pen.drawImage(image, 0, 0);
+    const pixels = new Uint32Array(pen.getImageData(0, 0, image.width, image.height).data.buffer);
+    return {
+      errors: file.querySelectorAll("parsererror").length,
+      texts: [...file.querySelectorAll("text")].map((text) => text.textContent),
+      ofFirstKey: pixels.filter((pixel) => pixel === 0xff009fe6).length,
+    };
+  }, files);
+  expect(found.errors).toBe(0);
+  return found;
 }
 
 test("the trace is that of the command line, and the figures count its events", async ({ page }, info) => {
@@ -43,32 +66,54 @@ test("the picture is an SVG that parses, and a PNG with the colours of the keys"
     ["at=15.000;room=queue", "Work queue"],
   ]) {
     await open(page, `./#v1;scenario=broker-dies;${link}`);
-    const files = [String(await download(page, "SVG")), (await download(page, "PNG")).toString("base64")];
-    expect(files[0]).not.toMatch(/var\(|foreignObject|NaN/);
-    const found = await page.evaluate(async ([svg, png]) => {
-      const file = new DOMParser().parseFromString(svg, "image/svg+xml");
-      const image = Object.assign(new Image(), { src: `data:image/png;base64,${png}` });
-      await image.decode();
-      const pen = new OffscreenCanvas(image.width, image.height).getContext("2d");
-      pen.drawImage(image, 0, 0);
-      const pixels = new Uint32Array(pen.getImageData(0, 0, image.width, image.height).data.buffer);
-      return {
-        errors: file.querySelectorAll("parsererror").length,
-        texts: [...file.querySelectorAll("text")].map((text) => text.textContent),
-        ofKeyA: pixels.filter((pixel) => pixel === 0xff009fe6).length,
-      };
-    }, files);
-    expect(found.errors).toBe(0);
+    const found = await exportPicture(page);
     expect(found.texts).toContain(words);
     // Buttons, and text for screen readers.
     expect(found.texts.join("\n")).not.toMatch(/^(Crash|Add it to this run)$|the same records three times|^At 15/m);
-    expect(found.ofKeyA).toBeGreaterThan(500);
+    expect(found.ofFirstKey).toBeGreaterThan(500);
   }
+});
+
+/** A record with a name waits behind the pile of its key. */
+const NAMED = `${HOT};at=10;@9=send:anna:GOAL%20Messi`;
+
+test("an exported flow has its lanes, its keys and its named records, also while it plays", async ({ page }) => {
+  await openFlow(page, NAMED);
+  for (const state of ["paused", "playing"]) {
+    const { texts, ofFirstKey } = await exportPicture(page);
+    expect(texts, state).toEqual(expect.arrayContaining(["P0", "P1", "P2", "P3", "anna", "GOAL Messi"]));
+    expect(texts.join("\n"), state).not.toMatch(/Type a key|›|Records flow through/);
+    expect(ofFirstKey, state).toBeGreaterThan(2_000);
+    await playInRealTime(page);
+    await frames(page, 3);
+  }
+  await openFlow(page, `${POISON};at=14`);
+  expect((await exportPicture(page)).texts).toEqual(expect.arrayContaining(["events-retry-2", "events-dlq"]));
+});
+
+test("a playing flow prints on one page, dark on white, with its lanes and its named records", async ({ page }) => {
+  await page.emulateMedia({ colorScheme: "dark" });
+  await openFlow(page, NAMED);
+  await playInRealTime(page);
+  await frames(page, 3);
+  for (const landscape of [true, false]) {
+    const pdf = await page.pdf({ format: "A4", landscape });
+    expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);
+  }
+
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await page.emulateMedia({ media: "print" });
+  const picture = page.locator(".flow-picture");
+  for (const part of [layer(page, "lane-3"), layer(page, "consumer-4"), picture.getByText("GOAL Messi")])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+  await expect(picture.getByText("P0", { exact: true })).toHaveCSS("fill", "rgb(27, 31, 36)");
+  await expect(id(page, "flow-key")).toBeHidden();
+  await page.emulateMedia({ media: null });
 });
 
 test("picture, step and figures print on one page, dark on white", async ({ page }) => {
   await page.emulateMedia({ colorScheme: "dark" });
-  await open(page, "./#v1;scenario=celebrity-ad;step=2");
+  await open(page, "./#v1;scenario=celebrity-ad;step=2;room=brokers");
   for (const landscape of [true, false]) {
     const pdf = await page.pdf({ format: "A4", landscape });
     expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);

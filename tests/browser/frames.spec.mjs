@@ -2,6 +2,7 @@
 // bench` measures the time.
 
 import { countDrawing } from "./drawing.mjs";
+import { openFlow, POISON } from "./flow.mjs";
 import { oneRun, twoRuns } from "./scenes.mjs";
 import { expect, frames, id, open, pass, playUntil, test, visit } from "./support.mjs";
 
@@ -117,6 +118,17 @@ for (const view of ["system", "flow", "brokers", "log"]) {
     await expectRest(page);
   });
 }
+
+test("a paused flow draws nothing after a key is typed, while a retry waits and its history is open", async ({
+  page,
+}) => {
+  await page.addInitScript(countDrawing);
+  await openFlow(page, `${POISON};at=5`);
+  await id(page, "flow-key").fill("pasta");
+  await page.getByRole("button", { name: /waits in retry topic/ }).click();
+  await expect(id(page, "journey")).toBeVisible();
+  await expectRest(page);
+});
 
 test("no style has an endless animation", async ({ page }) => {
   // The tests end all animations at once, so this one reads the rules.

@@ -97,6 +97,15 @@ export const id = (page, name) => page.getByTestId(name);
 /** Reads the number that an element shows, from the attribute that the page keeps for tests. */
 export const value = async (locator) => Number(await locator.getAttribute("data-value"));
 
+/** Counts the painted pixels on the canvas with the records in flight. */
+export const paintedPixels = (page) =>
+  id(page, "flights").evaluate((canvas) => {
+    const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
+    let painted = 0;
+    for (let i = 3; i < data.length; i += 4) painted += data[i] > 0;
+    return painted;
+  });
+
 /** Opens a page of the app like a visitor, and waits until the run is at the moment of its link. */
 export async function visit(page, address = "./") {
   await page.goto(address);
