@@ -20,7 +20,7 @@ import {
 const side = (page, name) => id(page, `side-${name}`);
 const digest = (page, name) => side(page, name).getAttribute("data-digest");
 const header = { position: { x: 40, y: 20 } };
-const plan = "v1;scenario=world-cup;seed=42;rate=400;key=subject;partitions=6";
+const plan = "v1;scenario=world-cup;seed=42;rate=400;key=subject;partitions=6;room=brokers";
 
 /** Opens a run, and checks that it is at the moment of its link. */
 async function arrived(page, fragment, clock) {

@@ -8,7 +8,7 @@ async function choose(page, name) {
   await frames(page);
 }
 const name = { position: { x: 30, y: 16 } };
-const start = "./#v1;scenario=world-cup;seed=7;rate=40;session.timeout.ms=6000;at=4.000";
+const start = "./#v1;scenario=world-cup;seed=7;rate=40;session.timeout.ms=6000;at=4.000;room=brokers";
 
 test("a crashed consumer loses its partitions, stays visible, and can be started again", async ({ page }) => {
   await open(page, start);

@@ -7,7 +7,7 @@ import { expect, expectAccessible, id, open, pass, pause, set, test } from "./su
  * 200.
  */
 const hot =
-  "./#v1;scenario=world-cup;seed=7;rate=400;keys=hot:80;consumers=4;broker.records.per.second=300;processing.ms=5;at=24.000";
+  "./#v1;scenario=world-cup;seed=7;rate=400;keys=hot:80;consumers=4;broker.records.per.second=300;processing.ms=5;at=24.000;room=brokers";
 
 /** The interval between updates of the stage's description in words. */
 const DESCRIBED_EVERY_MS = 2_000;
@@ -60,7 +60,7 @@ test("a lag that never drains is reported until the consumers are faster", async
   await expect(consumer).toHaveCount(0);
 });
 
-test("a key rule can be selected and edited, and tiles keep the letters of their subjects", async ({ page }) => {
+test("a key rule can be selected and edited, and tiles keep the signs of their subjects", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup;rate=200;at=12.000");
   await pause(page);
   const rule = id(page, "setting-key");

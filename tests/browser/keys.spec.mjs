@@ -120,6 +120,10 @@ test("the open tab is in the link, and can be opened and closed", async ({ page 
   await expect(id(page, "keys-key")).toHaveValue("my key");
   await id(page, "view-brokers").click();
   await expect(id(page, "stage")).toBeVisible();
+  await playUntil(page, (expect) => expect(page.url()).toMatch(/room=brokers$/));
+  // The lesson's own view needs no name, unless it shows a key.
+  await id(page, "view-flow").click();
+  await id(page, "flow-key").fill("");
   await playUntil(page, (expect) => expect(page.url()).not.toContain("room="));
 });
 
@@ -179,8 +183,8 @@ test("another number of partitions moves keys, and the change can be played on t
   await expect(id(page, "keys-moved")).toContainText("%");
   await expect(id(page, "keys-change")).toContainText("stay where they are");
   await id(page, "keys-play").click();
-  await expect(id(page, "stage")).toBeVisible();
-  await playUntil(page, (expect) => expect(id(page, "row-P7")).toBeVisible());
+  await expect(id(page, "flow")).toBeVisible();
+  await playUntil(page, (expect) => expect(id(page, "lane-7")).toBeVisible());
   await playUntil(page, (expect) => expect(page.url()).toContain("add-partitions:8"));
 });
 
@@ -201,7 +205,7 @@ test("the user's own keys become the workload of the run", async ({ page }) => {
   await id(page, "keys-paste").fill("anna\nanna\nanna\nbert\n");
   await expect(id(page, "keys-summary")).toContainText("2 keys");
   await id(page, "keys-use").click();
-  await expect(id(page, "stage")).toBeVisible();
+  await expect(id(page, "flow")).toBeVisible();
   await playUntil(page, (expect) => expect(page.url()).toContain("own.weights=3,1"));
   await expect(page).toHaveURL(/anna/);
 });

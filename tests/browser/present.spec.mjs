@@ -16,7 +16,7 @@ import {
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-const PAIR = "./#v1;scenario=celebrity-ad;at=18.000;vs.key=none";
+const PAIR = "./#v1;scenario=celebrity-ad;at=18.000;vs.key=none;room=brokers";
 
 async function present(page, address) {
   await visit(page, address);
@@ -100,9 +100,12 @@ test("type has 1/40 of the height in each view, and with two runs side by side",
   await page.keyboard.press("n");
   await expect(id(page, "figure")).toHaveText(["Lost0", "Lost0"]);
   for (const [step, picture] of [
-    ["twelve-instead-of-six;step=3", '[data-testid^="cell-P10"] .letters'],
-    ["stop-the-world;step=3", ".gantt .owned"],
-    ["retry-topics;step=3", ".journey"],
+    ["twelve-instead-of-six;room=brokers;step=3", '[data-testid^="cell-P10"] .letters'],
+    ["stop-the-world;room=groups;step=3", ".gantt .owned"],
+    ["retry-topics;room=retries;step=3", ".journey"],
+    ["twelve-instead-of-six;step=3", '[data-layer="gate"]'],
+    ["stop-the-world;step=3", '[data-layer="links"]'],
+    ["retry-topics;step=3", '[data-layer="dead-letters"]'],
     ["queue-or-stream;step=2", ".q-work"],
     ["queue-or-stream;room=queue;step=4", ".q-share"],
   ]) {
@@ -171,7 +174,7 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
 
   // 1280x720 with a zoom of 150 %: more space does not take the lag away.
   await page.setViewportSize({ width: 853, height: 480 });
-  await visit(page, "./#v1;scenario=celebrity-ad;step=2");
+  await visit(page, "./#v1;scenario=celebrity-ad;step=2;room=brokers");
   await expect(page.locator(".consumer .of-lag")).toHaveCount(6);
   await id(page, "fold-reader").click();
   await expect(id(page, "consumer-1")).toContainText("consumer 1");

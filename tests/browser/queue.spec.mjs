@@ -94,7 +94,7 @@ test("a share group shows the state of its records, and delivers those of a cras
 
 test("a missing queue or share group can be added to the run, and the open tab is in the link", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup;at=4.000");
-  await page.getByRole("button", { name: "Queue", exact: true }).click();
+  await id(page, "to-queue").click();
   await expect(page).toHaveURL(/;room=queue/);
   await expect(id(page, "band-work")).toContainText("no work queue");
   await id(page, "with-queue.workers").click();

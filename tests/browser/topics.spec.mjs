@@ -22,7 +22,7 @@ async function press(page, name) {
 }
 
 test("a topic can be added, changed by itself, shared in a link, and removed", async ({ page }) => {
-  await open(page, "./#v1;scenario=world-cup;rate=40;at=6.000");
+  await open(page, "./#v1;scenario=world-cup;rate=40;at=6.000;room=brokers");
   await expect(id(page, "topics")).toHaveCount(0);
   await press(page, "add-topic");
   await expect(id(page, "topic-payments")).toHaveAttribute("aria-pressed", "true");
@@ -63,7 +63,7 @@ test("each step of a lesson shows its topic, and the bar says how the others are
 });
 
 test("brokers with ids of their own have them everywhere on the page, and in the link", async ({ page }) => {
-  await open(page, "./#v1;scenario=world-cup;@5.000=crash:b70;broker.ids=70,80,90;rate=40;at=16.000");
+  await open(page, "./#v1;scenario=world-cup;@5.000=crash:b70;broker.ids=70,80,90;rate=40;at=16.000;room=brokers");
   await expect(id(page, "broker-B1")).toHaveAttribute("aria-description", /Broker 70.*crashed/);
   await page.getByRole("tab", { name: "Events" }).click();
   await id(page, "broker-B2").click({ position: { x: 30, y: 16 } });
