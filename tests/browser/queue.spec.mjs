@@ -128,7 +128,9 @@ test("side by side, each run has its own queue, and a missing one can be added",
 });
 
 test("a step scrolls to the top of the share groups", async ({ page }) => {
-  await open(page, "./#v1;scenario=queue-or-stream;room=queue;step=4");
+  await open(page, "./#v1;scenario=queue-or-stream;step=4");
+  await id(page, "head-consumers").click();
+  await arrive(page);
   await expect(id(page, "band-share").locator(".q-here")).toHaveCount(1);
   await expect(id(page, "hand-s6")).toBeVisible();
   const top = async (name) => (await id(page, name).boundingBox()).y;
