@@ -53,8 +53,8 @@ test("each step of a lesson shows its topic, and the bar says how the others are
   await id(page, "file").setInputFiles(fileURLToPath(new URL("../../docs/examples/shop.toml", import.meta.url)));
   await expect(id(page, "topic-orders")).toHaveAttribute("aria-pressed", "true");
   await arrive(page);
-  await expect(id(page, "topic-orders")).toContainText("3 partitions not in sync");
-  await expect(id(page, "topic-clicks")).toContainText("2 partitions not writable");
+  await expect(id(page, "topic-orders")).toContainText("under-replicated");
+  await expect(id(page, "topic-clicks")).toContainText("no leader");
   await goOn(page);
   await frames(page, 14);
   await expect(id(page, "topic-payments")).toHaveAttribute("aria-pressed", "true");

@@ -40,7 +40,7 @@ impl TopicBar {
             TopicEntry {
                 name: topic.topic().name.clone(),
                 is_shown,
-                mark: TroubleMark::from_worst(&troubles),
+                mark: TroubleMark::from_topic(&troubles),
                 size: counted(topic.partition_count().into(), "partition"),
             }
         });

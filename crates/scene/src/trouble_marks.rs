@@ -45,6 +45,12 @@ impl TroubleMark {
         Some(mark.with_waiting(stuck.map(|trouble| trouble.size).sum()))
     }
 
+    /// The mark of one topic among several. They share the brokers, so a trouble of its own partitions says more.
+    pub fn from_topic(troubles: &Troubles) -> Option<Self> {
+        let own = troubles.iter().find(|trouble| !trouble.partitions.is_empty());
+        own.map(Self::from).or_else(|| Self::from_worst(troubles))
+    }
+
     /// The worst trouble of what surrounds the brokers and the group: the network, other processes, another region.
     pub fn from_surroundings(troubles: &Troubles) -> Option<Self> {
         use TroubleKind::{NetworkCut, NetworkSlow, ProcessDown, RegionDown};
