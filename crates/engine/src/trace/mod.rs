@@ -39,6 +39,7 @@ pub use journeys::{JourneyStep, JourneyWhat};
 pub use latency::LatencyHistogram;
 pub use ledger::{Ledger, LedgerColumn, LedgerFigures, LedgerLine, SlowestAck};
 pub use merge::MergeFigures;
+pub use partials::PartialCount;
 pub use readable::{Names, readable, readable_time};
 pub use reads::{PartitionReads, Reads, RetryCounters, SubjectReads};
 pub use reason::{

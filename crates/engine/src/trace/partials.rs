@@ -7,6 +7,17 @@
 
 use crate::base::{KeyId, NodeId, grown};
 
+/// The records with one key that one consumer has processed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct PartialCount {
+    /// Number of the consumer.
+    pub consumer: u8,
+    /// The key; the subject for records without a key.
+    pub key: KeyId,
+    /// Number of records.
+    pub count: u64,
+}
+
 /// The counts, by consumer and key.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Partials {
@@ -71,6 +82,21 @@ impl Partials {
         (sum.before + sum.keys.iter().map(of_key).sum::<u64>(), sum.partials)
     }
 
+    /// Each count of a subject since the beginning that is not zero, by consumer.
+    pub(super) fn counts(&self, subject: KeyId) -> impl Iterator<Item = PartialCount> {
+        let keys = self.subjects.get(subject.index()).map_or(&[][..], |sum| &sum.keys);
+        (0..=u8::MAX).zip(&self.counts).flat_map(move |(consumer, counts)| {
+            keys.iter().filter_map(move |key| {
+                let count = counts.get(key.index()).copied().filter(|count| *count > 0)?.into();
+                Some(PartialCount {
+                    consumer,
+                    key: *key,
+                    count,
+                })
+            })
+        })
+    }
+
     /// The highest number of counts that make up a subject's total.
     pub(super) fn most(&self) -> u32 {
         self.subjects.iter().map(|sum| sum.partials).max().unwrap_or(0)
@@ -95,5 +121,10 @@ mod tests {
         assert_eq!(partials.total(ad), (11, 4));
         assert_eq!(partials.total(salted), (0, 0), "a key is no subject");
         assert_eq!(partials.most(), 4);
+        let counts: Vec<_> = partials
+            .counts(ad)
+            .map(|one| (one.consumer, one.key, one.count))
+            .collect();
+        assert_eq!(counts, [(1, salted, 2), (2, other, 1), (2, ad, 1)]);
     }
 }

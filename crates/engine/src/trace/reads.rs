@@ -103,6 +103,12 @@ impl Reads {
         }
     }
 
+    /// The counts of a subject since a rule first spread subjects over several keys, by consumer. The rest of its
+    /// [total](Self::total_about) was counted before that.
+    pub fn partial_counts(&self, subject: KeyId) -> impl Iterator<Item = super::PartialCount> {
+        self.partials.iter().flat_map(move |partials| partials.counts(subject))
+    }
+
     /// The highest number of counts that make up a subject's total.
     #[must_use]
     pub fn most_partials(&self) -> u32 {

@@ -143,6 +143,16 @@ impl Group {
             .chain(consumer_protocol.map(|member| (member.node, &member.id, member.partitions())))
     }
 
+    /// From the coordinator's last sign of life of a member to the end of its session; `None` if the node is no member.
+    /// A node that has started again can be a member twice, and then the older session counts.
+    pub fn session_of(&self, node: NodeId) -> Option<std::ops::Range<Micros>> {
+        let classic = self.members.iter().map(|member| (member.node, &member.session));
+        let consumer_protocol = self.consumer_protocol.iter().flat_map(|group| group.members());
+        let mut all = classic.chain(consumer_protocol.map(|member| (member.node, &member.session)));
+        all.find(|(member, _)| *member == node)
+            .map(|(_, session)| session.span())
+    }
+
     /// The name of the assignor. A classic group has none without members.
     pub fn assignor(&self) -> Option<&str> {
         match &self.consumer_protocol {

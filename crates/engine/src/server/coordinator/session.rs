@@ -7,6 +7,7 @@ use crate::base::{ErrorCode, Micros};
 use crate::node::{Alarm, CoordinatorTimer, Ctx, ReplyTo};
 use crate::trace::{Fact, GroupStateName};
 use crate::wire::{Api, HeartbeatRequest, LeaveGroupRequest, ResponseBody};
+use std::ops::Range;
 
 /// How long a new member's JoinGroup may wait (`CLASSIC_GROUP_NEW_MEMBER_JOIN_TIMEOUT_MS`). The session timeout does
 /// not apply yet, because the member cannot send heartbeats.
@@ -15,16 +16,21 @@ pub(super) const NEW_MEMBER_JOIN_TIMEOUT_US: Micros = 300_000_000;
 /// A member's session. It sets one alarm, not one per heartbeat.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Session {
-    deadline: Micros,
+    /// From the last sign of life to the deadline.
+    span: (Micros, Micros),
     alarm: Alarm,
 }
 
 impl Session {
+    pub(super) fn span(&self) -> Range<Micros> {
+        self.span.0..self.span.1
+    }
+
     /// Extends the session by the full timeout.
     pub(super) fn extend(&mut self, timeout_us: Micros, group: u32, member: u32, ctx: &mut Ctx) {
-        self.deadline = ctx.now() + timeout_us;
+        self.span = (ctx.now(), ctx.now() + timeout_us);
         self.alarm
-            .arm(self.deadline, CoordinatorTimer::Session { group, member }, ctx);
+            .arm(self.span.1, CoordinatorTimer::Session { group, member }, ctx);
     }
 
     /// Handles the alarm. Returns whether the session has expired; if it was extended, sets the alarm again.
@@ -32,9 +38,9 @@ impl Session {
         if !self.alarm.rang(ctx.now()) {
             return false;
         }
-        if self.deadline > ctx.now() {
+        if self.span.1 > ctx.now() {
             self.alarm
-                .arm(self.deadline, CoordinatorTimer::Session { group, member }, ctx);
+                .arm(self.span.1, CoordinatorTimer::Session { group, member }, ctx);
             return false;
         }
         true

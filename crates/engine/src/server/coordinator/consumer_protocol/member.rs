@@ -34,7 +34,7 @@ pub(in crate::server::coordinator) struct ConsumerGroupMember {
     pub(super) pending_revocation: Vec<PartitionId>,
     /// The target assignment, ascending.
     pub(super) target: Arc<[PartitionId]>,
-    pub(super) session: Session,
+    pub(in crate::server::coordinator) session: Session,
     pub(super) revocation: Option<Revocation>,
     pub(super) revocation_alarm: Alarm,
 }
