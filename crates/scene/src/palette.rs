@@ -110,7 +110,7 @@ impl Palette {
         }
     }
 
-    /// The number that the key ends in, or its first letters. If those are not unique, `A` to `Z`, then `AA`.
+    /// The number that the key ends in, or its first letters. If those are taken, the next free one of `A` to `Z`, then `AA`.
     pub fn label(&self, key: KeyId) -> &str {
         match self.ranks.get(key.index()) {
             Some(Some((label, _))) => label,
@@ -144,25 +144,20 @@ impl PartialEq for Palette {
     }
 }
 
-/// A label for each key, made in the first way that tells all of them apart.
+/// A label for each key: the first one that no earlier key has. So a key that is added never renames another one.
 fn labels(keys: &[&str]) -> Vec<String> {
-    let ways: [fn(&str) -> Option<String>; 3] = [
-        |key| {
-            let number = &key[key.trim_end_matches(|c: char| c.is_ascii_digit()).len()..];
-            (1..=2).contains(&number.len()).then(|| number.to_owned())
-        },
-        |key| initials(key, 1),
-        |key| initials(key, 2),
-    ];
-    let unique = |way: &fn(&str) -> Option<String>| {
-        let mut seen = BTreeSet::new();
-        keys.iter()
-            .map(|key| way(key).filter(|label| seen.insert(label.clone())))
-            .collect()
+    let (mut taken, mut spare) = (BTreeSet::new(), (0..).map(letters));
+    let label = |key: &&str| {
+        let number = &key[key.trim_end_matches(|c: char| c.is_ascii_digit()).len()..];
+        let own = match number.len() {
+            0 => [initials(key, 1), initials(key, 2)],
+            1 | 2 => [Some(number.to_owned()), initials(key, 1)],
+            _ => [None, None],
+        };
+        let mut all = own.into_iter().flatten().chain(&mut spare);
+        all.find(|label| taken.insert(label.clone())).unwrap_or_default()
     };
-    ways.iter()
-        .find_map(unique)
-        .unwrap_or_else(|| (0..keys.len()).map(letters).collect())
+    keys.iter().map(label).collect()
 }
 
 fn initials(key: &str, count: usize) -> Option<String> {
@@ -320,8 +315,9 @@ mod tests {
     fn a_label_is_a_part_of_its_key_if_that_tells_the_keys_apart() {
         assert_eq!(labels(&["cart-7", "cart-12"]), ["7", "12"]);
         assert_eq!(labels(&["anna", "dora"]), ["A", "D"]);
-        assert_eq!(labels(&["anna", "ada"]), ["An", "Ad"]);
-        assert_eq!(labels(&["eu-1", "eu-100", ""]), ["A", "B", "C"]);
+        assert_eq!(labels(&["anna", "ada"]), ["A", "Ad"]);
+        assert_eq!(labels(&["eu-1", "eu-100", ""]), ["1", "A", "B"]);
+        assert_eq!(labels(&["cart-7", "pasta", "order-7"]), ["7", "P", "O"]);
     }
 
     #[test]

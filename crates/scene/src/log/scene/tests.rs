@@ -65,7 +65,7 @@ fn a_segment_says_when_it_goes() {
     );
     assert_eq!(
         drawn(&scene.topics[0].copies[0]),
-        "[4\u{a0}s left: ABAC][8\u{a0}s left: BAAA][active: BA]"
+        "[4\u{a0}s left: HSHC][8\u{a0}s left: SHHH][active: SH]"
     );
     let copy = &at(&mut run, 16_500, None).topics[0].copies[0];
     assert_eq!(copy.next, "In 1\u{a0}s, retention deletes everything before offset 4.");
@@ -110,7 +110,7 @@ fn an_opened_follower_is_shown_with_its_files() {
 fn the_two_isolation_levels_get_different_records() {
     let scene = at(&mut run("topic-to-topic", &[]), 20_000, None);
     let copy = &scene.topics[1].copies[0];
-    assert_eq!(drawn(copy), "[active: A✓B✕B✓]");
+    assert_eq!(drawn(copy), "[active: 1✓2✕2✓]");
     let brackets: Vec<_> = copy
         .brackets
         .iter()
