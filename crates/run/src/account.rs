@@ -19,7 +19,7 @@ use milestones::{Milestones, mark_of};
 use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, Micros, NodeId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, MarkKind};
-use partitura_lesson::ShownEvent;
+use partitura_lesson::Step;
 use reading::ProcessedRecords;
 use reason::Reasons;
 use spells::Spells;
@@ -81,9 +81,9 @@ impl Account {
         self.headline.as_ref()
     }
 
-    /// Processes the events since the last call. `yours` says whether the person caused them, `shown` what the open
-    /// step is about, and `story` which records the lesson points at.
-    pub fn absorb(&mut self, world: Focus, yours: bool, shown: &[ShownEvent], story: &[RecordName]) {
+    /// Processes the events since the last call. `yours` says whether the person caused them, `step` is the open
+    /// one, and `story` which records the lesson points at.
+    pub fn absorb(&mut self, world: Focus, yours: bool, step: Option<&Step>, story: &[RecordName]) {
         let topic = world.topic_id();
         let words = Words {
             names: world.world().names(),
@@ -126,6 +126,10 @@ impl Account {
             if let Some(landmark) = Landmark::from_fact(&event.fact, topic, group) {
                 self.landmarks.note(landmark, event.at);
             }
+            // The captions of a step are not for what has happened before it.
+            let shown = step
+                .filter(|step| step.at_us <= event.at)
+                .map_or(&[][..], |step| &step.shows);
             let headline = Headline::from_event(event, world, topic, shown);
             if headline
                 .as_ref()

@@ -239,7 +239,15 @@ fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
         Fact::Commanded(CommandFact::Process { .. } | CommandFact::HoldScript | CommandFact::For { .. }) => {
             return None;
         }
-        Fact::Commanded(command) => (5, HeadlineTone::Plain, capitalised(&command_words_of(command, words))),
+        Fact::Commanded(command) => {
+            let text = command_words_of(command, words);
+            let begins_with_setting = text.split(' ').next().is_some_and(|word| word.contains(['_', '.']));
+            (
+                5,
+                HeadlineTone::Plain,
+                if begins_with_setting { text } else { capitalised(&text) },
+            )
+        }
         _ => return None,
     })
 }

@@ -129,9 +129,8 @@ impl Run {
         // After a use of the control, the captions of its step may be false.
         let is_true = |step: &&Step| step.control.is_none() || self.plan.changes() == 0;
         let step = self.plan.scenario.steps.get(self.step).filter(is_true);
-        let shown = step.map_or(&[][..], |step| &step.shows);
         self.account
-            .absorb(self.world.focus(&self.selection), yours, shown, &self.story);
+            .absorb(self.world.focus(&self.selection), yours, step, &self.story);
     }
 
     /// The scenario, the changes and the actions that the run is made from.

@@ -44,9 +44,9 @@ pub struct Detours {
 
 impl Detours {
     /// Further records are not followed until some of these are done with.
-    pub const MOST: usize = 600;
+    pub const MOST: usize = 3_000;
     /// Of these, the most dead letters. They stay, and must not take the place of all others.
-    const MOST_DEAD: usize = 200;
+    const MOST_DEAD: usize = 500;
 
     /// All of them, by subject and number.
     pub fn all(&self) -> impl Iterator<Item = (RecordId, &Detour)> {

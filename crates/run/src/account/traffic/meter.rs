@@ -5,22 +5,22 @@
 
 use partitura_engine::base::Micros;
 
-/// Counts records in a window that is halved whenever it gets too long.
+/// Counts records in a window that is halved whenever it gets too long: at `SHORT_MS`, if it has enough records for a
+/// calm rate.
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Meter {
+pub(super) struct Meter<const SHORT_MS: u64> {
     records: f32,
     since_us: Micros,
     last_us: Micros,
 }
 
-impl Meter {
-    /// The window is halved at this length, if it has enough records for a calm rate.
-    const SHORT_US: Micros = 2_000_000;
-    const ENOUGH: f32 = 400.0;
+impl<const SHORT_MS: u64> Meter<SHORT_MS> {
+    const SHORT_US: Micros = SHORT_MS * 1_000;
+    const ENOUGH: f32 = SHORT_MS as f32 / 5.0;
     /// It is halved at this length in any case.
-    const LONG_US: Micros = 6_000_000;
+    const LONG_US: Micros = 3 * Self::SHORT_US;
     /// After a change, the past counts as much as this many records.
-    const PAST: f32 = 24.0;
+    const PAST: f32 = 48.0;
     /// Records come in batches, so a shorter pause means nothing.
     const PAUSE_US: Micros = 600_000;
     /// One record alone makes no rate.
@@ -87,7 +87,7 @@ impl Meter {
 mod tests {
     use super::*;
 
-    fn count(meter: &mut Meter, from_us: Micros, records: u64, every_us: Micros) -> Micros {
+    fn count(meter: &mut Meter<2_000>, from_us: Micros, records: u64, every_us: Micros) -> Micros {
         for record in 1..=records {
             meter.add(from_us + record * every_us);
         }
@@ -100,7 +100,7 @@ mod tests {
         let now = count(&mut meter, 3_000_000, 20_000, 1_000);
         assert!((meter.per_s(now) - 1_000.0).abs() < 5.0, "{}", meter.per_s(now));
         meter.forget(now);
-        let now = count(&mut meter, now, 200, 2_000);
+        let now = count(&mut meter, now, 400, 2_000);
         assert!((meter.per_s(now) - 500.0).abs() < 35.0, "{}", meter.per_s(now));
     }
 

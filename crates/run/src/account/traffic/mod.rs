@@ -19,6 +19,7 @@ pub use work::{HandledRecord, Handler, Outcome, Work};
 
 use crate::RecordName;
 use partitura_engine::base::{KeyId, NodeId, PartitionId, TopicId};
+use partitura_engine::log::FailureWhy;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{CommandFact, Event, Fact};
 
@@ -40,6 +41,8 @@ pub struct Traffic {
     pub detours: Detours,
     /// The records of the story.
     pub named: NamedRecords,
+    /// Whether the service that the application calls is down, so that every attempt fails.
+    pub is_service_down: bool,
     /// By partition: records that were sent, and neither acknowledged nor given up.
     unanswered: Vec<u64>,
 }
@@ -97,6 +100,7 @@ impl Traffic {
                 latency_us,
             } => {
                 let mut record = HandledRecord::new(event, (subject, sequence), partition.index, latency_us);
+                self.is_service_down = false;
                 let tier = self.detours.end(record.id);
                 let is_again = is_shown(partition) && self.work.pass(partition.index, offset);
                 record.outcome = Outcome::new(is_again, is_late);
@@ -143,7 +147,17 @@ impl Traffic {
             Fact::PositionSet { partition, offset, .. } if is_shown(partition) => {
                 self.work.move_to(partition.index, offset);
             }
+            Fact::Polled { .. } if matches!(event.node, NodeId::Consumer(_)) => self.work.polled(event.node, event.at),
+            Fact::OffsetCommitted {
+                group,
+                partition,
+                offset,
+            } if is_shown(partition) && group == world.group_key(world.group().name()) => {
+                self.work.commit(partition.index, offset)
+            }
             Fact::PartitionsAdded { .. } => self.routes.partitions_changed(),
+            Fact::AttemptFailed { why, .. } => self.is_service_down |= why == FailureWhy::Outage,
+            Fact::Commanded(CommandFact::Downstream { down }) => self.is_service_down = down,
             Fact::Commanded(CommandFact::Key(_)) => self.routes.rule_changed(event.at),
             Fact::Commanded(
                 CommandFact::Rate(_) | CommandFact::Distribution(()) | CommandFact::Keys(()) | CommandFact::Weights(()),

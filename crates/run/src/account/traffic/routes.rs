@@ -53,7 +53,7 @@ struct SubjectRoutes {
 /// The routes of the shown topic.
 #[derive(Debug, Clone, Default)]
 pub struct Routes {
-    meter: Meter,
+    meter: Meter<2_000>,
     /// The first entry is for all subjects without one of their own.
     subjects: Vec<SubjectRoutes>,
     /// By the subject's index in the dictionary: its place in `subjects`, or 0.
@@ -68,7 +68,7 @@ impl Routes {
     pub const SUBJECTS: usize = 56;
     const OF_THE_WORKLOAD: usize = 48;
     /// Keys of one subject that are told apart.
-    pub const PARTS: u32 = 16;
+    pub const PARTS: u32 = 32;
     /// A route of an earlier rule is forgotten below this weight.
     const LEAST_WEIGHT: f32 = 0.1;
 

@@ -68,16 +68,19 @@ impl HandledRecord {
 #[derive(Debug, Clone, Default)]
 struct HandlerWork {
     last: VecDeque<HandledRecord>,
-    meter: Meter,
+    meter: Meter<600>,
     /// By [`Routes::place_of`](super::Routes::place_of).
     counts: Vec<u64>,
+    polled_us: Micros,
 }
 
 #[derive(Debug, Clone, Copy, Default)]
 struct PartitionWork {
-    meter: Meter,
+    meter: Meter<600>,
     position: Option<Offset>,
     reached: Offset,
+    skipped: u64,
+    committed: Offset,
 }
 
 /// The work of the shown group, of its retry topics, and of the share groups.
@@ -123,6 +126,21 @@ impl Work {
         self.partition(partition).reached
     }
 
+    /// Records of that partition that the group has never processed, because a commit or a seek has put it behind them.
+    pub fn skipped(&self, partition: u16) -> u64 {
+        self.partition(partition).skipped
+    }
+
+    /// When its `poll()` has last returned records.
+    pub fn polled_us(&self, consumer: NodeId) -> Micros {
+        self.find(Handler::Node(consumer)).map_or(0, |work| work.polled_us)
+    }
+
+    pub(super) fn polled(&mut self, consumer: NodeId, at_us: Micros) {
+        let (kind, number) = place(Handler::Node(consumer));
+        grown(&mut self.handlers[kind], number).polled_us = at_us;
+    }
+
     fn partition(&self, index: u16) -> PartitionWork {
         self.partitions.get(usize::from(index)).copied().unwrap_or_default()
     }
@@ -141,8 +159,23 @@ impl Work {
         is_again
     }
 
+    /// An offset that goes back was reset, and the last position says nothing any more.
+    pub(super) fn commit(&mut self, partition: u16, offset: Offset) {
+        let work = grown(&mut self.partitions, partition.into());
+        if offset < std::mem::replace(&mut work.committed, offset) {
+            work.position = None;
+        }
+    }
+
     pub(super) fn move_to(&mut self, partition: u16, offset: Offset) {
-        grown(&mut self.partitions, partition.into()).position = Some(offset);
+        let work = grown(&mut self.partitions, partition.into());
+        match work.position {
+            // It reads everything again.
+            _ if offset == 0 => work.skipped = 0,
+            Some(position) if position < offset => work.skipped += offset.saturating_sub(work.reached.max(position)),
+            _ => {}
+        }
+        work.position = Some(offset);
     }
 
     /// Counts a record for the rates, whatever has become of it.
