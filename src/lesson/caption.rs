@@ -4,12 +4,13 @@ use crate::components::button::button;
 use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::{Icon, sign};
 use crate::components::status_line::status_line;
+use crate::context::{Pace, use_run};
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::playback::{Later, Playback};
 use partitura_run::status_line::StatusLine;
 use partitura_run::trouble::Troubles;
-use yew::{Callback, Html, classes, html};
+use yew::{Callback, Html, classes, component, html};
 
 /// Says that the clip plays fast now, or that it has skipped some time.
 pub fn time_sign(playback: &Playback) -> Html {
@@ -23,6 +24,20 @@ pub fn time_sign(playback: &Playback) -> Html {
         <p {class} role="status" data-screen-only="" data-testid={id}>
             { sign(Icon::FastForward) }<span>{ words }</span>
         </p>
+    }
+}
+
+/// It is drawn in the turn of the picture, so that both show the same number.
+#[component]
+fn StepFigure() -> Html {
+    let context = use_run(Pace::Picture(Side::Left));
+    let page = context.read();
+    html! {
+        if let Some((name, value)) = page.playback.figure() {
+            <p class="step-figure" data-testid="figure">
+                <Figure form={FigureForm::NameFirst} name={name.to_owned()} {value} />
+            </p>
+        }
     }
 }
 
@@ -51,11 +66,7 @@ pub fn view(playback: &Playback, troubles: &Troubles, on_intent: &Callback<Inten
     html! {
         <div class="caption">
             { status_line(&line, true) }
-            if let Some((name, value)) = playback.figure() {
-                <p class="step-figure" data-testid="figure">
-                    <Figure form={FigureForm::NameFirst} name={name.to_owned()} {value} />
-                </p>
-            }
+            <StepFigure />
             if let Some(ahead) = ahead {
                 <p class="ahead" data-screen-only="" data-testid="ahead">
                     { ahead }

@@ -50,11 +50,12 @@ impl PageState {
     }
 
     /// Shows what a link has opened. If it has opened no run, the one before stays, and gets the address bar back.
-    pub(in crate::context) fn open_link(&mut self, playback: Option<Playback>, place: PagePlace) {
+    pub(in crate::context) fn open_link(&mut self, playback: Option<Playback>, mut place: PagePlace) {
         self.layout.is_at_start = false;
         self.is_touched = playback.is_none();
-        if let Some(playback) = playback {
-            self.replace(playback, place.origin.clone());
+        match playback {
+            Some(playback) => self.replace(playback, place.origin.clone()),
+            None => place.view_id = place.view_id.or(Some(self.layout.view)),
         }
         self.go_to(place);
     }
