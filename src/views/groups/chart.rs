@@ -148,7 +148,7 @@ fn label(band: &RebalanceBand, chart: &Chart, props: &ChartProps) -> Html {
             data-generation={band.generation.to_string()}
             onclick={props.on.reform(move |_| Msg::WhyOf(reason))}
         >
-            <b>{ &label.first }</b>
+            <b>{ &label.first }</b>{ " " }
             <span>{ &label.second }</span>
         </button>
     }
