@@ -11,6 +11,7 @@ pub mod icon;
 pub mod menu;
 pub mod process_badge;
 pub mod record_chip;
+pub mod shapes;
 pub mod size;
 pub mod status_line;
 pub mod step_label;

@@ -54,6 +54,7 @@ details! {
     Bytes = "bytes", "In Log: the size of each log, and the bytes of a record as its width.";
     Hash = "hash", "How a key finds its partition.";
     Sum = "sum", "How the consumers' counts of a key add up to one total.";
+    Effects = "effects", "The database that the consumers write to, and what it gets twice.";
     Order = "order", "What each consumer has handled last, and what has overtaken what.";
 }
 

@@ -1,7 +1,11 @@
 //! The dialog *Legend*: the marks of the picture, and the keyboard.
 
 use crate::components::dialog::Dialog;
+use crate::components::shapes::Shapes;
+use crate::components::svg::px;
 use crate::context::RunContext;
+use partitura_scene::flow::{LEGEND_SAMPLE, legend};
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -108,7 +112,7 @@ const MARKS: &[Mark] = &[
     )
     .if_drawn(".vessel"),
     mark("barrier", "", "The copy that the waiting records wait for.").if_drawn(".blocked"),
-    mark("record k0", "A", "A record. The letter stands for its key.").if_drawn(".picture:not(.close-up) .cell"),
+    mark("record k0", "A", "A record. It shows a part of its key.").if_drawn(".picture:not(.close-up) .cell"),
     mark("record k1", "41", "A record, with the last digits of its offset.").if_drawn(".close-up .cell"),
     mark("empty", "", "A record that this copy does not have yet.").if_drawn(".empty-slot"),
     mark("text", "✓", "The producer has the acknowledgement for this record.").if_drawn(".acknowledged"),
@@ -236,12 +240,24 @@ pub fn Legend() -> Html {
         let sample = html! { <span class={classes!("sample", mark.class)} aria-hidden={hidden}>{ mark.text }</span> };
         row(sample, mark.meaning)
     });
+    let is_flow = matches!(gloo::utils::document().query_selector(".flow-view"), Ok(Some(_)));
+    let flow_marks = legend().into_iter().map(|(shapes, meaning)| {
+        let [width, height] = [LEGEND_SAMPLE.0, LEGEND_SAMPLE.1].map(px);
+        let sample = html! {
+            <svg class="flow-picture" {width} {height} aria-hidden="true">
+                <Shapes name="sample" shapes={Rc::from(shapes)} />
+            </svg>
+        };
+        row(sample, meaning)
+    });
     let keys = KEYS
         .iter()
         .map(|(keys, meaning)| row(keys.iter().map(|key| html! { <kbd>{ *key }</kbd> }).collect(), meaning));
     html! {
         <Dialog title="Legend" id="help-dialog" on_close={dispatch.reduce_mut_callback(|state| state.is_open = false)}>
-            <dl class="marks-explained">{ for marks }</dl>
+            <dl class="marks-explained">
+                if is_flow { { for flow_marks } } else { { for marks } }
+            </dl>
             <h3>{ "Keyboard" }</h3>
             <dl>{ for keys }</dl>
             <p>{ "Keys do not work while you type in a field." }</p>

@@ -41,7 +41,7 @@ pub(super) struct Animator {
     is_playing: bool,
     /// `prefers-reduced-motion`: all records are at their places, and there are no dots.
     is_still: bool,
-    /// Whether the travellers are on the canvas. At rest they are SVG, which prints and exports well.
+    /// Whether the travellers are on the canvas. At rest, on paper and in a file they are SVG.
     has_travellers: bool,
     is_blank: bool,
     last_frame_ms: Option<f64>,
@@ -66,7 +66,7 @@ impl Animator {
             self.sprites.clear();
         }
         if !self.is_still {
-            self.sprites.follow(&scene);
+            self.sprites.follow(&scene, is_playing);
         }
         self.has_travellers = !self.is_still && (is_playing || self.sprites.is_moving());
         self.scene = Some((scene.clone(), source.clone()));

@@ -4,7 +4,6 @@ mod animator;
 mod hash;
 mod pen;
 mod picture;
-mod shapes;
 mod tools;
 
 pub use animator::DotSource;

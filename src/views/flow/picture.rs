@@ -1,9 +1,10 @@
 //! The picture as SVG, with the headings of its columns, and the canvas of the records in flight.
 
 use super::animator::{Animator, DotSource};
-use super::shapes::Shapes;
 use crate::components::button::button;
+use crate::components::shapes::Shapes;
 use crate::components::svg::px;
+use crate::components::trouble_badge::trouble_badge;
 use partitura_scene::brokers::focus::FocusStep;
 use partitura_scene::flow::{
     ColumnHead, FlowModel, FlowScene, FlowTarget, FlowThing, Shape, Tile, describe, next_thing,
@@ -52,20 +53,13 @@ pub fn FlowPicture(props: &FlowPictureProps) -> Html {
     }
     let summary = use_description(&props.model, props.is_playing);
     let (width, height) = scene.columns.size;
-    let resting = scene.travellers().filter(|_| !is_on_canvas);
     let names = |is_label: bool| {
-        resting
-            .clone()
-            .filter(move |tile| tile.has_label() == is_label)
-            .flat_map(Tile::name_shapes)
+        let tiles = scene.travellers().filter(move |tile| tile.has_label() == is_label);
+        tiles.flat_map(Tile::name_shapes)
     };
-    let records = if is_on_canvas {
-        Vec::new()
-    } else {
-        scene.travellers_at_rest()
-    };
-    let records: Rc<[Shape]> = records.into_iter().chain(names(false)).collect();
-    let labels: Rc<[Shape]> = scene.labels.iter().cloned().chain(names(true)).collect();
+    let records: Rc<[Shape]> = scene.travellers_at_rest().into_iter().chain(names(false)).collect();
+    let [labels, record_labels]: [Rc<[Shape]>; 2] = [scene.labels.as_slice().into(), names(true).collect()];
+    let at_rest = classes!("at-rest", is_on_canvas.then_some("on-canvas"));
     html! {
         <div class="flow-sheet" style={format!("height:{height}px")}>
             <p id={props.summary} class="visually-hidden" data-testid="stage-summary">{ summary }</p>
@@ -75,10 +69,13 @@ pub fn FlowPicture(props: &FlowPictureProps) -> Html {
                         <Shapes key={&*layer.id} name={layer.id.clone()} shapes={layer.shapes.clone()} />
                     }) }
                 </g>
-                <Shapes name="travellers" shapes={records} />
-                <g data-lesson-label="" data-testid="tags"><Shapes name="labels" shapes={labels} /></g>
+                <g class={at_rest.clone()}><Shapes name="travellers" shapes={records} /></g>
+                <g data-lesson-label="" data-testid="tags">
+                    <Shapes name="labels" shapes={labels} />
+                    <g class={at_rest}><Shapes name="names" shapes={record_labels} /></g>
+                </g>
             </svg>
-            <canvas ref={canvas} class="flights" aria-hidden="true" data-testid="flights" />
+            <canvas ref={canvas} class="flights" aria-hidden="true" data-screen-only="" data-testid="flights" />
             if let Some(on_choice) = &props.on_choice {
                 <Things scene={scene.clone()} on_choice={on_choice.clone()} summary={props.summary} />
                 <Heads heads={scene.heads.clone()} on_choice={on_choice.clone()} />
@@ -127,7 +124,7 @@ fn Heads(props: &HeadsProps) -> Html {
                     .html(text)
             }
         };
-        html! { <div class="flow-head" style={format!("left:{:.0}px;width:{:.0}px", head.span.0, head.span.1)}>{ inner }</div> }
+        html! { <div class="flow-head" style={format!("left:{:.0}px;width:{:.0}px", head.span.0, head.span.1)}>{ inner }{ trouble_badge(head.mark.as_ref()) }</div> }
     };
     props.heads.iter().map(head).collect()
 }
@@ -199,10 +196,11 @@ fn Things(props: &ThingsProps) -> Html {
         let (scene, host, choose, focused) = (props.scene.clone(), host.clone(), choose.clone(), focused.clone());
         move |event: KeyboardEvent| {
             let Some((_, id)) = thing_of(&event) else { return };
-            if event.ctrl_key() || event.alt_key() || event.meta_key() || event.shift_key() {
+            if event.ctrl_key() || event.alt_key() || event.meta_key() {
                 return;
-            } else if matches!(event.key().as_str(), "Enter" | " ") {
-                choose(&event, None, false);
+            }
+            if matches!(event.key().as_str(), "Enter" | " ") {
+                choose(&event, None, event.shift_key());
             } else if let Some(step) = FocusStep::from_key(&event.key()) {
                 if let Some(next) = next_thing(&scene.things, &id, step) {
                     focused.set(next.id.clone());
@@ -248,7 +246,9 @@ fn Things(props: &ThingsProps) -> Html {
             >
                 { for things.iter().map(area) }
             </svg>
-            { things.iter().find(|thing| Some(&thing.id) == hovered.as_ref()).map(|thing| tip(thing, (width, height))) }
+            if let Some(thing) = things.iter().find(|thing| Some(&thing.id) == hovered.as_ref()) {
+                { tip(thing, (width, height)) }
+            }
         </>
     }
 }

@@ -1,16 +1,21 @@
 //! Where the columns of the picture are, and how many rows they have room for.
 
 use crate::destination::Destination;
+use crate::trouble_marks::TroubleMark;
 
 /// What the picture has, besides lanes and consumers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Extras {
     /// The keys and the hash. Without them, the producers are one source.
     pub(super) keys: bool,
+    /// The number of characters in the longest of the first keys.
+    pub(super) longest_key: usize,
     /// Records wait in front of `send()`.
     pub(super) backlog: bool,
     /// The sum, or the order of the named records, right of the consumers.
     pub(super) tail: bool,
+    /// That is the sum, which needs room for the counts.
+    pub(super) sum: bool,
     /// Retry topics and the dead-letter topic.
     pub(super) side_lanes: usize,
 }
@@ -30,8 +35,7 @@ pub struct Columns {
     pub(super) lane: (f64, f64),
     pub(super) card: (f64, f64),
     pub(super) tail: (f64, f64),
-    /// Where failed records go down.
-    pub(super) rail: f64,
+
     /// The upper and the lower edge of the topic's lanes.
     pub(super) rows: (f64, f64),
     /// The lower edge of the keys.
@@ -53,31 +57,38 @@ pub struct ColumnHead {
     pub text: String,
     /// Where it leads, and what is there.
     pub leads: Option<(Destination, &'static str)>,
+    /// The worst trouble that has no shape in the picture, such as a broker that is down.
+    pub mark: Option<TroubleMark>,
 }
 
 impl Columns {
     /// The headings are above this line.
     pub(super) const HEAD: f64 = 24.0;
     const LEAST_PITCH: f64 = 30.0;
+    const LEAST_SIDE_PITCH: f64 = 26.0;
+    /// Up to this number of rows are pressed together, so that none of them is left out.
+    const PRESSED: (usize, f64) = (12, 18.5);
 
     pub(super) fn new((width, height): (f64, f64), partitions: usize, extras: Extras) -> Self {
         let is_narrow = width < 620.0;
         let pad = if is_narrow { 6.0 } else { 16.0 };
         let keys_width = match (extras.keys, is_narrow) {
-            (true, false) => (0.11 * width).clamp(92.0, 124.0),
+            (true, false) => (36.0 + 7.7 * extras.longest_key as f64).clamp(84.0, 0.16 * width),
             (true, true) => 24.0,
-            (false, false) => 92.0,
+            (false, false) => 96.0,
             (false, true) => 14.0,
         };
-        let rail = if extras.side_lanes > 0 { pad + 4.0 } else { 0.0 };
+        let rail = if extras.side_lanes > 0 { 1.6 * pad } else { 0.0 };
         let tail_width = match (extras.tail, is_narrow) {
             (false, _) => 0.0,
             (true, true) => 0.24 * width,
+            (true, false) if extras.sum => (0.235 * width).min(260.0),
             (true, false) => (0.18 * width).min(200.0),
         };
         let card_width = match (is_narrow, extras.tail) {
             (true, true) => 0.115 * width,
-            (true, false) => 0.25 * width,
+            (true, false) => 0.22 * width,
+            (false, true) if extras.sum => (0.12 * width).min(150.0),
             (false, true) => (0.15 * width).min(176.0),
             (false, false) => (0.2 * width).clamp(168.0, 230.0),
         };
@@ -93,11 +104,12 @@ impl Columns {
 
         let top = Self::HEAD + 8.0;
         let sides = extras.side_lanes as f64;
-        let height = height.max(top + 8.0 + (partitions.clamp(3, 6) as f64 + 1.2 * sides) * Self::LEAST_PITCH);
+        let height =
+            height.max(top + 8.0 + partitions.clamp(3, 6) as f64 * Self::PRESSED.1 + sides * Self::LEAST_SIDE_PITCH);
         let free = height - top - 8.0;
-        let side_pitch = (free / (partitions.clamp(1, 6) as f64 + sides)).clamp(1.2 * Self::LEAST_PITCH, 104.0);
+        let side_pitch = (free / (partitions.clamp(1, 6) as f64 + sides)).clamp(Self::LEAST_SIDE_PITCH, 104.0);
         let bottom = top + free - sides * side_pitch;
-        let keys_bottom = bottom - if extras.backlog { 40.0 } else { 0.0 };
+        let keys_bottom = bottom - if extras.backlog && extras.keys { 40.0 } else { 0.0 };
         Self {
             size: (width, height),
             is_narrow,
@@ -107,13 +119,20 @@ impl Columns {
             lane: (source + fan, card.0 - link),
             card,
             tail,
-            rail: width - pad - 2.0,
+
             rows: (top, bottom),
             keys_bottom,
             side_pitch,
-            most_lanes: (((bottom - top) / Self::LEAST_PITCH) as usize).clamp(3, 16),
-            most_keys: (((keys_bottom - top) / 21.0) as usize).clamp(3, 16),
+            most_lanes: Self::most_rows(bottom - top, partitions, Self::LEAST_PITCH),
+            most_keys: Self::most_rows(keys_bottom - top, Self::PRESSED.0, 21.0),
         }
+    }
+
+    fn most_rows(room: f64, wanted: usize, pitch: f64) -> usize {
+        let fits_pressed = wanted <= Self::PRESSED.0 && wanted as f64 * Self::PRESSED.1 <= room;
+        ((room / pitch) as usize)
+            .clamp(3, 16)
+            .max(if fits_pressed { wanted } else { 0 })
     }
 }
 

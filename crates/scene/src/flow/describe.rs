@@ -5,9 +5,9 @@ use super::model::{FlowConsumer, FlowLane, FlowModel, SideLane, Tail};
 use super::record::{FlowRecord, RecordLook, Station, TileId};
 use partitura_run::format::{counted, delay, grouped};
 
-/// The whole picture in a few sentences. What is wrong comes first.
+/// The whole picture in a few sentences.  The page puts what is wrong in front of them.
 pub fn describe(model: &FlowModel) -> String {
-    let mut sentences: Vec<String> = model.troubles.description().into_iter().collect();
+    let mut sentences = Vec::new();
     let partitions = counted(model.partitions.into(), "partition");
     let kind = if model.is_shared { "share group" } else { "group" };
     sentences.push(format!(
@@ -32,7 +32,7 @@ pub fn describe(model: &FlowModel) -> String {
             rate_words(rate(&source))
         ));
     }
-    if let Some(typed) = &model.typed {
+    for typed in &model.typed {
         sentences.push(format!("The key {} goes to P{}.", typed.text, typed.record.partition));
     }
     let moved = model
@@ -64,12 +64,23 @@ pub fn describe(model: &FlowModel) -> String {
     let side_lanes = model.side_lanes.iter().filter(|lane| lane.waiting > 0);
     sentences.extend(side_lanes.map(|lane| side_lane_words(lane) + "."));
     match &model.tail {
-        Some(Tail::Sum(sum)) => {
+        Some(Tail::Sum(sum)) if sum.sent.is_some() => {
             let counts = counted(sum.counts.len() as u64, "consumer");
             sentences.push(format!(
                 "The counts of {counts} for {} add up to {}.",
                 sum.name,
                 grouped(sum.total)
+            ));
+        }
+        Some(Tail::Database(database)) => {
+            let [stored, twice, ignored] = [
+                database.effects.applied,
+                database.effects.repeated,
+                database.effects.ignored,
+            ]
+            .map(grouped);
+            sentences.push(format!(
+                "The database has stored {stored} records, {twice} of them twice. It has ignored {ignored} repeats."
             ));
         }
         Some(Tail::Order(records)) if !records.is_empty() => {

@@ -3,6 +3,7 @@
 use super::layout::FlowScene;
 use super::shape::{Ink, on_curve};
 use crate::brokers::geometry::Point;
+use crate::palette::Colour;
 use partitura_engine::base::Micros;
 use partitura_run::account::traffic::{Sample, Samples, Traffic};
 
@@ -19,7 +20,7 @@ pub struct Dot {
 
 /// The wall time in which a dot crosses the picture.
 const CROSSING_MS: f64 = 2_600.0;
-/// About this many dots are on the bands and in the lanes.
+/// About this many dots are on the bands and in the lanes of a wide picture.
 const WANTED: f64 = 0.7 * Samples::KEPT as f64;
 
 /// Fills `dots` for that moment, which may be later than the scene's. A dot's place follows from the time at which its
@@ -33,14 +34,20 @@ pub fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut Vec<Do
     let per_us = columns.size.0 / (1_000.0 * CROSSING_MS * story.speed);
     let longest = columns.lane.1 - columns.source;
     let on_the_way = scene.model.full_rate / 1e6 * longest / per_us;
-    let level = (on_the_way / WANTED).log2().ceil().max(0.0) as u32;
+    let level = (on_the_way / WANTED / (columns.size.0 / 900.0).min(1.0))
+        .log2()
+        .ceil()
+        .max(0.0) as u32;
     let gone = |sample: &Sample| now.saturating_sub(sample.at_us) as f64 * per_us;
     let mut add = |sample: &Sample, on_line: Point, width: f64| {
         // The same record always has the same place across its band.
         let across = f64::from(sample.id.1.wrapping_mul(2_654_435_761) >> 16) / 65_536.0 - 0.5;
         dots.push(Dot {
             centre: Point::new(on_line.x, on_line.y + across * (width - 6.0).max(0.0)),
-            ink: Ink::Key(story.colour(sample.id.0)),
+            ink: match story.colour(sample.id.0) {
+                Colour::NONE => Ink::Soft,
+                colour => Ink::Key(colour),
+            },
             is_quiet: story.is_quiet(sample.id.0),
         });
     };

@@ -9,7 +9,7 @@ use partitura_engine::client::producer::murmur2_steps::Murmur2Steps;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
-use partitura_run::account::traffic::RouteKey;
+use partitura_run::account::traffic::{NamedRecord, RouteKey};
 use partitura_run::format::{grouped, shortened};
 
 /// The steps from one key to its partition.
@@ -55,12 +55,8 @@ impl HashBox {
 
 const MOST_LETTERS: usize = 20;
 
-pub(super) fn first_partitioner(world: Focus, view: &ClusterView) -> PartitionerClass {
-    partitioners(world, view).into_iter().next().unwrap_or_default()
-}
-
 /// The different partitioners of the producers.
-fn partitioners(world: Focus, view: &ClusterView) -> Vec<PartitionerClass> {
+pub(super) fn partitioners(world: Focus, view: &ClusterView) -> Vec<PartitionerClass> {
     let mut classes = Vec::new();
     for producer in &view.producers {
         if let NodeId::Producer(number) = producer.node
@@ -135,6 +131,12 @@ pub(super) fn chains(
     chains
 }
 
+/// While a question is open, a chain ends after its key, because its partition may be the answer.
+pub(super) fn conceal(chain: &mut HashChain) {
+    chain.boxes.truncate(1);
+    chain.boxes.push(HashBox::new("partition", "?"));
+}
+
 /// The subjects and the keys of the named records. Otherwise the first key of the story, or the most frequent one.
 fn story_keys(story: &Story, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
     /// A subject with several keys shows each of them this long, on the wall clock.
@@ -144,7 +146,13 @@ fn story_keys(story: &Story, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
         RouteKey::Part(key) => Some((subject, key)),
         RouteKey::Many | RouteKey::None => None,
     };
-    let mut named: Vec<(KeyId, KeyId)> = story.named.iter().filter_map(|one| whole(one.id.0, one.key)).collect();
+    // A record from before a change of the rule has a key that no band has any more.
+    let has_band = |record: &&NamedRecord| {
+        let mut bands = sources.iter().flat_map(|source| &source.bands);
+        record.handled.is_none() || bands.any(|band| (band.id.source, band.id.key) == (Some(record.id.0), record.key))
+    };
+    let named = story.named.iter().filter(has_band);
+    let mut named: Vec<(KeyId, KeyId)> = named.filter_map(|record| whole(record.id.0, record.key)).collect();
     named.dedup();
     named.truncate(2);
     if !named.is_empty() {
@@ -201,7 +209,7 @@ fn boxes(
         algorithm => HashBox {
             bits: Some(rule.sign.of(hash)),
             ..HashBox::new(
-                format!("{}, positive", algorithm.name()),
+                format!("{}{}", algorithm.name(), if with_inner { ", positive" } else { "" }),
                 grouped(rule.sign.of(hash).into()),
             )
         },

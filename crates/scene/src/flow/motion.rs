@@ -1,7 +1,7 @@
 //! Turns each change of the layout into a short movement, and keeps small changes of a measured rate out of it.
 
 use super::record::BandId;
-use partitura_engine::base::{KeyId, NodeId};
+use partitura_engine::base::{KeyId, Micros, NodeId};
 use std::collections::BTreeMap;
 
 /// A part of the picture that keeps its identity.
@@ -32,6 +32,7 @@ pub struct Motion {
     settled: BTreeMap<Mover, (f64, bool)>,
     now_ms: f64,
     ends_ms: f64,
+    virtual_ms: f64,
     size: (f64, f64),
     is_instant: bool,
     is_still: bool,
@@ -56,8 +57,14 @@ impl Motion {
         self.now_ms < self.ends_ms
     }
 
-    pub(super) fn begin(&mut self, size: (f64, f64)) {
-        self.is_instant = self.is_still || self.size != size;
+    /// Nothing moves into a picture that had no lanes, another size, or a distant moment. `speed` is virtual time for
+    /// each unit of wall time.
+    pub(super) fn begin(&mut self, size: (f64, f64), now: Micros, speed: f64) {
+        let virtual_ms = now as f64 / 1_000.0;
+        let has_jumped =
+            (std::mem::replace(&mut self.virtual_ms, virtual_ms) - virtual_ms).abs() > 1_500.0 * speed.max(1.0);
+        let had_lanes = self.eased.keys().any(|(mover, _)| matches!(mover, Mover::Lane(_)));
+        self.is_instant = self.is_still || self.size != size || !had_lanes || has_jumped;
         self.size = size;
     }
 
@@ -130,7 +137,7 @@ mod tests {
     use super::*;
 
     fn place(motion: &mut Motion, now_ms: f64, is_still: bool, to: f64) -> f64 {
-        motion.at(now_ms, is_still, true).begin((800.0, 600.0));
+        motion.at(now_ms, is_still, true).begin((800.0, 600.0), 0, 1.0);
         let place = motion.ease(Mover::Lane(Some(0)), "y", to);
         motion.end();
         place

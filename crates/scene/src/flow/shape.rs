@@ -61,6 +61,15 @@ impl Ink {
         }
     }
 
+    /// The colour of a key for a band or a bar. The neutral colour of a tile is too pale for them.
+    pub(super) fn without_letters(colour: Colour) -> Self {
+        if colour == Colour::NONE {
+            Self::Edge
+        } else {
+            Self::Key(colour)
+        }
+    }
+
     pub(super) fn fill(self) -> Paint {
         Paint {
             fill: Some(self),

@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, VecDeque};
 /// The wall time in which a record crosses the whole picture. No way takes longer.
 const CROSSING_MS: f64 = 1_400.0;
 const DETOUR_MS: f64 = 900.0;
+const BATCH_GAP_MS: f64 = 45.0;
 
 #[derive(Debug, Clone)]
 struct Sprite {
@@ -20,6 +21,8 @@ struct Sprite {
     way: VecDeque<Point>,
     /// In units for each millisecond.
     speed: f64,
+    /// How long it stays where it is before it moves.
+    wait_ms: f64,
     /// The scene has no place for it any more. It ends its way, and is gone.
     is_leaving: bool,
 }
@@ -28,23 +31,31 @@ struct Sprite {
 #[derive(Debug, Clone, Default)]
 pub struct Sprites {
     all: BTreeMap<TileId, Sprite>,
-    width: f64,
+    size: (f64, f64),
 }
 
 impl Sprites {
-    /// Takes the places of a new scene.
-    pub fn follow(&mut self, scene: &FlowScene) {
-        if std::mem::replace(&mut self.width, scene.columns.size.0) != self.width {
+    /// Takes the places of a new scene. While the run is paused, a record that is new to the picture is at its place at once.
+    pub fn follow(&mut self, scene: &FlowScene, is_playing: bool) {
+        if std::mem::replace(&mut self.size, scene.columns.size) != self.size {
             self.all.clear();
         }
-        let usual_speed = self.width / CROSSING_MS;
+        let usual_speed = self.size.0 / CROSSING_MS;
         let mut before = std::mem::take(&mut self.all);
-        for tile in scene.travellers() {
+        // The records of one batch set off one after the other, the oldest first.
+        let mut tiles: Vec<&Tile> = scene.travellers().collect();
+        tiles.sort_by(|a, b| b.record.came.1.total_cmp(&a.record.came.1));
+        let mut set_off: BTreeMap<u16, f64> = BTreeMap::new();
+        for tile in tiles {
             let record = &tile.record;
             let sprite = match before.remove(&record.id) {
                 Some(mut sprite) => {
                     let from = std::mem::replace(&mut sprite.tile, tile.clone()).record.station;
                     if from != record.station {
+                        if from == Station::Producer && sprite.way.is_empty() {
+                            let wait_ms = set_off.entry(record.partition).or_default();
+                            sprite.wait_ms = std::mem::replace(wait_ms, *wait_ms + BATCH_GAP_MS);
+                        }
                         // It may not have reached its last place, which is no part of its way any more.
                         let next = scene.way(from, tile);
                         let passed = sprite.way.back().copied().unwrap_or(sprite.at).x;
@@ -58,12 +69,18 @@ impl Sprites {
                     }
                 }
                 None => {
-                    let mut way: VecDeque<Point> = scene.way(record.came.0, tile).into();
+                    let travels = is_playing || matches!(record.id, TileId::Typed(..));
+                    let mut way: VecDeque<Point> = if travels {
+                        scene.way(record.came.0, tile).into()
+                    } else {
+                        VecDeque::new()
+                    };
                     let mut sprite = Sprite {
                         tile: tile.clone(),
                         at: way.pop_front().unwrap_or(tile.rect.centre()),
                         way,
                         speed: usual_speed,
+                        wait_ms: 0.0,
                         is_leaving: false,
                     };
                     sprite.pace(usual_speed);
@@ -110,7 +127,9 @@ impl Sprites {
             .all
             .values()
             .filter(|sprite| !(sprite.tile.merges && sprite.has_arrived()));
-        let mut tiles: Vec<Tile> = seen.map(|sprite| sprite.tile.moved_to(sprite.at, self.width)).collect();
+        let mut tiles: Vec<Tile> = seen
+            .map(|sprite| sprite.tile.moved_to(sprite.at, self.size.0))
+            .collect();
         tiles.sort_by_key(|tile| tile.record.title.is_some());
         tiles
     }
@@ -137,6 +156,9 @@ impl Sprite {
     fn advance(&mut self, ms: f64) {
         /// Near its place it slows down, so that a place that moves ten times a second is followed smoothly.
         const SOFT_MS: f64 = 90.0;
+        let waited_ms = ms.min(self.wait_ms);
+        self.wait_ms -= waited_ms;
+        let ms = ms - waited_ms;
         let mut reach = self.speed * ms;
         while let Some(next) = self.way.front().copied() {
             let distance = self.at.distance(next);

@@ -1,6 +1,6 @@
 //! A record at its place, and the shapes that draw it.
 
-use super::record::{FlowRecord, RecordLook};
+use super::record::{FlowRecord, RecordLook, Station};
 use super::shape::{Ink, PathData, Shape, around, words_at};
 use crate::brokers::geometry::{Point, Rect};
 use std::collections::BTreeMap;
@@ -50,8 +50,17 @@ impl Tile {
         self.record.title.as_ref().is_some_and(|title| title.is_label)
     }
 
-    fn is_plain(&self) -> bool {
-        self.record.look == RecordLook::Plain && self.record.title.is_none() && self.record.timer.is_none()
+    /// The colour of a tile that is only a box with letters, and whether it is quiet.
+    fn plain_look(&self) -> Option<(Ink, bool)> {
+        let record = &self.record;
+        match record.look {
+            // Records in a producer lie on top of each other.
+            _ if record.title.is_some() || record.timer.is_some() || record.station == Station::Producer => None,
+            RecordLook::Plain => Some((Ink::Key(record.mark.colour), record.is_quiet)),
+            RecordLook::Failed if self.rect.h < 13.0 => Some((Ink::Warn, false)),
+            RecordLook::Dead if self.rect.h < 13.0 => Some((Ink::Bad, false)),
+            _ => None,
+        }
     }
 
     fn opacity(&self) -> f64 {
@@ -77,6 +86,7 @@ impl Tile {
             shapes.push(Ink::Paper.fill().edged(Ink::Line, 3.0).circle(centre, radius));
             let ink = match record.look {
                 RecordLook::Acquired(_) => Ink::Focus,
+                _ if record.is_quiet => Ink::Soft,
                 _ => Ink::Warn,
             };
             shapes.push(ink.stroke(3.0).path(PathData::arc(centre, radius, left)));
@@ -87,13 +97,15 @@ impl Tile {
                     .edged(Ink::Text, 1.5)
                     .rect(rect.inset(-2.5), corner + 2.0),
             );
+        } else if rect.h >= 13.0 {
+            shapes.push(Ink::Paper.fill().rect(rect.inset(-1.0), corner + 1.0));
         }
         let (paint, letters) = match record.look {
             RecordLook::Typed => (Ink::Focus.fill(), Ink::Paper),
-            RecordLook::Again => (Ink::Warn.fill(), Ink::Paper),
+            RecordLook::Again if record.title.is_none() => (Ink::Paper.fill().edged(Ink::Warn, 1.5), Ink::Warn),
             RecordLook::Skipped => (Ink::Paper.fill().edged(Ink::Bad, 1.5), Ink::Soft),
-            RecordLook::Failed if rect.h < 16.0 => (Ink::Warn.fill().edged(Ink::Paper, 1.0), Ink::Paper),
-            RecordLook::Dead if rect.h < 16.0 => (Ink::Bad.fill(), Ink::Paper),
+            RecordLook::Failed if rect.h < 13.0 => (Ink::Warn.fill().edged(Ink::Paper, 1.0), Ink::Paper),
+            RecordLook::Dead if rect.h < 13.0 => (Ink::Bad.fill(), Ink::Paper),
             RecordLook::Plain => (key.fill().faded(self.opacity()), Ink::OnKey),
             _ => (key.fill(), Ink::OnKey),
         };
@@ -101,7 +113,7 @@ impl Tile {
         if let Some((text, size)) = self.letters() {
             shapes.push(letters.text(words_at(centre.x, centre.y, size, text).strong().middle()));
         }
-        if rect.h >= 16.0 {
+        if rect.h >= 13.0 {
             self.badge(&mut shapes);
         }
         shapes
@@ -188,10 +200,8 @@ pub(super) fn ordinal(rank: usize) -> String {
 pub(super) fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shape> {
     let mut paths: BTreeMap<_, PathData> = BTreeMap::new();
     let mut rows: Vec<Shape> = Vec::new();
-    for tile in tiles.clone().filter(|tile| tile.is_plain()) {
-        let path = paths
-            .entry((tile.record.mark.colour, tile.record.is_quiet))
-            .or_default();
+    for (tile, look) in tiles.clone().filter_map(|tile| Some((tile, tile.plain_look()?))) {
+        let path = paths.entry(look).or_default();
         path.add_box(tile.rect, tile.rect.w.min(tile.rect.h) / 5.0);
         let Some((text, size)) = tile.letters() else { continue };
         let (centre, middle) = (tile.rect.centre(), (text.chars().count() as f64 - 1.0) / 2.0);
@@ -207,10 +217,10 @@ pub(super) fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> V
             }),
         }
     }
-    let paint = |colour, is_quiet| Ink::Key(colour).fill().faded(if is_quiet { QUIET } else { 1.0 });
+    let paint = |ink: Ink, is_quiet| ink.fill().faded(if is_quiet { QUIET } else { 1.0 });
     let paths = paths
         .into_iter()
-        .map(|((colour, is_quiet), path)| paint(colour, is_quiet).path(path));
-    let special = tiles.filter(|tile| !tile.is_plain()).flat_map(Tile::shapes);
+        .map(|((ink, is_quiet), path)| paint(ink, is_quiet).path(path));
+    let special = tiles.filter(|tile| tile.plain_look().is_none()).flat_map(Tile::shapes);
     paths.chain(rows).chain(special).collect()
 }

@@ -35,7 +35,10 @@ impl FlowScene {
         let mut at = from;
         if at == Station::Source {
             let band = match record.id {
-                TileId::Typed(..) => self.bands.iter().find(|band| band.id.is_none()),
+                TileId::Typed(..) => self
+                    .bands
+                    .iter()
+                    .find(|band| band.id.is_none() && self.lanes[band.lane].partition == Some(record.partition)),
                 TileId::Record(_) => self.band_of(record.subject(), record.key, record.partition),
             };
             let points = band

@@ -11,8 +11,9 @@ use crate::flow::record::BandId;
 use crate::flow::shape::{Ink, PathData, Shape, around, between, on_curve, words_at};
 use crate::flow::thing::FlowTarget;
 use crate::flow::tile::Tile;
-use crate::palette::Colour;
+
 use partitura_run::account::traffic::RouteKey;
+use partitura_run::format::grouped;
 use partitura_run::view_id::ViewId;
 
 /// A band at its place.
@@ -51,7 +52,7 @@ impl PlacedBand {
 
 /// A thinner band is drawn this wide.
 const THINNEST: f64 = 1.3;
-const ROW: f64 = 21.0;
+const ROW: f64 = 18.5;
 /// The distance of the bands of one salted key, if each has its salt on it.
 const SALT_PITCH: f64 = 14.0;
 
@@ -62,13 +63,13 @@ impl FlowScene {
         let mut rest = &widths[..];
         let of_source = |source: &FlowSource| rest.split_off(..source.bands.len()).unwrap_or_default();
         let widths: Vec<&[f64]> = model.sources.iter().map(of_source).collect();
-        let own_row = model.typed.as_ref().filter(|typed| self.typed_band(typed).is_none());
+        let own_row = model.typed.iter().find(|typed| self.typed_band(typed).is_none());
 
         let rows = (columns.rows.0, columns.keys_bottom);
         let least = |pitch: f64| {
             let heights = model.sources.iter().zip(&widths).map(move |(source, widths)| {
                 let height: f64 = widths.iter().map(|width| slot(source, *width, pitch)).sum();
-                (height + 6.0).max(ROW)
+                (height + 4.0).max(ROW)
             });
             own_row
                 .map(|_| ROW + 6.0)
@@ -133,8 +134,12 @@ impl FlowScene {
         if model.has_keys {
             self.draw_gate(centres.first().map(|y| typed_y.first().unwrap_or(y)).copied());
         }
-        if let Some(typed) = &model.typed {
+        for typed in &model.typed {
             fronts.extend(self.draw_typed(typed, typed_y.first().copied()));
+        }
+        if let Some((typed, y)) = own_row.zip(typed_y.first()).filter(|_| !columns.is_narrow) {
+            let name = words_at(columns.keys, *y, 13.0, &typed.text).strong();
+            fronts.push(Ink::Focus.text(name.fit(columns.source - columns.keys - 8.0)));
         }
         fronts.extend(self.draw_backlog());
         self.add_layer("keys", fronts);
@@ -151,16 +156,13 @@ impl FlowScene {
 
     /// The bands of a source, which are the last ones from `first` on.
     fn draw_source(&mut self, source: &FlowSource, first: usize) {
-        let ink = if source.mark.colour == Colour::NONE {
-            Ink::Edge
-        } else {
-            Ink::Key(source.mark.colour)
-        };
-        let (mut flowing, mut dry, mut moved, mut left) = <(PathData, PathData, PathData, PathData)>::default();
+        let ink = Ink::without_letters(source.mark.colour);
+        let [mut flowing, mut idle, mut dry, mut moved, mut left] = <[PathData; 5]>::default();
         for (band, placed) in source.bands.iter().zip(&self.bands[first..]) {
             let ribbon = placed.points.map(|point| (point, placed.width.max(THINNEST)));
             match (band.per_s > 0.0, band.moved_from) {
                 (false, _) => placed.points.windows(2).for_each(|two| dry.add_curve(two[0], two[1])),
+                (true, None) if band.is_idle => idle.add_ribbon(&ribbon),
                 (true, None) => flowing.add_ribbon(&ribbon),
                 (true, Some(_)) => moved.add_ribbon(&ribbon),
             }
@@ -184,6 +186,7 @@ impl FlowScene {
             _ => 0.48,
         };
         let shapes = [
+            (ink.fill().faded(0.12), idle),
             (ink.fill().faded(opacity), flowing),
             (ink.stroke(1.2).dashed().faded(0.7), dry),
             (ink.stroke(1.2).dashed().faded(0.8), left),
@@ -215,13 +218,13 @@ impl FlowScene {
         if source.subject.is_some() {
             let chip = Rect::new(
                 x,
-                y - 9.0,
+                y - 8.0,
                 if source.mark.letters.chars().count() > 1 {
                     19.0
                 } else {
                     17.0
                 },
-                18.0,
+                16.0,
             );
             let letters = words_at(chip.centre().x, y, 10.5, &source.mark.letters)
                 .strong()
@@ -237,8 +240,13 @@ impl FlowScene {
         }
         let rate = rate_words(self.bands[first..].iter().map(|band| band.width).sum::<f64>() / self.width_per_rate);
         if !columns.is_narrow {
-            let (room, is_wide) = (columns.source - 8.0 - x, width >= 34.0 || !self.model.has_keys);
-            let is_strong = !source.is_quiet && (is_wide || !self.model.story.keys.is_empty());
+            let has_room =
+                !self.model.is_lesson && self.model.sources.len() as f64 * 52.0 <= columns.keys_bottom - columns.rows.0;
+            let (room, is_wide) = (
+                columns.source - 8.0 - x,
+                width >= 34.0 || !self.model.has_keys || has_room,
+            );
+            let is_strong = !source.is_quiet && (width >= 34.0 || !self.model.story.keys.is_empty());
             let name = words_at(x, if is_wide { y - 8.0 } else { y }, 12.0, &source.name).strong_if(is_strong);
             shapes.push(if is_strong { Ink::Text } else { Ink::Soft }.text(name.fit(room)));
             shapes.extend(is_wide.then(|| Ink::Soft.text(words_at(x, y + 9.0, 12.0, &rate).fit(room))));
@@ -248,13 +256,15 @@ impl FlowScene {
                 .iter()
                 .all(|other| other == placed || (other.points[1].y - placed.points[1].y).abs() > 10.0);
             let salt = band.salt.as_ref().filter(|_| is_apart && !source.is_quiet);
-            shapes.extend(salt.map(|salt| {
-                Ink::Text.text(
-                    words_at(columns.gate.0 - 4.0, placed.points[1].y, 10.0, salt)
-                        .strong()
-                        .end(),
-                )
-            }));
+            shapes.extend(
+                salt.into_iter()
+                    .flat_map(|salt| pill(columns.gate.0 - 5.0, placed.points[1].y, salt, ink)),
+            );
+        }
+        if let ([band], false) = (&source.bands[..], columns.is_narrow)
+            && let (Some(from), Some(to)) = (band.moved_from, self.model.lanes[band.lane].partition)
+        {
+            shapes.extend(pill(columns.gate.0 - 4.0, y, &format!("P{from}→P{to}"), ink));
         }
         let rect = Rect::new(
             columns.keys - 3.0,
@@ -347,14 +357,11 @@ impl FlowScene {
             width: 0.0,
             points,
         };
-        let mut shapes = vec![
+        let shapes = vec![
             Ink::Focus.stroke(2.5).path(band.line()),
             Ink::Focus.fill().circle(points[0], 4.5),
         ];
-        if let Some(y) = y.filter(|_| !columns.is_narrow) {
-            let name = words_at(columns.keys, y, 13.0, &typed.text).strong();
-            shapes.push(Ink::Focus.text(name.fit(columns.source - columns.keys - 8.0)));
-        }
+
         self.bands.push(band);
         let mut tile = Tile::new(&typed.record, rect.centre(), tile);
         tile.rect.x = self.lanes[lane].room.0 + 4.0;
@@ -363,7 +370,7 @@ impl FlowScene {
         shapes
     }
 
-    /// Records that wait in front of `send()` are a pile below the keys.
+    /// Records that wait in front of `send()` are a pile at the producers, or below the keys.
     fn draw_backlog(&self) -> Vec<Shape> {
         let (columns, backlog) = (self.columns, self.model.backlog);
         if backlog == 0 {
@@ -374,10 +381,34 @@ impl FlowScene {
             .producers_trouble
             .as_ref()
             .map_or(Ink::Warn, |trouble| trouble.severity.into());
+        let (share, count) = (
+            backlog as f64 / (backlog as f64 + 6.0 * self.model.half_lag),
+            grouped(backlog),
+        );
+        if !self.model.has_keys {
+            // It stands on the producers.
+            let foot = (columns.rows.0 + columns.rows.1) / 2.0 - 26.0;
+            let (height, width) = (
+                share * (foot - columns.rows.0 - 30.0),
+                columns.source - columns.keys - 8.0,
+            );
+            let mut rows = PathData::default();
+            for row in 0..(height / 5.0).ceil() as usize {
+                rows.add_box(Rect::new(columns.keys, foot - 5.0 * row as f64 - 4.0, width, 4.0), 0.0);
+            }
+            let text =
+                |above: f64, text: String| ink.text(words_at(columns.keys, foot - height - above, 12.0, text).strong());
+            let words = if columns.is_narrow {
+                vec![text(11.0, count)]
+            } else {
+                vec![text(25.0, format!("{count} wait")), text(11.0, "for send()".to_owned())]
+            };
+            return [vec![ink.fill().path(rows)], words].concat();
+        }
         let room = columns.lane.0 - 12.0 - columns.keys;
-        let length = (room * backlog as f64 / (backlog as f64 + 6.0 * self.model.half_lag)).max(2.0);
+        let length = (room * share).max(2.0);
         let text = |text: String| words_at(columns.keys, columns.keys_bottom + 33.0, 12.0, text).strong();
-        let count = partitura_run::format::grouped(backlog);
+
         let label = text(format!("{count} wait for send()")).or(text(count), room);
         let mut shapes = super::pile::striped(Rect::new(columns.keys, columns.keys_bottom + 6.0, length, 18.0), ink);
         shapes.push(ink.text(label));
@@ -393,6 +424,17 @@ impl FlowScene {
         };
         self.things.iter().find(|thing| thing.id == id).map(|thing| thing.rect)
     }
+}
+
+/// A few characters on a band, which end at `right`.
+fn pill(right: f64, y: f64, text: &str, ink: Ink) -> [Shape; 2] {
+    let label = words_at(0.0, y, 10.0, text).strong();
+    let frame = Rect::new(right - label.width() - 7.0, y - 6.25, label.width() + 7.0, 12.5);
+    let baseline = label.at.y;
+    [
+        ink.fill().rect(frame, 4.0),
+        Ink::OnKey.text(label.at(frame.centre().x, baseline).middle()),
+    ]
 }
 
 /// The height that a band takes at the hash. The bands of one key lie apart there only if they have keys of their own.

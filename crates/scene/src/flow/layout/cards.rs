@@ -11,6 +11,7 @@ use crate::flow::shape::{Ink, PathData, Shape, around, words_at};
 use crate::flow::thing::FlowTarget;
 use crate::flow::tile::Tile;
 use partitura_engine::base::NodeId;
+
 use partitura_run::view_id::ViewId;
 
 /// A consumer at its place.
@@ -24,7 +25,7 @@ impl PlacedCard {
     /// The centre and the radius of its dial.
     pub(in crate::flow) fn dial(&self) -> (Point, f64) {
         let radius = (self.rect.h / 2.0 - 7.0)
-            .clamp(8.5, 19.0)
+            .clamp((self.rect.h / 2.0 - 2.0).min(8.5), 19.0)
             .min((self.rect.w / 7.0).max(12.0));
         let x = (radius + if self.rect.h < 40.0 { 6.0 } else { 10.0 }).min(self.rect.w / 2.0);
         (Point::new(self.rect.x + x, self.rect.centre().y), radius)
@@ -75,7 +76,7 @@ impl FlowScene {
         let (columns, consumers) = (self.columns, &self.model.consumers);
         let pitch = (columns.rows.1 - columns.rows.0) / consumers.len().max(1) as f64;
         let height = (0.72 * pitch)
-            .clamp((pitch - 4.0).min(27.0), if columns.is_narrow { 48.0 } else { 76.0 })
+            .clamp((0.88 * pitch).min(27.0), if columns.is_narrow { 48.0 } else { 76.0 })
             .round();
         let centres = match consumers.len() == self.lanes.len() {
             true => self.lanes.iter().map(|lane| lane.goal_y).collect(),
@@ -95,11 +96,16 @@ impl FlowScene {
 
     pub(super) fn draw_cards(&mut self, motion: &mut Motion) {
         let model = self.model.clone();
-        if model.consumers.is_empty() && !self.columns.is_narrow {
+        if model.consumers.is_empty() {
             let y = (self.columns.rows.0 + self.columns.rows.1) / 2.0;
             self.add_layer(
                 "no-consumer",
-                vec![Ink::Faint.text(words_at(self.columns.card.0, y, 13.0, "No consumer"))],
+                vec![Ink::Faint.text(words_at(
+                    self.columns.card.0,
+                    y,
+                    13.0,
+                    if self.columns.is_narrow { "none" } else { "No consumer" },
+                ))],
             );
         }
         for (consumer, card) in model.consumers.iter().zip(self.cards.clone()) {
@@ -146,6 +152,7 @@ fn card_shapes(consumer: &FlowConsumer, card: &PlacedCard, busy: Option<f64>) ->
         (Mood::Crashed, _) => Ink::Bad,
         (_, Some(ink)) => ink,
         (Mood::Waits | Mood::Hangs, None) => Ink::Warn,
+        _ if consumer.timeout.is_some() => Ink::Warn,
         _ if busy.is_some_and(|busy| busy >= 0.85) => Ink::Warn,
         (Mood::Works, None) => Ink::Ok,
         _ => Ink::Faint,
@@ -159,7 +166,12 @@ fn card_shapes(consumer: &FlowConsumer, card: &PlacedCard, busy: Option<f64>) ->
             format!("{:.0} %", 100.0 * busy)
         }
     });
-    let state = consumer.notice.clone().or(percent);
+    let timeout = consumer
+        .timeout
+        .as_ref()
+        .filter(|_| card.has_two_rows())
+        .map(|(_, words)| words.clone());
+    let state = timeout.or_else(|| consumer.notice.clone()).or(percent);
     let ((left, right), state_ink) = (card.room(), if ink == Ink::Ok { Ink::Soft } else { ink });
     let state = |y: f64| {
         state
@@ -169,24 +181,33 @@ fn card_shapes(consumer: &FlowConsumer, card: &PlacedCard, busy: Option<f64>) ->
     if card.has_two_rows() {
         let y = rect.centre().y - 0.22 * rect.h;
         let name = words_at(left, y, 12.0, &consumer.name).strong();
+        // The dial has the number, too.
+        let whole_name = (name.width() <= right - left).then(|| Ink::Text.text(name.clone()));
         let has_no_records = consumer.records.is_empty() || consumer.mood == Mood::Crashed;
         match state(y) {
             Some(_) if has_no_records => {
                 let below = state(rect.centre().y + 0.19 * rect.h).map(|state| (state.at.y, state.start()));
                 shapes.extend(below.map(|(y, state)| state_ink.text(state.at(left, y).fit(right - left))));
-                shapes.push(Ink::Text.text(name.fit(right - left)));
+                shapes.extend(whole_name);
             }
-            Some(state) if state.width() + name.width() <= right - left => {
+            Some(state) if state.width() + name.width() + 8.0 <= right - left => {
                 shapes.extend([Ink::Text.text(name), state_ink.text(state)])
             }
-            // The dial has the number.
             Some(state) => shapes.push(state_ink.text(state.start().at(left, name.at.y).fit(right - left))),
-            None => shapes.push(Ink::Text.text(name.fit(right - left))),
+            None => shapes.extend(whole_name),
         }
         return (shapes, right);
     }
     let text = match consumer.node {
         None => Some(words_at(right, rect.centre().y, 11.5, &consumer.name).end()),
+        // The dial has a sign in the place of the number.
+        Some(node) if !matches!(consumer.mood, Mood::Works | Mood::Spare) => state(rect.centre().y).map(|state| {
+            let whole = format!("{} {}", node.number(), state.text);
+            state
+                .clone()
+                .text(whole)
+                .or(state.text(node.number().to_string()), right - left)
+        }),
         Some(_) => state(rect.centre().y).filter(|_| consumer.notice.is_some() || right - left >= 100.0),
     };
     let Some(text) = text.filter(|text| text.width() <= right - left + 8.0) else {
@@ -199,21 +220,23 @@ fn card_shapes(consumer: &FlowConsumer, card: &PlacedCard, busy: Option<f64>) ->
 
 fn dial(consumer: &FlowConsumer, card: &PlacedCard, busy: Option<f64>, ink: Ink) -> Vec<Shape> {
     let ((centre, radius), mut shapes) = (card.dial(), Vec::new());
-    let (width, sign) = ((0.3 * radius).max(3.0), 0.36 * radius);
+    let (width, sign) = ((0.3 * radius).max(2.0), 0.36 * radius);
     match consumer.mood {
         Mood::Works => {
             shapes.push(Ink::Cell.stroke(width).circle(centre, radius));
-            let has_arc = busy.is_none_or(|busy| busy >= 0.005);
+            let has_arc = busy.is_none_or(|busy| busy >= 0.005) && consumer.timeout.is_none();
             // Without a time for each record there is no limit, and nothing to measure.
             let (width, share) = busy.map_or((1.5, 1.0), |busy| (width, busy));
             shapes.extend(has_arc.then(|| ink.stroke(width).path(PathData::arc(centre, radius, share))));
         }
-        _ => shapes.push(
-            ink.stroke(1.5)
-                .dashed_if(consumer.mood != Mood::Crashed)
-                .circle(centre, radius),
-        ),
+        _ => shapes.push(ink.stroke(1.0).dashed().circle(centre, radius)),
     }
+    shapes.extend(
+        consumer
+            .timeout
+            .as_ref()
+            .map(|(left, _)| ink.stroke(width).path(PathData::arc(centre, radius, *left))),
+    );
     match consumer.mood {
         Mood::Crashed => shapes.push(ink.stroke(0.7 * width).path(PathData::cross(centre, sign))),
         Mood::Closed => shapes.push(ink.fill().rect(around(centre, 1.8 * sign, 1.8 * sign), 1.0)),

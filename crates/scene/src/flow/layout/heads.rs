@@ -3,6 +3,8 @@
 use crate::destination::Destination;
 use crate::flow::columns::ColumnHead;
 use crate::flow::model::{FlowModel, Tail};
+use crate::trouble_marks::TroubleMark;
+use partitura_run::trouble::{Trouble, TroubleArea};
 use partitura_run::view_id::ViewId;
 
 pub(super) fn heads(model: &FlowModel) -> Vec<ColumnHead> {
@@ -12,6 +14,7 @@ pub(super) fn heads(model: &FlowModel) -> Vec<ColumnHead> {
         span: (left, right - left),
         text,
         leads: leads.map(|(view, about)| (Destination::View(view), about)),
+        mark: None,
     };
     let to_keys = Some((ViewId::Keys, "Where any key goes, and your own keys"));
     let mut heads = Vec::new();
@@ -50,7 +53,15 @@ pub(super) fn heads(model: &FlowModel) -> Vec<ColumnHead> {
     } else {
         format!("Partitions of {}", model.topic)
     };
-    heads.push(head("lanes", columns.lane, topic, to_brokers));
+    let has_no_shape = |trouble: &&Trouble| {
+        matches!(trouble.kind.area(), TroubleArea::Cluster | TroubleArea::Systems)
+            || trouble.partitions.is_empty() && trouble.nodes.is_empty()
+    };
+    let mark = model.troubles.iter().find(has_no_shape).map(TroubleMark::from);
+    heads.push(ColumnHead {
+        mark,
+        ..head("lanes", columns.lane, topic, to_brokers)
+    });
     let (name, notice) = &model.group;
     let (kind, leads) = match model.is_shared {
         true => ("Share group", (ViewId::Queue, "The share group beside a work queue")),
@@ -75,6 +86,7 @@ pub(super) fn heads(model: &FlowModel) -> Vec<ColumnHead> {
     if let Some(tail) = &model.tail {
         let text = match (tail, columns.is_narrow) {
             (Tail::Sum(_), _) => "Total",
+            (Tail::Database(_), _) => "Database",
             (Tail::Order(_), true) => "Read",
             (Tail::Order(_), false) => "Read in this order",
         };

@@ -67,18 +67,21 @@ impl FlowScene {
         let pitch = (columns.rows.1 - columns.rows.0) / model.lanes.len().max(1) as f64;
         let has_marks = model.lanes.iter().any(|lane| lane.uncommitted.is_some());
         let plain = (pitch * if has_marks { 0.58 } else { 0.66 })
-            .clamp((pitch - 5.0).min(27.0), 104.0)
+            .clamp((0.86 * pitch).min(27.0), 104.0)
             .round();
-        let heights: Vec<f64> = inflows.iter().map(|(width, _)| plain.max(width + 6.0)).collect();
+        let heights: Vec<f64> = inflows
+            .iter()
+            .map(|(width, _)| plain.max(width + 2.0 + 0.05 * pitch))
+            .collect();
         let centres = spread(
-            &heights.iter().map(|height| height + 4.0).collect::<Vec<_>>(),
+            &heights.iter().map(|height| height + 2.0).collect::<Vec<_>>(),
             columns.rows,
             210.0,
         );
         let (left, right) = columns.lane;
         let tile_height = (0.5 * plain)
             .max((plain - 10.0).min(24.0))
-            .clamp(16.0, if columns.is_narrow { 20.0 } else { 36.0 })
+            .clamp(14.0, if columns.is_narrow { 20.0 } else { 36.0 })
             .round();
         let tile = ((0.76 * tile_height).round().max(15.0), tile_height);
         let front = if has_marks {
@@ -152,7 +155,7 @@ impl FlowScene {
             };
             shapes.extend([under(6.0), under(3.0)]);
         }
-        shapes.push(Ink::Cell.fill().rect(rect, 9.0));
+        shapes.push(Ink::Cell.fill().edged(Ink::Line, 1.0).rect(rect, 9.0));
         let trouble = [&lane.held, &lane.closed]
             .into_iter()
             .flatten()
@@ -172,7 +175,7 @@ impl FlowScene {
         let name = words_at(
             x,
             if is_high { y - 8.0 } else { y },
-            if is_narrow { 11.0 } else { 15.0 },
+            if is_narrow || rect.h < 22.0 { 11.0 } else { 15.0 },
             name,
         )
         .strong();
@@ -225,8 +228,8 @@ impl FlowScene {
             .iter()
             .filter(|band| self.lanes[band.lane].partition == lane.partition);
         let entrance = band.map(|band| band.points[3].x).next().unwrap_or(placed.rect.x);
-        for (place, record) in lane.arriving.iter().enumerate() {
-            let x = entrance - placed.tile.0 / 2.0 - 3.0 - 7.0 * place.min(5) as f64;
+        for (place, record) in lane.arriving.iter().enumerate().rev() {
+            let x = entrance - placed.tile.0 / 2.0 - 3.0 - (0.6 * placed.tile.0) * place.min(5) as f64;
             tiles.push(Tile::new(record, Point::new(x, y), placed.tile));
         }
         let room = (placed.room.0, front);
@@ -263,6 +266,7 @@ impl FlowScene {
                 count,
             ],
             None if lane.waiting > placed.scale.tiles + 5 => vec![format!("{count} wait"), count],
+            None if lane.partition.is_none() => vec!["more partitions".to_owned()],
             None => return Vec::new(),
         };
         let left = placed.free.0;
@@ -270,14 +274,23 @@ impl FlowScene {
             .iter()
             .filter(|tile| tile.record.title.is_some() && tile.rect.x >= placed.rect.x);
         let named = named.map(|tile| tile.rect.x - 3.0).fold(f64::INFINITY, f64::min);
-        let (y, size) = (placed.rect.centre().y, if self.columns.is_narrow { 11.0 } else { 13.0 });
+        let (y, size) = (
+            placed.rect.centre().y,
+            if self.columns.is_narrow || placed.rect.h < 22.0 {
+                11.0
+            } else {
+                13.0
+            },
+        );
         let label = |text: &String| words_at(0.0, y, size, text).strong_if(trouble.is_some());
         let back = placed.back().min(named) - 6.0;
         let on_bar =
             (placed.room.1 - placed.scale.length(placed.scale.tiles)).min(named) - placed.back().max(left) - 16.0;
+        // Records that travel must not cover the number.
+        let is_crossed = self.model.story.is_slow && placed.rect.h >= 34.0;
         for label in texts.iter().map(label) {
             let baseline = label.at.y;
-            if label.width() <= back - left {
+            if label.width() <= back - left && !is_crossed {
                 return vec![ink.text(label.at(back, baseline).end())];
             } else if label.width() <= on_bar {
                 let frame = Rect::new(placed.back().max(left) + 4.0, y - 10.0, label.width() + 8.0, 20.0);
@@ -287,7 +300,21 @@ impl FlowScene {
                 ];
             }
         }
-        Vec::new()
+        let Some(label) = texts
+            .iter()
+            .map(label)
+            .map(|label| label.size(11.5))
+            .find(|label| label.width() + 70.0 <= placed.room.1 - left)
+            .or(texts.last().map(label))
+        else {
+            return Vec::new();
+        };
+        let frame = Rect::new(left, placed.rect.y - 6.0, label.width() + 8.0, 16.0);
+        let label = label.at(frame.centre().x, frame.centre().y + 4.0).middle();
+        vec![
+            Ink::Paper.fill().edged(Ink::Line, 1.0).rect(frame, 6.0),
+            ink.text(label),
+        ]
     }
 
     /// The position and the committed offset. What lies between them is what a crash repeats, or skips.
@@ -300,7 +327,7 @@ impl FlowScene {
         let committed = match uncommitted {
             0.. => {
                 position
-                    + (rect.right() - position - 10.0) * records as f64 / (records as f64 + 0.4 * self.model.half_lag)
+                    + (rect.right() - position - 10.0) * records as f64 / (records as f64 + 0.35 * self.model.half_lag)
             }
             _ => position - placed.scale.length(records.min(lane.waiting)),
         };
@@ -314,6 +341,7 @@ impl FlowScene {
         let mut shapes = match (uncommitted > 0, is_stake) {
             (true, true) => striped(stretch, Ink::Warn),
             (true, false) => vec![Ink::Warn.fill().faded(0.3).rect(stretch, 0.0)],
+            _ if records == 0 => Vec::new(),
             (false, _) => vec![
                 if is_stake { Ink::Bad } else { Ink::Warn }
                     .stroke(2.0)
@@ -342,35 +370,56 @@ impl FlowScene {
                 .path(PathData::lines(&[(position, top), (position, rect.bottom() - 5.0)])),
             own.fill().path(pointer),
         ]);
+        if lane.skipped > 0 {
+            let length = 0.5 * (rect.right() - position) * lane.skipped as f64 / (lane.skipped as f64 + 20.0);
+            shapes.extend(striped(
+                Rect::new(rect.right() - 6.0 - length, stretch.y, length, stretch.h),
+                Ink::Bad,
+            ));
+        }
         let pitch = (self.columns.rows.1 - self.columns.rows.0) / self.lanes.len() as f64;
-        let small = |x: f64, y: f64, text: String| words_at(x, y, 11.0, text).end();
-        if pitch - rect.h >= 26.0 && !self.columns.is_narrow {
-            if is_first {
-                shapes.push(Ink::Soft.text(small(position - 9.0, top - 4.0, "position".to_owned())));
-            }
-            let (ink, text) = match (uncommitted > 0, is_stake) {
-                (true, true) => (Ink::Warn, format!("{} will be read again", grouped(records))),
-                (false, true) => (Ink::Bad, format!("{} will be skipped", grouped(records))),
-                _ => (Ink::Ok, "committed".to_owned()),
-            };
+        let count = grouped(records);
+        if pitch - rect.h < 26.0 {
+            let count = words_at(stretch.centre().x, y, 11.0, count).middle();
             shapes.extend(
-                (is_first || is_stake)
-                    .then(|| ink.text(small(committed - 5.0, bottom + 5.0, text).strong_if(is_stake))),
+                (uncommitted > 0 && !is_stake && count.width() + 4.0 <= stretch.w).then(|| Ink::Soft.text(count)),
             );
+            return shapes;
         }
-        let count = words_at(stretch.centre().x, y, 12.0, grouped(records))
-            .strong()
-            .middle();
-        if uncommitted > 0 && !is_stake && count.width() + 4.0 <= stretch.w {
-            shapes.push(Ink::Text.text(count));
+        let small = |x: f64, y: f64, text: String| words_at(x, y, 11.0, text).end();
+        if is_first {
+            shapes.push(Ink::Soft.text(small(position + 9.0, top - 4.0, "position".to_owned()).start()));
         }
+        let (ink, text) = match uncommitted {
+            _ if lane.skipped > 0 => (Ink::Bad, format!("{} never processed", grouped(lane.skipped))),
+            0 if is_first => (Ink::Ok, "committed".to_owned()),
+            0 => return shapes,
+            1.. => (
+                if is_stake { Ink::Warn } else { Ink::Soft },
+                format!("{count} not committed"),
+            ),
+            _ => (
+                if is_stake { Ink::Bad } else { Ink::Soft },
+                format!("{count} committed early"),
+            ),
+        };
+        let (x, y) = if lane.skipped > 0 {
+            (rect.right(), bottom + 13.0)
+        } else {
+            (committed - 5.0, bottom + 5.0)
+        };
+        shapes.push(ink.text(small(x, y, text).strong_if(is_stake || lane.skipped > 0)));
         shapes
     }
 
     /// A lane that takes no records is shut, and they pile up in front of it.
     fn entrance(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
-        let Some(closed) = &lane.closed else { return Vec::new() };
-        let (rect, ink, y) = (placed.rect, Ink::from(closed.severity), placed.rect.centre().y);
+        let severity = lane.closed.as_ref().map(|closed| closed.severity);
+        let (rect, ink, y) = (
+            placed.rect,
+            severity.map_or(Ink::Soft, Ink::from),
+            placed.rect.centre().y,
+        );
         let mut shapes = Vec::new();
         if lane.stuck > 0 {
             let start = if self.model.has_keys {
@@ -378,7 +427,7 @@ impl FlowScene {
             } else {
                 self.columns.source
             };
-            let length = (rect.x - start - 12.0) * lane.stuck as f64 / (lane.stuck as f64 + 0.6 * self.model.half_lag);
+            let length = (rect.x - start - 12.0) * lane.stuck as f64 / (lane.stuck as f64 + 2.5 * self.model.half_lag);
             let pile = Rect::new(rect.x - 7.0 - length, rect.y + 4.0, length, rect.h - 8.0);
             shapes.push(Ink::Paper.fill().rect(pile.inset(-1.0), 0.0));
             shapes.extend(striped(pile, ink));
@@ -400,8 +449,8 @@ impl FlowScene {
             }
         }
         // A limit lets some records through.
-        let gap = if closed.severity == Severity::Fault { 0.0 } else { 8.0 };
-        for side in [-1.0, 1.0] {
+        let gap = if severity == Some(Severity::Fault) { 0.0 } else { 8.0 };
+        for side in [-1.0, 1.0].into_iter().filter(|_| severity.is_some()) {
             let height = (rect.h + 8.0 - gap) / 2.0;
             let half = around(Point::new(rect.x - 2.0, y + side * (height + gap) / 2.0), 6.0, height);
             shapes.push(ink.fill().rect(half, 1.0));

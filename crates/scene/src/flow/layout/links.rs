@@ -46,7 +46,11 @@ impl FlowScene {
             }
             let reach = motion.ease_from(mover, "reach", 0.0, if link.is_some() { WHOLE } else { 0.0 }) / WHOLE;
             let per_s = motion.settle(mover, link.map_or(0.0, |link| link.per_s), 1.0 / self.width_per_rate);
-            let width = (per_s * self.width_per_rate).min(lane.h - 6.0);
+            // A lane without a pile cannot give more than it gets.
+            let placed = self
+                .lane(partition)
+                .filter(|placed| placed.pile <= placed.scale.length(placed.scale.tiles));
+            let width = (per_s * self.width_per_rate).min(placed.map_or(lane.h - 6.0, |placed| placed.inflow));
             // The links of a consumer lie side by side, and so do those of a lane in a share group.
             let beside = |all: Vec<bool>, height: f64| {
                 let place = all

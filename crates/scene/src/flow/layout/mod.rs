@@ -2,6 +2,7 @@
 
 mod bands;
 mod cards;
+mod database;
 mod heads;
 mod lanes;
 mod links;
@@ -14,6 +15,7 @@ pub(super) use bands::PlacedBand;
 pub(super) use cards::PlacedCard;
 pub(super) use lanes::PlacedLane;
 pub(super) use links::PlacedLink;
+pub(super) use pile::striped;
 pub(super) use side_lanes::PlacedSideLane;
 
 use super::columns::{ColumnHead, Columns};
@@ -65,7 +67,7 @@ impl FlowScene {
     /// Lays out that moment. `motion` remembers the last layout, and moves each part from there.
     pub fn new(model: &Rc<FlowModel>, motion: &mut Motion) -> Self {
         let columns = model.columns;
-        motion.begin(columns.size);
+        motion.begin(columns.size, model.story.now, model.story.speed);
         let (height, count) = (columns.rows.1 - columns.rows.0, model.lanes.len().max(1) as f64);
         // A key with two thirds of all records fills the row of its lane.
         let full_width = match model.has_keys {

@@ -3,6 +3,7 @@
 use crate::brokers::geometry::Rect;
 use crate::flow::model::FlowLane;
 use crate::flow::shape::{Ink, PathData, Shape};
+use crate::palette::Colour;
 use std::collections::BTreeMap;
 
 /// The length of a pile for each number of records. All lanes have the same scale, and it never changes while the run
@@ -20,7 +21,7 @@ impl PileScale {
     pub(super) fn new(room: f64, tile_width: f64, half_lag: f64) -> Self {
         let pitch = tile_width + 3.0;
         let tiles = ((0.3 * room / pitch) as u64).clamp(1, FlowLane::TILES);
-        let bar = ((room - tiles as f64 * pitch).max(1.0), 0.4 * half_lag);
+        let bar = ((room - tiles as f64 * pitch).max(1.0), half_lag);
         Self { tiles, pitch, bar }
     }
 
@@ -64,10 +65,15 @@ impl PileScale {
             let (from, to) = ((*in_front).max(self.tiles), end.min(lane.waiting));
             let again = lane.again.clamp(from, to.max(from));
             if from < again {
-                add(self.length(from), self.length(again), Ink::Warn, false);
+                add(self.length(from), self.length(again), Ink::Warn, true);
             }
             if again < to {
-                add(self.length(again), self.length(to), Ink::Key(*colour), *is_quiet);
+                add(
+                    self.length(again),
+                    self.length(to),
+                    Ink::without_letters(*colour),
+                    *is_quiet && *colour != Colour::NONE,
+                );
             }
         }
         let paint = |(ink, is_quiet): (Ink, bool)| ink.fill().faded(if is_quiet { 0.7 } else { 1.0 });
@@ -76,7 +82,7 @@ impl PileScale {
 }
 
 /// A bar of records that have no colours of their own.
-pub(super) fn striped(rect: Rect, ink: Ink) -> Vec<Shape> {
+pub(in crate::flow) fn striped(rect: Rect, ink: Ink) -> Vec<Shape> {
     let mut path = PathData::default();
     for stripe in 0..(rect.w / 5.0).ceil() as usize {
         let near = 5.0 * stripe as f64;

@@ -41,7 +41,7 @@ impl FlowScene {
 
     pub(super) fn draw_side_lanes(&mut self) {
         let (model, columns) = (self.model.clone(), self.columns);
-        let gap = (0.36 * columns.side_pitch).max(11.0);
+        let gap = (0.36 * columns.side_pitch).max(8.0);
         let height = columns.side_pitch - gap;
         let mut above: Vec<Rect> = self.cards.iter().map(|card| card.rect).collect();
         for (row, lane) in model.side_lanes.iter().enumerate() {
@@ -104,7 +104,7 @@ impl FlowScene {
     fn side_trough(&self, lane: &SideLane, placed: &PlacedSideLane) -> Vec<Shape> {
         let (rect, columns, y) = (placed.rect, self.columns, placed.rect.centre().y);
         let ink = if lane.tier.is_some() { Ink::Warn } else { Ink::Bad };
-        let mut shapes = vec![Ink::Cell.fill().rect(rect, 9.0)];
+        let mut shapes = vec![Ink::Cell.fill().edged(Ink::Line, 1.0).rect(rect, 9.0)];
         if lane.waiting > 0 {
             shapes.extend([ink.fill().faded(0.1).rect(rect, 9.0), ink.stroke(1.5).rect(rect, 9.0)]);
         }
@@ -116,11 +116,12 @@ impl FlowScene {
         } else {
             bin(sign, radius, sign_ink)
         });
+        let text = lane
+            .tier
+            .map_or_else(|| "dead".to_owned(), |(_, delay_us)| delay(delay_us));
+        let (size, room) = if columns.is_narrow { (10.0, 40.0) } else { (13.0, 52.0) };
+        shapes.push(Ink::Text.text(words_at(sign.x + radius + 5.0, y, size, text).strong().fit(room)));
         if !columns.is_narrow {
-            let text = lane
-                .tier
-                .map_or_else(|| "dead".to_owned(), |(_, delay_us)| delay(delay_us));
-            shapes.push(Ink::Text.text(words_at(sign.x + radius + 6.0, y, 13.0, text).strong().fit(52.0)));
             let (right, is_high) = (rect.x - 46.0, rect.h >= 30.0);
             let name = |text: &str| words_at(right, if is_high { y - 8.0 } else { y }, 12.0, text).end();
             let short = lane
@@ -223,14 +224,14 @@ fn bin(centre: Point, radius: f64, ink: Ink) -> Vec<Shape> {
 /// A few records are large. Many are small, in several rows.
 fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<Tile> {
     const SMALL: f64 = 9.0;
-    let height = (0.5 * rect.h).clamp(16.0, 28.0).round();
+    let height = (0.5 * rect.h).clamp(14.0, 28.0).round();
     let large = ((0.84 * height).round().max(15.0), height);
     let pitch = if lane.tier.is_some() {
         large.0.hypot(large.1) + 9.0
     } else {
         large.0 + 9.0
     };
-    let (left, right) = (rect.x + if is_narrow { 30.0 } else { 88.0 }, rect.right() - 5.0);
+    let (left, right) = (rect.x + if is_narrow { 56.0 } else { 88.0 }, rect.right() - 5.0);
     let is_few = lane.records.len() <= SideLane::LARGE.min(((right - left) / pitch) as usize);
     let rows = (((rect.h - 6.0) / (SMALL + 2.0)) as usize).max(1);
     let (mut free, mut tiles) = (right, Vec::new());
@@ -246,12 +247,13 @@ fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<Tile> {
             tiles.push(Tile::new(record, Point::new(x, rect.centre().y), large));
             continue;
         }
+        // Dead letters pile up, and so do records that are overdue.
         let (x, row) = match (lane.tier, record.id) {
-            (Some(_), TileId::Record((subject, sequence))) => (
+            (Some(_), TileId::Record((subject, sequence))) if *over < 1.0 => (
                 left + (right - left - SMALL) * over,
                 subject.index() + sequence as usize,
             ),
-            _ => (right - pitch - SMALL - (SMALL + 3.0) * (place / rows) as f64, place),
+            _ => (right - SMALL - (SMALL + 3.0) * (place / rows) as f64, place),
         };
         let y = rect.centre().y + (SMALL + 2.0) * ((row % rows) as f64 - (rows as f64 - 1.0) / 2.0);
         if x >= left {

@@ -76,7 +76,21 @@ impl FlowScene {
                 continue;
             };
             let label = words_at(0.0, 0.0, NAME_SIZE, text).strong().fit(most);
-            let frame = find_place(rect.inset(5.0), label.width() + 10.0, false, size, &mut taken);
+            let (width, is_thin_lane) = (label.width() + 10.0, rect.x == self.columns.lane.0 && rect.h < 40.0);
+            // Above a thin lane is the next one.
+            let inside = Rect::new(
+                rect.x + if self.columns.is_narrow { 30.0 } else { 56.0 },
+                rect.centre().y + HEIGHT / 2.0,
+                width,
+                0.0,
+            );
+            let frame = find_place(
+                if is_thin_lane { inside } else { rect.inset(5.0) },
+                width,
+                false,
+                size,
+                &mut taken,
+            );
             let at = frame.centre();
             self.labels.extend([
                 Ink::Focus.fill().rect(frame, 9.0),

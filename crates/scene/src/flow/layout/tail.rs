@@ -1,4 +1,4 @@
-//! Right of the consumers: their counts flow into one sum, or the named records line up as they are read.
+//! Right of the consumers: their counts flow into one sum, or into a database, or the named records line up as they are read.
 
 use super::FlowScene;
 use crate::brokers::geometry::{Point, Rect};
@@ -8,12 +8,15 @@ use crate::flow::shape::{Ink, PathData, words_at};
 use crate::flow::tile::Tile;
 use partitura_run::format::grouped;
 
+/// The distance between two counts of one consumer.
+const COUNT_PITCH: f64 = 18.0;
+
 /// The left edge of the sum or of the list. The room before it is for the bands that lead there.
 pub(super) fn left_edge(model: &FlowModel) -> f64 {
     let (left, right) = model.columns.tail;
     left + (right - left)
         * if matches!(model.tail, Some(Tail::Sum(_))) && !model.columns.is_narrow {
-            0.48
+            0.6
         } else {
             0.2
         }
@@ -23,6 +26,7 @@ impl FlowScene {
     pub(super) fn draw_tail(&mut self) {
         match &self.model.clone().tail {
             Some(Tail::Sum(sum)) => self.draw_sum(sum),
+            Some(Tail::Database(database)) => self.draw_database(database),
             Some(Tail::Order(records)) => self.draw_order(records),
             None => {}
         }
@@ -37,35 +41,57 @@ impl FlowScene {
         let height = (full + 16.0).max(76.0);
         let frame = Rect::new(left, y - height / 2.0, columns.tail.1 - left, height);
         let (mut bands, mut shapes, mut filled) = (PathData::default(), Vec::new(), y - full / 2.0);
-        let mut counts: Vec<(Rect, u64)> = sum
-            .counts
-            .iter()
-            .filter_map(|(node, count)| Some((self.card(*node)?.rect, *count)))
+        let counts = sum.counts.iter();
+        let mut counts: Vec<_> = counts
+            .filter_map(|counts| Some((self.card(counts.node)?.rect, counts)))
             .collect();
         counts.sort_by(|a, b| a.0.y.total_cmp(&b.0.y));
-        for (card, count) in counts {
-            let width = full * count as f64 / sum.total.max(count) as f64;
-            let (from, own) = (
-                Point::new(card.right(), card.centre().y),
-                width.clamp(1.3, card.h - 8.0),
-            );
-            bands.add_ribbon(&[(from, own), (Point::new(left, filled + width / 2.0), width.max(1.3))]);
-            filled += width;
-            if !columns.is_narrow {
-                let label = words_at(from.x + 9.0, from.y, 11.5, grouped(count)).strong();
-                shapes.extend([
-                    Ink::Paper.fill().edged(ink, 1.0).rect(label.bounds().inset(-4.0), 6.0),
-                    Ink::Text.text(label),
+        let pitch = (columns.rows.1 - columns.rows.0) / self.cards.len().max(1) as f64;
+        for (card, counts) in counts {
+            let whole = [(String::new(), counts.whole)];
+            let has_room = !columns.is_narrow && counts.parts.len() as f64 * COUNT_PITCH <= pitch;
+            let parts = if has_room { &counts.parts[..] } else { &whole };
+            for (row, (salt, count)) in parts.iter().enumerate() {
+                let width = full * *count as f64 / sum.total.max(*count) as f64;
+                let y = card.centre().y + COUNT_PITCH * (row as f64 - (parts.len() as f64 - 1.0) / 2.0);
+                let text = |text: &str| words_at(card.right() + 9.0, y, 11.0, text.trim_start_matches(": ")).strong();
+                let room = left - card.right() - 30.0;
+                let label = text(&format!("{salt}: {}", grouped(*count))).or(text(&grouped(*count)), room);
+                let from = Point::new(
+                    if columns.is_narrow {
+                        card.right()
+                    } else {
+                        label.bounds().right()
+                    },
+                    y,
+                );
+                let own = width.clamp(
+                    1.3,
+                    if columns.is_narrow {
+                        card.h - 8.0
+                    } else {
+                        COUNT_PITCH - 3.0
+                    },
+                );
+                bands.add_ribbon(&[
+                    (from, own),
+                    (Point::new(left, filled + width / 2.0), (width - 1.0).max(1.3)),
                 ]);
+                filled += width;
+                if !columns.is_narrow {
+                    let frame = Rect::new(card.right() + 4.0, y - 8.0, label.width() + 8.0, 16.0);
+                    shapes.extend([ink.fill().rect(frame, 5.0), Ink::OnKey.text(label)]);
+                }
             }
         }
         let (x, room) = (frame.centre().x, frame.w - 6.0);
-        let total = grouped(sum.total);
+        let total = sum.sent.map_or_else(|| "?".to_owned(), |_| grouped(sum.total));
         let size = (room / (0.64 * total.chars().count() as f64)).clamp(10.0, 19.0);
-        let (state_ink, state) = match sum.sent.checked_sub(sum.total) {
-            Some(0) => (Ink::Ok, "✓ exact".to_owned()),
-            Some(_) => (Ink::Soft, format!("of {}", grouped(sum.sent))),
-            None => (Ink::Bad, format!("+{}", grouped(sum.total - sum.sent))),
+        let (state_ink, state) = match sum.sent {
+            None => (Ink::Soft, String::new()),
+            Some(sent) if sent == sum.total => (Ink::Ok, "✓ exact".to_owned()),
+            Some(sent) if sent > sum.total => (Ink::Soft, format!("of {}", grouped(sent))),
+            Some(sent) => (Ink::Bad, format!("+{}", grouped(sum.total - sent))),
         };
         shapes.insert(0, ink.fill().faded(0.62).path(bands));
         shapes.extend([
@@ -76,8 +102,9 @@ impl FlowScene {
                     .fit(room),
             ),
             Ink::Text.text(words_at(x, y, size, total).strong().middle()),
-            state_ink.text(words_at(x, y + 22.0, 11.5, state).middle().fit(room)),
         ]);
+        let state = words_at(x, y + 22.0, 11.5, state).middle();
+        shapes.extend((state.width() <= room).then(|| state_ink.text(state)));
         self.add_layer("sum", shapes);
     }
 
@@ -112,7 +139,7 @@ impl FlowScene {
                     Point::new(card.rect.right(), card.rect.centre().y),
                     Point::new(slot.x, slot.centre().y),
                 );
-                shapes.push(Ink::Key(record.mark.colour).stroke(2.0).path(line));
+                shapes.push(Ink::Soft.stroke(1.5).path(line));
             }
             shapes.push(
                 Ink::Panel
@@ -122,7 +149,7 @@ impl FlowScene {
             );
             let is_high = slot.h >= 50.0;
             let y = if is_high {
-                slot.y + 0.36 * slot.h
+                slot.y + 0.32 * slot.h
             } else {
                 slot.centre().y
             };
@@ -134,12 +161,18 @@ impl FlowScene {
             } else {
                 (tile.rect.right() + 9.0, y)
             };
-            let name = Ink::Text.text(words_at(x, name_y, 11.5, name).fit(slot.right() - 4.0 - x));
-            if tile.has_label() {
-                self.labels.push(name)
+            let room = slot.right() - 3.0 - x;
+            let line = |y: f64, text: &str| words_at(x, y, if columns.is_narrow { 10.0 } else { 11.5 }, text);
+            let lines = match middle_space(name).filter(|_| is_high && line(0.0, name).width() > room) {
+                Some((first, second)) => vec![line(name_y - 7.0, first), line(name_y + 5.0, second)],
+                None => vec![line(name_y, name)],
+            };
+            let to = if tile.has_label() {
+                &mut self.labels
             } else {
-                shapes.push(name)
-            }
+                &mut shapes
+            };
+            to.extend(lines.into_iter().map(|line| Ink::Text.text(line.fit(room))));
             if is_late && is_high {
                 let text = |text| words_at(tile.rect.right() + 12.0, y, 11.5, text).strong();
                 shapes
@@ -150,4 +183,12 @@ impl FlowScene {
         shapes.extend(self.add_tiles(tiles));
         self.add_layer("order", shapes);
     }
+}
+
+/// The two parts of a name at the space that is nearest to its middle.
+fn middle_space(name: &str) -> Option<(&str, &str)> {
+    let (at, _) = name
+        .match_indices(' ')
+        .min_by_key(|(at, _)| at.abs_diff(name.len() / 2))?;
+    Some((&name[..at], &name[at + 1..]))
 }

@@ -8,7 +8,8 @@ use crate::process::ProcessStatus;
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, ShareMemberView};
 use partitura_run::account::traffic::{HandledRecord, Handler, Outcome};
-use partitura_run::format::counted;
+
+use partitura_run::format::seconds;
 use partitura_run::trouble::{Severity, TroubleKind};
 
 /// What the dial of a consumer shows.
@@ -38,6 +39,8 @@ pub(in crate::flow) struct FlowConsumer {
     pub(in crate::flow) severity: Option<Severity>,
     /// The share of its time that it works, from 0 to 1; `None` if a record takes no time.
     pub(in crate::flow) busy: Option<f64>,
+    /// Its session timeout if it is down, or its `max.poll.interval.ms` if it is slow: the share that is left, and words.
+    pub(in crate::flow) timeout: Option<(f64, String)>,
     /// The newest first.
     pub(in crate::flow) records: Vec<FlowRecord>,
 }
@@ -116,7 +119,7 @@ pub(super) fn consumers(
         let spare = rest.iter().filter(|(consumer, _)| consumer.mood == Mood::Spare).count();
         consumers.push(FlowConsumer {
             node: None,
-            name: counted(rest.len() as u64, "other"),
+            name: format!("{} more", rest.len()),
             mood: if spare == rest.len() { Mood::Spare } else { Mood::Works },
             notice: (spare > 0).then(|| format!("{spare} spare")),
             severity: rest.iter().filter_map(|(consumer, _)| consumer.severity).min(),
@@ -124,6 +127,7 @@ pub(super) fn consumers(
                 .iter()
                 .filter_map(|(consumer, _)| consumer.busy)
                 .max_by(f64::total_cmp),
+            timeout: None,
             records: Vec::new(),
         });
     }
@@ -136,7 +140,9 @@ pub(super) fn handled(story: &Story, record: &HandledRecord, station: Station) -
         Outcome::Done => RecordLook::Plain,
         Outcome::Again => RecordLook::Again,
         // With many records, these signs would only flicker.
-        Outcome::Late if shown.title.is_none() && (shown.is_quiet || !story.is_slow) => RecordLook::Plain,
+        Outcome::Late if shown.title.is_none() && (shown.is_quiet || !story.is_slow || !story.shows_order) => {
+            RecordLook::Plain
+        }
         Outcome::Late => RecordLook::Late,
         Outcome::Skipped => RecordLook::Skipped,
     };
@@ -185,16 +191,23 @@ fn consumer(moment: &Moment, consumer: &ConsumerView, lanes: &[FlowLane]) -> (Fl
         Mood::Spare | Mood::Waits | Mood::Closed => Vec::new(),
     };
     let trouble = moment.troubles.of_node(node);
+    let is_member = moment
+        .view
+        .group
+        .member_list
+        .iter()
+        .any(|member| member.consumer == node.number());
+    let is_failing = mood == Mood::Works && moment.traffic.is_service_down;
     let each_us = moment.world.consumer_app(node.number()).map(|app| app.processing_us());
     let busy = each_us.filter(|us| *us > 0).map(|each_us| {
         let busy = work.per_s(Handler::Node(node), moment.now) * each_us as f64 / 1e6;
         // The meter follows a change with a delay. A consumer that works on a long pile has no pause.
         let is_behind = |lane: &FlowLane| {
-            lane.held.is_some()
+            lane.late_us > 400_000
                 && lane.waiting > FlowLane::TILES
                 && links.iter().any(|link| Some(link.partition) == lane.partition)
         };
-        if busy > 0.85 && lanes.iter().any(is_behind) {
+        if consumer.busy && busy > 0.3 && lanes.iter().any(is_behind) {
             1.0
         } else {
             busy.min(1.0)
@@ -205,6 +218,10 @@ fn consumer(moment: &Moment, consumer: &ConsumerView, lanes: &[FlowLane]) -> (Fl
         name: format!("consumer {}", node.number()),
         mood,
         notice: match mood {
+            Mood::Works | Mood::Waits if consumer.busy && !is_member && moment.view.group.members > 0 => {
+                Some("thrown out".to_owned())
+            }
+            Mood::Works if is_failing => Some("service down".to_owned()),
             Mood::Spare => Some("no partition".to_owned()),
             Mood::Waits => Some("waits".to_owned()),
             Mood::Works if trouble.is_some_and(|trouble| trouble.kind == TroubleKind::PartitionBlocked) => {
@@ -212,11 +229,41 @@ fn consumer(moment: &Moment, consumer: &ConsumerView, lanes: &[FlowLane]) -> (Fl
             }
             _ => status.short_notice(),
         },
-        severity: trouble.map(|trouble| trouble.severity),
+        severity: match trouble {
+            // It has time to spare, so the lag of its lane is not its fault.
+            Some(trouble) if trouble.kind == TroubleKind::LagGrows && busy.is_some_and(|busy| busy < 0.9) => {
+                Some(Severity::Warning)
+            }
+            Some(trouble) => Some(trouble.severity),
+            None => is_failing.then_some(Severity::Warning),
+        },
         busy: busy.filter(|_| mood == Mood::Works),
+        timeout: if status.runs() {
+            poll_interval(moment, consumer)
+        } else {
+            session(moment, node)
+        }
+        .filter(|_| is_member),
         records: Vec::new(),
     };
     (shown, links)
+}
+
+fn session(moment: &Moment, node: NodeId) -> Option<(f64, String)> {
+    let session = moment.world.group_named(&moment.view.group.id)?.1.session_of(node)?;
+    let left_us = session.end.checked_sub(moment.now)?;
+    Some((
+        left_us as f64 / (session.end - session.start).max(1) as f64,
+        format!("out in {}", seconds(left_us)),
+    ))
+}
+
+/// `None` unless the consumer has worked on one batch for a fifth of the time that it may take.
+fn poll_interval(moment: &Moment, consumer: &ConsumerView) -> Option<(f64, String)> {
+    let whole_us = moment.world.group().consumer.max_poll_interval_us;
+    let left_us = (moment.traffic.work.polled_us(consumer.node) + whole_us).checked_sub(moment.now)?;
+    let left = left_us as f64 / whole_us as f64;
+    (consumer.busy && left < 0.8).then(|| (left, format!("poll() due in {}", seconds(left_us))))
 }
 
 fn member(moment: &Moment, member: &ShareMemberView) -> (FlowConsumer, Vec<FlowLink>) {
@@ -247,6 +294,7 @@ fn member(moment: &Moment, member: &ShareMemberView) -> (FlowConsumer, Vec<FlowL
             .or_else(|| (member.holds > 0).then(|| format!("holds {}", member.holds))),
         severity: moment.troubles.of_node(member.node).map(|trouble| trouble.severity),
         busy: None,
+        timeout: None,
         records: Vec::new(),
     };
     (shown, links.collect())

@@ -38,6 +38,8 @@ pub(in crate::flow) struct FlowLane {
     pub(in crate::flow) stuck: u64,
     /// The position less the committed offset; `None` if the marks are not drawn.
     pub(in crate::flow) uncommitted: Option<i64>,
+    /// Records that the group has passed without processing them.
+    pub(in crate::flow) skipped: u64,
     /// Whether a consumer has a position in it.
     pub(in crate::flow) is_read: bool,
     /// What keeps records from getting in.
@@ -65,13 +67,17 @@ pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns, half_lag:
             .key
             .and_then(|key| sources::partition_of(moment, key, count));
         let named = story.named.iter().map(|record| record.partition);
-        let wanted: Vec<u16> = named.chain(typed).collect();
+        let homes = story.keys.iter().flat_map(|key| {
+            [sources::first_partitions(moment), count]
+                .map(|count| sources::partition_of(moment, story.palette.text(*key), count))
+        });
+        let wanted: Vec<u16> = named.chain(typed).chain(homes.flatten()).collect();
         partitions.sort_by_cached_key(|partition| {
             let index = partition.index;
             let is_pointed = moment.request.shown.pointed.targets.contains(&Target::Partition(index));
             let severity = moment.troubles.of_partition(index).map(|trouble| trouble.severity);
             // In coarse steps, so that lanes do not swap places all the time.
-            let lag = ((8.0 * partition.unprocessed as f64 / half_lag) as u64).checked_ilog2();
+            let lag = ((4.0 * partition.unprocessed as f64 / half_lag) as u64).checked_ilog2();
             let load = (partition.recent_permille * u32::from(count) / 1_500).checked_ilog2();
             let is_wanted = is_pointed || wanted.contains(&index);
             (
@@ -138,12 +144,27 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
         trouble.kind.area() == TroubleArea::Writing
             || matches!(trouble.kind, TroubleKind::NoLeader | TroubleKind::ClusterDown)
     };
-    let closed = troubles.all_of_partition(index).find(is_closed);
+    // An open question hides what is wrong, but not the records.
+    let all_troubles = &moment.request.shown.troubles;
+    let is_held_back = all_troubles
+        .of_kind(TroubleKind::Throttled)
+        .or(all_troubles.of_kind(TroubleKind::SendBlocked))
+        .is_some();
+    let stuck = if is_held_back {
+        moment.traffic.unanswered(index)
+    } else {
+        all_troubles.waiting_for(index)
+    };
+    let closed = troubles
+        .all_of_partition(index)
+        .find(is_closed)
+        .or(troubles.of_producers().filter(|_| is_held_back && stuck > 0));
     let is_weak = |trouble: &&Trouble| trouble.kind.area() == TroubleArea::Cluster && Some(*trouble) != closed;
     let mut lane = FlowLane {
         partition: Some(index),
         count: 1,
-        stuck: troubles.waiting_for(index),
+        stuck,
+        skipped: work.skipped(index),
         is_read: partition.position.is_some(),
         closed: closed.cloned(),
         held: troubles
@@ -317,7 +338,7 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
             record.key = Some(sample.key);
             if !is_new(sample.id, lane) {
                 continue;
-            } else if newer < unanswered && (newer < MOST_ARRIVING || record.came.1 < WAY_MS) {
+            } else if newer < unanswered && (newer < MOST_ARRIVING && lane.stuck == 0 || record.came.1 < WAY_MS) {
                 lane.arriving.insert(0, record);
             } else if record.came.1 < WAY_MS && lane.waiting > FlowLane::TILES {
                 record.station = Station::Lane;

@@ -12,7 +12,7 @@ pub(super) use lanes::FlowLane;
 pub(super) use retries::SideLane;
 pub(super) use sources::{FlowBand, FlowSource, TypedKey};
 pub(super) use story::Story;
-pub(super) use tail::{FlowSum, Tail};
+pub(super) use tail::{FlowDatabase, FlowSum, Tail};
 
 use super::columns::{Columns, Extras};
 use super::hash::{self, HashChain};
@@ -27,6 +27,7 @@ use partitura_run::account::traffic::Traffic;
 use partitura_run::playback::Playback;
 use partitura_run::trouble::{Trouble, Troubles};
 use partitura_run::{RecordName, Run, Side};
+use std::rc::Rc;
 
 /// What the page asks for.
 #[derive(Clone, Copy)]
@@ -57,11 +58,12 @@ pub struct FlowModel {
     /// The name of the group, and its state unless that is stable.
     pub(super) group: (String, Option<&'static str>),
     pub(super) is_shared: bool,
+    pub(super) is_lesson: bool,
     pub(super) has_keys: bool,
     /// What the producers do with a key: `mod 6`.
     pub(super) partitioner: String,
     pub(super) sources: Vec<FlowSource>,
-    pub(super) typed: Option<TypedKey>,
+    pub(super) typed: Vec<TypedKey>,
     /// Records that wait in front of `send()`.
     pub(super) backlog: u64,
     pub(super) producers_trouble: Option<Trouble>,
@@ -76,7 +78,7 @@ pub struct FlowModel {
     pub(super) half_lag: f64,
     /// What the open step points at, each with its label.
     pub(super) pointed: Vec<(Target, Option<String>)>,
-    pub(super) troubles: Troubles,
+    pub(super) troubles: Rc<Troubles>,
     /// How the keys of the story find their partitions; empty if the keys are not drawn.
     pub hash: Vec<HashChain>,
     /// The share groups that could be shown.
@@ -110,7 +112,7 @@ impl FlowModel {
     pub fn new(request: FlowRequest) -> Self {
         let (shown, run) = (request.shown, request.playback.runs().or_left(request.side));
         let (world, view) = (run.focus(), shown.own_view(run));
-        let share_groups = world.share_groups();
+        let (share_groups, troubles) = (world.share_groups(), shown.marked_troubles());
         let shared = share_groups
             .iter()
             .find(|group| Some(&*group.id) == request.share_group);
@@ -119,7 +121,7 @@ impl FlowModel {
             run,
             world,
             view: &view,
-            troubles: &shown.troubles,
+            troubles: &troubles,
             traffic: &run.account().traffic,
             now: run.now(),
             shared: shared.or(share_groups.first().filter(|_| shown.pointed.share_groups)),
@@ -129,14 +131,24 @@ impl FlowModel {
         let tail = Tail::new(&moment, &story);
         let side_lanes = retries::side_lanes(&moment, &story, tail.as_ref());
         let extras = Extras {
-            keys: moment.draws(Detail::Hash),
+            // The members of a share group need the room for their many links.
+            keys: moment.draws(Detail::Hash) && moment.shared.is_none(),
+            longest_key: world
+                .keys()
+                .iter()
+                .take(16)
+                .map(|key| shown.palette.text(*key).chars().count())
+                .max()
+                .unwrap_or(0),
             backlog: view.producers.iter().any(|producer| producer.backlog > 0),
             tail: tail.is_some(),
+            sum: matches!(tail, Some(Tail::Sum(_))),
             side_lanes: side_lanes.len(),
         };
         let columns = Columns::new(request.size, view.partitions.len(), extras);
         let usual_rate = usual_rate(world);
-        let half_lag = usual_rate.max(60.0);
+        // The records of half a second; at a low rate, those of several seconds.
+        let half_lag = (0.4 * usual_rate).max((5.0 * usual_rate).clamp(20.0, 200.0));
         let mut lanes = lanes::lanes(&moment, &story, &columns, half_lag);
         let (consumers, links) = consumers::consumers(&moment, &story, &lanes, &columns, tail.as_ref());
         lanes::add_travellers(&moment, &story, &mut lanes, &consumers);
@@ -144,7 +156,15 @@ impl FlowModel {
         let hash = extras
             .keys
             .then(|| hash::chains(world, &view, &story, &sources, request.key));
-        let typed = sources::typed_key(&moment).filter(|_| extras.keys);
+        let mut hash = hash.unwrap_or_default();
+        hash.iter_mut()
+            .filter(|_| request.playback.is_asking())
+            .for_each(hash::conceal);
+        let typed = if extras.keys {
+            sources::typed_keys(&moment)
+        } else {
+            Vec::new()
+        };
         Self {
             columns,
             topic: world.topic().name.clone(),
@@ -154,15 +174,20 @@ impl FlowModel {
                 None => (view.group.id.clone(), consumers::group_notice(&moment)),
             },
             is_shared: moment.shared.is_some(),
+            is_lesson: moment.is_lesson(),
             has_keys: extras.keys,
             partitioner: hash::rule_words(&view, &sources),
             backlog: view.producers.iter().map(|producer| producer.backlog).sum(),
-            producers_trouble: shown.troubles.of_producers().cloned(),
+            producers_trouble: troubles.of_producers().cloned(),
             full_rate: if rate > 1.3 * usual_rate { rate } else { usual_rate }.max(1.0),
             half_lag,
-            pointed: pointed(&shown.pointed),
-            troubles: (*shown.troubles).clone(),
-            hash: hash.unwrap_or_default(),
+            pointed: if moment.is_lesson() {
+                pointed(&shown.pointed)
+            } else {
+                Vec::new()
+            },
+            troubles: troubles.clone(),
+            hash,
             share_groups: share_groups.iter().map(|group| group.id.clone()).collect(),
             story,
             sources,

@@ -28,7 +28,7 @@ pub(in crate::flow) struct SideLane {
 impl SideLane {
     /// With more records, only the named ones are large.
     pub(in crate::flow) const LARGE: usize = 7;
-    const MOST: usize = 180;
+    const MOST: usize = 200;
 
     pub(in crate::flow) fn station(&self) -> Station {
         self.tier.map_or(Station::Dead, |(tier, _)| Station::Retry(tier))
@@ -58,16 +58,15 @@ pub(super) fn side_lanes(moment: &Moment, story: &Story, tail: Option<&Tail>) ->
             .collect();
         here.sort_by_key(|(_, detour)| detour.since_us);
         let is_few = here.len() <= SideLane::LARGE;
-        let all = here
-            .iter()
-            .map(|(id, detour)| waiting(story, *id, detour, is_few))
-            .enumerate();
-        let shown = all.filter(|(place, (_, record))| *place < SideLane::MOST || record.title.is_some());
+        // The sample is the same from one moment to the next.
+        let stride = here.len().div_ceil(SideLane::MOST).next_power_of_two() as u32;
+        here.retain(|(id, _)| id.1 % stride == 0 || story.named.iter().any(|record| record.id == *id));
+        let shown = here.iter().map(|(id, detour)| waiting(story, *id, detour, is_few));
         let mut lane = SideLane {
             tier: tier.map(|tier| (tier.tier, tier.delay_us)),
             topic: moment.world.topic_for(role),
             waiting: tier.map_or(view.dead, |tier| tier.waiting),
-            records: shown.map(|(_, record)| record).collect(),
+            records: shown.collect(),
             handled: Vec::new(),
             entered: view.counters.sent_to_dead_letters,
             left: view.counters.redriven,
@@ -96,7 +95,7 @@ fn waiting(story: &Story, id: RecordId, detour: &Detour, is_few: bool) -> (f64, 
     };
     let mut record = story.record(id, detour.partition, station(detour.place), detour.since_us);
     record.came = (station(detour.from), story.age_ms(detour.since_us));
-    (record.travels, record.is_quiet) = (true, false);
+    (record.travels, record.is_quiet) = (true, record.title.is_none() && !story.named.is_empty());
     record.look = match detour.place {
         DetourPlace::Dead => RecordLook::Dead,
         _ if detour.follows => RecordLook::Plain,

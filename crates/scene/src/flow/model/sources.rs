@@ -2,14 +2,15 @@
 
 use super::{FlowLane, Moment, Story};
 use crate::flow::columns::Columns;
-use crate::flow::hash::first_partitioner;
+use crate::flow::hash::partitioners;
 use crate::flow::record::{BandId, FlowRecord, RecordLook, Station, TileId};
 use crate::palette::{Colour, KeyMark};
 use partitura_engine::base::KeyId;
 use partitura_engine::base::murmur2::murmur2;
+use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_run::account::traffic::{Route, RouteKey};
 use partitura_run::format::{counted, shortened};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A key, or several together.
 #[derive(Debug, Clone, PartialEq)]
@@ -29,6 +30,8 @@ pub(in crate::flow) struct FlowBand {
     /// Its place in the model's lanes.
     pub(in crate::flow) lane: usize,
     pub(in crate::flow) per_s: f64,
+    /// Its records have no key, and no producer sends to its lane just now.
+    pub(in crate::flow) is_idle: bool,
     /// What the key has besides the subject: `#3`.
     pub(in crate::flow) salt: Option<String>,
     /// The partition that the key had before the number of partitions changed, if that is another one.
@@ -44,41 +47,50 @@ pub(in crate::flow) struct TypedKey {
     pub(in crate::flow) record: FlowRecord,
 }
 
-pub(super) fn typed_key(moment: &Moment) -> Option<TypedKey> {
-    let key = moment.request.key.filter(|key| !key.is_empty())?;
-    let partition = partition_of(moment, key, moment.view.partitions.len() as u16)?;
-    let record = FlowRecord {
-        id: TileId::Typed(murmur2(key.as_bytes()), partition),
-        mark: KeyMark {
-            letters: shortened(key, 10),
-            colour: Colour::NONE,
-        },
-        is_quiet: false,
-        look: RecordLook::Typed,
-        title: None,
-        timer: None,
-        key: Some(RouteKey::Own),
-        partition,
-        station: Station::Lane,
-        came: (Station::Source, 0.0),
-        travels: true,
+/// The typed key, once for each partition that a producer would choose for it.
+pub(super) fn typed_keys(moment: &Moment) -> Vec<TypedKey> {
+    let Some(key) = moment.request.key.filter(|key| !key.is_empty()) else {
+        return Vec::new();
     };
-    Some(TypedKey {
+    let classes = partitioners(moment.world, moment.view);
+    let partitions = classes
+        .iter()
+        .filter_map(|class| partition_by(class, key, moment.view.partitions.len() as u16));
+    let typed = |partition| TypedKey {
         text: key.to_owned(),
         subject: moment.world.dictionary().find_key(key),
-        record,
-    })
+        record: FlowRecord {
+            id: TileId::Typed(murmur2(key.as_bytes()), partition),
+            mark: KeyMark {
+                letters: shortened(key, 10),
+                colour: Colour::NONE,
+            },
+            is_quiet: false,
+            look: RecordLook::Typed,
+            title: None,
+            timer: None,
+            key: Some(RouteKey::Own),
+            partition,
+            station: Station::Lane,
+            came: (Station::Source, 0.0),
+            travels: true,
+        },
+    };
+    partitions.collect::<BTreeSet<u16>>().into_iter().map(typed).collect()
 }
 
 /// Where the first producer puts that key; `None` if the key does not decide.
 pub(super) fn partition_of(moment: &Moment, key: &str, partitions: u16) -> Option<u16> {
-    let class = first_partitioner(moment.world, moment.view);
+    partition_by(partitioners(moment.world, moment.view).first()?, key, partitions)
+}
+
+fn partition_by(class: &PartitionerClass, key: &str, partitions: u16) -> Option<u16> {
     let hash = class.by_key().hash().filter(|_| partitions > 0)?;
     u16::try_from(hash.partition(class.part_of(key).as_bytes(), partitions.into())?).ok()
 }
 
 /// The number of partitions before any change. A lesson also counts a change that has started its run again.
-fn first_partitions(moment: &Moment) -> u16 {
+pub(super) fn first_partitions(moment: &Moment) -> u16 {
     let written = moment.run.scenario().setup.topics.get(moment.world.topic);
     written
         .filter(|_| moment.is_lesson())
@@ -113,6 +125,8 @@ pub(super) fn sources(
         };
         *rates.entry((subject, lane, key)).or_default() += route.per_s;
     }
+    let last = moment.view.producers.iter().filter_map(|producer| producer.last);
+    let current: Vec<Option<usize>> = last.map(|last| lane_of(last.partition)).collect();
     let source = |subject: Option<KeyId>| {
         let own = rates.iter().filter(|((of, ..), _)| *of == subject);
         let band = |(&(_, lane, key), &per_s): (&(Option<KeyId>, usize, RouteKey), &f64)| {
@@ -131,7 +145,8 @@ pub(super) fn sources(
                 },
                 lane,
                 per_s,
-                salt: text.strip_prefix(name).filter(|rest| !rest.is_empty()).map(short_part),
+                is_idle: key == RouteKey::None && story.speed <= 0.2 && !current.contains(&Some(lane)),
+                salt: salt(name, text),
                 moved_from: lanes[lane]
                     .partition
                     .filter(|_| is_alone)
@@ -156,10 +171,11 @@ pub(super) fn sources(
     rows.map(source).collect()
 }
 
-/// `#3` for `|region-3`.
-fn short_part(rest: &str) -> String {
+/// What a key has besides its subject: `#3` for `ad-1#3`, and for `ad-1|region-3`.
+pub(super) fn salt(subject: &str, key: &str) -> Option<String> {
+    let rest = key.strip_prefix(subject).filter(|rest| !rest.is_empty())?;
     let number = &rest[rest.trim_end_matches(|c: char| c.is_ascii_digit()).len()..];
-    format!("#{number}")
+    Some(format!("#{number}"))
 }
 
 fn moved_from(moment: &Moment, key: &str, now: u16) -> Option<u16> {
@@ -182,7 +198,8 @@ fn subjects(moment: &Moment, story: &Story, routes: &[Route], most: usize) -> (V
         }
     }
     let all = subjects.len() + unplaced;
-    let most = most - usize::from(moment.request.key.is_some());
+    let is_new = |key: &str| subjects.iter().all(|subject| story.palette.text(*subject) != key);
+    let most = most - usize::from(moment.request.key.is_some_and(is_new));
     if all > most {
         // The workload has its most frequent subjects first.
         subjects.sort_by_key(|subject| !story.keys.contains(subject));

@@ -1,7 +1,7 @@
 //! The keys and the records that the picture is about. They have colours and names, and the others step back.
 
 use super::Moment;
-use crate::brokers::Target;
+
 use crate::flow::record::{FlowRecord, RecordLook, RecordTitle, Station, TileId};
 use crate::palette::{Colour, KeyMark, Palette};
 use partitura_engine::base::{KeyId, Micros};
@@ -22,6 +22,8 @@ pub(in crate::flow) struct Story {
     pub(in crate::flow) keys: Vec<KeyId>,
     /// Whether the other keys lose their colours.
     is_grey: bool,
+    /// Whether records are marked if they are read after a later one.
+    pub(super) shows_order: bool,
     /// In the order of sending.
     pub(in crate::flow) named: Vec<NamedRecord>,
     titles: Vec<(RecordId, RecordTitle)>,
@@ -52,7 +54,22 @@ impl Story {
         };
         let mut titles: Vec<(RecordId, RecordTitle)> = Vec::new();
         let chosen = request.record.filter(|_| !request.playback.is_asking());
-        let labels = pointed.records.iter().map(|(name, label)| (name, label.clone()));
+        let step = request.playback.step().filter(|_| moment.is_lesson());
+        let pointers = step.iter().flat_map(|step| &step.highlight);
+        let of_step: Vec<_> = pointers
+            .filter_map(|pointer| Some((RecordName::from_target(&pointer.target)?, pointer.label.clone())))
+            .collect();
+        // A record from before the use of a control is still the same record.
+        let used_us = request.playback.control_use().map(|used| used.at_us);
+        let is_older = |name: &RecordName| {
+            all.iter()
+                .any(|record| Some(record.id) == id(name) && Some(record.sent_us) < used_us)
+        };
+        let labels = pointed
+            .records
+            .iter()
+            .chain(of_step.iter().filter(|(name, _)| is_older(name)));
+        let labels = labels.map(|(name, label)| (name, label.clone()));
         for (name, label) in labels.chain(chosen.map(|name| (name, None))) {
             let Some(id) = id(name) else { continue };
             let own = match label {
@@ -65,17 +82,19 @@ impl Story {
                 None => titles.push((id, own)),
             }
         }
-        if pointed.records.is_empty() {
-            let step = request.playback.step().filter(|_| moment.is_lesson());
-            let since_us = step.map_or(moment.now.saturating_sub(20_000_000), |step| step.at_us);
+        if of_step.is_empty() || used_us.is_some() {
+            let since_us = used_us
+                .or(step.map(|step| step.at_us))
+                .unwrap_or(moment.now.saturating_sub(20_000_000));
             let is_new = |record: &&NamedRecord| record.handled.is_none() || record.sent_us >= since_us;
             let with_text = all
                 .iter()
                 .rev()
                 .filter(is_new)
-                .filter(|record| Some(record.id) != chosen.and_then(id));
+                .filter(|record| titles.iter().all(|(id, _)| *id != record.id));
             let with_text = with_text.filter_map(|record| Some((record.id, title(text(record.id)?, false))));
-            titles.extend(with_text.take(MOST_NAMED));
+            let with_text: Vec<_> = with_text.take(MOST_NAMED).collect();
+            titles.extend(with_text);
         }
         let has_title = |record: &&NamedRecord| titles.iter().any(|(id, _)| *id == record.id);
         let named: Vec<NamedRecord> = all.iter().filter(has_title).cloned().collect();
@@ -87,10 +106,8 @@ impl Story {
 
         let has_keys = moment.draws(Detail::Hash);
         let typed = request.key.filter(|_| has_keys).and_then(|key| texts.find_key(key));
-        let of_step = pointed.targets.iter().filter_map(|target| match target {
-            Target::Key(key) => Some(*key),
-            _ => None,
-        });
+        let pointers = step.iter().flat_map(|step| &step.highlight);
+        let of_step = pointers.filter_map(|pointer| texts.find_key(pointer.target.key()?));
         let mut keys: Vec<KeyId> = match typed {
             Some(key) => vec![key],
             None if moment.is_lesson() => of_step.chain(titles.iter().map(|(id, _)| id.0)).collect(),
@@ -99,15 +116,18 @@ impl Story {
         if keys.is_empty() && moment.is_lesson() && request.key.is_none() {
             keys = palette.story().to_vec();
         }
+        // The rate that is set does not waver. It is too low only if other parts of the run write to the topic.
+        let steady_rate = f64::from(moment.world.rate()).max(0.5 * rate);
         Self {
             palette: palette.clone(),
             keys,
             is_grey: moment.is_lesson() && !has_keys,
+            shows_order: moment.draws(Detail::Order),
             named,
             titles,
             now: moment.now,
             speed,
-            is_slow: rate.min(moment.world.rate().max(1).into()).max(0.5 * rate) * speed <= FOLLOWED_PER_S,
+            is_slow: steady_rate * speed <= FOLLOWED_PER_S,
         }
     }
 
@@ -116,10 +136,11 @@ impl Story {
     }
 
     pub(in crate::flow) fn colour(&self, subject: KeyId) -> Colour {
-        if self.is_grey && self.is_quiet(subject) {
-            Colour::NONE
-        } else {
-            self.palette.colour(subject)
+        match self.palette.colour(subject) {
+            _ if self.is_grey && self.is_quiet(subject) => Colour::NONE,
+            // The other keys do not use their colours now.
+            Colour::NONE if self.is_grey => Colour::for_key(self.palette.story().len()),
+            colour => colour,
         }
     }
 

@@ -1,18 +1,30 @@
-//! What comes after the consumers: the sum of their counts, or the order in which they have read the named records.
+//! What comes after the consumers: the sum of their counts, their database, or the order in which they have read the named records.
 
 use super::consumers::handled;
+use super::sources::salt;
 use super::{Moment, Story};
 use crate::flow::record::{FlowRecord, RecordLook, Station, TileId};
 use crate::palette::KeyMark;
 use partitura_engine::base::{KeyId, NodeId};
+use partitura_engine::observe::EffectFigures;
+use partitura_engine::trace::PartialCount;
 use partitura_lesson::Detail;
-use partitura_run::account::traffic::{Handler, NamedRecord, RecordId, RouteKey};
+use partitura_run::account::traffic::{Handler, NamedRecord, RecordId, RouteKey, Routes};
 
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::flow) enum Tail {
     Sum(FlowSum),
+    Database(FlowDatabase),
     /// The named records that were read, the first one first.
     Order(Vec<FlowRecord>),
+}
+
+/// The effects of the processed records.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(in crate::flow) struct FlowDatabase {
+    pub(in crate::flow) effects: EffectFigures,
+    /// The records that were sent, for its size.
+    pub(in crate::flow) sent: u64,
 }
 
 /// The total of one subject.
@@ -21,9 +33,19 @@ pub(in crate::flow) struct FlowSum {
     pub(in crate::flow) name: String,
     pub(in crate::flow) mark: KeyMark,
     /// The records about it that each consumer has processed, if there are any.
-    pub(in crate::flow) counts: Vec<(NodeId, u64)>,
+    pub(in crate::flow) counts: Vec<ConsumerCounts>,
     pub(in crate::flow) total: u64,
-    pub(in crate::flow) sent: u64,
+    /// The records about it that were sent; `None` while a question is open, which also hides the total.
+    pub(in crate::flow) sent: Option<u64>,
+}
+
+/// What one consumer has counted of a subject.
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::flow) struct ConsumerCounts {
+    pub(in crate::flow) node: NodeId,
+    pub(in crate::flow) whole: u64,
+    /// A count for each key, with what the key has besides the subject. With too many keys, only the whole.
+    pub(in crate::flow) parts: Vec<(String, u64)>,
 }
 
 impl Tail {
@@ -32,6 +54,13 @@ impl Tail {
             return None;
         }
         let is_asked = |detail| moment.is_lesson() && moment.draws(detail);
+        if is_asked(Detail::Effects) {
+            let (mut effects, sent) = (moment.world.effects(), moment.world.writes().sent);
+            if moment.request.playback.is_asking() {
+                (effects.repeated, effects.ignored) = (0, 0);
+            }
+            return Some(Self::Database(FlowDatabase { effects, sent }));
+        }
         let has_names = moment.draws(Detail::Order) && story.named.len() > 1;
         if !is_asked(Detail::Sum) && (is_asked(Detail::Order) || has_names) {
             return Some(Self::Order(order(story)));
@@ -46,7 +75,8 @@ impl Tail {
                 .copied()
                 .or(split)
                 .or(moment.world.keys().first().copied()),
-            false => split,
+            // Beside the settings, a small window needs its room for the lanes.
+            false => split.filter(|_| moment.request.size.0 >= 760.0),
         };
         let subject = subject.filter(|_| moment.draws(Detail::Sum))?;
         Some(Self::Sum(sum(moment, story, subject)))
@@ -60,14 +90,33 @@ impl Tail {
 
 fn sum(moment: &Moment, story: &Story, subject: KeyId) -> FlowSum {
     let place = moment.traffic.routes.place_of(subject);
-    let count = |node| Some((node, moment.traffic.work.count(Handler::Node(node), place?)));
+    let name = story.palette.text(subject);
+    let has_few_keys = moment.world.reads().total_about(subject).1 <= 2 * Routes::PARTS;
+    let partial: Vec<PartialCount> = if has_few_keys {
+        moment.world.reads().partial_counts(subject).collect()
+    } else {
+        Vec::new()
+    };
+    let count = |node: NodeId| {
+        let whole = moment.traffic.work.count(Handler::Node(node), place?);
+        let own = partial
+            .iter()
+            .filter(|part| NodeId::Consumer(part.consumer) == node && part.key != subject);
+        let mut parts: Vec<(String, u64)> = own
+            .map(|part| (salt(name, story.palette.text(part.key)).unwrap_or_default(), part.count))
+            .collect();
+        parts.sort();
+        let plain = whole.saturating_sub(parts.iter().map(|(_, count)| count).sum());
+        parts.splice(0..0, (plain > 0).then(|| (String::new(), plain)));
+        (whole > 0).then_some(ConsumerCounts { node, whole, parts })
+    };
     let counts = moment.view.consumers.iter().filter_map(|consumer| count(consumer.node));
     FlowSum {
-        name: story.palette.text(subject).to_owned(),
+        name: name.to_owned(),
         mark: story.mark(subject),
-        counts: counts.filter(|(_, count)| *count > 0).collect(),
+        counts: counts.collect(),
         total: moment.world.reads().total_about(subject).0,
-        sent: moment.world.writes().about(subject).sent,
+        sent: (!moment.request.playback.is_asking()).then(|| moment.world.writes().about(subject).sent),
     }
 }
 

@@ -1,4 +1,4 @@
-//! The shapes of a scene as SVG.
+//! The shapes of the view *Flow* as SVG.
 
 use crate::components::svg::px;
 use partitura_scene::brokers::label::Align;
@@ -7,14 +7,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct ShapesProps {
+pub struct ShapesProps {
     pub shapes: Rc<[Shape]>,
     /// For tests and for styles.
     pub name: AttrValue,
 }
 
 #[component]
-pub(super) fn Shapes(props: &ShapesProps) -> Html {
+pub fn Shapes(props: &ShapesProps) -> Html {
     html! { <g data-layer={props.name.clone()}>{ for props.shapes.iter().map(shape) }</g> }
 }
 
