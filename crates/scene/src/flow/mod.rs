@@ -17,6 +17,8 @@ mod motion;
 mod record;
 mod shape;
 mod sprites;
+#[cfg(test)]
+mod tests;
 mod thing;
 mod tile;
 mod way;

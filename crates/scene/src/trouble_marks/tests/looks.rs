@@ -3,6 +3,7 @@
 use crate::brokers::Captions;
 use crate::brokers::label::LabelTone;
 use crate::brokers::layout::Layout;
+use crate::flow::{FlowModel, FlowRequest, FlowScene, Ink, Motion, Shape};
 use crate::groups::GroupsScene;
 use crate::groups::chart::Chart;
 use crate::log::scene::LogScene;
@@ -24,6 +25,7 @@ type Alarm = fn(&Moment) -> Option<Severity>;
 /// A new view gets a line here.
 pub(super) const VIEWS: &[(&str, Alarm)] = &[
     ("System", system),
+    ("Flow", flow),
     ("Brokers", brokers),
     ("Log", |moment| {
         moment
@@ -99,6 +101,36 @@ fn system(moment: &Moment) -> Option<Severity> {
             CardTone::Plain | CardTone::Good => None,
         });
     states.chain(worst(marks.chain(&scene.mark))).min()
+}
+
+fn flow(moment: &Moment) -> Option<Severity> {
+    let model = FlowModel::new(FlowRequest {
+        playback: moment.playback,
+        side: Side::Left,
+        shown: &moment.shown,
+        size: (1000.0, 600.0),
+        key: None,
+        record: None,
+        share_group: None,
+    });
+    let scene = FlowScene::new(&model.into(), &mut Motion::default());
+    let frames = scene
+        .layers
+        .iter()
+        .filter(|layer| !layer.id.ends_with("-pile") && !layer.id.ends_with("-records"));
+    let edges = frames
+        .flat_map(|layer| layer.shapes.iter())
+        .filter_map(|shape| match shape {
+            Shape::Figure(_, paint) => match paint.stroke?.0 {
+                Ink::Bad => Some(Severity::Fault),
+                Ink::Warn => Some(Severity::Warning),
+                _ => None,
+            },
+            _ => None,
+        });
+    edges
+        .chain(worst(scene.heads.iter().filter_map(|head| head.mark.as_ref())))
+        .min()
 }
 
 fn groups(moment: &Moment) -> Option<Severity> {

@@ -1,0 +1,83 @@
+//! Plays runs, and asks the picture what it shows.
+
+mod lessons;
+mod motion;
+mod quantities;
+
+use super::*;
+use crate::shown::ShownRun;
+use partitura_engine::base::Micros;
+use partitura_run::intent::Intent;
+use partitura_run::link::Link;
+use partitura_run::playback::Playback;
+use partitura_run::{Run, Side};
+use std::rc::Rc;
+
+/// The room for the picture in a window of 1440 × 900.
+const WIDE: (f64, f64) = (1050.0, 600.0);
+
+/// The run of a link, outside of its lesson.
+fn open(link: &str, at_us: Micros) -> Playback {
+    let (link, problems) = Link::parse(&format!("v1;scenario={link}"));
+    assert_eq!(problems, []);
+    let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), None, Some(0));
+    playback.set_lesson(false);
+    go_to(&mut playback, at_us);
+    playback
+}
+
+/// The same in its lesson, with that step open. Steps count from 1.
+fn open_step(id: &str, step: usize, at_us: Micros) -> Playback {
+    let link = Link::parse(&format!("v1;scenario={id}")).0;
+    let mut playback = Playback::at(
+        Run::open(link.plan(link.lesson())).unwrap(),
+        Some(step - 1),
+        Some(at_us),
+    );
+    playback.set_lesson(true);
+    arrive(&mut playback);
+    playback
+}
+
+fn go_to(playback: &mut Playback, at_us: Micros) {
+    arrive(playback);
+    playback.execute(Intent::GoTo(at_us));
+    arrive(playback);
+}
+
+fn arrive(playback: &mut Playback) {
+    while playback.seek().is_some() {
+        playback.frame(0, || true);
+    }
+}
+
+fn model_with(playback: &Playback, size: (f64, f64), key: Option<&str>) -> Rc<FlowModel> {
+    let shown = ShownRun::from_playback(playback, Side::Left, playback.is_lesson(), &ShownRun::default());
+    Rc::new(FlowModel::new(FlowRequest {
+        playback,
+        side: Side::Left,
+        shown: &shown,
+        size,
+        key,
+        record: None,
+        share_group: None,
+    }))
+}
+
+fn scene_in(playback: &Playback, size: (f64, f64)) -> FlowScene {
+    FlowScene::new(&model_with(playback, size, None), &mut Motion::default())
+}
+
+fn scene(playback: &Playback) -> FlowScene {
+    scene_in(playback, WIDE)
+}
+
+/// All texts of the picture.
+fn texts(scene: &FlowScene) -> Vec<String> {
+    let shapes = scene.layers.iter().flat_map(|layer| layer.shapes.iter());
+    let text = |shape: &Shape| match shape {
+        Shape::Text(label, _) => Some(label.text.replace(['\u{a0}', '\u{202f}'], " ")),
+        _ => None,
+    };
+    shapes.chain(&scene.labels).filter_map(text).collect()
+}
