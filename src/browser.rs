@@ -152,17 +152,20 @@ pub fn context_of(canvas: &HtmlCanvasElement) -> Option<CanvasRenderingContext2d
 }
 
 /// Clears a canvas and gives it that size, with `zoom` CSS pixels for each unit, so that it is sharp on this screen.
-pub fn clear(context: &CanvasRenderingContext2d, size: (f64, f64), zoom: f64) {
+/// Returns whether the size is new.
+pub fn clear(context: &CanvasRenderingContext2d, size: (f64, f64), zoom: f64) -> bool {
     let scale = window().device_pixel_ratio().clamp(1.0, 3.0) * zoom;
     let (width, height) = ((size.0 * scale).ceil() as u32, (size.1 * scale).ceil() as u32);
     let canvas = context.canvas();
-    if let Some(canvas) = canvas.filter(|canvas| (canvas.width(), canvas.height()) != (width, height)) {
+    let resized = canvas.filter(|canvas| (canvas.width(), canvas.height()) != (width, height));
+    if let Some(canvas) = &resized {
         canvas.set_width(width);
         canvas.set_height(height);
     }
     let _ = context.set_transform(scale, 0.0, 0.0, scale, 0.0, 0.0);
     context.set_global_alpha(1.0);
     context.clear_rect(0.0, 0.0, size.0, size.1);
+    resized.is_some()
 }
 
 /// Reads colours and fonts from `theme.css`, with a value for a page without styles.

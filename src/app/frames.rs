@@ -26,8 +26,8 @@ use yew::platform::spawn_local;
 
 /// Time that the run may take in each frame, in milliseconds.
 const BUDGET_MS: f64 = 6.0;
-/// The same while it runs ahead to a moment. The page still answers a click within 50 ms.
-const SEEKING_BUDGET_MS: f64 = 45.0;
+/// The same while it runs ahead to a moment. The page still answers a click within 100 ms.
+const SEEKING_BUDGET_MS: f64 = 90.0;
 /// How long frames continue after a change, so that a picture can move to its new layout.
 const AWAKE_MS: f64 = 700.0;
 /// The pause between two slices of spare work.
@@ -175,7 +175,9 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
         if motion != Motion::Seeking || has_jumped {
             draw(&state.targets, playback, &mut drawn);
         }
-        state.targets.playhead.move_to(playback.run().now());
+        if motion != Motion::Seeking || due.is_some() {
+            state.targets.playhead.move_to(playback.run().now());
+        }
         // A new text makes the browser lay out the page, so the clock waits for a frame that does that anyway.
         let is_due = due.is_some() || motion == Motion::Resting;
         write_clock(&state.targets.clock, playback.run().now(), is_due, &mut drawn);

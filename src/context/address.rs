@@ -2,6 +2,7 @@
 
 use super::Problems;
 use crate::browser::file_text;
+use crate::browser::prefers_stillness;
 use partitura_engine::sim::Selection;
 use partitura_lesson::practice::PracticeAddress;
 use partitura_lesson::{BUILT_IN, EMPTY, Scenario, Speed};
@@ -10,6 +11,7 @@ use partitura_run::link::{Link, LinkProblem};
 use partitura_run::playback::Playback;
 use partitura_run::view_id::PagePlace;
 use partitura_run::{Plan, Run};
+use partitura_scene::lesson::live;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
@@ -49,10 +51,8 @@ fn run_fragment() -> String {
 /// The scenario that the address needs. Its file has to be loaded ([`load_lesson`]) before anything else here
 /// is called.
 pub fn scenario() -> &'static str {
-    /// Played on the start page: a leader dies, and another one takes over.
-    const LIVE: &str = "broker-dies";
     if is_start() {
-        LIVE
+        live::LESSON
     } else {
         Link::scenario_of(&run_fragment())
     }
@@ -60,16 +60,17 @@ pub fn scenario() -> &'static str {
 
 /// The run on the start page.
 pub(super) fn live() -> Playback {
-    let mut playback = plain().without_scouts();
-    playback.set_lesson(true);
-    playback
+    live::playback(&built_in(live::LESSON), prefers_stillness()).expect("invariant start-page-plays: a test plays it")
 }
 
-/// The scenario of the address, unchanged.
-fn plain() -> Playback {
-    let scenario = Scenario::built_in(scenario()).map(Rc::new);
-    let plan = Plan::new(scenario.expect("invariant scenario-is-valid: the scenario of the address is there"));
+/// That lesson, unchanged. Its file must be loaded.
+pub(super) fn plain(id: &str) -> Playback {
+    let plan = Plan::new(Rc::new(built_in(id)));
     Playback::new(Run::open(plan).expect("invariant scenario-is-valid: a built-in scenario can be played"))
+}
+
+fn built_in(id: &str) -> Scenario {
+    Scenario::built_in(id).expect("invariant scenario-is-valid: the scenario of the address is there")
 }
 
 /// Opens the link in the address bar. If it cannot be played, the open run stays; `is_first` means that there is none,
@@ -85,7 +86,7 @@ pub(super) fn open(is_first: bool) -> Opened {
     let names_a_run = fragment.split([';', '#']).any(|part| part.starts_with("scenario="));
     let says_nothing = || link.scenario == BUILT_IN[0].0 && link == Link::parse("").0;
     let failed = |problems: Problems| Opened {
-        playback: is_first.then(plain),
+        playback: is_first.then(|| plain(scenario())),
         problems: Some(problems),
         place: PagePlace::default(),
     };

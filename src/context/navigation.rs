@@ -3,6 +3,8 @@
 use super::{PageState, Problems, RunContext, address, files, shelf};
 use partitura_lesson::BEFORE_AN_INTERVIEW;
 use partitura_run::playback::Playback;
+use partitura_run::view_id::PagePlace;
+use partitura_scene::lesson::live;
 use yew::platform::spawn_local;
 
 impl RunContext {
@@ -33,7 +35,13 @@ impl RunContext {
     /// The open run stays, and the address bar gets its link back.
     fn lesson_is_missing(&self) {
         self.take_address();
-        self.change(|page| (page.layout.is_at_start, page.is_touched) = (false, true));
+        self.change(|page| {
+            // The start page plays only a part of its lesson.
+            if page.layout.is_at_start {
+                page.open_link(Some(address::plain(live::LESSON)), PagePlace::default());
+            }
+            page.is_touched = true;
+        });
         let advice = "Check the connection, then reload the page and choose the lesson again.";
         self.report(Problems::beside_the_run(
             "This lesson did not arrive.",

@@ -1,6 +1,6 @@
 // The components that the views share: a change in one place reaches every view.
 
-import { expect, open, test, visit } from "./support.mjs";
+import { expect, open, test } from "./support.mjs";
 
 /** Changes the rule of `RecordChip`, as an edit of its style sheet would. */
 function makeChipsSquare() {
@@ -13,7 +13,6 @@ const cornersOf = (chips) =>
   chips.evaluateAll((all) => [...new Set(all.map((one) => getComputedStyle(one).borderRadius))]);
 
 for (const [name, place, link] of [
-  ["the start page", "#live", ""],
   ["Log", "[data-testid=logs]", "scenario=broker-dies;room=log;at=5.000"],
   ["Queue", "[data-testid=queues]", "scenario=queue-or-stream;room=queue;at=5.000"],
   ["Retries", "[data-testid=retries]", "scenario=retry-topics;room=retries;at=12.000"],
@@ -22,7 +21,7 @@ for (const [name, place, link] of [
   ["Read", "[data-testid=reading]", "scenario=world-cup;at=9.000"],
 ]) {
   test(`one rule gives the records of ${name} their shape`, async ({ page }) => {
-    await (link ? open(page, `./#v1;${link}`) : visit(page));
+    await open(page, `./#v1;${link}`);
     if (name === "Read") await page.getByRole("tab", { name }).click();
     const chips = page.locator(`${place} .record-chip`);
     await expect(chips.last()).toBeVisible();
@@ -31,15 +30,3 @@ for (const [name, place, link] of [
     expect(await cornersOf(chips)).toEqual(["0px"]);
   });
 }
-
-test("the still picture of the start page has the markup of the live one", async ({ page }) => {
-  await visit(page);
-  const grids = page.locator(".live-grid");
-  await expect(grids).toHaveCount(2);
-  const markupOfRecord = (grid) =>
-    grid
-      .locator(".live-copy > .k0")
-      .first()
-      .evaluate((chip) => chip.outerHTML);
-  expect(await markupOfRecord(grids.first())).toBe(await markupOfRecord(grids.last()));
-});

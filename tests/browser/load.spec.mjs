@@ -87,11 +87,11 @@ test("only the opened lesson is loaded, and a failed download is explained", asy
 test("a question can be chosen before the first lesson has arrived", async ({ page }) => {
   let release;
   const released = new Promise((resolve) => (release = resolve));
-  await page.route("**/broker-dies.toml", async (route) => {
+  await page.route("**/celebrity-ad.toml", async (route) => {
     await released;
     await route.continue();
   });
-  const wanted = page.waitForRequest("**/broker-dies.toml");
+  const wanted = page.waitForRequest("**/celebrity-ad.toml");
   await page.goto("./");
   await wanted;
   await page.getByRole("link", { name: /Do more consumers make a group faster/ }).click();

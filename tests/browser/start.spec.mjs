@@ -45,7 +45,7 @@ for (const [width, height] of sizes) {
   });
 }
 
-test("the page can be read before the app arrives, after less than 60 KB", async ({ page }) => {
+test("the page can be read before the app arrives, after less than 80 KB", async ({ page }) => {
   const bodies = [];
   page.on("response", (response) => {
     const { pathname } = new URL(response.url());
@@ -56,17 +56,33 @@ test("the page can be read before the app arrives, after less than 60 KB", async
   await page.route(late, () => {});
   await page.goto("./", { waitUntil: "commit" });
   await expect(question(page, "What happens when a leader dies?")).toBeVisible();
-  await expect(page.locator("#live")).toContainText("Broker 3 · crashed");
+  await expect(page.locator("#live")).toContainText("ad-1");
   const bytes = Buffer.concat(await Promise.all(bodies)).length;
-  expect(bytes).toBeLessThan(60_000);
+  expect(bytes).toBeLessThan(80_000);
   expect(bytes).toBeGreaterThan(5_000);
 });
 
-test("the stage plays a crash of a leader and the election of another", async ({ page }) => {
+test("the picture shows a hot key being salted, again and again", async ({ page }) => {
   await visit(page);
-  const caption = page.locator(".live-caption").last();
-  await playUntil(page, (expect) => expect(caption).toHaveText("Broker 3 crashed"));
-  await playUntil(page, (expect) => expect(caption).toHaveText("Broker 1 now leads P0"));
+  const [picture, caption] = [".live-picture.moving", ".live-caption.moving"].map((part) => page.locator(part));
+  for (let round = 0; round < 2; round++) {
+    await playUntil(page, (expect) => expect(caption).toHaveClass(/bad|warn/));
+    await expect(picture).not.toContainText("#0");
+    await playUntil(page, (expect) => expect(caption).toHaveText("P3 has caught up"));
+    await expect(picture).toContainText("#0");
+  }
+  await expect(page.locator("svg.live-picture")).toBeHidden();
+});
+
+test("with reduced motion the picture stands at the moment of the still one", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await visit(page);
+  await frames(page, 40);
+  const words = async (picture) => new Set(await page.locator(`${picture} text`).allTextContents());
+  const [still, moving] = [await words("svg.live-picture"), await words(".live-picture.moving")];
+  const figures = [...still].filter((text) => /\d\/s/.test(text));
+  expect(figures.length).toBeGreaterThan(3);
+  expect([...moving]).toEqual(expect.arrayContaining(figures));
 });
 
 test("an open lesson can be continued, and a finished one has a mark", async ({ page }) => {

@@ -1,12 +1,16 @@
 //! Checks that the start page in `index.html`, visible before the app loads, matches the
 //! scenarios. `UPDATE=1` rewrites it.
 
-use partitura_engine::sim::World;
 use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, SUBJECTS, Scenario};
-use partitura_scene::lesson::live::{LiveCopy, LivePicture};
-use partitura_scene::palette::Palette;
+use partitura_run::Side;
+use partitura_scene::brokers::geometry::Rect;
+use partitura_scene::brokers::label::Align;
+use partitura_scene::flow::{FlowScene, Ink, Motion, Outline, Paint, Shape};
+use partitura_scene::lesson::live;
+use partitura_scene::shown::ShownRun;
 use std::fmt::Write as _;
 use std::fs;
+use std::rc::Rc;
 
 /// The list of questions by subject, with the length of each lesson.
 fn questions() -> String {
@@ -37,42 +41,86 @@ fn questions() -> String {
     html + "            </ul>\n          </section>\n"
 }
 
-/// The picture of the cluster after another broker has taken over, drawn as in `src/start/live.rs`.
-/// `tests/browser/components.spec.mjs` checks that the records of both have the same markup.
+/// The picture of `src/start/live.rs` at one moment, as `src/views/flow/shapes.rs` would draw it.
 fn live() -> String {
-    let mut world = World::new(&Scenario::built_in("broker-dies").unwrap().setup);
-    world.run_until(14_650_000);
-    let palette = Palette::new(world.dictionary(), world.first().known_keys());
-    let picture = LivePicture::from_view(&world.first().view(), &palette);
-    let mut html = format!(
-        "          <div class=\"live-grid\" style=\"--brokers: {}\" role=\"img\" aria-label=\"Partitions by brokers: the outlined copy leads\">\n            <span></span>",
-        picture.brokers.len()
-    );
-    for (number, status) in &picture.brokers {
-        let (class, more) = if status.runs() {
-            ("", String::new())
-        } else {
-            let badge = format!("<span class=\"process-badge bad\">{}</span>", status.words());
-            (" class=\"dead\"", format!("<small> · {badge}</small>"))
-        };
-        let _ = write!(html, "<b{class}>Broker {number}{more}</b>");
-    }
-    for (index, copies) in picture.partitions.iter().enumerate() {
-        let _ = write!(html, "\n            <b class=\"live-partition\">P{index}</b>");
-        copies.iter().for_each(|copy| html.push_str(&cell(copy)));
-    }
-    html + "\n          </div>\n          <figcaption class=\"live-caption good\">Broker 1 now leads P0</figcaption>\n"
+    let mut playback = live::playback(&Scenario::built_in(live::LESSON).unwrap(), true).unwrap();
+    playback.frame(0, || true);
+    let shown = ShownRun::from_playback(&playback, Side::Left, true, &ShownRun::default());
+    let model = Rc::new(live::model(&playback, &shown, (660.0, 396.0)));
+    let scene = FlowScene::new(&model, Motion::default().at(0.0, true, false));
+    let heads = scene.heads.iter().map(|head| {
+        let (x, text) = (head.span.0, escaped(&head.text));
+        format!(r#"<text x="{x:.0}" y="16" font-size="12" fill="var(--faint)">{text}</text>"#)
+    });
+    let shapes = scene.layers.iter().flat_map(|layer| layer.shapes.iter());
+    let elements: String = shapes.map(element).chain(heads).collect();
+    let (caption, (width, height)) = (live::caption(&playback, &shown), scene.columns.size);
+    let (tone, text) = (caption.tone.name(), escaped(&caption.text));
+    let about =
+        "A hot key is salted. Its records now go to several partitions, and the pile in front of one consumer drains.";
+    format!(
+        r#"          <svg class="live-picture" viewBox="0 0 {width} {height}" role="img" aria-label="{about}">{elements}</svg>
+          <figcaption class="live-caption {tone}"><span>{text}</span></figcaption>
+"#
+    )
 }
 
-fn cell(copy: &LiveCopy) -> String {
-    let leads = if copy.leads { " leads" } else { "" };
-    let dead = if copy.lives { "" } else { " dead" };
-    let records: String = copy
-        .records
-        .iter()
-        .map(|key| format!("<i class=\"record-chip {}\">{}</i>", key.colour.class(), key.letters))
-        .collect();
-    format!("<span class=\"live-copy{leads}{dead}\">{records}</span>")
+fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;")
+}
+
+fn element(shape: &Shape) -> String {
+    let text = |x: String, y: f64, size: f64, ink: Ink, class: &str, text: &str| {
+        let (ink, text) = (ink.token(), escaped(text));
+        format!(r#"<text class="{class}" x="{x}" y="{y:.0}" font-size="{size:.0}" fill="var({ink})">{text}</text>"#)
+    };
+    match shape {
+        Shape::Figure(outline, paint) => figure(outline, paint),
+        Shape::Text(label, ink) => {
+            let align = match label.align {
+                Align::Start => "",
+                Align::Middle => "middle",
+                Align::End => "end",
+            };
+            let class = format!("{align}{}", if label.strong { " heavy" } else { "" });
+            text(
+                format!("{:.0}", label.at.x),
+                label.at.y,
+                label.size,
+                *ink,
+                class.trim(),
+                &label.text,
+            )
+        }
+        Shape::Letters { letters, y, size } => {
+            let places: Vec<String> = letters.iter().map(|(_, x)| format!("{x:.0}")).collect();
+            let letters: String = letters.iter().map(|(letter, _)| letter).collect();
+            text(places.join(" "), *y, *size, Ink::OnKey, "middle heavy", &letters)
+        }
+    }
+}
+
+fn figure(outline: &Outline, paint: &Paint) -> String {
+    let mut svg = match outline {
+        Outline::Rect(Rect { x, y, w, h }, corner) => {
+            format!(r#"<rect x="{x:.1}" y="{y:.1}" width="{w:.1}" height="{h:.1}" rx="{corner:.0}""#)
+        }
+        Outline::Circle(at, radius) => format!(r#"<circle cx="{:.1}" cy="{:.1}" r="{radius:.1}""#, at.x, at.y),
+        Outline::Path(path) => format!(r#"<path d="{}""#, path.trim_end()),
+    };
+    if let Some(ink) = paint.fill {
+        let _ = write!(svg, r#" fill="var({})""#, ink.token());
+    }
+    if let Some((ink, width)) = paint.stroke {
+        let _ = write!(svg, r#" stroke="var({})" stroke-width="{width:.1}""#, ink.token());
+    }
+    if paint.is_dashed {
+        let _ = write!(svg, r#" stroke-dasharray="{} {}""#, Paint::DASHES[0], Paint::DASHES[1]);
+    }
+    if paint.opacity < 1.0 {
+        let _ = write!(svg, r#" opacity="{:.2}""#, paint.opacity);
+    }
+    svg + "/>"
 }
 
 /// Replaces the text between the marker `name` and the next end marker with `part`.

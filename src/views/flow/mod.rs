@@ -41,14 +41,7 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
     let room = use_node_ref();
     let size = use_size(room.clone());
     let on_choice = use_memo(side, |side| context.callback_of(*side, choose));
-    let source = use_memo(side, |&side| {
-        let context = context.clone();
-        DotSource::new(move |scene, found| {
-            let page = context.read();
-            let run = page.run(side);
-            dots(scene, &run.account().traffic, run.now(), found);
-        })
-    });
+    let source = use_dots(side);
     let on_close = use_memo((), |()| {
         context
             .dispatch::<FlowChoices>()
@@ -83,9 +76,9 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
                 if let Some(model) = &model {
                     <FlowPicture
                         model={model.clone()}
-                        is_playing={playback.is_playing()}
+                        is_playing={playback.is_playing() && !playback.is_seeking()}
                         jumps={(playback.run_number(), playback.jumps())}
-                        dots={(*source).clone()}
+                        dots={source}
                         on_choice={(*on_choice).clone()}
                         summary={if side == Side::Left { "stage-summary" } else { "stage-summary-right" }}
                     />
@@ -109,6 +102,21 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
             }
         </div>
     }
+}
+
+/// The dots of that side's run.
+#[hook]
+pub fn use_dots(side: Side) -> DotSource {
+    let context = use_run(Pace::Still);
+    let source = use_memo(side, |&side| {
+        let context = context.clone();
+        DotSource::new(move |scene, found| {
+            let page = context.read();
+            let run = page.run(side);
+            dots(scene, &run.account().traffic, run.now(), found);
+        })
+    });
+    (*source).clone()
 }
 
 fn choose(context: &RunContext, Choice { target, at, is_menu }: Choice) {

@@ -15,6 +15,8 @@ pub(super) struct Pen {
     /// Each is read from the styles when it is first used.
     colours: BTreeMap<Ink, String>,
     family: String,
+    /// The font that the canvas has: its size, and whether it is strong. Setting a font is slow.
+    font: Option<(f64, bool)>,
     /// How much a slide enlarges the picture.
     zoom: f64,
 }
@@ -26,14 +28,18 @@ impl Pen {
             context: context_of(canvas)?,
             colours: BTreeMap::new(),
             family: read("--sans", "sans-serif"),
+            font: None,
             zoom: Some(parse_float(&read("--zoom", "1")))
                 .filter(|zoom| *zoom > 0.0)
                 .unwrap_or(1.0),
         })
     }
 
-    pub(super) fn clear(&self, size: (f64, f64)) {
-        clear(&self.context, size, self.zoom);
+    pub(super) fn clear(&mut self, size: (f64, f64)) {
+        // A canvas with a new size has forgotten its font.
+        if clear(&self.context, size, self.zoom) {
+            self.font = None;
+        }
     }
 
     fn use_ink(&mut self, ink: Ink, set: fn(&CanvasRenderingContext2d, &str)) {
@@ -79,8 +85,10 @@ impl Pen {
     fn begin_text(&mut self, ink: Ink, size: f64, is_strong: bool, align: Align) {
         self.use_ink(ink, CanvasRenderingContext2d::set_fill_style_str);
         self.context.set_global_alpha(1.0);
-        let weight = if is_strong { 600 } else { 400 };
-        self.context.set_font(&format!("{weight} {size:.1}px {}", self.family));
+        if self.font.replace((size, is_strong)) != Some((size, is_strong)) {
+            let weight = if is_strong { 600 } else { 400 };
+            self.context.set_font(&format!("{weight} {size:.1}px {}", self.family));
+        }
         self.context.set_text_align(match align {
             Align::Start => "start",
             Align::Middle => "center",

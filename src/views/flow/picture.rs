@@ -78,8 +78,8 @@ pub fn FlowPicture(props: &FlowPictureProps) -> Html {
             <canvas ref={canvas} class="flights" aria-hidden="true" data-screen-only="" data-testid="flights" />
             if let Some(on_choice) = &props.on_choice {
                 <Things scene={scene.clone()} on_choice={on_choice.clone()} summary={props.summary} />
-                <Heads heads={scene.heads.clone()} on_choice={on_choice.clone()} />
             }
+            <Heads heads={scene.heads.clone()} on_choice={props.on_choice.clone()} />
         </div>
     }
 }
@@ -102,16 +102,16 @@ fn use_description(model: &FlowModel, is_playing: bool) -> AttrValue {
 #[derive(Properties, PartialEq)]
 struct HeadsProps {
     heads: Vec<ColumnHead>,
-    on_choice: Callback<Choice>,
+    on_choice: Option<Callback<Choice>>,
 }
 
 #[component]
 fn Heads(props: &HeadsProps) -> Html {
     let head = |head: &ColumnHead| {
-        let inner = match head.leads.clone() {
+        let inner = match head.leads.clone().zip(props.on_choice.as_ref()) {
             None => html! { <span>{ &head.text }</span> },
-            Some((destination, about)) => {
-                let open = props.on_choice.reform(move |_| Choice {
+            Some(((destination, about), on_choice)) => {
+                let open = on_choice.reform(move |_| Choice {
                     target: FlowTarget::Elsewhere(destination.clone()),
                     at: (0.0, 0.0),
                     is_menu: false,

@@ -1,84 +1,109 @@
-//! The small picture on the start page: partitions by brokers, with the last records of each copy.
+//! The small picture on the start page: the pile of a hot key grows, the key is salted, and the pile drains.
 
-use crate::palette::{KeyMark, Palette};
-use crate::process::ProcessStatus;
-use partitura_engine::observe::{BrokerView, ClusterView, ReplicaView};
+use crate::flow::{FlowModel, FlowRequest};
+use crate::shown::ShownRun;
+use partitura_engine::base::Micros;
+use partitura_lesson::{Scenario, Speed, Step};
+use partitura_run::playback::Playback;
+use partitura_run::status_line::StatusLine;
+use partitura_run::{Plan, Run, Side};
+use std::rc::Rc;
 
-/// The picture of one moment.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct LivePicture {
-    /// Number of each broker, and the state of its process.
-    pub brokers: Vec<(u8, ProcessStatus)>,
-    /// For each partition, its copies in the order of the brokers.
-    pub partitions: Vec<Vec<LiveCopy>>,
+/// The id of the lesson whose run is played. The first command of its script salts the key.
+pub const LESSON: &str = "celebrity-ad";
+
+/// How much is played before the salt, and after it.
+const BEFORE_US: Micros = 13_000_000;
+const AFTER_US: Micros = 9_000_000;
+/// So long after the salt, the bands have split, and the pile is still there.
+const STILL_US: Micros = 2_000_000;
+
+/// In a narrower picture the keys have no names. So a place of at least [`SCALED_WIDTH`] gets this one, scaled down.
+const FULL_WIDTH: f64 = 660.0;
+const SCALED_WIDTH: f64 = 460.0;
+
+/// The whole story as one clip, which plays at once. With `is_still`, it stands at its most telling moment instead.
+///
+/// # Errors
+/// If `lesson` cannot be played, or has no step in which a command of its script is carried out.
+pub fn playback(lesson: &Scenario, is_still: bool) -> Result<Playback, String> {
+    let salted_us = lesson.setup.commands.iter().map(|(at_us, _)| *at_us);
+    let salted_us = salted_us.filter(|at_us| *at_us >= BEFORE_US).min();
+    let step_of = |at_us| Some((at_us, lesson.steps.iter().rfind(|step| step.at_us <= at_us)?));
+    let (salted_us, step) = salted_us.and_then(step_of).ok_or("no step salts a key")?;
+    let clip = Step {
+        at_us: salted_us - BEFORE_US,
+        run_us: Some(BEFORE_US + AFTER_US),
+        speed: Some(Speed::Permille(2_000)),
+        ask: None,
+        control: None,
+        figure: None,
+        skips: Vec::new(),
+        fast: Vec::new(),
+        highlight: Vec::new(),
+        ..step.clone()
+    };
+    let story = Scenario {
+        steps: vec![clip],
+        ..lesson.clone()
+    };
+    let still_us = is_still.then_some(salted_us + STILL_US);
+    let mut playback = Playback::at(Run::open(Plan::new(Rc::new(story)))?, None, still_us).without_scouts();
+    playback.set_lesson(true);
+    Ok(playback)
 }
 
-/// One copy of a partition.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct LiveCopy {
-    /// Whether it leads, and its broker runs.
-    pub leads: bool,
-    /// Whether its broker runs.
-    pub lives: bool,
-    /// Letters and colours of its last records, the oldest first.
-    pub records: Vec<KeyMark>,
-}
-
-/// Most records of a copy.
-const RECORDS: usize = 6;
-
-impl LivePicture {
-    /// The picture of that view.
-    pub fn from_view(view: &ClusterView, palette: &Palette) -> Self {
-        let runs = |id, broker: &BrokerView| broker.id == id && ProcessStatus::from(broker.process).runs();
-        let lives = |id| view.brokers.iter().any(|broker| runs(id, broker));
-        let copy = |partition: u16, broker| {
-            let is_here = |replica: &&ReplicaView| (replica.partition, replica.broker) == (partition, broker);
-            let replica = view.replicas.iter().find(is_here);
-            let Some(replica) = replica else {
-                return LiveCopy::default();
-            };
-            let last = &replica.last[replica.last.len().saturating_sub(RECORDS)..];
-            let row = view.partitions.iter().find(|row| row.index == partition);
-            let leader = row.and_then(|row| row.leader);
-            LiveCopy {
-                leads: leader == Some(broker) && lives(broker),
-                lives: lives(broker),
-                records: last.iter().map(|record| palette.mark(record.subject)).collect(),
-            }
-        };
-        let partitions = view.partitions.iter().map(|partition| {
-            let brokers = view.brokers.iter();
-            brokers.map(|broker| copy(partition.index, broker.id)).collect()
-        });
-        Self {
-            brokers: view.brokers.iter().map(|b| (b.id.0, b.process.into())).collect(),
-            partitions: partitions.collect(),
-        }
+/// The factor that shrinks the picture to a place of that width.
+pub fn scale(width: f64) -> f64 {
+    if width < SCALED_WIDTH {
+        1.0
+    } else {
+        (width / FULL_WIDTH).min(1.0)
     }
+}
+
+/// The picture for a place of that size, in CSS pixels. It fills the place once it is shrunk by [`scale`].
+pub fn model(playback: &Playback, shown: &ShownRun, (width, height): (f64, f64)) -> FlowModel {
+    let scale = scale(width);
+    FlowModel::new(FlowRequest {
+        playback,
+        side: Side::Left,
+        shown,
+        size: ((width / scale).round(), (height / scale).floor()),
+        key: None,
+        record: None,
+        share_group: None,
+    })
+}
+
+/// The line below the picture.
+pub fn caption(playback: &Playback, shown: &ShownRun) -> StatusLine {
+    let line = StatusLine::from_playback(playback, Side::Left, &shown.troubles);
+    line.unwrap_or_else(|| StatusLine::plain("One key gets most of the records"))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::sim::World;
-    use partitura_lesson::Scenario;
 
     #[test]
-    fn after_a_crash_another_copy_leads() {
-        let mut world = World::new(&Scenario::built_in("broker-dies").unwrap().setup);
-        let mut leaders = |at_us| {
-            world.run_until(at_us);
-            let palette = Palette::new(world.dictionary(), world.first().known_keys());
-            let picture = LivePicture::from_view(&world.first().view(), &palette);
-            picture
-                .partitions
-                .iter()
-                .map(|copies| copies.iter().position(|copy| copy.leads))
-                .collect::<Vec<_>>()
-        };
-        assert_eq!(leaders(5_900_000), [Some(2), Some(0), Some(1)]);
-        assert_eq!(leaders(6_100_000), [None, Some(0), Some(1)]);
-        assert_eq!(leaders(15_000_000), [Some(0), Some(0), Some(1)]);
+    fn the_pile_grows_and_has_drained_when_the_clip_ends() {
+        let mut playback = playback(&Scenario::built_in(LESSON).unwrap(), false).unwrap();
+        let mut lags = Vec::new();
+        for frame in 0..200 {
+            playback.frame(frame * 100_000, || true);
+            lags.push(playback.run().account().lag());
+        }
+        let most = *lags.iter().max().unwrap();
+        assert!(!playback.is_playing(), "it takes less than 20 seconds");
+        assert!(most > 2 * lags[0] && most > 1_500, "{lags:?}");
+        assert!(lags[199] < most / 4, "{lags:?}");
+    }
+
+    #[test]
+    fn a_lesson_without_a_script_is_refused() {
+        let mut lesson = Scenario::built_in(LESSON).unwrap();
+        lesson.setup.commands.clear();
+        assert_eq!(playback(&lesson, false).err().as_deref(), Some("no step salts a key"));
     }
 }
