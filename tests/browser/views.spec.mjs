@@ -1,6 +1,6 @@
 // The four views of the header, their details, and the ways from one to another.
 
-import { arrive, expect, expectAccessible, id, open, openDetail, test, visit } from "./support.mjs";
+import { arrive, expect, expectAccessible, id, open, test, visit } from "./support.mjs";
 
 const marked = (page) => page.getByRole("group", { name: "Views" }).getByRole("button", { pressed: true });
 const expectView = (page, name) => expect(page.locator(".page")).toHaveAttribute("data-view", name);
@@ -33,7 +33,8 @@ for (const name of ["Keys", "Groups", "Retries", "Queue"]) {
 
 test("another view does not end a lesson, and the next step returns to the lesson's view", async ({ page }) => {
   await visit(page, "./#v1;scenario=broker-dies;step=1");
-  await openDetail(page, "Groups");
+  await id(page, "view-flow").click();
+  await id(page, "head-consumers").click();
   await expectView(page, "groups");
   await expect(page.locator(".page")).toHaveAttribute("data-mode", "lesson");
   await expect(id(page, "back-bar")).toHaveText("BrokersGroups");
