@@ -8,6 +8,7 @@ import {
   goOn,
   id,
   open,
+  openInBrokers,
   paintedPixels,
   pause,
   playUntil,
@@ -126,7 +127,7 @@ test("pasted keys become the keys of the records", async ({ page }) => {
 });
 
 test("a key keeps its sign when other keys are added", async ({ page }) => {
-  await open(page, "./#v1;scenario=world-cup;step=3;room=brokers");
+  await openInBrokers(page, "./#v1;scenario=world-cup;step=3");
   await pause(page);
   const letters = () =>
     page.locator(".cell.leader .letters").evaluateAll((texts) =>

@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { HOT, layer, openFlow, POISON } from "./flow.mjs";
-import { expect, frames, id, open, playInRealTime, test } from "./support.mjs";
+import { expect, frames, id, open, openInBrokers, playInRealTime, test } from "./support.mjs";
 
 const inProject = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
@@ -113,7 +113,7 @@ test("a playing flow prints on one page, dark on white, with its lanes and its n
 
 test("picture, step and figures print on one page, dark on white", async ({ page }) => {
   await page.emulateMedia({ colorScheme: "dark" });
-  await open(page, "./#v1;scenario=celebrity-ad;step=2;room=brokers");
+  await openInBrokers(page, "./#v1;scenario=celebrity-ad;step=2");
   for (const landscape of [true, false]) {
     const pdf = await page.pdf({ format: "A4", landscape });
     expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);

@@ -9,6 +9,7 @@ import {
   frames,
   id,
   open,
+  openInBrokers,
   pause,
   playFast,
   playUntil,
@@ -19,12 +20,12 @@ import {
 const digest = async (page) => (await id(page, "digest").innerText()).match(/[0-9a-f]{16}/)[0];
 const choose = (page, name) => page.getByRole("menuitem", { name }).click();
 const header = { position: { x: 40, y: 20 } };
-const GRID = "./#v1;scenario=world-cup;step=4;room=brokers";
+const KEYED = "./#v1;scenario=world-cup;step=4";
 const worldCup = readFileSync(new URL("../../scenarios/world-cup.toml", import.meta.url), "utf8");
 
 /** Opens a run, crashes broker 3, and waits until the controller has fenced the broker. */
 async function crashed(page) {
-  await open(page, GRID);
+  await openInBrokers(page, KEYED);
   await pause(page);
   await id(page, "broker-B3").click(header);
   await choose(page, /^Crash/);
@@ -35,7 +36,7 @@ async function crashed(page) {
 }
 
 test("a click crashes a broker, the controller fences it, and the ledger shows the effects", async ({ page }) => {
-  await open(page, GRID);
+  await openInBrokers(page, KEYED);
   await pause(page);
   await id(page, "broker-B3").click(header);
   await expect(id(page, "menu")).toContainText("kill -9");
@@ -64,7 +65,7 @@ test("a click crashes a broker, the controller fences it, and the ledger shows t
 });
 
 test("the menu works from the keyboard, and returns the focus when it closes", async ({ page }) => {
-  await open(page, GRID);
+  await openInBrokers(page, KEYED);
   await pause(page);
   await id(page, "broker-B2").focus();
   await page.keyboard.press("Enter");
@@ -198,7 +199,7 @@ test("menus, the chain of causes and the ledger are accessible in both themes", 
 test.describe("by touch, in a narrow window", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   test("a broker can be paused, and the causes can be opened", async ({ page }) => {
-    await open(page, GRID);
+    await openInBrokers(page, KEYED);
     await id(page, "broker-B1").tap(header);
     await page.getByRole("menuitem", { name: /^Pause/ }).tap();
     await expect(id(page, "broker-B1")).toContainText("paused");

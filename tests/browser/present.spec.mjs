@@ -100,14 +100,11 @@ test("type has 1/40 of the height in each view, and with two runs side by side",
   await page.keyboard.press("n");
   await expect(id(page, "figure")).toHaveText(["Lost0", "Lost0"]);
   for (const [step, picture] of [
-    ["twelve-instead-of-six;room=brokers;step=3", '[data-testid^="cell-P10"] .letters'],
-    ["stop-the-world;room=groups;step=3", ".gantt .owned"],
-    ["retry-topics;room=retries;step=3", ".journey"],
     ["twelve-instead-of-six;step=3", '[data-layer="gate"]'],
     ["stop-the-world;step=3", '[data-layer="links"]'],
     ["retry-topics;step=3", '[data-layer="dead-letters"]'],
     ["queue-or-stream;step=2", ".q-work"],
-    ["queue-or-stream;room=queue;step=4", ".q-share"],
+    ["queue-or-stream;step=4", '[data-testid="member-1"]'],
   ]) {
     await visit(page, `./#v1;scenario=${step}`);
     await expect(id(page, "slide-place")).toContainText(`${step.at(-1)} of`);
@@ -116,6 +113,17 @@ test("type has 1/40 of the height in each view, and with two runs side by side",
     await press(page, "PageDown");
     await expect(id(page, "slide-point")).toBeVisible();
     await expect(page.locator(picture).first()).toBeVisible();
+    await expectReadable(page);
+  }
+  // Views that these lessons do not open themselves.
+  for (const [link, picture] of [
+    ["twelve-instead-of-six;at=30;room=brokers", '[data-testid^="cell-P10"] .letters'],
+    ["stop-the-world;at=30;room=groups", ".gantt .owned"],
+    ["retry-topics;at=25;room=retries;room.record=order-9:14", ".journey"],
+    ["queue-or-stream;step=4;room=queue", ".q-share"],
+  ]) {
+    await visit(page, `./#v1;scenario=${link}`);
+    await expect(page.locator(`.slide ${picture}`).first()).toBeVisible();
     await expectReadable(page);
   }
 });
@@ -174,7 +182,11 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
 
   // 1280x720 with a zoom of 150 %: more space does not take the lag away.
   await page.setViewportSize({ width: 853, height: 480 });
-  await visit(page, "./#v1;scenario=celebrity-ad;step=2;room=brokers");
+  await visit(page, "./#v1;scenario=celebrity-ad;step=2");
+  const inFlow = page.locator('.flow-things [data-testid^="consumer-"]');
+  await expect(inFlow).toHaveCount(6);
+  await id(page, "lab").click();
+  await id(page, "view-brokers").click();
   await expect(page.locator(".consumer .of-lag")).toHaveCount(6);
   await id(page, "fold-reader").click();
   await expect(id(page, "consumer-1")).toContainText("consumer 1");
@@ -183,7 +195,6 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
   await expect(page.locator(".stage .thing:focus")).toHaveCount(1);
 
   await page.setViewportSize({ width: 390, height: 844 });
-  await id(page, "lab").click();
   await expectNothingSticksOut(page);
   if (await page.locator(".right.rail").count()) await id(page, "fold-panel").click();
   await id(page, "setting-consumers").click();

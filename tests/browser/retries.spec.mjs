@@ -72,15 +72,16 @@ test("a poison record becomes a dead letter, and is processed after the bug is f
 
 test("a step opens the journey of its record, and on a phone the text comes before the tab", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, "./#v1;scenario=retry-topics;step=4;room=retries");
+  await open(page, "./#v1;scenario=retry-topics;step=4");
+  await id(page, "to-retries").click();
   await expect(id(page, "journey")).toContainText("order-9 #14");
   await playUntil(page, (expect) => expect(id(page, "journey-state")).toContainText("processed at 01:02"));
   await expect(id(page, "journey-place")).toHaveCount(6);
   const top = async (name) => (await id(page, name).boundingBox()).y;
   expect(await top("step-title")).toBeLessThan(await top("retries"));
   await id(page, "back").click();
-  // Another step opens the lesson's own view.
-  await openDetail(page, "Retries");
+  await id(page, "view-flow").click();
+  await id(page, "to-retries").click();
   await playUntil(page, (expect) => expect(id(page, "journey-state")).toContainText("a dead letter"));
 });
 

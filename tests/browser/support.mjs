@@ -122,6 +122,13 @@ export async function open(page, address = "./#v1;scenario=world-cup") {
   await arrive(page);
 }
 
+/** Opens a step in the view Brokers. A link cannot do that, because a skipped question opens the step's own view. */
+export async function openInBrokers(page, address) {
+  await open(page, address);
+  await id(page, "view-brokers").click();
+  await arrive(page);
+}
+
 async function clickIfThere(page, name) {
   if (await id(page, name).isVisible()) await id(page, name).click();
 }
