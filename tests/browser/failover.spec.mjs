@@ -22,28 +22,27 @@ const isAbove = async (thing, cell) => {
   return x < at && at < x + width;
 };
 
-test.describe("with reduced motion", () => {
-  test.use({ reducedMotion: "reduce" });
+test("the wait is played: the ring runs down, the buffer fills, and the crown moves", async ({ page }) => {
+  await visit(page, "./#v1;scenario=broker-dies;step=2");
+  await id(page, "show-me").click();
+  const ring = id(page, "broker-B3").getByTestId("session");
+  await playUntil(page, (expect) => expect(ring).toHaveText(/^[45]\.\d\ss$/));
+  await expect(id(page, "fast-forward")).toBeVisible();
+  await expect(id(page, "wire-B3").locator(".heart")).toHaveCount(0);
+  await expect(id(page, "vessel-P0")).toHaveText(/^\d{3}$/);
+  expect(await isAbove(id(page, "crown-P0"), id(page, "cell-P0-B3"))).toBe(true);
+  const withThree = (await id(page, "isr-P0").boundingBox()).width;
 
-  test("the wait is played: the ring runs down, the buffer fills, and the crown moves", async ({ page }) => {
-    await visit(page, "./#v1;scenario=broker-dies;step=2");
-    await id(page, "show-me").click();
-    const ring = id(page, "broker-B3").getByTestId("session");
-    await playUntil(page, (expect) => expect(ring).toHaveText(/^[45]\.\d\ss$/));
-    await expect(id(page, "fast-forward")).toBeVisible();
-    await expect(id(page, "wire-B3").locator(".heart")).toHaveCount(0);
-    await expect(id(page, "vessel-P0")).toHaveText(/^\d{3}$/);
-    expect(await isAbove(id(page, "crown-P0"), id(page, "cell-P0-B3"))).toBe(true);
-    const withThree = (await id(page, "isr-P0").boundingBox()).width;
-
-    await playUntil(page, (expect) => expect(id(page, "broker-B3")).toContainText("fenced"));
-    await frames(page, 2);
-    await expect(id(page, "fast-forward")).toHaveCount(0);
-    expect(await isAbove(id(page, "crown-P0"), id(page, "cell-P0-B1"))).toBe(true);
-    expect((await id(page, "isr-P0").boundingBox()).width).toBeLessThan(withThree * 0.75);
-    await expect(page.locator(".picture .highlight")).toHaveCount(1);
-    await expectAccessibleInBothThemes(page);
+  await playUntil(page, (expect) => expect(id(page, "broker-B3")).toContainText("fenced"));
+  await frames(page, 2);
+  await page.evaluate(() => {
+    for (const animation of document.querySelector(".picture").getAnimations({ subtree: true })) animation.finish();
   });
+  await expect(id(page, "fast-forward")).toHaveCount(0);
+  expect(await isAbove(id(page, "crown-P0"), id(page, "cell-P0-B1"))).toBe(true);
+  expect((await id(page, "isr-P0").boundingBox()).width).toBeLessThan(withThree * 0.75);
+  await expect(page.locator(".picture .highlight")).toHaveCount(1);
+  await expectAccessibleInBothThemes(page);
 });
 
 test("lost records lie in a pile, and another acks saves them", async ({ page }) => {

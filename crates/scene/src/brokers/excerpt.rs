@@ -143,7 +143,10 @@ impl<'v> Excerpt<'v> {
         if let Some((worst, _)) = self.other_partitions.first() {
             words.push(counted(self.other_partitions.len() as u64, "more partition"));
             let kinds = self.other_partitions.chunk_by(|a, b| a.0 == b.0);
-            words.extend(kinds.map(|kind| kind[0].0.counted(kind.len())));
+            match worst {
+                PartitionHealth::Fine => words.push("all fine".to_owned()),
+                PartitionHealth::Troubled(..) => words.extend(kinds.map(|kind| kind[0].0.counted(kind.len()))),
+            }
             let label = |words: &[String]| Label::new(left, y, 11.5, worst.tone(), words.join(" · "));
             let fits = (1..=words.len()).rev().map(|count| label(&words[..count]));
             let fits = fits.into_iter().find(|label| label.width() <= right - left);

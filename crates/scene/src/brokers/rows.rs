@@ -251,6 +251,12 @@ impl RowHead {
             return self.draw_bar(seen, x + name, middle - THIN_BAR_PX / 2.0, w - name, THIN_BAR_PX);
         }
         let (is_heat, worded) = (seen.has_heat(), w >= 100.0);
+        // Names with three digits are wider.
+        let (x, w) = if seen.partitions > 100 {
+            (x + 5.0, w - 5.0)
+        } else {
+            (x, w)
+        };
         let left = match (worded, is_heat, self.hot) {
             (true, true, _) => 60.0,
             (true, false, true) => 58.0,

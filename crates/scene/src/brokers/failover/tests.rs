@@ -213,12 +213,10 @@ fn no_label_of_a_lesson_covers_words_records_or_another_label() {
     let mut covered = Vec::new();
     let is_close_up = |step: &partitura_lesson::Step| step.details.has(partitura_lesson::Detail::CloseUp);
     for (id, _) in BUILT_IN {
-        let steps = Scenario::built_in(id).map_or_else(Vec::new, |lesson| lesson.steps);
-        if !steps.iter().any(is_close_up) {
-            continue;
-        }
+        let lesson = Scenario::built_in(id).unwrap();
+        let is_in_brokers = |(number, _): &(usize, _)| lesson.view_of(*number).is_none_or(|view| view == "brokers");
         let mut playback = open(id);
-        for (number, step) in steps.iter().enumerate() {
+        for (number, step) in lesson.steps.iter().enumerate().filter(is_in_brokers) {
             open_step(&mut playback, number);
             for at_us in [step.at_us, step.at_us.midpoint(step.until_us()), step.until_us()] {
                 go_to(&mut playback, at_us);
