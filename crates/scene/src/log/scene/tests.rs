@@ -71,7 +71,7 @@ fn a_segment_says_when_it_goes() {
     assert_eq!(copy.next, "In 1\u{a0}s, retention deletes everything before offset 4.");
     let copy = &at(&mut run, 17_500, None).topics[0].copies[0];
     assert!(
-        drawn(copy).starts_with("[deleted: _][3\u{a0}s left: BAAA]"),
+        drawn(copy).starts_with("[deleted: _][3\u{a0}s left: SHHH]"),
         "{}",
         drawn(copy)
     );
