@@ -8,6 +8,8 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub(super) struct HashStripProps {
     pub chains: Vec<HashChain>,
+    /// Where the line from the hash arrives, from the left edge of the picture.
+    pub stem: Option<f64>,
 }
 
 #[component]
@@ -19,7 +21,12 @@ pub(super) fn HashStrip(props: &HashStripProps) -> Html {
             </ol>
         }
     };
-    html! { <div class="hash-chains" data-testid="flow-hash">{ for props.chains.iter().map(chain) }</div> }
+    html! {
+        <div class="hash-chains" data-testid="flow-hash">
+            if let Some(x) = props.stem { <i class="hash-stem" style={format!("left:{x:.1}px")}></i> }
+            if !props.chains.is_empty() { <div class="hash-frame">{ for props.chains.iter().map(chain) }</div> }
+        </div>
+    }
 }
 
 fn step(step: &HashBox) -> Html {

@@ -86,13 +86,16 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
             </div>
             if has_hash || has_tools {
                 <div class="flow-foot" data-picture="">
+                    <HashStrip
+                        chains={model.as_ref().map(|model| model.hash.clone()).unwrap_or_default()}
+                        stem={model.as_ref().and_then(|model| model.hash_stem())}
+                    />
                     if has_tools {
                         <FlowTools
                             share_groups={model.as_ref().map(|model| model.share_groups.clone()).unwrap_or_default()}
                             dead_letters={model.as_ref().map_or(0, |model| model.dead_letters())}
                         />
                     }
-                    <HashStrip chains={model.as_ref().map(|model| model.hash.clone()).unwrap_or_default()} />
                 </div>
             }
             if let Some(name) = record.filter(|_| page.layout.side == side) {

@@ -54,7 +54,7 @@ impl Pen {
     pub(super) fn dots(&mut self, dots: &mut [Dot]) {
         dots.sort_unstable_by_key(|dot| (!dot.is_quiet, dot.ink));
         for alike in dots.chunk_by(|a, b| (a.is_quiet, a.ink) == (b.is_quiet, b.ink)) {
-            let (opacity, radius) = if alike[0].is_quiet { (0.7, 2.4) } else { (1.0, 3.2) };
+            let (opacity, radius) = if alike[0].is_quiet { (0.85, 2.8) } else { (1.0, 3.4) };
             self.use_ink(alike[0].ink, CanvasRenderingContext2d::set_fill_style_str);
             self.context.set_global_alpha(opacity);
             self.context.begin_path();

@@ -69,19 +69,11 @@ pub(super) fn partitioners(world: Focus, view: &ClusterView) -> Vec<PartitionerC
     classes
 }
 
-fn is_keyless(sources: &[FlowSource]) -> bool {
+pub(super) fn is_keyless(sources: &[FlowSource]) -> bool {
     let bands = sources.iter().flat_map(|source| &source.bands);
     let (without, with): (Vec<_>, Vec<_>) = bands.partition(|band| band.id.key == RouteKey::None);
     let rate = |bands: &[&super::model::FlowBand]| bands.iter().map(|band| band.per_s).sum::<f64>();
     !without.is_empty() && rate(&without) >= rate(&with)
-}
-
-/// The heading of the hash: `hash mod 6`.
-pub(super) fn rule_words(view: &ClusterView, sources: &[FlowSource]) -> String {
-    match is_keyless(sources) {
-        true => "no key".to_owned(),
-        false => format!("hash mod {}", view.partitions.len()),
-    }
 }
 
 /// One chain, or two that the story compares: two salted records, or two partitioners.

@@ -13,7 +13,6 @@ use crate::flow::thing::FlowTarget;
 use crate::flow::tile::Tile;
 
 use partitura_run::account::traffic::RouteKey;
-use partitura_run::format::grouped;
 use partitura_run::view_id::ViewId;
 
 /// A band at its place.
@@ -294,40 +293,6 @@ impl FlowScene {
         shapes
     }
 
-    /// The hash is a gate that every band passes.
-    fn draw_gate(&mut self, first_y: Option<f64>) {
-        let columns = self.columns;
-        let top = first_y.map_or(columns.rows.0, |y| (y - 40.0).max(columns.rows.0 - 4.0));
-        let bottom = columns.keys_bottom + columns.rows.0 - top;
-        let gate = Rect::new(columns.gate.0, top, columns.gate.1 - columns.gate.0, bottom - top);
-        let model = self.model.clone();
-        let trouble = model.producers_trouble.as_ref();
-        let edge = trouble.map_or(Ink::Edge, |trouble| trouble.severity.into());
-        let mut mesh = PathData::default();
-        for row in 0..((gate.h - 8.0) / 11.0) as usize {
-            let y = gate.y + 6.0 + 11.0 * row as f64;
-            mesh.add_lines(&[(gate.x + 3.0, y), (gate.right() - 3.0, y + 8.0)]);
-            mesh.add_lines(&[(gate.x + 3.0, y + 8.0), (gate.right() - 3.0, y)]);
-        }
-        let shapes = vec![
-            Ink::Panel.fill().faded(0.72).rect(gate, 7.0),
-            Ink::Edge.stroke(1.0).faded(0.55).path(mesh),
-            edge.stroke(if trouble.is_some() { 2.0 } else { 1.0 }).rect(gate, 7.0),
-        ];
-        self.add_layer("gate", shapes);
-        let words = trouble.map_or_else(
-            || format!("The producers choose a partition: {}", self.model.partitioner),
-            |trouble| trouble.sentence.clone(),
-        );
-        self.add_thing(
-            "hash".to_owned(),
-            FlowTarget::Elsewhere(ViewId::Keys.into()),
-            gate,
-            words,
-            None,
-        );
-    }
-
     /// A typed key falls along its band, or along a line of its own that begins at `y`.
     fn draw_typed(&mut self, typed: &TypedKey, y: Option<f64>) -> Vec<Shape> {
         let columns = self.columns;
@@ -367,51 +332,6 @@ impl FlowScene {
         tile.rect.x = self.lanes[lane].room.0 + 4.0;
         self.lanes[lane].free.0 = tile.rect.right() + 6.0;
         self.tiles.push(tile);
-        shapes
-    }
-
-    /// Records that wait in front of `send()` are a pile at the producers, or below the keys.
-    fn draw_backlog(&self) -> Vec<Shape> {
-        let (columns, backlog) = (self.columns, self.model.backlog);
-        if backlog == 0 {
-            return Vec::new();
-        }
-        let ink = self
-            .model
-            .producers_trouble
-            .as_ref()
-            .map_or(Ink::Warn, |trouble| trouble.severity.into());
-        let (share, count) = (
-            backlog as f64 / (backlog as f64 + 6.0 * self.model.half_lag),
-            grouped(backlog),
-        );
-        if !self.model.has_keys {
-            // It stands on the producers.
-            let foot = (columns.rows.0 + columns.rows.1) / 2.0 - 26.0;
-            let (height, width) = (
-                share * (foot - columns.rows.0 - 30.0),
-                columns.source - columns.keys - 8.0,
-            );
-            let mut rows = PathData::default();
-            for row in 0..(height / 5.0).ceil() as usize {
-                rows.add_box(Rect::new(columns.keys, foot - 5.0 * row as f64 - 4.0, width, 4.0), 0.0);
-            }
-            let text =
-                |above: f64, text: String| ink.text(words_at(columns.keys, foot - height - above, 12.0, text).strong());
-            let words = if columns.is_narrow {
-                vec![text(11.0, count)]
-            } else {
-                vec![text(25.0, format!("{count} wait")), text(11.0, "for send()".to_owned())]
-            };
-            return [vec![ink.fill().path(rows)], words].concat();
-        }
-        let room = columns.lane.0 - 12.0 - columns.keys;
-        let length = (room * share).max(2.0);
-        let text = |text: String| words_at(columns.keys, columns.keys_bottom + 33.0, 12.0, text).strong();
-
-        let label = text(format!("{count} wait for send()")).or(text(count), room);
-        let mut shapes = super::pile::striped(Rect::new(columns.keys, columns.keys_bottom + 6.0, length, 18.0), ink);
-        shapes.push(ink.text(label));
         shapes
     }
 

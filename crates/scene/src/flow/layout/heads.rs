@@ -29,7 +29,7 @@ pub(super) fn heads(model: &FlowModel) -> Vec<ColumnHead> {
             heads.push(head(
                 "hash",
                 (columns.gate.0 - 34.0, columns.lane.0 - 4.0),
-                model.partitioner.clone(),
+                model.partitioner(),
                 None,
             ));
         }

@@ -1,13 +1,13 @@
 //! The lane of each partition: its pile, its marks, and what is wrong with it.
 
 use super::pile::{PileScale, striped};
-use super::{FlowScene, rate_words};
+use super::{FlowScene, PlacedBand, rate_words};
 use crate::brokers::geometry::{Point, Rect};
 use crate::brokers::label::Label;
 use crate::destination::Destination;
 use crate::flow::columns::spread;
 use crate::flow::describe::lane_words;
-use crate::flow::model::FlowLane;
+use crate::flow::model::{FlowLane, FlowSource};
 use crate::flow::motion::{Motion, Mover};
 use crate::flow::shape::{Ink, PathData, Shape, around, words_at};
 use crate::flow::thing::FlowTarget;
@@ -184,7 +184,28 @@ impl FlowScene {
             let rate = words_at(x, y + 10.0, 11.0, rate_words(placed.inflow / self.width_per_rate));
             shapes.push(Ink::Soft.text(rate.fit(52.0)));
         }
+        shapes.extend(self.key_stripes(lane, rect));
         shapes
+    }
+
+    /// The bands end in their full colours, so that the lane has the colours of its keys.
+    fn key_stripes(&self, lane: &FlowLane, rect: Rect) -> Vec<Shape> {
+        let bands = self
+            .model
+            .sources
+            .iter()
+            .flat_map(|source| source.bands.iter().map(move |band| (source, band)));
+        let own = bands.zip(&self.bands).filter(|((source, band), _)| {
+            source.subject.is_some()
+                && band.per_s > 0.0
+                && !band.is_idle
+                && self.model.lanes[band.lane].partition == lane.partition
+        });
+        let stripe = |((source, _), placed): ((&FlowSource, _), &PlacedBand)| {
+            let stripe = around(Point::new(rect.x + 0.5, placed.points[3].y), 5.0, placed.width.max(2.0));
+            Ink::Key(source.mark.colour).fill().rect(stripe, 1.5)
+        };
+        own.map(stripe).collect()
     }
 
     fn draw_pile(&mut self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {

@@ -1,8 +1,10 @@
 //! Gives each part of a [`FlowModel`] its place, and draws it with shapes.
 
+mod backlog;
 mod bands;
 mod cards;
 mod database;
+mod gate;
 mod heads;
 mod lanes;
 mod links;

@@ -111,10 +111,17 @@ impl FlowScene {
         let sign_ink = if lane.waiting > 0 { ink } else { Ink::Faint };
         let radius = (rect.h / 2.0 - 5.0).clamp(6.0, 11.0);
         let sign = Point::new(rect.x + radius + 8.0, y);
-        shapes.extend(if lane.tier.is_some() {
-            clock(sign, radius, sign_ink)
-        } else {
-            bin(sign, radius, sign_ink)
+        let longest = self
+            .model
+            .side_lanes
+            .iter()
+            .filter_map(|lane| Some(lane.tier?.1))
+            .max()
+            .unwrap_or(0)
+            .max(1);
+        shapes.extend(match lane.tier {
+            Some((_, delay_us)) => clock(sign, radius, 0.75 * delay_us as f64 / longest as f64, sign_ink),
+            None => bin(sign, radius, sign_ink),
         });
         let text = lane
             .tier
@@ -153,6 +160,14 @@ impl FlowScene {
             Ink::Panel.fill().edged(Ink::Line, 1.5).rect(card.rect, 11.0),
             if lane.left > 0 { Ink::Ok } else { Ink::Soft }.stroke(2.0).path(again),
         ]);
+        if lane.left > 0 {
+            let at = |x: f64, y: f64| (dial.x + x * radius, dial.y + y * radius);
+            shapes.push(
+                Ink::Ok
+                    .stroke(2.0)
+                    .path(PathData::lines(&[at(-0.3, 0.0), at(-0.08, 0.24), at(0.32, -0.24)])),
+            );
+        }
         if card.has_two_rows() || lane.handled.is_empty() && right - left >= 70.0 {
             let y = if lane.handled.is_empty() { y } else { y - 0.22 * rect.h };
             let (ink, text) = match lane.left {
@@ -200,15 +215,18 @@ fn chute(lane: &SideLane, placed: &PlacedSideLane, above: &[Rect]) -> Vec<Shape>
     shapes
 }
 
-fn clock(centre: Point, radius: f64, ink: Ink) -> Vec<Shape> {
-    let hands = [
-        (centre.x, centre.y - 0.6 * radius),
-        (centre.x, centre.y),
-        (centre.x + 0.45 * radius, centre.y + 0.3 * radius),
-    ];
+/// A longer delay fills more of the clock.
+fn clock(centre: Point, radius: f64, share: f64, ink: Ink) -> Vec<Shape> {
+    let mut sector = PathData::arc(centre, radius - 2.5, share);
+    sector.add('L', &[centre.x, centre.y]).add('z', &[]);
+    let knob = PathData::lines(&[
+        (centre.x - 0.3 * radius, centre.y - radius - 2.5),
+        (centre.x + 0.3 * radius, centre.y - radius - 2.5),
+    ]);
     vec![
         ink.stroke(1.8).circle(centre, radius),
-        ink.stroke(1.8).path(PathData::lines(&hands)),
+        ink.stroke(1.8).path(knob),
+        ink.fill().path(sector),
     ]
 }
 

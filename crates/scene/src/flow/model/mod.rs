@@ -60,8 +60,8 @@ pub struct FlowModel {
     pub(super) is_shared: bool,
     pub(super) is_lesson: bool,
     pub(super) has_keys: bool,
-    /// What the producers do with a key: `mod 6`.
-    pub(super) partitioner: String,
+    /// Whether most records have no key.
+    pub(super) is_keyless: bool,
     pub(super) sources: Vec<FlowSource>,
     pub(super) typed: Vec<TypedKey>,
     /// Records that wait in front of `send()`.
@@ -147,8 +147,8 @@ impl FlowModel {
         };
         let columns = Columns::new(request.size, view.partitions.len(), extras);
         let usual_rate = usual_rate(world);
-        // The records of half a second; at a low rate, those of several seconds.
-        let half_lag = (0.4 * usual_rate).max((5.0 * usual_rate).clamp(20.0, 200.0));
+        // The records of less than a second; at a low rate, those of several seconds.
+        let half_lag = (0.7 * usual_rate).max((5.0 * usual_rate).clamp(20.0, 200.0));
         let mut lanes = lanes::lanes(&moment, &story, &columns, half_lag);
         let (consumers, links) = consumers::consumers(&moment, &story, &lanes, &columns, tail.as_ref());
         lanes::add_travellers(&moment, &story, &mut lanes, &consumers);
@@ -176,7 +176,7 @@ impl FlowModel {
             is_shared: moment.shared.is_some(),
             is_lesson: moment.is_lesson(),
             has_keys: extras.keys,
-            partitioner: hash::rule_words(&view, &sources),
+            is_keyless: hash::is_keyless(&sources),
             backlog: view.producers.iter().map(|producer| producer.backlog).sum(),
             producers_trouble: troubles.of_producers().cloned(),
             full_rate: if rate > 1.3 * usual_rate { rate } else { usual_rate }.max(1.0),
@@ -198,6 +198,20 @@ impl FlowModel {
             side_lanes,
             tail,
         }
+    }
+
+    /// What the producers do with a key: `hash mod 6`.
+    pub(super) fn partitioner(&self) -> String {
+        match self.is_keyless {
+            true => "no key".to_owned(),
+            false => format!("hash mod {}", self.partitions),
+        }
+    }
+
+    /// The x of the line from the hash down to its steps; `None` if other things are in its way.
+    pub fn hash_stem(&self) -> Option<f64> {
+        let is_free = !self.hash.is_empty() && self.side_lanes.is_empty() && self.backlog == 0;
+        is_free.then_some((self.columns.gate.0 + self.columns.gate.1) / 2.0)
     }
 
     /// The number of records in the dead-letter topic.
