@@ -80,6 +80,7 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
                         jumps={(playback.run_number(), playback.jumps())}
                         dots={source}
                         on_choice={(*on_choice).clone()}
+                        has_links={!page.layout.is_presenting}
                         summary={if side == Side::Left { "stage-summary" } else { "stage-summary-right" }}
                     />
                 }
@@ -100,6 +101,7 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
             }
             if let Some(name) = record.filter(|_| page.layout.side == side) {
                 <div class="flow-history" data-screen-only="" tabindex="0" role="group" aria-label="History">
+                    <h2 class="visually-hidden">{ "History" }</h2>
                     <RecordHistory {side} name={name.clone()} on_close={(*on_close).clone()} />
                 </div>
             }
@@ -124,12 +126,15 @@ pub fn use_dots(side: Side) -> DotSource {
 
 fn choose(context: &RunContext, Choice { target, at, is_menu }: Choice) {
     let menu = |target| context.change(|page| page.layout.menu = Some((MenuOf::Thing(target), at)));
+    let is_presenting = context.read().layout.is_presenting;
     match target {
         FlowTarget::Key(key) => context.change(|page| {
             let key = Some((key, KeyEncoding::Text));
             page.layout.key = key.filter(|key| page.layout.key.as_ref() != Some(key));
         }),
         FlowTarget::Lane(index) if is_menu => menu(Target::Partition(index)),
+        // On a slide, a click only points.
+        FlowTarget::Lane(_) | FlowTarget::Elsewhere(_) if is_presenting => {}
         FlowTarget::Lane(index) => context.open_view(Destination::PartitionLog(index)),
         FlowTarget::Consumer(number) => menu(Target::Consumer(number)),
         FlowTarget::Record(name) => {

@@ -33,6 +33,9 @@ pub struct FlowPictureProps {
     /// `None` for a picture that is only looked at.
     #[prop_or_default]
     pub on_choice: Option<Callback<Choice>>,
+    /// Whether the headings lead to other views.
+    #[prop_or_default]
+    pub has_links: bool,
     /// The id of the description, which differs between two pictures.
     pub summary: &'static str,
 }
@@ -79,7 +82,7 @@ pub fn FlowPicture(props: &FlowPictureProps) -> Html {
             if let Some(on_choice) = &props.on_choice {
                 <Things scene={scene.clone()} on_choice={on_choice.clone()} summary={props.summary} />
             }
-            <Heads heads={scene.heads.clone()} on_choice={props.on_choice.clone()} />
+            <Heads heads={scene.heads.clone()} on_choice={props.on_choice.clone().filter(|_| props.has_links)} />
         </div>
     }
 }
@@ -124,7 +127,8 @@ fn Heads(props: &HeadsProps) -> Html {
                     .html(text)
             }
         };
-        html! { <div class="flow-head" style={format!("left:{:.0}px;width:{:.0}px", head.span.0, head.span.1)}>{ inner }{ trouble_badge(head.mark.as_ref()) }</div> }
+        let style = format!("left:{:.0}px;width:{:.0}px", head.span.0, head.span.1);
+        html! { <div class="flow-head" {style}>{ inner }{ trouble_badge(head.mark.as_ref()) }</div> }
     };
     props.heads.iter().map(head).collect()
 }

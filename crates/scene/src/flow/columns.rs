@@ -65,7 +65,7 @@ impl Columns {
     /// The headings are above this line.
     pub(super) const HEAD: f64 = 24.0;
     const LEAST_PITCH: f64 = 30.0;
-    const LEAST_SIDE_PITCH: f64 = 26.0;
+    const LEAST_SIDE_PITCH: f64 = 24.0;
     /// Up to this number of rows are pressed together, so that none of them is left out.
     const PRESSED: (usize, f64) = (12, 18.5);
 
@@ -102,11 +102,12 @@ impl Columns {
         let gate_width = if is_narrow { 12.0 } else { 22.0 };
         let gate = source + 0.29 * fan;
 
-        let top = Self::HEAD + 8.0;
+        let margin = if height < 260.0 { 2.0 } else { 8.0 };
+        let top = Self::HEAD + margin;
         let sides = extras.side_lanes as f64;
         let height =
-            height.max(top + 8.0 + partitions.clamp(3, 6) as f64 * Self::PRESSED.1 + sides * Self::LEAST_SIDE_PITCH);
-        let free = height - top - 8.0;
+            height.max(top + margin + partitions.clamp(3, 6) as f64 * Self::PRESSED.1 + sides * Self::LEAST_SIDE_PITCH);
+        let free = height - top - margin;
         let side_pitch = (free / (partitions.clamp(1, 6) as f64 + sides)).clamp(Self::LEAST_SIDE_PITCH, 104.0);
         let bottom = top + free - sides * side_pitch;
         let keys_bottom = bottom - if extras.backlog && extras.keys { 40.0 } else { 0.0 };

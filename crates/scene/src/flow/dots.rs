@@ -1,7 +1,7 @@
 //! Records that are too many to follow. Some of them are dots that run along the bands and the links.
 
 use super::layout::FlowScene;
-use super::shape::{Ink, on_curve};
+use super::shape::{Ink, around, on_curve};
 use crate::brokers::geometry::Point;
 use crate::palette::Colour;
 use partitura_engine::base::Micros;
@@ -81,4 +81,10 @@ pub fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut Vec<Do
             );
         }
     }
+    dots.retain(|dot| {
+        !scene
+            .covered
+            .iter()
+            .any(|text| text.overlaps(&around(dot.centre, 8.0, 6.0)))
+    });
 }

@@ -157,10 +157,13 @@ impl Tile {
             return Vec::new();
         };
         let (own, at) = (self.rect.centre(), frame.centre());
-        let edge = own.y + (self.rect.h / 2.0 + 2.0).copysign(at.y - own.y);
-        let x = own.x.clamp(frame.x + 6.0, frame.right() - 6.0);
+        let edge = match (at.y - own.y).abs() < 4.0 {
+            true => (self.rect.x - 2.0, own.y),
+            false => (own.x, own.y + (self.rect.h / 2.0 + 2.0).copysign(at.y - own.y)),
+        };
+        let x = own.x.min(frame.right() - 6.0).max(frame.x + 6.0);
         vec![
-            Ink::Text.stroke(1.5).path(PathData::lines(&[(own.x, edge), (x, at.y)])),
+            Ink::Text.stroke(1.5).path(PathData::lines(&[edge, (x, at.y)])),
             Ink::Text.fill().rect(*frame, 6.0),
             Ink::Paper.text(words_at(at.x, at.y, NAME_SIZE, text).strong().middle()),
         ]

@@ -97,7 +97,7 @@ pub fn pointed(
             lesson::Target::Clock => found.clock = true,
             lesson::Target::ShareGroups => found.share_groups = true,
             lesson::Target::Setting(setting) => found.settings.push(setting.name),
-            lesson::Target::Record(..) => found.record = RecordName::from_target(target),
+            lesson::Target::Record(..) if found.record.is_none() => found.record = RecordName::from_target(target),
             _ => {}
         }
         found.targets.extend(in_picture);

@@ -202,7 +202,7 @@ fn card_shapes(consumer: &FlowConsumer, card: &PlacedCard, busy: Option<f64>) ->
         None => Some(words_at(right, rect.centre().y, 11.5, &consumer.name).end()),
         // The dial has a sign in the place of the number.
         Some(node) if !matches!(consumer.mood, Mood::Works | Mood::Spare) => state(rect.centre().y).map(|state| {
-            let whole = format!("{} {}", node.number(), state.text);
+            let whole = format!("{}: {}", node.number(), state.text);
             state
                 .clone()
                 .text(whole)

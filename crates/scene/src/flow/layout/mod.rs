@@ -61,6 +61,8 @@ pub struct FlowScene {
     pub(super) cards: Vec<PlacedCard>,
     pub(super) links: Vec<PlacedLink>,
     pub(super) side_lanes: Vec<PlacedSideLane>,
+    /// The texts on the bands. Dots pass behind them.
+    pub(super) covered: Vec<Rect>,
     /// The width of a band for one record per second.
     pub(super) width_per_rate: f64,
 }
@@ -89,6 +91,7 @@ impl FlowScene {
             cards: Vec::new(),
             links: Vec::new(),
             side_lanes: Vec::new(),
+            covered: Vec::new(),
             width_per_rate: full_width / model.full_rate,
         };
         let bands = model.sources.iter().flat_map(|source| &source.bands);

@@ -3,16 +3,17 @@
 use super::FlowScene;
 use crate::brokers::Target;
 use crate::brokers::geometry::Rect;
-use crate::flow::record::RecordLook;
+use crate::flow::columns::Columns;
+use crate::flow::record::{RecordLook, Station};
 use crate::flow::shape::{Ink, Shape, words_at};
-use crate::flow::tile::NAME_SIZE;
+use crate::flow::tile::{NAME_SIZE, Tile};
 use partitura_engine::base::NodeId;
 
 const HEIGHT: f64 = 19.0;
 
 impl FlowScene {
     /// The places of all texts of the layers and of the labels.
-    pub(in crate::flow) fn text_rects(&self) -> Vec<Rect> {
+    fn text_rects(&self) -> Vec<Rect> {
         let shapes = self
             .layers
             .iter()
@@ -27,11 +28,13 @@ impl FlowScene {
 
     pub(super) fn draw_tags(&mut self) {
         let model = self.model.clone();
-        let has_name = |tile: &crate::flow::Tile| tile.record.title.is_some() || tile.record.timer.is_some();
-        if model.pointed.is_empty() && !self.tiles.iter().any(has_name) {
-            return;
-        }
+        let has_name = |tile: &Tile| tile.record.title.is_some() || tile.record.timer.is_some();
         let mut taken = self.text_rects();
+        self.covered = taken
+            .iter()
+            .copied()
+            .filter(|text| text.right() < self.columns.gate.0 && text.x > self.columns.source)
+            .collect();
         taken.extend(
             self.tiles
                 .iter()
@@ -47,8 +50,7 @@ impl FlowScene {
         };
         for tile in self.tiles.iter_mut().filter(|tile| tile.rect.x < list) {
             let (title, timer) = (tile.record.title.as_ref(), tile.record.timer.as_ref());
-            let is_blocking =
-                tile.record.look == RecordLook::Failed && tile.record.station == crate::flow::record::Station::Lane;
+            let is_blocking = tile.record.look == RecordLook::Failed && tile.record.station == Station::Lane;
             let text = match (title, timer) {
                 (Some(title), Some((_, left))) => format!("{} · {left}", title.words),
                 (Some(title), None) => title.words.clone(),
@@ -137,8 +139,10 @@ fn find_place(near: Rect, width: f64, has_stem: bool, size: (f64, f64), taken: &
         (-4..=4).flat_map(move |sideways| [false, true].map(|is_below| place(rows, sideways, is_below)))
     });
     let mut places: Vec<(f64, Rect)> = all
-        .filter(|(_, frame)| frame.y >= crate::flow::Columns::HEAD - 4.0 && frame.bottom() <= size.1)
+        .filter(|(_, frame)| frame.y >= Columns::HEAD - 4.0 && frame.bottom() <= size.1)
         .collect();
+    let beside = Rect::new(near.x - width - 2.0, near.centre().y - HEIGHT / 2.0, width, HEIGHT);
+    places.extend((has_stem && beside.x >= 0.0).then_some((20.0, beside)));
     places.sort_by(|a, b| a.0.total_cmp(&b.0));
     let free = places
         .iter()
