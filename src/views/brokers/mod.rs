@@ -42,13 +42,20 @@ pub fn BrokersView(&ViewProps { side }: &ViewProps) -> Html {
     let on_inside = (!page.layout.is_presenting).then(|| context.callback_of(side, RunContext::open_view));
     let selected = page.layout.selected.filter(|_| page.layout.side == side);
     let captions = Captions::for_brokers(&shown, &page.playback, side, selected, *rows_page);
+    // After the use of a control, another broker may matter than the one that the story points at.
+    let is_story = page.playback.control_use().is_none();
+    let highlights = if is_story {
+        shown.pointed.ringed.clone()
+    } else {
+        Vec::new()
+    };
     html! {
         <BrokersPicture
             view={shown.view.clone()}
             palette={shown.palette.clone()}
             captions={Rc::new(captions)}
             on_next_page={move |()| rows_page.set(*rows_page + 1)}
-            highlights={shown.pointed.ringed.clone()}
+            {highlights}
             labels={shown.pointed.labels.clone()}
             {selected}
             {on_inside}
