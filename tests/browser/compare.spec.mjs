@@ -171,7 +171,8 @@ test("a phone shows one part at a time: the left run, the right run or the table
   await expect(side(page, "left")).toBeVisible();
   await expect(side(page, "right")).toBeHidden();
   await id(page, "pane-right").click();
-  await expect(side(page, "right").getByTestId("row-P11")).toBeVisible();
+  // Only the right run has it. A phone sums up the last partitions.
+  await expect(side(page, "right").getByTestId("row-P7")).toBeVisible();
   await expect(side(page, "left")).toBeHidden();
   await id(page, "pane-table").click();
   await expect(id(page, "right-sent")).toBeVisible();
