@@ -47,8 +47,9 @@ fn shape(shape: &Shape) -> Html {
         Shape::Letters { letters, y, size } => {
             let places: Vec<AttrValue> = letters.iter().map(|(_, x)| px(*x)).collect();
             let places: Vec<&str> = places.iter().map(AttrValue::as_str).collect();
+            let (x, y, fill) = (places.join(" "), px(*y), colour(Ink::OnKey));
             html! {
-                <text class="heavy" x={places.join(" ")} y={px(*y)} font-size={px(*size)} text-anchor="middle" fill={colour(Ink::OnKey)}>
+                <text class="heavy" {x} {y} font-size={px(*size)} text-anchor="middle" {fill}>
                     { letters.iter().map(|(letter, _)| letter).collect::<String>() }
                 </text>
             }
@@ -66,7 +67,12 @@ fn figure(outline: &Outline, paint: &Paint) -> Html {
     match outline {
         Outline::Rect(rect, corner) => {
             let [x, y, width, height, rx] = [rect.x, rect.y, rect.w.max(0.0), rect.h.max(0.0), corner.max(0.0)].map(px);
-            html! { <rect {x} {y} {width} {height} {rx} {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} {opacity} /> }
+            html! {
+                <rect
+                    {x} {y} {width} {height} {rx}
+                    {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} {opacity}
+                />
+            }
         }
         Outline::Circle(centre, radius) => {
             let [cx, cy, r] = [centre.x, centre.y, *radius].map(px);

@@ -110,7 +110,7 @@ impl Palette {
         }
     }
 
-    /// The number that the key ends in, or its first letters. If those are taken, the next free one of `A` to `Z`, then `AA`.
+    /// The number that the key ends in, or its first letters. If those are taken, the next free one of `A` to `Z`.
     pub fn label(&self, key: KeyId) -> &str {
         match self.ranks.get(key.index()) {
             Some(Some((label, _))) => label,

@@ -62,11 +62,12 @@ pub fn FlowPicture(props: &FlowPictureProps) -> Html {
     };
     let records: Rc<[Shape]> = scene.travellers_at_rest().into_iter().chain(names(false)).collect();
     let [labels, record_labels]: [Rc<[Shape]>; 2] = [scene.labels.as_slice().into(), names(true).collect()];
+    let view_box = format!("0 0 {width} {height}");
     let at_rest = classes!("at-rest", is_on_canvas.then_some("on-canvas"));
     html! {
         <div class="flow-sheet" style={format!("height:{height}px")}>
             <p id={props.summary} class="visually-hidden" data-testid="stage-summary">{ summary }</p>
-            <svg class="flow-picture" width={px(width)} height={px(height)} viewBox={format!("0 0 {width} {height}")} aria-hidden="true">
+            <svg class="flow-picture" width={px(width)} height={px(height)} viewBox={view_box} aria-hidden="true">
                 <g>
                     { for scene.layers.iter().map(|layer| html! {
                         <Shapes key={&*layer.id} name={layer.id.clone()} shapes={layer.shapes.clone()} />

@@ -1,7 +1,7 @@
 //! The picture in words, for screen readers and tooltips.
 
 use super::layout::rate_words;
-use super::model::{FlowConsumer, FlowLane, FlowModel, SideLane, Tail};
+use super::model::{FlowConsumer, FlowLane, FlowModel, FlowSource, SideLane, Tail};
 use super::record::{FlowRecord, RecordLook, Station, TileId};
 use partitura_run::format::{counted, delay, grouped};
 
@@ -14,7 +14,7 @@ pub fn describe(model: &FlowModel) -> String {
         "Records flow through {partitions} of {} to the {kind} {}.",
         model.topic, model.group.0
     ));
-    let rate = |source: &&super::model::FlowSource| source.bands.iter().map(|band| band.per_s).sum::<f64>();
+    let rate = |source: &&FlowSource| source.bands.iter().map(|band| band.per_s).sum::<f64>();
     let keys = model.sources.iter().filter(|source| source.subject.is_some());
     if let Some(source) = keys
         .max_by(|a, b| rate(a).total_cmp(&rate(b)))

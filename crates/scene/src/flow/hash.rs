@@ -1,6 +1,6 @@
 //! How a key finds its partition, as a chain of boxes below the picture. The numbers are those of the engine's hashes.
 
-use super::model::{FlowSource, Story};
+use super::model::{FlowBand, FlowSource, Story};
 use crate::brokers::computation;
 use crate::palette::Colour;
 use partitura_engine::base::{KeyId, NodeId};
@@ -72,7 +72,7 @@ pub(super) fn partitioners(world: Focus, view: &ClusterView) -> Vec<PartitionerC
 pub(super) fn is_keyless(sources: &[FlowSource]) -> bool {
     let bands = sources.iter().flat_map(|source| &source.bands);
     let (without, with): (Vec<_>, Vec<_>) = bands.partition(|band| band.id.key == RouteKey::None);
-    let rate = |bands: &[&super::model::FlowBand]| bands.iter().map(|band| band.per_s).sum::<f64>();
+    let rate = |bands: &[&FlowBand]| bands.iter().map(|band| band.per_s).sum::<f64>();
     !without.is_empty() && rate(&without) >= rate(&with)
 }
 

@@ -1,4 +1,4 @@
-//! What the picture is drawn with. SVG and the canvas both read these, so a record looks the same on its way and at rest.
+//! What the picture is drawn with. SVG and the canvas both read these, so a record looks the same in both.
 
 use crate::brokers::geometry::{Point, Rect};
 use crate::brokers::label::{Label, LabelTone};

@@ -35,7 +35,7 @@ pub struct Sprites {
 }
 
 impl Sprites {
-    /// Takes the places of a new scene. While the run is paused, a record that is new to the picture is at its place at once.
+    /// Takes the places of a new scene. While the run is paused, a new record is at its place at once.
     pub fn follow(&mut self, scene: &FlowScene, is_playing: bool) {
         if std::mem::replace(&mut self.size, scene.columns.size) != self.size {
             self.all.clear();

@@ -153,7 +153,7 @@ impl Traffic {
                 partition,
                 offset,
             } if is_shown(partition) && group == world.group_key(world.group().name()) => {
-                self.work.commit(partition.index, offset)
+                self.work.commit(partition.index, offset);
             }
             Fact::PartitionsAdded { .. } => self.routes.partitions_changed(),
             Fact::AttemptFailed { why, .. } => self.is_service_down |= why == FailureWhy::Outage,

@@ -191,7 +191,7 @@ fn card_shapes(consumer: &FlowConsumer, card: &PlacedCard, busy: Option<f64>) ->
                 shapes.extend(whole_name);
             }
             Some(state) if state.width() + name.width() + 8.0 <= right - left => {
-                shapes.extend([Ink::Text.text(name), state_ink.text(state)])
+                shapes.extend([Ink::Text.text(name), state_ink.text(state)]);
             }
             Some(state) => shapes.push(state_ink.text(state.start().at(left, name.at.y).fit(right - left))),
             None => shapes.extend(whole_name),

@@ -1,19 +1,18 @@
-//! The lane of each partition: its pile, its marks, and what is wrong with it.
+//! The lane of each partition: its pile, and what is wrong with it.
 
-use super::pile::{PileScale, striped};
+use super::pile::PileScale;
 use super::{FlowScene, PlacedBand, rate_words};
 use crate::brokers::geometry::{Point, Rect};
-use crate::brokers::label::Label;
 use crate::destination::Destination;
 use crate::flow::columns::spread;
 use crate::flow::describe::lane_words;
 use crate::flow::model::{FlowLane, FlowSource};
 use crate::flow::motion::{Motion, Mover};
-use crate::flow::shape::{Ink, PathData, Shape, around, words_at};
+use crate::flow::shape::{Ink, Shape, around, words_at};
 use crate::flow::thing::FlowTarget;
 use crate::flow::tile::Tile;
 use partitura_run::format::{grouped, seconds};
-use partitura_run::trouble::{Severity, TroubleKind};
+use partitura_run::trouble::TroubleKind;
 use partitura_run::view_id::ViewId;
 
 /// A lane at its place.
@@ -47,7 +46,7 @@ impl PlacedLane {
     }
 
     /// Where an arriving record meets the pile.
-    fn back(&self) -> f64 {
+    pub(super) fn back(&self) -> f64 {
         self.room.1 - self.pile
     }
 }
@@ -265,8 +264,7 @@ impl FlowScene {
         let trouble = lane
             .held
             .as_ref()
-            .or(lane.closed.as_ref().filter(|_| lane.stuck == 0))
-            .or(lane.weak.as_ref());
+            .or(lane.closed.as_ref().or(lane.weak.as_ref()).filter(|_| lane.stuck == 0));
         let ink = trouble.map_or(Ink::Soft, |trouble| trouble.severity.into());
         let count = grouped(lane.waiting);
         let texts = match trouble {
@@ -336,146 +334,5 @@ impl FlowScene {
             Ink::Paper.fill().edged(Ink::Line, 1.0).rect(frame, 6.0),
             ink.text(label),
         ]
-    }
-
-    /// The position and the committed offset. What lies between them is what a crash repeats, or skips.
-    fn marks(&self, lane: &FlowLane, placed: &PlacedLane, is_first: bool) -> Vec<Shape> {
-        let Some(uncommitted) = lane.uncommitted else {
-            return Vec::new();
-        };
-        let (rect, position, y) = (placed.rect, placed.room.1 + 1.0, placed.rect.centre().y);
-        let records = uncommitted.unsigned_abs();
-        let committed = match uncommitted {
-            0.. => {
-                position
-                    + (rect.right() - position - 10.0) * records as f64 / (records as f64 + 0.35 * self.model.half_lag)
-            }
-            _ => position - placed.scale.length(records.min(lane.waiting)),
-        };
-        let is_stake = !lane.is_read && records > 0;
-        let stretch = Rect::new(
-            position.min(committed),
-            y - placed.tile.1 / 2.0,
-            (committed - position).abs(),
-            placed.tile.1,
-        );
-        let mut shapes = match (uncommitted > 0, is_stake) {
-            (true, true) => striped(stretch, Ink::Warn),
-            (true, false) => vec![Ink::Warn.fill().faded(0.3).rect(stretch, 0.0)],
-            _ if records == 0 => Vec::new(),
-            (false, _) => vec![
-                if is_stake { Ink::Bad } else { Ink::Warn }
-                    .stroke(2.0)
-                    .rect(stretch.inset(-3.0), 4.0),
-            ],
-        };
-        let (top, bottom) = (rect.y - 3.0, rect.bottom() + 3.0);
-        let pointer = PathData::lines(&[
-            (position - 5.0, top - 5.0),
-            (position + 5.0, top - 5.0),
-            (position, top + 2.0),
-        ]);
-        let flag = PathData::lines(&[
-            (committed, bottom - 4.0),
-            (committed + 10.0, bottom + 1.0),
-            (committed, bottom + 6.0),
-        ]);
-        let own = if lane.is_read { Ink::Text } else { Ink::Faint };
-        shapes.extend([
-            Ink::Ok
-                .stroke(2.0)
-                .path(PathData::lines(&[(committed, rect.y + 5.0), (committed, bottom + 5.0)])),
-            Ink::Ok.fill().path(flag),
-            own.stroke(2.0)
-                .dashed_if(!lane.is_read)
-                .path(PathData::lines(&[(position, top), (position, rect.bottom() - 5.0)])),
-            own.fill().path(pointer),
-        ]);
-        if lane.skipped > 0 {
-            let length = 0.5 * (rect.right() - position) * lane.skipped as f64 / (lane.skipped as f64 + 20.0);
-            shapes.extend(striped(
-                Rect::new(rect.right() - 6.0 - length, stretch.y, length, stretch.h),
-                Ink::Bad,
-            ));
-        }
-        let pitch = (self.columns.rows.1 - self.columns.rows.0) / self.lanes.len() as f64;
-        let count = grouped(records);
-        if pitch - rect.h < 26.0 {
-            let count = words_at(stretch.centre().x, y, 11.0, count).middle();
-            shapes.extend(
-                (uncommitted > 0 && !is_stake && count.width() + 4.0 <= stretch.w).then(|| Ink::Soft.text(count)),
-            );
-            return shapes;
-        }
-        let small = |x: f64, y: f64, text: String| words_at(x, y, 11.0, text).end();
-        if is_first {
-            shapes.push(Ink::Soft.text(small(position + 9.0, top - 4.0, "position".to_owned()).start()));
-        }
-        let (ink, text) = match uncommitted {
-            _ if lane.skipped > 0 => (Ink::Bad, format!("{} never processed", grouped(lane.skipped))),
-            0 if is_first => (Ink::Ok, "committed".to_owned()),
-            0 => return shapes,
-            1.. => (
-                if is_stake { Ink::Warn } else { Ink::Soft },
-                format!("{count} not committed"),
-            ),
-            _ => (
-                if is_stake { Ink::Bad } else { Ink::Soft },
-                format!("{count} committed early"),
-            ),
-        };
-        let (x, y) = if lane.skipped > 0 {
-            (rect.right(), bottom + 13.0)
-        } else {
-            (committed - 5.0, bottom + 5.0)
-        };
-        shapes.push(ink.text(small(x, y, text).strong_if(is_stake || lane.skipped > 0)));
-        shapes
-    }
-
-    /// A lane that takes no records is shut, and they pile up in front of it.
-    fn entrance(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
-        let severity = lane.closed.as_ref().map(|closed| closed.severity);
-        let (rect, ink, y) = (
-            placed.rect,
-            severity.map_or(Ink::Soft, Ink::from),
-            placed.rect.centre().y,
-        );
-        let mut shapes = Vec::new();
-        if lane.stuck > 0 {
-            let start = if self.model.has_keys {
-                self.columns.gate.1
-            } else {
-                self.columns.source
-            };
-            let length = (rect.x - start - 12.0) * lane.stuck as f64 / (lane.stuck as f64 + 2.5 * self.model.half_lag);
-            let pile = Rect::new(rect.x - 7.0 - length, rect.y + 4.0, length, rect.h - 8.0);
-            shapes.push(Ink::Paper.fill().rect(pile.inset(-1.0), 0.0));
-            shapes.extend(striped(pile, ink));
-            let text = |text: String| -> Label { words_at(0.0, y, 12.0, text).strong() };
-            let count = grouped(lane.stuck);
-            let room = placed.back() - placed.room.0 - if lane.held.is_some() { f64::INFINITY } else { 8.0 };
-            let inside = [format!("← {count} wait in the producers"), format!("← {count} wait")].map(text);
-            let is_free = lane.waiting <= placed.scale.tiles && lane.weak.is_none();
-            if let Some(label) = inside.into_iter().find(|label| is_free && label.width() <= room) {
-                let baseline = label.at.y;
-                shapes.push(ink.text(label.at(placed.room.0, baseline)));
-            } else if let Some(label) = Some(text(count)).filter(|label| label.width() + 14.0 <= rect.x - start) {
-                let frame = Rect::new(rect.x - 16.0 - label.width(), y - 9.0, label.width() + 6.0, 18.0);
-                let baseline = label.at.y;
-                shapes.extend([
-                    Ink::Paper.fill().rect(frame, 5.0),
-                    ink.text(label.at(frame.centre().x, baseline).middle()),
-                ]);
-            }
-        }
-        // A limit lets some records through.
-        let gap = if severity == Some(Severity::Fault) { 0.0 } else { 8.0 };
-        for side in [-1.0, 1.0].into_iter().filter(|_| severity.is_some()) {
-            let height = (rect.h + 8.0 - gap) / 2.0;
-            let half = around(Point::new(rect.x - 2.0, y + side * (height + gap) / 2.0), 6.0, height);
-            shapes.push(ink.fill().rect(half, 1.0));
-        }
-        shapes
     }
 }

@@ -2,6 +2,7 @@
 
 use super::FlowScene;
 use crate::brokers::geometry::Point;
+use crate::flow::model::FlowLink;
 use crate::flow::motion::{Motion, Mover};
 use crate::flow::shape::{Ink, PathData, between, on_curve};
 use partitura_engine::base::NodeId;
@@ -59,7 +60,7 @@ impl FlowScene {
                     .map_or(0.0, |place| place as f64 - (all.len() as f64 - 1.0) / 2.0);
                 place * ((height - 14.0) / all.len().max(1) as f64).min(12.0)
             };
-            let is_this = |other: &crate::flow::model::FlowLink| (other.partition, other.node) == (partition, node);
+            let is_this = |other: &FlowLink| (other.partition, other.node) == (partition, node);
             let of_card = model
                 .links
                 .iter()

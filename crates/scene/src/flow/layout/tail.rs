@@ -1,4 +1,4 @@
-//! Right of the consumers: their counts flow into one sum, or into a database, or the named records line up as they are read.
+//! Right of the consumers: their counts flow into one sum, or the named records line up as they are read.
 
 use super::FlowScene;
 use crate::brokers::geometry::{Point, Rect};

@@ -5,6 +5,7 @@ use crate::brokers::Target;
 use crate::flow::columns::Columns;
 use crate::flow::record::{FlowRecord, RecordLook, Station};
 use crate::process::ProcessStatus;
+use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, ShareMemberView};
 use partitura_run::account::traffic::{HandledRecord, Handler, Outcome};
@@ -39,7 +40,8 @@ pub(in crate::flow) struct FlowConsumer {
     pub(in crate::flow) severity: Option<Severity>,
     /// The share of its time that it works, from 0 to 1; `None` if a record takes no time.
     pub(in crate::flow) busy: Option<f64>,
-    /// Its session timeout if it is down, or its `max.poll.interval.ms` if it is slow: the share that is left, and words.
+    /// Its session timeout if it is down, or its `max.poll.interval.ms` if it is slow. It has the share that is left,
+    /// and that time in words.
     pub(in crate::flow) timeout: Option<(f64, String)>,
     /// The newest first.
     pub(in crate::flow) records: Vec<FlowRecord>,
@@ -198,7 +200,7 @@ fn consumer(moment: &Moment, consumer: &ConsumerView, lanes: &[FlowLane]) -> (Fl
         .iter()
         .any(|member| member.consumer == node.number());
     let is_failing = mood == Mood::Works && moment.traffic.is_service_down;
-    let each_us = moment.world.consumer_app(node.number()).map(|app| app.processing_us());
+    let each_us = moment.world.consumer_app(node.number()).map(ConsumerApp::processing_us);
     let busy = each_us.filter(|us| *us > 0).map(|each_us| {
         let busy = work.per_s(Handler::Node(node), moment.now) * each_us as f64 / 1e6;
         // The meter follows a change with a delay. A consumer that works on a long pile has no pause.

@@ -338,7 +338,10 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
             record.key = Some(sample.key);
             if !is_new(sample.id, lane) {
                 continue;
-            } else if newer < unanswered && (newer < MOST_ARRIVING && lane.stuck == 0 || record.came.1 < WAY_MS) {
+            } else if newer < unanswered
+                && (newer < MOST_ARRIVING && lane.stuck == 0
+                    || record.came.1 < if lane.stuck == 0 { WAY_MS } else { WAY_MS / 4.0 })
+            {
                 lane.arriving.insert(0, record);
             } else if record.came.1 < WAY_MS && lane.waiting > FlowLane::TILES {
                 record.station = Station::Lane;

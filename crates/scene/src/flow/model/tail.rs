@@ -1,4 +1,4 @@
-//! What comes after the consumers: the sum of their counts, their database, or the order in which they have read the named records.
+//! What comes after the consumers: the sum of their counts, their database, or the order of the named records.
 
 use super::consumers::handled;
 use super::sources::salt;

@@ -66,7 +66,7 @@ fn in_a_rebalance_the_links_let_go_and_connect_again() {
     let mut playback = open("stop-the-world", 14_000_000);
     let mut connected = Vec::new();
     watch(&mut playback, 19_000_000, 50_000, |scene, _| {
-        connected.push(scene.links.len())
+        connected.push(scene.links.len());
     });
     connected.dedup();
     assert_eq!((connected.first(), connected.last()), (Some(&8), Some(&8)));
@@ -78,7 +78,7 @@ fn a_steady_run_has_a_steady_picture() {
     let mut playback = open("celebrity-ad", 12_000_000);
     let mut places = Vec::new();
     watch(&mut playback, 17_000_000, 100_000, |scene, _| {
-        places.push(scene.lanes[3].rect.centre().y)
+        places.push(scene.lanes[3].rect.centre().y);
     });
     assert!(places.iter().all(|y| (y - places[0]).abs() < 2.5));
 }
