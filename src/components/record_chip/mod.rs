@@ -19,6 +19,9 @@ pub struct RecordChipProps {
     pub decorative: bool,
     #[prop_or_default]
     pub title: Option<AttrValue>,
+    /// A word of the record's value. Only a place that has room for it shows it.
+    #[prop_or_default]
+    pub value: Option<AttrValue>,
 }
 
 /// The styles of its place give it a size, and may add a ring for its state.
@@ -31,6 +34,7 @@ pub fn RecordChip(props: &RecordChipProps) -> Html {
             aria-hidden={props.decorative.then_some("true")}
         >
             { &props.mark.letters }
+            if let Some(value) = &props.value { <span class="record-value">{ format!(": {value}") }</span> }
         </i>
     }
 }

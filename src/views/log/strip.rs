@@ -119,9 +119,12 @@ fn strip(copy: &LogCopy) -> Html {
         .iter()
         .enumerate()
         .map(|(place, one)| reader(one, place, copy));
+    let has_value = |column: &StripColumn| matches!(column.content, ColumnContent::Record { value: Some(_), .. });
+    let has_values = strip.columns.len() <= LONG && strip.columns.iter().any(has_value);
     let class = classes!(
         "l-strip",
         (strip.columns.len() > LONG).then_some("long"),
+        has_values.then_some("valued"),
         copy.reserves[0].then_some("labelled"),
         copy.reserves[1].then_some("bracketed"),
     );
@@ -158,12 +161,13 @@ fn column(column: &StripColumn, place: usize, copy: &LogCopy) -> Html {
         ColumnContent::Record {
             key,
             text,
+            value,
             is_tombstone,
         } => {
             let kind = if *is_tombstone { "tombstone" } else { outcome };
             (
                 format!("l-tile {kind}"),
-                html! { <RecordChip mark={key.clone()} /> },
+                html! { <RecordChip mark={key.clone()} value={value.clone()} /> },
                 format!("{text} {kind}"),
             )
         }

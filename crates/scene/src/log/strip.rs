@@ -4,6 +4,7 @@ use crate::palette::KeyMark;
 use crate::palette::Palette;
 use partitura_engine::base::{Offset, ProducerId};
 use partitura_engine::log::{Log, LogEntry};
+use partitura_run::format::shortened;
 use std::ops::Range;
 
 /// The most columns of a strip.
@@ -41,6 +42,8 @@ pub enum ColumnContent {
         key: KeyMark,
         /// For the tooltip: `match-7: update 12`.
         text: String,
+        /// The last word of its value, if the scenario or a person gave it one: `Bern` for `lives in Bern`.
+        value: Option<String>,
         /// Its value is null, so compaction deletes its key.
         is_tombstone: bool,
     },
@@ -145,10 +148,14 @@ impl LogStrip {
 
 /// The content of a record's column.
 pub fn describe(record: &partitura_engine::log::Record, palette: &Palette, value: Option<&str>) -> ColumnContent {
-    let value = value.map_or_else(|| format!("update {}", record.sequence), str::to_owned);
+    let said = value.map_or_else(|| format!("update {}", record.sequence), str::to_owned);
     ColumnContent::Record {
         key: palette.mark(record.subject),
-        text: format!("{}: {value}", palette.text(record.subject)),
+        text: format!("{}: {said}", palette.text(record.subject)),
+        value: value
+            .filter(|_| !record.is_tombstone())
+            .and_then(|value| value.split_whitespace().next_back())
+            .map(|word| shortened(word, 6)),
         is_tombstone: record.is_tombstone(),
     }
 }

@@ -1,7 +1,7 @@
 //! The data of the view *Log* in runs of the built-in lessons.
 
 use super::*;
-use crate::log::strip::{COLUMNS, ColumnContent};
+use crate::log::strip::{COLUMNS, ColumnContent, StripColumn};
 use partitura_engine::setup::Setting;
 use partitura_lesson::Scenario;
 use partitura_run::{Plan, Run};
@@ -31,7 +31,7 @@ fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> LogScene {
 
 /// A strip as text: each frame with its state and its columns.
 fn drawn(copy: &LogCopy) -> String {
-    let sign = |column: &crate::log::strip::StripColumn| match &column.content {
+    let sign = |column: &StripColumn| match &column.content {
         ColumnContent::Record {
             key,
             is_tombstone: true,
@@ -53,6 +53,22 @@ fn drawn(copy: &LogCopy) -> String {
         )
     });
     frames.collect()
+}
+
+#[test]
+fn a_record_has_its_value() {
+    let scene = at(&mut run("user-profiles", &[]), 4_500, None);
+    let value = |column: &StripColumn| match &column.content {
+        ColumnContent::Record { value, .. } => value.clone(),
+        _ => None,
+    };
+    let values: Vec<String> = scene.topics[0].copies[0]
+        .strip
+        .columns
+        .iter()
+        .filter_map(value)
+        .collect();
+    assert_eq!(values, ["Rome", "Oslo", "Paris"]);
 }
 
 #[test]
