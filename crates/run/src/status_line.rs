@@ -17,7 +17,7 @@ const BESIDE_US: Micros = 10_000_000;
 /// What the page says about one run at one moment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StatusLine {
-    /// Its colour. It is never good while there is a trouble, unless the lesson says so itself.
+    /// Its colour. It is never good while there is a fault.
     pub tone: HeadlineTone,
     /// One sentence without a full stop.
     pub text: String,
@@ -51,7 +51,11 @@ impl StatusLine {
                 || !trouble.is_fault() && news.tone == HeadlineTone::Bad && is_within(news, FRESH_US)
         };
         if let Some(news) = news.filter(wins) {
-            return Some(Self::from_news(news));
+            let mut line = Self::from_news(news);
+            if line.tone == HeadlineTone::Good && trouble.is_fault() {
+                line.tone = HeadlineTone::Plain;
+            }
+            return Some(line);
         }
         // Bad news would say the same as the trouble.
         let beside = news.filter(|news| news.tone == HeadlineTone::Good && is_within(news, BESIDE_US));

@@ -1,10 +1,11 @@
 //! Troubles on the way from `send()` to the acknowledgement.
 
 use super::watch::{TroubleWatch, Unacknowledged};
-use super::{Observed, Severity, Trouble, TroubleKind, partition_names, partitions_with, records_wait};
+use super::{Observed, Severity, Trouble, TroubleKind, is_cut_off, partition_names, partitions_with, records_wait};
 use crate::format::{counted, seconds};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::observe::PartitionView;
+use partitura_engine::wire::Acks;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A leader that hands over in order is away for less than this.
@@ -44,7 +45,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) -> Vec<u64> {
         let mut is_astray = false;
         if lanes.iter().any(|lane| is_stuck(&lane)) {
             let awaited = awaited(observed, partition);
-            is_astray = matches!(awaited, Awaited::Broker(id) if Some(id) != partition.leader);
+            is_astray = matches!(awaited, Awaited::Broker(id) if Some(id) != partition.leader && Some(id) != follower_in_the_way(observed, partition));
             let stuck = stuck.entry(awaited).or_default();
             for lane in lanes.iter().filter(is_stuck) {
                 *waiting += lane.records();
@@ -90,8 +91,24 @@ fn awaited(observed: &Observed, partition: &PartitionView) -> Awaited {
         (None, Some(leader)) if partition.under_min_isr && observed.world.is_running(leader.into()) => {
             Awaited::Replicas
         }
-        (None, Some(leader)) => Awaited::Broker(leader),
+        (None, Some(leader)) => Awaited::Broker(follower_in_the_way(observed, partition).unwrap_or(leader)),
     }
+}
+
+/// With acks=all, a leader that works waits for a follower that is silent or slow, and still in the ISR.
+fn follower_in_the_way(observed: &Observed, partition: &PartitionView) -> Option<BrokerId> {
+    let (view, leader) = (observed.view, partition.leader?);
+    let is_silent = |id: BrokerId| !observed.world.is_running(id.into()) || is_cut_off(view, id);
+    if is_silent(leader) || observed.world.topic().producer.acks != Acks::All {
+        return None;
+    }
+    let mut followers = view
+        .brokers
+        .iter()
+        .filter(|one| one.id != leader && partition.isr.contains(&one.id));
+    followers
+        .find(|one| is_silent(one.id) || one.disk_bytes_per_s.is_some())
+        .map(|one| one.id)
 }
 
 fn waits(observed: &Observed, awaited: Awaited, stuck: Stuck) -> Trouble {

@@ -190,12 +190,7 @@ fn blocked_way(
     if is_silent(target) || partition.leader != Some(target.id) || partition.unavailable_since_us.is_some() {
         return vec![start, inlet];
     }
-    // With acks=all the leader waits for a follower that is silent or slow, and still in the ISR.
-    let follower = view.brokers.iter().position(|one| {
-        partition.isr.contains(&one.id)
-            && (is_silent(one) || one.disk_bytes_per_s.is_some())
-            && Some(one.id) != partition.leader
-    });
+    let follower = column_of(waits_for.filter(|id| Some(*id) != partition.leader));
     follower.map_or_else(Vec::new, |follower| {
         let end = Point::new(grid.cell(row, follower).centre().x, inner);
         vec![start, inlet, Point::new(inlet.x, inner), end]
