@@ -56,7 +56,7 @@ impl FlowScene {
             at = Station::Lane;
         }
         if at == Station::Lane
-            && to != at
+            && !matches!(to, Station::Lane | Station::Producer)
             && let Some(node) = self.reader(record)
         {
             let link = self

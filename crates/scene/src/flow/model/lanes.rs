@@ -348,6 +348,25 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
                 lane.records.push((lane.waiting - 1, record));
             }
         }
+        // A dead letter that is sent back is in neither topic for a moment.
+        let redriven = moment
+            .traffic
+            .detours
+            .all()
+            .filter(|(_, detour)| (detour.place, detour.partition) == (DetourPlace::Main, index));
+        for (id, detour) in redriven.take(FlowLane::TILES as usize) {
+            if lane
+                .records
+                .iter()
+                .map(|(_, record)| record)
+                .chain(&lane.arriving)
+                .all(|record| record.id != TileId::Record(id))
+            {
+                let mut record = story.record(id, index, Station::Producer, detour.since_us);
+                (record.came.0, record.travels) = (Station::Dead, true);
+                lane.arriving.push(record);
+            }
+        }
         let unstored = story
             .named
             .iter()
