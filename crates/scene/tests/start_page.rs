@@ -41,7 +41,7 @@ fn questions() -> String {
     html + "            </ul>\n          </section>\n"
 }
 
-/// The picture of `src/start/live.rs` at one moment, as `src/views/flow/shapes.rs` would draw it.
+/// The picture of `src/start/live.rs` at one moment, as `src/components/shapes.rs` would draw it.
 fn live() -> String {
     let mut playback = live::playback(&Scenario::built_in(live::LESSON).unwrap(), true).unwrap();
     playback.frame(0, || true);
