@@ -5,7 +5,7 @@
 use super::pen::Pen;
 use crate::browser::{now_ms, prefers_stillness};
 use gloo::render::{AnimationFrame, request_animation_frame};
-use partitura_scene::flow::{Dot, FlowModel, FlowScene, Motion, Sprites};
+use partitura_scene::flow::{Dot, FlowModel, FlowScene, Motion, Sprites, Tile};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
@@ -113,8 +113,8 @@ impl Animator {
         }
         pen.clear(scene.columns.size);
         pen.dots(&mut self.dots);
-        let shapes = tiles.iter().flat_map(|tile| tile.shapes());
-        let names = tiles.iter().flat_map(|tile| tile.name_shapes());
+        let shapes = tiles.iter().flat_map(Tile::shapes);
+        let names = tiles.iter().flat_map(Tile::name_shapes);
         shapes.chain(names).for_each(|shape| pen.shape(&shape));
     }
 }

@@ -134,7 +134,7 @@ fn choose(context: &RunContext, Choice { target, at, is_menu }: Choice) {
         }),
         FlowTarget::Lane(index) if is_menu => menu(Target::Partition(index)),
         // On a slide, a click only points.
-        FlowTarget::Lane(_) | FlowTarget::Elsewhere(_) if is_presenting => {}
+        FlowTarget::Lane(_) | FlowTarget::Consumer(_) | FlowTarget::Elsewhere(_) if is_presenting && !is_menu => {}
         FlowTarget::Lane(index) => context.open_view(Destination::PartitionLog(index)),
         FlowTarget::Consumer(number) => menu(Target::Consumer(number)),
         FlowTarget::Record(name) => {

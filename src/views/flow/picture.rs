@@ -194,7 +194,7 @@ fn Things(props: &ThingsProps) -> Html {
                 &event,
                 Some((event.client_x().into(), event.client_y().into())),
                 is_menu,
-            )
+            );
         }
     };
     let onkeydown = {
