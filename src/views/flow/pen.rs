@@ -9,14 +9,18 @@ use wasm_bindgen::JsValue;
 use web_sys::js_sys::{Array, parse_float};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
 
+/// The size of the canvas's font. Each text is scaled from it, because setting a font is slow, and tiles have many
+/// sizes.
+const FONT_PX: f64 = 12.0;
+
 /// Draws with the colours of one theme.
 pub(super) struct Pen {
     context: CanvasRenderingContext2d,
     /// Each is read from the styles when it is first used.
     colours: BTreeMap<Ink, String>,
     family: String,
-    /// The font that the canvas has: its size, and whether it is strong. Setting a font is slow.
-    font: Option<(f64, bool)>,
+    /// The text style that the canvas has: whether it is strong, and its alignment.
+    style: (Option<bool>, Option<Align>),
     /// How much a slide enlarges the picture.
     zoom: f64,
 }
@@ -28,7 +32,7 @@ impl Pen {
             context: context_of(canvas)?,
             colours: BTreeMap::new(),
             family: read("--sans", "sans-serif"),
-            font: None,
+            style: (None, None),
             zoom: Some(parse_float(&read("--zoom", "1")))
                 .filter(|zoom| *zoom > 0.0)
                 .unwrap_or(1.0),
@@ -38,7 +42,7 @@ impl Pen {
     pub(super) fn clear(&mut self, size: (f64, f64)) {
         // A canvas with a new size has forgotten its font.
         if clear(&self.context, size, self.zoom) {
-            self.font = None;
+            self.style = (None, None);
         }
     }
 
@@ -70,38 +74,51 @@ impl Pen {
         match shape {
             Shape::Figure(outline, paint) => self.figure(outline, paint),
             Shape::Text(label, ink) => {
-                self.begin_text(*ink, label.size, label.strong, label.align);
-                let _ = self.context.fill_text(&label.text, label.at.x, label.at.y);
+                self.begin_text(*ink, label.strong, label.align);
+                self.write(&label.text, (label.at.x, label.at.y), label.size);
             }
             Shape::Letters { letters, y, size } => {
-                self.begin_text(Ink::OnKey, *size, true, Align::Middle);
+                self.begin_text(Ink::OnKey, true, Align::Middle);
                 for (letter, x) in letters {
-                    let _ = self.context.fill_text(&letter.to_string(), *x, *y);
+                    self.write(letter.encode_utf8(&mut [0; 4]), (*x, *y), *size);
                 }
             }
         }
     }
 
-    fn begin_text(&mut self, ink: Ink, size: f64, is_strong: bool, align: Align) {
+    fn begin_text(&mut self, ink: Ink, is_strong: bool, align: Align) {
         self.use_ink(ink, CanvasRenderingContext2d::set_fill_style_str);
         self.context.set_global_alpha(1.0);
-        if self.font.replace((size, is_strong)) != Some((size, is_strong)) {
+        if self.style.0.replace(is_strong) != Some(is_strong) {
             let weight = if is_strong { 600 } else { 400 };
-            self.context.set_font(&format!("{weight} {size:.1}px {}", self.family));
+            self.context.set_font(&format!("{weight} {FONT_PX}px {}", self.family));
         }
-        self.context.set_text_align(match align {
-            Align::Start => "start",
-            Align::Middle => "center",
-            Align::End => "end",
-        });
+        if self.style.1.replace(align) != Some(align) {
+            self.context.set_text_align(match align {
+                Align::Start => "start",
+                Align::Middle => "center",
+                Align::End => "end",
+            });
+        }
+    }
+
+    fn write(&self, text: &str, (x, y): (f64, f64), size: f64) {
+        let scale = size / FONT_PX;
+        self.context.save();
+        let _ = self.context.transform(scale, 0.0, 0.0, scale, x, y);
+        let _ = self.context.fill_text(text, 0.0, 0.0);
+        self.context.restore();
     }
 
     fn figure(&mut self, outline: &Outline, paint: &Paint) {
-        let Some(path) = path_of(outline) else { return };
+        let path = self.trace(outline);
         self.context.set_global_alpha(paint.opacity);
         if let Some(ink) = paint.fill {
             self.use_ink(ink, CanvasRenderingContext2d::set_fill_style_str);
-            self.context.fill_with_path_2d(&path);
+            match &path {
+                Some(path) => self.context.fill_with_path_2d(path),
+                None => self.context.fill(),
+            }
         }
         if let Some((ink, width)) = paint.stroke {
             self.use_ink(ink, CanvasRenderingContext2d::set_stroke_style_str);
@@ -112,20 +129,23 @@ impl Pen {
             let _ = self.context.set_line_dash(&dashes.collect::<Array>());
             self.context.set_line_width(width);
             self.context.set_line_cap("round");
-            self.context.stroke_with_path(&path);
+            match &path {
+                Some(path) => self.context.stroke_with_path(path),
+                None => self.context.stroke(),
+            }
         }
     }
-}
 
-fn path_of(outline: &Outline) -> Option<Path2d> {
-    let path = match outline {
-        Outline::Path(d) => return Path2d::new_with_path_string(d).ok(),
-        _ => Path2d::new().ok()?,
-    };
-    match outline {
-        Outline::Rect(rect, corner) => path.round_rect_with_f64(rect.x, rect.y, rect.w, rect.h, *corner).ok()?,
-        Outline::Circle(centre, radius) => path.arc(centre.x, centre.y, *radius, 0.0, TAU).ok()?,
-        Outline::Path(_) => {}
+    /// Makes an outline the canvas's own path. One in SVG's syntax needs an object, which is slower, and is returned.
+    fn trace(&self, outline: &Outline) -> Option<Path2d> {
+        self.context.begin_path();
+        let _ = match outline {
+            Outline::Rect(rect, corner) => self
+                .context
+                .round_rect_with_f64(rect.x, rect.y, rect.w, rect.h, *corner),
+            Outline::Circle(centre, radius) => self.context.arc(centre.x, centre.y, *radius, 0.0, TAU),
+            Outline::Path(d) => return Path2d::new_with_path_string(d).ok(),
+        };
+        None
     }
-    Some(path)
 }
