@@ -11,9 +11,9 @@ pub enum Pace {
     Still,
     /// About ten times a second, in the turn of that side's picture.
     Picture(Side),
-    /// About ten times a second, with the header and the timeline.
+    /// About five times a second, with the header and the timeline.
     Controls,
-    /// In each third turn of the controls.
+    /// In each second turn of the controls.
     Panel,
     /// As often as the panel, in another turn.
     Table,
@@ -21,7 +21,7 @@ pub enum Pace {
     Progress,
 }
 
-const PANEL_EVERY: u64 = 3;
+const PANEL_EVERY: u64 = 2;
 
 /// Counts the turns of each part.
 #[derive(Default, Clone, PartialEq, Store)]

@@ -28,8 +28,10 @@ pub enum Motion {
     Seeking,
 }
 
-/// How often each part is drawn while the run moves.
+/// How often each picture is drawn while the run moves.
 const EVERY_MS: f64 = 100.0;
+/// The same for the controls. They are words and numbers, which cannot be read faster.
+const CONTROLS_EVERY_MS: f64 = 200.0;
 /// How often the whole page is drawn during a seek. Drawing takes the time that the seek needs.
 const SEEKING_EVERY_MS: f64 = 2_000.0;
 
@@ -44,7 +46,7 @@ pub struct Turns {
 }
 
 impl Turns {
-    /// The part whose turn it is in this frame. It is the one that has waited longest, so that even a slow machine
+    /// The part whose turn it is in this frame. It is the one that is most overdue, so that even a slow machine
     /// shows all parts.
     pub fn next(&mut self, motion: Motion, comparing: bool, wall_ms: f64) -> Option<DuePart> {
         use Motion::{Playing, Resting, Seeking};
@@ -74,10 +76,12 @@ impl Turns {
         }
         let apart_ms = EVERY_MS / (parts.len() + 1) as f64;
         let is_early = parts.iter().any(|(drawn_ms, _)| wall_ms - **drawn_ms < apart_ms);
-        let (drawn_ms, due) = parts.into_iter().min_by(|(a, _), (b, _)| a.total_cmp(b))?;
-        if is_early || wall_ms - *drawn_ms < EVERY_MS {
-            return None;
-        }
+        let due_ms = |(drawn_ms, part): &(&mut f64, DuePart)| match part {
+            DuePart::Controls => **drawn_ms + CONTROLS_EVERY_MS,
+            _ => **drawn_ms + EVERY_MS,
+        };
+        let next = parts.into_iter().min_by(|a, b| due_ms(a).total_cmp(&due_ms(b)));
+        let (drawn_ms, due) = next.filter(|part| !is_early && wall_ms >= due_ms(part))?;
         *drawn_ms = wall_ms;
         Some(due)
     }
@@ -130,18 +134,16 @@ mod tests {
     }
 
     #[test]
-    fn each_part_is_drawn_about_ten_times_a_second() {
-        let alone = drawn(false, 60, 16.7);
-        for due in [DuePart::Picture(Side::Left), DuePart::Controls] {
-            assert!((8..=10).contains(&count(&alone, due)), "{due:?}: {alone:?}");
-        }
-        let compared = drawn(true, 60, 16.7);
-        for due in [
-            DuePart::Picture(Side::Left),
-            DuePart::Picture(Side::Right),
-            DuePart::Controls,
-        ] {
-            assert!((8..=10).contains(&count(&compared, due)), "{due:?}: {compared:?}");
+    fn a_picture_is_drawn_about_ten_times_a_second_and_the_controls_five_times() {
+        for (comparing, sides) in [(false, &Side::ALL[..1]), (true, &Side::ALL[..])] {
+            let all = drawn(comparing, 60, 16.7);
+            for side in sides {
+                assert!(
+                    (8..=10).contains(&count(&all, DuePart::Picture(*side))),
+                    "{side:?}: {all:?}"
+                );
+            }
+            assert!((4..=5).contains(&count(&all, DuePart::Controls)), "{all:?}");
         }
     }
 
