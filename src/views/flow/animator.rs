@@ -41,7 +41,7 @@ pub(super) struct Animator {
     is_playing: bool,
     /// `prefers-reduced-motion`: all records are at their places, and there are no dots.
     is_still: bool,
-    /// Whether the travellers are on the canvas. At rest, on paper and in a file they are SVG.
+    /// Whether records are in flight, or may set off.
     has_travellers: bool,
     is_blank: bool,
     last_frame_ms: Option<f64>,
@@ -49,14 +49,14 @@ pub(super) struct Animator {
 }
 
 impl Animator {
-    /// Lays out a moment. Also returns whether its travellers are on the canvas. `jumps` changes when the run jumps.
+    /// Lays out a moment.  `jumps` changes when the run jumps.
     pub(super) fn lay_out(
         &mut self,
         model: &Rc<FlowModel>,
         source: &DotSource,
         is_playing: bool,
         jumps: (u64, u64),
-    ) -> (Rc<FlowScene>, bool) {
+    ) -> Rc<FlowScene> {
         (self.is_playing, self.is_still) = (is_playing, prefers_stillness());
         let scene = Rc::new(FlowScene::new(
             model,
@@ -70,7 +70,12 @@ impl Animator {
         }
         self.has_travellers = !self.is_still && (is_playing || self.sprites.is_moving());
         self.scene = Some((scene.clone(), source.clone()));
-        (scene, self.has_travellers)
+        scene
+    }
+
+    /// Whether that traveller of the last layout is on the canvas. The others stand still, and are SVG.
+    pub(super) fn is_in_flight(&self, tile: &Tile) -> bool {
+        self.sprites.is_in_flight(tile)
     }
 
     /// Call this after each render. `redraw` renders the picture again.
@@ -81,9 +86,8 @@ impl Animator {
         if animator.pen.as_ref().is_none_or(|(_, old)| *old != made_for) {
             animator.pen = Pen::new(canvas).map(|pen| (pen, made_for));
         }
-        if !animator.is_playing || animator.next_frame.is_none() {
-            animator.draw();
-        }
+        // Some records have just changed between the canvas and the SVG.
+        animator.draw();
         if animator.next_frame.is_none() && animator.is_busy() {
             animator.last_frame_ms = None;
             animator.next_frame = Some(ask_for_frame(shared, redraw));
@@ -102,11 +106,7 @@ impl Animator {
         if !self.is_still {
             source.0(scene, &mut self.dots);
         }
-        let tiles = if self.has_travellers {
-            self.sprites.tiles()
-        } else {
-            Vec::new()
-        };
+        let tiles = self.sprites.in_flight();
         let is_blank = self.dots.is_empty() && tiles.is_empty();
         if std::mem::replace(&mut self.is_blank, is_blank) && is_blank {
             return;

@@ -6,9 +6,7 @@ use crate::components::shapes::Shapes;
 use crate::components::svg::px;
 use crate::components::trouble_badge::trouble_badge;
 use partitura_scene::brokers::focus::FocusStep;
-use partitura_scene::flow::{
-    ColumnHead, FlowModel, FlowScene, FlowTarget, FlowThing, Shape, Tile, describe, next_thing,
-};
+use partitura_scene::flow::{ColumnHead, FlowModel, FlowScene, FlowTarget, FlowThing, Shape, describe, next_thing};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, SvgElement};
@@ -43,9 +41,11 @@ pub struct FlowPictureProps {
 #[component]
 pub fn FlowPicture(props: &FlowPictureProps) -> Html {
     let (animator, canvas, update) = (use_mut_ref(Animator::default), use_node_ref(), use_force_update());
-    let (scene, is_on_canvas) = animator
+    let scene = animator
         .borrow_mut()
         .lay_out(&props.model, &props.dots, props.is_playing, props.jumps);
+    let draw = |in_flight: bool| scene.draw_travellers(|tile| animator.borrow().is_in_flight(tile) == in_flight);
+    let ([records, names], [flying, flying_names]) = (draw(false), draw(true));
     {
         let canvas = canvas.clone();
         use_effect(move || {
@@ -56,14 +56,8 @@ pub fn FlowPicture(props: &FlowPictureProps) -> Html {
     }
     let summary = use_description(&props.model, props.is_playing);
     let (width, height) = scene.columns.size;
-    let names = |is_label: bool| {
-        let tiles = scene.travellers().filter(move |tile| tile.has_label() == is_label);
-        tiles.flat_map(Tile::name_shapes)
-    };
-    let records: Rc<[Shape]> = scene.travellers_at_rest().into_iter().chain(names(false)).collect();
-    let [labels, record_labels]: [Rc<[Shape]>; 2] = [scene.labels.as_slice().into(), names(true).collect()];
+    let labels: Rc<[Shape]> = scene.labels.iter().chain(&*names).cloned().collect();
     let view_box = format!("0 0 {width} {height}");
-    let at_rest = classes!("at-rest", is_on_canvas.then_some("on-canvas"));
     html! {
         <div class="flow-sheet" style={format!("height:{height}px")}>
             <p id={props.summary} class="visually-hidden" data-testid="stage-summary">{ summary }</p>
@@ -73,10 +67,11 @@ pub fn FlowPicture(props: &FlowPictureProps) -> Html {
                         <Shapes key={&*layer.id} name={layer.id.clone()} shapes={layer.shapes.clone()} />
                     }) }
                 </g>
-                <g class={at_rest.clone()}><Shapes name="travellers" shapes={records} /></g>
+                <Shapes name="travellers" shapes={records} />
+                <g class="in-flight"><Shapes name="in-flight" shapes={flying} /></g>
                 <g data-lesson-label="" data-testid="tags">
                     <Shapes name="labels" shapes={labels} />
-                    <g class={at_rest}><Shapes name="names" shapes={record_labels} /></g>
+                    <g class="in-flight"><Shapes name="names" shapes={flying_names} /></g>
                 </g>
             </svg>
             <canvas ref={canvas} class="flights" aria-hidden="true" data-screen-only="" data-testid="flights" />

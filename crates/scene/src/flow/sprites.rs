@@ -25,6 +25,8 @@ struct Sprite {
     wait_ms: f64,
     /// The scene has no place for it any more. It ends its way, and is gone.
     is_leaving: bool,
+    /// It was not at its place when the last scene was made.
+    is_in_flight: bool,
 }
 
 /// The travellers of one picture, from frame to frame.
@@ -81,6 +83,7 @@ impl Sprites {
                         way,
                         speed: usual_speed,
                         wait_ms: 0.0,
+                        is_in_flight: false,
                         is_leaving: false,
                     };
                     sprite.pace(usual_speed);
@@ -102,6 +105,14 @@ impl Sprites {
                 },
             )
         }));
+        for sprite in self.all.values_mut() {
+            sprite.is_in_flight = !sprite.has_arrived();
+        }
+    }
+
+    /// Whether that traveller of the last scene was not at its place then. It is then one of [`Sprites::in_flight`].
+    pub fn is_in_flight(&self, tile: &Tile) -> bool {
+        self.all.get(&tile.record.id).is_some_and(|sprite| sprite.is_in_flight)
     }
 
     /// Lets that wall time pass.
@@ -121,12 +132,12 @@ impl Sprites {
         self.all.clear();
     }
 
-    /// Each of them where it is now. The named ones are last, so that they are in front.
-    pub fn tiles(&self) -> Vec<Tile> {
+    /// Those in flight, each where it is now. The named ones are last, so that they are in front.
+    pub fn in_flight(&self) -> Vec<Tile> {
         let seen = self
             .all
             .values()
-            .filter(|sprite| !(sprite.tile.merges && sprite.has_arrived()));
+            .filter(|sprite| sprite.is_in_flight && !(sprite.tile.merges && sprite.has_arrived()));
         let mut tiles: Vec<Tile> = seen
             .map(|sprite| sprite.tile.moved_to(sprite.at, self.size.0))
             .collect();

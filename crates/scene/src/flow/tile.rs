@@ -46,7 +46,7 @@ impl Tile {
     }
 
     /// Whether a step of the lesson has written its name.
-    pub fn has_label(&self) -> bool {
+    pub(super) fn has_label(&self) -> bool {
         self.record.title.as_ref().is_some_and(|title| title.is_label)
     }
 

@@ -120,9 +120,18 @@ impl FlowScene {
         self.tiles.iter().filter(|tile| tile.record.travels)
     }
 
-    /// The travellers at their places, without their names.
-    pub fn travellers_at_rest(&self) -> Vec<Shape> {
-        draw_tiles(self.travellers().filter(|tile| !tile.merges))
+    /// The chosen travellers at their places: first the records and their own names, then the labels of a lesson.
+    pub fn draw_travellers(&self, is_chosen: impl Fn(&Tile) -> bool) -> [Rc<[Shape]>; 2] {
+        let tiles: Vec<&Tile> = self
+            .travellers()
+            .filter(|tile| !tile.merges && is_chosen(tile))
+            .collect();
+        let names = |is_label: bool| {
+            let named = tiles.iter().filter(move |tile| tile.has_label() == is_label);
+            named.flat_map(|tile| tile.name_shapes())
+        };
+        let records = draw_tiles(tiles.iter().copied());
+        [records.into_iter().chain(names(false)).collect(), names(true).collect()]
     }
 
     fn add_layer(&mut self, id: impl Into<String>, shapes: Vec<Shape>) {

@@ -3,7 +3,7 @@
 use super::*;
 use crate::flow::record::{Station, TileId};
 
-/// Plays at that speed, and calls `look` with each layout and the records in flight, ten times a second.
+/// Plays at that speed, and calls `look` with each layout and its travellers, ten times a second.
 fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: impl FnMut(&FlowScene, &[Tile])) {
     let (mut motion, mut sprites, mut wall_ms) = (Motion::default(), Sprites::default(), 0.0);
     while playback.run().now() < until_us {
@@ -13,7 +13,8 @@ fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: 
         sprites.follow(&scene, true);
         for _ in 0..5 {
             sprites.advance(20.0);
-            look(&scene, &sprites.tiles());
+            let at_rest = scene.travellers().filter(|tile| !sprites.is_in_flight(tile)).cloned();
+            look(&scene, &at_rest.chain(sprites.in_flight()).collect::<Vec<_>>());
         }
     }
 }
