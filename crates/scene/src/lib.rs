@@ -24,3 +24,4 @@ pub mod system;
 pub mod timeline;
 pub mod topic_bar;
 pub mod trouble_marks;
+mod worst_first;

@@ -23,9 +23,15 @@ pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let (page, shown) = (context.read(), context.shown(side));
     let run = page.run(side);
-    let mut scene = LogScene::from_world(run.focus(), &shown.palette, &shown.pointed, page.layout.copy)
-        .with_details(shown.details)
-        .with_troubles(run.focus(), &|other| shown.marked_troubles_of(run, other));
+    let mut scene = LogScene::from_world(
+        run.focus(),
+        &shown.palette,
+        &shown.pointed,
+        &shown.troubles,
+        page.layout.copy,
+    )
+    .with_details(shown.details)
+    .with_troubles(run.focus(), &|other| shown.marked_troubles_of(run, other));
     if page.playback.is_asking() {
         scene = scene.without_answers();
     }
@@ -78,7 +84,7 @@ fn topic(topic: &Topic, scene: &LogScene, on: &Callback<Intent>, on_open: &Callb
             if topic.hidden > 0 {
                 <p class="band-note">
                     { counted(topic.hidden as u64, "more partition") }
-                    { ". Open one from its cell in the view Brokers." }
+                    { ". Open one from its lane in Flow, or from its cell in Brokers." }
                 </p>
             }
             { for topic.applications.iter().map(|one| writer(one, scene, on)) }

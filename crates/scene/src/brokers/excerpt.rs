@@ -1,30 +1,19 @@
 //! More partitions or consumers than fit: the worst ones are drawn, and the rest is summed up.
 
-use super::consumer_box::{LAG_TO_WATCH, number};
+use super::consumer_box::number;
 use super::focus::Target;
 use super::geometry::Rect;
 use super::grid::{Counts, Grid};
 use super::label::{Label, LabelTone, brief};
 use super::layout::Captions;
+use crate::worst_first::{PartitionHealth, rank};
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
 use partitura_run::format::counted;
-use partitura_run::trouble::{Severity, TroubleKind, Troubles};
+use partitura_run::trouble::Troubles;
 use std::borrow::Cow;
 use std::cmp::Reverse;
 
-/// The worst trouble of a partition. Worse ones come first in the order, and none comes last.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum PartitionHealth {
-    Troubled(Severity, TroubleKind),
-    Fine,
-}
-
 impl PartitionHealth {
-    fn new(partition: &PartitionView, troubles: &Troubles) -> Self {
-        let worst = troubles.of_partition(partition.index);
-        worst.map_or(Self::Fine, |worst| Self::Troubled(worst.severity, worst.kind))
-    }
-
     fn tone(self) -> LabelTone {
         match self {
             Self::Troubled(severity, _) => severity.into(),
@@ -68,9 +57,8 @@ impl<'v> Excerpt<'v> {
         if partitions.len() > shown.partitions {
             let health = |partition| (PartitionHealth::new(partition, troubles), partition);
             let mut ranked: Vec<_> = partitions.into_iter().map(health).collect();
-            // Sizes count in coarse steps, so that rows seldom change places.
-            let step = |records: u64| records.checked_ilog(4).map_or(0, |power| power + 1);
-            ranked.sort_by_cached_key(|(health, partition)| {
+
+            ranked.sort_by_cached_key(|(_, partition)| {
                 let is_pinned = (
                     captions.pinned.contains(&Target::Partition(partition.index)),
                     captions
@@ -78,8 +66,7 @@ impl<'v> Excerpt<'v> {
                         .iter()
                         .any(|target| target.partition() == Some(partition.index)),
                 );
-                let lag = step(partition.unprocessed / LAG_TO_WATCH);
-                (Reverse(is_pinned), *health, Reverse((lag, step(partition.sent))))
+                (Reverse(is_pinned), rank(partition, troubles))
             });
             let first = captions.page % ranked.len().div_ceil(shown.partitions) * shown.partitions;
             let first = first.min(ranked.len() - shown.partitions);

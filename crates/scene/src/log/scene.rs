@@ -11,9 +11,11 @@ use crate::lesson::points::Pointed;
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
 use crate::trouble_marks::TopicMarks;
+use crate::worst_first::rank;
 use partitura_engine::apps::application::Guarantee;
 use partitura_engine::base::{BrokerId, NodeId, PartitionId};
 use partitura_engine::log::{Codec, Log, LogConfig};
+use partitura_engine::observe::PartitionView;
 use partitura_engine::observe::{ClusterView, Unit};
 use partitura_engine::sim::Focus;
 use partitura_lesson::Detail;
@@ -116,8 +118,14 @@ pub enum CopyPlace {
 }
 
 impl LogScene {
-    /// The open step of a lesson points at parts of the topic in `shown`.
-    pub fn from_world(shown: Focus, palette: &Palette, pointed: &Pointed, opened: Option<OpenedCopy>) -> Self {
+    /// The open step of a lesson points at parts of the topic in `shown`. `troubles` are those of that topic.
+    pub fn from_world(
+        shown: Focus,
+        palette: &Palette,
+        pointed: &Pointed,
+        troubles: &Troubles,
+        opened: Option<OpenedCopy>,
+    ) -> Self {
         let all: usize = shown.topics().map(|topic| usize::from(topic.partition_count())).sum();
         let is_shown = |topic: &Focus| topic.topic().name == shown.topic().name;
         let topics: Vec<Focus> = shown
@@ -140,7 +148,7 @@ impl LogScene {
                 pointed,
                 opened,
             }
-            .topic(is_shown(topic))
+            .topic(is_shown(topic), troubles)
         };
         let writers = pointed.labels.iter().filter_map(|(tagged, label)| match tagged {
             Tagged::Thing(Target::Producers) => Some((None, label.clone())),
@@ -225,17 +233,21 @@ struct TopicFacts<'a> {
 }
 
 impl TopicFacts<'_> {
-    /// The leaders, and the other copies that are opened or pointed at. An opened partition is never left out.
-    fn topic(&self, is_shown: bool) -> Topic {
+    /// The leaders, and the other copies that are opened or pointed at. If there are too many partitions, the
+    /// worst come first. An opened one is never left out.
+    fn topic(&self, is_shown: bool, troubles: &Troubles) -> Topic {
+        let mut partitions: Vec<&PartitionView> = self.view.partitions.iter().collect();
+        if partitions.len() > PARTITIONS {
+            partitions.sort_by_cached_key(|partition| rank(partition, troubles));
+        }
         let (mut copies, mut hidden) = (Vec::new(), 0);
-        for (partition, topic) in self
-            .view
-            .partitions
-            .iter()
+        for (place, (partition, topic)) in partitions
+            .into_iter()
             .zip(self.world.topic_id().into_iter().cycle())
+            .enumerate()
         {
             let id = topic.partition_at(partition.index);
-            if usize::from(id.index) >= PARTITIONS && self.opened.is_none_or(|(opened, _)| opened != id) {
+            if place >= PARTITIONS && self.opened.is_none_or(|(opened, _)| opened != id) {
                 hidden += 1;
                 continue;
             }

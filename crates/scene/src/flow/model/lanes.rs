@@ -5,6 +5,7 @@ use crate::brokers::Target;
 use crate::flow::columns::Columns;
 use crate::flow::record::{FlowRecord, RecordLook, Station, TileId};
 use crate::palette::Colour;
+use crate::worst_first::rank;
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::log::Log;
 use partitura_engine::observe::PartitionView;
@@ -13,7 +14,6 @@ use partitura_lesson::Detail;
 use partitura_run::account::traffic::{DetourPlace, RecordId, RouteKey};
 use partitura_run::format::seconds;
 use partitura_run::trouble::{Trouble, TroubleArea, TroubleKind};
-use std::cmp::Reverse;
 
 /// The lane of a partition, or of all partitions that have none of their own.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -57,7 +57,7 @@ impl FlowLane {
 }
 
 /// If there is no room for all partitions, the worst come first, and the rest share a lane.
-pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns, half_lag: f64) -> Vec<FlowLane> {
+pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<FlowLane> {
     let mut partitions: Vec<&PartitionView> = moment.view.partitions.iter().collect();
     let mut rest = Vec::new();
     if partitions.len() > columns.most_lanes {
@@ -75,18 +75,9 @@ pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns, half_lag:
         partitions.sort_by_cached_key(|partition| {
             let index = partition.index;
             let is_pointed = moment.request.shown.pointed.targets.contains(&Target::Partition(index));
-            let severity = moment.troubles.of_partition(index).map(|trouble| trouble.severity);
-            // In coarse steps, so that lanes do not swap places all the time.
-            let lag = ((4.0 * partition.unprocessed as f64 / half_lag) as u64).checked_ilog2();
-            let load = (partition.recent_permille * u32::from(count) / 1_500).checked_ilog2();
-            let is_wanted = is_pointed || wanted.contains(&index);
             (
-                !is_wanted,
-                severity.is_none(),
-                severity,
-                Reverse((lag, load)),
-                partition.sent == 0,
-                index,
+                !is_pointed && !wanted.contains(&index),
+                rank(partition, moment.troubles),
             )
         });
         rest = partitions.split_off(columns.most_lanes - 1);

@@ -149,7 +149,7 @@ impl FlowModel {
         let usual_rate = usual_rate(world);
         // The records of less than a second; at a low rate, those of several seconds.
         let half_lag = (0.7 * usual_rate).max((5.0 * usual_rate).clamp(20.0, 200.0));
-        let mut lanes = lanes::lanes(&moment, &story, &columns, half_lag);
+        let mut lanes = lanes::lanes(&moment, &story, &columns);
         let (consumers, links) = consumers::consumers(&moment, &story, &lanes, &columns, tail.as_ref());
         lanes::add_travellers(&moment, &story, &mut lanes, &consumers);
         let sources = sources::sources(&moment, &story, &lanes, &columns, extras.keys);

@@ -25,6 +25,7 @@ fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> LogScene {
         world,
         &Palette::new(world.dictionary(), world.known_keys()),
         &Pointed::default(),
+        &Troubles::from_run(run),
         opened,
     )
 }
@@ -53,6 +54,18 @@ fn drawn(copy: &LogCopy) -> String {
         )
     });
     frames.collect()
+}
+
+#[test]
+fn of_many_partitions_the_worst_comes_first() {
+    let mut run = run("celebrity-ad", &[("partitions", "24")]);
+    let scene = at(&mut run, 12_000, None);
+    let (topic, hot) = (
+        &scene.topics[0],
+        partitura_engine::base::murmur2::partition_of("ad-1", 24),
+    );
+    assert!(hot >= 8);
+    assert_eq!((topic.copies[0].id.0.index, topic.hidden), (hot, 16));
 }
 
 #[test]

@@ -1,0 +1,30 @@
+//! The order of partitions in a view that has no room for all of them.
+
+use partitura_engine::observe::PartitionView;
+use partitura_run::trouble::{Severity, TroubleKind, Troubles};
+use std::cmp::Reverse;
+
+/// A shorter pile does not count.
+const LEAST_LAG: u64 = 100;
+
+/// The worst trouble of a partition. Worse ones come first in the order, and none comes last.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum PartitionHealth {
+    Troubled(Severity, TroubleKind),
+    Fine,
+}
+
+impl PartitionHealth {
+    pub(crate) fn new(partition: &PartitionView, troubles: &Troubles) -> Self {
+        let worst = troubles.of_partition(partition.index);
+        worst.map_or(Self::Fine, |worst| Self::Troubled(worst.severity, worst.kind))
+    }
+}
+
+/// A key to sort by: the worst trouble first, then the longest pile, then the most records.
+pub(crate) fn rank(partition: &PartitionView, troubles: &Troubles) -> impl Ord + use<> {
+    // Sizes count in coarse steps, so that partitions seldom change places.
+    let step = |records: u64| records.checked_ilog(4).map_or(0, |power| power + 1);
+    let sizes = (step(partition.unprocessed / LEAST_LAG), step(partition.sent));
+    (PartitionHealth::new(partition, troubles), Reverse(sizes))
+}
