@@ -265,7 +265,7 @@ fn poll_interval(moment: &Moment, consumer: &ConsumerView) -> Option<(f64, Strin
     let whole_us = moment.world.group().consumer.max_poll_interval_us;
     let left_us = (moment.traffic.work.polled_us(consumer.node) + whole_us).checked_sub(moment.now)?;
     let left = left_us as f64 / whole_us as f64;
-    (consumer.busy && left < 0.8).then(|| (left, format!("poll() due in {}", seconds(left_us))))
+    (consumer.busy && left < 0.8).then(|| (left, format!("poll in {}", seconds(left_us))))
 }
 
 fn member(moment: &Moment, member: &ShareMemberView) -> (FlowConsumer, Vec<FlowLink>) {
