@@ -4,7 +4,7 @@
 use crate::Side;
 use crate::headline::{Headline, HeadlineTone};
 use crate::playback::Playback;
-use crate::trouble::{Trouble, Troubles};
+use crate::trouble::{Trouble, TroubleArea, Troubles};
 use partitura_engine::base::Micros;
 
 /// A lasting event of an earlier step is shown for this long.
@@ -59,6 +59,8 @@ impl StatusLine {
         }
         // Bad news would say the same as the trouble.
         let beside = news.filter(|news| news.tone == HeadlineTone::Good && is_within(news, BESIDE_US));
+        // A group that was ready a moment ago would contradict a trouble of its consumers.
+        let beside = beside.filter(|_| trouble.kind.area() != TroubleArea::Reading);
         Some(Self::from_trouble(trouble, troubles, beside))
     }
 
