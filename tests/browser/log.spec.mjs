@@ -26,7 +26,7 @@ test("a person aborts a transaction, and only read_uncommitted gets its records"
   await expect(page).toHaveURL(/=abort:p1/);
   await playFast(page);
   await playUntil(page, (expect) => expect(writer).toContainText("CompleteAbort"));
-  await expect(tiles(page, "log-transfers-0-B3")).toHaveText(["A", "B", "C", "✕"]);
+  await expect(tiles(page, "log-transfers-0-B3")).toHaveText(["A: -10", "B: +5", "C: +5", "✕"]);
   await expect(page.locator(".l-bracket")).toHaveText("aborted");
   await expect(page.locator(".l-got")).toHaveCount(3);
 });
