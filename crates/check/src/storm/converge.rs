@@ -270,7 +270,9 @@ fn reads_count(world: Focus, checker: &Checker) -> bool {
         .any(|group| group.application.output_topic == world.topic().name);
     let has_gaps =
         is_output || world.topic().log != LogConfig::default() || !world.topic().producer.transactional_id.is_empty();
+    let script = checker.history().script().topic(&world.topic().name);
     has_gaps
+        || !script.deletions.is_empty()
         || logs_of(world).any(|log| checker.history().partition(log).is_some_and(PartitionHistory::has_lost))
         || has_lost_retries(world, checker)
         || skips(world)

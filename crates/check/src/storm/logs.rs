@@ -14,7 +14,7 @@ use partitura_engine::trace::{Fact, ProcessFault};
 /// Percentage of storms with all three.
 const PERCENT: u32 = 50;
 /// Written in transactions.
-const INPUT: &str = "transfers";
+pub(super) const INPUT: &str = "transfers";
 /// Written by an application that reads [`INPUT`].
 const OUTPUT: &str = "balances";
 const PROCESSOR: &str = "bookkeeping";
@@ -91,7 +91,7 @@ pub(super) fn add_topic(topic: &str, setup: &mut Setup, draw: &mut Draw) {
     );
 }
 
-fn log(topic: &str, policy: &str, setup: &mut Setup, draw: &mut Draw) {
+pub(super) fn log(topic: &str, policy: &str, setup: &mut Setup, draw: &mut Draw) {
     set(setup, topic, "cleanup.policy", &policy);
     set(setup, topic, "internal.segment.bytes", &draw.one_of(&[0, 20_000]));
     set(setup, topic, "segment.ms", &draw.between(300, 4_000));
@@ -106,7 +106,7 @@ fn log(topic: &str, policy: &str, setup: &mut Setup, draw: &mut Draw) {
     );
 }
 
-fn transactions(topic: &str, setup: &mut Setup, draw: &mut Draw) {
+pub(super) fn transactions(topic: &str, setup: &mut Setup, draw: &mut Draw) {
     set(setup, topic, "transactional.id", &topic);
     set(setup, topic, "transaction.timeout.ms", &draw.between(1_000, 6_000));
     set(setup, topic, "transaction.interval.ms", &draw.one_of(&[50, 300, 900]));

@@ -10,6 +10,7 @@ mod keys;
 mod left_over;
 mod logs;
 mod play;
+mod removals;
 mod retried;
 mod scenario;
 mod settled;

@@ -1,0 +1,88 @@
+//! Tombstones, deleted records, deleted topics and full disks in a storm. Drawn from a random stream of its own, so that
+//! the rest of the storm does not change.
+
+use super::draw::Draw;
+use super::topics::set;
+use super::{aim, logs};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::{Setup, parse_action};
+use partitura_engine::sim::Command;
+
+/// Percentage of storms with a topic whose keys and records are deleted.
+const PERCENT: u32 = 35;
+/// Percentage of storms in which disks fill up.
+const FULL_DISK_PERCENT: u32 = 15;
+const TOPIC: &str = "profiles";
+const GROUP: &str = "directory";
+
+/// Adds these faults before `calm_us` to some storms, with a topic and a group for them.
+pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+    let mut draw = Draw::named(setup.seed, "storm removals");
+    let moment = |draw: &mut Draw| draw.between(3_000_000, calm_us - 3_000_000);
+    if draw.percent(FULL_DISK_PERCENT) {
+        for _ in 0..draw.small(1, 3) {
+            let (at, broker) = (moment(&mut draw), draw.small(1, setup.brokers));
+            let freed_at = at + draw.millis(100, 2_900);
+            faults.push((at, action(&format!("full-disk:b{broker}"))));
+            faults.push((freed_at, action(&format!("slow-disk:b{broker}:off"))));
+            faults.push((freed_at, action(&format!("start:b{broker}"))));
+        }
+    }
+    if draw.percent(PERCENT) {
+        add_topic_and_group(setup, &mut draw);
+        for _ in 0..draw.small(3, 12) {
+            faults.push((moment(&mut draw), removal(setup, &mut draw)));
+        }
+        if draw.percent(25) {
+            faults.push((moment(&mut draw), action(&format!("delete-topic:{TOPIC}"))));
+        }
+    }
+    faults.sort_by_key(|(at, _)| *at);
+}
+
+fn action(text: &str) -> Command {
+    parse_action(text).expect("invariant storm-has-valid-actions")
+}
+
+fn add_topic_and_group(setup: &mut Setup, draw: &mut Draw) {
+    if setup.broker.log_cleaner_backoff_us == Setup::default().broker.log_cleaner_backoff_us {
+        logs::brokers(setup, draw);
+    }
+    logs::add_topic(TOPIC, setup, draw);
+    let policy = draw.one_of(&["compact", "compact", "compact,delete", "delete"]);
+    logs::log(TOPIC, policy, setup, draw);
+    set(setup, TOPIC, "min.compaction.lag.ms", &draw.one_of(&[0, 0, 2_000]));
+    if draw.percent(30) {
+        logs::transactions(TOPIC, setup, draw);
+    }
+    setup.groups.add(GROUP, draw.small(1, 2));
+    let topics = if draw.percent(30) {
+        format!("{TOPIC},{}", aim::TOPIC)
+    } else {
+        TOPIC.to_owned()
+    };
+    set(setup, GROUP, "group.topics", &topics);
+    set(setup, GROUP, "failure.policy", &"stop");
+    set(setup, GROUP, "max.poll.records", &draw.one_of(&[5, 10]));
+    set(setup, GROUP, "order.repair", &"off");
+    let level = draw.one_of(&["read_committed", "read_uncommitted"]);
+    set(setup, GROUP, "isolation.level", &level);
+}
+
+/// A tombstone, a call of `delete-records`, or a change of what the log keeps.
+fn removal(setup: &Setup, draw: &mut Draw) -> Command {
+    let topic = draw.one_of(&[TOPIC, TOPIC, aim::TOPIC, logs::INPUT]);
+    let topic = setup.find_topic(topic).map_or(TOPIC, |_| topic);
+    match draw.below(10) {
+        // The partition may not exist, and the offset may be beyond the high watermark.
+        0..3 => action(&format!("{topic}/delete-records:{}:{}", draw.below(2), draw.between(1, 60))),
+        3 => action(&format!("{TOPIC}/retention.ms:{}", draw.between(500, 5_000))),
+        4 => action(&format!("{TOPIC}/cleanup.policy:{}", draw.one_of(&["compact", "delete"]))),
+        _ => Command::Send {
+            key: Some(format!("key-{}", draw.small(1, 12))),
+            value: "null".to_owned(),
+            partition: None,
+        }
+        .given_to(topic),
+    }
+}
