@@ -271,14 +271,13 @@ impl Log {
         &mut self.producers
     }
 
-    /// Restores the producer state after a restart: from the snapshot of a clean shutdown, or else from
-    /// the records (`LogLoader`, `UnifiedLog.rebuildProducerState`).
+    /// Restores the producer state after a restart, from a snapshot at the log end. A clean shutdown has written it. Or
+    /// else the recovery writes it, after it has read the records (`LogLoader.recoverSegment`).
     pub fn reload_producers(&mut self, after_clean_stop: bool, now: Micros, expiration_us: Micros) {
-        if after_clean_stop {
-            self.producers.reload_from_snapshot(now, expiration_us);
-        } else {
+        if !after_clean_stop {
             self.rebuild_producers();
         }
+        self.producers.reload_from_snapshot(now, expiration_us);
     }
 
     /// Kafka loads the latest snapshot, and reads the log from there.

@@ -132,3 +132,22 @@ proptest::proptest! {
         proptest::prop_assert_eq!(next, log.end());
     }
 }
+
+#[test]
+fn after_any_restart_a_log_knows_only_the_last_batch_of_a_producer() {
+    let sequence = |base| BatchSequence {
+        producer_id: 1,
+        epoch: 0,
+        base,
+    };
+    for after_clean_stop in [true, false] {
+        let mut log = Log::default();
+        for base in 0..3 {
+            log.append(Batch::sample(base, 1).renumbered(Some(sequence(base))), 0);
+        }
+        let is_known = |log: &Log| [1, 2].map(|base| log.producers().duplicate(sequence(base), 1).is_some());
+        assert_eq!(is_known(&log), [true, true]);
+        log.reload_producers(after_clean_stop, 0, Micros::MAX);
+        assert_eq!(is_known(&log), [false, true]);
+    }
+}
