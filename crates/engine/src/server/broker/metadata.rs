@@ -46,8 +46,11 @@ impl Broker {
                 return;
             }
             self.has_caught_up = true;
-            for partition in self.image.partitions.keys() {
-                changed.entry(*partition).or_insert_with(|| ctx.cause());
+            // A log of a topic that was deleted meanwhile is a stray, and no replica any more (`LogManager.loadLog`).
+            let on_disk = self.replicas.iter().map(|(partition, _)| partition);
+            let strays = on_disk.filter(|partition| self.image.is_deleted(partition.topic));
+            for partition in self.image.partitions.keys().copied().chain(strays) {
+                changed.entry(partition).or_insert_with(|| ctx.cause());
             }
             self.configure_logs(); // Logs are opened with the current settings.
         }
