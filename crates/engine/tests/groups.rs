@@ -2,6 +2,7 @@
 
 use partitura_engine::apps::workload::Rate;
 use partitura_engine::base::{ErrorCode, Micros, NodeId};
+use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::{GroupView, Measure};
 use partitura_engine::setup::{Setting, Setup, check_command, parse_action, write_action};
 use partitura_engine::sim::World;
@@ -311,4 +312,26 @@ fn a_rebalance_is_recorded_with_its_reason_and_cost() {
         (1_400..2_600).contains(&unowned),
         "from the crash to the new owner: {unowned}"
     );
+}
+
+#[test]
+fn a_group_reads_its_other_topics_while_one_is_deleted() {
+    for protocol in [Protocol::Classic, Protocol::Consumer] {
+        let mut setup = setup(1);
+        setup.topics.add("refunds").workload.rate.per_second = 0;
+        setup.broker.groups.consumer_heartbeat_interval_us = 500_000;
+        let group = &mut setup.groups[0];
+        (group.consumer.protocol, group.consumer.topics) = (protocol, vec!["orders".into(), "refunds".into()]);
+        let actions = [
+            (3_000_000, "delete-topic:refunds"),
+            (8_000_000, "create-topic:refunds:partitions=2"),
+        ];
+        let mut world = play(&setup, &actions, 7_900_000);
+        assert!(world.first().reads().processed > 650, "{protocol:?}");
+        world.run_until(14_000_000);
+        let (again, _) = world.authoritative_image().topic("refunds").unwrap();
+        let is_assigned =
+            |fact: &Fact| matches!(fact, Fact::PartitionAssigned { partition, .. } if partition.topic == again);
+        assert!(happened(&world, is_assigned), "{protocol:?}");
+    }
 }

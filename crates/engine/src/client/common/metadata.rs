@@ -176,15 +176,20 @@ impl Metadata {
         names.iter().all(|name| self.topic(name).is_some())
     }
 
-    /// The ids of these topics, ascending, and the number of all their partitions. `None` until all topics exist.
+    /// Returns whether one of these topics exists.
+    pub(crate) fn knows_any(&self, names: &[Arc<str>]) -> bool {
+        names.iter().any(|name| self.topic(name).is_some())
+    }
+
+    /// The ids of those of these topics that exist, ascending, and the number of all their partitions. `None` if there is
+    /// none. A missing topic does not hold the others back (`AbstractPartitionAssignor.assign` skips it).
     pub(crate) fn subscribed(&self, names: &[Arc<str>]) -> Option<(Arc<[TopicId]>, u16)> {
         let (mut topics, mut all) = (Vec::new(), 0);
-        for name in names {
-            let (topic, partitions) = self.topic(name)?;
+        for (topic, partitions) in names.iter().filter_map(|name| self.topic(name)) {
             topics.insert(topics.partition_point(|before| *before < topic), topic);
             all += partitions;
         }
-        Some((topics.into(), all))
+        (!topics.is_empty()).then(|| (topics.into(), all))
     }
 
     /// The index of a subscribed topic in `names`.

@@ -137,6 +137,15 @@ impl Consumer {
         self.metadata.request_update();
     }
 
+    /// Whether there is something to read. The tasks of Kafka Streams need all their topics.
+    fn has_topics(&self) -> bool {
+        if self.config.has_tasks {
+            self.metadata.knows(&self.config.topics)
+        } else {
+            self.metadata.knows_any(&self.config.topics)
+        }
+    }
+
     /// Does what needs no call: refreshes the metadata, finds the coordinator, sends heartbeats, and ends a `close()`
     /// that has timed out. Call it after every input. Returns whether the current call can continue.
     pub(crate) fn run_background(&mut self, ctx: &mut Ctx) -> bool {
@@ -148,7 +157,7 @@ impl Consumer {
             return false;
         }
         self.metadata.refresh(&mut self.requests, ctx);
-        if !self.metadata.knows(&self.config.topics) {
+        if !self.has_topics() {
             return self.life != Life::Open;
         }
         self.coordinator
@@ -184,6 +193,7 @@ impl Consumer {
     }
 
     fn on_metadata(&mut self, image: Arc<MetadataImage>, ctx: &mut Ctx) {
+        let before = self.metadata.subscribed(&self.config.topics);
         self.metadata.update(image, Some(&self.config.topics));
         self.metadata.expire_after(self.config.metadata_max_age_us, ctx);
         if let Some(image) = self.metadata.image() {
@@ -193,9 +203,19 @@ impl Consumer {
                 self.membership.request_rejoin(ctx.cause());
             }
         }
-        match self.metadata.subscribed(&self.config.topics) {
-            Some((_, partitions)) => self.membership.notice_partitions(partitions, ctx.cause()),
-            None => self.metadata.request_update(),
+        if !self.metadata.knows(&self.config.topics) {
+            self.metadata.request_update();
+        }
+        let Some((topics, partitions)) = self.metadata.subscribed(&self.config.topics) else {
+            return;
+        };
+        self.membership.notice_partitions(partitions, ctx.cause());
+        // A subscription has the ids of its topics here, so the member must tell the group of a new one.
+        if before.is_some_and(|(known, _)| topics.iter().any(|topic| !known.contains(topic))) {
+            match &mut self.modern {
+                Some(modern) => modern.is_full = true,
+                None => self.membership.request_rejoin(ctx.cause()),
+            }
         }
     }
 

@@ -83,7 +83,7 @@ impl Consumer {
         match (self.life, self.membership.state) {
             (Life::Closed, _) => ConsumerState::Closed,
             (Life::Stopping | Life::Closing { .. }, _) => ConsumerState::Closing,
-            (Life::Open, _) if !self.metadata.knows(&self.config.topics) => ConsumerState::Starting,
+            (Life::Open, _) if !self.has_topics() => ConsumerState::Starting,
             (Life::Open, MemberState::Stable) => ConsumerState::Stable,
             (Life::Open, MemberState::Syncing) => ConsumerState::Syncing,
             (Life::Open, _) if self.coordinator.broker().is_none() => ConsumerState::FindingCoordinator,

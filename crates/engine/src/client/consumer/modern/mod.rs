@@ -57,7 +57,7 @@ pub(super) struct Modern {
     /// The owned partitions in the last heartbeat.
     told: Option<Arc<[PartitionId]>>,
     /// Whether the next heartbeat contains all fields.
-    is_full: bool,
+    pub(super) is_full: bool,
     /// Whether a heartbeat is due.
     is_due: bool,
     /// Heartbeat interval in the last response; 0 before the first one.
