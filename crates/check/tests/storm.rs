@@ -11,18 +11,14 @@ const SEEDS: u64 = 500;
 /// Maximum number of storms until a bug must be detected.
 const PATIENCE: u64 = 3_000;
 
+/// Stops at the first failure, because `cargo xtask mutants` runs it for each change.
 #[test]
 fn every_storm_ends_without_a_violation() {
-    let violations = (0..SEEDS)
-        .into_par_iter()
-        .filter_map(|seed| Storm::run(seed, None).violation);
-    let failures: Vec<String> = violations.map(|violation| violation.to_string()).collect();
-    assert!(
-        failures.is_empty(),
-        "{} failures:\n{}",
-        failures.len(),
-        failures.join("\n\n")
-    );
+    let seeds = (0..SEEDS).into_par_iter();
+    let violation = seeds.find_map_any(|seed| Storm::run(seed, None).violation);
+    if let Some(violation) = violation {
+        panic!("{violation}");
+    }
 }
 
 /// Storms that once failed, reduced by [`shrink`].

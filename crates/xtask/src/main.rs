@@ -10,6 +10,7 @@ mod docs;
 mod format;
 #[cfg(test)]
 mod modules;
+mod mutants;
 mod node;
 mod part;
 mod picture;
@@ -37,6 +38,8 @@ cargo xtask test [native | page]
 cargo xtask monkey [SEED [ACTIONS | steps]]
                      random clicks and keys on the built page, or a look at every step of every lesson
 cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` measures another build beside
+cargo xtask mutants [COUNT [SAMPLE]]
+                     change the simulated Kafka in 60 places, one at a time, and see which changes the storms notice
 cargo xtask picture  make the animated picture of the README from the built page
 cargo xtask format   format the Rust code with rustfmt, and the JavaScript with Biome
 cargo xtask ci       check the format and the lints, then all tests
@@ -71,6 +74,7 @@ fn main() -> ExitCode {
         ["monkey", arguments @ ..] => test::monkey(arguments),
         ["bench"] => bench::bench(None).map(|()| true),
         ["bench", other] => bench::bench(Some(other)).map(|()| true),
+        ["mutants", arguments @ ..] => mutants::mutants(arguments).map(|()| true),
         ["picture"] => picture::picture(),
         ["format"] => format::write().map(|()| true),
         ["ci"] => ci::ci(),

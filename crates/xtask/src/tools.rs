@@ -1,4 +1,4 @@
-//! Finds or installs the programs that build the page. They are installed into `.tools`, which git ignores.
+//! Finds or installs the programs that build and test the page. They are installed into `.tools`, which git ignores.
 
 use crate::Outcome;
 use crate::run::{cargo, find, read, run, say};
@@ -33,6 +33,13 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
     build_time: "about a minute",
 };
 
+pub(crate) const CARGO_MUTANTS: Tool = Tool {
+    program: "cargo-mutants",
+    package: "cargo-mutants",
+    version: "27.1.0",
+    build_time: "about two minutes",
+};
+
 /// Returns the file of a tool. It comes from the PATH, else ready-made from a package manager, else from its source.
 pub(crate) fn ensure(tool: &Tool) -> Outcome<PathBuf> {
     let Tool { program, version, .. } = tool;
@@ -63,7 +70,9 @@ impl Tool {
     }
 
     fn is_in(&self, file: &Path) -> bool {
-        read(Command::new(file).arg("--version")).is_some_and(|printed| self.is_named_by(&printed))
+        // A command of cargo wants its own name first.
+        let name = self.program.strip_prefix("cargo-");
+        read(Command::new(file).args(name).arg("--version")).is_some_and(|printed| self.is_named_by(&printed))
     }
 
     /// Whether that output of `--version` is of this version.
