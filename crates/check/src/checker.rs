@@ -5,9 +5,11 @@ use crate::history::snapshot::Change;
 use crate::invariant;
 use crate::violation::{Broken, Violation};
 use crate::{CheckCount, Coverage, Waiver};
+use partitura_engine::apps::application::Guarantee;
 use partitura_engine::base::{BrokerId, EventId, NodeId, NodeSet, Offset, PartitionId};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::server::broker::{Broker, Replica};
+use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Event;
 use partitura_engine::wire::IsolationLevel;
@@ -110,7 +112,7 @@ impl Moment<'_> {
             .world
             .application_of(node)
             .filter(|_| matches!(node, NodeId::Consumer(_)));
-        group.is_some_and(|group| self.world.setup().groups[group].consumer.isolation == IsolationLevel::ReadCommitted)
+        group.is_some_and(|group| reads_committed(&self.world.setup().groups[group]))
     }
 
     /// The events of the step.
@@ -133,6 +135,14 @@ impl Moment<'_> {
         let touched = |broker: &&Broker| self.touched.contains(NodeId::from(broker.id()));
         self.world.brokers().filter(touched)
     }
+}
+
+/// Whether a group has `isolation.level=read_committed`. Kafka Streams sets that with `exactly_once_v2`
+/// (`StreamsConfig.CONSUMER_EOS_OVERRIDES`).
+pub(super) fn reads_committed(group: &GroupSetup) -> bool {
+    let application = &group.application;
+    group.consumer.isolation == IsolationLevel::ReadCommitted
+        || application.stream.is_kafka_streams() && application.guarantee == Guarantee::ExactlyOnce
 }
 
 /// All invariants with their state.

@@ -24,7 +24,7 @@ use partitura_engine::trace::{Election, Event, Fact};
 use promise::Promise;
 use snapshot::{Change, Snapshot};
 use std::collections::{BTreeMap, BTreeSet};
-use transactions::Transactions;
+use transactions::{Part, Transactions};
 
 /// The history of all partitions.
 #[derive(Debug, Clone)]
@@ -114,7 +114,16 @@ impl History {
         self.partition(id)?.loss()
     }
 
-    /// The same for any partition of a topic.
+    /// Whether an administrator has asked to delete the partition's topic, and a controller has done it.
+    pub(super) fn is_deleted(&self, id: PartitionId, world: &World) -> bool {
+        let may_be_deleted = self.partition(id).is_some_and(|history| history.script.is_deleted);
+        may_be_deleted
+            && world
+                .controllers()
+                .any(|controller| controller.image().is_deleted(id.topic))
+    }
+
+    /// Why any partition of a topic may lack committed records.
     pub(super) fn topic_loss(&self, name: &str) -> Option<Waiver> {
         self.topic(name).find_map(|(_, history)| history.loss())
     }
@@ -127,6 +136,13 @@ impl History {
     /// Why the replicas of a partition need not agree on its transactions.
     pub(super) fn transaction_waiver(&self, id: PartitionId) -> Option<Waiver> {
         self.partition(id)?.transaction_waiver()
+    }
+
+    /// Why this part of a transaction need not get the marker that its coordinator has decided on.
+    pub(super) fn marker_waiver(&self, part: &Part, world: &World) -> Option<Waiver> {
+        self.loss(part.partition)
+            .or(self.transactions.coordinator_loss(part.producer_id))
+            .or_else(|| self.is_deleted(part.partition, world).then_some(Waiver::DeletedTopic))
     }
 
     /// Why the transactions of a group's members need not be the ones that they have begun and ended.

@@ -78,7 +78,7 @@ impl PartitionHistory {
     pub(crate) fn committed_between(&self, from: Offset, to: Offset) -> impl Iterator<Item = &LogEntry> {
         let place = self.committed.partition_point(|entry| entry.end_offset() <= from);
         let entries = self.committed[place..].iter();
-        entries.take_while(move |entry| entry.base_offset < to)
+        entries.take_while(move |entry| entry.base_offset.max(from) < to)
     }
 
     /// The committed batch with this offset.

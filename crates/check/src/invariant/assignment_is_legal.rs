@@ -1,6 +1,6 @@
 //! Assignments of group coordinators.
 
-use crate::{Broken, Moment};
+use crate::{Broken, Moment, Waiver};
 use partitura_engine::base::PartitionId;
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::trace::Fact;
@@ -24,10 +24,14 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
 
 fn look(group: &Group, moment: &Moment) -> Result<(), Broken> {
     let image = moment.world.authoritative_image();
-    moment.count();
     let mut seen: Vec<PartitionId> = Vec::new();
     for (node, _, assigned) in group.members() {
         for partition in assigned.iter() {
+            // A member keeps a partition of a deleted topic until the next assignment.
+            let is_deleted = moment.history.is_deleted(*partition, moment.world);
+            if !moment.applies(is_deleted.then_some(Waiver::DeletedTopic)) {
+                continue;
+            }
             let name = || moment.name_of(*partition);
             // A new active controller may have older metadata than the brokers.
             let is_known = || {

@@ -1,12 +1,12 @@
 //! What both halves of exactly-once have in common: where it is promised, and what a result is.
 
+use crate::checker::reads_committed;
 use crate::history::transactions::Part;
 use crate::{Moment, PartitionHistory, Waiver};
 use partitura_engine::apps::application::{Guarantee, Operation};
 use partitura_engine::base::{KeyId, PartitionId};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
-use partitura_engine::wire::IsolationLevel;
 
 /// An input record and its result have the same subject and sequence.
 pub(super) type RecordId = (KeyId, u32);
@@ -22,7 +22,7 @@ pub(super) fn is_promised(focus: Focus) -> bool {
 
 /// Whether the application gets the records of this batch.
 pub(super) fn is_input(entry: &LogEntry, history: &PartitionHistory, focus: Focus) -> bool {
-    focus.group().consumer.isolation != IsolationLevel::ReadCommitted || !history.removal().is_aborted(entry)
+    !reads_committed(focus.group()) || !history.removal().is_aborted(entry)
 }
 
 /// The group's results in the part of a transaction.

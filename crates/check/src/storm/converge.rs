@@ -2,6 +2,7 @@
 
 use super::retried::{unretried, unshared, unworked};
 use super::settled::unsettled;
+use crate::checker::reads_committed;
 use crate::invariant::commits::overtaken;
 use crate::{Checker, PartitionHistory, Waiver};
 use partitura_engine::apps::systems::SCHEMAS_TOPIC;
@@ -12,7 +13,7 @@ use partitura_engine::server::broker::Broker;
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, is_internal_topic, partition_of};
 use partitura_engine::sim::{Command, Focus, ProcessState, World};
 use partitura_engine::trace::Fact;
-use partitura_engine::wire::{Acks, IsolationLevel, OffsetSpec, PartitionState};
+use partitura_engine::wire::{Acks, OffsetSpec, PartitionState};
 use std::collections::BTreeMap;
 
 /// The first thing that has not recovered after a storm, when all processes and links work and no producer sends.
@@ -100,7 +101,7 @@ fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let has_output = !group.application.output_topic.is_empty();
     let offsets = partition_of(group.name(), OFFSETS_TOPIC, focus.authoritative_image());
     let waits_for = |id: PartitionId, partition: &PartitionHistory| {
-        partition.topic() == focus.topic().name && group.consumer.isolation == IsolationLevel::ReadCommitted
+        partition.topic() == focus.topic().name && reads_committed(group)
             || has_output && Some(id) == offsets
             || group.application.stream.is_stateful() && partition.topic() == group.application.output_topic
     };
@@ -124,14 +125,9 @@ fn unended(world: &World, checker: &Checker) -> Option<String> {
     for _ in world.transactions() {
         checker.applies("transactions-end", None);
     }
-    let (history, transactions) = (checker.history(), checker.history().transactions());
-    let part = transactions.open().find(|part| {
-        let is_deleted = !world.authoritative_image().partitions.contains_key(&part.partition);
-        let waiver = (history.loss(part.partition))
-            .or(transactions.coordinator_loss(part.producer_id))
-            .or(is_deleted.then_some(Waiver::DeletedTopic));
-        checker.applies("transactions-end", waiver)
-    })?;
+    let history = checker.history();
+    let mut open = history.transactions().open();
+    let part = open.find(|part| checker.applies("transactions-end", history.marker_waiver(part, world)))?;
     let name = world.names().partition(part.partition);
     Some(format!(
         "the transaction from {name}@{} on has no marker",

@@ -142,6 +142,12 @@ fn add_groups(setup: &mut Setup, draw: &mut Draw) {
         "restart.transactional.id",
         &draw.one_of(&["same", "same", "new"]),
     );
+    let mut draw = Draw::named(setup.seed, "storm repartitions");
+    if guarantee != "outbox" && draw.percent(30) {
+        let operation = draw.one_of(&["repartition", "repartition", "map"]);
+        set(setup, PROCESSOR, "stream.operation", &operation);
+        set(setup, PROCESSOR, "commit.interval.ms", &draw.one_of(&[0, 100, 500]));
+    }
 }
 
 /// An action and, after a space, the one that ends it.

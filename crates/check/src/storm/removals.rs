@@ -75,9 +75,16 @@ fn removal(setup: &Setup, draw: &mut Draw) -> Command {
     let topic = setup.find_topic(topic).map_or(TOPIC, |_| topic);
     match draw.below(10) {
         // The partition may not exist, and the offset may be beyond the high watermark.
-        0..3 => action(&format!("{topic}/delete-records:{}:{}", draw.below(2), draw.between(1, 60))),
+        0..3 => action(&format!(
+            "{topic}/delete-records:{}:{}",
+            draw.below(2),
+            draw.between(1, 60)
+        )),
         3 => action(&format!("{TOPIC}/retention.ms:{}", draw.between(500, 5_000))),
-        4 => action(&format!("{TOPIC}/cleanup.policy:{}", draw.one_of(&["compact", "delete"]))),
+        4 => action(&format!(
+            "{TOPIC}/cleanup.policy:{}",
+            draw.one_of(&["compact", "delete"])
+        )),
         _ => Command::Send {
             key: Some(format!("key-{}", draw.small(1, 12))),
             value: "null".to_owned(),
