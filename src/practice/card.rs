@@ -1,4 +1,5 @@
-//! One question: think against the timer, reveal the model answer, and say whether you knew it.
+//! One question: think against the timer, reveal the model answer, and say whether you knew it. For
+//! *true or false?*, choose one of the two, and the page says whether you knew it.
 
 use super::parts::{go_to, prose, use_first_focus};
 use super::progress::{ProgressHandle, ProgressMsg};
@@ -45,10 +46,14 @@ pub fn QuestionCard(props: &QuestionCardProps) -> Html {
             if card.revealed {
                 <h1>{ prose(&question.question) }</h1>
                 { model_answer(props, question, &card, first) }
-                { grades(props, subject) }
+                { grades(props, subject, question.is_true.map(|truth| card.guess == Some(truth))) }
             } else {
                 <h1 ref={first} tabindex="-1">{ prose(&question.question) }</h1>
-                { notes(props, &card) }
+                if question.is_true.is_some() {
+                    { guesses(props) }
+                } else {
+                    { notes(props, &card) }
+                }
             }
         </main>
     }
@@ -90,6 +95,37 @@ fn notes(props: &QuestionCardProps, card: &OpenCard) -> Html {
     }
 }
 
+fn guesses(props: &QuestionCardProps) -> Html {
+    let guess = |is_true: bool| {
+        let send = send(props, |id, is_true| ProgressMsg::Guess { id, is_true });
+        Callback::from(move |event: MouseEvent| {
+            // The second half of a double click on Next must not count as a guess.
+            if event.detail() <= 1 {
+                send.emit(is_true);
+            }
+        })
+    };
+    html! {
+        <div class="practice-buttons practice-grade">
+            <ShortcutButton shortcut="T" class="quiet" text="True" onclick={guess(true)} />
+            <ShortcutButton shortcut="F" class="quiet" text="False" onclick={guess(false)} />
+        </div>
+    }
+}
+
+/// The heading of the model answer.
+fn answer_title(question: &InterviewQuestion, card: &OpenCard) -> String {
+    let Some(truth) = question.is_true else {
+        return "You could say".to_owned();
+    };
+    let verdict = if card.guess == Some(truth) {
+        "✓ Right"
+    } else {
+        "✗ Wrong"
+    };
+    format!("{verdict}: it is {truth}")
+}
+
 fn model_answer(props: &QuestionCardProps, question: &InterviewQuestion, card: &OpenCard, heading: NodeRef) -> Html {
     let show = PracticeAddress::Show(Proof {
         id: question.id.clone(),
@@ -102,7 +138,7 @@ fn model_answer(props: &QuestionCardProps, question: &InterviewQuestion, card: &
                 <section class="practice-notes"><h2>{ "You wrote" }</h2><p>{ &card.notes }</p></section>
             }
             <section class="practice-box">
-                <h2 ref={heading} tabindex="-1">{ "You could say" }</h2>
+                <h2 ref={heading} tabindex="-1">{ answer_title(question, card) }</h2>
                 for paragraph in &question.answer {
                     <p>{ prose(paragraph) }</p>
                 }
@@ -115,7 +151,8 @@ fn model_answer(props: &QuestionCardProps, question: &InterviewQuestion, card: &
     }
 }
 
-fn grades(props: &QuestionCardProps, subject: &QuestionSubject) -> Html {
+/// `is_right` is the result of a guess. Without one, the person says whether they knew the answer.
+fn grades(props: &QuestionCardProps, subject: &QuestionSubject, is_right: Option<bool>) -> Html {
     let next = subject.after(&props.id);
     let next = next.map_or(PracticePage::Home, |next| PracticePage::Question(next.id.clone()));
     let grade = |is_known: bool| {
@@ -139,8 +176,12 @@ fn grades(props: &QuestionCardProps, subject: &QuestionSubject) -> Html {
     };
     html! {
         <div class="practice-buttons practice-grade">
-            <ShortcutButton shortcut="1" class="quiet" text="I missed it" onclick={grade(false)} />
-            <ShortcutButton shortcut="2" class="quiet" text="I knew it" onclick={grade(true)} />
+            if let Some(is_right) = is_right {
+                <ShortcutButton shortcut="Enter" class="quiet" text="Next" onclick={grade(is_right)} />
+            } else {
+                <ShortcutButton shortcut="1" class="quiet" text="I missed it" onclick={grade(false)} />
+                <ShortcutButton shortcut="2" class="quiet" text="I knew it" onclick={grade(true)} />
+            }
         </div>
     }
 }

@@ -119,9 +119,27 @@ fn round_buttons(progress: &ProgressHandle) -> Html {
             >
                 { format!("Start a round of {}", counted(size as u64, "question")) }
             </button>
+            { true_or_false_button(progress) }
             { repeat_button(progress) }
         </div>
     }
+}
+
+/// Chooses the subject with the statements, and starts a round of it.
+fn true_or_false_button(progress: &ProgressHandle) -> Html {
+    let Some(subject) = progress.bank.subjects.iter().find(|subject| subject.is_true_or_false()) else {
+        return Html::default();
+    };
+    let options = RoundOptions {
+        subject: Some(subject.id.clone()),
+        ..progress.memory.options.clone()
+    };
+    let (start, progress) = (start_round(progress, || ProgressMsg::StartRound), progress.dispatcher());
+    let onclick = move |event| {
+        progress.dispatch(ProgressMsg::Choose(options.clone()));
+        start.emit(event);
+    };
+    html! { <button class="quiet" {onclick}>{ &subject.title }</button> }
 }
 
 /// Starts a round with that message, and shows its first question.

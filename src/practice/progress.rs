@@ -43,6 +43,10 @@ pub enum ProgressMsg {
     Reveal {
         id: String,
     },
+    Guess {
+        id: String,
+        is_true: bool,
+    },
     Answer {
         id: String,
         is_known: bool,
@@ -74,6 +78,7 @@ impl Reducible for PracticeProgress {
                 card.used_ms = card.used_ms.saturating_add(ms);
             }
             ProgressMsg::Reveal { id } => memory.card_mut(&id).revealed = true,
+            ProgressMsg::Guess { id, is_true } => memory.guess(&id, is_true),
             ProgressMsg::Answer { id, is_known } => memory.answer(&id, is_known),
             ProgressMsg::AnswerInRound { is_known } => memory.answer_in_round(is_known),
             ProgressMsg::Forget => memory.forget(),

@@ -74,6 +74,31 @@ test("a round has a timer, and a missed question comes back until it was known t
   await expect(page.locator("[data-status=known]")).toHaveCount(9);
 });
 
+test("a round of true or false says by itself what was known", async ({ page }) => {
+  await visit(page, "./#practice");
+  await page.getByRole("combobox", { name: "Questions" }).selectOption("5");
+  await button(page, "True or false?").click();
+  const truth = async () => {
+    const open = await asked(page);
+    return questions.find(({ id }) => id === open).is_true;
+  };
+  await expect(page.getByRole("textbox")).toHaveCount(0);
+  await expectAccessible(page);
+
+  const first = await truth();
+  await button(page, first ? "False" : "True").click();
+  await page.reload();
+  await expect(page.getByRole("heading", { name: `Wrong: it is ${first}` })).toBeVisible();
+  await button(page, "Next").click();
+  for (let turn = 0; turn < 5; turn++) {
+    await expect(button(page, "False")).toBeVisible();
+    await page.keyboard.press((await truth()) ? "t" : "f");
+    await expect(page.getByRole("heading", { name: "Right: it is" })).toBeFocused();
+    await page.keyboard.press("Enter");
+  }
+  await expect(title(page)).toHaveText("You knew 4 of 5 questions");
+});
+
 test("Show me plays the run without another guess, and leads back to the answer, all by keyboard", async ({ page }) => {
   await visit(page, "./#practice;question=stored-twice");
   await page.getByRole("textbox").pressSequentially("<b>2 sends</b>");

@@ -118,6 +118,17 @@ fn the_questions_cover_every_lesson_and_every_level() {
 }
 
 #[test]
+fn statements_have_a_subject_of_their_own_and_both_answers_at_each_level() {
+    let bank = bank();
+    let subjects = bank.subjects.iter().filter(|subject| subject.is_true_or_false());
+    let answers = subjects
+        .flat_map(|subject| &subject.questions)
+        .map(|one| (one.level, one.is_true));
+    let wanted = Level::ALL.map(|level| [(level, Some(false)), (level, Some(true))]);
+    assert_eq!(answers.collect::<BTreeSet<_>>(), wanted.into_iter().flatten().collect());
+}
+
+#[test]
 fn ids_fit_in_an_address_and_texts_are_short() {
     let mut ids = BTreeSet::new();
     for one in bank().questions().cloned() {

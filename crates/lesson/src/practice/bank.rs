@@ -33,6 +33,12 @@ impl QuestionSubject {
         parse_json(&Self::path(&id), file).map(|subject| Self { id, ..subject })
     }
 
+    /// Whether its questions are statements that are true or false.
+    #[must_use]
+    pub fn is_true_or_false(&self) -> bool {
+        self.questions.iter().any(|question| question.is_true.is_some())
+    }
+
     /// The position of a question in this subject, from 0.
     #[must_use]
     pub fn position(&self, id: &str) -> Option<usize> {

@@ -33,6 +33,9 @@ pub struct OpenCard {
     pub used_ms: u64,
     /// Whether the model answer is shown.
     pub revealed: bool,
+    /// For *true or false?*: what the person has chosen.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub guess: Option<bool>,
 }
 
 impl OpenCard {
@@ -77,6 +80,7 @@ impl PracticeMemory {
                 // Earlier versions have stored fractions.
                 used_ms: card["usedMs"].as_f64().unwrap_or_default() as u64,
                 revealed: read(&card["revealed"]).unwrap_or_default(),
+                guess: read(&card["guess"]),
             },
         }
     }
@@ -161,6 +165,13 @@ impl PracticeMemory {
     pub fn card_mut(&mut self, id: &str) -> &mut OpenCard {
         self.card = self.card(id);
         &mut self.card
+    }
+
+    /// Chooses true or false for a statement, which reveals the answer. Only the first choice counts.
+    pub fn guess(&mut self, id: &str, is_true: bool) {
+        let card = self.card_mut(id);
+        card.guess.get_or_insert(is_true);
+        card.revealed = true;
     }
 
     /// Answers a question outside the round.

@@ -15,6 +15,8 @@ pub struct InterviewQuestion {
     pub level: Level,
     /// What the interviewer asks.
     pub question: String,
+    /// For *true or false?*: whether the statement in the question is true. `None` for an open question.
+    pub is_true: Option<bool>,
     /// The paragraphs of the model answer.
     pub answer: Vec<String>,
     /// Its line on the cheat sheet.

@@ -11,7 +11,7 @@ const OTHERS_BETWEEN: usize = 3;
 pub struct RoundOptions {
     /// `None` means all levels.
     pub level: Option<Level>,
-    /// The id of a subject. `None` means all subjects.
+    /// The id of a subject. `None` means all subjects with open questions.
     pub subject: Option<String>,
     /// The largest number of questions. 0 means all.
     pub size: usize,
@@ -34,6 +34,7 @@ impl RoundOptions {
     /// The questions of the chosen level and subject.
     pub fn matching<'b>(&self, bank: &'b QuestionBank) -> impl Iterator<Item = &'b InterviewQuestion> {
         let subjects = bank.chosen_subjects(self.subject.as_deref());
+        let subjects = subjects.filter(|subject| self.subject.is_some() || !subject.is_true_or_false());
         let questions = subjects.flat_map(|subject| &subject.questions);
         questions.filter(|question| self.level.is_none_or(|level| question.level == level))
     }
@@ -126,6 +127,19 @@ mod tests {
             ("b c d".into(), "a e".into())
         );
         assert_eq!(round.answer(true), None);
+    }
+
+    #[test]
+    fn statements_come_only_in_a_round_of_their_own() {
+        let mut bank = sample::bank();
+        bank.subjects[1]
+            .questions
+            .iter_mut()
+            .for_each(|one| one.is_true = Some(false));
+        let mut options = RoundOptions::default();
+        assert!(options.matching(&bank).all(|question| question.id.starts_with('a')));
+        options.subject = Some("b".to_owned());
+        assert_eq!(options.round_size(&bank), 6);
     }
 
     #[test]

@@ -162,3 +162,13 @@ fn forgetting_keeps_the_options_and_can_be_undone() {
     before.options.size = 20;
     assert_eq!(memory, before);
 }
+
+#[test]
+fn the_first_guess_stays_across_a_reload() {
+    let mut memory = PracticeMemory::default();
+    memory.guess("a1", false);
+    memory.guess("a1", true);
+    let card = PracticeMemory::from_json(&memory.to_json(), &sample::bank()).card("a1");
+    assert_eq!((card.guess, card.revealed), (Some(false), true));
+    assert_eq!(memory.card("a2").guess, None);
+}
