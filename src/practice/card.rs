@@ -138,7 +138,9 @@ fn model_answer(props: &QuestionCardProps, question: &InterviewQuestion, card: &
                 <section class="practice-notes"><h2>{ "You wrote" }</h2><p>{ &card.notes }</p></section>
             }
             <section class="practice-box">
-                <h2 ref={heading} tabindex="-1">{ answer_title(question, card) }</h2>
+                <h2 ref={heading} tabindex="-1" class={classes!(question.is_true.map(|_| "practice-verdict"))}>
+                    { answer_title(question, card) }
+                </h2>
                 for paragraph in &question.answer {
                     <p>{ prose(paragraph) }</p>
                 }

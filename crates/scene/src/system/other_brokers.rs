@@ -60,7 +60,7 @@ fn broker(product: System, model: &OtherBroker, world: &World, palette: &Palette
         card.is_down = true;
         let (what, at_us) = match outage.takeover_us {
             Some(at_us) => ("another broker takes over", at_us),
-            None => ("clients try again", outage.reconnect_us),
+            None => ("clients retry", outage.reconnect_us),
         };
         let wait = lasted(at_us.saturating_sub(world.now()));
         card.say(CardTone::Bad, &format!("{what} in {wait}"));
@@ -77,7 +77,7 @@ fn broker(product: System, model: &OtherBroker, world: &World, palette: &Palette
         .take(LISTED)
         .map(|(place, one)| match grouped(model.held_by(place)) {
             _ if !one.is_up() => "down".to_owned(),
-            count if one.is_stuck() => format!("{count}, stuck"),
+            count if one.is_stuck() => format!("{count} (stuck)"),
             count => count,
         });
     let held: Vec<String> = held.collect();
