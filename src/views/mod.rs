@@ -1,6 +1,7 @@
 //! The views of a run. Each has a folder with its name on the screen, and keeps its own state there.
 
 pub mod brokers;
+mod disks;
 pub mod flow;
 mod groups;
 mod keys;
@@ -35,6 +36,7 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
         ViewId::Groups => html! { <groups::GroupsView {side} /> },
         ViewId::Retries => html! { <retries::RetriesView {side} /> },
         ViewId::Queue => html! { <queue::QueueView {side} /> },
+        ViewId::Disks => html! { <disks::DisksView {side} /> },
     };
     html! { <div class="stage-frame"><TroubleDescription {side} />{ picture }</div> }
 }

@@ -54,6 +54,7 @@ details! {
     Timestamps = "timestamps", "In Log: a bar on each record for the time that retention leaves it, and wrong \
                                 timestamps.";
     Bytes = "bytes", "In Log: the size of each log, and the bytes of a record as its width.";
+    PageCache = "page-cache", "In Disks: the memory of each machine, with the records that are not on its disk yet.";
     Hash = "hash", "How a key finds its partition.";
     Sum = "sum", "How the consumers' counts of a key add up to one total.";
     Effects = "effects", "The database that the consumers write to, and what it gets twice.";

@@ -6,7 +6,9 @@ use crate::{Scenario, Target};
 use partitura_engine::setup::{decimal, did_you_mean};
 
 /// The views that a lesson can open, by their names in files and links.
-pub const VIEWS: [&str; 7] = ["system", "flow", "brokers", "log", "groups", "retries", "queue"];
+pub const VIEWS: [&str; 8] = [
+    "system", "flow", "brokers", "log", "groups", "retries", "queue", "disks",
+];
 
 /// Reads the name of a view.
 pub(crate) fn read(value: &Value) -> FieldResult<&'static str> {

@@ -19,6 +19,7 @@ use std::path::Path;
 /// The names of the facts that belong in a story.
 const OF_THE_STORY: &str = "\
     Commanded ProcessCrashed ProcessStopped ProcessPaused ProcessResumed DiskLost BrokerStarted \
+    PowerLost UnflushedLost \
     ControlledShutdownStarted BrokerRegistered BrokerUnfenced BrokerFenced BrokerShuttingDown QuorumChanged \
     TopicConfigured AdminRefused ConnectionLost ProducerIdAssigned ProducerEpochBumped QuotaAltered Throttled \
     SendBlocked SendTimedOut SourceQueued SourceDropped LeaderElected LeaderLost IsrChanged AlterPartitionRefused \

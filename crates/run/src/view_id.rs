@@ -26,6 +26,8 @@ table! {
         Retries = ["retries", "Retries"],
         /// The same records on a work queue, in the topic and in share groups.
         Queue = ["queue", "Queue"],
+        /// What each broker has in its memory and on its disk.
+        Disks = ["disks", "Disks"],
     }
 }
 
@@ -47,13 +49,17 @@ pub struct PagePlace {
 }
 
 impl ViewId {
-    /// The views of the header, from far to near. The others are details of *Flow*.
+    /// The views of the header, from far to near. *Disks* is a detail of *Brokers*, and the others of *Flow*.
     pub const MAIN: [Self; 4] = [Self::System, Self::Flow, Self::Brokers, Self::Log];
 
     /// The view that the header marks while this one is open.
     #[must_use]
     pub fn main_view(self) -> Self {
-        if Self::MAIN.contains(&self) { self } else { Self::Flow }
+        match self {
+            Self::Disks => Self::Brokers,
+            _ if Self::MAIN.contains(&self) => self,
+            _ => Self::Flow,
+        }
     }
 
     /// The next view of the header: the nearer one, or else the farther one. After the last comes the first.

@@ -7,6 +7,7 @@ pub mod brokers;
 pub mod compare;
 pub mod destination;
 pub mod details;
+pub mod disks;
 pub mod flow;
 pub mod groups;
 pub mod keys;

@@ -10,6 +10,7 @@ use super::warmth::{HeatBar, load};
 use crate::process::ProcessStatus;
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{BrokerView, ClusterView, ControllerView};
+use partitura_engine::sim::ProcessState;
 use partitura_lesson::Detail;
 use partitura_run::format::counted;
 use partitura_run::trouble::{Severity, TroubleKind};
@@ -198,7 +199,7 @@ impl BrokerHead {
 
     /// The controller fences a dead broker only when it notices.
     pub(super) fn said(&self, word: &str, broker: &BrokerView) -> String {
-        if !broker.unfenced && self.status != ProcessStatus::Fenced {
+        if !broker.unfenced && !matches!(self.status, ProcessStatus::Fenced | ProcessStatus::Removed) {
             format!("{word}, fenced")
         } else {
             word.to_owned()
@@ -270,7 +271,8 @@ fn silence(view: &BrokerView, now: Micros) -> Option<Micros> {
     };
     let silent = now.saturating_sub(latest);
     let is_long = silent > PAUSES * pause.max(1_000);
-    (is_long || (!view.unfenced && silent > 0)).then_some(silent)
+    let is_expected = view.process != ProcessState::Removed;
+    (is_expected && (is_long || (!view.unfenced && silent > 0))).then_some(silent)
 }
 
 fn title(broker: &BrokerView, view: &ClusterView, status: ProcessStatus, silence: Option<Micros>) -> String {
@@ -294,7 +296,7 @@ fn title(broker: &BrokerView, view: &ClusterView, status: ProcessStatus, silence
             );
         }
     }
-    if !broker.unfenced && status != ProcessStatus::Fenced {
+    if !broker.unfenced && !matches!(status, ProcessStatus::Fenced | ProcessStatus::Removed) {
         text += ", fenced";
     }
     if let Some(us) = silence {

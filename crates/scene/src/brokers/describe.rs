@@ -9,6 +9,7 @@ use super::warmth::{Warmth, load};
 use super::{consumer_box as consumers, drains};
 use crate::process::ProcessStatus;
 use partitura_engine::observe::{BrokerView, ClusterView, Drains, PartitionView};
+use partitura_engine::sim::ProcessState;
 use partitura_run::format::counted;
 use partitura_run::format::time_left;
 
@@ -35,7 +36,10 @@ pub fn describe(view: &ClusterView, captions: &Captions) -> String {
     if view.active_controller.is_none() && !view.controllers.is_empty() {
         said.push("No active controller: no new leaders.".to_owned());
     }
-    let fenced = view.brokers.iter().filter(|broker| !broker.unfenced);
+    let fenced = view
+        .brokers
+        .iter()
+        .filter(|broker| !broker.unfenced && broker.process != ProcessState::Removed);
     let fenced: Vec<String> = fenced.map(|broker| view.broker_ids.of(broker.id).to_string()).collect();
     if !fenced.is_empty() {
         said.push(format!("Fenced: broker {}.", fenced.join(", ")));
@@ -156,10 +160,9 @@ mod tests {
         let view = sample::view(2, 2, 1, 2);
         assert_eq!(
             describe(&view, &Captions::default()),
-            "At 12.350 seconds: 2 partitions on 2 brokers. \
-             P0: led by broker 1 in epoch 2, 2 of 2 in sync, 37\u{a0}% of the records, committed up to 34, processed up to 36. \
-             P1: led by broker 2 in epoch 3, 2 of 2 in sync, 63\u{a0}% of the records, committed up to 51, processed up to 53. \
-             Consumer 1 owns P0 P1, lag 412."
+            "At 12.350 seconds: 2 partitions on 2 brokers. P0: led by broker 1 in epoch 2, 2 of 2 in sync, 37\u{a0}% \
+             of the records, committed up to 34, processed up to 36. P1: led by broker 2 in epoch 3, 2 of 2 in sync, \
+             63\u{a0}% of the records, committed up to 51, processed up to 53. Consumer 1 owns P0 P1, lag 412."
         );
     }
 
@@ -169,7 +172,10 @@ mod tests {
         view.partitions[7].leader = None;
         let said = describe(&view, &Captions::default());
         assert!(
-            said.contains("Fenced: broker 3. P7: without a leader, 3 of 3 in sync, <1\u{a0}% of the records, committed up to 153, processed up to 155. P39:"),
+            said.contains(
+                "Fenced: broker 3. P7: without a leader, 3 of 3 in sync, <1\u{a0}% of the records, \
+                           committed up to 153, processed up to 155. P39:"
+            ),
             "{said}"
         );
         assert!(

@@ -247,6 +247,11 @@ fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
     entries.extend(brokers::power_entries(broker, view));
     entries.extend(brokers::membership_entries(broker, view, world));
     entries.push(entry(
+        "Show the disks",
+        "What each broker has in memory and on its disk. Opens the view Disks.",
+        MenuAction::OpenView(ViewId::Disks.into()),
+    ));
+    entries.push(entry(
         "Show events",
         "What happened at this broker.",
         MenuAction::Events(Target::Broker(id)),
@@ -434,6 +439,10 @@ mod tests {
             "Cut from the network",
             "Slow the disk",
             "Destroy the disk",
+            "Cut the power",
+            "Add a broker",
+            "Move its copies away",
+            "Show the disks",
             "Show events",
         ];
         assert_eq!(labels(&menu(&view)), names.map(|name| (name, true)));
@@ -453,6 +462,27 @@ mod tests {
         };
         view.cuts = vec![CutView { from: *from, to: *to }];
         assert_eq!(labels(&menu(&view))[3], ("Heal the network", true));
+    }
+
+    #[test]
+    fn a_broker_is_emptied_and_then_removed_by_its_menu() {
+        let mut world = world();
+        for (label, until_us) in [
+            ("Move its copies away", 6_000_000),
+            ("Remove from the cluster", 9_000_000),
+        ] {
+            let menu = menu_of(Target::Broker(BrokerId(3)), &world.first().view(), world.first()).unwrap();
+            let entry = menu
+                .entries
+                .iter()
+                .find(|entry| entry.label == label && entry.refused.is_none());
+            let Some(MenuAction::Act(command)) = entry.map(|entry| &entry.does) else {
+                panic!("{label} in {:?}", labels(&menu))
+            };
+            world.command(command);
+            world.run_until(until_us);
+        }
+        assert_eq!(world.first().view().brokers[2].process, ProcessState::Removed);
     }
 
     #[test]

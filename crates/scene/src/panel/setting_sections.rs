@@ -238,6 +238,11 @@ const RETRIES: [Section; 2] = [
     ),
 ];
 
+const DISKS: [Section; 1] = [section(
+    "From memory to the disk",
+    &["flush.messages", "disk.flush.ms", "vm.dirty_expire_centisecs", "racks"],
+)];
+
 const QUEUE: [Section; 3] = [
     section(
         "Work queue",
@@ -309,6 +314,7 @@ fn own(view_id: ViewId) -> &'static [Section] {
         ViewId::Groups => &GROUPS,
         ViewId::Retries => &RETRIES,
         ViewId::Queue => &QUEUE,
+        ViewId::Disks => &DISKS,
         _ => &[],
     }
 }

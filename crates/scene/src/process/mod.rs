@@ -248,7 +248,8 @@ impl ProcessStatus {
             Self::CutOff => "cut",
             Self::Fenced => "fenced",
             Self::Paused => "paused",
-            Self::Closed | Self::Stopped | Self::Removed => "gone",
+            Self::Closed | Self::Stopped => "gone",
+            Self::Removed => "removed",
             Self::Crashed | Self::DiskLost | Self::PoweredOff => "gone crashed",
         })
     }

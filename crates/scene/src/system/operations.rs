@@ -79,6 +79,10 @@ pub(super) fn brokers(world: Focus) -> Vec<Card> {
                     &format!("leads {}", counted(leads as u64, "partition")),
                 );
             }
+            ProcessStatus::Removed => {
+                card.is_down = false;
+                card.say(CardTone::Plain, &status.words());
+            }
             ProcessStatus::Stopping | ProcessStatus::Stopped | ProcessStatus::Fenced => {
                 card.say(CardTone::Warn, &status.broker_words(broker));
             }

@@ -21,6 +21,8 @@ const FAULTS: &[(&str, &str, TroubleKind, &str)] = &[
     ("", "stop:b1", BrokerDown, "start:b1"),
     ("", "pause:b1", RecordsWait, "resume:b1"),
     ("", "lose-disk:b1", BrokerDown, "start:b1"),
+    ("", "power-cut:b1", RecordsWait, "start:b1"),
+    ("racks=3;", "rack:a:power-cut", BrokerDown, "rack:a:start"),
     ("", "slow-disk:b1:200", DiskLimited, "slow-disk:b1:off"),
     ("", "full-disk:b1", DiskLimited, "slow-disk:b1:off start:b1"),
     ("", "cut:b1:all", BrokerCutOff, "heal"),

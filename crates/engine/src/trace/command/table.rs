@@ -277,7 +277,7 @@ commands! {
                 "cuts the power of the machine: the process dies, its logs keep only what is on the disk, and its \
                 connections are silent until `start:b3`"
             button "Cut the power" "It dies, and records that are only in memory are gone."
-            trace "cut the power of {node}" page "cut the power of {node}" fault "power cut at {node}";
+            trace "cut the power of {node}" page "cut the power of {node}" fault "cut the power of {node}";
 
     /// Does the same to all brokers of a rack at once.
     56 Rack { rack: String => Option<KeyId>, fault: RackFault }
@@ -286,7 +286,8 @@ commands! {
                 "cuts the power of all brokers in rack `a`; also with `crash`, `stop` and `start`. `racks` names them \
                 `a`, `b`, `c` and so on"
             button "Cut the power of rack {rack}" "All its brokers lose their memory at once."
-            trace "cut the power of rack {rack}" page "cut the power of rack {rack}" fault "power cut in rack {rack}"
+            trace "cut the power of rack {rack}" page "cut the power of rack {rack}"
+            fault "cut the power of rack {rack}"
         | { rack, fault: RackFault::Crash } [rack]
             file "rack:{rack}:crash"
             trace "crash rack {rack}" page "crashed the brokers of rack {rack}" fault "crash rack {rack}"

@@ -1,0 +1,63 @@
+//! The picture of *Disks* in words.
+
+use super::{CopyRole, DisksScene, Machine};
+use partitura_run::format::{counted, grouped};
+
+impl DisksScene {
+    /// What a block stands for, and what is left out.
+    pub fn legend(&self) -> String {
+        let mut legend = format!("A square is {}.", counted(self.records_per_block, "record"));
+        if self
+            .machines
+            .iter()
+            .flat_map(|machine| &machine.lanes)
+            .any(|lane| lane.partition.is_none())
+        {
+            legend += " A grey one is a copy of another topic.";
+        }
+        if self.left_out > 0 {
+            legend += &format!(" Not drawn: {}.", counted(self.left_out as u64, "partition"));
+        }
+        legend
+    }
+
+    /// The whole picture, for screen readers.
+    pub fn description(&self) -> String {
+        let receipts = self.receipts.iter().map(|receipts| {
+            let acknowledged = counted(receipts.acknowledged, "acknowledged record");
+            format!("The producers have {acknowledged}; lost: {}.", grouped(receipts.lost))
+        });
+        let sentences: Vec<String> = self.machines.iter().map(Machine::description).chain(receipts).collect();
+        sentences.join(" ")
+    }
+}
+
+impl Machine {
+    fn description(&self) -> String {
+        let own = || self.lanes.iter().filter(|lane| lane.partition.is_some());
+        let copies = own().filter_map(|lane| {
+            let role = match lane.role {
+                CopyRole::Leader => " (leads)",
+                CopyRole::CatchingUp => " (catches up)",
+                CopyRole::Follower => "",
+            };
+            Some(format!("P{}{role}", lane.partition?))
+        });
+        let (name, copies) = (
+            format!("{} ({})", self.name, self.status.words()),
+            Vec::from_iter(copies),
+        );
+        if copies.is_empty() {
+            return format!("{name} has no copy of the topic.");
+        }
+        let [on_disk, in_memory, lost] = [0, 1, 2].map(|part| own().map(|lane| lane.records[part]).sum::<u64>());
+        let mut text = format!("{name} has {}: {}", copies.join(", "), counted(on_disk, "record"));
+        if self.places.memory.is_some() {
+            text += &format!(" on its disk, and {} only in memory", grouped(in_memory));
+        }
+        if lost > 0 {
+            text += &format!(". The power cut has taken {}", grouped(lost));
+        }
+        text + "."
+    }
+}
