@@ -16,7 +16,7 @@ use partitura_engine::log::{CleanupPolicy, LogConfig};
 use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::setup::{Scope, Setup};
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::{AdminCall, ProcessFault};
+use partitura_engine::trace::{AdminCall, ProcessFault, RackFault};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The settings of a storm, and its actions up to now.
@@ -30,6 +30,8 @@ pub(super) struct Script {
     /// For all other topics that the setup does not list.
     plain: TopicScript,
     lost_disks: BrokerSet,
+    /// The brokers whose machines have lost power.
+    power_cuts: BrokerSet,
     /// The groups whose positions or offsets an action has moved.
     moved: BTreeSet<String>,
 }
@@ -93,6 +95,7 @@ impl Script {
             compacted: TopicScript::new(compacted, unclean),
             plain: TopicScript::new(LogConfig::default(), unclean),
             lost_disks: BrokerSet::default(),
+            power_cuts: BrokerSet::default(),
             moved: BTreeSet::new(),
         }
     }
@@ -106,6 +109,17 @@ impl Script {
     /// Whether an action has destroyed data on the broker's disk.
     pub(super) fn has_lost_disk(&self, broker: BrokerId) -> bool {
         self.lost_disks.contains(broker)
+    }
+
+    /// Whether an action has cut the broker's power, and the topic does not flush each record.
+    pub(super) fn may_lose_unflushed(&self, broker: BrokerId, topic: &str, setup: &Setup) -> bool {
+        let flush_messages = self
+            .topic(topic)
+            .log
+            .flush_messages
+            .0
+            .or(setup.broker.log_flush_messages.0);
+        self.power_cuts.contains(broker) && flush_messages != Some(1)
     }
 
     /// Whether an action has moved the positions or the offsets of the group.
@@ -132,6 +146,15 @@ impl Script {
         match (command, name.and_then(|name| self.topics.get_mut(name))) {
             (Command::Process { node, fault }, _) if *fault == ProcessFault::LoseDisk => {
                 self.lost_disks = self.lost_disks.iter().chain([BrokerId(node.number())]).collect();
+            }
+            (Command::Process { node, fault }, _) if *fault == ProcessFault::PowerCut => {
+                let broker = (setup.combined || matches!(node, NodeId::Broker(_))).then(|| BrokerId(node.number()));
+                self.power_cuts = self.power_cuts.iter().chain(broker).collect();
+            }
+            (Command::Rack { rack, fault }, _) if *fault == RackFault::PowerCut => {
+                let brokers = (1..=setup.brokers).map(BrokerId);
+                let in_rack = brokers.filter(|broker| setup.rack_of(*broker) == Some(rack));
+                self.power_cuts = self.power_cuts.iter().chain(in_rack).collect();
             }
             (Command::Seek { consumer, .. }, _) => {
                 let group = world.group_of(NodeId::Consumer(*consumer));

@@ -30,6 +30,8 @@ waivers! {
     UncleanElection = "unclean election",
     /// More disks were lost than `min.insync.replicas` covers.
     LostDisk = "lost disk",
+    /// More machines have lost unflushed records in a power cut than `min.insync.replicas` covers.
+    PowerCut = "power cut",
     /// An administrator has changed `min.insync.replicas`.
     ChangedMinimum = "changed minimum",
     /// Late metadata made a leader drop its proposal to expand the ISR.

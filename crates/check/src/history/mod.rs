@@ -252,6 +252,15 @@ impl History {
             (Fact::ProcessCrashed | Fact::ProcessStopped | Fact::DiskLost, NodeId::Broker(number)) => {
                 self.note_end_of(BrokerId(number), event.fact, world);
             }
+            (Fact::UnflushedLost { partition, .. }, NodeId::Broker(number)) => {
+                let broker = BrokerId(number);
+                if let Some(history) = self.partitions.get_mut(&partition)
+                    && self.script.may_lose_unflushed(broker, &history.topic, world.setup())
+                {
+                    self.emptied.insert((broker, partition));
+                    history.promise.note_lost_records(broker, Waiver::PowerCut);
+                }
+            }
             _ => {}
         }
     }
@@ -274,7 +283,7 @@ impl History {
                 .get(id)
                 .filter(|state| state.replicas.contains(&broker))
             {
-                Some(_) if has_lost_disk => partition.promise.note_lost_disk(broker),
+                Some(_) if has_lost_disk => partition.promise.note_lost_records(broker, Waiver::LostDisk),
                 Some(_) => partition.promise.note_killed(broker),
                 None => {}
             }

@@ -11,7 +11,8 @@ use partitura_engine::base::{BrokerId, BrokerSet, Offset};
 /// and are removed from ISR and ELR (`ReplicationControlManager.handleUncleanBrokerShutdown`). When all eligible
 /// replicas are gone in that way, the last known leader is elected, whatever its log holds. So killed processes count
 /// too, once a disk was lost. Without eligible leader replicas no disk may be lost: the last replica of an ISR stays in
-/// the ISR, and becomes leader when it returns with an empty log.
+/// the ISR, and becomes leader when it returns with an empty log. A power cut that takes unflushed records counts as a
+/// lost disk.
 ///
 /// `min.insync.replicas` is the effective value, as the controller computes it from the replica count of the
 /// topic's first partition (`getTopicEffectiveMinIsr`). Brokers and controller learn of a change at different
@@ -24,8 +25,8 @@ pub(crate) struct Promise {
     min_isr: u8,
     /// Brokers with a replica that were killed or lost their disk since then.
     killed: BrokerSet,
-    /// Whether a disk was lost since then.
-    disk_lost: bool,
+    /// How one of them has lost records since then: with its disk, or in a power cut.
+    disk_lost: Option<Waiver>,
     /// Set when leader and controller may have disagreed since then: why, and the end of the metadata log at that time.
     suspended: Option<(Waiver, Offset)>,
     /// Set after an unclean election, or when committed records were lost while the promise did not hold.
@@ -38,7 +39,7 @@ impl Promise {
             eligible_leaders,
             min_isr,
             killed: BrokerSet::default(),
-            disk_lost: false,
+            disk_lost: None,
             suspended: None,
             void: None,
         }
@@ -48,7 +49,7 @@ impl Promise {
     pub(crate) fn waiver(&self) -> Option<Waiver> {
         let few = self.eligible_leaders && self.killed.len() < u32::from(self.min_isr);
         self.void
-            .or((self.disk_lost && !few).then_some(Waiver::LostDisk))
+            .or(self.disk_lost.filter(|_| !few))
             .or(self.suspended.map(|(why, _)| why))
     }
 
@@ -59,13 +60,13 @@ impl Promise {
 
     /// Whether [`Promise::renew`] would change nothing.
     pub(super) fn is_as_new(&self, min_isr: u8) -> bool {
-        !self.disk_lost && self.suspended.is_none() && self.killed.is_empty() && self.min_isr == min_isr
+        self.disk_lost.is_none() && self.suspended.is_none() && self.killed.is_empty() && self.min_isr == min_isr
     }
 
     /// Restores the promise. Call it when all replicas are caught up and running.
     pub(super) fn renew(&mut self, min_isr: u8) {
         self.killed = BrokerSet::default();
-        self.disk_lost = false;
+        self.disk_lost = None;
         self.suspended = None;
         self.min_isr = min_isr;
     }
@@ -95,8 +96,8 @@ impl Promise {
     }
 
     /// Notes that a broker with a replica has lost records that it had written.
-    pub(super) fn note_lost_disk(&mut self, broker: BrokerId) {
+    pub(super) fn note_lost_records(&mut self, broker: BrokerId, how: Waiver) {
         self.note_killed(broker);
-        self.disk_lost = true;
+        self.disk_lost.get_or_insert(how);
     }
 }

@@ -9,6 +9,7 @@ mod groups;
 mod keys;
 mod left_over;
 mod logs;
+mod machines;
 mod play;
 mod removals;
 mod retried;
@@ -163,11 +164,12 @@ impl Storm {
         lifted
     }
 
+    /// These faults for all controllers and brokers. So a removed broker comes back, too.
     fn processes(&self, faults: &[ProcessFault]) -> Vec<Command> {
         let setup = &self.calm_setup;
         let own = if setup.combined { 0 } else { setup.controllers };
         let nodes = (1..=own).map(NodeId::Controller);
-        let nodes = nodes.chain((1..=setup.brokers).map(NodeId::Broker));
+        let nodes = nodes.chain(machines::brokers(setup, &self.faults).map(NodeId::from));
         let to = |node| faults.iter().map(move |fault| Command::Process { node, fault: *fault });
         nodes.flat_map(to).collect()
     }

@@ -59,7 +59,7 @@ pub(super) fn relief(setup: &Setup) -> impl Iterator<Item = Command> {
     starts.chain(setup.systems.has(System::Service).then_some(Command::ServiceRate(0)))
 }
 
-fn set_for_run(setup: &mut Setup, setting: &str, value: &impl ToString) {
+pub(super) fn set_for_run(setup: &mut Setup, setting: &str, value: &impl ToString) {
     let setting = Setting::named(setting).expect("invariant storm-knows-its-settings");
     let applied = setting.apply(&value.to_string(), setup);
     applied.expect("invariant storm-is-within-the-settings");

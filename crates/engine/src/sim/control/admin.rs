@@ -105,7 +105,12 @@ impl World {
 
     /// Sends the request to the active controller, or schedules a retry if there is none.
     pub(crate) fn administer(&mut self, call: ControllerCall) {
-        if let Some(controller) = self.active_controller() {
+        if matches!(call.command, Command::RemoveBroker(broker) if self.is_there(broker.into())) {
+            self.had_no_effect(
+                &call.command,
+                "it was started again before a controller could unregister it",
+            );
+        } else if let Some(controller) = self.active_controller() {
             let request = NodeCommand::Admin(call.request.clone());
             match self.ask_at_once(NodeId::Controller(controller), request, call.cause) {
                 Ok(()) => self.accepted(&call.request, &call.command, call.cause),
