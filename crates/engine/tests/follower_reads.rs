@@ -98,3 +98,22 @@ fn settings_that_need_racks_are_refused_without_them() {
     assert!(refusal("replica.selector.class=RackAwareReplicaSelector").contains("no racks"));
     assert!(refusal("racks=2 client.rack=c").contains("one of a, b"));
 }
+
+/// The last fetch of the follower arrives after it has left the ISR. So it counts as caught up, and holds the high
+/// watermark back. Later only the producer's retries reach the leader.
+#[test]
+fn a_repeated_batch_moves_a_high_watermark_that_has_waited_for_a_follower() {
+    let mut world = zones("rate=20 request.timeout.ms=3000");
+    world.run_until(6_000_000);
+    let copied = |world: &World| {
+        let replica = world.brokers().next().and_then(|broker| broker.replicas().next());
+        replica.map(|(_, replica)| replica.log().end())
+    };
+    let before = copied(&world);
+    while copied(&world) == before {
+        world.step();
+    }
+    world.command(&partitura_engine::setup::parse_action("fall-behind:0:b1").unwrap());
+    assert_eq!(at(&mut world, 8, "uncommitted"), 1);
+    assert!(at(&mut world, 15, "acknowledged") > 220);
+}

@@ -40,6 +40,7 @@ measures! { |s|
         [LOAD "delay p50" Less] = s.percentile_us(500);
     p99_us (Run, Us) "99 of 100 records took at most this long, from send() to the end of processing"
         [LOAD "delay p99" Less] = s.percentile_us(990);
+    longest_latency_ms (Run, Ms) "longest time from send() to the end of processing so far" = s.percentile_us(1_000);
     latency_us (Run, Us) "average time from send() to the end of processing"
         = s.reads().latency_sum_us.checked_div(s.reads().processed);
     lag (RunOrPartition) "records that the group has not committed yet"

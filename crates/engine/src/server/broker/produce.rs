@@ -123,6 +123,17 @@ impl Broker {
             return Err(ErrorCode::NotEnoughReplicas);
         }
         if let Some(base_offset) = replica.find_duplicate(partition, &batch, expiration_us, ctx)? {
+            // A repeat stores nothing, but the high watermark is computed again as after any append. It may have waited
+            // for a follower outside the ISR that no longer counts as caught up.
+            let cause = ctx.cause();
+            if self.move_high_watermark(partition, ctx).is_some() {
+                self.appended.push(Appended {
+                    partition,
+                    cause: ctx.cause(),
+                    is_committed: true,
+                });
+            }
+            ctx.set_cause(cause);
             return Ok(base_offset);
         }
         let (records, segments) = (batch.offsets(), replica.log.segments().len());
