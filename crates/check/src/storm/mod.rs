@@ -2,6 +2,7 @@
 
 mod aim;
 mod applications;
+mod clients;
 mod converge;
 mod draw;
 mod faults;
@@ -144,6 +145,7 @@ impl Storm {
     fn lifted(&self) -> Vec<Command> {
         let setup = &self.calm_setup;
         let mut lifted = Vec::new();
+        lifted.extend(clients::quotas_lifted(&self.faults));
         let limits = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::SendLimits(_));
         for (index, topic) in setup.topics.iter().enumerate() {
             if !topic.workload.limits.is_empty() || self.faults.iter().any(limits) {

@@ -108,6 +108,8 @@ impl Search<'_> {
         self.topics(|topic| topic.producers = 1);
         self.topics(|topic| topic.partitions = 1);
         self.setup(|setup| setup.broker.groups.offsets_topic_partitions = 1);
+        self.groups(|group| group.consumer.rack = consumer.rack.clone());
+        self.setup(|setup| setup.broker.is_rack_aware = false);
         self.setup(|setup| setup.racks = Vec::new());
         self.setup(|setup| {
             setup.controllers = 1;

@@ -1,0 +1,99 @@
+//! Reading from followers, quotas for one client id, and two producers with one transactional id in a storm. Drawn from
+//! a random stream of its own, so that the rest of the storm does not change.
+
+use super::draw::Draw;
+use super::topics::set;
+use partitura_engine::base::Micros;
+use partitura_engine::setup::{Setup, parse_action};
+use partitura_engine::sim::Command;
+
+/// The `client.id` that gets a quota.
+const CLIENT_ID: &str = "shared";
+
+/// Adds each of the three to some storms, with their faults before `calm_us`.
+pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+    let mut draw = Draw::named(setup.seed, "storm clients");
+    let mut actions = Vec::new();
+    if draw.percent(30) {
+        actions.push(followers(setup, &mut draw));
+    }
+    if draw.percent(15) {
+        actions.push(quota(setup, &mut draw));
+    }
+    if draw.percent(30) {
+        actions.push(one_transactional_id(setup));
+    }
+    for in_order in actions {
+        let mut at = 3_000_000;
+        for action in in_order {
+            at = draw.between(at, calm_us - 3_000_000);
+            faults.push((at, parse_action(&action).expect("invariant storm-has-valid-actions")));
+        }
+    }
+    faults.sort_by_key(|(at, _)| *at);
+}
+
+/// The consumers read from followers. Those of one group name another rack later.
+fn followers(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+    if setup.racks.is_empty() {
+        let rack = |broker: u8| char::from(b'a' + broker % 3).to_string();
+        setup.racks = (0..setup.brokers).map(rack).collect();
+    }
+    setup.broker.is_rack_aware = true;
+    let groups: Vec<String> = setup.groups.iter().map(|group| group.name().to_owned()).collect();
+    for group in &groups {
+        set(setup, group, "client.rack", &draw.one_of(&["own", "own", "a"]));
+    }
+    vec![format!("client.rack:{}", draw.one_of(&["own", "a", ""]))]
+}
+
+/// Some topics and groups share one id, which gets a quota. The quotas are as low as the default ones of a storm.
+fn quota(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+    let topics = setup.topics.iter().map(|topic| (topic.name.clone(), "client.id"));
+    let groups = setup
+        .groups
+        .iter()
+        .map(|group| (group.name().to_owned(), "consumer.client.id"));
+    for (name, setting) in topics.chain(groups).collect::<Vec<_>>() {
+        if draw.percent(60) {
+            set(setup, &name, setting, &CLIENT_ID);
+        }
+    }
+    let kinds = ["producer_byte_rate", "consumer_byte_rate"];
+    let action = |kind| {
+        format!(
+            "alter-configs:clients/{CLIENT_ID}:{kind}={}",
+            draw.one_of(&[20_000, 60_000])
+        )
+    };
+    kinds.map(action).into()
+}
+
+/// The last producer with transactions takes the id of the first one, and later gets one of its own again.
+fn one_transactional_id(setup: &Setup) -> Vec<String> {
+    let mut topics = (0..setup.topics.len()).filter(|topic| !setup.topics[*topic].producer.transactional_id.is_empty());
+    let Some(first) = topics.next() else { return Vec::new() };
+    let last = setup.producers_of(topics.next_back().unwrap_or(first)).end - 1;
+    if last <= setup.producers_of(first).start {
+        return Vec::new();
+    }
+    let id = &setup.topics[first].producer.transactional_id;
+    vec![
+        format!("transactional-id:p{last}:{id}-1"),
+        format!("transactional-id:p{last}:{id}-own"),
+    ]
+}
+
+/// Removes the quotas of the id.
+pub(super) fn quotas_lifted(faults: &[(Micros, Command)]) -> Option<Command> {
+    let resource = format!("clients/{CLIENT_ID}");
+    let sets_one = |(_, command): &(Micros, Command)| match command {
+        Command::Admin { resource: own, .. } => own.0 == resource,
+        _ => false,
+    };
+    let action = format!("alter-configs:{resource}:producer_byte_rate,consumer_byte_rate");
+    faults
+        .iter()
+        .any(sets_one)
+        .then(|| parse_action(&action).expect("invariant storm-has-valid-actions"))
+}
