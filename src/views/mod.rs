@@ -2,6 +2,7 @@
 
 pub mod brokers;
 mod disks;
+mod clients;
 pub mod flow;
 mod groups;
 mod keys;
@@ -37,6 +38,7 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
         ViewId::Retries => html! { <retries::RetriesView {side} /> },
         ViewId::Queue => html! { <queue::QueueView {side} /> },
         ViewId::Disks => html! { <disks::DisksView {side} /> },
+        ViewId::Clients => html! { <clients::ClientsView {side} /> },
     };
     html! { <div class="stage-frame"><TroubleDescription {side} />{ picture }</div> }
 }

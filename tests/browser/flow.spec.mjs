@@ -147,6 +147,7 @@ test.describe("ways to other views", () => {
       ["head-consumers", "groups"],
       ["to-retries", "retries"],
       ["to-queue", "queue"],
+      ["to-clients", "clients"],
     ]) {
       await id(page, thing).click();
       await expectView(page, view);

@@ -5,7 +5,7 @@ import { arrive, expect, expectAccessibleInBothThemes, id, open, test } from "./
 const RUN = "./#v1;scenario=empty-cluster;rate=20";
 const CUT = `${RUN};at=42;@18=cut:b1:all`;
 const DOWN = `${RUN};at=40;@10=crash:b1;@10=crash:b2;@10=crash:b3`;
-const VIEWS = ["system", "flow", "brokers", "log", "groups", "retries", "queue", "disks"];
+const VIEWS = ["system", "flow", "brokers", "log", "groups", "retries", "queue", "disks", "clients"];
 /** These draw trouble in their own shapes, and not as badges. */
 const DRAWN = ["flow", "brokers"];
 

@@ -150,7 +150,7 @@ fn is_about(event: &Event, of: &Target, world: Focus) -> bool {
             .partition()
             .is_some_and(|partition| partition.index == row.index(world.partition_count())),
         Target::Broker(n) => event.node == NodeId::Broker(*n) || fact.broker().is_some_and(|broker| broker.0 == *n),
-        Target::Producer(n) => event.node == NodeId::Producer(*n),
+        Target::Producer(n) => [Some(event.node), fact.client()].contains(&Some(NodeId::Producer(*n))),
         Target::Consumer(n) => {
             let consumer = NodeId::Consumer(*n);
             event.node == consumer || fact.client() == Some(consumer)

@@ -6,8 +6,8 @@ use crate::{Scenario, Target};
 use partitura_engine::setup::{decimal, did_you_mean};
 
 /// The views that a lesson can open, by their names in files and links.
-pub const VIEWS: [&str; 8] = [
-    "system", "flow", "brokers", "log", "groups", "retries", "queue", "disks",
+pub const VIEWS: [&str; 9] = [
+    "system", "flow", "brokers", "log", "groups", "retries", "queue", "disks", "clients",
 ];
 
 /// Reads the name of a view.

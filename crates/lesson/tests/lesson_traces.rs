@@ -25,7 +25,8 @@ const OF_THE_STORY: &str = "\
     SendBlocked SendTimedOut SourceQueued SourceDropped LeaderElected LeaderLost IsrChanged AlterPartitionRefused \
     BecameLeader BecameFollower BecameLeaderless IsrProposed IsrUpdated Diverged Truncated AppendRefused \
     DuplicateDropped BatchRetried RecordsFailed LogTruncationDetected \
-    SegmentsDeleted LogCleaned TransactionChanged ProducerFenced MarkerWritten CallThrew KilledAfter";
+    SegmentsDeleted LogCleaned TransactionChanged ProducerFenced MarkerWritten CallThrew KilledAfter \
+    ReadsFromFollower LeftFollower";
 
 /// The lines of a story. For some facts, consecutive events at the same node are counted after the first one. Of
 /// repeated connection failures, only the first one appears until the next command.

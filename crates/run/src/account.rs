@@ -1,5 +1,6 @@
 //! What is kept of a run for the timeline, the panel and the views.
 
+pub mod clients;
 pub mod milestones;
 pub mod reading;
 pub mod reason;
@@ -15,6 +16,7 @@ use crate::lag::Lag;
 use crate::landmark::{Landmark, Landmarks};
 use crate::trouble::TroubleWatch;
 use crate::why::Words;
+use clients::ClientActivity;
 use milestones::{Milestones, mark_of};
 use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, Micros, NodeId};
 use partitura_engine::sim::Focus;
@@ -49,6 +51,8 @@ pub struct Account {
     pub retries: Tally,
     /// How records move from their keys to the consumers, for the view *Flow*.
     pub traffic: Traffic,
+    /// What the clients of all topics have sent and read, for the view *Clients*.
+    pub clients: ClientActivity,
     /// Why each rebalance began, for the view *Groups*.
     pub reasons: Reasons,
     /// The moments that *Previous* jumps back to.
@@ -95,6 +99,7 @@ impl Account {
                 absorbed: self.absorbed,
                 fenced: std::mem::take(&mut self.fenced),
                 watch: std::mem::take(&mut self.watch),
+                clients: std::mem::take(&mut self.clients),
                 history: self.history.only_marks(),
                 ..Self::default()
             };
@@ -112,6 +117,7 @@ impl Account {
         self.traffic.prepare(world, story);
         for event in world.trace().since(self.absorbed) {
             self.watch.absorb(event, world.world());
+            self.clients.absorb(event, world.world());
             if !world.concerns(event) {
                 continue;
             }

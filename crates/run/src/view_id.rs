@@ -28,6 +28,8 @@ table! {
         Queue = ["queue", "Queue"],
         /// What each broker has in its memory and on its disk.
         Disks = ["disks", "Disks"],
+        /// What follows from who a client is: its quota, its transactional id, and its zone.
+        Clients = ["clients", "Clients"],
     }
 }
 

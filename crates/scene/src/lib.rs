@@ -4,6 +4,7 @@
 //! **Invariant:** nothing here knows a browser, or decides anything about Kafka.
 
 pub mod brokers;
+pub mod clients;
 pub mod compare;
 pub mod destination;
 pub mod details;

@@ -82,6 +82,7 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
             }
             { detail(ViewId::Retries, "Make records fail, and see what retries cost") }
             { detail(ViewId::Queue, "The same records on a work queue and in share groups") }
+            { detail(ViewId::Clients, "Quotas, transactional ids, and traffic between zones") }
         </div>
     }
 }

@@ -88,6 +88,27 @@ fn a_pipe_is_one_action_and_its_end_does_not_wait_for_linger_ms() {
 }
 
 #[test]
+fn a_quota_for_one_client_id_slows_only_the_producer_with_that_id() {
+    let mut typist = Typist::new();
+    typist.out("kafka-topics $B --create --topic load --partitions 1");
+    let note = typist.note(
+        "kafka-configs $B --alter --entity-type clients --entity-name batch --add-config producer_byte_rate=10000",
+    );
+    assert!(note.contains("No client"), "{note}");
+    let mut seconds = |id: &str| {
+        let before = typist.run.world().now();
+        typist.out(&format!(
+            "kafka-producer-perf-test $B --topic load --num-records 300 --record-size 1000 --throughput -1 \
+             --command-property client.id={id}"
+        ));
+        (typist.run.world().now() - before) / 1_000_000
+    };
+    assert!(seconds("other") < 3);
+    assert!(seconds("batch") > 10);
+    typist.assert_that_the_link_replays();
+}
+
+#[test]
 fn what_was_done_is_in_the_link() {
     let mut typist = Typist::new();
     typist.out(

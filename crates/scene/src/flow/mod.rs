@@ -15,10 +15,10 @@ mod legend;
 mod model;
 mod motion;
 mod record;
-mod shape;
+pub(crate) mod shape;
 mod sprites;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod thing;
 mod tile;
 mod way;

@@ -62,7 +62,7 @@ impl Ink {
     }
 
     /// The colour of a key for a band or a bar. The neutral colour of a tile is too pale for them.
-    pub(super) fn without_letters(colour: Colour) -> Self {
+    pub(crate) fn without_letters(colour: Colour) -> Self {
         if colour == Colour::NONE {
             Self::Edge
         } else {
@@ -70,7 +70,7 @@ impl Ink {
         }
     }
 
-    pub(super) fn fill(self) -> Paint {
+    pub(crate) fn fill(self) -> Paint {
         Paint {
             fill: Some(self),
             stroke: None,
@@ -79,7 +79,7 @@ impl Ink {
         }
     }
 
-    pub(super) fn stroke(self, width: f64) -> Paint {
+    pub(crate) fn stroke(self, width: f64) -> Paint {
         Paint {
             fill: None,
             ..self.fill().edged(self, width)
@@ -113,32 +113,32 @@ impl Paint {
     /// The lengths of a dash and of a gap.
     pub const DASHES: [f64; 2] = [3.0, 5.0];
 
-    pub(super) fn edged(self, ink: Ink, width: f64) -> Self {
+    pub(crate) fn edged(self, ink: Ink, width: f64) -> Self {
         let stroke = Some((ink, width));
         Self { stroke, ..self }
     }
 
-    pub(super) fn dashed_if(self, is_dashed: bool) -> Self {
+    pub(crate) fn dashed_if(self, is_dashed: bool) -> Self {
         Self { is_dashed, ..self }
     }
 
-    pub(super) fn dashed(self) -> Self {
+    pub(crate) fn dashed(self) -> Self {
         self.dashed_if(true)
     }
 
-    pub(super) fn faded(self, opacity: f64) -> Self {
+    pub(crate) fn faded(self, opacity: f64) -> Self {
         Self { opacity, ..self }
     }
 
-    pub(super) fn rect(self, rect: Rect, corner: f64) -> Shape {
+    pub(crate) fn rect(self, rect: Rect, corner: f64) -> Shape {
         Shape::Figure(Outline::Rect(rect, corner.min(rect.w / 2.0).min(rect.h / 2.0)), self)
     }
 
-    pub(super) fn circle(self, centre: Point, radius: f64) -> Shape {
+    pub(crate) fn circle(self, centre: Point, radius: f64) -> Shape {
         Shape::Figure(Outline::Circle(centre, radius), self)
     }
 
-    pub(super) fn path(self, path: PathData) -> Shape {
+    pub(crate) fn path(self, path: PathData) -> Shape {
         Shape::Figure(Outline::Path(path.0), self)
     }
 }
@@ -173,31 +173,31 @@ pub enum Shape {
 }
 
 /// A text on the baseline `y`.
-pub(super) fn words(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
+pub(crate) fn words(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
     Label::new(x, y, size, LabelTone::Ink, text)
 }
 
 /// A text whose small letters are centred on `y`.
-pub(super) fn words_at(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
+pub(crate) fn words_at(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
     words(x, y + 0.36 * size, size, text)
 }
 
 impl Ink {
-    pub(super) fn text(self, label: Label) -> Shape {
+    pub(crate) fn text(self, label: Label) -> Shape {
         Shape::Text(label, self)
     }
 }
 
 /// A path in SVG's syntax, to a tenth of a unit.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub(super) struct PathData(String);
+pub(crate) struct PathData(String);
 
 impl PathData {
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    pub(super) fn add(&mut self, command: char, numbers: &[f64]) -> &mut Self {
+    pub(crate) fn add(&mut self, command: char, numbers: &[f64]) -> &mut Self {
         self.0.push(command);
         for number in numbers {
             // Whole numbers are written much faster than floats.
@@ -211,20 +211,20 @@ impl PathData {
         self
     }
 
-    pub(super) fn lines(points: &[(f64, f64)]) -> Self {
+    pub(crate) fn lines(points: &[(f64, f64)]) -> Self {
         let mut path = Self::default();
         path.add_lines(points);
         path
     }
 
-    pub(super) fn add_lines(&mut self, points: &[(f64, f64)]) {
+    pub(crate) fn add_lines(&mut self, points: &[(f64, f64)]) {
         for (place, (x, y)) in points.iter().enumerate() {
             self.add(if place == 0 { 'M' } else { 'L' }, &[*x, *y]);
         }
     }
 
     /// Lines with round corners.
-    pub(super) fn rounded(points: &[Point], radius: f64) -> Self {
+    pub(crate) fn rounded(points: &[Point], radius: f64) -> Self {
         let mut path = Self::default();
         for (place, point) in points.iter().enumerate() {
             let (Some(before), Some(after)) = (place.checked_sub(1).map(|place| points[place]), points.get(place + 1))
@@ -241,14 +241,14 @@ impl PathData {
     }
 
     /// A curve that leaves and arrives level.
-    pub(super) fn add_curve(&mut self, from: Point, to: Point) {
+    pub(crate) fn add_curve(&mut self, from: Point, to: Point) {
         let middle = (from.x + to.x) / 2.0;
         self.add('M', &[from.x, from.y])
             .add('C', &[middle, from.y, middle, to.y, to.x, to.y]);
     }
 
     /// An area along level curves through these points. Each has the width of the area there.
-    pub(super) fn add_ribbon(&mut self, points: &[(Point, f64)]) {
+    pub(crate) fn add_ribbon(&mut self, points: &[(Point, f64)]) {
         for side in [-0.5, 0.5] {
             let along = |place: usize| points[if side < 0.0 { place } else { points.len() - 1 - place }];
             let (first, width) = along(0);
@@ -267,7 +267,7 @@ impl PathData {
         self.add('z', &[]);
     }
 
-    pub(super) fn add_box(&mut self, rect: Rect, corner: f64) {
+    pub(crate) fn add_box(&mut self, rect: Rect, corner: f64) {
         let r = corner.min(rect.w / 2.0).min(rect.h / 2.0);
         let (w, h) = (rect.w - 2.0 * r, rect.h - 2.0 * r);
         self.add('M', &[rect.x + r, rect.y]).add('h', &[w]);
@@ -282,7 +282,7 @@ impl PathData {
     }
 
     /// That share of a circle, clockwise from its top.
-    pub(super) fn arc(centre: Point, radius: f64, share: f64) -> Self {
+    pub(crate) fn arc(centre: Point, radius: f64, share: f64) -> Self {
         let mut path = Self::default();
         path.add('M', &[centre.x, centre.y - radius]);
         // Two halves, because an arc cannot end where it begins.
@@ -293,7 +293,7 @@ impl PathData {
         path
     }
 
-    pub(super) fn cross(centre: Point, radius: f64) -> Self {
+    pub(crate) fn cross(centre: Point, radius: f64) -> Self {
         let (x, y, r) = (centre.x, centre.y, radius);
         let mut path = Self::lines(&[(x - r, y - r), (x + r, y + r)]);
         path.add_lines(&[(x + r, y - r), (x - r, y + r)]);
@@ -301,7 +301,7 @@ impl PathData {
     }
 
     /// The head of an arrow at `tip`, which comes from the direction of `from`.
-    pub(super) fn add_arrow(&mut self, from: Point, tip: Point, size: f64) {
+    pub(crate) fn add_arrow(&mut self, from: Point, tip: Point, size: f64) {
         let length = from.distance(tip).max(1e-6);
         let (x, y) = ((tip.x - from.x) / length * size, (tip.y - from.y) / length * size);
         let wing = |side: f64| (tip.x - x + side * y, tip.y - y - side * x);
@@ -309,17 +309,17 @@ impl PathData {
     }
 }
 
-pub(super) fn between(from: Point, to: Point, share: f64) -> Point {
+pub(crate) fn between(from: Point, to: Point, share: f64) -> Point {
     Point::new(from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share)
 }
 
 /// The point of [`PathData::add_curve`] at that share of its way.
-pub(super) fn on_curve(from: Point, to: Point, share: f64) -> Point {
+pub(crate) fn on_curve(from: Point, to: Point, share: f64) -> Point {
     let t = share;
     let (along, across) = (t * (1.5 - 1.5 * t + t * t), t * t * (3.0 - 2.0 * t));
     Point::new(from.x + (to.x - from.x) * along, from.y + (to.y - from.y) * across)
 }
 
-pub(super) fn around(centre: Point, width: f64, height: f64) -> Rect {
+pub(crate) fn around(centre: Point, width: f64, height: f64) -> Rect {
     Rect::new(centre.x - width / 2.0, centre.y - height / 2.0, width, height)
 }

@@ -17,7 +17,7 @@ use std::rc::Rc;
 const WIDE: (f64, f64) = (1050.0, 600.0);
 
 /// The run of a link, outside of its lesson.
-fn open(link: &str, at_us: Micros) -> Playback {
+pub(crate) fn open(link: &str, at_us: Micros) -> Playback {
     let (link, problems) = Link::parse(&format!("v1;scenario={link}"));
     assert_eq!(problems, []);
     let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), None, Some(0));
@@ -27,7 +27,7 @@ fn open(link: &str, at_us: Micros) -> Playback {
 }
 
 /// The same in its lesson, with that step open. Steps count from 1.
-fn open_step(id: &str, step: usize, at_us: Micros) -> Playback {
+pub(crate) fn open_step(id: &str, step: usize, at_us: Micros) -> Playback {
     let link = Link::parse(&format!("v1;scenario={id}")).0;
     let mut playback = Playback::at(
         Run::open(link.plan(link.lesson())).unwrap(),

@@ -188,7 +188,7 @@ pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
 }
 
 /// The ways to the views that tell more about a group.
-fn details() -> [Entry; 3] {
+fn details() -> [Entry; 4] {
     let open = |view: ViewId, note| entry(view.title(), note, MenuAction::OpenView(view.into()));
     [
         Entry {
@@ -200,6 +200,7 @@ fn details() -> [Entry; 3] {
         },
         open(ViewId::Retries, "Retry topics, dead letters and blocked partitions."),
         open(ViewId::Queue, "The same records in a work queue and in share groups."),
+        open(ViewId::Clients, "Quotas, transactional ids, and traffic between zones."),
     ]
 }
 

@@ -261,6 +261,31 @@ const QUEUE: [Section; 3] = [
     ),
 ];
 
+const CLIENTS: [Section; 3] = [
+    section(
+        "Quotas",
+        &[
+            "client.id",
+            "producer_byte_rate",
+            "consumer.client.id",
+            "consumer_byte_rate",
+        ],
+    ),
+    section(
+        "Transactional ids",
+        &["transactional.id", "transactional.id.suffix", "transaction.interval.ms"],
+    ),
+    section(
+        "Zones",
+        &[
+            "racks",
+            "replica.selector.class",
+            "client.rack",
+            "replica.fetch.wait.max.ms",
+        ],
+    ),
+];
+
 /// The headings of the remaining settings, in display order.
 const AREAS: [(Area, &str); 13] = [
     (Area::Cluster, "Brokers"),
@@ -315,6 +340,7 @@ fn own(view_id: ViewId) -> &'static [Section] {
         ViewId::Retries => &RETRIES,
         ViewId::Queue => &QUEUE,
         ViewId::Disks => &DISKS,
+        ViewId::Clients => &CLIENTS,
         _ => &[],
     }
 }

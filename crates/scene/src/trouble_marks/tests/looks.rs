@@ -4,6 +4,7 @@ use crate::brokers::Captions;
 use crate::brokers::label::LabelTone;
 use crate::brokers::layout::Layout;
 use crate::disks::DisksScene;
+use crate::clients::ClientsScene;
 use crate::flow::{FlowModel, FlowRequest, FlowScene, Ink, Motion, Shape};
 use crate::groups::GroupsScene;
 use crate::groups::chart::Chart;
@@ -41,6 +42,9 @@ pub(super) const VIEWS: &[(&str, Alarm)] = &[
     ("Queue", |moment| of_topic(&moment.queue().topic.marks)),
     ("Disks", |moment| {
         worst(&DisksScene::from_world(moment.run.focus(), &moment.shown, (1000.0, 600.0)).mark)
+    }),
+    ("Clients", |moment| {
+        worst(&ClientsScene::new(moment.playback, Side::Left, &moment.shown, None, (1000.0, 600.0)).mark)
     }),
     ("Keys and the bar of topics", |moment| {
         worst(&TroubleMark::from_worst(&moment.shown.marked_troubles()))
