@@ -6,6 +6,7 @@ use crate::checker::reads_committed;
 use crate::invariant::commits::overtaken;
 use crate::{Checker, PartitionHistory, Waiver};
 use partitura_engine::apps::systems::SCHEMAS_TOPIC;
+use partitura_engine::apps::workload::ProducerClock;
 use partitura_engine::base::{EventId, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::log::{LogConfig, TransactionMetadata, TransactionState};
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupPartitionView};
@@ -269,6 +270,8 @@ fn reads_count(world: Focus, checker: &Checker) -> bool {
     let script = checker.history().script().topic(&world.topic().name);
     has_gaps
         || !script.deletions.is_empty()
+        // Retention deletes records from 1970 at its next check, with any settings.
+        || world.topic().workload.clocks.contains(&ProducerClock::Seconds)
         || logs_of(world).any(|log| checker.history().partition(log).is_some_and(PartitionHistory::has_lost))
         || has_lost_retries(world, checker)
         || skips(world)

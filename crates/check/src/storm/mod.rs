@@ -19,6 +19,7 @@ mod settled;
 mod sharing;
 mod shrink;
 mod systems;
+mod timestamps;
 mod topics;
 
 pub use draw::Theme;

@@ -15,6 +15,7 @@ const PERCENT: u32 = 40;
 /// The topic and the group of the system.
 const TOPIC: &str = "bookings";
 const GROUP: &str = "tickets";
+const TABLE: &str = "venues";
 const CHANGELOG: &str = "tickets-changelog";
 
 /// Sets a system up. Returns the troubles that it can have: each is an action and, after a space, the one that ends it.
@@ -119,6 +120,10 @@ fn service(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
 }
 
 fn stream(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+    let mut own = Draw::named(setup.seed, "storm stream operations");
+    if own.percent(20) {
+        return join(setup, draw);
+    }
     let first = consumers(setup) + 1;
     let mut troubles = topic_and_group(TOPIC, setup, draw);
     set(setup, GROUP, "stream.operation", &"count");
@@ -135,15 +140,34 @@ fn stream(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
         let guarantee = draw.one_of(&["exactly_once_v2", "exactly_once_v2", "at_least_once"]);
         set(setup, GROUP, "processing.guarantee", &guarantee);
         troubles.push(format!("crash-after:c{first}:send start:c{first}"));
+    } else if own.percent(50) {
+        // No window closes, so each record must be counted.
+        set(setup, GROUP, "window.size.ms", &own.between(500, 5_000));
+        set(setup, GROUP, "window.grace.ms", &3_600_000);
+    }
+    troubles
+}
+
+/// Its tasks wait for each other's partitions, and must still catch up.
+fn join(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
+    let troubles = topic_and_group(&format!("{TOPIC},{TABLE}"), setup, draw);
+    same_partitions(TABLE, setup);
+    set(setup, TABLE, "rate", &draw.one_of(&[0, 2]));
+    set(setup, GROUP, "stream.operation", &"join");
+    set(setup, GROUP, "join.table", &TABLE);
+    if library(setup) {
+        set(setup, GROUP, "max.task.idle.ms", &draw.one_of(&[-1, 0, 0, 500]));
     }
     troubles
 }
 
 /// Most stream applications use Kafka Streams. They commit often, so that no lag is left when the storm is over.
-fn library(setup: &mut Setup) {
+/// Returns whether this one does.
+fn library(setup: &mut Setup) -> bool {
     let mut draw = Draw::named(setup.seed, "storm kafka streams");
     if draw.percent(25) {
-        return set(setup, GROUP, "kafka.streams", &false);
+        set(setup, GROUP, "kafka.streams", &false);
+        return false;
     }
     set(setup, GROUP, "commit.interval.ms", &draw.one_of(&[0, 100, 500, 2_000]));
     set(
@@ -153,6 +177,7 @@ fn library(setup: &mut Setup) {
         &draw.one_of(&[0, 200, 10 << 20]),
     );
     set(setup, GROUP, "leave.group.on.close", &draw.percent(50));
+    true
 }
 
 /// Makes a topic fit to get the records of [`TOPIC`], and no others.

@@ -1,0 +1,46 @@
+//! Right and wrong timestamps in a storm. Drawn from a random stream of its own, so that the rest of the storm does not
+//! change.
+
+use super::draw::Draw;
+use super::topics::set;
+use partitura_engine::setup::Setup;
+
+/// Percentage of storms in which applications set timestamps.
+const PERCENT: u32 = 25;
+
+/// Gives the producers of some topics other clocks or late records, and the topics a defence against them.
+pub(super) fn add(setup: &mut Setup) {
+    let mut draw = Draw::named(setup.seed, "storm timestamps");
+    if !draw.percent(PERCENT) {
+        return;
+    }
+    for index in 0..setup.topics.len() {
+        if setup.topics[index].workload.rate.per_second == 0 || draw.percent(30) {
+            continue;
+        }
+        let topic = setup.topics[index].name.clone();
+        let has_windows = |group: usize| setup.groups[group].application.stream.window_us > 0;
+        // A window would drop records from 1970, and the check of counts demands each one.
+        let kinds = if setup.groups_of(index).any(has_windows) { 3 } else { 5 };
+        let clocks = [clock(kinds, &mut draw), clock(kinds, &mut draw)];
+        set(setup, &topic, "producer.clock", &clocks.join(","));
+        set(setup, &topic, "late.percent", &draw.one_of(&[0, 0, 5, 50]));
+        set(setup, &topic, "late.ms", &draw.between(100, 20_000));
+        match draw.below(5) {
+            0 => set(setup, &topic, "message.timestamp.type", &"LogAppendTime"),
+            1 => set(setup, &topic, "message.timestamp.before.max.ms", &draw.between(1_000, 20_000)),
+            _ => {}
+        }
+    }
+}
+
+/// One of the first `kinds` of clocks.
+fn clock(kinds: u64, draw: &mut Draw) -> String {
+    match draw.between(1, kinds) {
+        1 => "right".to_owned(),
+        2 => format!("ahead:{}", draw.between(1, 60_000)),
+        3 => format!("behind:{}", draw.between(1, 60_000)),
+        4 => "seconds".to_owned(),
+        _ => draw.one_of(&["ahead:3000000", "microseconds"]).to_owned(),
+    }
+}
