@@ -36,7 +36,7 @@ pub fn policy(config: &LogConfig) -> String {
     let time = config
         .retention
         .0
-        .map(|us| format!("{} after its last record", exactly(us)));
+        .map(|us| format!("{} after its youngest record", exactly(us)));
     let size = config
         .retention_bytes
         .0

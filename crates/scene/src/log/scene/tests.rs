@@ -90,7 +90,7 @@ fn a_segment_says_when_it_goes() {
     let scene = at(&mut run, 12_500, None);
     assert_eq!(
         scene.topics[0].policy,
-        "A segment is deleted 10 s after its last record."
+        "A segment is deleted 10 s after its youngest record."
     );
     assert_eq!(
         drawn(&scene.topics[0].copies[0]),
@@ -231,7 +231,7 @@ fn the_retention_of_a_topic_is_not_rounded() {
         let scene = at(&mut run("retention", &[("retention.ms", ms)]), 1_000, None);
         assert_eq!(
             scene.topics[0].policy,
-            format!("A segment is deleted {words} after its last record.")
+            format!("A segment is deleted {words} after its youngest record.")
         );
     }
 }
