@@ -88,6 +88,7 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
         (Scope::Group, transactions::output),
         (Scope::Group, streams::operation),
         (Scope::Group, streams::library),
+        (Scope::Group, streams::dead_letters),
         (Scope::Run, |setup, _| systems::service(setup)),
         (Scope::Run, |setup, _| systems::regions(setup)),
         (Scope::Run, |setup, _| systems::migration(setup)),

@@ -121,7 +121,7 @@ config! {
         /// and max.poll.interval.ms runs. retry-topics: the record goes to a retry topic for each delay, and later
         /// records overtake it. seek-back: like in-place, but it polls between the attempts, as Spring's
         /// DefaultErrorHandler does. spring-default: Spring with nothing configured, which makes 10 attempts without a
-        /// delay, and then skips the record.
+        /// delay, and then skips the record. Kafka Streams does not try again with stop: it ends.
         #[setting(
             940, "failure.policy", Consumers,
             Choice(&["stop", "skip", "in-place", "retry-topics", "seek-back", "spring-default"]), inherited(false)
@@ -184,6 +184,13 @@ impl ApplicationConfig {
     /// Whether the application sends records on, which needs a producer in each consumer's process.
     pub fn sends_on(&self) -> bool {
         self.tiers() > 0 || self.has_dead_letters()
+    }
+
+    /// `output.topic`, and then the dead-letter topic of Kafka Streams, as far as the application has them.
+    pub fn written_topics(&self) -> impl Iterator<Item = &str> {
+        let letters = self.stream.is_kafka_streams().then_some(&self.stream.dead_letter_topic);
+        let names = [&self.output_topic].into_iter().chain(letters);
+        names.map(String::as_str).filter(|name| !name.is_empty())
     }
 
     /// The calls that the application makes for each poll, in their order.

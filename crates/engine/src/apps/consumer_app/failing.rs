@@ -30,6 +30,7 @@ impl ConsumerApp {
         });
         match self.config.application.policy {
             FailurePolicy::Skip => self.skip(&hand, ctx),
+            FailurePolicy::Stop if self.is_kafka_streams() => self.shut_down_at(&hand, ctx),
             FailurePolicy::Stop => self.stop(&hand, attempt, why, ctx),
             // Without an `ErrorHandlingDeserializer`, `poll()` throws. Spring's handler gets no record that it could
             // skip (`SeekUtils.seekOrRecover`).
@@ -100,6 +101,7 @@ impl ConsumerApp {
 
     /// Skips the record in hand.
     fn skip(&mut self, hand: &InHand, ctx: &mut AppCtx) {
+        self.send_stream_dead_letter(hand, ctx);
         ctx.record(Fact::RecordSkipped {
             partition: hand.partition,
             offset: hand.offset,

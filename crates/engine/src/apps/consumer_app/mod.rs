@@ -25,6 +25,7 @@ mod sending_on;
 mod stopped;
 mod store;
 mod stream;
+mod stream_failure;
 mod transform;
 
 pub use by_hand::{CallResults, PolledRecord};

@@ -26,7 +26,7 @@ pub(super) struct Transform {
     /// Whether a transaction has begun. With Kafka Streams, it spans several polls.
     is_in_transaction: bool,
     /// Whether the application ends after this poll.
-    gives_up: bool,
+    pub(super) gives_up: bool,
     /// The rows of the outbox that are being published.
     publishing: Vec<(PartitionId, Record)>,
     /// The offsets in the current transaction.
@@ -82,10 +82,20 @@ impl ConsumerApp {
         timestamp: Option<Timestamp>,
         ctx: &mut AppCtx,
     ) {
+        self.send_to((Destination::Output(0), partition), record, timestamp, ctx);
+    }
+
+    pub(super) fn send_to(
+        &mut self,
+        (to, partition): (Destination, Partitioning),
+        record: Record,
+        timestamp: Option<Timestamp>,
+        ctx: &mut AppCtx,
+    ) {
         self.state.transform.last_ticket += 1;
         let result = RelayedRecord {
             ticket: self.state.transform.last_ticket,
-            to: Destination::Output(0),
+            to,
             partition,
             record,
             headers: None,

@@ -1,18 +1,21 @@
 //! Checks of the settings of stream applications.
 
+use super::transactions::{feeds, has_own_records};
 use super::{SetupProblem, problem};
 use crate::apps::application::{Emit, Guarantee, Operation, Restore, StreamConfig};
 use crate::client::consumer::Protocol;
 use crate::setup::{GroupSetup, Setting, Setup};
 
+const DEAD_LETTERS: &str = "errors.dead.letter.queue.topic.name";
 /// The settings that only Kafka Streams has.
-const OF_LIBRARY: [&str; 6] = [
+const OF_LIBRARY: [&str; 7] = [
     "commit.interval.ms",
     "statestore.cache.max.bytes",
     "window.emit",
     "topology.has.repartition",
     "max.task.idle.ms",
     "leave.group.on.close",
+    DEAD_LETTERS,
 ];
 
 pub(super) fn operation(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
@@ -59,6 +62,25 @@ pub(super) fn operation(setup: &Setup, group: usize) -> Result<(), SetupProblem>
         ],
         message.to_owned(),
     )
+}
+
+pub(super) fn dead_letters(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+    let application = &setup.groups[group].application;
+    let name = &application.stream.dead_letter_topic;
+    if name.is_empty() || !application.stream.is_kafka_streams() {
+        return Ok(());
+    }
+    let written = setup.groups.iter().flat_map(|group| group.application.written_topics());
+    let has_other_writer = written.filter(|topic| topic == name).count() > 1;
+    let wrong = match setup.find_topic(name) {
+        None => "there is no such topic: add it to more.topics",
+        Some(_) if application.output_topic.is_empty() => "the application has no output.topic, and so no producer",
+        // A record is known by its key and its number, so only one source may count them.
+        Some(topic) if has_other_writer || has_own_records(setup, topic) => "other records are written there, too",
+        Some(topic) if feeds(setup, topic, group, setup.topics.len()) => "its records come back to this group",
+        Some(_) => return Ok(()),
+    };
+    problem([DEAD_LETTERS, "output.topic", "rate"], format!("{DEAD_LETTERS} is {name}, but {wrong}"))
 }
 
 /// Refuses settings of Kafka Streams that would have no effect. A group may inherit one that another group needs.

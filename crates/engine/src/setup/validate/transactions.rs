@@ -73,11 +73,12 @@ pub(super) fn has_own_records(setup: &Setup, topic: usize) -> bool {
 }
 
 /// Whether the records of a topic reach a group, over at most this many other applications.
-fn feeds(setup: &Setup, topic: usize, group: usize, steps: usize) -> bool {
+pub(super) fn feeds(setup: &Setup, topic: usize, group: usize, steps: usize) -> bool {
     let mut reached = vec![topic];
     for _ in 0..steps {
         let readers = reached.iter().flat_map(|topic| setup.groups_of(*topic));
-        let outputs = readers.filter_map(|reader| setup.find_topic(&setup.groups[reader].application.output_topic));
+        let written = readers.flat_map(|reader| setup.groups[reader].application.written_topics());
+        let outputs = written.filter_map(|name| setup.find_topic(name));
         let new: Vec<usize> = outputs.filter(|output| !reached.contains(output)).collect();
         reached.extend(new);
     }

@@ -89,7 +89,7 @@ impl World {
             if output.is_empty() {
                 tiers.collect()
             } else {
-                vec![output.as_str().into()]
+                config.application.written_topics().map(Into::into).collect()
             },
             Some(topic(Role::DeadLetter)).filter(|_| config.application.has_dead_letters()),
         );

@@ -2,7 +2,7 @@
 
 use super::Player;
 use super::sending::EVENT_ZERO;
-use super::topology::{INPUT, OUTPUT};
+use super::topology::{INPUT, LETTERS, OUTPUT};
 use crate::program::{Needs, SECOND, text};
 use partitura_engine::apps::application::StreamRefusal;
 use partitura_engine::base::NodeId;
@@ -32,7 +32,7 @@ impl Player<'_> {
         let (name, partition) = name
             .split_once(":partition ")
             .map_or((name, None), |(name, n)| (name, n.parse().ok()));
-        let mut output = self.output();
+        let mut output = self.committed_records(OUTPUT);
         output.retain(|written| partition.is_none_or(|partition: u16| partition == written.partition));
         Ok(match name {
             "results" => output
@@ -61,6 +61,8 @@ impl Player<'_> {
                 .iter()
                 .map(|written| written.record.value.map(|value| dictionary.value_text(value)))
                 .collect(),
+            "letters_read_committed" => self.committed_records(LETTERS).len().into(),
+            "letters_read_uncommitted" => self.logs(LETTERS).map(|(_, log)| log.records()).sum::<u64>().into(),
             "dropped" => (self.dropped() - self.dropped_before).into(),
             "joined" => {
                 let found = self.world.trace().since(0).filter_map(|event| match event.fact {
@@ -132,10 +134,10 @@ impl Player<'_> {
         Some((written.timestamp - EVENT_ZERO).checked_div_euclid(size_us)? * size_us / SECOND.cast_signed())
     }
 
-    /// What a `read_committed` consumer finds in the output, in the order in which it was sent.
-    fn output(&self) -> Vec<Written> {
+    /// What a `read_committed` consumer finds in a topic, in the order in which it was sent.
+    fn committed_records(&self, topic: &str) -> Vec<Written> {
         let mut output = Vec::new();
-        for (partition, log) in self.logs(OUTPUT) {
+        for (partition, log) in self.logs(topic) {
             let is_committed = |entry: &&LogEntry| {
                 let Some(producer) = entry.batch.transaction() else {
                     return true;

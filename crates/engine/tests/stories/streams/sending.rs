@@ -1,7 +1,7 @@
 //! The step `send`.
 
 use super::Player;
-use super::topology::INPUT;
+use super::topology::{BAD, INPUT};
 use crate::program::{Needs, SECOND, fields, items, text};
 use partitura_engine::apps::application::{Destination, Exception, Handover, Partitioning, RelayedRecord};
 use partitura_engine::base::Micros;
@@ -150,10 +150,12 @@ impl Player<'_> {
         timestamp: Option<Timestamp>,
     ) {
         self.sent.records += 1;
+        // Poison is a rule about subjects.
+        let subject = if value == BAD { BAD } else { key.unwrap_or("no key") };
         let dictionary = self.world.dictionary_mut();
         let record = Record {
             key: key.and_then(|key| dictionary.key(key)),
-            subject: dictionary.key(key.unwrap_or("no key")).expect("a story has few keys"),
+            subject: dictionary.key(subject).expect("a story has few keys"),
             sequence: self.sent.records,
             value: dictionary.value(value),
             value_bytes: value.len() as u32,

@@ -6,9 +6,12 @@ use serde_json::Value;
 
 pub(super) const INPUT: &str = "input";
 pub(super) const OUTPUT: &str = "output";
+pub(super) const LETTERS: &str = "letters";
 const REPARTITION: &str = "repartition";
 /// All topics that a story can have.
-pub(super) const TOPICS: [&str; 5] = [INPUT, "table", "second", REPARTITION, OUTPUT];
+pub(super) const TOPICS: [&str; 6] = [INPUT, "table", "second", REPARTITION, OUTPUT, LETTERS];
+/// The value for which the code throws.
+pub(super) const BAD: &str = "bad";
 const APP: &str = "app";
 const REKEY: &str = "rekey";
 
@@ -56,6 +59,17 @@ pub(super) fn setup(story: &Value) -> Result<Setup, Needs> {
         };
         let name = match name {
             _ if DESCRIPTIONS.contains(&name) => continue,
+            "handler" => {
+                let policy = if value == "fail" { "stop" } else { "skip" };
+                set(&mut setup, &format!("{APP}/failure.policy"), policy)?;
+                set(&mut setup, &format!("{APP}/poison"), &format!("key:{BAD}"))?;
+                continue;
+            }
+            "errors.dead.letter.queue.topic.name" => {
+                setup.topics.add(LETTERS).partitions = 1;
+                set(&mut setup, &format!("{APP}/{name}"), LETTERS)?;
+                continue;
+            }
             "emit" => "window.emit",
             "unrelated.repartition" => "topology.has.repartition",
             name => name,

@@ -1,0 +1,29 @@
+//! What Kafka Streams does when its code throws for a record. By default it ends. With `failure.policy=skip` it
+//! continues.
+
+use super::ConsumerApp;
+use super::processing::InHand;
+use crate::apps::application::{Destination, Partitioning};
+use crate::node::AppCtx;
+
+impl ConsumerApp {
+    /// Ends the application without a commit. So its next start fails at the same record.
+    pub(super) fn shut_down_at(&mut self, hand: &InHand, ctx: &mut AppCtx) {
+        self.send_stream_dead_letter(hand, ctx);
+        self.state.work.clear();
+        if self.guarantee().is_some() {
+            // The commit that this makes due only waits for the producer, or aborts the transaction.
+            (self.state.transform.has_failed, self.state.transform.gives_up) = (true, true);
+        } else {
+            self.state.interval.due_us = None;
+            self.close();
+        }
+    }
+
+    /// The producer of the results writes the dead letter. So it is aborted together with them.
+    pub(super) fn send_stream_dead_letter(&mut self, hand: &InHand, ctx: &mut AppCtx) {
+        if self.is_kafka_streams() && !self.config.application.stream.dead_letter_topic.is_empty() {
+            self.send_to((Destination::Output(1), Partitioning::ByKey), hand.record, None, ctx);
+        }
+    }
+}
