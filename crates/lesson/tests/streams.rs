@@ -110,11 +110,20 @@ fn a_task_that_waits_finds_a_row_that_is_older_and_comes_later() {
 fn a_record_that_fails_ends_the_application_without_a_commit_unless_it_is_skipped() {
     for (lesson, group) in [("stream-restart", "counter"), ("table-join", "enrich")] {
         let after = |policy| {
-            let settings = [("downstream", "down"), ("failure.policy", policy), ("commit.interval.ms", "0"), DYNAMIC];
+            let settings = [
+                ("downstream", "down"),
+                ("failure.policy", policy),
+                ("commit.interval.ms", "0"),
+                DYNAMIC,
+            ];
             let run = Played::new(lesson, &settings, &[(5_000, "rate:5"), (10_000, "rate:0")]).until(70);
             ["consumers", "lag"].map(|name| run.read(group, name) > 0)
         };
-        assert_eq!([after("stop"), after("skip")], [[false, true], [true, false]], "{lesson}");
+        assert_eq!(
+            [after("stop"), after("skip")],
+            [[false, true], [true, false]],
+            "{lesson}"
+        );
     }
 }
 
@@ -129,7 +138,12 @@ fn settings_of_kafka_streams_are_refused_without_it() {
             "0",
             "needs Kafka Streams",
         ),
-        ("stream-restart", "errors.dead.letter.queue.topic.name", "counts-changelog", "other records are written"),
+        (
+            "stream-restart",
+            "errors.dead.letter.queue.topic.name",
+            "counts-changelog",
+            "other records are written",
+        ),
         ("stream-restart", "window.emit", "suppress", "needs a window.size.ms"),
     ] {
         let problem = validate(&Played::setup(lesson, &[(setting, value)], &[])).unwrap_err();

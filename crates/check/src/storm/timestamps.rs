@@ -28,7 +28,12 @@ pub(super) fn add(setup: &mut Setup) {
         set(setup, &topic, "late.ms", &draw.between(100, 20_000));
         match draw.below(5) {
             0 => set(setup, &topic, "message.timestamp.type", &"LogAppendTime"),
-            1 => set(setup, &topic, "message.timestamp.before.max.ms", &draw.between(1_000, 20_000)),
+            1 => set(
+                setup,
+                &topic,
+                "message.timestamp.before.max.ms",
+                &draw.between(1_000, 20_000),
+            ),
             _ => {}
         }
     }

@@ -210,7 +210,12 @@ impl<'w> Focus<'w> {
     /// Returns whether a node belongs to an application that writes its results to the topic.
     fn gets_results_of(self, node: NodeId) -> bool {
         let group = self.trace.accounts.group_of(node);
-        group.is_some_and(|group| self.setup.groups[group].application.written_topics().any(|name| name == self.topic().name))
+        group.is_some_and(|group| {
+            self.setup.groups[group]
+                .application
+                .written_topics()
+                .any(|name| name == self.topic().name)
+        })
     }
 
     /// Returns whether a partition belongs to another topic of the setup.

@@ -12,7 +12,7 @@ use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{Micros, NodeId, Offset, PartitionId};
 use partitura_engine::client::consumer::{ConsumerConfig, ConsumerState};
 use partitura_engine::client::producer::ProducerConfig;
-use partitura_engine::log::Log;
+use partitura_engine::log::{Log, LogEntry};
 use partitura_engine::sim::{Command, Focus, World};
 use partitura_engine::trace::ProcessFault;
 use serde_json::Value;
@@ -223,7 +223,7 @@ impl<'s> Player<'s> {
                         .flat_map(|(_, log)| log.entries_from(owned.committed.unwrap_or(0)));
                     owned.is_placed
                         && rest
-                            .flat_map(|entry| entry.records())
+                            .flat_map(LogEntry::records)
                             .all(|(at, _)| Some(at) < owned.committed)
                 })
         };

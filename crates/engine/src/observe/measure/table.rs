@@ -304,6 +304,8 @@ measures! { |s|
     stores_of_key (Key) "stores that have a count of the key" = s.of_key(|key| s.world.counts(Some(key)).count() as u64, || 0);
     miscounted (Run) "the difference between these counts and the records that the group has processed. Late records \
         count as missing" = s.world.counts(None).sum::<u64>().abs_diff(s.effects().applied);
+    counted_twice (Run) "by how much these counts are too high"
+        = s.world.counts(None).sum::<u64>().saturating_sub(s.effects().applied);
     late_records (Run) "records that came after their window had closed" = s.world.stream().late;
     dropped_records (Run) "these, and the records that Kafka Streams has dropped because they have no key or no value"
         = s.world.stream().late + s.world.stream().incomplete;

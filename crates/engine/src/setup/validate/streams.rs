@@ -80,7 +80,10 @@ pub(super) fn dead_letters(setup: &Setup, group: usize) -> Result<(), SetupProbl
         Some(topic) if feeds(setup, topic, group, setup.topics.len()) => "its records come back to this group",
         Some(_) => return Ok(()),
     };
-    problem([DEAD_LETTERS, "output.topic", "rate"], format!("{DEAD_LETTERS} is {name}, but {wrong}"))
+    problem(
+        [DEAD_LETTERS, "output.topic", "rate"],
+        format!("{DEAD_LETTERS} is {name}, but {wrong}"),
+    )
 }
 
 /// Refuses settings of Kafka Streams that would have no effect. A group may inherit one that another group needs.

@@ -26,7 +26,10 @@ pub(super) fn service(setup: &Setup) -> Result<(), SetupProblem> {
 }
 
 fn is_output(setup: &Setup, topic: &str) -> bool {
-    setup.groups.iter().any(|group| group.application.written_topics().any(|name| name == topic))
+    setup
+        .groups
+        .iter()
+        .any(|group| group.application.written_topics().any(|name| name == topic))
 }
 
 pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
