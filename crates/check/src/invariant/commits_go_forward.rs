@@ -54,7 +54,7 @@ impl Rule {
             Fact::PositionSet { partition, offset, .. } | Fact::LogTruncationDetected { partition, to: offset } => {
                 (partition, Some(offset))
             }
-            Fact::PartitionPaused { partition, .. } => {
+            Fact::PartitionPaused { partition, .. } | Fact::SoughtBack { partition, .. } => {
                 let processed = processed(group, event.node, moment);
                 match processed.into_iter().find(|(of, _)| *of == partition) {
                     None => return,

@@ -105,6 +105,17 @@ impl Invariant for Rule {
                         self.mark(group, partition, offset, offset + 1);
                     }
                 }
+                Fact::CopyFailed {
+                    partition,
+                    offset,
+                    subject,
+                    sequence,
+                    is_resent: false,
+                    ..
+                } => {
+                    let from = self.from.entry((event.node, subject, sequence)).or_default();
+                    from.retain(|place| *place != (partition, offset));
+                }
                 // Unfinished records are lost with the process.
                 Fact::ConsumerStarted => self.from.retain(|(node, ..), _| *node != event.node),
                 Fact::PositionSet {

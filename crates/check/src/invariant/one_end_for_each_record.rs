@@ -22,8 +22,6 @@ pub(super) struct Rule {
     in_hand: BTreeMap<(NodeId, PartitionId), Offset>,
     /// Offsets without a record for the application, from and to.
     gaps: BTreeMap<(NodeId, PartitionId, Offset), Offset>,
-    /// Records that were sent on and are not stored yet.
-    under_way: BTreeMap<(NodeId, PartitionId, Offset), (KeyId, u32)>,
     /// Dead letters taken by a consumer. It does not take them again while it holds them.
     taken: BTreeMap<(NodeId, PartitionId), Intervals>,
 }
@@ -71,7 +69,6 @@ impl Rule {
     fn forget(&mut self, node: NodeId) {
         self.next.retain(|(of, _), _| *of != node);
         self.in_hand.retain(|(of, _), _| *of != node);
-        self.under_way.retain(|(of, ..), _| *of != node);
         self.taken.retain(|(of, _), _| *of != node);
     }
 
@@ -89,8 +86,18 @@ impl Rule {
                 self.in_hand.remove(&(node, partition));
             }
             Fact::ConsumerStarted => self.forget(node),
-            Fact::RecordSkipped { partition, offset, .. }
-                if self.under_way.remove(&(node, partition, offset)).is_some() => {}
+            // The record has not ended after all, so the consumer goes back to it.
+            Fact::CopyFailed {
+                partition,
+                offset,
+                to,
+                is_resent: false,
+                ..
+            } if to != Destination::Main => {
+                for next in [&mut self.in_hand, &mut self.next] {
+                    next.entry((node, partition)).and_modify(|next| *next = offset.min(*next));
+                }
+            }
             Fact::DeadLetterTaken { partition, offset, .. } => {
                 self.take(node, (partition, offset));
                 return self.end(node, (partition, offset)).map_err(|text| (partition, text));
@@ -98,19 +105,9 @@ impl Rule {
             Fact::RecordProcessed { partition, offset, .. } | Fact::RecordSkipped { partition, offset, .. } => {
                 return self.end(node, (partition, offset)).map_err(|text| (partition, text));
             }
-            Fact::RecordSentOn {
-                partition,
-                offset,
-                subject,
-                sequence,
-                to,
-                ..
-            } => {
-                self.under_way.insert((node, partition, offset), (subject, sequence));
-                // A redrive is not an end, because the dead letter was counted before.
-                if to != Destination::Main {
-                    return self.end(node, (partition, offset)).map_err(|text| (partition, text));
-                }
+            // A redrive is not an end, because the dead letter was counted before.
+            Fact::RecordSentOn { partition, offset, to, .. } if to != Destination::Main => {
+                return self.end(node, (partition, offset)).map_err(|text| (partition, text));
             }
             _ => {}
         }
@@ -129,7 +126,7 @@ impl Rule {
         found.is_some_and(|found| (found.subject, found.sequence) == record)
     }
 
-    fn stored(&mut self, moment: &Moment, event: EventId, node: NodeId, fact: Fact) -> Result<(), Broken> {
+    fn stored(moment: &Moment, event: EventId, fact: Fact) -> Result<(), Broken> {
         let Fact::RecordStoredOn {
             partition,
             offset,
@@ -140,13 +137,6 @@ impl Rule {
             return Ok(());
         };
         let record = (subject, sequence);
-        let from = self
-            .under_way
-            .iter()
-            .find(|((of, ..), sent)| *of == node && **sent == record);
-        if let Some(from) = from.map(|(from, _)| *from) {
-            self.under_way.remove(&from);
-        }
         if Self::is_stored(moment, (partition, offset), record) {
             return Ok(());
         }
@@ -168,7 +158,7 @@ impl Invariant for Rule {
                 let name = moment.name_of(partition);
                 Broken::at(event.id, format!("{message} of {name}"))
             })?;
-            self.stored(moment, event.id, event.node, event.fact)?;
+            Self::stored(moment, event.id, event.fact)?;
         }
         Ok(())
     }
@@ -178,6 +168,8 @@ impl Invariant for Rule {
 mod tests {
     use super::*;
     use crate::tests::Patient;
+    use partitura_engine::base::ErrorCode;
+    use partitura_engine::log::FailureWhy;
 
     /// Skips the reader's next record, or one that is `ahead` of it.
     fn skipped(patient: &mut Patient, ahead: Offset) {
@@ -207,6 +199,37 @@ mod tests {
         let mut patient = Patient::healthy();
         skipped(&mut patient, 0);
         skipped(&mut patient, 0);
+        assert_eq!(patient.diagnosis(), Some("one-end-for-each-record"));
+    }
+
+    #[test]
+    fn a_record_that_is_passed_after_its_copy_has_failed_is_noticed() {
+        let mut patient = Patient::healthy();
+        let (partition, (node, offset), subject) = (patient.partition(), patient.reader(), patient.record().subject);
+        let (to, sequence) = (Destination::DeadLetters, 1);
+        let sent_on = Fact::RecordSentOn {
+            partition,
+            offset,
+            subject,
+            sequence,
+            to,
+            due_us: 0,
+            why: FailureWhy::Poison,
+        };
+        let failed = Fact::CopyFailed {
+            partition,
+            offset,
+            subject,
+            sequence,
+            to,
+            error: ErrorCode::MessageTooLarge,
+            is_resent: false,
+        };
+        for fact in [sent_on, failed, sent_on, failed] {
+            patient.claim(node, fact);
+        }
+        assert_eq!(patient.diagnosis(), None);
+        skipped(&mut patient, 1);
         assert_eq!(patient.diagnosis(), Some("one-end-for-each-record"));
     }
 

@@ -5,7 +5,7 @@ use super::applications::Applications;
 use super::groups::Groups;
 use super::keys::Keys;
 use super::sharing::Sharing;
-use super::{Storm, aim, clients, faults, logs, machines, removals, systems, timestamps, topics};
+use super::{Storm, aim, clients, faults, logs, machines, removals, retries, systems, timestamps, topics};
 use partitura_engine::apps::workload::{KeyRule, Rate};
 use partitura_engine::assignor::Strategy;
 use partitura_engine::base::{Micros, Random};
@@ -133,6 +133,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     machines::add(&mut setup, calm_us, &mut faults);
     clients::add(&mut setup, calm_us, &mut faults);
     timestamps::add(&mut setup);
+    retries::add(&mut setup);
     let patience_us = Storm::PATIENCE_US + systems::extra_patience_us(&setup);
     removals::add(&mut setup, calm_us, &mut faults);
     Storm {

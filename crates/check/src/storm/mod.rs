@@ -14,6 +14,7 @@ mod machines;
 mod play;
 mod removals;
 mod retried;
+mod retries;
 mod scenario;
 mod settled;
 mod sharing;

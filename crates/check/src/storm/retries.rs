@@ -1,0 +1,42 @@
+//! Retries that seek back, and copies that are too large. Drawn from a random stream of its own, so that the rest of
+//! the storm does not change.
+
+use super::draw::Draw;
+use super::topics::set;
+use partitura_engine::apps::application::FailurePolicy;
+use partitura_engine::setup::Setup;
+
+/// A limit in bytes that no copy keeps, because its headers are larger.
+const TOO_SMALL: u32 = 200;
+
+/// Changes how some of the groups handle their failures.
+pub(super) fn add(setup: &mut Setup) {
+    let mut draw = Draw::named(setup.seed, "storm retries");
+    for group in 0..setup.groups.len() {
+        let name = setup.groups[group].name().to_owned();
+        // A record with an unreadable schema also fails in the calm. A seek after each would outlast the storm.
+        let may_seek = !setup.systems.has_registry;
+        match setup.groups[group].application.policy {
+            FailurePolicy::InPlace if may_seek && draw.percent(60) => {
+                set(setup, &name, "failure.policy", &"seek-back");
+            }
+            FailurePolicy::Skip if may_seek && draw.percent(50) => {
+                set(setup, &name, "failure.policy", &"spring-default");
+            }
+            _ => {}
+        }
+        let application = &setup.groups[group].application;
+        let limits = [
+            ("retry.max.message.bytes", application.tiers() > 0),
+            ("dead.letter.max.message.bytes", application.has_dead_letters()),
+        ];
+        for (limit, has_topic) in limits {
+            if has_topic && draw.percent(12) {
+                set(setup, &name, limit, &TOO_SMALL);
+            }
+        }
+        if setup.groups[group].application.sends_on() && draw.percent(6) {
+            set(setup, &name, "retry.producer", &format!("max.request.size:{TOO_SMALL}"));
+        }
+    }
+}
