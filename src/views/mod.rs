@@ -1,8 +1,8 @@
 //! The views of a run. Each has a folder with its name on the screen, and keeps its own state there.
 
 pub mod brokers;
-mod disks;
 mod clients;
+mod disks;
 pub mod flow;
 mod groups;
 mod keys;

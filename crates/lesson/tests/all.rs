@@ -3,10 +3,12 @@
 //! `cargo test -p partitura-lesson --test all scenario_files::` runs the tests of one file.
 
 mod broker_ids;
+mod identity;
 mod incidents;
 mod index;
 mod lesson_traces;
 mod logs;
+mod mirror;
 mod no_effect;
 mod other_brokers;
 mod played;

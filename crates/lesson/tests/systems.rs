@@ -27,6 +27,26 @@ fn only_an_outbox_agrees_after_each_kill_between_two_writes() {
 }
 
 #[test]
+fn connect_repeats_nothing_after_a_clean_stop_and_its_task_waits_for_the_delay() {
+    let settings = [
+        ("connect.workers", "several"),
+        ("scheduled.rebalance.max.delay.ms", "10000"),
+    ];
+    let actions = [
+        (8_500, "stop:connect"),
+        (10_000, "start:connect"),
+        (20_500, "service.rate:0"),
+    ];
+    let waiting = Played::new("outbox", &settings, &actions).until(21);
+    assert_eq!(waiting.read("shipping", "only_in_database"), 12);
+    let moved = waiting.until(23);
+    assert_eq!(
+        figures(&moved, "shipping", ["only_in_database", "events_repeated"]),
+        [0, 0]
+    );
+}
+
+#[test]
 fn snapshots_rebuild_a_state_in_a_tenth_of_the_time() {
     let actions = [
         (50_000, "rate:0"),
@@ -54,7 +74,11 @@ fn a_failover_repeats_fewer_records_the_better_its_offsets_are() {
     };
     let none = repeated(&[("sync.group.offsets.enabled", "false")]);
     let usual = repeated(&[]);
-    let exact = repeated(&[("offset.lag.max", "0"), ("sync.group.offsets.interval.seconds", "1")]);
+    let exact = repeated(&[
+        ("offset.lag.max", "0"),
+        ("emit.checkpoints.interval.seconds", "1"),
+        ("sync.group.offsets.interval.seconds", "1"),
+    ]);
     assert!(exact < usual && usual < none, "{exact}, {usual}, {none}");
 }
 
@@ -105,6 +129,30 @@ fn settings_that_do_not_fit_together_are_refused_with_a_reason() {
         ),
         ("table-join", "enrich/join.table", "people", "one of them in join.table"),
         ("region-failover", "west.orders/rate", "5", "only MirrorMaker may write"),
+        (
+            "way-back",
+            "connect.workers",
+            "several",
+            "no effect without service.writes=outbox",
+        ),
+        (
+            "outbox",
+            "scheduled.rebalance.max.delay.ms",
+            "0",
+            "without connect.workers=several",
+        ),
+        (
+            "outbox",
+            "east.consumer.isolation.level",
+            "read_committed",
+            "without mirror.topic",
+        ),
+        (
+            "region-failover",
+            "west.consumer.isolation.level",
+            "read_committed",
+            "both-ways",
+        ),
         ("queue-to-kafka", "rabbitmq.queue", "off", "needs the old queue"),
     ] {
         let problem = validate(&Played::setup(lesson, &[(setting, value)], &[])).unwrap_err();

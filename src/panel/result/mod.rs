@@ -44,6 +44,7 @@ pub(super) fn ResultPanel() -> Html {
     view(&Shown {
         now_us: run.now(),
         figures: scene::figures(run.focus()),
+        has_regions: run.focus().mirrored().is_some(),
         trials: scene::trials(kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan), run).into(),
         kept,
         open: state.column,
@@ -87,6 +88,8 @@ struct Shown {
     now_us: Micros,
     /// The figures of this run.
     figures: ResultFigures,
+    /// Whether the run has two regions.
+    has_regions: bool,
     /// The ledger of the previous run, and the trial that is running now.
     kept: Option<(Rc<KeptResult>, Trial)>,
     /// The trials on offer.
@@ -115,6 +118,7 @@ fn view(props: &Shown) -> Html {
     let opened = lines().find(|(line, _)| line.column.is_some() && line.column == props.open);
     let rows: Vec<_> = lines()
         .enumerate()
+        .filter(|(_, (line, _))| props.has_regions || !line.needs_regions())
         .map(|(place, (line, now))| row(props, place, line, now))
         .collect();
     let class = classes!(props.kept.is_some().then_some("two"));
@@ -274,10 +278,15 @@ fn Trials(props: &TrialProps) -> Html {
 
 fn list(props: &Shown, name: &'static str, all: u64) -> Html {
     let more = all.saturating_sub(props.rows.len() as u64);
+    let none = if all == 0 {
+        "No records."
+    } else {
+        "These records are counted, but not listed."
+    };
     html! {
         <section class="ledger-rows" aria-label={format!("Records {name}")} data-testid="ledger-rows">
             <h3>{ name }</h3>
-            if props.rows.is_empty() { <p class="empty">{ "No records." }</p> }
+            if props.rows.is_empty() { <p class="empty">{ none }</p> }
             <ol>{ for props.rows.iter().map(|row| record(row, &props.on_why)) }</ol>
             if more > 0 && props.rows.len() >= LISTED {
                 <p class="empty">{ format!("and {}", counted(more, "more record")) }</p>

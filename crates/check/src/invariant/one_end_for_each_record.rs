@@ -95,7 +95,8 @@ impl Rule {
                 ..
             } if to != Destination::Main => {
                 for next in [&mut self.in_hand, &mut self.next] {
-                    next.entry((node, partition)).and_modify(|next| *next = offset.min(*next));
+                    next.entry((node, partition))
+                        .and_modify(|next| *next = offset.min(*next));
                 }
             }
             Fact::DeadLetterTaken { partition, offset, .. } => {
@@ -106,7 +107,9 @@ impl Rule {
                 return self.end(node, (partition, offset)).map_err(|text| (partition, text));
             }
             // A redrive is not an end, because the dead letter was counted before.
-            Fact::RecordSentOn { partition, offset, to, .. } if to != Destination::Main => {
+            Fact::RecordSentOn {
+                partition, offset, to, ..
+            } if to != Destination::Main => {
                 return self.end(node, (partition, offset)).map_err(|text| (partition, text));
             }
             _ => {}

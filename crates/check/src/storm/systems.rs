@@ -104,6 +104,12 @@ fn service(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
         set_for_run(setup, "schema.registry", &"on");
         troubles.extend(["optional-field", "required-field"].map(|new| format!("service.schema:{new}")));
     }
+    let mut workers = Draw::named(setup.seed, "storm connect workers");
+    if writes == "outbox" && workers.percent(50) {
+        set_for_run(setup, "connect.workers", &"several");
+        set_for_run(setup, "scheduled.rebalance.max.delay.ms", &workers.between(0, 3_000));
+        troubles.push("stop:connect start:connect".to_owned());
+    }
     troubles.push("crash-between start:service".to_owned());
     let systems = [System::Service, System::Database, System::Connect, System::Registry];
     for name in systems
@@ -223,6 +229,15 @@ fn regions(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     set_for_run(setup, "sync.group.offsets.enabled", &true);
     set_for_run(setup, "sync.group.offsets.interval.seconds", &draw.between(1, 3));
     set_for_run(setup, "offset.lag.max", &draw.one_of(&[0, 10, 100]));
+    let mut timers = Draw::named(setup.seed, "storm mirror timers");
+    for interval in [
+        "emit.checkpoints",
+        "refresh.groups",
+        "refresh.topics",
+        "sync.topic.configs",
+    ] {
+        set_for_run(setup, &format!("{interval}.interval.seconds"), &timers.between(1, 5));
+    }
     let faults = [
         "crash:mirror start:mirror",
         "region:west:down region:west:up",

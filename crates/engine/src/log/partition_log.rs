@@ -414,6 +414,17 @@ impl Log {
         self.entries.from(from).take_while(move |entry| entry.base_offset < to)
     }
 
+    /// Whether an entry of this log belongs to a transaction that was aborted.
+    pub fn is_aborted(&self, entry: &LogEntry) -> bool {
+        let Some(producer) = entry.batch.transaction() else {
+            return false;
+        };
+        let all = self.producers.aborted();
+        let later = &all[all.partition_point(|aborted| aborted.marker_offset <= entry.base_offset)..];
+        let next = later.iter().find(|aborted| aborted.producer_id == producer);
+        next.is_some_and(|aborted| aborted.first_offset < entry.end_offset())
+    }
+
     /// The entries, newest first.
     pub fn entries_backwards(&self) -> impl Iterator<Item = &LogEntry> {
         self.entries.backwards()

@@ -6,7 +6,9 @@ use crate::base::{BrokerId, Dictionary, EventId, KeyId, Micros, NodeId, Partitio
 use crate::log::Batch;
 use crate::server::share::ShareStates;
 use crate::trace::{Fact, Sent, Trace};
-use crate::wire::{Channel, Credentials, Message, Request, RequestBody, Response, ResponseBody, WorkMessage};
+use crate::wire::{
+    AdminRequest, Channel, Credentials, Message, Request, RequestBody, Response, ResponseBody, WorkMessage,
+};
 use std::ops::Range;
 
 /// A node's requests to the world.
@@ -20,6 +22,8 @@ pub struct Outbox {
     pub handovers: Vec<(NodeId, Handover, EventId)>,
     /// Messages for the link to the other region, each with the broker that it is for or from.
     pub remote: Vec<(BrokerId, Message)>,
+    /// Requests of a system's admin client for the controller, each with its cause.
+    pub admin: Vec<(AdminRequest, EventId)>,
     /// The process exits.
     pub exited: bool,
     /// The process crashes.
@@ -186,6 +190,11 @@ impl<'w> Ctx<'w> {
             body,
         };
         self.outbox.remote.push((to, Message::Request(request)));
+    }
+
+    /// Sends a request of a system's admin client to the active controller. There is no response.
+    pub fn administer(&mut self, request: AdminRequest) {
+        self.outbox.admin.push((request, self.cause));
     }
 
     /// Closes a connection. Unhandled requests on it are lost, and handled ones get no response.

@@ -1,6 +1,6 @@
 //! The ledger of the world: acknowledgements to the applications, compared with the leaders' logs.
 
-use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId};
+use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, grown};
 use crate::sim::accounts::audit::Audit;
 use crate::sim::queue::Due;
 use crate::sim::{Focus, World};
@@ -39,6 +39,9 @@ impl Focus<'_> {
                 partitions.resize(index + 1, LedgerFigures::default());
             }
             partitions[index] = [partitions[index], figures].into_iter().sum();
+        }
+        for (index, twice) in audit.repeats().enumerate().filter(|(_, twice)| *twice > 0) {
+            grown(&mut partitions, index).duplicated += twice;
         }
         partitions
     }

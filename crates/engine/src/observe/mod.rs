@@ -10,6 +10,7 @@ mod heat;
 mod ledger;
 mod measure;
 mod merge;
+mod never_read;
 mod retries;
 mod share_groups;
 mod snapshot;

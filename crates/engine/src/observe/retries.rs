@@ -128,11 +128,11 @@ impl Focus<'_> {
             .collect()
     }
 
-    /// Side effects of the group, including its retry topics.
+    /// Side effects of the group, including its retry topics and its work in the other region.
     #[must_use]
     pub fn effects(&self) -> EffectFigures {
-        let figures = self.sink();
-        let never = self.never_read_in_all();
+        let figures = self.sink_in_all_regions();
+        let never = self.missed().total();
         EffectFigures {
             applied: figures.applied,
             repeated: figures.repeated,
@@ -142,7 +142,21 @@ impl Focus<'_> {
         }
     }
 
-    /// The counters of the group's sink for the topic.
+    /// The counters of the group's sink for the topic's records. Both regions write to the same sink.
+    pub(crate) fn sink_in_all_regions(&self) -> SinkFigures {
+        let (here, Some(there)) = (self.sink(), self.in_west().and_then(Focus::applied)) else {
+            return self.sink();
+        };
+        let (both, there) = (self.applied().map_or(0, |here| here.common(there)), there.figures());
+        let ignored = if self.group().downstream.dedup { both } else { 0 };
+        SinkFigures {
+            applied: here.applied + there.applied - both,
+            repeated: here.repeated + there.repeated + both - ignored,
+            ignored: here.ignored + there.ignored + ignored,
+        }
+    }
+
+    /// The counters of the group's sink for the topic, in this region.
     pub fn sink(&self) -> SinkFigures {
         let subscription = self
             .setup

@@ -237,6 +237,9 @@ impl World {
         if let NodeId::Relay(number) = node {
             return self.forget_relay(number);
         }
+        if node == NodeId::System(System::Connect) {
+            self.lose_connect_worker(clean);
+        }
         let bootstrap = bootstrap(&self.setup);
         match self.nodes.get(node) {
             Some((Node::Broker(broker), _)) => broker.killed(clean),

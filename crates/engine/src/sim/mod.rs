@@ -201,6 +201,7 @@ impl World {
             Due::Rate(topic) => self.follow_rate(topic),
             Due::Round(System::Monitor) => self.scrape(),
             Due::Round(System::Operator) => self.roll(),
+            Due::Round(System::Connect) => self.reassign_task(),
             Due::Round(_) => self.meet_west(),
             Due::Admin(call) => self.administer(*call),
         }
@@ -351,7 +352,10 @@ impl World {
                 self.account_for_metadata();
             }
             NodeId::User => self.collect_refusals(),
-            NodeId::System(_) => self.send_remotely(),
+            NodeId::System(_) => {
+                self.send_remotely();
+                self.queue_admin_requests();
+            }
             _ => {}
         }
     }

@@ -1174,6 +1174,17 @@ facts! {
         page "continued at entry {position} of the database's log",
         settings &["offset.flush.interval.ms"],
         event "task resumed" "Connect has read its position, and continues there",
+    /// Connect: the wait for a worker that has gone is over.
+    172 TaskReassigned is MILESTONE =>
+        trace "assigns the task again",
+        page "assigned the task again, after the wait for its old worker",
+        settings &["scheduled.rebalance.max.delay.ms"],
+        event "task reassigned" "Connect ends the wait for a worker that has gone, and assigns its task again",
+    /// Connect or MirrorMaker: Kafka has refused a record for good (`errors.tolerance=none`).
+    182 TaskFailed is MILESTONE =>
+        trace "task fails",
+        page "could not write a record, so its task has failed",
+        event "task failed" "a task of Connect or MirrorMaker fails, because Kafka refuses one of its records",
     /// Registry: a new schema is in `_schemas`.
     147 SchemaRegistered { schema: &'static str, id: u8 } is MILESTONE =>
         trace "registers {schema} as {id}",
@@ -1202,7 +1213,7 @@ facts! {
     151 OffsetsTranslated { region: &'static str } =>
         trace "commits translated offsets in {region}",
         page "committed the group's translated offsets in {region}",
-        settings &["sync.group.offsets.interval.seconds", "offset.lag.max"],
+        settings &["emit.checkpoints.interval.seconds", "sync.group.offsets.interval.seconds", "offset.lag.max"],
         event "offsets translated" "MirrorMaker commits a group's offsets in the other region",
     /// Other broker: one of its consumers has processed a message.
     152 MessageProcessed { subject: KeyId, sequence: u32, consumer: u8 } =>

@@ -29,7 +29,7 @@ pub struct ResultLine {
 macro_rules! lines {
     ($($id:ident $name:literal $about:literal $column:expr, $is_bad:literal;)*) => {
         /// The lines in display order: the outcome of the records, then records that the shown group
-        /// processed twice or never.
+        /// processed twice or never, then those of two regions.
         pub const LINES: &[ResultLine] = &[$(ResultLine {
             id: stringify!($id),
             name: $name,
@@ -52,6 +52,17 @@ lines! {
     redelivered "processed again" "more often than needed" None, true;
     effects_repeated "took effect twice" "sink.dedup prevents this" None, true;
     lost_by_group "never processed" "skipped by auto.offset.reset, or committed too early" None, true;
+    processed_in_both "processed in both regions" "repeated after a failover" None, true;
+    not_mirrored "only in east" "MirrorMaker has not copied them yet" None, false;
+    aborted_mirrored "aborted, but copied" "plain records in the other region" None, true;
+}
+
+impl ResultLine {
+    /// Whether the line is shown only in a run with two regions.
+    #[must_use]
+    pub fn needs_regions(&self) -> bool {
+        matches!(self.id, "processed_in_both" | "not_mirrored" | "aborted_mirrored")
+    }
 }
 
 /// The values of all [`LINES`].

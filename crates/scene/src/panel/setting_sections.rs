@@ -157,6 +157,7 @@ const SYSTEM: [Section; 5] = [
             "mirror.direction",
             "mirror.latency.ms",
             "sync.group.offsets.enabled",
+            "east.consumer.isolation.level",
         ],
     ),
 ];

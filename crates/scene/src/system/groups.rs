@@ -86,10 +86,12 @@ fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
             } else {
                 "processed"
             };
-            card.say(CardTone::Plain, &format!("{} {verb}", grouped(effects.applied)));
-            card.count(CardTone::Warn, effects.repeated, "processed again");
+            // Each region has a card of its own.
+            let here = group.sink();
+            card.say(CardTone::Plain, &format!("{} {verb}", grouped(here.applied)));
+            card.count(CardTone::Warn, here.repeated, "processed again");
             // Without keys no order is promised, and a replay goes back on purpose.
-            if effects.repeated == 0 && group.topic().workload.key != KeyRule::None {
+            if here.repeated == 0 && group.topic().workload.key != KeyRule::None {
                 card.count(CardTone::Warn, group.reads().out_of_order, "out of order");
             }
         }

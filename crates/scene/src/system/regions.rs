@@ -40,8 +40,9 @@ pub(super) fn band(region: Region, east: &World, palette: &Palette) -> Option<Ca
         );
         copy.is_down = !is_up;
         copy.lines.clear();
+        copy.count(CardTone::Bad, from.aborted_copied, "aborted in the source");
         for group in copy.next.iter_mut().take(1) {
-            // What it skips here, it has read in the other region.
+            // The card of the source counts these, because it knows both regions.
             group.lines.retain(|(_, text)| !text.ends_with("never read"));
             group.count(CardTone::Warn, from.processed_twice, "processed in both regions");
         }

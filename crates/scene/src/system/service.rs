@@ -63,6 +63,12 @@ pub(super) fn service(topic: Focus, palette: &Palette) -> Option<Card> {
                 &format!("{} stored in {CONNECT_OFFSETS_TOPIC}", grouped(stored.into())),
             );
         }
+        if worker.has_failed() {
+            connect.say(CardTone::Bad, "its task has failed");
+        } else if let Some(at) = worker.reassigns_at() {
+            let seconds = at.saturating_sub(topic.now()).div_ceil(1_000_000);
+            connect.say(CardTone::Warn, &format!("the task moves in {} s", grouped(seconds)));
+        }
         connect.next.push(events);
         database.next.push(connect);
         service.next.push(database);

@@ -1,7 +1,9 @@
 //! The records that a group has handled, by partition. A record that the group has passed without handling
 //! it is never read.
 
-use crate::base::{Intervals, Offset, PartitionId, ShortMap};
+use super::Sink;
+use crate::base::{Intervals, LeaderEpoch, Offset, PartitionId, ShortMap, TopicId};
+use crate::log::{Log, Record};
 use std::iter::Sum;
 use std::ops::Range;
 
@@ -9,6 +11,8 @@ use std::ops::Range;
 #[derive(Debug, Clone, Default)]
 pub struct Handled {
     partitions: ShortMap<PartitionId, Lane>,
+    /// By the topic that they came from: the records that were skipped on purpose, or sent to another topic.
+    passed_on: ShortMap<TopicId, Sink>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -16,6 +20,8 @@ struct Lane {
     /// The offset of the group's last `auto.offset.reset`.
     reset_to: Offset,
     done: Intervals,
+    /// For each leader epoch: the offset after its last processed record.
+    epochs: ShortMap<LeaderEpoch, Offset>,
 }
 
 /// Records of a partition that a group has passed without reading them.
@@ -54,23 +60,50 @@ impl Handled {
         self.partitions.or_default(partition).done.add(range);
     }
 
-    /// The records from `start` to `next` that the group has not handled. `next` is the next offset that it would read.
-    pub fn never_read(&self, partition: PartitionId, start: Offset, next: Offset) -> NeverRead {
-        let Some(lane) = self.partitions.get(&partition) else {
-            return NeverRead {
-                records: next.saturating_sub(start),
-                skipped_by_reset: 0,
-            };
-        };
-        let left_out = |to: Offset| {
-            let within = narrow(start)..narrow(to).max(narrow(start));
-            let done = lane.done.common(&within).map(|part| u64::from(part.end - part.start));
-            u64::from(within.end - within.start) - done.sum::<u64>()
-        };
-        NeverRead {
-            records: left_out(next),
-            skipped_by_reset: left_out(next.min(lane.reset_to)),
-        }
+    /// Records a range of processed records, which were appended in this leader epoch.
+    pub fn processed(&mut self, partition: PartitionId, epoch: LeaderEpoch, offsets: Range<Offset>) {
+        let lane = self.partitions.or_default(partition);
+        lane.done.add(narrow(offsets.start)..narrow(offsets.end));
+        let end = lane.epochs.or_default(epoch);
+        *end = offsets.end.max(*end);
+    }
+
+    /// Records that a record was skipped on purpose, or sent to another topic.
+    pub fn pass_on(&mut self, partition: PartitionId, offset: Offset, record: &Record) {
+        self.done(partition, offset..offset + 1);
+        let passed_on = self.passed_on.or_default(partition.topic);
+        passed_on.apply(record.subject, record.sequence, true);
+    }
+
+    /// The records of a topic that were skipped on purpose, or sent to another topic.
+    pub fn passed_on(&self, topic: TopicId) -> Option<&Sink> {
+        self.passed_on.get(&topic)
+    }
+
+    /// Whether the group has handled this offset.
+    pub fn has(&self, partition: PartitionId, offset: Offset) -> bool {
+        let lane = self.partitions.get(&partition);
+        lane.is_some_and(|lane| lane.done.contains(narrow(offset)))
+    }
+
+    /// The offsets before `next` that the group has not handled, ascending.
+    pub fn gaps(&self, partition: PartitionId, next: Offset) -> Vec<Range<Offset>> {
+        let (mut all, none) = (Intervals::default(), Intervals::default());
+        all.add(0..narrow(next));
+        let done = self.partitions.get(&partition).map_or(&none, |lane| &lane.done);
+        all.without(done).map(|gap| gap.start.into()..gap.end.into()).collect()
+    }
+
+    /// The offsets at which the group has processed records that this log does not have, for example after an unclean
+    /// election. Other records can be there now.
+    pub fn reused(&self, partition: PartitionId, log: &Log) -> impl Iterator<Item = Range<Offset>> {
+        let epochs = self
+            .partitions
+            .get(&partition)
+            .into_iter()
+            .flat_map(|lane| lane.epochs.iter());
+        let lost = epochs.filter_map(|(epoch, end)| Some(log.end_offset_for(*epoch)?.end_offset..*end));
+        lost.filter(|offsets| !offsets.is_empty())
     }
 }
 
@@ -82,25 +115,17 @@ fn narrow(offset: Offset) -> u32 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::TopicId;
 
     #[test]
-    fn records_passed_without_handling_are_never_read() {
+    fn offsets_passed_without_handling_are_gaps() {
         let partition = TopicId(0).partition_at(1);
         let mut handled = Handled::default();
-        let never_read = |handled: &Handled, next| {
-            let never = handled.never_read(partition, 0, next);
-            (never.records, never.skipped_by_reset)
-        };
-        assert_eq!(never_read(&handled, 0), (0, 0), "it has not begun");
-        handled.reset(partition, 3);
-        assert_eq!(never_read(&handled, 3), (3, 3));
+        assert!(handled.gaps(partition, 0).is_empty(), "it has not begun");
         handled.done(partition, 3..6);
-        handled.done(partition, 8..10);
-        assert_eq!(never_read(&handled, 6), (3, 3));
-        assert_eq!(never_read(&handled, 9), (5, 3));
-        assert_eq!(never_read(&handled, 0), (0, 0), "it reads everything again");
+        handled.processed(partition, 0, 8..10);
+        assert_eq!(handled.gaps(partition, 9), [0..3, 6..8]);
+        assert!(handled.gaps(partition, 0).is_empty(), "it reads everything again");
         handled.done(partition, 0..12);
-        assert_eq!(never_read(&handled, 12), (0, 0));
+        assert!(handled.gaps(partition, 12).is_empty());
     }
 }

@@ -115,7 +115,7 @@ impl ConsumerApp {
         }
         ctx.downstream
             .handled
-            .done(hand.partition, hand.offset..hand.offset + 1);
+            .pass_on(hand.partition, hand.offset, &hand.record);
         self.pass(hand);
     }
 

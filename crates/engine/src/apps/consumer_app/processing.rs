@@ -212,7 +212,9 @@ impl ConsumerApp {
         let subscription = self.consumer.topic_index(partition.topic);
         let forgets = ctx.has_bug(Bug::DedupForgets);
         ctx.downstream.apply(subscription, records, forgets);
-        ctx.downstream.handled.done(partition, first..offset);
+        ctx.downstream
+            .handled
+            .processed(partition, run.entry.leader_epoch, first..offset);
         let operation = self.config.application.stream.operation;
         if operation != Operation::None || ctx.downstream.migration.is_some() {
             self.operate(partition, run, ctx);

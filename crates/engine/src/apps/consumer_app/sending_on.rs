@@ -168,7 +168,9 @@ impl ConsumerApp {
         }
         let failed = &mut self.state.failed_copies;
         failed.retain(|copy| (copy.partition, copy.offset) != (done.from, done.offset));
-        ctx.downstream.handled.done(done.from, done.offset..done.offset + 1);
+        ctx.downstream
+            .handled
+            .pass_on(done.from, done.offset, &done.relayed.record);
     }
 
     /// Sends the copy again if that may help. Otherwise the partition stops at the record.

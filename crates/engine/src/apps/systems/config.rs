@@ -2,7 +2,7 @@
 
 use super::OtherBrokersConfig;
 use crate::base::{Micros, config, named};
-use crate::wire::{Compatibility, Schema};
+use crate::wire::{Compatibility, IsolationLevel, Schema};
 
 named! {
     /// Where the service writes for each request.
@@ -61,6 +61,14 @@ config! {
         /// then again.
         #[setting(1815, "offset.flush.interval.ms", Systems, millis(100, HOUR_MS))]
         pub offset_flush_interval_us: Micros = 60_000_000,
+        /// Whether Kafka Connect has one worker or several. With several, another worker takes the task of one that
+        /// ends, but only after scheduled.rebalance.max.delay.ms. Actions are for the worker with the task.
+        #[setting(1812, "connect.workers", Systems, Choice(&["one", "several"]))]
+        pub has_other_workers: bool = false,
+        /// How long the other workers of Kafka Connect wait for one that has gone, also after a clean stop. Its task
+        /// stands still for that time.
+        #[setting(1822, "scheduled.rebalance.max.delay.ms", Systems, millis(0, HOUR_MS))]
+        pub rebalance_delay_us: Micros = 300_000_000,
         /// Whether the service registers its schema in a schema registry. Its records then have only the schema's id.
         #[setting(1820, "schema.registry", Systems, Choice(&["off", "on"]))]
         pub has_registry: bool = false,
@@ -102,7 +110,7 @@ config! {
     pub struct RegionsConfig as regions_settings {
         /// The topic that MirrorMaker copies to a second cluster. This cluster is then the region east. The region west
         /// has the same settings. There the copy of orders is east.orders. Empty for one region. All actions are
-        /// for east, except region and failover.
+        /// for east, except region, failover, and those for the only MirrorMaker.
         #[setting(1850, "mirror.topic", Systems, OPTIONAL_NAME)]
         pub topic: String = String::new(),
         /// Whether east also copies the topic of west, as west.orders. Without that there is no way back after a
@@ -112,15 +120,38 @@ config! {
         /// How long a message takes from one region to the other.
         #[setting(1860, "mirror.latency.ms", Systems, millis(10, 1_000))]
         pub latency_us: Micros = 80_000,
+        /// How MirrorMaker reads in east. With read_uncommitted it copies aborted records, too. They are plain records
+        /// in west, so even a read_committed consumer gets them there.
+        #[setting(1852, "east.consumer.isolation.level", Systems, Choice(&["read_uncommitted", "read_committed"]))]
+        pub east_isolation: IsolationLevel = IsolationLevel::ReadUncommitted,
+        /// How MirrorMaker reads in west, with mirror.direction=both-ways.
+        #[setting(1862, "west.consumer.isolation.level", Systems, Choice(&["read_uncommitted", "read_committed"]))]
+        pub west_isolation: IsolationLevel = IsolationLevel::ReadUncommitted,
         /// Whether MirrorMaker translates the offsets of the topic's group, and commits them in the other region.
         /// Without them, consumers there start by auto.offset.reset.
         #[setting(1865, "sync.group.offsets.enabled", Systems, Switch)]
         pub syncs_group_offsets: bool = false,
-        /// How often MirrorMaker does that. A failover repeats the records since the last time.
+        /// How often MirrorMaker commits the last translated offsets. They are as old as both intervals together, at
+        /// most. A failover repeats the records of that time.
         #[setting(1870, "sync.group.offsets.interval.seconds", Systems, number(1, 3_600))]
         pub sync_interval_s: u32 = 60,
+        /// How often MirrorMaker translates the group's offsets.
+        #[setting(1872, "emit.checkpoints.interval.seconds", Systems, number(1, 3_600))]
+        pub checkpoint_interval_s: u32 = 60,
+        /// How often MirrorMaker looks for a new group. It translates no offsets until it has found the group. A group
+        /// with consumers from the start of the run counts as known.
+        #[setting(1882, "refresh.groups.interval.seconds", Systems, number(1, 3_600))]
+        pub refresh_groups_interval_s: u32 = 600,
+        /// How often MirrorMaker looks for new partitions, and for a copy that is missing. It does not copy their
+        /// records until then.
+        #[setting(1892, "refresh.topics.interval.seconds", Systems, number(1, 3_600))]
+        pub refresh_topics_interval_s: u32 = 600,
+        /// How often MirrorMaker gives the copy the settings of its source, besides at its start. It removes settings
+        /// that only the copy has.
+        #[setting(1902, "sync.topic.configs.interval.seconds", Systems, number(1, 3_600))]
+        pub sync_configs_interval_s: u32 = 600,
         /// After how many records MirrorMaker notes which offsets of both regions belong together. A translated offset
-        /// can be that many records too early, and more for a group with a large lag.
+        /// can be that many records too early. A group with lag can also repeat about as much as its lag.
         #[setting(1875, "offset.lag.max", Systems, number(0, 1_000_000))]
         pub offset_lag_max: u64 = 100,
         /// Records per second that the producers in west send from the start, when both regions are active.
@@ -131,6 +162,8 @@ config! {
         pub west_consumers: u8 = 0,
         /// Whether this is the setup of the region west, which the world derives from that of east.
         pub is_west: bool = false,
+        /// In the setup of west: whether the group has consumers in east from the start.
+        pub has_group_in_east: bool = false,
     }
 }
 
@@ -143,6 +176,25 @@ impl RegionsConfig {
     /// Whether a topic is the mirrored one, or the copy.
     pub fn concerns(&self, topic: &str) -> bool {
         !self.topic.is_empty() && (topic == self.topic || topic == self.copy())
+    }
+
+    /// Whether a topic is the copy.
+    pub fn is_copy(&self, topic: &str) -> bool {
+        !self.topic.is_empty() && topic == self.copy()
+    }
+
+    /// The name of this region.
+    pub fn region(&self) -> &'static str {
+        if self.is_west { "west" } else { "east" }
+    }
+
+    /// How this region's MirrorMaker reads in the other region.
+    pub fn isolation(&self) -> IsolationLevel {
+        if self.is_west {
+            self.east_isolation
+        } else {
+            self.west_isolation
+        }
     }
 }
 

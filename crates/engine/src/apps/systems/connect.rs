@@ -1,24 +1,36 @@
 //! A worker of Kafka Connect with one source task. The task reads the outbox from the database's log, as Debezium does.
 
-use super::CONNECT_OFFSETS_TOPIC;
-use super::writer::{SystemClient, Writer, keyed};
+use super::writer::{GracefulStop, SystemClient, Writer, keyed};
+use super::{CONNECT_OFFSETS_TOPIC, SystemsConfig};
 use crate::apps::application::{Destination, Partitioning};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, System};
 use crate::client::common::Reader;
-use crate::node::{Alarm, AppTimer, Ctx, Input, Timer};
+use crate::node::{Alarm, AppTimer, Ctx, Input, NodeCommand, Timer};
 use crate::trace::Fact;
 use crate::wire::{Message, WorkMessage};
 
 /// How often the task asks the database for new entries.
 const POLL_US: Micros = 100_000;
+/// The other workers learn of a rebalance with their next heartbeat (`heartbeat.interval.ms` of a worker).
+const HEARTBEAT_US: Micros = 3_000_000;
+/// How long the coordinator waits for a dead worker (`session.timeout.ms` of a worker).
+const SESSION_US: Micros = 10_000_000;
 
-/// The worker. It keeps nothing on its disk: its position is in `connect-offsets` (`KafkaOffsetBackingStore`).
+/// The worker that has the task. It keeps nothing on its disk: its position is in `connect-offsets`
+/// (`KafkaOffsetBackingStore`).
 #[derive(Debug, Clone)]
 pub struct Connect {
     client: SystemClient,
     /// The key of its position.
     name: KeyId,
     flush_interval_us: Micros,
+    /// `scheduled.rebalance.max.delay.ms`, if there are other workers.
+    rebalance_delay_us: Option<Micros>,
+    /// Until when the other workers wait for one that has gone. The task runs nowhere until then.
+    reassigns_at: Option<Micros>,
+    /// Whether the task has failed. It then waits for a restart by hand, and moves nowhere.
+    has_failed: bool,
+    stop: GracefulStop,
     writer: Writer<Written>,
     /// Reads the position after a start.
     loader: Option<Reader>,
@@ -38,8 +50,19 @@ enum Written {
 }
 
 impl Connect {
-    pub(crate) fn new(client: SystemClient, name: KeyId, flush_interval_us: Micros) -> Self {
+    pub(crate) fn new(client: SystemClient, name: KeyId, config: &SystemsConfig) -> Self {
         Self {
+            rebalance_delay_us: config.has_other_workers.then_some(config.rebalance_delay_us),
+            ..Self::alone(client, name, config.offset_flush_interval_us)
+        }
+    }
+
+    fn alone(client: SystemClient, name: KeyId, flush_interval_us: Micros) -> Self {
+        Self {
+            rebalance_delay_us: None,
+            reassigns_at: None,
+            has_failed: false,
+            stop: GracefulStop::default(),
             writer: Writer::new(&client, Some(CONNECT_OFFSETS_TOPIC)),
             loader: Some(Reader::to_the_end_of(CONNECT_OFFSETS_TOPIC, client.bootstrap.clone())),
             client,
@@ -53,11 +76,39 @@ impl Connect {
     }
 
     pub(super) fn killed(&mut self) {
-        *self = Self::new(self.client.clone(), self.name, self.flush_interval_us);
+        *self = Self {
+            rebalance_delay_us: self.rebalance_delay_us,
+            reassigns_at: self.reassigns_at,
+            has_failed: self.has_failed,
+            ..Self::alone(self.client.clone(), self.name, self.flush_interval_us)
+        };
+    }
+
+    /// Notes that the worker has ended. Returns the time at which the other workers assign its task again.
+    ///
+    /// They wait also after a clean stop, and also if the worker is back sooner (KIP-415).
+    pub(crate) fn lose_worker(&mut self, is_clean: bool, now: Micros) -> Option<Micros> {
+        let is_lost = !self.has_failed && self.reassigns_at.is_none();
+        let delay_us = self.rebalance_delay_us.filter(|_| is_lost)?;
+        let noticed = now + HEARTBEAT_US + if is_clean { 0 } else { SESSION_US };
+        Some(*self.reassigns_at.insert(noticed + delay_us))
     }
 
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
+        match (input, self.reassigns_at) {
+            (Input::Command(NodeCommand::ShutDown), _) if self.loader.is_some() => ctx.exit(),
+            (Input::Command(NodeCommand::Wake) | Input::Start, at) if at.is_none_or(|at| at <= ctx.now()) => {
+                (self.reassigns_at, self.has_failed) = (None, false);
+                self.run_task(Input::Start, ctx);
+            }
+            (_, Some(_)) => {}
+            (input, None) => self.run_task(input, ctx),
+        }
+    }
+
+    fn run_task(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
+            Input::Command(NodeCommand::ShutDown) => self.stop.begin(ctx),
             Input::Message {
                 from: NodeId::Broker(from),
                 message,
@@ -73,7 +124,7 @@ impl Connect {
             Input::Message {
                 message: Message::Work(WorkMessage::LogEntry { lsn, item }),
                 ..
-            } if lsn == self.next && self.loader.is_none() => {
+            } if lsn == self.next && self.loader.is_none() && !self.stop.has_begun() => {
                 self.next += 1;
                 let (subject, sequence) = (item.subject, item.sequence);
                 ctx.record_as_cause(Fact::ChangeCaptured { subject, sequence });
@@ -88,9 +139,20 @@ impl Connect {
                     ctx.record(Fact::PositionStored);
                 }
                 // A task fails when it cannot write a record (`errors.tolerance=none`).
-                Some((Written::Event(_), Err(_))) => return ctx.crash(),
+                Some((Written::Event(_), Err(_))) => {
+                    self.has_failed = true;
+                    ctx.record_as_cause(Fact::TaskFailed);
+                    return ctx.crash();
+                }
                 _ => {}
             },
+        }
+        // A task that stops in order stores its position, so the next one repeats nothing.
+        if self.stop.has_begun() && self.writer.pending().len() == 0 {
+            self.flush(ctx);
+        }
+        if self.stop.is_over(self.writer.pending().len() == 0, ctx) {
+            return ctx.exit();
         }
         if self.loader.take_if(|loader| loader.is_done()).is_some() {
             ctx.record_as_cause(Fact::TaskResumed {
@@ -129,6 +191,16 @@ impl Connect {
             );
             self.writer.send_to(to, record, None, Written::Position(position), ctx);
         }
+    }
+
+    /// Whether the status of the task is `FAILED`. If not, it is `RUNNING`, also while its worker is gone.
+    pub fn has_failed(&self) -> bool {
+        self.has_failed
+    }
+
+    /// When the other workers assign the task again, while they wait for its worker.
+    pub fn reassigns_at(&self) -> Option<Micros> {
+        self.reassigns_at
     }
 
     /// How many entries of the database's log it has read, and the position that it has stored. `None` until it has

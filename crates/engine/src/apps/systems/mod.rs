@@ -8,7 +8,6 @@ mod connect;
 mod console_producer;
 mod database;
 mod mirror;
-mod offset_syncs;
 mod other_brokers;
 mod perf_test;
 mod registry;
@@ -20,7 +19,8 @@ pub(crate) use config::{regions_settings, systems_settings};
 pub use connect::Connect;
 pub use console_producer::ConsoleProducer;
 pub use database::Database;
-pub use mirror::Mirror;
+pub(crate) use mirror::MirrorStart;
+pub use mirror::{Mirror, OffsetSyncStore};
 pub(crate) use other_brokers::other_brokers_settings;
 pub use other_brokers::{
     BrokerNotice, ConsumerBusy, Delivery, DeliveryLimit, DeliveryRules, DeliveryTag, KeepAlive, OtherBroker,
@@ -63,6 +63,7 @@ impl SystemNode {
     pub fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         match (&*self, &input) {
             (Self::Link | Self::OtherBroker(_) | Self::Console(_), _) => {}
+            (Self::Connect(_) | Self::Mirror(_), Input::Command(NodeCommand::ShutDown)) => {}
             (_, Input::Command(NodeCommand::ShutDown)) => return ctx.exit(),
             (_, Input::Start) => _ = ctx.record_as_cause(Fact::SystemStarted),
             _ => {}
@@ -85,8 +86,8 @@ impl SystemNode {
             Self::Service(node) => node.killed(),
             Self::Connect(node) => node.killed(),
             Self::Registry(node) => node.killed(),
-            Self::Mirror(node) => node.killed(),
-            Self::Database(_) | Self::Link | Self::OtherBroker(_) | Self::Console(_) => {}
+            // MirrorMaker forgets when it starts.
+            Self::Mirror(_) | Self::Database(_) | Self::Link | Self::OtherBroker(_) | Self::Console(_) => {}
         }
     }
 }

@@ -1,10 +1,10 @@
 //! The producer inside a system.
 
 use crate::apps::application::{Destination, Exception, Handover, Partitioning, RelayedRecord};
-use crate::base::{BrokerId, KeyId, Offset, PartitionId};
+use crate::base::{BrokerId, KeyId, Micros, Offset, PartitionId};
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::log::{Record, Timestamp};
-use crate::node::{Ctx, Input};
+use crate::node::{Alarm, AppTimer, Ctx, Input};
 use std::sync::Arc;
 
 /// What a system needs to connect to Kafka.
@@ -86,6 +86,28 @@ impl<T> Writer<T> {
 
     pub(super) fn is_full(&self) -> bool {
         self.pending.len() >= Self::MOST_PENDING
+    }
+}
+
+/// The stop of a task of Kafka Connect. The task reads no more, and waits for the records that it has sent.
+#[derive(Debug, Clone, Default)]
+pub(super) struct GracefulStop(Alarm);
+
+impl GracefulStop {
+    /// The longest wait (`task.shutdown.graceful.timeout.ms`).
+    const TIMEOUT_US: Micros = 5_000_000;
+
+    pub(super) fn begin(&mut self, ctx: &mut Ctx) {
+        self.0.arm(ctx.now() + Self::TIMEOUT_US, AppTimer::Flush, ctx);
+    }
+
+    pub(super) fn has_begun(&self) -> bool {
+        self.0.due().is_some()
+    }
+
+    /// Returns `true` once: when the task is done, or has no more time.
+    pub(super) fn is_over(&mut self, is_done: bool, ctx: &Ctx) -> bool {
+        self.0.rang(if is_done { Micros::MAX } else { ctx.now() })
     }
 }
 

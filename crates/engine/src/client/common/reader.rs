@@ -1,5 +1,6 @@
 //! A small consumer without a group. It reads partitions of one topic with `read_committed`, as the restore consumer of
-//! Kafka Streams does, and as Connect, MirrorMaker and a schema registry read their topics (`KafkaBasedLog`).
+//! Kafka Streams does, and as Connect and a schema registry read their topics (`KafkaBasedLog`). MirrorMaker chooses
+//! its isolation level.
 
 use crate::base::{BrokerId, ErrorCode, Micros, Offset, PartitionId, TopicId};
 use crate::log::{Record, Timestamp};
@@ -22,7 +23,8 @@ const BACKOFF_US: Micros = 100_000;
 pub(crate) struct Reader {
     topic: Arc<str>,
     bootstrap: Arc<[BrokerId]>,
-    /// Whether it reads all partitions for ever, and not only those that it is given.
+    isolation: IsolationLevel,
+    /// Whether it reads for ever, and not only to the end of each cursor.
     follows: bool,
     /// Whether its brokers are in the other region.
     is_remote: bool,
@@ -68,6 +70,7 @@ impl Reader {
         Self {
             topic,
             bootstrap,
+            isolation: IsolationLevel::ReadCommitted,
             follows: false,
             is_remote: false,
             max_bytes,
@@ -88,9 +91,10 @@ impl Reader {
         reader
     }
 
-    /// A reader of all partitions of a topic in the other region, for ever.
-    pub(crate) fn remote(topic: Arc<str>, bootstrap: Arc<[BrokerId]>) -> Self {
+    /// A reader of a topic in the other region, for ever.
+    pub(crate) fn remote(topic: Arc<str>, bootstrap: Arc<[BrokerId]>, isolation: IsolationLevel) -> Self {
         Self {
+            isolation,
             follows: true,
             is_remote: true,
             ..Self::new(topic, bootstrap, 1 << 20)
@@ -147,15 +151,6 @@ impl Reader {
             self.is_stale = true;
             return;
         };
-        for (partition, _) in image.partitions_of(topic).filter(|_| self.follows) {
-            if self.cursors.iter().all(|cursor| cursor.index != partition.index) {
-                self.cursors.push(Cursor {
-                    index: partition.index,
-                    position: 0,
-                    end: None,
-                });
-            }
-        }
         let open = self.cursors.iter().filter(|cursor| self.follows || !cursor.is_at_end());
         let mut wanted: Vec<(BrokerId, FetchPartition)> = Vec::new();
         for cursor in open {
@@ -181,7 +176,7 @@ impl Reader {
             let request = FetchRequest {
                 replica: None,
                 rack: None,
-                isolation: IsolationLevel::ReadCommitted,
+                isolation: self.isolation,
                 max_wait_us: if self.follows { MAX_WAIT_US } else { BACKOFF_US },
                 min_bytes: 1,
                 max_bytes: u32::MAX,
@@ -232,7 +227,11 @@ impl Reader {
         self.asked.remove(place);
         match response.body {
             ResponseBody::Metadata(image) => {
+                let before = self.topic_id();
                 (self.image, self.is_stale) = (Some(image), false);
+                if self.follows && self.topic_id() != before {
+                    self.cursors.iter_mut().for_each(|cursor| cursor.end = None);
+                }
                 // The topic or a leader may be missing. Then the next request follows at once.
                 self.not_before_us = self.not_before_us.max(now + BACKOFF_US / 10);
             }
@@ -254,6 +253,14 @@ impl Reader {
         };
         match fetched.error {
             ErrorCode::None => {}
+            // The position is not from this log, so no leader epoch tells where they part:
+            // `auto.offset.reset=earliest`.
+            ErrorCode::OffsetOutOfRange
+                if self.follows && cursor.end.is_none() && cursor.position > fetched.log_end =>
+            {
+                cursor.position = fetched.log_start;
+                return;
+            }
             // Retention has deleted the start, or an unclean election the end.
             ErrorCode::OffsetOutOfRange
                 if cursor.position != cursor.position.clamp(fetched.log_start, fetched.log_end) =>

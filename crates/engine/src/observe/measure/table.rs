@@ -109,7 +109,8 @@ measures! { |s|
         [RECORDS "refused" Less] = s.ledger().refused;
     lost (RunOrPartition) "acknowledged records that are missing in the leader’s log"
         [RECORDS "lost" Less] = s.ledger().lost;
-    duplicated (RunOrPartition) "records that are in the leader’s log more than once"
+    duplicated (RunOrPartition) "records that are in the leader’s log more than once, also those of applications and \
+                                 systems"
         [RECORDS "duplicated" Less] = s.ledger().duplicated;
     retried_records (RunOrPartition) "records that producers sent more than once. Retries of an application do not \
         count" [RECORDS "retried by producers" Less] = s.ledger().retried;
@@ -303,9 +304,9 @@ measures! { |s|
         = s.of_key(|key| s.world.counts(Some(key)).sum(), || s.world.counts(None).sum());
     stores_of_key (Key) "stores that have a count of the key" = s.of_key(|key| s.world.counts(Some(key)).count() as u64, || 0);
     miscounted (Run) "the difference between these counts and the records that the group has processed. Late records \
-        count as missing" = s.world.counts(None).sum::<u64>().abs_diff(s.effects().applied);
+        count as missing" = s.world.counts(None).sum::<u64>().abs_diff(s.world.sink().applied);
     counted_twice (Run) "by how much these counts are too high"
-        = s.world.counts(None).sum::<u64>().saturating_sub(s.effects().applied);
+        = s.world.counts(None).sum::<u64>().saturating_sub(s.world.sink().applied);
     late_records (Run) "records that came after their window had closed" = s.world.stream().late;
     dropped_records (Run) "these, and the records that Kafka Streams has dropped because they have no key or no value"
         = s.world.stream().late + s.world.stream().incomplete;
@@ -321,11 +322,15 @@ measures! { |s|
     only_in_database (Run) "rows without an event in the topic" = s.world.agreement().map(|both| both.only_in_database);
     only_in_kafka (Run) "events without a row" = s.world.agreement().map(|both| both.only_in_kafka);
     events_repeated (Run) "events that are in the service's topic again" = s.world.agreement().map(|both| both.repeated);
+    connect_failed (Run) "1 if the task of Kafka Connect has failed, else 0"
+        = s.world.connect().map(|connect| u64::from(connect.has_failed()));
     schemas (Run) "schemas in the registry" = s.world.registry().map(|registry| registry.schemas().len() as u64);
 
     // Two regions.
-    not_mirrored (Run) "records of east that are not in west"
+    not_mirrored (Run) "records of east that are not in west, without aborted ones that MirrorMaker leaves out"
         = s.world.mirrored_from(Region::East).map(|east| east.not_copied);
+    aborted_mirrored (Run) "aborted records that MirrorMaker has copied. They are plain records in the other region"
+        = s.mirrored(|from| from.aborted_copied);
     processed_in_both (Run) "records that the group has processed in both regions"
         = s.mirrored(|from| from.processed_twice);
     processed_nowhere (Run) "records that it has processed in neither"

@@ -132,15 +132,6 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
     let (name, command) = command.split();
     let topic = name.filter(|_| command.fact().scope() == Scope::Topic);
     match topic.map_or(Ok(0), |name| find_in(setup, Scope::Topic, name)) {
-        Ok(topic)
-            if matches!(command, Command::AddPartitions(_))
-                && setup.systems.regions.concerns(&setup.topics[topic].name) =>
-        {
-            return problem(
-                ["mirror.topic"],
-                "partitions cannot be added to a mirrored topic here".to_owned(),
-            );
-        }
         Ok(topic) => super::keying::live(command, setup, topic)?,
         Err(_) if setup.commands.iter().any(|(_, other)| other.created_topic() == topic) => {}
         Err(message) => return problem(["more.topics", "topic"], message),
@@ -150,6 +141,7 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
         ..
     } = command
         && !setup.systems.has(*system)
+        && !(*system == System::Mirror && setup.systems.has(System::Link))
     {
         let message = format!(
             "{}: {} does not have {}",

@@ -3,9 +3,34 @@
 use super::{SetupProblem, problem};
 use crate::apps::application::MigrationStep;
 use crate::base::System;
-use crate::setup::Setup;
+use crate::setup::{Setting, Setup};
+
+/// Refuses the settings of Connect's workers and of MirrorMaker in a run in which they can have no effect.
+fn without_effect(setup: &Setup) -> Result<(), SetupProblem> {
+    let own = &setup.systems;
+    let connect = (own.has(System::Connect), "service.writes=outbox");
+    let workers = (own.has_other_workers, "connect.workers=several");
+    let mirror = (own.has(System::Link), "mirror.topic");
+    let way_back = (own.has(System::Mirror), "mirror.topic and mirror.direction=both-ways");
+    for (name, (has, needed)) in [
+        ("connect.workers", connect),
+        ("scheduled.rebalance.max.delay.ms", workers),
+        ("east.consumer.isolation.level", mirror),
+        ("west.consumer.isolation.level", way_back),
+        ("emit.checkpoints.interval.seconds", mirror),
+        ("refresh.groups.interval.seconds", mirror),
+        ("refresh.topics.interval.seconds", mirror),
+        ("sync.topic.configs.interval.seconds", mirror),
+    ] {
+        if !has && Setting::find(name).is_some_and(|setting| setting.read(setup) != setting.default()) {
+            return problem([name], format!("{name} has no effect without {needed}"));
+        }
+    }
+    Ok(())
+}
 
 pub(super) fn service(setup: &Setup) -> Result<(), SetupProblem> {
+    without_effect(setup)?;
     let name = &setup.systems.service_topic;
     let message = match setup.find_topic(name) {
         _ if name.is_empty() => return Ok(()),

@@ -1,6 +1,7 @@
 //! The audit: which records are in the leaders' logs, and which are there twice. Reads each log once, and then only new
 //! records.
 
+use super::repeats::Repeats;
 use crate::base::{BrokerId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId};
 use crate::log::Log;
 use crate::server::broker::Replica;
@@ -11,6 +12,7 @@ use crate::wire::PartitionState;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Audit {
     partitions: Vec<Shelf>,
+    repeats: Repeats,
 }
 
 /// Records found in the log of one partition.
@@ -49,9 +51,23 @@ impl Audit {
                 self.partitions.resize_with(index + 1, Shelf::default);
             }
             if let Some((speaker, log)) = world.speaker(id, state) {
-                self.partitions[index].read(speaker, log);
+                if self.partitions[index].read(speaker, log) {
+                    self.repeats = Repeats::default();
+                }
             }
         }
+        if Repeats::are_possible(world) {
+            for (id, state) in world.topic_partitions() {
+                if let Some((_, log)) = world.speaker(id, state) {
+                    self.repeats.read(id.index, log);
+                }
+            }
+        }
+    }
+
+    /// By partition: the records that applications and systems have stored more than once.
+    pub(crate) fn repeats(&self) -> impl Iterator<Item = u64> {
+        self.repeats.by_partition()
     }
 
     /// Returns whether all logs are read to their ends.
@@ -81,16 +97,17 @@ impl Shelf {
         (self.speaker, self.read_to, self.rewrites) == (Some(speaker), log.end(), log.rewrites())
     }
 
-    fn read(&mut self, speaker: Speaker, log: &Log) {
+    /// Returns whether it has begun again.
+    fn read(&mut self, speaker: Speaker, log: &Log) -> bool {
         if self.has_read(speaker, log) {
-            return;
+            return false;
         }
         // A leader only appends. A different log, or one that may have been truncated, is read again from its start.
-        if self.speaker != Some(speaker)
+        let is_other = self.speaker != Some(speaker)
             || !speaker.leads
             || log.end() < self.read_to
-            || self.rewrites != log.rewrites()
-        {
+            || self.rewrites != log.rewrites();
+        if is_other {
             self.lanes.clear();
             (self.read_to, self.rewrites) = (0, log.rewrites());
             self.speaker = Some(speaker);
@@ -114,6 +131,7 @@ impl Shelf {
             }
         }
         self.read_to = log.end();
+        is_other
     }
 }
 

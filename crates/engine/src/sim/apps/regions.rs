@@ -1,16 +1,16 @@
 //! The second region. It is a world of its own, with its own brokers, controllers and groups. Both worlds share only
 //! the time, and the link that MirrorMaker fetches over.
 
+use crate::apps::systems::MirrorStart;
 use crate::apps::workload::Rate;
-use crate::base::{BrokerId, EventId, Micros, NodeId, Offset, System};
-use crate::log::LogEntry;
-use crate::server::broker::Replica;
+use crate::base::{BrokerId, EventId, Micros, NodeId, System};
+use crate::log::{LogEntry, Record};
 use crate::setup::Setup;
 use crate::sim::network::link::Parcel;
 use crate::sim::queue::Due;
 use crate::sim::{Command, Focus, World};
 use crate::trace::{Fact, ProcessFault, Region};
-use crate::wire::Message;
+use crate::wire::{IsolationLevel, Message};
 
 /// How often west catches up with east. No message over the link is faster, so none arrives in the past.
 const ROUND_US: Micros = 10_000;
@@ -25,8 +25,10 @@ pub(crate) type Crossing = (Micros, BrokerId, Message);
 pub struct Mirrored {
     /// Offsets that were used in the region's topic.
     pub written: u64,
-    /// Its records that are not in the other region.
+    /// Its records that are not in the other region. Aborted ones do not count if MirrorMaker leaves them out.
     pub not_copied: u64,
+    /// Its aborted records that are plain records in the other region.
+    pub aborted_copied: u64,
     /// Those that the group has processed in both regions.
     pub processed_twice: u64,
 }
@@ -37,6 +39,42 @@ impl World {
             let setup = west_of(&self.setup, mirrored.topic, mirrored.group);
             self.west = Some(Box::new(World::with_dictionary(&setup, (*self.dictionary).clone())));
             self.queue.push(0, Due::Round(System::Link));
+        }
+    }
+
+    /// What this region's MirrorMaker finds at the start.
+    pub(crate) fn mirror_start(&self) -> Option<MirrorStart> {
+        let (own, regions) = (self.mirrored()?, &self.setup.systems.regions);
+        Some(MirrorStart {
+            partitions: own.topic().partitions,
+            replication_factor: self.mirror_copy()?.topic().replication_factor,
+            group: own.group().name().into(),
+            knows_group: if regions.is_west {
+                regions.has_group_in_east
+            } else {
+                regions.west_consumers > 0
+            },
+        })
+    }
+
+    /// Executes a command in one region now. It does nothing in a region that the run does not have.
+    pub fn command_in(&mut self, region: Region, command: &Command) {
+        match (region, &mut self.west) {
+            (Region::East, _) => self.command(command),
+            (Region::West, Some(west)) => {
+                west.run_until(self.now);
+                west.command(command);
+            }
+            (Region::West, None) => {}
+        }
+    }
+
+    /// Applies a fault to the only MirrorMaker, which runs in west.
+    pub(crate) fn fault_mirror_in_west(&mut self, fault: ProcessFault, command: &Command) {
+        let node = NodeId::System(System::Mirror);
+        match self.region(Region::West).unwrap_or(self).why_not(node, fault) {
+            Some(why) => self.had_no_effect(command, why),
+            None => self.command_in(Region::West, &Command::Process { node, fault }),
         }
     }
 
@@ -74,7 +112,7 @@ impl World {
         west.run_until(self.now);
         self.arrive_from(&mut west);
         for event in west.trace.since(seen) {
-            if let Fact::Mirrored { .. } | Fact::OffsetsTranslated { .. } = event.fact {
+            if let Fact::Mirrored { .. } | Fact::OffsetsTranslated { .. } | Fact::TaskFailed = event.fact {
                 self.trace.record(self.now, event.node, 0, event.fact);
             }
         }
@@ -171,16 +209,36 @@ impl World {
     #[must_use]
     pub fn mirrored_from(&self, region: Region) -> Option<Mirrored> {
         let (source, target) = (self.region(region)?.mirrored()?, self.region(region.other())?);
-        let copied = |index| target.mirror().map_or(0, |mirror| mirror.copied_to(index));
+        let copy = target.mirror_copy()?.topic_id();
+        let in_copy = target.mirror().zip(copy).and_then(|(mirror, id)| mirror.written_to(id));
+        let is_copied = |record: &Record| in_copy.is_some_and(|all| all.has(record.subject, record.sequence));
+        let skips_aborted = target.setup.systems.regions.isolation() == IsolationLevel::ReadCommitted;
+        let (mut not_copied, mut aborted_copied) = (0, 0);
+        for log in source.longest_logs().map(|replica| replica.log()) {
+            for entry in log.entries_from(log.start()) {
+                let records = &entry.batch.records()[entry.place_of(log.start())..];
+                // MirrorMaker copies in order, so the ends of a batch tell about the records between them.
+                let missing = if records.first().into_iter().chain(records.last()).all(is_copied) {
+                    0
+                } else {
+                    records.iter().filter(|record| !is_copied(record)).count()
+                };
+                let is_aborted = log.is_aborted(entry);
+                not_copied += if is_aborted && skips_aborted { 0 } else { missing as u64 };
+                aborted_copied += if is_aborted {
+                    (records.len() - missing) as u64
+                } else {
+                    0
+                };
+            }
+        }
         let written = source.longest_logs().map(|replica| replica.log().end()).sum();
         let sinks = [source.applied(), target.mirror_copy()?.applied()];
         let twice = sinks[0].zip(sinks[1]).map_or(0, |(here, there)| here.common(there));
         Some(Mirrored {
             written,
-            not_copied: (0..)
-                .zip(source.longest_logs())
-                .map(|(index, replica)| records_from(replica, copied(index)))
-                .sum(),
+            not_copied,
+            aborted_copied,
             processed_twice: twice,
         })
     }
@@ -201,10 +259,29 @@ impl World {
     }
 }
 
-/// The records from an offset on. Markers do not count, because MirrorMaker does not copy them.
-fn records_from(replica: &Replica, offset: Offset) -> u64 {
-    let records = replica.log().entries_from(offset).flat_map(LogEntry::records);
-    records.filter(|(at, _)| *at >= offset).count() as u64
+impl<'w> Focus<'w> {
+    /// The topic in west that has the same records, with the same group: the copy of the mirrored topic, or the source
+    /// of the copy. `None` for other topics and groups, and for a focus in west.
+    #[must_use]
+    pub fn in_west(self) -> Option<Self> {
+        let west = self.world().west.as_deref()?;
+        let (own, copy) = (west.mirrored()?, west.mirror_copy()?);
+        let mut pairs = [(own, copy), (copy, own)].into_iter();
+        pairs.find_map(|(like, other)| ((like.topic, like.group) == (self.topic, self.group)).then_some(other))
+    }
+
+    /// What became of the topic's records in both regions. For the copy, these are the records of west. `None` for a
+    /// topic that MirrorMaker does not touch.
+    #[must_use]
+    pub fn in_both_regions(self) -> Option<(Region, Mirrored)> {
+        let (regions, name) = (&self.setup.systems.regions, &self.topic().name);
+        let region = if regions.is_copy(name) {
+            Region::West
+        } else {
+            Region::East
+        };
+        Some((region, regions.concerns(name).then(|| self.mirrored_from(region))??))
+    }
 }
 
 /// The setup of west: the same cluster, topics and groups. Only the mirrored topic has traffic.
@@ -212,6 +289,8 @@ fn west_of(east: &Setup, topic: usize, group: usize) -> Setup {
     let mut west = east.clone();
     let mut regions = east.systems.regions.clone();
     let copy_in_east = regions.copy();
+    let (own, producers_start_us) = (&east.groups[group], east.topics[topic].producers_start_us);
+    regions.has_group_in_east = own.consumers > 0 && own.consumers_start_us <= producers_start_us;
     regions.is_west = true;
     for own in west.topics.iter_mut() {
         (own.workload.rate, own.workload.listed, own.share_groups) = Default::default();

@@ -11,8 +11,8 @@ use crate::log::{CleanupPolicy, LogConfig};
 use crate::node::{ConsumerFault, NewTopic, NodeCommand};
 use crate::sim::queue::Due;
 use crate::sim::start::bootstrap;
-use crate::sim::{Command, Focus, ProcessState, World};
-use crate::trace::ProcessFault;
+use crate::sim::{Command, Focus, Node, ProcessState, World};
+use crate::trace::{Fact, ProcessFault};
 use crate::wire::{Acks, Schema, SeekTo};
 use std::sync::Arc;
 
@@ -93,7 +93,7 @@ impl World {
                 )))
             }
             System::Connect if let Some(name) = self.key("outbox-connector") => {
-                let connect = Connect::new(client(&own.name, &patient), name, config.offset_flush_interval_us);
+                let connect = Connect::new(client(&own.name, &patient), name, config);
                 SystemNode::Connect(Box::new(connect))
             }
             System::Registry => {
@@ -104,13 +104,9 @@ impl World {
                 let client = client(SCHEMAS_TOPIC, &ProducerConfig::default());
                 SystemNode::Registry(Box::new(Registry::new(client, config.compatibility, keys)))
             }
-            System::Mirror => {
-                let group = self.mirrored().map_or("", |focus| focus.group().name()).into();
-                SystemNode::Mirror(Box::new(Mirror::new(
-                    client(&config.regions.copy(), &patient),
-                    config,
-                    group,
-                )))
+            System::Mirror if let Some(start) = self.mirror_start() => {
+                let client = client(&config.regions.copy(), &patient);
+                SystemNode::Mirror(Box::new(Mirror::new(client, config, start)))
             }
             System::Database => SystemNode::Database(Database::default()),
             System::RabbitMq | System::Sqs | System::Pulsar => {
@@ -201,6 +197,28 @@ impl World {
             _ => return self.order(node, NodeCommand::CrashBetween, cause),
         }
         self.order(node, NodeCommand::Wake, cause);
+    }
+
+    /// Notes the end of the worker that has Connect's task, and schedules the task's next start.
+    pub(crate) fn lose_connect_worker(&mut self, is_clean: bool) {
+        let now = self.now;
+        if let Some((Node::System(SystemNode::Connect(connect)), _)) = self.nodes.get(NodeId::System(System::Connect))
+            && let Some(at) = connect.lose_worker(is_clean, now)
+        {
+            self.queue.push(at, Due::Round(System::Connect));
+        }
+    }
+
+    /// Gives Connect's task to another worker, or to the old one if it is back.
+    pub(crate) fn reassign_task(&mut self) {
+        let node = NodeId::System(System::Connect);
+        let ended = self.processes.resident(node).map_or(0, |worker| worker.died);
+        let cause = self.trace.record(self.now, node, ended, Fact::TaskReassigned);
+        if self.is_there(node) {
+            self.order(node, NodeCommand::Wake, cause);
+        } else {
+            self.fault(node, ProcessFault::Start, cause);
+        }
     }
 
     /// Does to the consumers of the other brokers what happens to a consumer of the group beside them.

@@ -13,8 +13,8 @@ use crate::wire::AdminRequest;
 #[derive(Debug, Clone)]
 pub(crate) struct ControllerCall {
     request: AdminRequest,
-    /// The command that led to the request.
-    command: Command,
+    /// The command that led to the request; `None` for the request of a system.
+    command: Option<Command>,
     cause: EventId,
     until_us: Micros,
 }
@@ -46,10 +46,24 @@ impl World {
     pub(crate) fn ask_controller(&mut self, request: AdminRequest, command: &Command, cause: EventId) {
         self.administer(ControllerCall {
             request,
-            command: command.clone(),
+            command: Some(command.clone()),
             cause,
             until_us: self.now + API_TIMEOUT_US,
         });
+    }
+
+    /// Queues the requests that a system has just made. They are not repeated, because the system looks again.
+    #[inline(never)]
+    pub(crate) fn queue_admin_requests(&mut self) {
+        for (request, cause) in self.outbox.admin.drain(..) {
+            let call = ControllerCall {
+                request,
+                command: None,
+                cause,
+                until_us: self.now,
+            };
+            self.queue.push(self.now, Due::Admin(Box::new(call)));
+        }
     }
 
     /// Gives an administrator's request to a running node, which answers immediately.
@@ -105,24 +119,26 @@ impl World {
 
     /// Sends the request to the active controller, or schedules a retry if there is none.
     pub(crate) fn administer(&mut self, call: ControllerCall) {
-        if matches!(call.command, Command::RemoveBroker(broker) if self.is_there(broker.into())) {
-            self.had_no_effect(
-                &call.command,
-                "it was started again before a controller could unregister it",
-            );
+        if let Some(command @ Command::RemoveBroker(broker)) = &call.command
+            && self.is_there((*broker).into())
+        {
+            self.had_no_effect(command, "it was started again before a controller could unregister it");
         } else if let Some(controller) = self.active_controller() {
             let request = NodeCommand::Admin(call.request.clone());
-            match self.ask_at_once(NodeId::Controller(controller), request, call.cause) {
-                Ok(()) => self.accepted(&call.request, &call.command, call.cause),
-                Err(error) => self.refused(&call.command, error),
+            let result = self.ask_at_once(NodeId::Controller(controller), request, call.cause);
+            match (result, &call.command, &call.request) {
+                (Ok(()), Some(command), request) => self.accepted(request, command, call.cause),
+                (Ok(()), None, AdminRequest::CreateTopic(topic)) => self.adopt_topic(topic, call.cause),
+                (Err(error), Some(command), _) => self.refused(command, error),
+                (_, None, _) => {}
             }
         } else if self.now < call.until_us {
             self.queue.push(self.now + RETRY_BACKOFF_US, Due::Admin(Box::new(call)));
-        } else {
+        } else if let Some(command) = &call.command {
             let error = ErrorCode::RequestTimedOut;
             self.trace
                 .record(self.now, NodeId::User, call.cause, Fact::AdminRefused { error });
-            self.refused(&call.command, error);
+            self.refused(command, error);
         }
     }
 }

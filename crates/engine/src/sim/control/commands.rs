@@ -1,7 +1,7 @@
 //! Executes commands, as an administrator at a terminal would.
 
 use crate::apps::application::{ProducerCall, Role};
-use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId};
+use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId, System};
 use crate::client::admin::Work;
 use crate::node::NodeCommand;
 use crate::setup::{Limits, Scope};
@@ -112,6 +112,10 @@ impl World {
             Command::Send { key, value, partition } => {
                 return self.send_by_hand(topic, key.as_deref(), value, *partition, cause);
             }
+            Command::Process {
+                node: NodeId::System(System::Mirror),
+                fault,
+            } if self.mirror().is_none() => return self.fault_mirror_in_west(*fault, command),
             Command::Process { node, fault } => {
                 return match self.why_not(*node, *fault) {
                     Some(why) => self.had_no_effect(command, why),

@@ -66,7 +66,7 @@ impl World {
         let before = self.image().topic(name).map_or(0, |(_, state)| state.partitions);
         let count = self.with_room(before, fields.number("partitions").unwrap_or(0))?;
         let is_drawn = self.setup.find_topic(name);
-        if is_drawn.is_some_and(|topic| !self.has_room_for(topic, count)) || self.setup.systems.regions.concerns(name) {
+        if is_drawn.is_some_and(|topic| !self.has_room_for(topic, count)) {
             return Err(ErrorCode::PolicyViolation);
         }
         Ok(AdminRequest::CreatePartitions {
@@ -98,7 +98,9 @@ impl World {
         let (setup, producers) = (self.setup.clone(), producers_of(&self.setup, topic));
         let source = Source::new(&setup.topics[topic], Arc::make_mut(&mut self.dictionary));
         if known.is_some() {
-            (self.sources[topic], self.audits[topic]) = (source, Audit::default());
+            // The new records must not have the numbers of old ones, which a group or another region may know.
+            let old = std::mem::replace(&mut self.sources[topic], source);
+            (self.sources[topic].subjects, self.audits[topic]) = (old.subjects, Audit::default());
             self.trace.accounts.restart_topic(topic);
             for (number, producer) in setup.producers_of(topic).zip(producers) {
                 let old = &mut self.nodes.producers[usize::from(number) - 1].0;

@@ -3,8 +3,8 @@
 use crate::brokers::Captions;
 use crate::brokers::label::LabelTone;
 use crate::brokers::layout::Layout;
-use crate::disks::DisksScene;
 use crate::clients::ClientsScene;
+use crate::disks::DisksScene;
 use crate::flow::{FlowModel, FlowRequest, FlowScene, Ink, Motion, Shape};
 use crate::groups::GroupsScene;
 use crate::groups::chart::Chart;

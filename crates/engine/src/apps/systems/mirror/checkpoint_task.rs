@@ -1,0 +1,156 @@
+//! Translates the offsets of a group, and commits them in the target (`MirrorCheckpointTask`, KIP-545).
+//!
+//! One timer translates, and another commits the last result. So a committed offset can be two intervals old.
+
+use super::call::{Period, RepeatedCall, SOURCE_GROUP, TARGET_GROUP, seconds};
+use super::source_task::SourceTask;
+use crate::apps::systems::RegionsConfig;
+use crate::base::{BrokerId, ErrorCode, GroupId, Offset, PartitionId, ShortMap};
+use crate::node::Ctx;
+use crate::trace::Fact;
+use crate::wire::{OffsetCommitRequest, RequestBody, ResponseBody};
+use std::sync::Arc;
+
+/// The task first reads the topic of the pairs in the source: its metadata, its end, and its records.
+const ROUND_TRIPS_TO_LOAD: u64 = 3;
+
+/// The task, and the connector's search for its group.
+#[derive(Debug, Clone)]
+pub(super) struct CheckpointTask {
+    config: RegionsConfig,
+    group: GroupId,
+    /// Whether the connector has found the group. Only then there is a task.
+    is_found: bool,
+    /// By partition: the group's offset in the source, and its translation. They outlive the process, in a topic.
+    checkpoints: ShortMap<u16, (Offset, Offset)>,
+    /// Reads the group's offsets in the source.
+    reading: RepeatedCall,
+    /// Commits the checkpoints in the target.
+    committing: RepeatedCall,
+    syncs: Period,
+}
+
+impl CheckpointTask {
+    pub(super) fn new(config: RegionsConfig, group: GroupId, is_found: bool, bootstrap: &Arc<[BrokerId]>) -> Self {
+        Self {
+            config,
+            group,
+            is_found,
+            checkpoints: ShortMap::default(),
+            reading: RepeatedCall::new(bootstrap.clone()),
+            committing: RepeatedCall::new(bootstrap.clone()),
+            syncs: Period::default(),
+        }
+    }
+
+    /// Starts the timers, or the search for the group. Checkpoints that are not committed have no effect here, so
+    /// without `sync.group.offsets.enabled` it does nothing.
+    pub(super) fn start(&mut self, ctx: &mut Ctx) {
+        self.committing.end();
+        if !self.config.syncs_group_offsets {
+            return;
+        } else if !self.is_found {
+            return self.reading.repeat_in(0, ctx);
+        }
+        self.reading.repeat_in(seconds(self.config.checkpoint_interval_s), ctx);
+        let loading_us = ROUND_TRIPS_TO_LOAD * 2 * self.config.latency_us;
+        self.syncs
+            .start_in(loading_us + seconds(self.config.sync_interval_s), ctx);
+    }
+
+    pub(super) fn poll(&mut self, ctx: &mut Ctx) {
+        if self.syncs.is_due(seconds(self.config.sync_interval_s), ctx) && !self.checkpoints.is_empty() {
+            self.committing.begin(ctx);
+        }
+        for (call, correlation) in [(&mut self.reading, SOURCE_GROUP), (&mut self.committing, TARGET_GROUP)] {
+            if call.is_due(ctx) {
+                call.send(None, correlation, RequestBody::FindCoordinator(self.group.clone()), ctx);
+            }
+        }
+    }
+
+    /// Handles a response from the source. The wait for the next round begins when this one ends, so the two timers
+    /// drift apart.
+    pub(super) fn on_source(&mut self, response: ResponseBody, task: &SourceTask, ctx: &mut Ctx) {
+        match response {
+            _ if !self.reading.is_waiting() => {}
+            ResponseBody::FindCoordinator(found) if found.coordinator.is_some() => {
+                let request = RequestBody::OffsetFetch(self.group.clone());
+                self.reading.send(found.coordinator, SOURCE_GROUP, request, ctx);
+            }
+            ResponseBody::OffsetFetch(source) if source.error == ErrorCode::None => {
+                if self.is_found {
+                    self.translate(&source.offsets, task);
+                    self.reading.repeat_in(seconds(self.config.checkpoint_interval_s), ctx);
+                } else if source.offsets.is_empty() {
+                    self.reading
+                        .repeat_in(seconds(self.config.refresh_groups_interval_s), ctx);
+                } else {
+                    self.is_found = true;
+                    self.start(ctx);
+                }
+            }
+            _ => self.reading.retry(ctx),
+        }
+    }
+
+    /// A checkpoint goes back only if the group has gone back in the source (`checkpointIsMoreRecent`). So it stays
+    /// too late if the copy is deleted and made again.
+    fn translate(&mut self, offsets: &[(PartitionId, Offset)], task: &SourceTask) {
+        let source = task.topics().map(|(source, _)| source);
+        for (partition, committed) in offsets.iter().filter(|(id, _)| Some(id.topic) == source) {
+            let last = self.checkpoints.get(&partition.index);
+            if let Some(translated) = task.translate(partition.index, *committed)
+                && last.is_none_or(|last| *committed < last.0 || translated > last.1)
+            {
+                self.checkpoints.insert(partition.index, (*committed, translated));
+            }
+        }
+    }
+
+    /// Handles a response from the target. MirrorMaker never moves an offset back, and the coordinator refuses the
+    /// commit while the group has members (`syncGroupOffset`).
+    pub(super) fn on_target(&mut self, from: BrokerId, response: ResponseBody, task: &SourceTask, ctx: &mut Ctx) {
+        match response {
+            _ if !self.committing.is_waiting() => {}
+            ResponseBody::FindCoordinator(found) if found.coordinator.is_some() => {
+                let request = RequestBody::OffsetFetch(self.group.clone());
+                self.committing.send(found.coordinator, TARGET_GROUP, request, ctx);
+            }
+            ResponseBody::OffsetFetch(target) if target.error == ErrorCode::None => {
+                let offsets = self.ahead_of(&target.offsets, task);
+                if offsets.is_empty() {
+                    return self.committing.end();
+                }
+                let commit = OffsetCommitRequest {
+                    group: self.group.clone(),
+                    member: "".into(),
+                    instance: None,
+                    generation: None,
+                    offsets,
+                };
+                self.committing
+                    .send(Some(from), TARGET_GROUP, RequestBody::OffsetCommit(commit), ctx);
+            }
+            ResponseBody::OffsetCommit(answer) if !answer.error.is_retriable() => {
+                self.committing.end();
+                if answer.error == ErrorCode::None {
+                    let region = self.config.region();
+                    ctx.record(Fact::OffsetsTranslated { region });
+                }
+            }
+            _ => self.committing.retry(ctx),
+        }
+    }
+
+    /// The checkpoints that are ahead of the group's offsets in the target.
+    fn ahead_of(&self, committed: &[(PartitionId, Offset)], task: &SourceTask) -> Vec<(PartitionId, Offset)> {
+        let Some((_, copy)) = task.topics() else {
+            return Vec::new();
+        };
+        let all = self.checkpoints.iter();
+        all.map(|(index, (_, translated))| (copy.partition_at(*index), *translated))
+            .filter(|(id, new)| !committed.iter().any(|(of, old)| of == id && old >= new))
+            .collect()
+    }
+}

@@ -1,0 +1,152 @@
+//! Keeps the copy like its source: its existence, its partitions and its settings (`MirrorSourceConnector`).
+
+use super::call::{Period, RepeatedCall, SOURCE_TOPICS, TARGET_TOPICS, seconds};
+use crate::apps::systems::RegionsConfig;
+use crate::base::{BrokerId, TopicId};
+use crate::log::LogConfig;
+use crate::node::Ctx;
+use crate::wire::{AdminRequest, ConfigEntry, LogChange, MetadataImage, NewTopic, RequestBody, TopicState};
+use std::sync::Arc;
+
+/// The settings of a topic that are neither copied nor removed (`DefaultConfigPropertyFilter`).
+const EXCLUDED: [&str; 5] = [
+    "follower.replication.throttled.replicas",
+    "leader.replication.throttled.replicas",
+    "message.timestamp.type",
+    "min.insync.replicas",
+    "unclean.leader.election.enable",
+];
+
+/// The connector. Each of its rounds reads the metadata of the source, and then that of the target.
+#[derive(Debug, Clone)]
+pub(super) struct SourceConnector {
+    config: RegionsConfig,
+    replication_factor: u8,
+    /// Whether it has ever seen both topics. The run creates them, so it waits for them at first.
+    has_seen_topics: bool,
+    describing: RepeatedCall,
+    source: Option<Arc<MetadataImage>>,
+    refreshes: Period,
+    config_syncs: Period,
+    /// What the present round does.
+    is_refreshing: bool,
+    is_syncing_configs: bool,
+}
+
+impl SourceConnector {
+    pub(super) fn new(config: RegionsConfig, replication_factor: u8, bootstrap: Arc<[BrokerId]>) -> Self {
+        Self {
+            config,
+            replication_factor,
+            has_seen_topics: false,
+            describing: RepeatedCall::new(bootstrap),
+            source: None,
+            refreshes: Period::default(),
+            config_syncs: Period::default(),
+            is_refreshing: false,
+            is_syncing_configs: false,
+        }
+    }
+
+    pub(super) fn start(&mut self, ctx: &mut Ctx) {
+        self.describing.end();
+        self.refreshes.start_in(0, ctx);
+        self.config_syncs.start_in(0, ctx);
+    }
+
+    pub(super) fn poll(&mut self, ctx: &mut Ctx) {
+        let refreshes = self
+            .refreshes
+            .is_due(seconds(self.config.refresh_topics_interval_s), ctx);
+        let syncs = self
+            .config_syncs
+            .is_due(seconds(self.config.sync_configs_interval_s), ctx);
+        self.is_refreshing |= refreshes;
+        self.is_syncing_configs |= syncs;
+        if refreshes || syncs {
+            self.describing.begin(ctx);
+        }
+        if self.describing.is_due(ctx) {
+            self.describing.send(None, SOURCE_TOPICS, RequestBody::Metadata, ctx);
+        }
+    }
+
+    pub(super) fn on_source(&mut self, image: Arc<MetadataImage>, ctx: &mut Ctx) {
+        if self.describing.is_waiting() {
+            self.source = Some(image);
+            self.describing.send(None, TARGET_TOPICS, RequestBody::Metadata, ctx);
+        }
+    }
+
+    /// Compares both clusters, and changes the target. At the end of a refresh, returns the number of partitions to
+    /// copy, and the id of the copy.
+    pub(super) fn on_target(&mut self, target: &MetadataImage, ctx: &mut Ctx) -> Option<(u16, TopicId)> {
+        let source = self.source.take().filter(|_| self.describing.is_waiting())?;
+        let name: Arc<str> = self.config.copy().into();
+        let (original, copy) = (source.topic(&self.config.topic), target.topic(&name));
+        self.has_seen_topics |= original.is_some() && copy.is_some();
+        // The admin client does not wait here for the result of a change, so the round begins again.
+        self.describing.retry(ctx);
+        let mut found = None;
+        match (original, copy) {
+            _ if !self.has_seen_topics => return None,
+            (Some((_, original)), None) if self.is_refreshing => {
+                self.is_syncing_configs = true;
+                ctx.administer(AdminRequest::CreateTopic(Box::new(NewTopic {
+                    name,
+                    partitions: original.partitions,
+                    replication_factor: self.replication_factor,
+                    ..NewTopic::default()
+                })));
+                return None;
+            }
+            (Some((_, original)), Some((_, copy))) if self.is_refreshing && copy.partitions < original.partitions => {
+                ctx.administer(AdminRequest::CreatePartitions {
+                    topic: name,
+                    count: original.partitions,
+                    replicas: Vec::new(),
+                });
+                return None;
+            }
+            (Some((_, original)), Some((id, copy))) => {
+                if self.is_syncing_configs {
+                    sync_configs((&source, original), (target, copy), ctx);
+                }
+                found = self.is_refreshing.then_some((original.partitions, id));
+            }
+            _ => {}
+        }
+        (self.is_refreshing, self.is_syncing_configs) = (false, false);
+        self.describing.end();
+        found
+    }
+}
+
+/// Gives the copy the settings of the source. A setting that only the copy has is deleted (`syncTopicConfigs`).
+fn sync_configs(source: (&MetadataImage, &TopicState), target: (&MetadataImage, &TopicState), ctx: &mut Ctx) {
+    let [from, to] = [source.1, target.1].map(|topic| format!("topics/{}", topic.name));
+    let (wanted, present) = (&source.0.configs, &target.0.configs);
+    let only_in_copy = present.of(&to).filter(|(name, _)| wanted.get(&from, name).is_none());
+    let entries: Vec<ConfigEntry> = (wanted.of(&from).chain(only_in_copy))
+        .filter(|(name, _)| !EXCLUDED.contains(name) && wanted.get(&from, name) != present.get(&to, name))
+        .map(|(name, _)| ConfigEntry {
+            resource: to.as_str().into(),
+            name: name.into(),
+            value: wanted.get(&from, name).map(Into::into),
+        })
+        .collect();
+    // The settings that a topic has from the start of the run have no texts.
+    let [original, copy] = [source.1, target.1].map(|topic| topic.log.as_deref().cloned().unwrap_or_default());
+    let log = LogConfig {
+        log_append_time: copy.log_append_time,
+        ..original
+    };
+    if entries.is_empty() && log == copy {
+        return;
+    }
+    ctx.administer(AdminRequest::AlterDynamicConfigs(entries));
+    ctx.administer(AdminRequest::AlterLogConfig {
+        topic: target.1.name.clone(),
+        change: LogChange::All(log.into()),
+    });
+}

@@ -1,0 +1,133 @@
+//! MirrorMaker 2 (KIP-382), as of Kafka 4.3.1. It runs in the target region: it fetches over the long link, and writes
+//! nearby.
+
+mod call;
+mod checkpoint_task;
+mod connector;
+mod offset_syncs;
+mod source_task;
+
+pub use offset_syncs::OffsetSyncStore;
+
+use super::SystemsConfig;
+use super::writer::{GracefulStop, SystemClient};
+use crate::apps::application::Sink;
+use crate::base::{BrokerId, GroupId, NodeId, TopicId};
+use crate::client::common::Reader;
+use crate::node::{AppTimer, Ctx, Input, NodeCommand, Timer};
+use crate::wire::{Channel, Message, Response, ResponseBody};
+use call::{SOURCE_GROUP, SOURCE_TOPICS, TARGET_GROUP, TARGET_TOPICS};
+use checkpoint_task::CheckpointTask;
+use connector::SourceConnector;
+use source_task::SourceTask;
+
+/// MirrorMaker for one topic and one group.
+#[derive(Debug, Clone)]
+pub struct Mirror {
+    connector: SourceConnector,
+    task: SourceTask,
+    checkpoints: CheckpointTask,
+    /// The task stops, for a restart or because the process ends.
+    stop: GracefulStop,
+    is_ending: bool,
+}
+
+/// What MirrorMaker finds at the start of a run.
+#[derive(Debug, Clone)]
+pub(crate) struct MirrorStart {
+    pub(crate) partitions: u16,
+    /// That of the copy.
+    pub(crate) replication_factor: u8,
+    pub(crate) group: GroupId,
+    /// Whether the group counts as older than MirrorMaker. If not, a refresh of the groups must find it.
+    pub(crate) knows_group: bool,
+}
+
+impl Mirror {
+    pub(crate) fn new(client: SystemClient, config: &SystemsConfig, start: MirrorStart) -> Self {
+        let (regions, bootstrap) = (&config.regions, &client.bootstrap);
+        Self {
+            connector: SourceConnector::new(regions.clone(), start.replication_factor, bootstrap.clone()),
+            checkpoints: CheckpointTask::new(regions.clone(), start.group, start.knows_group, bootstrap),
+            task: SourceTask::new(
+                client,
+                regions.clone(),
+                start.partitions,
+                config.offset_flush_interval_us,
+            ),
+            stop: GracefulStop::default(),
+            is_ending: false,
+        }
+    }
+
+    pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
+        match input {
+            Input::Start => {
+                (self.stop, self.is_ending) = Default::default();
+                self.connector.start(ctx);
+                self.task.start(ctx);
+                self.checkpoints.start(ctx);
+            }
+            Input::Command(NodeCommand::ShutDown) => {
+                self.is_ending = true;
+                self.stop.begin(ctx);
+            }
+            Input::Message {
+                from: NodeId::Broker(from),
+                message,
+            } => self.on_message(BrokerId(from), message, ctx),
+            // All parts look at their own alarms below.
+            Input::Timer(Timer::App(AppTimer::Request | AppTimer::Flush)) => {}
+            input => self.task.on_producer(input, ctx),
+        }
+        if self.stop.is_over(self.task.is_drained(), ctx) {
+            self.task.flush();
+            if self.is_ending {
+                return ctx.exit();
+            }
+            self.task.start(ctx);
+        }
+        if !self.stop.has_begun() {
+            self.task.poll(ctx);
+        }
+        self.connector.poll(ctx);
+        self.checkpoints.poll(ctx);
+    }
+
+    fn on_message(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
+        match message {
+            _ if Reader::owns(&message) && self.stop.has_begun() => {}
+            _ if Reader::owns(&message) => self.task.copy(from, message, ctx),
+            Message::Response(response) if response.channel == Channel::Coordinator => {
+                self.on_admin_response(from, response, ctx);
+            }
+            // The call begins again after its timeout.
+            Message::Disconnect(Channel::Coordinator) => {}
+            _ => {
+                let from = from.into();
+                self.task.on_producer(Input::Message { from, message }, ctx);
+            }
+        }
+    }
+
+    fn on_admin_response(&mut self, from: BrokerId, response: Response, ctx: &mut Ctx) {
+        match (response.correlation, response.body) {
+            (SOURCE_GROUP, body) => self.checkpoints.on_source(body, &self.task, ctx),
+            (TARGET_GROUP, body) => self.checkpoints.on_target(from, body, &self.task, ctx),
+            (SOURCE_TOPICS, ResponseBody::Metadata(image)) => self.connector.on_source(image, ctx),
+            (TARGET_TOPICS, ResponseBody::Metadata(image)) => {
+                if let Some((partitions, copy)) = self.connector.on_target(&image, ctx)
+                    && self.task.configure(partitions, copy)
+                {
+                    self.stop.begin(ctx);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// The records that it has written to the copy with this id, by their identity.
+    pub(crate) fn written_to(&self, copy: TopicId) -> Option<&Sink> {
+        self.task.written_to(copy)
+    }
+}

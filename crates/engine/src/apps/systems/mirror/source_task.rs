@@ -1,0 +1,176 @@
+//! Copies the records (`MirrorSourceTask`).
+
+use super::call::Period;
+use super::offset_syncs::{OffsetSyncStore, OffsetSyncWriter};
+use crate::apps::application::{Destination, Partitioning, Sink};
+use crate::apps::systems::RegionsConfig;
+use crate::apps::systems::writer::{SystemClient, Writer};
+use crate::base::{BrokerId, KeyId, Micros, Offset, TopicId};
+use crate::client::common::Reader;
+use crate::node::{Ctx, Input};
+use crate::trace::Fact;
+use crate::wire::Message;
+
+/// The task. Real MirrorMaker keeps its partitions, its stored positions and its pairs in topics, so they outlive the
+/// process.
+#[derive(Debug, Clone)]
+pub(super) struct SourceTask {
+    client: SystemClient,
+    config: RegionsConfig,
+    flush_interval_us: Micros,
+    partitions: Vec<CopiedPartition>,
+    /// The id of the copy.
+    target: Option<TopicId>,
+    /// The records that it has written there. Only the figures of the run need them.
+    in_target: Sink,
+    reader: Reader,
+    writer: Writer<SourceRecord>,
+    flushes: Period,
+}
+
+#[derive(Debug, Clone, Default)]
+struct CopiedPartition {
+    /// The source's offset after the last record in the copy.
+    to: Offset,
+    /// That offset at the last flush. A new task begins there.
+    stored: Offset,
+    writer: OffsetSyncWriter,
+    store: OffsetSyncStore,
+}
+
+/// A record on its way to the copy.
+#[derive(Debug, Clone, Copy)]
+struct SourceRecord {
+    partition: u16,
+    offset: Offset,
+    subject: KeyId,
+    sequence: u32,
+}
+
+impl SourceTask {
+    pub(super) fn new(client: SystemClient, config: RegionsConfig, partitions: u16, flush_interval_us: Micros) -> Self {
+        Self {
+            reader: reader(&client, &config),
+            writer: Writer::new(&client, None),
+            client,
+            config,
+            flush_interval_us,
+            partitions: vec![CopiedPartition::default(); partitions.into()],
+            target: None,
+            in_target: Sink::default(),
+            flushes: Period::default(),
+        }
+    }
+
+    /// Starts with new clients at the stored positions. It cannot tell whether the source is still the same topic.
+    pub(super) fn start(&mut self, ctx: &mut Ctx) {
+        (self.reader, self.writer) = (reader(&self.client, &self.config), Writer::new(&self.client, None));
+        for (index, partition) in (0..).zip(&mut self.partitions) {
+            (partition.to, partition.writer) = (partition.stored, OffsetSyncWriter::default());
+            self.reader.read(index, partition.stored, None);
+        }
+        self.writer.on(Input::Start, ctx);
+        self.flushes.start_in(self.flush_interval_us, ctx);
+    }
+
+    /// Takes over the number of partitions and the id of the copy. Returns whether the task needs a restart for them.
+    pub(super) fn configure(&mut self, partitions: u16, target: TopicId) -> bool {
+        let has_more = usize::from(partitions) > self.partitions.len();
+        if has_more {
+            self.partitions.resize_with(partitions.into(), CopiedPartition::default);
+        }
+        self.set_target(target) || has_more
+    }
+
+    /// Returns whether the copy was another topic before.
+    fn set_target(&mut self, target: TopicId) -> bool {
+        let is_new = self.target.replace(target).is_some_and(|before| before != target);
+        if is_new {
+            self.in_target = Sink::default();
+        }
+        is_new
+    }
+
+    /// Handles a message for the consumer. Each record keeps its partition and its timestamp, but gets another offset.
+    /// The copy is no part of a transaction.
+    pub(super) fn copy(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
+        let read = self.reader.receive(from, message, ctx.now());
+        if !read.is_empty() {
+            let (records, region) = (read.len() as u32, self.config.region());
+            ctx.record_as_cause(Fact::Mirrored { records, region });
+        }
+        for read in read {
+            let source = SourceRecord {
+                partition: read.partition.index,
+                offset: read.offset,
+                subject: read.record.subject,
+                sequence: read.record.sequence,
+            };
+            let to = (Destination::Main, Partitioning::Index(source.partition));
+            self.writer.send_to(to, read.record, Some(read.timestamp), source, ctx);
+        }
+    }
+
+    /// Handles an input for the producer.
+    pub(super) fn on_producer(&mut self, input: Input, ctx: &mut Ctx) {
+        match self.writer.on(input, ctx) {
+            Some((source, Ok((copy, offset)))) => {
+                self.set_target(copy.topic);
+                self.in_target.apply(source.subject, source.sequence, true);
+                let CopiedPartition { to, writer, store, .. } = &mut self.partitions[usize::from(source.partition)];
+                *to = source.offset + 1;
+                writer.copied((source.offset, offset), self.config.offset_lag_max, store);
+            }
+            Some((_, Err(_))) => {
+                ctx.record_as_cause(Fact::TaskFailed);
+                ctx.crash();
+            }
+            None => {}
+        }
+    }
+
+    /// Fetches, and flushes when that is due.
+    pub(super) fn poll(&mut self, ctx: &mut Ctx) {
+        if self.flushes.is_due(self.flush_interval_us, ctx) {
+            self.flush();
+        }
+        if !self.writer.is_full() {
+            self.reader.poll(ctx);
+        }
+    }
+
+    /// Stores the positions.
+    pub(super) fn flush(&mut self) {
+        for partition in &mut self.partitions {
+            partition.stored = partition.to;
+            partition.writer.flush(&mut partition.store);
+        }
+    }
+
+    /// Whether all records that it has read are acknowledged.
+    pub(super) fn is_drained(&self) -> bool {
+        self.writer.pending().len() == 0
+    }
+
+    /// The ids of the source and of the copy, as far as it knows them.
+    pub(super) fn topics(&self) -> Option<(TopicId, TopicId)> {
+        self.reader.topic_id().zip(self.target)
+    }
+
+    pub(super) fn translate(&self, partition: u16, committed: Offset) -> Option<Offset> {
+        self.partitions.get(usize::from(partition))?.store.translate(committed)
+    }
+
+    /// The records that it has written to the topic with this id.
+    pub(super) fn written_to(&self, copy: TopicId) -> Option<&Sink> {
+        (self.target == Some(copy)).then_some(&self.in_target)
+    }
+}
+
+fn reader(client: &SystemClient, config: &RegionsConfig) -> Reader {
+    Reader::remote(
+        config.topic.as_str().into(),
+        client.bootstrap.clone(),
+        config.isolation(),
+    )
+}

@@ -1,0 +1,162 @@
+//! Finds the records that a group has left behind.
+//!
+//! The offsets tell where to look, and the identity of a record decides. A record at a skipped offset is not missed if
+//! the group has got it from another offset, from a retry topic, or in the other region.
+
+use crate::apps::application::{NeverRead, Role, Sink};
+use crate::base::{NodeId, Offset, PartitionId, grown};
+use crate::client::consumer::OwnedPartition;
+use crate::log::Log;
+use crate::sim::Focus;
+use crate::wire::IsolationLevel;
+use std::ops::Range;
+
+/// The most records that one search reads, because a page searches for each picture. Further ones count by offset.
+const MOST_READ: u64 = 50_000;
+
+/// The records that a group will never read.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Missed {
+    /// By partition of the topic.
+    pub(crate) partitions: Vec<NeverRead>,
+    /// Those in its retry topics.
+    pub(crate) in_retry_topics: NeverRead,
+}
+
+impl Missed {
+    pub(crate) fn total(&self) -> NeverRead {
+        self.partitions.iter().copied().chain([self.in_retry_topics]).sum()
+    }
+}
+
+/// One search, over all topics and regions that have the same records.
+struct Search<'w> {
+    /// What the group has processed, by region.
+    processed: [Option<&'w Sink>; 2],
+    /// The records that are counted already.
+    counted: Sink,
+    /// How many more records it may read.
+    budget: u64,
+}
+
+impl<'w> Focus<'w> {
+    /// The records that the group has passed without processing them, skipping them on purpose, or sending them on.
+    /// Each counts once.
+    pub(crate) fn missed(self) -> Missed {
+        let west = self.in_west();
+        let mut search = Search {
+            processed: [self.applied(), west.and_then(Focus::applied)],
+            counted: Sink::default(),
+            budget: MOST_READ,
+        };
+        let mut missed = Missed::default();
+        for focus in [Some(self), west].into_iter().flatten() {
+            for (id, _) in focus.topic_partitions() {
+                let sum = grown(&mut missed.partitions, id.index.into());
+                *sum = [*sum, search.partition(focus, Role::Main, id)].into_iter().sum();
+            }
+        }
+        let roles = self.group().side_roles().into_iter();
+        let of_retries = roles
+            .filter(|role| *role != Role::DeadLetter)
+            .flat_map(|role| self.partitions_for(role).map(move |id| (role, id)).collect::<Vec<_>>());
+        missed.in_retry_topics = of_retries.map(|(role, id)| search.partition(self, role, id)).sum();
+        missed
+    }
+
+    /// The next offset that a group would read, also after a crash.
+    fn next_to_read(self, group: &str, id: PartitionId, log_start: Offset) -> Offset {
+        let reset_to = self.downstreams[self.group].handled.reset_to(id);
+        let coordinator = self.group_named(group).map(|(_, group)| group);
+        let resumes = match self.committed_by(group, coordinator, id) {
+            // A committed offset that is deleted leads nowhere, so the reset holds before the next commit.
+            Some(committed) if committed < log_start => committed.max(reset_to),
+            committed => committed.unwrap_or(reset_to),
+        };
+        // Records that the owner has fetched are not lost yet.
+        let owner = self.placed_owner(group, id);
+        owner.map_or(resumes, |owned| owned.processed.min(resumes))
+    }
+
+    /// The partition as its owner sees it, if the owner has a position. If two consumers claim the partition, the one
+    /// with the later generation.
+    fn placed_owner(self, group: &str, id: PartitionId) -> Option<OwnedPartition> {
+        let running = self
+            .consumers_of(group)
+            .filter(|(number, _)| self.is_there(NodeId::Consumer(*number)));
+        let owners = running.filter_map(|(_, consumer)| {
+            let mut owned = consumer.owned();
+            Some((consumer.generation(), owned.find(|owned| owned.partition == id)?))
+        });
+        let latest = owners.max_by_key(|(generation, _)| *generation);
+        latest.map(|(_, owned)| owned).filter(|owned| owned.is_placed)
+    }
+}
+
+impl Search<'_> {
+    fn partition(&mut self, focus: Focus, role: Role, id: PartitionId) -> NeverRead {
+        let handled = &focus.downstreams[focus.group].handled;
+        let state = focus.image().partitions.get(&id);
+        let log = state.and_then(|state| focus.speaker(id, state)).map(|(_, log)| log);
+        let next = focus.next_to_read(&focus.group().name_for(role), id, log.map_or(0, Log::start));
+        let reset_to = handled.reset_to(id);
+        // A translated offset passes all that the group has read in the other region, so offsets tell nothing there.
+        let is_copy = role == Role::Main && focus.setup.systems.regions.is_copy(&focus.topic().name);
+        let by_offset = |offsets: Range<Offset>| NeverRead {
+            records: if is_copy { 0 } else { length(&offsets) },
+            skipped_by_reset: if is_copy {
+                0
+            } else {
+                length(&(offsets.start..offsets.end.min(reset_to)))
+            },
+        };
+        let Some(log) = log else {
+            return handled.gaps(id, next).into_iter().map(by_offset).sum();
+        };
+        let mut parts = Vec::new();
+        // The newest first, because a failover can only miss those.
+        for gap in handled.gaps(id, next).into_iter().rev() {
+            let end = gap.end.min(log.end().max(gap.start));
+            let from = gap.start.max(log.start()).max(end.saturating_sub(self.budget)).min(end);
+            parts.extend([by_offset(gap.start..from), self.read(focus, (role, id), log, from..end)]);
+        }
+        // A group beyond the end of the log will be reset.
+        for reused in handled.reused(id, log).filter(|_| next <= log.end()) {
+            let from = reused.start.max(log.start());
+            parts.push(self.read(
+                focus,
+                (role, id),
+                log,
+                from..reused.end.min(next).min(from + self.budget),
+            ));
+        }
+        parts.into_iter().sum()
+    }
+
+    /// Counts the records at these offsets that the group has never got.
+    fn read(&mut self, focus: Focus, (role, id): (Role, PartitionId), log: &Log, offsets: Range<Offset>) -> NeverRead {
+        self.budget = self.budget.saturating_sub(length(&offsets));
+        let handled = &focus.downstreams[focus.group].handled;
+        let skips_aborted = focus.group().consumer.isolation == IsolationLevel::ReadCommitted;
+        let entries = log.entries_between(offsets.start, offsets.end);
+        let mut never = NeverRead::default();
+        for entry in entries.filter(|entry| !(skips_aborted && log.is_aborted(entry))) {
+            // A dead letter that was sent back has left this topic before, and must be read all the same.
+            let is_redriven = role == Role::Main && !entry.batch.headers().is_empty();
+            let passed_on = handled.passed_on(id.topic).filter(|_| !is_redriven);
+            for (offset, record) in entry.records().filter(|(offset, _)| offsets.contains(offset)) {
+                let has = |sink: &Sink| sink.has(record.subject, record.sequence);
+                if !has(&self.counted) && !self.processed.into_iter().chain([passed_on]).flatten().any(has) {
+                    self.counted.apply(record.subject, record.sequence, true);
+                    never.records += 1;
+                    never.skipped_by_reset += u64::from(offset < handled.reset_to(id));
+                }
+            }
+        }
+        never
+    }
+}
+
+fn length(offsets: &Range<Offset>) -> u64 {
+    offsets.end.saturating_sub(offsets.start)
+}
