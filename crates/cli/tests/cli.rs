@@ -186,6 +186,21 @@ const INCIDENT: [&str; 20] = [
 ];
 
 #[test]
+fn a_failover_reports_the_records_of_both_regions() {
+    let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/region-failover.toml");
+    let json: Value = serde_json::from_str(stdout(&partitura(&["run", lesson, "--json"]))).unwrap();
+    let [both, only] = ["processed_in_both", "not_mirrored"].map(|name| json["regions"][name].as_u64().unwrap());
+    assert!(both > 100 && (1..15).contains(&only), "{both}, {only}");
+    assert_eq!(json["processed_again"], both);
+    assert_eq!(json["groups"][0]["processed"], json["acknowledged"]);
+    let output = partitura(&["run", lesson]);
+    let text = stdout(&output);
+    let words = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let lines = format!("! processed in both regions {both} records ! only in east {only} records");
+    assert!(words.contains(&lines), "{text}");
+}
+
+#[test]
 fn a_run_ends_with_the_main_results_and_marks_problems() {
     let output = partitura(&INCIDENT);
     assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));

@@ -19,6 +19,9 @@ pub(super) struct Outcome {
     pub(super) never_read: u64,
     pub(super) skipped_by_reset: u64,
     pub(super) processed_again: u64,
+    /// For the topic that MirrorMaker copies, and for the copy of the other region's.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) regions: Option<Regions>,
     pub(super) longest_unwritable: Option<Unwritable>,
     pub(super) slowest_acknowledgement: Option<Slowest>,
     pub(super) dead_letters: u64,
@@ -40,6 +43,17 @@ pub(super) struct Outcome {
     pub(super) calls_that_threw: Vec<Threw>,
     pub(super) record_limit_reached: bool,
     pub(super) groups: Vec<Group>,
+}
+
+/// What became of a topic's records in two regions.
+#[derive(Debug, Serialize)]
+pub(super) struct Regions {
+    /// `east` or `west`.
+    pub(super) written_in: &'static str,
+    pub(super) processed_in_both: u64,
+    pub(super) not_mirrored: u64,
+    pub(super) aborted_mirrored: u64,
+    pub(super) mirrored_twice: u64,
 }
 
 /// The refused records with the same reason.
@@ -181,6 +195,14 @@ impl Outcome {
             never_read: sum(|group| group.never_read),
             skipped_by_reset: sum(|group| group.skipped_by_reset),
             processed_again: sum(|group| group.processed_again),
+            regions: world.in_both_regions().map(|(region, records)| Regions {
+                written_in: region.name(),
+                processed_in_both: records.processed_twice,
+                not_mirrored: records.not_copied,
+                aborted_mirrored: records.aborted_copied,
+                mirrored_twice: (world.region(region.other()).and_then(World::mirror_copy))
+                    .map_or(0, |copy| copy.ledger().duplicated),
+            }),
             longest_unwritable: longest,
             slowest_acknowledgement: world.writes().ledger.slowest_ack().map(|ack| Slowest {
                 partition: ack.partition,

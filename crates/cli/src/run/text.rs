@@ -1,6 +1,6 @@
 //! The summary of a run, as text: sums, partitions, and the main results.
 
-use super::outcome::{Group, Outcome, Refused};
+use super::outcome::{Group, Outcome, Refused, Regions};
 use super::summary::{Partition, Summary, Topic};
 use crate::table;
 use anstyle::{AnsiColor, Style};
@@ -214,6 +214,7 @@ fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer> {
         let name = named("processed again", group);
         answers.push(Answer::count(&name, group.processed_again, "time", String::new()));
     }
+    answers.extend(outcome.regions.iter().flat_map(regions));
     answers.push(unwritable(outcome));
     answers.push(Answer::count(
         "dead letters",
@@ -238,6 +239,19 @@ fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer> {
     });
     answers.extend(rare(outcome));
     answers
+}
+
+fn regions(regions: &Regions) -> impl Iterator<Item = Answer> {
+    let count = |name: &str, records| Some(Answer::count(name, records, "record", String::new()));
+    let (aborted, twice) = ("they are plain records in the other region", "MirrorMaker has sent them again");
+    [
+        count("processed in both regions", regions.processed_in_both),
+        count(&format!("only in {}", regions.written_in), regions.not_mirrored),
+        Answer::if_any("aborted, but copied", regions.aborted_mirrored, "record", aborted),
+        Answer::if_any("copied twice", regions.mirrored_twice, "record", twice),
+    ]
+    .into_iter()
+    .flatten()
 }
 
 /// The results that get a line only if they have occurred.
