@@ -5,13 +5,16 @@
 //! after `--` selects the stories with that word in their ids.
 
 mod cluster;
+mod connect;
 mod elections;
 mod file;
 mod log;
 mod measured;
+mod mirror;
 mod other_brokers;
 mod program;
 mod replication;
+mod results;
 mod share;
 mod streams;
 mod transactions;
@@ -80,8 +83,8 @@ fn play(story: &Recorded) -> Played {
 
         Kind::Streams => streams::play(&story.content),
 
-        Kind::Connect => Played::Needs("a player".to_owned()),
-        Kind::Mirror => Played::Needs("a player".to_owned()),
+        Kind::Connect => connect::play(&story.content),
+        Kind::Mirror => mirror::play(&story.content),
 
         Kind::RabbitMq => other_brokers::play::<RabbitMqQueue<_>>(&story.content),
         Kind::Pulsar => other_brokers::play::<PulsarTopic<_>>(&story.content),
