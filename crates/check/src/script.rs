@@ -106,6 +106,11 @@ impl Script {
         self.topics.get(name).unwrap_or(unlisted)
     }
 
+    /// Whether an administrator has asked to delete any topic.
+    pub(super) fn deletes_topics(&self) -> bool {
+        self.topics.values().any(|topic| topic.is_deleted)
+    }
+
     /// Whether an action has destroyed data on the broker's disk.
     pub(super) fn has_lost_disk(&self, broker: BrokerId) -> bool {
         self.lost_disks.contains(broker)

@@ -257,7 +257,7 @@ noticed! {
     no_truncation: NoTruncation by "log-matching", "leader-completeness", "all-is-well-again";
     truncation_to_the_high_watermark: TruncateToHighWatermark by "leader-completeness", "log-matching";
     a_single_lookup_of_the_epoch: SingleEpochLookup by "log-matching", "leader-completeness";
-    no_fencing_of_fetches: NoFetchFencing by "consumers-notice-truncation";
+    no_fencing_of_fetches: NoFetchFencing by "consumers-notice-truncation", "all-is-well-again";
     elections_outside_the_isr: ElectOutsideIsr by "leader-completeness", "acknowledged-survive";
     an_isr_that_never_shrinks: IsrNeverShrinks by "lagging-leaves-isr";
     an_isr_that_expands_early: IsrExpandsEarly by "leader-completeness";

@@ -115,12 +115,8 @@ impl History {
     }
 
     /// Whether an administrator has asked to delete the partition's topic, and a controller has done it.
-    pub(super) fn is_deleted(&self, id: PartitionId, world: &World) -> bool {
-        let may_be_deleted = self.partition(id).is_some_and(|history| history.script.is_deleted);
-        may_be_deleted
-            && world
-                .controllers()
-                .any(|controller| controller.image().is_deleted(id.topic))
+    pub(super) fn is_deleted(&self, id: PartitionId) -> bool {
+        self.partition(id).is_some_and(|history| history.is_deleted)
     }
 
     /// Why any partition of a topic may lack committed records.
@@ -139,10 +135,10 @@ impl History {
     }
 
     /// Why this part of a transaction need not get the marker that its coordinator has decided on.
-    pub(super) fn marker_waiver(&self, part: &Part, world: &World) -> Option<Waiver> {
+    pub(super) fn marker_waiver(&self, part: &Part) -> Option<Waiver> {
         self.loss(part.partition)
             .or(self.transactions.coordinator_loss(part.producer_id))
-            .or_else(|| self.is_deleted(part.partition, world).then_some(Waiver::DeletedTopic))
+            .or_else(|| self.is_deleted(part.partition).then_some(Waiver::DeletedTopic))
     }
 
     /// Why the transactions of a group's members need not be the ones that they have begun and ended.
@@ -182,6 +178,7 @@ impl History {
         self.image_changed = version != self.image_version;
         self.image_version = version;
         self.has_resumed = false;
+        self.note_deletions(world);
         self.note_events(world, seen);
         self.note_changes(world, touched);
         for change in std::mem::take(&mut self.changes) {
@@ -189,6 +186,21 @@ impl History {
             self.changes.push(change);
         }
         self.renew_promises(world);
+    }
+
+    /// A controller that restarts has an older image for a while, so a deletion is remembered here.
+    fn note_deletions(&mut self, world: &World) {
+        if !self.script.deletes_topics() {
+            return;
+        }
+        for (id, history) in &mut self.partitions {
+            let is_done = || {
+                world
+                    .controllers()
+                    .any(|controller| controller.image().is_deleted(id.topic))
+            };
+            history.is_deleted = history.is_deleted || history.script.is_deleted && is_done();
+        }
     }
 
     fn note_events(&mut self, world: &World, seen: EventId) {
@@ -296,7 +308,14 @@ impl History {
         let own = world.broker_of(leader).and_then(|broker| broker.replica(id));
         let mut others = world.brokers().filter_map(|broker| broker.replica(id));
         let replica = own.or_else(|| others.find(|other| other.log.end() >= to));
-        let Some((replica, history)) = replica.zip(self.partitions.get_mut(&id)) else {
+        let Some(history) = self.partitions.get_mut(&id) else {
+            return;
+        };
+        let Some(replica) = replica else {
+            // A paused leader commits records and learns that their topic is deleted in one step.
+            if history.is_deleted {
+                history.promise.break_off(Waiver::DeletedTopic);
+            }
             return;
         };
         if epoch >= history.epoch {

@@ -4,7 +4,7 @@ use super::promise::Promise;
 use super::removal::Removal;
 use crate::Waiver;
 use crate::script::TopicScript;
-use partitura_engine::base::{BrokerId, BrokerSet, LeaderEpoch, Micros, Offset};
+use partitura_engine::base::{BrokerId, BrokerSet, KeyId, LeaderEpoch, Micros, Offset};
 use partitura_engine::log::{Batch, LogEntry, Record};
 use partitura_engine::server::broker::Replica;
 use std::sync::Arc;
@@ -31,6 +31,8 @@ pub(crate) struct PartitionHistory {
     /// The highest offset of a `delete-records` that was not beyond the high watermark.
     asked_before: Offset,
     has_missed_marker: bool,
+    /// Whether a controller has deleted its topic, as the script asks.
+    pub(super) is_deleted: bool,
     /// The highest epoch with a leader.
     pub(super) epoch: LeaderEpoch,
     /// A leader, its partition epoch, and the replicas whose entry into the ISR it has proposed and then dropped.
@@ -52,6 +54,7 @@ impl PartitionHistory {
             deleted_before: 0,
             asked_before: 0,
             has_missed_marker: false,
+            is_deleted: false,
             epoch: 0,
             withdrawn: None,
             promise,
@@ -156,6 +159,12 @@ impl PartitionHistory {
         offset < self.deleted_before || self.committed_at(offset).is_some_and(may_compact)
     }
 
+    /// The offsets of all committed copies of a record.
+    pub(crate) fn offsets_of(&self, record: (KeyId, u32)) -> impl Iterator<Item = Offset> {
+        let records = self.committed.iter().flat_map(LogEntry::records);
+        records.filter_map(move |(offset, own)| ((own.subject, own.sequence) == record).then_some(offset))
+    }
+
     /// Number of committed batches at the start of the replica's log.
     pub(crate) fn agreed_with(&self, replica: &Replica) -> usize {
         let mut theirs = replica.log.entries_from(0).peekable();
@@ -249,6 +258,10 @@ impl PartitionHistory {
         let Some(why) = self.promise.waiver() else { return };
         let agreed = self.agreed_with(leader);
         if agreed < self.committed.len() {
+            // The leader may also have other records where its predecessor had deleted its own.
+            let is_replaced =
+                |ours: &LogEntry| stored_at(leader, ours.base_offset).is_some_and(|theirs| !is_same(theirs, ours));
+            let agreed = self.committed[..agreed].iter().position(is_replaced).unwrap_or(agreed);
             self.committed.truncate(agreed);
             self.read = self.read.min(agreed);
             self.deleted_before = self.deleted_before.min(self.committed_end());

@@ -28,7 +28,7 @@ fn look(group: &Group, moment: &Moment) -> Result<(), Broken> {
     for (node, _, assigned) in group.members() {
         for partition in assigned.iter() {
             // A member keeps a partition of a deleted topic until the next assignment.
-            let is_deleted = moment.history.is_deleted(*partition, moment.world);
+            let is_deleted = moment.history.is_deleted(*partition);
             if !moment.applies(is_deleted.then_some(Waiver::DeletedTopic)) {
                 continue;
             }

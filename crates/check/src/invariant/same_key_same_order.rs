@@ -71,8 +71,17 @@ impl GroupInvariant for Rule {
             let last = self.last.entry((partition, producer, key)).or_insert((sent, offset));
             let is_late = sent < last.0;
             // A consumer that has lost its partition still processes what it has in hand. The next owner may have found
-            // those records removed.
-            let is_removed = || moment.may_have_removed(partition, offset);
+            // those records removed. And the group meets a record late if only its duplicate is left.
+            let is_removed = || {
+                let copies = moment
+                    .history
+                    .partition(partition)
+                    .into_iter()
+                    .flat_map(|own| own.offsets_of(record));
+                copies
+                    .chain([offset])
+                    .any(|copy| moment.may_have_removed(partition, copy))
+            };
             let waiver = waiver(moment, focus, partition, producer);
             if moment.applies(waiver.or_else(|| (is_late && is_removed()).then_some(Waiver::Removed))) && is_late {
                 let (group, name) = (focus.group().name(), moment.name_of(partition));

@@ -13,7 +13,7 @@ use partitura_engine::log::TransactionState::{CompleteAbort, CompleteCommit};
 /// marker need only be one that the coordinator has decided on in its epoch.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     let transactions = moment.history.transactions();
-    let waiver = |part: &Part| moment.history.marker_waiver(part, moment.world);
+    let waiver = |part: &Part| moment.history.marker_waiver(part);
     for (part, marker) in &transactions.ended {
         if moment.applies(waiver(part)) && !transactions.is_decided(part.partition, *marker) {
             let name = moment.name_of(part.partition);

@@ -128,7 +128,7 @@ fn unended(world: &World, checker: &Checker) -> Option<String> {
     }
     let history = checker.history();
     let mut open = history.transactions().open();
-    let part = open.find(|part| checker.applies("transactions-end", history.marker_waiver(part, world)))?;
+    let part = open.find(|part| checker.applies("transactions-end", history.marker_waiver(part)))?;
     let name = world.names().partition(part.partition);
     Some(format!(
         "the transaction from {name}@{} on has no marker",
