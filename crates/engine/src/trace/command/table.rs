@@ -665,7 +665,7 @@ commands! {
     /// Makes the application of a producer close it, and open one with another `transactional.id`.
     57 TransactionalId { producer: u8, id: String => Option<KeyId> }
         | { producer, id } [producer, id]
-            file "transactional-id:{producer}:{id}" "transactional-id:p1:test-shop"
+            file "transactional-id:p{producer}:{id}" "transactional-id:p1:test-shop"
                 "closes the producer after its current transaction, and opens one with exactly this `transactional.id`"
             trace "p{producer} gets transactional.id {id}"
             page "gave producer {producer} the transactional id {id}"
