@@ -37,6 +37,7 @@ fn measure(checkpoint: &ProofCheckpoint, sides: &[Run], shown: &Selection) -> Re
     }
     let mut selection = shown.clone();
     selection.topic = checkpoint.topic.clone().or(selection.topic);
+    selection.group = checkpoint.group.clone().or(selection.group);
     Ok(measure.read(run.world().focus(&selection), *partition, key.as_deref()))
 }
 

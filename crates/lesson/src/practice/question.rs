@@ -89,6 +89,8 @@ pub struct ProofCheckpoint {
     pub observe: String,
     /// The topic, if it is not the one that the link shows.
     pub topic: Option<String>,
+    /// The group, if it is not the one that the link shows.
+    pub group: Option<String>,
     /// The partition, for a measure of one partition.
     pub partition: Option<u16>,
     /// The key, for a measure of one key.
