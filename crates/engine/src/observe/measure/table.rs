@@ -228,7 +228,8 @@ measures! { |s|
     live_brokers (Run) "brokers whose process runs"
         = s.view().brokers.iter().filter(|broker| runs(broker.process)).count() as u64;
     empty_brokers (Run) "brokers of the cluster without a copy of the topic"
-        = s.world.cluster_brokers().filter(|id| s.view().partitions.iter().all(|row| !row.replicas.contains(id)))
+        = s.world.cluster_brokers().filter(|_| !s.view().partitions.is_empty())
+            .filter(|id| s.view().partitions.iter().all(|row| !row.replicas.contains(id)))
             .count() as u64;
     reassigning (RunOrPartition) "partitions whose copies are being moved" = s.partitions(|row| row.reassigning.into());
     fenced_brokers (Run) "brokers that are registered and fenced" = s.world.fenced_brokers();
