@@ -47,6 +47,9 @@ fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
                 "{id}: a lesson answers a question, asks one, and ends with three sentences"
             ));
         }
+        if scenario.rests_on.is_empty() {
+            wrong.push(format!("{id}: a lesson says what it rests on"));
+        }
         for step in &scenario.steps {
             let said = step.say.as_ref().map_or(0, |say| words(std::slice::from_ref(say)));
             let long = words(&step.paragraphs) + said;

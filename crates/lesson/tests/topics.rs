@@ -300,6 +300,14 @@ fn a_new_topic_or_group_gets_no_setting_that_is_not_inherited() {
     setup.topics[0].workload.late_percent = 5;
     setup.topics[0].producer.credentials = partitura_engine::wire::Credentials::ReadOnly;
     setup.topics[0].assignment.0 = vec![vec![1]];
+    for (name, value) in [
+        ("retry.producer", "acks:1"),
+        ("retry.max.message.bytes", "500"),
+        ("dead.letter.max.message.bytes", "500"),
+        ("transactional.id.suffix", "none"),
+    ] {
+        Setting::named(name).unwrap().apply(value, &mut setup).unwrap();
+    }
     setup.topics.add("new");
     setup.groups.add("new", 3);
     for setting in Setting::all().filter(|setting| !setting.is_inherited() && !setting.is_name()) {

@@ -136,6 +136,7 @@ mod tests {
         "server::share",
         "node",
         "assignor",
+        "client::defaults",
         "client::common",
         "client::admin",
         "client::producer",

@@ -243,7 +243,10 @@ fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer> {
 
 fn regions(regions: &Regions) -> impl Iterator<Item = Answer> {
     let count = |name: &str, records| Some(Answer::count(name, records, "record", String::new()));
-    let (aborted, twice) = ("they are plain records in the other region", "MirrorMaker has sent them again");
+    let (aborted, twice) = (
+        "they are plain records in the other region",
+        "MirrorMaker has sent them again",
+    );
     [
         count("processed in both regions", regions.processed_in_both),
         count(&format!("only in {}", regions.written_in), regions.not_mirrored),

@@ -162,7 +162,7 @@ fn groups(cluster: &mut Cluster) {
     }
     member(cluster, "newbie", "consumer-newbie-1", "payments audit", |_| {});
     member(cluster, "ledger", "consumer-ledger-node-1", "payments", |config| {
-        config.instance_id = "node-1".into();
+        (config.instance_id, config.numbers_instance_id) = ("node-1".into(), false);
     });
     // The topics of the streams application `counter`, and of the share coordinator.
     cluster.must(

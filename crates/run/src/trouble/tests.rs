@@ -44,7 +44,7 @@ fn a_healthy_run_is_quiet_from_its_first_moment() {
         "rate=20",
         "rate=1000",
         "rate=20;linger.ms=4000",
-        "rate=50;auto.commit.interval.ms=20000",
+        "rate=50;enable.auto.commit=true;auto.commit.interval.ms=20000",
         "rate=50;group.initial.rebalance.delay.ms=3000;processing.ms=18",
         "rate=50;fetch.min.bytes=1000000;fetch.max.wait.ms=4000",
         "rate=20;consumers=0",

@@ -3,7 +3,7 @@
 use super::*;
 use crate::base::{BrokerIds, Dictionary};
 use crate::setup::{Setup, check_command, check_nodes};
-use crate::trace::{CommandTexts, Fact, Names, Trace};
+use crate::trace::{CommandTexts, Fact, Names, ProcessFault, Trace};
 
 /// Actions that the examples of the reference lack, so that the tests cover each text of a command.
 const MORE: [&str; 50] = [
@@ -122,11 +122,27 @@ fn commands_keep_their_digest() {
         )
     };
     let is_for_console = |command: &Command| matches!(command, Command::Admin { .. } | Command::FallBehind { .. });
+    let is_for_machines_or_client_ids = |command: &Command| {
+        matches!(
+            command,
+            Command::Process {
+                fault: ProcessFault::PowerCut,
+                ..
+            } | Command::Rack { .. }
+                | Command::AddBroker(_)
+                | Command::RemoveBroker(_)
+                | Command::ReassignTopic(_)
+                | Command::ReassignAll(_)
+                | Command::TransactionalId { .. }
+                | Command::ClientRack(_)
+        )
+    };
     let is_catch_up = |command: &Command| *command == Command::CatchUp;
     assert_eq!(
         digest_of(&|command| !came_later(command)
             && !is_for_systems(command)
             && !is_for_console(command)
+            && !is_for_machines_or_client_ids(command)
             && !is_catch_up(command)),
         "ae1efeb6245df007"
     );
@@ -141,6 +157,7 @@ fn commands_keep_their_digest() {
     );
     assert_eq!(digest_of(&is_for_console), "22c179f95345d472");
     assert_eq!(digest_of(&is_catch_up), "f3675fc93b735a74");
+    assert_eq!(digest_of(&is_for_machines_or_client_ids), "XXX");
     assert_eq!(digest_of(&came_later), "0c088569d2e209c2");
 }
 

@@ -282,5 +282,6 @@ fn bars_show_the_time_that_timestamps_leave() {
         bars(55_000)[..2],
         [(10, Some(Beyond::Future), "+50 min".to_owned(), false), right(0)]
     );
-    assert_eq!(bars(67_200), [right(9), (10, None, "1970".to_owned(), true)]);
+    let replaced = |left, label: &str| (left, None, label.to_owned(), true);
+    assert_eq!(bars(67_200), [replaced(9, ""), replaced(10, "1970")]);
 }
