@@ -157,7 +157,7 @@ fn commands_keep_their_digest() {
     );
     assert_eq!(digest_of(&is_for_console), "22c179f95345d472");
     assert_eq!(digest_of(&is_catch_up), "f3675fc93b735a74");
-    assert_eq!(digest_of(&is_for_machines_or_client_ids), "XXX");
+    assert_eq!(digest_of(&is_for_machines_or_client_ids), "902ef8e95b6c2c01");
     assert_eq!(digest_of(&came_later), "0c088569d2e209c2");
 }
 
