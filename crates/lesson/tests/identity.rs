@@ -129,3 +129,25 @@ fn the_records_of_a_topic_that_is_made_again_are_new_ones() {
     assert!(run.read("billing", "processed") > 100);
     assert_eq!(run.read("billing", "redelivered"), 0);
 }
+
+#[test]
+fn the_records_of_a_deleted_topic_are_not_lost() {
+    let run = orders(&[], &[(5_000, "delete-topic:orders")], 7);
+    assert!(run.read("billing", "acknowledged") > 100);
+    assert_eq!(run.read("billing", "lost"), 0);
+}
+
+#[test]
+fn deleted_records_are_never_copied_only_if_mirrormaker_has_not_got_them() {
+    for (stop_ms, is_missed) in [(1_000, true), (6_000, false)] {
+        let actions = [
+            (stop_ms, "stop:mirror"),
+            (7_000, "delete-records:0:100"),
+            (7_500, "rate:0"),
+            (8_000, "start:mirror"),
+        ];
+        let run = orders(&[], &actions, 12);
+        let figures = ["never_mirrored", "not_mirrored"].map(|name| run.read("billing", name));
+        assert_eq!(figures, [if is_missed { 100 } else { 0 }, 0]);
+    }
+}

@@ -348,7 +348,7 @@ fn skips(world: Focus) -> bool {
 fn unmerged(world: Focus) -> Option<String> {
     let held = world.reads().merge_figures(world.now())?.held;
     // With acks=1 an acknowledged record can be lost. The merge step then holds the records after it for ever.
-    (held > 0 && world.ledger().lost == 0).then(|| format!("the merge step still holds {held} records"))
+    (held > 0 && world.ledger().lost_of_producers() == 0).then(|| format!("the merge step still holds {held} records"))
 }
 
 /// A partition whose producers count more records as acknowledged than its leader has.
@@ -360,11 +360,12 @@ fn unkept(focus: Focus, checker: &Checker) -> Option<String> {
         .or_else(|| producers.find_map(|producer| history.transactions().coordinator_loss_of(producer)));
     (0..).zip(focus.ledger_by_partition()).find_map(|(index, figures)| {
         let id = topic.partition_at(index);
-        let is_wrong = checker.applies("acknowledged-are-kept", of_producers.or(history.loss(id))) && figures.lost > 0;
+        let lost = figures.lost_of_producers();
+        let is_wrong = checker.applies("acknowledged-are-kept", of_producers.or(history.loss(id))) && lost > 0;
         is_wrong.then(|| {
             format!(
                 "{} acknowledged records of {} are lost",
-                figures.lost,
+                lost,
                 focus.names().partition(id)
             )
         })

@@ -18,6 +18,7 @@ mod named;
 mod node_set;
 mod partition_map;
 mod random;
+mod record_set;
 mod short_map;
 mod system;
 
@@ -41,5 +42,6 @@ pub(crate) use named::named;
 pub use node_set::NodeSet;
 pub(crate) use partition_map::PartitionMap;
 pub use random::Random;
+pub(crate) use record_set::RecordSet;
 pub use short_map::ShortMap;
 pub use system::System;

@@ -91,6 +91,13 @@ impl Batch {
         &self.records
     }
 
+    /// The records at these offsets, which are relative to the batch.
+    #[must_use]
+    pub fn records_at(&self, deltas: std::ops::Range<u32>) -> &[Record] {
+        let place = |delta| self.place_of(delta).min(self.records.len());
+        &self.records[place(deltas.start)..place(deltas.end)]
+    }
+
     /// The contents of a coordinator's records, one per record; empty for other producers.
     pub fn coordinator_records(&self) -> &[CoordinatorRecord] {
         self.extras.as_ref().map_or(&[], |extras| &extras.coordinator_records)

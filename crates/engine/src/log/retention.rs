@@ -23,6 +23,8 @@ pub struct Deletion {
     pub segments: u32,
     /// Their batches.
     pub entries: Vec<LogEntry>,
+    /// For each of them: whether its transaction was aborted. The log does not know that any more.
+    pub are_aborted: Vec<bool>,
 }
 
 /// A segment whose files have the suffix `.deleted`. Reads that have begun can still end.
@@ -82,6 +84,7 @@ impl Log {
         for entry in &entries {
             self.snapshot.note(&entry.batch, entry.base_offset);
         }
+        let are_aborted = entries.iter().map(|entry| self.is_aborted(entry)).collect();
         self.entries.replace_before(base, Vec::new());
         self.remove_segments(count, now);
         self.delete_records_before(base);
@@ -90,6 +93,7 @@ impl Log {
         Some(Deletion {
             segments: count as u32,
             entries,
+            are_aborted,
         })
     }
 

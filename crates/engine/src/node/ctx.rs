@@ -5,7 +5,7 @@ use crate::apps::application::Handover;
 use crate::base::{BrokerId, Dictionary, EventId, KeyId, Micros, NodeId, PartitionId, Random};
 use crate::log::Batch;
 use crate::server::share::ShareStates;
-use crate::trace::{Fact, Sent, Trace};
+use crate::trace::{Fact, FatalError, Sent, Trace};
 use crate::wire::{
     AdminRequest, Channel, Credentials, Message, Request, RequestBody, Response, ResponseBody, WorkMessage,
 };
@@ -118,8 +118,26 @@ impl<'w> Ctx<'w> {
     /// Reports records of a batch that a log has removed as its settings say, so that they do not count as lost.
     /// `places` are those before any compaction.
     pub fn expired(&mut self, partition: PartitionId, batch: &Batch, places: Range<u32>) {
-        let ordinals = batch.ordinal.saturating_add(places.start)..batch.ordinal.saturating_add(places.end);
-        self.trace.accounts.expired(batch.producer, partition, ordinals);
+        self.trace.accounts.expired(partition, batch, places);
+    }
+
+    /// The same for retention and DeleteRecords. Unlike compaction, they leave no newer record in the place of an old
+    /// one, so a reader that comes too late misses it.
+    pub fn deleted(&mut self, partition: PartitionId, batch: &Batch, places: Range<u32>, is_aborted: bool) {
+        if !is_aborted {
+            self.trace.accounts.deleted(partition, batch.records_at(places.clone()));
+        }
+        self.expired(partition, batch, places);
+    }
+
+    /// Reports a batch that a broker has acknowledged to an application or a system.
+    pub fn relayed(&mut self, partition: PartitionId, batch: &Batch) {
+        self.trace.accounts.relayed(partition, batch.records());
+    }
+
+    /// Reports the error for which this node ends its process.
+    pub fn fatal_error(&mut self, error: FatalError) {
+        self.trace.accounts.fatal_error(self.me, error, self.now);
     }
 
     /// Whether consumers' applications count records by key.

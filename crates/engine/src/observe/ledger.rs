@@ -33,6 +33,7 @@ impl Focus<'_> {
                 retried: lane.retried.count(),
                 duplicated: audit.found(producer, partition).map_or(0, |found| found.twice.count()),
                 lost: self.lost(&audit, producer, partition).into_iter().map(length).sum(),
+                lost_relayed: 0,
             };
             let index = usize::from(partition);
             if index >= partitions.len() {
@@ -42,6 +43,15 @@ impl Focus<'_> {
         }
         for (index, twice) in audit.repeats().enumerate().filter(|(_, twice)| *twice > 0) {
             grown(&mut partitions, index).duplicated += twice;
+        }
+        let lost_relayed = if self.is_deleted() {
+            Vec::new()
+        } else {
+            audit.lost_relayed(*self)
+        };
+        for (index, lost) in lost_relayed.into_iter().enumerate().filter(|(_, lost)| *lost > 0) {
+            let figures = grown(&mut partitions, index);
+            (figures.lost, figures.lost_relayed) = (figures.lost + lost, lost);
         }
         partitions
     }
@@ -109,6 +119,10 @@ impl Focus<'_> {
     }
 
     fn audited(&self) -> Cow<'_, Audit> {
+        if self.is_deleted() {
+            // What the audit has seen of a deleted topic depends on when it last looked.
+            return Cow::Owned(Audit::default());
+        }
         if self.audits[self.topic].is_fresh(*self) {
             return Cow::Borrowed(&self.audits[self.topic]);
         }
@@ -118,9 +132,15 @@ impl Focus<'_> {
     }
 
     /// Ordinals that are acknowledged, but neither in the leader's log nor in flight: with acks=0 a producer does not
-    /// wait until its records have arrived. Records held by a cut count as lost until they arrive.
+    /// wait until its records have arrived. Records held by a cut count as lost until they arrive. A deleted
+    /// topic has none.
     fn lost(&self, audit: &Audit, producer: NodeId, partition: u16) -> Vec<Range<u32>> {
-        let Some(lane) = self.writes().ledger.lane(producer, partition) else {
+        let Some(lane) = self
+            .writes()
+            .ledger
+            .lane(producer, partition)
+            .filter(|_| !self.is_deleted())
+        else {
             return Vec::new();
         };
         let mut gone = Intervals::default();

@@ -64,6 +64,30 @@ impl<'w> Focus<'w> {
         missed
     }
 
+    /// The deleted offsets that the group has not reached yet. It will never read them, but they count as
+    /// [missed](Self::missed) only when it has passed them. A group that has never read the topic has none.
+    #[must_use]
+    pub fn deleted_unread(self) -> u64 {
+        let (name, handled) = (self.group().name(), &self.downstreams[self.group].handled);
+        // Offsets tell nothing about a group that reads the same records in two regions.
+        let reads_in_west = self.in_west().is_some_and(|west| west.reads().processed > 0);
+        let partitions = self
+            .topic_partitions()
+            .filter(|_| !reads_in_west)
+            .filter_map(|(id, state)| {
+                let start = self.speaker(id, state)?.1.start();
+                let next = (start > 0).then(|| self.next_to_read(name, id, start))?;
+                let fetched = self
+                    .placed_owner(name, id)
+                    .map(|owned| owned.processed + owned.buffered);
+                let from = next.max(fetched.unwrap_or(0));
+                let gaps = handled.gaps(id, start).into_iter();
+                let unread = gaps.map(|gap| length(&(gap.start.max(from)..gap.end))).sum::<u64>();
+                (from > 0 || self.reads().processed > 0).then_some(unread)
+            });
+        partitions.sum()
+    }
+
     /// The next offset that a group would read, also after a crash.
     fn next_to_read(self, group: &str, id: PartitionId, log_start: Offset) -> Offset {
         let reset_to = self.downstreams[self.group].handled.reset_to(id);

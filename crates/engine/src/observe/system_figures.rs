@@ -2,10 +2,13 @@
 
 use crate::apps::application::{Migration, Sink, StreamFigures};
 use crate::apps::consumer_app::ConsumerApp;
-use crate::base::{KeyId, NodeId};
+use crate::base::{KeyId, Micros, NodeId, System};
 use crate::log::LogEntry;
 use crate::server::broker::Replica;
 use crate::sim::{Focus, World};
+
+/// The time in which the event of a new row counts as on its way.
+const ON_ITS_WAY_US: Micros = 5_000_000;
 
 /// What the service's database and its topic have.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -16,6 +19,8 @@ pub struct DatabaseAgreement {
     pub events: u64,
     /// Rows without an event.
     pub only_in_database: u64,
+    /// The part of `only_in_database` whose events are neither on their way, nor deleted by retention or compaction.
+    pub missing_events: u64,
     /// Events without a row.
     pub only_in_kafka: u64,
     /// Events that are in the topic again.
@@ -38,11 +43,27 @@ impl World {
             }
         }
         let both = rows.common(&events);
+        let writers = [System::Service, System::Connect].map(NodeId::System);
+        let grace_us = if writers.into_iter().all(|node| self.is_there(node)) {
+            ON_ITS_WAY_US
+        } else {
+            0
+        };
+        let (all, expired) = (
+            self.database().map_or(&[][..], |database| database.rows()),
+            &topic.writes().identities.expired,
+        );
+        let missing = all.iter().filter(|row| {
+            let is_due = row.sent_us + grace_us <= self.now && !topic.is_deleted();
+            is_due && !events.has(row.subject, row.sequence) && !expired.contains(row.subject, row.sequence)
+        });
+        let missing_events = missing.count() as u64;
         let (rows, events) = (rows.figures(), events.figures());
         Some(DatabaseAgreement {
             rows: rows.applied,
             events: events.applied,
             only_in_database: rows.applied - both,
+            missing_events,
             only_in_kafka: self.database().map_or(0, |_| events.applied - both),
             repeated: events.repeated,
         })

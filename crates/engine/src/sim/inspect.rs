@@ -4,9 +4,16 @@ use super::World;
 use crate::base::{BrokerId, GroupId, NodeId, NodeSet, Offset, TopicId};
 use crate::client::producer::Producer;
 use crate::server::broker::Broker;
+use crate::trace::FatalErrors;
 use crate::wire::MetadataImage;
 
 impl World {
+    /// The errors that have ended processes of this region, the earliest first.
+    #[must_use]
+    pub fn fatal_errors(&self) -> &[FatalErrors] {
+        &self.trace.accounts.fatal_errors
+    }
+
     /// The nodes that the last step changed.
     #[must_use]
     pub fn touched(&self) -> NodeSet {

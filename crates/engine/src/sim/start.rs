@@ -77,6 +77,7 @@ impl World {
         for topic in &setup.topics {
             world.trace.accounts.add_topic(topic.producers);
         }
+        world.trace.accounts.mirrored = setup.find_topic(&setup.systems.regions.topic);
         setup.groups.iter().for_each(|_| world.open_group());
         (0..setup.topics.len()).for_each(|topic| world.configure_producers(topic));
         world.start_nodes();

@@ -1,8 +1,9 @@
 //! Books each event to the topic or the group that it belongs to.
 
 use super::merge::Merge;
-use super::{Event, Fact, Reads, ShareFact, SlowestAck, Writes};
-use crate::base::{KeyId, Micros, NodeId, PartitionId, TopicId};
+use super::{Event, Fact, FatalError, FatalErrors, Reads, ShareFact, SlowestAck, Writes, fatal_errors};
+use crate::base::{KeyId, Micros, NodeId, PartitionId, TopicId, grown};
+use crate::log::{Batch, Record};
 use std::ops::Range;
 
 /// The sums of each topic, and of each group for each topic that it reads. Topics and groups have the indexes that
@@ -21,6 +22,9 @@ pub(crate) struct Accounts {
     consumers: Vec<Range<usize>>,
     has_merges: bool,
     has_partials: bool,
+    /// The topic that MirrorMaker copies from this region.
+    pub(crate) mirrored: Option<usize>,
+    pub(crate) fatal_errors: Vec<FatalErrors>,
 }
 
 impl Accounts {
@@ -186,11 +190,46 @@ impl Accounts {
         }
     }
 
-    /// Reports records that retention or compaction has removed.
-    pub(crate) fn expired(&mut self, producer: NodeId, partition: PartitionId, ordinals: Range<u32>) {
-        if let Some(writes) = self.writes_of(producer) {
-            writes.ledger.expire(producer, partition.index, ordinals);
+    /// Reports the records of an acknowledgement to an application or a system.
+    pub(crate) fn relayed(&mut self, partition: PartitionId, records: &[Record]) {
+        if let Some(topic) = self.topic_with(partition.topic) {
+            let acknowledged = grown(&mut self.writes[topic].identities.acknowledged, partition.index.into());
+            for record in records {
+                acknowledged.insert(record.subject, record.sequence);
+            }
         }
+    }
+
+    /// Reports records that retention, compaction or DeleteRecords has removed. `deltas` are offsets within the batch.
+    pub(crate) fn expired(&mut self, partition: PartitionId, batch: &Batch, deltas: Range<u32>) {
+        if let Some(writes) = self.writes_of(batch.producer) {
+            let ordinals = batch.ordinal.saturating_add(deltas.start)..batch.ordinal.saturating_add(deltas.end);
+            writes.ledger.expire(batch.producer, partition.index, ordinals);
+        } else if let Some(topic) = self.topic_with(partition.topic) {
+            for record in batch.records_at(deltas) {
+                self.writes[topic]
+                    .identities
+                    .expired
+                    .insert(record.subject, record.sequence);
+            }
+        }
+    }
+
+    /// Reports records that retention or DeleteRecords has removed, and that were not aborted.
+    pub(crate) fn deleted(&mut self, partition: PartitionId, records: &[Record]) {
+        if let Some(topic) = self.mirrored.filter(|topic| self.ids[*topic] == Some(partition.topic)) {
+            for record in records {
+                self.writes[topic]
+                    .identities
+                    .deleted
+                    .insert(record.subject, record.sequence);
+            }
+        }
+    }
+
+    /// Reports an error that ends the process of a node.
+    pub(crate) fn fatal_error(&mut self, node: NodeId, error: FatalError, now: Micros) {
+        fatal_errors::add(&mut self.fatal_errors, node, error, now);
     }
 
     /// Books an event. A relay sends records that were counted before, so they count apart.

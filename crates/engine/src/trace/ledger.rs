@@ -40,6 +40,17 @@ pub struct LedgerFigures {
     pub retried: u64,
     pub duplicated: u64,
     pub lost: u64,
+    /// The part of `lost` that applications and systems have written. These records are in no other column but
+    /// `duplicated`.
+    pub lost_relayed: u64,
+}
+
+impl LedgerFigures {
+    /// The part of `lost` that the topic's own producers have written.
+    #[must_use]
+    pub fn lost_of_producers(&self) -> u64 {
+        self.lost - self.lost_relayed
+    }
 }
 
 impl Sum for LedgerFigures {
@@ -51,6 +62,7 @@ impl Sum for LedgerFigures {
             retried: sum.retried + more.retried,
             duplicated: sum.duplicated + more.duplicated,
             lost: sum.lost + more.lost,
+            lost_relayed: sum.lost_relayed + more.lost_relayed,
         })
     }
 }

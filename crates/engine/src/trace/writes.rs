@@ -1,5 +1,6 @@
 //! Sums over the records that were written to one topic.
 
+use super::identities::Identities;
 use super::recent::Recent;
 use super::{Event, Fact, Ledger, ShareCounters};
 use crate::base::{ErrorCode, KeyId, Limits, Micros, ProducerEpoch, grown};
@@ -44,6 +45,8 @@ pub struct Writes {
     pub share: ShareCounters,
     /// The records that applications sent, and their acknowledgements.
     pub ledger: Ledger,
+    /// The records that count by their identity.
+    pub(crate) identities: Identities,
 }
 
 /// Sums over the records that were sent to a partition.

@@ -1,6 +1,6 @@
 //! The sink: counts the effects of processed records, which are identified by subject and sequence.
 
-use crate::base::{Intervals, KeyId};
+use crate::base::{Intervals, KeyId, RecordSet};
 
 /// The sink that a group's application writes to.
 ///
@@ -82,9 +82,18 @@ impl Sink {
         both.sum()
     }
 
+    /// The number of these records that the sink has not applied.
+    pub(crate) fn lacks(&self, records: &RecordSet) -> u64 {
+        let lacking = records.by_subject().map(|(subject, sequences)| {
+            let applied = self.applied(subject.index());
+            sequences.without(&applied).map(|part| part.len() as u64).sum::<u64>()
+        });
+        lacking.sum()
+    }
+
     fn applied(&self, index: usize) -> Intervals {
         let mut applied = self.above.get(index).cloned().unwrap_or_default();
-        applied.add(1..self.up_to[index] + 1);
+        applied.add(1..self.up_to.get(index).map_or(0, |up_to| up_to + 1));
         applied
     }
 

@@ -13,6 +13,7 @@ use crate::apps::application::{CommitStrategy, Guarantee, ProducerCall, Role};
 use crate::base::{Micros, Offset, PartitionId};
 use crate::client::consumer::{Call, RecordRange};
 use crate::node::AppCtx;
+use crate::trace::FatalError;
 use crate::wire::Schema;
 use std::collections::VecDeque;
 
@@ -148,6 +149,7 @@ impl ConsumerApp {
         if self.by_hand.is_some() {
             self.throw_for_reset(partition, ctx);
         } else if self.config.application.closes_on_exception {
+            ctx.fatal_error(FatalError::NoOffset(partition));
             self.close();
         } else {
             self.return_from_call(ctx);

@@ -8,7 +8,7 @@ use crate::base::{Micros, Offset, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::log::{Record, RetryHeaders};
 use crate::node::{AppCtx, AppTimer, Bug};
-use crate::trace::Fact;
+use crate::trace::{Fact, FatalError};
 
 /// The record in hand.
 #[derive(Debug, Clone, Copy)]
@@ -174,6 +174,7 @@ impl ConsumerApp {
                     subject: hand.record.subject,
                     sequence: hand.record.sequence,
                 });
+                ctx.fatal_error(FatalError::Record(hand.partition, hand.offset));
                 self.die(ctx);
                 false
             }

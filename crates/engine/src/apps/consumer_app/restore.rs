@@ -8,7 +8,7 @@ use crate::base::{BrokerId, Micros};
 use crate::client::common::Reader;
 use crate::client::consumer::Protocol;
 use crate::node::AppCtx;
-use crate::trace::Fact;
+use crate::trace::{Fact, FatalError};
 use crate::wire::Message;
 
 /// The restore consumer's `max.partition.fetch.bytes`. It is small, so that the page can show the progress.
@@ -161,6 +161,7 @@ impl ConsumerApp {
         if refusal.is_some() {
             ctx.downstream.stream.refusal = refusal;
             ctx.record_as_cause(Fact::NotCopartitioned);
+            ctx.fatal_error(FatalError::NotCopartitioned);
             self.close();
         }
         refusal.is_some()

@@ -5,10 +5,12 @@ use super::ConsumerApp;
 use super::processing::InHand;
 use crate::apps::application::{Destination, Partitioning};
 use crate::node::AppCtx;
+use crate::trace::FatalError;
 
 impl ConsumerApp {
     /// Ends the application without a commit. So its next start fails at the same record.
     pub(super) fn shut_down_at(&mut self, hand: &InHand, ctx: &mut AppCtx) {
+        ctx.fatal_error(FatalError::Record(hand.partition, hand.offset));
         self.send_stream_dead_letter(hand, ctx);
         self.state.work.clear();
         if self.guarantee().is_some() {

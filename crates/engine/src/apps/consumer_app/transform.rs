@@ -12,7 +12,7 @@ use crate::apps::application::{
 use crate::base::{ErrorCode, NodeId, Offset, PartitionId};
 use crate::log::{Record, Timestamp};
 use crate::node::{AppCtx, AppTimer};
-use crate::trace::Fact;
+use crate::trace::{Fact, FatalError};
 use crate::wire::OffsetCommitRequest;
 
 /// The state of the application between the calls of one poll.
@@ -115,6 +115,7 @@ impl ConsumerApp {
             ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp | ErrorCode::MessageTooLarge
         );
         if is_invalid && !std::mem::replace(&mut transform.gives_up, true) {
+            ctx.fatal_error(FatalError::ResultRefused(exception.name()));
             ctx.record(Fact::CallThrew {
                 call: "send",
                 exception: exception.name(),

@@ -6,7 +6,7 @@ use crate::apps::application::{Destination, Partitioning};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, System};
 use crate::client::common::Reader;
 use crate::node::{Alarm, AppTimer, Ctx, Input, NodeCommand, Timer};
-use crate::trace::Fact;
+use crate::trace::{Fact, FatalError};
 use crate::wire::{Message, WorkMessage};
 
 /// How often the task asks the database for new entries.
@@ -142,6 +142,7 @@ impl Connect {
                 Some((Written::Event(_), Err(_))) => {
                     self.has_failed = true;
                     ctx.record_as_cause(Fact::TaskFailed);
+                    ctx.fatal_error(FatalError::TaskFailed);
                     return ctx.crash();
                 }
                 _ => {}

@@ -1,12 +1,12 @@
 //! Outcomes of batches: acknowledged, retried, split or failed.
 
 use super::Producer;
-use super::queued_batch::QueuedBatch;
-use crate::base::{ErrorCode, Offset};
+use super::queued_batch::{BatchState, QueuedBatch};
+use crate::base::{ErrorCode, NodeId, Offset};
 use crate::client::common::InFlightRequest;
 use crate::node::Ctx;
 use crate::trace::Fact;
-use crate::wire::ProduceResponse;
+use crate::wire::{Acks, ProduceResponse};
 
 impl Producer {
     pub(super) fn on_produced(&mut self, asked: InFlightRequest, produced: &ProduceResponse, ctx: &mut Ctx) {
@@ -68,6 +68,12 @@ impl Producer {
                 ordinal: batch.ordinal,
             });
             ctx.acknowledged(id, batch.first_sent_us());
+            if !matches!(ctx.me(), NodeId::Producer(_))
+                && self.config.acks != Acks::None
+                && let BatchState::Built(built) = &batch.state
+            {
+                ctx.relayed(id, built);
+            }
             self.relayed_are_stored(partition, batch, id, base_offset, ctx);
         }
         self.call_back_stored(batch);

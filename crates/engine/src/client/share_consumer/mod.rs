@@ -19,7 +19,7 @@ use crate::client::common::{InFlightRequest, Metadata, NetworkClient};
 use crate::log::{FailureWhy, Record};
 use crate::node::{AppCtx, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
 use crate::server::share::AcknowledgementMode;
-use crate::trace::Fact;
+use crate::trace::{Fact, FatalError};
 use crate::wire::{AcknowledgeType, AcknowledgementBatch, Api, Channel, Message, Response, ResponseBody, ShareMember};
 use membership::Membership;
 use std::collections::{BTreeMap, VecDeque};
@@ -271,6 +271,7 @@ impl ShareConsumer {
                     subject: record.subject,
                     sequence: record.sequence,
                 });
+                ctx.fatal_error(FatalError::Record(record.partition, record.offset));
                 self.is_closed = true;
                 return ctx.crash();
             }

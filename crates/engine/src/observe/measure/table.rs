@@ -107,7 +107,8 @@ measures! { |s|
         = s.writes().failed;
     refused (RunOrPartition) "records that failed, as the application was told"
         [RECORDS "refused" Less] = s.ledger().refused;
-    lost (RunOrPartition) "acknowledged records that are missing in the leader’s log"
+    lost (RunOrPartition) "acknowledged records that are missing in the leader’s log, also those of applications and \
+        systems"
         [RECORDS "lost" Less] = s.ledger().lost;
     duplicated (RunOrPartition) "records that are in the leader’s log more than once, also those of applications and \
                                  systems"
@@ -120,6 +121,8 @@ measures! { |s|
         group committed past them" [RECORDS "never read" Less] = s.never_read().records;
     skipped_by_reset (RunOrPartition) "records of lost_by_group that auto.offset.reset skipped"
         = s.never_read().skipped_by_reset;
+    deleted_unread (Run) "deleted records that the group has not reached yet. They count in lost_by_group when it \
+        has passed them" = s.world.deleted_unread();
     effects (Run) "records that had an effect in the sink, each counted once" = s.effects().applied;
     effects_repeated (Run) "effects that were repeated, because a record was processed again" = s.effects().repeated;
     effects_ignored (Run) "repeated effects that the sink prevented, because it knew the record" = s.effects().ignored;
@@ -196,6 +199,9 @@ measures! { |s|
     in_retry (Run) "records in retry topics that are not finished" = s.world.retries().in_retry();
     dead_letters (Run) "records in the dead-letter topic that were not sent back" = s.world.retries().dead;
     redriven (Run) "dead letters that were sent back" = s.reads().retries.redriven;
+    fatal_errors (Run) "how often an error has ended a process, such as a full disk or a failed task, in both regions"
+        = Region::ALL.into_iter().filter_map(|region| s.world.region(region))
+            .flat_map(|world| world.fatal_errors()).map(|errors| errors.times).sum::<u64>();
     failed_copies (Run) "sends to a retry topic or the dead-letter topic that failed" = s.reads().retries.failed_copies;
     blocked_by_copy (Run) "records that block their partition, because their copy cannot be written"
         = s.world.failed_copies().len() as u64;
@@ -321,6 +327,8 @@ measures! { |s|
     service_failed (Run) "events that the service could not send" = s.world.service().map(Service::failed);
     rows (Run) "rows in the service's database" = s.world.agreement().map(|both| both.rows);
     only_in_database (Run) "rows without an event in the topic" = s.world.agreement().map(|both| both.only_in_database);
+    missing_events (Run) "the part of only_in_database whose events are neither on their way nor deleted"
+        = s.world.agreement().map(|both| both.missing_events);
     only_in_kafka (Run) "events without a row" = s.world.agreement().map(|both| both.only_in_kafka);
     events_repeated (Run) "events that are in the service's topic again" = s.world.agreement().map(|both| both.repeated);
     connect_failed (Run) "1 if the task of Kafka Connect has failed, else 0"
@@ -328,8 +336,14 @@ measures! { |s|
     schemas (Run) "schemas in the registry" = s.world.registry().map(|registry| registry.schemas().len() as u64);
 
     // Two regions.
-    not_mirrored (Run) "records of east that are not in west, without aborted ones that MirrorMaker leaves out"
+    not_mirrored (Run) "records in east that are not in west yet, without aborted ones that MirrorMaker leaves out"
         = s.world.mirrored_from(Region::East).map(|east| east.not_copied);
+    not_mirrored_from_west (Run) "records in west that are not in east yet"
+        = s.world.mirrored_from(Region::West).map(|west| west.not_copied);
+    never_mirrored (Run) "records that were deleted before MirrorMaker copied them, in both regions"
+        = s.mirrored(|from| from.never_copied);
+    mirrored_lost (Run) "records that were acknowledged to MirrorMaker and are missing in the copy, in both regions"
+        = Region::ALL.map(|region| Some(s.world.ledger_of_copy(region)?.lost)).into_iter().sum::<Option<u64>>();
     aborted_mirrored (Run) "aborted records that MirrorMaker has copied. They are plain records in the other region"
         = s.mirrored(|from| from.aborted_copied);
     processed_in_both (Run) "records that the group has processed in both regions"

@@ -9,7 +9,7 @@ use super::{Broker, BrokerConfig};
 use crate::base::{BrokerId, EventId, Micros, PartitionId};
 use crate::log::{Codec, LogConfig};
 use crate::node::{Alarm, BrokerTimer, Ctx, ReplyTo};
-use crate::trace::Fact;
+use crate::trace::{Fact, FatalError};
 use crate::wire::{FetchResponse, ProduceRequest};
 use std::collections::VecDeque;
 
@@ -299,6 +299,7 @@ impl Broker {
     /// (`ReplicaManager.handleLogDirFailure`). It cannot start again until there is space.
     pub(super) fn fail_log_dir(&mut self, ctx: &mut Ctx) {
         ctx.record_as_cause(Fact::LogDirFailed);
+        ctx.fatal_error(FatalError::DiskFull);
         ctx.crash();
     }
 

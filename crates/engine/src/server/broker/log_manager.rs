@@ -75,8 +75,8 @@ impl Broker {
         let Some(deletion) = replica.log.delete_old_segments(breach, replica.high_watermark, now) else {
             return;
         };
-        for batch in deletion.entries.iter().map(|entry| &entry.batch) {
-            ctx.expired(partition, batch, 0..batch.offsets());
+        for (entry, is_aborted) in deletion.entries.iter().zip(&deletion.are_aborted) {
+            ctx.deleted(partition, &entry.batch, 0..entry.batch.offsets(), *is_aborted);
         }
         ctx.record(Fact::SegmentsDeleted {
             partition,
@@ -158,7 +158,12 @@ impl Broker {
             }
             for entry in replica.log.entries_between(replica.log.start(), before) {
                 let offsets = entry.end_offset().min(before) - entry.base_offset;
-                ctx.expired(partition, &entry.batch, 0..offsets as u32);
+                ctx.deleted(
+                    partition,
+                    &entry.batch,
+                    0..offsets as u32,
+                    replica.log.is_aborted(entry),
+                );
             }
             replica.log.delete_records_before(before);
             Ok(replica.log.start())

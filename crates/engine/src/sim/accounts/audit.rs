@@ -2,7 +2,7 @@
 //! records.
 
 use super::repeats::Repeats;
-use crate::base::{BrokerId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId};
+use crate::base::{BrokerId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId, RecordSet};
 use crate::log::Log;
 use crate::server::broker::Replica;
 use crate::sim::{Focus, World};
@@ -24,6 +24,8 @@ struct Shelf {
     rewrites: u32,
     /// By producer.
     lanes: Vec<Found>,
+    /// The records of applications and systems.
+    relayed: RecordSet,
 }
 
 /// The records of one producer, by ordinal.
@@ -70,6 +72,23 @@ impl Audit {
         self.repeats.by_partition()
     }
 
+    /// By partition: the records that were acknowledged to applications and systems, and that no partition has any
+    /// more. A record that was written again is not lost.
+    pub(crate) fn lost_relayed(&self, topic: Focus) -> Vec<u64> {
+        let identities = &topic.writes().identities;
+        let mut counted: Vec<RecordSet> = Vec::new();
+        for (index, acknowledged) in identities.acknowledged.iter().enumerate() {
+            // Its own log comes first, because that usually leaves nothing.
+            let own = self.partitions.get(index).map(|shelf| &shelf.relayed);
+            let missing = acknowledged.without(own.unwrap_or(&identities.expired));
+            let stored = self.partitions.iter().map(|shelf| &shelf.relayed);
+            let known = std::iter::once(&identities.expired).chain(stored).chain(&counted);
+            let lost = known.fold(missing, |missing, known| missing.without(known));
+            counted.push(lost);
+        }
+        counted.iter().map(RecordSet::count).collect()
+    }
+
     /// Returns whether all logs are read to their ends.
     pub(crate) fn is_fresh(&self, world: Focus) -> bool {
         world.topic_partitions().all(|(id, state)| {
@@ -109,11 +128,15 @@ impl Shelf {
             || self.rewrites != log.rewrites();
         if is_other {
             self.lanes.clear();
+            self.relayed = RecordSet::default();
             (self.read_to, self.rewrites) = (0, log.rewrites());
             self.speaker = Some(speaker);
         }
         for entry in log.entries_from(self.read_to) {
             let NodeId::Producer(number) = entry.batch.producer else {
+                for record in entry.batch.records() {
+                    self.relayed.insert(record.subject, record.sequence);
+                }
                 continue;
             };
             let lane = usize::from(number.saturating_sub(1));
@@ -136,6 +159,12 @@ impl Shelf {
 }
 
 impl Focus<'_> {
+    /// Whether the topic was deleted, and not created again.
+    #[must_use]
+    pub fn is_deleted(&self) -> bool {
+        self.topic_id().is_some_and(|id| self.image().topics.get(&id).is_none())
+    }
+
     /// The topic's partitions in the authoritative metadata image.
     pub(crate) fn topic_partitions(&self) -> impl Iterator<Item = (PartitionId, &PartitionState)> {
         let image = self.image();

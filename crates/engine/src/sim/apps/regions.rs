@@ -3,13 +3,13 @@
 
 use crate::apps::systems::MirrorStart;
 use crate::apps::workload::Rate;
-use crate::base::{BrokerId, EventId, Micros, NodeId, System};
+use crate::base::{BrokerId, EventId, Micros, NodeId, RecordSet, System};
 use crate::log::{LogEntry, Record};
 use crate::setup::Setup;
 use crate::sim::network::link::Parcel;
 use crate::sim::queue::Due;
 use crate::sim::{Command, Focus, World};
-use crate::trace::{Fact, ProcessFault, Region};
+use crate::trace::{Fact, LedgerFigures, ProcessFault, Region};
 use crate::wire::{IsolationLevel, Message};
 
 /// How often west catches up with east. No message over the link is faster, so none arrives in the past.
@@ -25,8 +25,11 @@ pub(crate) type Crossing = (Micros, BrokerId, Message);
 pub struct Mirrored {
     /// Offsets that were used in the region's topic.
     pub written: u64,
-    /// Its records that are not in the other region. Aborted ones do not count if MirrorMaker leaves them out.
+    /// The records in its topic that are not in the other region yet. Aborted ones do not count if MirrorMaker leaves
+    /// them out.
     pub not_copied: u64,
+    /// Its records that retention or DeleteRecords has removed before MirrorMaker copied them, without aborted ones.
+    pub never_copied: u64,
     /// Its aborted records that are plain records in the other region.
     pub aborted_copied: u64,
     /// Those that the group has processed in both regions.
@@ -214,6 +217,8 @@ impl World {
         let is_copied = |record: &Record| in_copy.is_some_and(|all| all.has(record.subject, record.sequence));
         let skips_aborted = target.setup.systems.regions.isolation() == IsolationLevel::ReadCommitted;
         let (mut not_copied, mut aborted_copied) = (0, 0);
+        // Each replica deletes by its own clock, so the leader can still have what a follower has deleted.
+        let (deleted, mut still_there) = (&source.writes().identities.deleted, RecordSet::default());
         for log in source.longest_logs().map(|replica| replica.log()) {
             for entry in log.entries_from(log.start()) {
                 let records = &entry.batch.records()[entry.place_of(log.start())..];
@@ -221,7 +226,11 @@ impl World {
                 let missing = if records.first().into_iter().chain(records.last()).all(is_copied) {
                     0
                 } else {
-                    records.iter().filter(|record| !is_copied(record)).count()
+                    let missing = || records.iter().filter(|record| !is_copied(record));
+                    for record in missing().filter(|record| deleted.contains(record.subject, record.sequence)) {
+                        still_there.insert(record.subject, record.sequence);
+                    }
+                    missing().count()
                 };
                 let is_aborted = log.is_aborted(entry);
                 not_copied += if is_aborted && skips_aborted { 0 } else { missing as u64 };
@@ -238,9 +247,16 @@ impl World {
         Some(Mirrored {
             written,
             not_copied,
+            never_copied: in_copy.map_or_else(|| deleted.count(), |all| all.lacks(deleted)) - still_there.count(),
             aborted_copied,
             processed_twice: twice,
         })
+    }
+
+    /// The ledger of the copy that the other region has of this region's topic.
+    #[must_use]
+    pub fn ledger_of_copy(&self, region: Region) -> Option<LedgerFigures> {
+        Some(self.region(region.other())?.mirror_copy()?.ledger())
     }
 
     /// The records in one region's topic that the group has processed in neither region. It reads the whole topic.
@@ -268,6 +284,15 @@ impl<'w> Focus<'w> {
         let (own, copy) = (west.mirrored()?, west.mirror_copy()?);
         let mut pairs = [(own, copy), (copy, own)].into_iter();
         pairs.find_map(|(like, other)| ((like.topic, like.group) == (self.topic, self.group)).then_some(other))
+    }
+
+    /// The topic that the records were written to. For the copy of west's topic, that is the topic in west, unless
+    /// producers write to the copy itself.
+    #[must_use]
+    pub fn origin(self) -> Self {
+        let is_copy = self.setup.systems.regions.is_copy(&self.topic().name) && self.writes().sent == 0;
+        let west = self.world().west.as_deref().filter(|_| is_copy);
+        west.and_then(World::mirrored).unwrap_or(self)
     }
 
     /// What became of the topic's records in both regions. For the copy, these are the records of west. `None` for a

@@ -8,7 +8,7 @@ use crate::apps::systems::writer::{SystemClient, Writer};
 use crate::base::{BrokerId, KeyId, Micros, Offset, TopicId};
 use crate::client::common::Reader;
 use crate::node::{Ctx, Input};
-use crate::trace::Fact;
+use crate::trace::{Fact, FatalError};
 use crate::wire::Message;
 
 /// The task. Real MirrorMaker keeps its partitions, its stored positions and its pairs in topics, so they outlive the
@@ -123,6 +123,7 @@ impl SourceTask {
             }
             Some((_, Err(_))) => {
                 ctx.record_as_cause(Fact::TaskFailed);
+                ctx.fatal_error(FatalError::TaskFailed);
                 ctx.crash();
             }
             None => {}

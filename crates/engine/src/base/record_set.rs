@@ -1,0 +1,59 @@
+//! A set of records, by their identity.
+
+use super::{Intervals, KeyId};
+use std::collections::BTreeMap;
+
+/// A set of records. A record is identified by its subject and its sequence number, wherever it is stored.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct RecordSet {
+    subjects: BTreeMap<KeyId, Intervals>,
+}
+
+impl RecordSet {
+    /// Adds a record. Returns whether it is new.
+    pub(crate) fn insert(&mut self, subject: KeyId, sequence: u32) -> bool {
+        let sequences = self.subjects.entry(subject).or_default();
+        !sequences.contains(sequence) && sequences.add(sequence..sequence.saturating_add(1)) > 0
+    }
+
+    pub(crate) fn contains(&self, subject: KeyId, sequence: u32) -> bool {
+        self.subjects.get(&subject).is_some_and(|all| all.contains(sequence))
+    }
+
+    /// Number of records.
+    pub(crate) fn count(&self) -> u64 {
+        self.subjects.values().map(Intervals::count).sum()
+    }
+
+    /// The sequence numbers of each subject.
+    pub(crate) fn by_subject(&self) -> impl Iterator<Item = (KeyId, &Intervals)> {
+        self.subjects.iter().map(|(subject, sequences)| (*subject, sequences))
+    }
+
+    /// The records that are not in `other`.
+    pub(crate) fn without(&self, other: &Self) -> Self {
+        let (mut rest, none) = (Self::default(), Intervals::default());
+        for (subject, sequences) in self.by_subject() {
+            for range in sequences.without(other.subjects.get(&subject).unwrap_or(&none)) {
+                rest.subjects.entry(subject).or_default().add(range);
+            }
+        }
+        rest
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_record_counts_once() {
+        let (mut ours, mut theirs) = (RecordSet::default(), RecordSet::default());
+        let are_new = [1, 2, 2, 5].map(|sequence| ours.insert(KeyId::FIRST, sequence));
+        assert_eq!(are_new, [true, true, false, true]);
+        theirs.insert(KeyId::FIRST, 2);
+        let rest = ours.without(&theirs);
+        assert_eq!((ours.count(), rest.count()), (3, 2));
+        assert!(rest.contains(KeyId::FIRST, 5) && !rest.contains(KeyId::FIRST, 2));
+    }
+}
