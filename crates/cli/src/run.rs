@@ -1,5 +1,7 @@
 //! `partitura run`: plays a scenario and prints a summary.
 
+mod answers;
+mod fatal_errors;
 mod outcome;
 mod played;
 mod questions;

@@ -1,6 +1,7 @@
 //! The main results of a run: records that were lost, refused, never read or processed twice, and actions without
 //! effect.
 
+use super::fatal_errors::EndedProcess;
 use partitura_engine::apps::application::NeverRead;
 use partitura_engine::apps::application::{Destination, Role};
 use partitura_engine::base::{BrokerIds, ErrorCode, Micros};
@@ -41,6 +42,17 @@ pub(super) struct Outcome {
     pub(super) blocked_by_copy: Vec<BlockedByCopy>,
     /// Those of all topics, listed with the first one.
     pub(super) calls_that_threw: Vec<Threw>,
+    /// Those of all topics and regions, listed with the first topic.
+    pub(super) fatal_errors: Vec<EndedProcess>,
+    /// Deleted records that the groups have not reached yet.
+    pub(super) deleted_unread: u64,
+    /// The sums of the stream applications whose first topic this is.
+    pub(super) late_records: u64,
+    pub(super) incomplete_records: u64,
+    pub(super) unjoined: u64,
+    /// Rows of the service's database without an event in this topic.
+    pub(super) missing_events: u64,
+    pub(super) topic_deleted: bool,
     pub(super) record_limit_reached: bool,
     pub(super) groups: Vec<Group>,
 }
@@ -52,6 +64,8 @@ pub(super) struct Regions {
     pub(super) written_in: &'static str,
     pub(super) processed_in_both: u64,
     pub(super) not_mirrored: u64,
+    pub(super) never_mirrored: u64,
+    pub(super) mirrored_lost: u64,
     pub(super) aborted_mirrored: u64,
     pub(super) mirrored_twice: u64,
 }
@@ -161,12 +175,13 @@ pub(super) struct GroupPartition {
 
 impl Outcome {
     pub(super) fn of(world: Focus) -> Self {
-        let mut readings = Readings::new(world);
+        let origin = world.origin();
+        let mut readings = Readings::new(origin);
         let mut read = |name| readings.named(name, None);
         let groups: Vec<Group> = world.group_reads().iter().map(Group::of).collect();
         let sum = |of: fn(&Group) -> u64| groups.iter().map(of).sum();
-        let partitions = world.view().partitions.into_iter();
-        let outages = partitions.filter_map(|row| Unwritable::of(world, row.index));
+        let partitions = origin.view().partitions.into_iter();
+        let outages = partitions.filter_map(|row| Unwritable::of(origin, row.index));
         // Of two periods of the same length, the first one counts.
         let longest = outages.reduce(|longest, next| {
             if next.lasted_us > longest.lasted_us {
@@ -187,24 +202,36 @@ impl Outcome {
             |all: &mut dyn Iterator<Item = &NotDone>| all.filter_map(|one| Request::of(one, ids)).count() as u64;
         let unlisted = world.refused_requests() - refused(&mut world.not_done().iter());
         let thrown = world.trace().counters().thrown.iter().filter(|_| is_first);
+        // An application counts for all of its topics together.
+        let streams = || {
+            world
+                .groups()
+                .filter(|group| group.setup().topics_of(group.group)[0] == world.topic)
+                .map(Focus::stream)
+        };
+        let has_service = world.setup().systems.service_topic == world.topic().name;
         Self {
             lost: read("lost"),
             stored_twice: read("duplicated"),
             refused: read("failed"),
-            refused_because: refused_because(world),
+            refused_because: refused_because(origin),
             never_read: sum(|group| group.never_read),
             skipped_by_reset: sum(|group| group.skipped_by_reset),
             processed_again: sum(|group| group.processed_again),
-            regions: world.in_both_regions().map(|(region, records)| Regions {
-                written_in: region.name(),
-                processed_in_both: records.processed_twice,
-                not_mirrored: records.not_copied,
-                aborted_mirrored: records.aborted_copied,
-                mirrored_twice: (world.region(region.other()).and_then(World::mirror_copy))
-                    .map_or(0, |copy| copy.ledger().duplicated),
+            regions: world.in_both_regions().map(|(region, records)| {
+                let copy = world.ledger_of_copy(region).unwrap_or_default();
+                Regions {
+                    written_in: region.name(),
+                    processed_in_both: records.processed_twice,
+                    not_mirrored: records.not_copied,
+                    never_mirrored: records.never_copied,
+                    mirrored_lost: copy.lost,
+                    aborted_mirrored: records.aborted_copied,
+                    mirrored_twice: copy.duplicated,
+                }
             }),
             longest_unwritable: longest,
-            slowest_acknowledgement: world.writes().ledger.slowest_ack().map(|ack| Slowest {
+            slowest_acknowledgement: origin.writes().ledger.slowest_ack().map(|ack| Slowest {
                 partition: ack.partition,
                 waited_us: ack.waited_us(),
                 sent_us: ack.sent_us,
@@ -220,6 +247,17 @@ impl Outcome {
             calls_that_threw: thrown
                 .map(|(&(call, exception), &times)| Threw { call, exception, times })
                 .collect(),
+            fatal_errors: if is_first {
+                EndedProcess::all_in(&world)
+            } else {
+                Vec::new()
+            },
+            deleted_unread: world.groups().map(Focus::deleted_unread).sum(),
+            late_records: streams().map(|stream| stream.late).sum(),
+            incomplete_records: streams().map(|stream| stream.incomplete).sum(),
+            unjoined: streams().map(|stream| stream.unjoined).sum(),
+            missing_events: if has_service { read("missing_events") } else { 0 },
+            topic_deleted: origin.is_deleted(),
             record_limit_reached: world.is_record_limit_reached(),
             groups,
         }

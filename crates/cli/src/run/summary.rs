@@ -1,4 +1,5 @@
-//! The summary of a run, as data. `docs/reference/run.md` explains each field, and a test checks that no field is missing there.
+//! The summary of a run, as data. `docs/reference/run.md` explains each field, and a test checks that no field is
+//! missing there.
 
 use super::outcome::{Outcome, Unwritable};
 use super::questions::Question;
@@ -36,7 +37,7 @@ pub(super) struct Summary {
     pub(super) right: Option<Box<Summary>>,
 }
 
-/// The summary of a topic and its first group.
+/// The summary of a topic and its first group. For the copy of west's topic, the sums are those of the topic in west.
 #[derive(Debug, Serialize)]
 pub(super) struct Topic {
     pub(super) topic: String,
@@ -52,6 +53,11 @@ pub(super) struct Topic {
     pub(super) out_of_order: u64,
     /// Records between the committed offsets and the high watermarks.
     pub(super) lag: u64,
+    /// This and `stored` are only for the text. The JSON has the measures with these names.
+    #[serde(skip)]
+    pub(super) written_by_applications: u64,
+    #[serde(skip)]
+    pub(super) stored: u64,
     pub(super) partitions: Vec<Partition>,
 
     #[serde(flatten)]
@@ -100,8 +106,9 @@ impl Summary {
 
 impl Topic {
     fn of(world: Focus) -> Self {
-        let mut readings = Readings::new(world);
-        let partitions = world.view().partitions.into_iter().map(|row| {
+        let origin = world.origin();
+        let mut readings = Readings::new(origin);
+        let partitions = origin.view().partitions.into_iter().map(|row| {
             let mut read = |name| readings.named(name, Some(row.index));
             Partition {
                 partition: row.index,
@@ -115,11 +122,11 @@ impl Topic {
                 lost: read("lost"),
                 stored_twice: read("duplicated"),
                 refused: read("refused"),
-                longest_unwritable: Unwritable::of(world, row.index),
+                longest_unwritable: Unwritable::of(origin, row.index),
             }
         });
         let mut partitions: Vec<Partition> = partitions.collect();
-        if world.writes().relayed > 0 {
+        if origin.writes().relayed > 0 {
             // The measure `share` knows only the records of producers.
             let all: u64 = partitions.iter().map(|partition| partition.records).sum();
             for partition in &mut partitions {
@@ -136,6 +143,8 @@ impl Topic {
             consumed: read("processed"),
             out_of_order: read("out_of_order"),
             lag: read("lag"),
+            written_by_applications: read("written_by_applications"),
+            stored: read("stored"),
             partitions,
 
             outcome: Outcome::of(world),

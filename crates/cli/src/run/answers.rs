@@ -1,0 +1,383 @@
+//! The main results of a run, as lines of text.
+
+use super::fatal_errors::EndedProcess;
+use super::outcome::{Group, Outcome, Refused, Regions};
+use super::summary::Partition;
+use anstyle::{AnsiColor, Style};
+use partitura_engine::base::Micros;
+use partitura_engine::setup::decimal::format_seconds;
+
+/// The largest number of partitions named in one result. `--json` has all of them.
+const NAMED: usize = 3;
+const LISTED: usize = 20;
+/// A shorter outage is not marked. Each change of a leader takes some milliseconds, and producers simply retry.
+const NOTICED_US: Micros = 100_000;
+
+/// A line of the main results: a name, a number or a time, and details.
+pub(super) struct Answer {
+    name: String,
+    value: String,
+    /// Whether the result is normal, so that its line is dim.
+    is_quiet: bool,
+    about: String,
+    /// Further lines, one for each item.
+    each: Vec<String>,
+}
+
+impl Answer {
+    fn count(name: &str, count: u64, what: &str, about: String) -> Self {
+        let plural = if count == 1 { "" } else { "s" };
+        Self {
+            name: name.to_owned(),
+            value: format!("{count} {what}{plural}"),
+            is_quiet: count == 0,
+            about,
+            each: Vec::new(),
+        }
+    }
+
+    /// Creates a line only if the count is not 0.
+    fn if_any(name: &str, count: u64, what: &str, about: &str) -> Option<Self> {
+        (count > 0).then(|| Self::count(name, count, what, about.to_owned()))
+    }
+}
+
+pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer> {
+    let by_partition = |of: fn(&Partition) -> u64| in_partitions(partitions.iter().map(|p| (p.partition, of(p))));
+    let mut answers = vec![
+        Answer::count(
+            "lost after acknowledgement",
+            outcome.lost,
+            "record",
+            by_partition(|p| p.lost),
+        ),
+        Answer::count(
+            "stored twice",
+            outcome.stored_twice,
+            "record",
+            by_partition(|p| p.stored_twice),
+        ),
+        Answer::count("refused", outcome.refused, "record", reasons(&outcome.refused_because)),
+    ];
+    // A group without any records is shown only if there is no other group.
+    let is_idle = |group: &&Group| group.processed == 0 && group.never_read == 0;
+    let busy: Vec<&Group> = outcome.groups.iter().filter(|group| !is_idle(group)).collect();
+    let groups = if busy.is_empty() {
+        outcome.groups.iter().take(1).collect()
+    } else {
+        busy
+    };
+    let named = |what: &str, group: &Group| match groups.len() {
+        1 => what.to_owned(),
+        _ => format!("{what} by {}", group.group),
+    };
+    for group in &groups {
+        answers.push(Answer::count(
+            &named("never read", group),
+            group.never_read,
+            "record",
+            never_read(group),
+        ));
+    }
+    for group in &groups {
+        let name = named("processed again", group);
+        answers.push(Answer::count(&name, group.processed_again, "time", String::new()));
+    }
+    answers.extend(outcome.regions.iter().flat_map(regions));
+    answers.push(unwritable(outcome));
+    answers.push(Answer::count(
+        "dead letters",
+        outcome.dead_letters,
+        "record",
+        String::new(),
+    ));
+    answers.push(Answer {
+        each: first(&outcome.refused_requests, |request| {
+            let (at, asked) = (format_seconds(request.at_us), &request.asked);
+            format!(
+                "at {at} s  {asked}  {} ({}): {}",
+                request.error, request.error_code, request.reason
+            )
+        }),
+        ..Answer::count(
+            "refused requests",
+            outcome.all_refused_requests,
+            "request",
+            String::new(),
+        )
+    });
+    answers.extend(gone(outcome));
+    answers.extend(rare(outcome));
+    answers
+}
+
+fn regions(regions: &Regions) -> impl Iterator<Item = Answer> {
+    let count = |name: &str, records| Some(Answer::count(name, records, "record", String::new()));
+    let (aborted, twice) = (
+        "they are plain records in the other region",
+        "MirrorMaker has sent them again",
+    );
+    [
+        count("processed in both regions", regions.processed_in_both),
+        count(&format!("only in {}", regions.written_in), regions.not_mirrored),
+        Answer::if_any(
+            "never copied",
+            regions.never_mirrored,
+            "record",
+            "they were deleted before MirrorMaker copied them",
+        ),
+        Answer::if_any(
+            "lost in the copy",
+            regions.mirrored_lost,
+            "record",
+            "they were acknowledged to MirrorMaker",
+        ),
+        Answer::if_any("aborted, but copied", regions.aborted_mirrored, "record", aborted),
+        Answer::if_any("copied twice", regions.mirrored_twice, "record", twice),
+    ]
+    .into_iter()
+    .flatten()
+}
+
+/// Processes that have ended, and records that were dropped or deleted. Each gets a line only if it has occurred.
+fn gone(outcome: &Outcome) -> impl Iterator<Item = Answer> {
+    let errors = &outcome.fatal_errors;
+    let times = errors.iter().map(|ended| ended.times).sum();
+    let ended = Answer::if_any("ended by an error", times, "time", "").map(|answer| Answer {
+        each: first(errors, ended_process),
+        ..answer
+    });
+    let deleted = outcome.topic_deleted.then(|| Answer {
+        name: "deleted".to_owned(),
+        value: "the topic".to_owned(),
+        is_quiet: false,
+        about: "its records are gone, and do not count as lost".to_owned(),
+        each: Vec::new(),
+    });
+    let counts = [
+        (
+            "deleted unread",
+            outcome.deleted_unread,
+            "record",
+            "they count as never read when the group passes them",
+        ),
+        (
+            "dropped as late",
+            outcome.late_records,
+            "record",
+            "their windows had closed",
+        ),
+        (
+            "dropped as incomplete",
+            outcome.incomplete_records,
+            "record",
+            "they have no key or no value",
+        ),
+        (
+            "not joined",
+            outcome.unjoined,
+            "record",
+            "the table had no row for them",
+        ),
+        (
+            "only in the database",
+            outcome.missing_events,
+            "row",
+            "the topic has no event for them",
+        ),
+    ];
+    let counts = counts.map(|(name, count, what, about)| Answer::if_any(name, count, what, about));
+    [ended, deleted].into_iter().chain(counts).flatten()
+}
+
+fn ended_process(ended: &EndedProcess) -> String {
+    let region = ended.region.map_or(String::new(), |region| format!(" in {region}"));
+    let times = if ended.times > 1 {
+        format!(" ({} times)", ended.times)
+    } else {
+        String::new()
+    };
+    let now = if ended.is_running {
+        "it runs again"
+    } else {
+        "it is still down"
+    };
+    format!(
+        "at {}  {}{region}  {}{times}; {now}",
+        millis(ended.at_us),
+        ended.process,
+        ended.reason
+    )
+}
+
+/// The results that get a line only if they have occurred.
+fn rare(outcome: &Outcome) -> impl Iterator<Item = Answer> {
+    let actions = &outcome.actions_without_effect;
+    let without_effect = Answer::if_any("without effect", actions.len() as u64, "action", "").map(|answer| Answer {
+        each: first(actions, |action| {
+            format!(
+                "at {} s  {}  {}",
+                format_seconds(action.at_us),
+                action.action,
+                action.reason
+            )
+        }),
+        ..answer
+    });
+    let copies = &outcome.blocked_by_copy;
+    let about = "the copy of a failed record cannot be written, so its offset is not committed";
+    let blocked = Answer::if_any("blocked", copies.len() as u64, "partition", about).map(|answer| Answer {
+        each: first(copies, |copy| {
+            format!("{}@{} to {}  {}", copy.partition, copy.offset, copy.to, copy.error)
+        }),
+        ..answer
+    });
+    let thrown = &outcome.calls_that_threw;
+    let exceptions: Vec<String> = thrown
+        .iter()
+        .map(|one| format!("{} {}(): {}", one.times, one.call, one.exception))
+        .collect();
+    let dropped = outcome.dropped_before_send;
+    let stopped = outcome.record_limit_reached.then(|| Answer {
+        name: "stopped early".to_owned(),
+        value: "records.max".to_owned(),
+        is_quiet: false,
+        about: "the producers stopped there".to_owned(),
+        each: Vec::new(),
+    });
+    [
+        without_effect,
+        blocked,
+        Answer::if_any(
+            "calls that threw",
+            thrown.iter().map(|one| one.times).sum(),
+            "call",
+            &exceptions.join(", "),
+        ),
+        Answer::if_any(
+            "skipped",
+            outcome.skipped,
+            "record",
+            "an application could not process them",
+        ),
+        Answer::if_any(
+            "dropped before send()",
+            dropped,
+            "record",
+            "the queue at the source was full",
+        ),
+        Answer::if_any(
+            "given up by share groups",
+            outcome.given_up_by_share_groups,
+            "record",
+            "rejected, or delivered too often",
+        ),
+        stopped,
+    ]
+    .into_iter()
+    .flatten()
+}
+
+fn unwritable(outcome: &Outcome) -> Answer {
+    let (value, about) = match outcome.longest_unwritable {
+        None => ("0 s".to_owned(), String::new()),
+        Some(longest) => {
+            let (partition, from) = (longest.partition, millis(longest.from_us));
+            let about = match longest.until_us {
+                Some(until) => format!("partition {partition}, from {from} to {}", millis(until)),
+                None => format!("partition {partition}, since {from}"),
+            };
+            (millis(longest.lasted_us), about)
+        }
+    };
+    Answer {
+        name: "could not be written".to_owned(),
+        value,
+        is_quiet: outcome
+            .longest_unwritable
+            .is_none_or(|longest| longest.lasted_us < NOTICED_US),
+        about,
+        each: Vec::new(),
+    }
+}
+
+fn never_read(group: &Group) -> String {
+    let skipped = match group.skipped_by_reset {
+        0 => String::new(),
+        all if all == group.never_read => "skipped by auto.offset.reset: ".to_owned(),
+        some => format!("{some} skipped by auto.offset.reset: "),
+    };
+    let partitions = in_partitions(group.partitions.iter().map(|p| (p.partition, p.never_read)));
+    format!("{skipped}{partitions}").trim_end_matches([':', ' ']).to_owned()
+}
+
+fn reasons(refused: &[Refused]) -> String {
+    let reason = |refused: &Refused| {
+        let words = match refused.reason {
+            "REQUEST_TIMED_OUT" => "not acknowledged in time (REQUEST_TIMED_OUT)",
+            "TRANSACTION_ABORTABLE" => "dropped with their transaction",
+            "max.block.ms" => "send() blocked for max.block.ms",
+            "max.request.size" => "larger than max.request.size",
+            "partitioner.class" => "without a key, which the partitioner needs",
+            "credentials" => "whose credentials the broker has refused",
+            error => error,
+        };
+        format!("{} {words}", refused.records)
+    };
+    refused.iter().map(reason).collect::<Vec<_>>().join(", ")
+}
+
+/// Lists partitions with their counts, the largest first: `12 in partition 3, 2 in partition 5 and more in 4 others`.
+fn in_partitions(counts: impl Iterator<Item = (u16, u64)>) -> String {
+    let mut counts: Vec<(u16, u64)> = counts.filter(|(_, count)| *count > 0).collect();
+    counts.sort_by_key(|(partition, count)| (std::cmp::Reverse(*count), *partition));
+    let named = counts
+        .iter()
+        .take(NAMED)
+        .map(|(partition, count)| format!("{count} in partition {partition}"));
+    let mut text = named.collect::<Vec<_>>().join(", ");
+    match counts.len().saturating_sub(NAMED) {
+        0 => {}
+        1 => text.push_str(" and more in 1 other"),
+        others => text.push_str(&format!(" and more in {others} others")),
+    }
+    text
+}
+
+fn first<T>(all: &[T], line: impl Fn(&T) -> String) -> Vec<String> {
+    let mut lines: Vec<String> = all.iter().take(LISTED).map(line).collect();
+    if all.len() > LISTED {
+        lines.push(format!("and {} more", all.len() - LISTED));
+    }
+    lines
+}
+
+/// Writes a time in seconds, to the millisecond.
+pub(super) fn millis(us: Micros) -> String {
+    format!("{} s", format_seconds(us / 1_000 * 1_000))
+}
+
+/// Writes the results as aligned lines. Problems have a mark and are bold; the other lines are dim.
+pub(super) fn listed(answers: &[Answer]) -> String {
+    let width = |of: fn(&Answer) -> &String| answers.iter().map(|a| of(a).chars().count()).max().unwrap_or(0);
+    let (names, values) = (width(|a| &a.name), width(|a| &a.value));
+    let mut text = String::new();
+    for answer in answers {
+        let (mark, style) = if answer.is_quiet {
+            (' ', Style::new().dimmed())
+        } else {
+            ('!', Style::new().bold().fg_color(Some(AnsiColor::Yellow.into())))
+        };
+        let line = format!("{mark} {:<names$}  {:>values$}", answer.name, answer.value);
+        let about = if answer.about.is_empty() {
+            String::new()
+        } else {
+            format!("  {}", answer.about)
+        };
+        text.push_str(&format!("{style}{line}{style:#}{about}\n"));
+        for line in &answer.each {
+            text.push_str(&format!("    {line}\n"));
+        }
+    }
+    text
+}

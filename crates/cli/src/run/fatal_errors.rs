@@ -1,0 +1,65 @@
+//! The processes that an error has ended, in words.
+
+use partitura_engine::base::{BrokerId, Micros, NodeId};
+use partitura_engine::sim::World;
+use partitura_engine::trace::{FatalError, FatalErrors, Region};
+use serde::Serialize;
+
+/// A process that one kind of error has ended.
+#[derive(Debug, Serialize)]
+pub(super) struct EndedProcess {
+    /// Its name in actions: `b1`, `c2`, `connect`.
+    pub(super) process: String,
+    /// Only in a run with two regions.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) region: Option<&'static str>,
+    /// The time of the first such error.
+    pub(super) at_us: Micros,
+    pub(super) reason: String,
+    pub(super) times: u64,
+    /// Whether the process runs at the end.
+    pub(super) is_running: bool,
+}
+
+impl EndedProcess {
+    /// Those of all regions, the earliest first.
+    pub(super) fn all_in(east: &World) -> Vec<Self> {
+        let mut all = Vec::new();
+        for region in Region::ALL {
+            let Some(world) = east.region(region) else { continue };
+            let name = east.region(Region::West).map(|_| region.name());
+            all.extend(world.fatal_errors().iter().map(|errors| Self::new(errors, world, name)));
+        }
+        all.sort_by_key(|ended| ended.at_us);
+        all
+    }
+
+    fn new(errors: &FatalErrors, world: &World, region: Option<&'static str>) -> Self {
+        let names = world.names();
+        Self {
+            process: match errors.node {
+                NodeId::Broker(number) => format!("b{}", world.setup().broker_ids.of(BrokerId(number))),
+                node => node.to_string(),
+            },
+            region,
+            at_us: errors.first_us,
+            reason: match errors.error {
+                FatalError::DiskFull => "its disk is full".to_owned(),
+                FatalError::TaskFailed => "its task has failed, because it could not write a record".to_owned(),
+                FatalError::Record(partition, offset) => {
+                    format!("it has failed at {}@{offset}", names.partition(partition))
+                }
+                FatalError::ResultRefused(exception) => format!("it could not write a result ({exception})"),
+                FatalError::NoOffset(partition) => {
+                    format!(
+                        "it has no valid offset for {}, and auto.offset.reset is none",
+                        names.partition(partition)
+                    )
+                }
+                FatalError::NotCopartitioned => "its topics have different numbers of partitions".to_owned(),
+            },
+            times: errors.times,
+            is_running: world.is_running(errors.node),
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! The report of `partitura run` names all that was lost or has died, and nothing else.
+
+use std::process::Command;
+
+/// The report of a file in the repository, with single spaces between its words.
+fn report(file: &str, options: &[&str]) -> String {
+    let file = format!("{}/../../{file}.toml", env!("CARGO_MANIFEST_DIR"));
+    let mut command = Command::new(env!("CARGO_BIN_EXE_partitura"));
+    let output = command.args(["run", &file]).args(options).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let text = String::from_utf8(output.stdout).unwrap();
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn each_incident_has_its_line() {
+    for (incident, line) in [
+        (
+            "outbox-events-lost",
+            "! lost after acknowledgement 13 records 13 in partition 0",
+        ),
+        ("outbox-events-lost", "! only in the database 13 rows"),
+        (
+            "retention-outruns-mirror",
+            "only in east 0 records ! never copied 294 records",
+        ),
+        ("retention-passes-stopped-group", "! deleted unread"),
+        (
+            "record-ends-each-instance",
+            "c2 it has failed at in-0@30; it is still down",
+        ),
+        ("outbox-row-too-large", "connect its task has failed"),
+        ("deleted-files-still-fill-disk", "its disk is full"),
+        ("rekeyed-backlog-is-late", "! dropped as late"),
+    ] {
+        let text = report(&format!("crates/lesson/tests/incidents/{incident}"), &[]);
+        assert!(text.contains(line), "{incident} lacks {line:?}: {text}");
+    }
+}
+
+#[test]
+fn events_on_their_way_are_no_problem() {
+    let text = report("crates/lesson/tests/incidents/outbox-events-lost", &["--until", "30s"]);
+    assert!(text.contains("from applications") && !text.contains('!'), "{text}");
+}
+
+#[test]
+fn the_records_of_a_deleted_topic_are_not_lost() {
+    let options = ["--until", "12s", "--do", "10=delete-topic:o"];
+    let text = report("crates/lesson/tests/incidents/outbox-events-lost", &options);
+    assert!(text.contains("lost after acknowledgement 0 records"), "{text}");
+    assert!(text.contains("! deleted the topic"), "{text}");
+}
+
+#[test]
+fn the_part_of_west_is_about_the_topic_in_west() {
+    let text = report("scenarios/region-failover", &[]);
+    let (_, west) = text.split_once("== topic west.orders ==").unwrap();
+    assert!(
+        !west.contains("records produced 0") && !west.contains("consumed 0"),
+        "{west}"
+    );
+    assert!(west.contains("could not be written 0 s"), "{west}");
+}
