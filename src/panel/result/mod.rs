@@ -118,7 +118,10 @@ fn view(props: &Shown) -> Html {
     let opened = lines().find(|(line, _)| line.column.is_some() && line.column == props.open);
     let rows: Vec<_> = lines()
         .enumerate()
-        .filter(|(_, (line, _))| props.has_regions || !line.needs_regions())
+        .filter(|(place, (line, now))| {
+            let before = props.kept.as_ref().map_or(0, |(kept, _)| kept.figures[*place]);
+            line.is_always_shown(props.has_regions) || before > 0 || *now > 0
+        })
         .map(|(place, (line, now))| row(props, place, line, now))
         .collect();
     let class = classes!(props.kept.is_some().then_some("two"));

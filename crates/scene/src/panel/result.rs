@@ -29,7 +29,7 @@ pub struct ResultLine {
 macro_rules! lines {
     ($($id:ident $name:literal $about:literal $column:expr, $is_bad:literal;)*) => {
         /// The lines in display order: the outcome of the records, then records that the shown group
-        /// processed twice or never, then those of two regions.
+        /// processed twice or never, then those of two regions, then rare ones.
         pub const LINES: &[ResultLine] = &[$(ResultLine {
             id: stringify!($id),
             name: $name,
@@ -55,24 +55,39 @@ lines! {
     processed_in_both "processed in both regions" "repeated after a failover" None, true;
     not_mirrored "only in east" "MirrorMaker has not copied them yet" None, false;
     aborted_mirrored "aborted, but copied" "plain records in the other region" None, true;
+    not_mirrored_from_west "only in west" "MirrorMaker has not copied them yet" None, false;
+    never_mirrored "never copied" "deleted before MirrorMaker copied them" None, true;
+    mirrored_lost "lost in the copy" "acknowledged to MirrorMaker, and not in the log" None, true;
+    deleted_unread "deleted unread" "the group has not reached them yet" None, true;
+    dropped_records "dropped by the stream" "late, or without a key or a value" None, true;
+    unjoined "not joined" "the table had no row for them" None, true;
+    missing_events "only in the database" "rows without an event in the topic" None, true;
+    fatal_errors "ended by an error" "processes, for example with a full disk" None, true;
 }
 
 impl ResultLine {
-    /// Whether the line is shown only in a run with two regions.
+    /// Whether the line is shown although its count is 0.
     #[must_use]
-    pub fn needs_regions(&self) -> bool {
-        matches!(self.id, "processed_in_both" | "not_mirrored" | "aborted_mirrored")
+    pub fn is_always_shown(&self, has_regions: bool) -> bool {
+        match self.id {
+            "processed_in_both" | "not_mirrored" | "aborted_mirrored" => has_regions,
+            "effects" | "redelivered" | "effects_repeated" | "lost_by_group" => true,
+            _ => self.column.is_some(),
+        }
     }
 }
 
 /// The values of all [`LINES`].
 pub type ResultFigures = [u64; LINES.len()];
 
-/// The current ledger of a run.
+/// The current ledger of a run. The lines about writing are those of the [origin](Focus::origin) of the records.
 #[must_use]
 pub fn figures(world: Focus) -> ResultFigures {
-    let mut readings = Readings::new(world);
-    std::array::from_fn(|place| readings.named(LINES[place].id, None))
+    let (mut of_origin, mut readings) = (Readings::new(world.origin()), Readings::new(world));
+    std::array::from_fn(|place| match &LINES[place] {
+        line if line.column.is_some() => of_origin.named(line.id, None),
+        line => readings.named(line.id, None),
+    })
 }
 
 /// Maximum number of records listed for a column.
