@@ -42,7 +42,9 @@ pub(crate) fn mutants(arguments: &[&str]) -> Outcome {
         command
     };
     let all = read(mutants().args(["--list", "--colors=never"])).ok_or("cargo-mutants cannot list the changes.")?;
-    let all: Vec<&str> = all.lines().collect();
+    let all = all.lines().count();
+    // A shard takes changes at equal distances. A filter by name would let further ones through: see `findings/`.
+    let shards = all.div_ceil(count).max(1);
 
     say("The storms without a change");
     run(
@@ -56,16 +58,16 @@ pub(crate) fn mutants(arguments: &[&str]) -> Outcome {
     )?;
     let timeout = PATIENCE * began.elapsed().as_secs().max(30);
 
-    let chosen = sample(&all, count, number);
-    say(&format!("{} of {} possible changes", chosen.len(), all.len()));
+    say(&format!("One in {shards} of {all} possible changes"));
     let mut command = mutants();
     command.args([
         "--baseline=skip",
         "--caught",
         "--unviable",
+        "--sharding=round-robin",
+        &format!("--shard={}/{shards}", number % shards),
         &format!("--timeout={timeout}"),
     ]);
-    command.args(chosen.iter().map(|name| format!("--re=^{}$", escaped(name))));
     let status = watch(&mut command, |_| {})?;
     if !status.code().is_some_and(|code| FINISHED.contains(&code)) {
         return Err("cargo-mutants has failed: see above.".into());
@@ -74,44 +76,9 @@ pub(crate) fn mutants(arguments: &[&str]) -> Outcome {
     Ok(())
 }
 
-/// `count` of `all`, at equal distances. Samples with the next `number` take the next ones.
-fn sample<'a>(all: &[&'a str], count: usize, number: usize) -> Vec<&'a str> {
-    let (count, length) = (count.min(all.len()), all.len());
-    let places = (0..count).map(|place| (place * length / count + number % length) % length);
-    places.map(|place| all[place]).collect()
-}
-
-/// A regular expression for exactly this text.
-fn escaped(text: &str) -> String {
-    let escape = |letter: char| {
-        "\\.+*?()|[]{}^$"
-            .contains(letter)
-            .then_some('\\')
-            .into_iter()
-            .chain([letter])
-    };
-    text.chars().flat_map(escape).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_sample_is_spread_over_all_changes() {
-        let all = ["a", "b", "c", "d", "e", "f", "g"];
-        assert_eq!(sample(&all, 3, 0), ["a", "c", "e"]);
-        assert_eq!(sample(&all, 3, 1), ["b", "d", "f"]);
-        assert_eq!(sample(&all, 60, 0), all);
-    }
-
-    #[test]
-    fn a_name_matches_only_itself() {
-        assert_eq!(
-            escaped("a.rs:1: replace || with (x)"),
-            r"a\.rs:1: replace \|\| with \(x\)"
-        );
-    }
 
     #[test]
     fn the_settings_name_the_same_test() {
