@@ -17,6 +17,8 @@ impl Broker {
             replica
                 .log
                 .reload_producers(self.stopped_in_order, ctx.now(), expiration_us);
+            // A power cut may have taken the marker of a transaction, which is then open again.
+            replica.log.producers_mut().on_high_watermark(replica.high_watermark);
         }
     }
 
