@@ -4,6 +4,7 @@
 use super::draw::Draw;
 use super::topics::set;
 use super::{aim, logs};
+use partitura_engine::apps::workload::ListedEvent;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Setup, parse_action};
 use partitura_engine::sim::Command;
@@ -31,7 +32,12 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     if draw.percent(PERCENT) {
         add_topic_and_group(setup, &mut draw);
         for _ in 0..draw.small(3, 12) {
-            faults.push((moment(&mut draw), removal(setup, &mut draw)));
+            let at = moment(&mut draw);
+            if draw.percent(50) {
+                add_tombstone(setup, at, &mut draw);
+            } else {
+                faults.push((at, removal(setup, &mut draw)));
+            }
         }
         if draw.percent(25) {
             faults.push((moment(&mut draw), action(&format!("delete-topic:{TOPIC}"))));
@@ -69,27 +75,28 @@ fn add_topic_and_group(setup: &mut Setup, draw: &mut Draw) {
     set(setup, GROUP, "isolation.level", &level);
 }
 
-/// A tombstone, a call of `delete-records`, or a change of what the log keeps.
+/// Adds a tombstone to the listed records of a topic; the last topic is the new one.
+fn add_tombstone(setup: &mut Setup, at_us: Micros, draw: &mut Draw) {
+    let name = draw.one_of(&[TOPIC, TOPIC, aim::TOPIC, logs::INPUT]);
+    let topic = setup.find_topic(name).unwrap_or(setup.topics.len() - 1);
+    let listed = &mut setup.topics[topic].workload.listed;
+    listed.push(ListedEvent {
+        at_us,
+        key: format!("key-{}", draw.small(1, 12)),
+        value: "null".to_owned(),
+        timestamp_ms: None,
+    });
+    listed.sort_by_key(|event| event.at_us);
+}
+
+/// A call of `delete-records`, or a change of what the log keeps.
 fn removal(setup: &Setup, draw: &mut Draw) -> Command {
     let topic = draw.one_of(&[TOPIC, TOPIC, aim::TOPIC, logs::INPUT]);
     let topic = setup.find_topic(topic).map_or(TOPIC, |_| topic);
-    match draw.below(10) {
+    action(&match draw.below(5) {
         // The partition may not exist, and the offset may be beyond the high watermark.
-        0..3 => action(&format!(
-            "{topic}/delete-records:{}:{}",
-            draw.below(2),
-            draw.between(1, 60)
-        )),
-        3 => action(&format!("{TOPIC}/retention.ms:{}", draw.between(500, 5_000))),
-        4 => action(&format!(
-            "{TOPIC}/cleanup.policy:{}",
-            draw.one_of(&["compact", "delete"])
-        )),
-        _ => Command::Send {
-            key: Some(format!("key-{}", draw.small(1, 12))),
-            value: "null".to_owned(),
-            partition: None,
-        }
-        .given_to(topic),
-    }
+        0..3 => format!("{topic}/delete-records:{}:{}", draw.below(2), draw.between(1, 60)),
+        3 => format!("{TOPIC}/retention.ms:{}", draw.between(500, 5_000)),
+        _ => format!("{TOPIC}/cleanup.policy:{}", draw.one_of(&["compact", "delete"])),
+    })
 }
