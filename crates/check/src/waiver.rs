@@ -44,6 +44,8 @@ waivers! {
     Removed = "removed",
     /// A replica was away for longer than `delete.retention.ms`, and never got the marker of a transaction.
     MissedMarker = "missed marker",
+    /// Compaction has removed the first records of a leader epoch, so a follower was not told to truncate its log.
+    CompactedEpoch = "compacted epoch",
     /// A leader could not know the sequence numbers of a producer's earlier batches.
     ForgottenBatch = "forgotten batch",
     /// With `transaction.version` 1, a repeated request or marker may end up in the next transaction (KIP-890).

@@ -193,6 +193,28 @@ fn storms_that_once_failed_pass() {
         // A broker had truncated its log and was killed. It loaded a snapshot, which has only the last batch of each
         // producer, and refused the retry of an earlier one. The producer sent it again in a new epoch, as in Kafka.
         include_str!("storms/a-snapshot-from-a-truncation.toml"),
+        // A group still had a partition of a deleted topic, while the only controller restarted: a false alarm.
+        include_str!("storms/a-deleted-topic-and-a-controller-that-restarts.toml"),
+        // A paused leader committed a record and deleted its topic in one step: a false alarm.
+        include_str!("storms/committed-and-deleted-in-one-step.toml"),
+        // Retention deleted a record, and left its duplicate behind a later record of the key, as in Kafka.
+        include_str!("storms/only-the-duplicate-is-left.toml"),
+        // An unclean leader had another record at an offset that its predecessor had deleted: a false alarm.
+        include_str!("storms/an-unclean-leader-with-other-records-where-retention-was.toml"),
+        // A power cut took a marker. The cleaner passed the transaction that was open again, and a key lost its value.
+        include_str!("storms/a-power-cut-opens-a-transaction-again.toml"),
+        // A follower lost a record in a power cut, and its leader then committed it by its earlier fetch, as in Kafka.
+        include_str!("storms/lost-before-it-was-committed.toml"),
+        // A paused broker deleted a segment and stopped in one step: a false alarm.
+        include_str!("storms/deleted-and-stopped-in-one-step.toml"),
+        // A client library sent no keys, so Kafka Streams counted nothing: a false alarm.
+        include_str!("storms/a-count-without-keys.toml"),
+        // A coordinator got a new epoch while it waited for the markers of a transaction: a false alarm.
+        include_str!("storms/a-new-epoch-and-no-load.toml"),
+        // A leader had copied a compacted log, and told a follower that an epoch ends later than it does, as in Kafka.
+        include_str!("storms/an-epoch-whose-start-was-compacted.toml"),
+        // The retry of a stored batch had become too old. The batches after it were stored twice, as in Kafka.
+        include_str!("storms/a-retry-that-became-too-old.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

@@ -226,6 +226,12 @@ impl History {
                     }
                 }
                 Fact::ProcessCrashed | Fact::ProcessStopped | Fact::DiskLost | Fact::BrokerStarted => {
+                    // A process that was paused can delete records and end in one step.
+                    for (id, replica) in world.broker_of(broker).into_iter().flat_map(Broker::replicas) {
+                        if let Some(history) = self.partitions.get_mut(&id) {
+                            history.note_start(replica, world.now());
+                        }
+                    }
                     // Snapshots of the previous process do not apply to the next one.
                     self.replicas.retain(|(of, _), _| *of != broker);
                     led_in.retain(|(of, _), _| *of != broker);
@@ -401,10 +407,23 @@ impl History {
             return;
         };
         partition.note_start(replica, world.now());
+        let known_to = change.before.map_or(0, |before| before.high_watermark);
+        if !now.leads
+            && let Some(leader) = partition
+                .script
+                .log
+                .cleanup
+                .compact
+                .then(|| successor(world, id, now.epoch))
+                .flatten()
+        {
+            partition.note_kept(replica, known_to, leader, world.now());
+        }
         if let Some(before) = change.before.filter(|before| before.end != now.end) {
             partition.note_copied(replica, before.high_watermark, world.now());
         }
-        if partition.is_complete(replica) {
+        // Until the broker has registered again, its leader counts on records that it had before, also uncommitted ones.
+        if partition.is_complete(replica) && broker.registered_epoch().is_some() {
             self.emptied.remove(&(change.broker, id));
         }
     }

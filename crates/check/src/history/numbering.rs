@@ -22,6 +22,9 @@ use std::collections::{BTreeMap, BTreeSet};
 ///   each start, clean or not (`LogLoader.load`, `recoverSegment`), and after each truncation
 ///   (`UnifiedLog.rebuildProducerState`). A retry of an earlier batch is then refused in the same way.
 /// - A replica does not know the batches that were compacted before it copied the log.
+/// - A leader checks the timestamps of a batch before it looks for a duplicate. So it refuses the retry of a stored
+///   batch that has become too old, and the later ones are sent again in a new epoch
+///   (`findings/stored-batch-is-refused-as-too-old.sh`).
 ///
 /// A refusal is excused only if one of these is true of the broker that refused.
 #[derive(Debug, Clone, Default)]
@@ -98,6 +101,21 @@ impl Numbering {
                 let batch = (event.node, ordinal);
                 if let Some((refuser, history)) = refuser.zip(partitions.get(&partition))
                     && self.has_forgotten((refuser, partition), batch, history, world)
+                {
+                    self.producers.entry((partition, event.node)).or_default().refused = true;
+                }
+            }
+            Fact::RecordsFailed {
+                partition,
+                error: ErrorCode::InvalidTimestamp,
+                ordinal,
+                ..
+            } => {
+                let is_it = |entry: &LogEntry| (entry.batch.producer, entry.batch.ordinal) == (event.node, ordinal);
+                let mut replicas = world.brokers().filter_map(|broker| broker.replica(partition));
+                let history = partitions.get(&partition);
+                if history.is_some_and(|history| history.committed().iter().any(is_it))
+                    || replicas.any(|replica| replica.log.entries_from(0).any(is_it))
                 {
                     self.producers.entry((partition, event.node)).or_default().refused = true;
                 }

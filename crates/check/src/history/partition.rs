@@ -302,6 +302,24 @@ impl PartitionHistory {
         self.deleted_before = allowed;
     }
 
+    /// Looks for a batch from `from` on that a follower should have truncated, and that its leader cannot tell apart.
+    /// A replica that copies a compacted log begins each epoch at the first batch that is left. As leader it then says
+    /// that the epoch before ends too late (`findings/copy-of-a-compacted-log-moves-an-epoch.sh`).
+    pub(super) fn note_kept(&mut self, follower: &Replica, from: Offset, leader: &Replica, now: Micros) {
+        let is_kept = |theirs: &LogEntry| {
+            let ends = leader.log.end_offset_for(theirs.leader_epoch);
+            self.committed_at(theirs.base_offset).is_some_and(|ours| {
+                ours.leader_epoch > theirs.leader_epoch
+                    && ends.is_some_and(|end| end.end_offset >= theirs.end_offset())
+                    && ours.records().all(|(offset, _)| self.may_have_removed(offset, now))
+            })
+        };
+        let to = follower.high_watermark.max(from);
+        if follower.log.entries_between(from, to).any(is_kept) {
+            self.promise.break_off(Waiver::CompactedEpoch);
+        }
+    }
+
     /// Looks at what a follower has copied from `from` on. If it has batches of a transaction, and was away until the
     /// leader's cleaner had removed the marker, that transaction stays open in its log, and the producer's next marker
     /// decides it. Each broker cleans by itself, and `ProducerAppendInfo.append` ignores an empty control batch.

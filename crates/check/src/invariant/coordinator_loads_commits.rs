@@ -1,6 +1,7 @@
 //! Committed offsets survive a move of their coordinator.
 
 use crate::history::offsets::offsets_in;
+use crate::history::snapshot::Change;
 use crate::{Broken, Moment};
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, partition_of};
 
@@ -8,7 +9,9 @@ use partitura_engine::server::coordinator::{OFFSETS_TOPIC, partition_of};
 /// `OffsetMetadataManager.replay`). It reads its whole log, so it may also have an offset that is not committed yet.
 /// Holds as long as its partition of `__consumer_offsets` has lost no committed record.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
-    for change in moment.changes().filter(|change| change.became_leader()) {
+    // A leader that only gets a new epoch loads nothing (`CoordinatorRuntime.scheduleLoadOperation`).
+    let loads = |change: &&Change| change.now.leads && change.before.is_none_or(|before| !before.leads);
+    for change in moment.changes().filter(loads) {
         let log = change.partition;
         let history = moment.history.partition(log);
         let history = history.filter(|history| history.topic() == OFFSETS_TOPIC && history.epoch() == change.now.epoch);

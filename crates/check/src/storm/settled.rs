@@ -4,6 +4,7 @@ use crate::{Checker, Waiver};
 use partitura_engine::apps::application::{Guarantee, Operation, Restore};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, OtherConsumer, ServiceWrites};
 use partitura_engine::base::{NodeId, System};
+use partitura_engine::log::{Log, LogEntry, Record};
 use partitura_engine::sim::{Focus, ProcessState, World};
 use partitura_engine::trace::Region;
 
@@ -75,7 +76,17 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
         return None;
     }
     let counted: u64 = focus.counts(None).sum();
-    let records: u64 = focus.longest_logs().map(|replica| replica.log().end()).sum();
+    // Kafka Streams drops a record without a key (`KStreamAggregate`).
+    let is_dropped = |(_, record): &(_, &Record)| application.stream.is_kafka_streams() && record.key.is_none();
+    let to_count = |log: &Log| {
+        log.end()
+            - log
+                .entries_from(0)
+                .flat_map(LogEntry::records)
+                .filter(is_dropped)
+                .count() as u64
+    };
+    let records: u64 = focus.longest_logs().map(|replica| to_count(replica.log())).sum();
     let has_changelog = application.stream.restore == Restore::Changelog;
     let is_promised = !has_changelog || application.guarantee == Guarantee::ExactlyOnce;
     let history = checker.history();
