@@ -298,6 +298,12 @@ impl Call<'_> {
                     self.note("No client that this quota limits has this client.id now.");
                     Ok(Ok(()))
                 }
+                None if last.why == World::NO_FLUSHER => {
+                    self.note(&format!("The cluster stores this, but {}.", last.why));
+                    Ok(Ok(()))
+                }
+                // The tool names the configs.
+                None if last.why == World::NOT_SIMULATED => Ok(Ok(())),
                 _ => Err(Stop::Ours(format!("Nothing was done: {}.", last.why))),
             },
         }

@@ -12,6 +12,7 @@ mod compression;
 mod consumer_faults;
 mod determinism;
 mod disks;
+mod dynamic_configs;
 mod faults;
 mod follower_reads;
 mod groups;

@@ -1,9 +1,9 @@
 //! What the console producer and the console consumer share: their properties, and topics that do not exist.
 
-use super::configs::Definition;
 use crate::call::Call;
 use crate::thrown::{Outcome, Stop, Thrown, usage};
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::ConfigDefinition;
 
 /// The properties of the options `NAME` and `OLD`, each `name=value`, after those of a file. `warning` is the tool's
 /// start of a line about the old option.
@@ -27,13 +27,16 @@ pub(super) fn properties(call: &Call, [name, old, file, old_file]: [&str; 4], wa
     Ok(properties)
 }
 
-/// The properties that are simulated, checked against their [definitions](Definition). No other one gets into an
+/// The properties that are simulated, checked against their [definitions](ConfigDefinition). No other one gets into an
 /// action, so a link has no password.
 pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -> Result<Fields, Thrown> {
     let (mut fields, mut others) = (Fields::default(), Vec::new());
     for (name, value) in properties.iter() {
-        match Definition::all(table).find(|definition| definition.name() == name) {
-            Some(definition) => fields.set(name, &definition.check(name, value.unwrap_or_default().trim())?),
+        match ConfigDefinition::all(table).find(|definition| definition.name == name) {
+            Some(definition) => {
+                let checked = definition.check(name, value.unwrap_or_default().trim());
+                fields.set(name, &checked.map_err(|message| Thrown::config(&message))?);
+            }
             None => others.push(name),
         }
     }
@@ -54,7 +57,8 @@ pub(super) fn is_on(properties: &Fields, name: &str) -> bool {
 pub(super) fn warn_of_topic(call: &Call, client: &str, topic: &str, error: &str) {
     let id = if client.starts_with("Producer") { 1 } else { 2 };
     let message = format!(
-        "[{client}] The metadata response from the cluster reported a recoverable issue with correlation id {id} : {{{topic}={error}}}"
+        "[{client}] The metadata response from the cluster reported a recoverable issue with correlation id {id} : \
+         {{{topic}={error}}}"
     );
     call.log("WARN", &message, "clients.NetworkClient");
 }

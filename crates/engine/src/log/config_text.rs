@@ -68,14 +68,20 @@ impl LogConfig {
         ]
     }
 
-    /// Sets a value, or with `None` the default. Ignores settings that are not simulated. A number beyond what is
-    /// simulated counts as the nearest one.
+    /// The value of one setting. `None` if it is not simulated.
+    #[must_use]
+    pub fn text(&self, name: &str) -> Option<String> {
+        let found = self.texts().into_iter().find(|(known, _)| *known == name);
+        found.map(|(_, value)| value)
+    }
+
+    /// Sets a value that Kafka accepts, or with `None` the default. Ignores settings that are not simulated. A number
+    /// beyond what is simulated counts as the nearest one.
     pub fn set_text(&mut self, name: &str, value: Option<&str>) {
-        let defaults = Self::default().texts();
-        let Some((_, default)) = defaults.iter().find(|(known, _)| *known == name) else {
+        let Some(default) = Self::default().text(name) else {
             return;
         };
-        let text = value.unwrap_or(default);
+        let text = value.unwrap_or(&default);
         let number: Option<u64> = text.parse().ok();
         let limit = MaxMillis(number.filter(|ms| *ms < CENTURY_MS).map(|ms| ms * 1_000));
         let time = limit.0.unwrap_or(CENTURY_MS * 1_000);

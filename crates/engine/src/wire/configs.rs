@@ -1,6 +1,7 @@
 //! Dynamic configs: the texts that `kafka-configs` sets and shows (KIP-226, KIP-339).
 
-use super::QuotaType;
+use super::{ConfigDefinition, QuotaType, TopicState};
+use crate::log::LogConfig;
 use std::sync::Arc;
 
 /// The resource of the defaults for all brokers.
@@ -70,6 +71,36 @@ impl Configs {
     pub fn min_insync_replicas(&self) -> Option<u8> {
         let value: u64 = self.get(ALL_BROKERS, "min.insync.replicas")?.parse().ok()?;
         Some(u8::try_from(value).unwrap_or(u8::MAX))
+    }
+
+    /// The settings of a topic's logs on the broker with this `node.id`; without one, on a broker that has no configs
+    /// of its own. The topic's own value comes first, then the broker's, then the cluster's (KIP-226,
+    /// `DynamicLogConfig`).
+    pub fn log_config(&self, topic: &TopicState, node_id: Option<u32>) -> Arc<LogConfig> {
+        self.with_broker_defaults(topic.log.clone().unwrap_or_default(), &topic.name, node_id)
+    }
+
+    /// The same for a topic whose own settings are `own`. A value is its own if it has a text or is not the default.
+    pub(crate) fn with_broker_defaults(
+        &self,
+        own: Arc<LogConfig>,
+        topic: &str,
+        node_id: Option<u32>,
+    ) -> Arc<LogConfig> {
+        if self.0.is_empty() {
+            return own;
+        }
+        let of_broker = node_id.map(|id| format!("{ALL_BROKERS}{id}")).unwrap_or_default();
+        let (resource, mut config) = (format!("topics/{topic}"), own.clone());
+        for (synonym, value) in self.of(ALL_BROKERS).chain(self.of(&of_broker)) {
+            if let Some(ConfigDefinition { name, .. }) = ConfigDefinition::from_synonym(synonym)
+                && self.get(&resource, name).is_none()
+                && own.text(name) == LogConfig::default().text(name)
+            {
+                Arc::make_mut(&mut config).set_text(name, Some(value));
+            }
+        }
+        config
     }
 
     pub(super) fn apply(&mut self, entry: &ConfigEntry) {

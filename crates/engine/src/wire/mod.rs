@@ -1,6 +1,8 @@
 //! The protocol: requests, responses and errors with Kafka's names, and the identifiers in them.
 
 mod cluster;
+mod config_check;
+mod config_definition;
 mod configs;
 mod consumer_group;
 mod credentials;
@@ -23,6 +25,9 @@ pub use cluster::{
     BrokerRegistrationRequest, BrokerRegistrationResponse, InitProducerIdResponse, LogChange, NewTopic, QuorumRole,
     QuotaType,
 };
+pub(crate) use config_check::check_configs;
+pub use config_check::{check_topic_config, check_topic_configs_together, is_quota_of};
+pub use config_definition::{ConfigDefinition, as_double, rounded_outward};
 pub use configs::{ALL_BROKERS, ConfigEntry, Configs};
 pub use consumer_group::{
     ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH,

@@ -44,6 +44,15 @@ fn a_power_cut_takes_only_what_kafka_has_not_flushed() {
 }
 
 #[test]
+fn a_dynamic_default_of_the_brokers_flushes_each_write() {
+    let actions = [
+        (5, "alter-configs:brokers/:log.flush.interval.messages=1"),
+        (20, "power-cut:b1"),
+    ];
+    assert_eq!(unflushed(&play("", &actions, 20)), 0);
+}
+
+#[test]
 fn flush_ms_needs_the_flusher() {
     let flusher = "log.flush.scheduler.interval.ms=1000 log.initial.task.delay.ms=500";
     assert!((1..=11).contains(&unflushed_at(20, flusher)));

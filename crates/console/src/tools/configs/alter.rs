@@ -1,14 +1,13 @@
 //! `kafka-configs --alter`.
 
-use super::definitions::{self, ceiling, check_topic_config};
 use super::values::broker_configs;
 use super::{Entity, illegal, listeners, resource};
 use crate::call::Call;
 use crate::hash_order::{joined, twice};
 use crate::thrown::{Outcome, Stop, Thrown};
-use partitura_engine::log::LogConfig;
+use partitura_engine::sim::World;
 use partitura_engine::trace::{AdminCall, Fields};
-use partitura_engine::wire::ShareConfig;
+use partitura_engine::wire::{self, ConfigDefinition, check_topic_configs_together, is_quota_of, rounded_outward};
 
 pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     let mut changes = changes(call)?;
@@ -60,62 +59,30 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
         "" => format!("Completed updating default config for {} in the cluster.", entity.kind),
         _ => format!("Completed updating config for {} {name}.", entity.singular()),
     });
-    note_if_not_simulated(
-        call,
-        resource.trim_end_matches(|last| last != '/' && entity.kind == "topics"),
-        &changes,
-    );
+    note_if_not_simulated(call, &resource, &changes);
     Ok(())
 }
 
-/// What the controller checks in the configs of a topic, beyond their types (`LogConfig.validate`).
-pub(crate) fn check_together(configs: &Fields) -> Result<(), Thrown> {
-    let is_replica = |one: &str| {
-        one.trim()
-            .split_once(':')
-            .is_some_and(|(a, b)| a.parse::<u32>().is_ok() && b.parse::<u32>().is_ok())
-    };
-    let is_wrong = |name: &str, list: &str| {
-        name.ends_with("throttled.replicas") && list != "*" && !list.split_terminator(',').all(is_replica)
-    };
-    let wrong_list = configs
-        .iter()
-        .find_map(|(name, list)| Some((name, list.filter(|list| is_wrong(name, list))?)));
-    let lags = configs
-        .number("min.compaction.lag.ms")
-        .zip(configs.number("max.compaction.lag.ms"));
-    let message = if let Some((name, list)) = wrong_list {
-        format!(
-            "Invalid value [{list}] for configuration {name}: {name} must be the literal '*' or a list of replicas in \
-             the following format: [partitionId]:[brokerId],[partitionId]:[brokerId],..."
-        )
-    } else if let Some((least, most)) = lags.filter(|(least, most)| least > most) {
-        format!("conflict topic config setting min.compaction.lag.ms ({least}) > max.compaction.lag.ms ({most})")
-    } else if configs.get("remote.storage.enable") == Some("true") {
-        "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log storage."
-            .to_owned()
-    } else {
-        return Ok(());
-    };
-    Err(Thrown::api("InvalidConfiguration", &message))
+/// Returns the value as Kafka shows it.
+pub(crate) fn check_topic_config(name: &str, value: &str) -> Result<String, Thrown> {
+    let is_known = ConfigDefinition::of_topics().any(|definition| definition.name == name);
+    wire::check_topic_config(name, value).map_err(|message| match is_known {
+        true => Thrown::config(&message),
+        false => Thrown::api("InvalidConfiguration", &message),
+    })
 }
 
-/// Says which of these configs change nothing in the run. `resource` is `topics/` for any topic.
+/// What the controller checks in the configs of a topic, beyond their types.
+pub(crate) fn check_together(configs: &Fields) -> Result<(), Thrown> {
+    let set: Vec<_> = configs
+        .iter()
+        .filter_map(|(name, value)| Some((name, value?)))
+        .collect();
+    check_topic_configs_together(&set).map_err(|message| Thrown::api("InvalidConfiguration", &message))
+}
+
+/// Says which of these configs change nothing in the run.
 pub(crate) fn note_if_not_simulated(call: &Call, resource: &str, changes: &Fields) {
-    let is_simulated = |name: &str, value: &str| match resource.split_once('/').unwrap_or((resource, "")) {
-        (_, _) if name.contains("replication.throttled") => true,
-        ("topics", _) => {
-            LogConfig::default().texts().iter().any(|(known, _)| *known == name)
-                || matches!(
-                    name,
-                    "min.insync.replicas" | "unclean.leader.election.enable" | "errors.deadletterqueue.group.enable"
-                )
-        }
-        ("brokers", "") => name == "min.insync.replicas",
-        ("clients", _) => name.ends_with("_byte_rate"),
-        ("groups", _) => ShareConfig::default().set(name, value),
-        _ => false,
-    };
     let is_for_security = |name: &str| name.starts_with("SCRAM") || listeners::is_for_security(name);
     if changes
         .iter()
@@ -123,10 +90,10 @@ pub(crate) fn note_if_not_simulated(call: &Call, resource: &str, changes: &Field
     {
         call.note("Security is not simulated, so this changes nothing. No secret is stored, and none is in the link.");
     }
-    let kept = changes
-        .iter()
-        .filter(|(name, value)| value.is_some_and(|value| !is_simulated(name, value) && !is_for_security(name)));
-    let names = joined(kept.map(|(name, _)| name), ", ");
+    let entries = changes.config_entries(resource);
+    let kept =
+        World::configs_not_simulated(&entries).filter(|entry| entry.value.is_some() && !is_for_security(&entry.name));
+    let names = joined(kept.map(|entry| &*entry.name), ", ");
     if !names.is_empty() {
         call.note(&format!(
             "The cluster stores this, but the simulation does not follow it: {names}."
@@ -175,7 +142,7 @@ fn changes(call: &Call) -> Outcome<Fields> {
 
 fn check_group_config(name: &str, value: &str) -> Result<String, Thrown> {
     let unknown = || Thrown::config(&format!("Unknown group config name: {name}"));
-    let definition = definitions::of_groups()
+    let definition = ConfigDefinition::of_groups()
         .find(|definition| definition.name == name)
         .ok_or_else(unknown)?;
     if name == "share.auto.offset.reset"
@@ -188,7 +155,7 @@ fn check_group_config(name: &str, value: &str) -> Result<String, Thrown> {
     }
     definition
         .check(name, value)
-        .map_err(|thrown| match definition.bounds() {
+        .map_err(|message| match definition.bounds() {
             _ if name == "share.auto.offset.reset" => Thrown::config(&format!(
                 "Invalid value {value} for configuration {name}: Invalid value `{value}` for configuration {name}. \
                  The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'."
@@ -196,7 +163,7 @@ fn check_group_config(name: &str, value: &str) -> Result<String, Thrown> {
             Some((least, most)) if !most.is_empty() && value.parse::<u32>().is_ok() => {
                 Thrown::config(&format!("{name} must be in the range {least} to {most} inclusive."))
             }
-            _ => thrown,
+            _ => Thrown::config(&message),
         })
 }
 
@@ -271,16 +238,11 @@ fn check_threads(call: &Call, id: &str, changes: &Fields) -> Outcome {
 
 fn check_quota_names(call: &Call, entities: &[Entity], changes: &Fields) -> Outcome {
     let kind = &*entities[0].kind;
-    let is_known = |name: &str| match name {
-        "connection_creation_rate" => kind == "ips",
-        "producer_byte_rate" | "consumer_byte_rate" | "request_percentage" | "controller_mutation_rate" => {
-            kind != "ips"
-        }
-        "SCRAM-SHA-256" | "SCRAM-SHA-512" => kind == "users",
-        _ => false,
-    };
     let unknown = joined(
-        changes.iter().map(|(name, _)| name).filter(|name| !is_known(name)),
+        changes
+            .iter()
+            .map(|(name, _)| name)
+            .filter(|name| !is_quota_of(kind, name)),
         ", ",
     );
     let is_scram = |(name, _): (&str, _)| name.starts_with("SCRAM");
@@ -330,7 +292,7 @@ fn check_quota(name: &str, value: &str) -> Outcome<String> {
             iterations => Ok(format!("iterations={iterations}")),
         };
     }
-    match ceiling(value) {
+    match rounded_outward(value) {
         None => illegal(&format!("Cannot parse quota configuration value for {name}: {value}")),
         Some(..=0) => Err(
             Thrown::api("InvalidRequest", &format!("Quota {name} must be greater than 0"))

@@ -6,6 +6,7 @@ use crate::call::Call;
 use crate::hash_order::{joined, names_by_hash, sorted};
 use crate::thrown::{Outcome, Stop, Thrown};
 use crate::tools::groups::group_names;
+use partitura_engine::wire::as_double;
 
 /// In the order of the tool's `HashMap`.
 const QUOTAS: [&str; 6] = [
@@ -148,16 +149,7 @@ fn quotas(call: &Call, entities: &[Entity]) {
                 .of(resource)
                 .filter(|(name, _)| name.starts_with("SCRAM") == is_scram);
             let mut values: Vec<String> = own
-                .map(|(name, value)| {
-                    format!(
-                        "{name}={}",
-                        if is_scram {
-                            value.to_owned()
-                        } else {
-                            super::definitions::as_double(value)
-                        }
-                    )
-                })
+                .map(|(name, value)| format!("{name}={}", if is_scram { value.to_owned() } else { as_double(value) }))
                 .collect();
             // The scenario's quotas hold for every client, until they are changed.
             for (name, rate) in of_run.iter().filter(|_| **resource == default && !is_scram) {
@@ -168,7 +160,7 @@ fn quotas(call: &Call, entities: &[Entity]) {
                     .find(|(quota, _)| quota.name() == *name);
                 let rate = changed.map_or(*rate, |(_, rate)| *rate);
                 if rate > 0 && configs.get(resource, name).is_none() {
-                    values.push(format!("{name}={}", super::definitions::as_double(&rate.to_string())));
+                    values.push(format!("{name}={}", as_double(&rate.to_string())));
                 }
             }
             if !values.is_empty() {

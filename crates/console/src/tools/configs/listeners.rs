@@ -1,12 +1,12 @@
 //! The dynamic configs of brokers for security and for single listeners (`DynamicBrokerConfig`, KIP-226). Security is
 //! not simulated, so they are only stored, and most of them without their value: an action is in the link.
 
-use super::definitions::{self, Definition};
 use super::values::Config;
 use crate::call::Call;
 use crate::hash_order::joined;
 use crate::thrown::Thrown;
 use partitura_engine::trace::Fields;
+use partitura_engine::wire::ConfigDefinition;
 
 /// `DynamicBrokerConfig.PER_BROKER_CONFIGS`, and those of a listener's SASL mechanism.
 const OF_SECURITY: &str = "listeners LIST PLAINTEXT://:9092
@@ -60,16 +60,16 @@ fn after_listener(name: &str) -> Option<&str> {
     Some(name.strip_prefix("listener.name.")?.split_once('.')?.1)
 }
 
-fn of_security(name: &str) -> Option<Definition> {
-    let named = |name: &str| Definition::all(OF_SECURITY).find(|definition| definition.name == name);
+fn of_security(name: &str) -> Option<ConfigDefinition> {
+    let named = |name: &str| ConfigDefinition::all(OF_SECURITY).find(|definition| definition.name == name);
     let after_mechanism = || named(after_listener(name)?.split_once('.')?.1);
     named(after_listener(name).unwrap_or(name)).or_else(after_mechanism)
 }
 
 /// The definition of a config of a broker that can be changed, with or without a listener before its name.
-pub(super) fn definition(name: &str) -> Option<Definition> {
+pub(super) fn definition(name: &str) -> Option<ConfigDefinition> {
     let base = after_listener(name).unwrap_or(name);
-    of_security(name).or_else(|| definitions::of_brokers().find(|definition| definition.synonym() == base))
+    of_security(name).or_else(|| ConfigDefinition::of_brokers().find(|definition| definition.synonym() == base))
 }
 
 pub(super) fn is_for_security(name: &str) -> bool {
@@ -80,7 +80,9 @@ pub(super) fn is_for_security(name: &str) -> bool {
 pub(super) fn kept_value(name: &str, value: &str) -> Result<String, Thrown> {
     match definition(name) {
         Some(_) if is_for_security(name) => Ok(if PLAIN.contains(&value) { value } else { HIDDEN }.to_owned()),
-        Some(definition) => definition.check(name, value),
+        Some(definition) => definition
+            .check(name, value)
+            .map_err(|message| Thrown::config(&message)),
         None => Ok(HIDDEN.to_owned()),
     }
 }

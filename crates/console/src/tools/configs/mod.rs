@@ -1,21 +1,25 @@
 //! `kafka-configs` (`ConfigCommand`).
 
 mod alter;
-mod definitions;
 mod describe;
 mod listeners;
 mod values;
 
-pub(super) use alter::{check_together, note_if_not_simulated};
-pub(crate) use definitions::config_names;
-pub(super) use definitions::{Definition, check_topic_config};
+pub(super) use alter::{check_together, check_topic_config, note_if_not_simulated};
 pub(super) use values::topic_configs;
 
 use super::Tool;
 use crate::call::Call;
 use crate::hash_order::twice;
 use crate::thrown::{Outcome, Stop, Thrown};
-use partitura_engine::wire::check_topic_name;
+use partitura_engine::wire::{ConfigDefinition, check_topic_name};
+
+/// The names of the configs of groups or of topics.
+pub(crate) fn config_names(of_group: bool) -> impl Iterator<Item = &'static str> {
+    let of_groups = ConfigDefinition::of_groups().filter(move |_| of_group);
+    let of_topics = ConfigDefinition::of_topics().filter(move |_| !of_group);
+    of_groups.chain(of_topics).map(|definition| definition.name)
+}
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-configs",
@@ -138,7 +142,8 @@ fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
     }
     if let Some(kind) = kinds.iter().find(|kind| !TYPES.split(", ").any(|known| known == *kind)) {
         return illegal(&format!(
-            "Invalid entity type {kind}, the entity type must be one of {TYPES} with a --bootstrap-server or --bootstrap-controller argument"
+            "Invalid entity type {kind}, the entity type must be one of {TYPES} with a --bootstrap-server or \
+             --bootstrap-controller argument"
         ));
     }
     if !short.is_empty() && kinds.len() + names.len() > 0 {

@@ -1,9 +1,8 @@
 //! The value of each config, and where it comes from (`ConfigHelper.describeConfigs`).
 
-use super::definitions::{self, Definition};
 use crate::call::Call;
 use partitura_engine::log::LogConfig;
-use partitura_engine::wire::ALL_BROKERS;
+use partitura_engine::wire::{ALL_BROKERS, ConfigDefinition};
 
 const DEFAULT: &str = "DEFAULT_CONFIG";
 
@@ -32,7 +31,7 @@ impl Config {
 }
 
 /// What the brokers have for a config. `broker` is the id of the one that answers.
-fn of_brokers(call: &Call, definition: &Definition, broker: &str) -> Vec<(&'static str, String, String)> {
+fn of_brokers(call: &Call, definition: &ConfigDefinition, broker: &str) -> Vec<(&'static str, String, String)> {
     let (name, configs, setup) = (definition.synonym(), &call.image().configs, call.world().setup());
     let (mut of_cluster, mut fixed) = (configs.get(ALL_BROKERS, &name).map(str::to_owned), None);
     let sharing = &setup.broker.sharing;
@@ -74,12 +73,7 @@ fn own_value(call: &Call, topic: &str, name: &str) -> Option<String> {
     let (_, state) = call.image().topic(topic)?;
     let text = call.image().configs.get(&format!("topics/{topic}"), name);
     let segment_bytes = call.world().setup().broker.groups.offsets_topic_segment_bytes;
-    let value_in = |log: &LogConfig| {
-        log.texts()
-            .into_iter()
-            .find(|(known, _)| *known == name)
-            .map(|(_, value)| value)
-    };
+    let value_in = |log: &LogConfig| log.text(name);
     match (topic, name) {
         (_, "min.insync.replicas") if text.is_none_or(|text| text.len() < 3) => {
             state.min_insync_replicas.map(|n| n.to_string())
@@ -103,7 +97,7 @@ fn own_value(call: &Call, topic: &str, name: &str) -> Option<String> {
 /// All configs of a topic, in the order in which a broker returns them.
 pub(crate) fn topic_configs(call: &Call, topic: &str) -> Vec<Config> {
     let broker = call.id(call.broker).to_string();
-    let config = |definition: Definition| {
+    let config = |definition: ConfigDefinition| {
         let own = own_value(call, topic, definition.name)
             .map(|value| ("DYNAMIC_TOPIC_CONFIG", definition.name.to_owned(), value));
         Config::new(
@@ -112,11 +106,11 @@ pub(crate) fn topic_configs(call: &Call, topic: &str) -> Vec<Config> {
             own.into_iter().chain(of_brokers(call, &definition, &broker)).collect(),
         )
     };
-    definitions::of_topics().map(config).collect()
+    ConfigDefinition::of_topics().map(config).collect()
 }
 
 pub(super) fn group_configs(call: &Call, group: &str) -> Vec<Config> {
-    let config = |definition: Definition| {
+    let config = |definition: ConfigDefinition| {
         let own = call.image().configs.get(&format!("groups/{group}"), definition.name);
         let own = own.map(|value| ("DYNAMIC_GROUP_CONFIG", definition.name.to_owned(), value.to_owned()));
         Config::new(
@@ -125,12 +119,12 @@ pub(super) fn group_configs(call: &Call, group: &str) -> Vec<Config> {
             own.into_iter().chain(of_brokers(call, &definition, "")).collect(),
         )
     };
-    definitions::of_groups().map(config).collect()
+    ConfigDefinition::of_groups().map(config).collect()
 }
 
 /// The configs of a broker that can be changed. Without an id, the defaults of the cluster.
 pub(super) fn broker_configs(call: &Call, broker: &str) -> Vec<Config> {
-    let config = |definition: Definition| {
+    let config = |definition: ConfigDefinition| {
         let (name, mut synonyms) = (definition.synonym(), of_brokers(call, &definition, broker));
         let mut config = Config::new(&name, "null", synonyms.clone());
         if let Some(start @ ("log.retention" | "log.roll")) = name.strip_suffix(".ms") {
@@ -141,5 +135,5 @@ pub(super) fn broker_configs(call: &Call, broker: &str) -> Vec<Config> {
         config
     };
     let of_listeners = super::listeners::stored(call, broker);
-    definitions::of_brokers().map(config).chain(of_listeners).collect()
+    ConfigDefinition::of_brokers().map(config).chain(of_listeners).collect()
 }

@@ -74,7 +74,7 @@ impl Shown {
         };
         let log = partition
             .and_then(|id| call.image().topics.get(&id.topic))
-            .and_then(|topic| topic.log.as_deref());
+            .map(|topic| call.image().configs.log_config(topic, None));
         let kind = if log.is_some_and(|log| log.log_append_time) {
             "LogAppendTime"
         } else {

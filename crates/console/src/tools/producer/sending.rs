@@ -197,8 +197,8 @@ impl Sending {
         let log = call
             .image()
             .topic(&self.topic)
-            .and_then(|(_, state)| state.log.as_deref());
-        let needs_key = record.key.is_none() && log.is_some_and(|log| log.cleanup.compact);
+            .map(|(_, state)| call.image().configs.log_config(state, None));
+        let needs_key = record.key.is_none() && log.as_ref().is_some_and(|log| log.cleanup.compact);
         match error {
             ErrorCode::InvalidRecord if !needs_key => Thrown::new(
                 "org.apache.kafka.common.InvalidRecordException",

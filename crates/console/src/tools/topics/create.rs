@@ -19,7 +19,8 @@ pub(super) fn create(call: &mut Call) -> Outcome {
     let (replicas, configs) = (assignment(call)?, configs(call)?);
     if name.contains(['.', '_']) {
         call.out(
-            "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. To avoid issues it is best to use either, but not both.",
+            "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could \
+             collide. To avoid issues it is best to use either, but not both.",
         );
     }
     if copies.is_some_and(|copies| !(1..=32_767).contains(&copies)) {
@@ -75,7 +76,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
     call.try_admin(AdminCall::CreateTopic, &name, fields)?
         .map_err(|error| refusal(call, error, copies))?;
     call.out(&format!("Created topic {name}."));
-    note_if_not_simulated(call, "topics", &configs);
+    note_if_not_simulated(call, &format!("topics/{name}"), &configs);
     let copies = replicas.first().map_or(copies, |first| first.len() as i64);
     if configs
         .number("min.insync.replicas")
@@ -120,7 +121,8 @@ pub(super) fn add_partitions(call: &mut Call, topic: &str) -> Outcome {
     }
     if let Some(other) = new.iter().map(Vec::len).find(|given| *given != copies) {
         return wrong(format!(
-            "The manual partition assignment includes a partition with {other} replica(s), but this is not consistent with previous partitions, which have {copies} replica(s)."
+            "The manual partition assignment includes a partition with {other} replica(s), but this is not consistent \
+             with previous partitions, which have {copies} replica(s)."
         ));
     }
     let mut fields = placed(call, new)?;
@@ -132,10 +134,15 @@ pub(super) fn add_partitions(call: &mut Call, topic: &str) -> Outcome {
 fn refusal(call: &Call, error: ErrorCode, copies: i64) -> Thrown {
     let message = match error {
         ErrorCode::InvalidReplicationFactor => {
-            format!("Unable to replicate the partition {copies} time(s): {}", too_few_brokers(copies, call.image().brokers.len()))
+            format!(
+                "Unable to replicate the partition {copies} time(s): {}",
+                too_few_brokers(copies, call.image().brokers.len())
+            )
         }
         ErrorCode::InvalidReplicaAssignment => {
-            "All brokers specified in the manual partition assignment for partition 0 are fenced or in controlled shutdown.".to_owned()
+            "All brokers specified in the manual partition assignment for partition 0 are fenced or in controlled \
+             shutdown."
+                .to_owned()
         }
         _ => return Thrown::from_error(error),
     };
@@ -147,7 +154,8 @@ fn refusal(call: &Call, error: ErrorCode, copies: i64) -> Thrown {
 
 pub(in crate::tools) fn too_few_brokers(copies: i64, brokers: usize) -> String {
     format!(
-        "The target replication factor of {copies} cannot be reached because only {brokers} broker(s) are registered or some brokers have all their log directories cordoned."
+        "The target replication factor of {copies} cannot be reached because only {brokers} broker(s) are registered \
+         or some brokers have all their log directories cordoned."
     )
 }
 

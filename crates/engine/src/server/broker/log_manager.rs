@@ -38,13 +38,32 @@ impl Broker {
 
     /// The settings of a topic's logs. Kafka's own topics are compacted.
     pub(super) fn log_config(&self, topic: TopicId) -> Arc<LogConfig> {
+        let (configs, node_id) = (&self.image.configs, Some(self.throttle.node_id));
         match self.image.topics.get(&topic) {
-            Some(state) if is_internal_topic(&state.name) => Arc::new(LogConfig {
-                cleanup: CleanupPolicy::COMPACT,
-                internal_segment_bytes: self.config.groups.offsets_topic_segment_bytes,
-                ..LogConfig::default()
-            }),
-            state => state.and_then(|state| state.log.clone()).unwrap_or_default(),
+            Some(state) if is_internal_topic(&state.name) => {
+                let own = Arc::new(LogConfig {
+                    cleanup: CleanupPolicy::COMPACT,
+                    internal_segment_bytes: self.config.groups.offsets_topic_segment_bytes,
+                    ..LogConfig::default()
+                });
+                let mut config = configs.with_broker_defaults(own, &state.name, node_id);
+                // These topics have a `compression.type` of their own.
+                Arc::make_mut(&mut config).compression = None;
+                config
+            }
+            Some(state) => configs.log_config(state, node_id),
+            None => Arc::default(),
+        }
+    }
+
+    /// Gives the logs their settings after a change of a topic's configs or the brokers' (`DynamicLogConfig`).
+    pub(super) fn reconfigure_logs(&mut self) {
+        let replicas = self.replicas.iter().map(|(partition, _)| partition);
+        let known = replicas.filter(|partition| self.image.topics.get(&partition.topic).is_some());
+        for partition in known.collect::<Vec<_>>() {
+            let config = self.log_config(partition.topic);
+            self.may_flush |= config.flush_messages.0.is_some();
+            self.replicas.or_default(partition).log.configure(&config);
         }
     }
 

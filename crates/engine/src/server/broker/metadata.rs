@@ -17,6 +17,7 @@ impl Broker {
     /// (`BrokerServer.startup`).
     pub(super) fn apply_metadata(&mut self, entries: &[MetadataEntry], ctx: &mut Ctx) {
         let mut changed: BTreeMap<PartitionId, EventId> = BTreeMap::new();
+        let mut has_new_configs = false;
         for entry in entries {
             match &entry.record {
                 MetadataRecord::Partition { partition, because, .. } => {
@@ -27,19 +28,13 @@ impl Broker {
                         changed.insert(partition, ctx.cause());
                     }
                 }
-                MetadataRecord::LogConfig { topic, config } => {
-                    self.may_flush |= config.flush_messages.0.is_some();
-                    let replicas = self.replicas.iter().map(|(partition, _)| partition);
-                    for partition in replicas
-                        .filter(|partition| partition.topic == *topic)
-                        .collect::<Vec<_>>()
-                    {
-                        self.replicas.or_default(partition).log.configure(config);
-                    }
-                }
+                MetadataRecord::LogConfig { .. } | MetadataRecord::Config(_) => has_new_configs = true,
                 MetadataRecord::ShareGroupConfig { group, config } => self.configure_share_group(group, config),
                 _ => {}
             }
+        }
+        if has_new_configs {
+            self.reconfigure_logs();
         }
         if !self.has_caught_up {
             if !self.is_own_registration_applied() {

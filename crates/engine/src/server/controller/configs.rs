@@ -5,7 +5,7 @@ use crate::base::{ErrorCode, TopicId};
 use crate::log::LogConfig;
 use crate::node::Ctx;
 use crate::trace::Fact;
-use crate::wire::{ALL_BROKERS, ConfigEntry, Configs, MetadataRecord};
+use crate::wire::{ALL_BROKERS, ConfigEntry, Configs, MetadataRecord, check_configs};
 
 const MINIMUM: &str = "min.insync.replicas";
 
@@ -13,24 +13,16 @@ impl Controller {
     /// Sets and deletes configs of one resource: all of them, or none (`incrementalAlterConfigs`).
     ///
     /// # Errors
-    /// `UNKNOWN_TOPIC_OR_PARTITION`, `INVALID_CONFIG`, `INVALID_REQUEST` for a quota that is no number above 0, or
+    /// `UNKNOWN_TOPIC_OR_PARTITION`, those of [`check_configs`], or
     /// `POLICY_VIOLATION` beyond [`Configs::MOST`].
     pub(super) fn alter_dynamic_configs(&mut self, entries: &[ConfigEntry], ctx: &mut Ctx) -> Result<(), ErrorCode> {
+        let entries = &check_configs(entries)?;
         let Some(first) = entries.first() else { return Ok(()) };
         let added = entries.iter().filter(|entry| entry.value.is_some()).count();
         if added > 0 && self.image.configs.all().len() + added > Configs::MOST {
             return Err(ErrorCode::PolicyViolation);
         }
         let minimum = entries.iter().rfind(|entry| *entry.name == *MINIMUM);
-        if minimum.is_some_and(|entry| entry.value.is_some() && copies(entry).is_none()) {
-            return Err(ErrorCode::InvalidConfig);
-        }
-        let mut quotas = entries
-            .iter()
-            .filter(|entry| entry.value.is_some() && entry.client_quota().is_some());
-        if quotas.any(|entry| entry.bytes_per_s().is_none()) {
-            return Err(ErrorCode::InvalidRequest);
-        }
         let mut concerned = Vec::new();
         if let Some(name) = first.resource.strip_prefix("topics/") {
             let topic = self.topic_named(name)?;

@@ -28,7 +28,7 @@ impl World {
                 Some(AdminRequest::ElectSomeLeaders { partitions, unclean })
             }),
             AdminCall::MovePartition => self.move_partition(name, fields).map(Some),
-            AdminCall::AlterConfigs => Ok(Some(AdminRequest::AlterDynamicConfigs(entries(name, fields)))),
+            AdminCall::AlterConfigs => Ok(Some(AdminRequest::AlterDynamicConfigs(fields.config_entries(name)))),
             AdminCall::FindCoordinator | AdminCall::CommitOffsets | AdminCall::DeleteOffsets => {
                 self.partitions_in(fields).map(|offsets| {
                     let work = match call {
@@ -74,21 +74,14 @@ impl World {
         match (request, command) {
             (AdminRequest::CreateTopic(topic), Command::Admin { value, .. }) => {
                 self.adopt_topic(topic, cause);
-                let mut configs = value.clone();
-                configs
-                    .0
-                    .retain(|(name, _)| !super::created_topics::LAYOUT.contains(&name.as_str()));
-                if !configs.0.is_empty() {
-                    let resource = format!("topics/{}", topic.name);
-                    self.ask_controller(
-                        AdminRequest::AlterDynamicConfigs(entries(&resource, &configs)),
-                        command,
-                        cause,
-                    );
+                let configs = super::created_topics::configs_in(&topic.name, value);
+                if !configs.is_empty() {
+                    self.ask_controller(AdminRequest::AlterDynamicConfigs(configs), command, cause);
                 }
             }
             (AdminRequest::DeleteTopic(name), _) => self.retire_topic(name, cause),
             (AdminRequest::AlterDynamicConfigs(entries), _) => {
+                self.note_configs_without_effect(entries, command);
                 self.note_quotas_without_client(entries, command);
                 for entry in entries {
                     if let Some(request) = self.effect_of(entry) {
@@ -105,7 +98,8 @@ impl World {
         let value = entry.value.as_deref();
         match entry.resource.split_once('/')? {
             ("topics", topic) if *entry.name == *"errors.deadletterqueue.group.enable" => {
-                self.share_states.letters.permit(topic, value == Some("true"));
+                let is_on = value.is_some_and(|value| value.eq_ignore_ascii_case("true"));
+                self.share_states.letters.permit(topic, is_on);
                 None
             }
             ("groups", group) => {
@@ -189,13 +183,4 @@ impl World {
     pub fn running_broker(&self, id: BrokerId) -> Option<&crate::server::broker::Broker> {
         self.broker(id).filter(|_| self.is_running(NodeId::from(id)))
     }
-}
-
-fn entries(resource: &str, fields: &Fields) -> Vec<ConfigEntry> {
-    let entry = |(name, value): (&str, Option<&str>)| ConfigEntry {
-        resource: resource.into(),
-        name: name.into(),
-        value: value.map(Into::into),
-    };
-    fields.iter().map(entry).collect()
 }

@@ -11,11 +11,18 @@ use crate::sim::accounts::audit::Audit;
 use crate::sim::apps::source::Source;
 use crate::sim::start::producers_of;
 use crate::trace::Fields;
-use crate::wire::{AdminRequest, NewTopic, check_topic_name};
+use crate::wire::{AdminRequest, ConfigEntry, NewTopic, check_configs, check_topic_name};
 use std::sync::Arc;
 
 /// The fields of `create-topic` that are no configs.
-pub(crate) const LAYOUT: [&str; 3] = ["partitions", "replication.factor", "replicas"];
+const LAYOUT: [&str; 3] = ["partitions", "replication.factor", "replicas"];
+
+/// The configs among the fields of `create-topic`.
+pub(super) fn configs_in(topic: &str, fields: &Fields) -> Vec<ConfigEntry> {
+    let mut configs = fields.config_entries(&format!("topics/{topic}"));
+    configs.retain(|entry| !LAYOUT.contains(&&*entry.name));
+    configs
+}
 
 impl Setup {
     /// Adds a topic with one producer that sends nothing yet. Returns its index; `None` if it exists or has no room.
@@ -46,6 +53,14 @@ impl Setup {
 impl World {
     pub(crate) fn new_topic(&self, name: &str, fields: &Fields) -> Result<AdminRequest, ErrorCode> {
         check_topic_name(name).map_err(|_| ErrorCode::InvalidRequest)?;
+        // Kafka creates no topic whose configs are wrong (`ReplicationControlManager.createTopics`).
+        check_configs(&configs_in(name, fields))?;
+        // -1 asks for the broker's default.
+        let is_no_number =
+            |field: &str| fields.get(field).is_some_and(|text| text != "-1") && fields.number(field).is_none();
+        if is_no_number("partitions") || is_no_number("replication.factor") {
+            return Err(ErrorCode::InvalidRequest);
+        }
         let (replicas, defaults) = (self.assignment(fields)?, &self.setup.broker);
         let partitions = match replicas.len() {
             0 => fields.number("partitions").unwrap_or(defaults.num_partitions.into()),

@@ -12,3 +12,4 @@ pub(super) mod groups;
 pub(super) mod not_done;
 mod perf_test;
 pub(super) mod share_by_hand;
+mod stored_configs;

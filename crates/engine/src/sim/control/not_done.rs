@@ -2,7 +2,7 @@
 
 use crate::base::{ErrorCode, Micros, NodeId};
 use crate::sim::{Command, ProcessState, World};
-use crate::trace::ProcessFault;
+use crate::trace::{AdminCall, ProcessFault};
 
 /// A command that was refused or had no effect.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -127,6 +127,14 @@ fn why_refused(command: &Command, error: ErrorCode) -> &'static str {
         (E::PolicyViolation, Command::Admin { .. }) => {
             "the topics in the picture can have 128 partitions, a cluster 600, and a run 255 consumers"
         }
+        (E::InvalidConfig, Command::Admin { .. }) => "a config is unknown, or Kafka does not accept its value",
+        (
+            E::InvalidRequest,
+            Command::Admin {
+                call: AdminCall::AlterConfigs | AdminCall::CreateTopic,
+                ..
+            },
+        ) => "Kafka does not accept a name or a value in it",
         (E::TopicAlreadyExists, _) => "the topic exists already",
         (E::UnknownTopicOrPartition, Command::Admin { .. }) => "there is no such topic or partition",
         (E::UnknownTopicOrPartition, Command::Reassign { .. } | Command::FallBehind { .. }) => {

@@ -40,6 +40,16 @@ impl Fields {
         self.0.push((name.to_owned(), Some(value.to_string())));
     }
 
+    /// The fields as configs of a resource, such as `topics/orders`.
+    pub fn config_entries(&self, resource: &str) -> Vec<crate::wire::ConfigEntry> {
+        let entry = |(name, value): (&str, Option<&str>)| crate::wire::ConfigEntry {
+            resource: resource.into(),
+            name: name.into(),
+            value: value.map(Into::into),
+        };
+        self.iter().map(entry).collect()
+    }
+
     /// Adds a name without a value.
     pub fn add(&mut self, name: &str) {
         self.0.push((name.to_owned(), None));

@@ -1,15 +1,16 @@
 //! The configs that Kafka 4.4.0 knows, with their types, defaults and bounds (`LogConfig`, `GroupConfig`).
 
-use crate::thrown::Thrown;
-
 /// One line of a table: `name TYPE default valid synonym`. A `_` is an empty field, and `MAX` is `Long.MAX_VALUE`.
 /// `valid` is a range such as `0..` or a list. `synonym` is the broker's config behind this one: `+` stands for the
 /// config's own name, and a `?` at the end means that it has no default.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Definition {
-    pub(super) name: &'static str,
-    pub(super) kind: &'static str,
-    pub(super) default: &'static str,
+pub struct ConfigDefinition {
+    /// Kafka's name.
+    pub name: &'static str,
+    /// Its `ConfigDef.Type`, such as `LONG`.
+    pub kind: &'static str,
+    /// The default value.
+    pub default: &'static str,
     valid: &'static str,
     synonym: &'static str,
 }
@@ -121,37 +122,31 @@ num.replica.fetchers INT 1 _ +
 producer.id.expiration.ms INT 86400000 1.. +
 transaction.partition.verification.enable BOOLEAN true _ +";
 
-pub(super) fn of_topics() -> impl Iterator<Item = Definition> {
-    Definition::all(OF_TOPICS)
-}
+impl ConfigDefinition {
+    /// The configs of topics.
+    pub fn of_topics() -> impl Iterator<Item = Self> {
+        Self::all(OF_TOPICS)
+    }
 
-pub(super) fn of_groups() -> impl Iterator<Item = Definition> {
-    Definition::all(OF_GROUPS)
-}
+    /// The configs of groups.
+    pub fn of_groups() -> impl Iterator<Item = Self> {
+        Self::all(OF_GROUPS)
+    }
 
-/// The configs of brokers that can be changed. Their name is their [synonym](Definition::synonym).
-pub(super) fn of_brokers() -> impl Iterator<Item = Definition> {
-    Definition::all(OF_BROKERS)
-        .chain(of_topics())
-        .filter(|definition| !definition.synonym.is_empty())
-}
+    /// The configs of brokers that can be changed. Their name is their [synonym](Self::synonym).
+    pub fn of_brokers() -> impl Iterator<Item = Self> {
+        Self::all(OF_BROKERS)
+            .chain(Self::of_topics())
+            .filter(|definition| !definition.synonym.is_empty())
+    }
 
-/// The names of the configs of groups or of topics.
-pub(crate) fn config_names(of_group: bool) -> impl Iterator<Item = &'static str> {
-    Definition::all(if of_group { OF_GROUPS } else { OF_TOPICS }).map(|definition| definition.name)
-}
+    /// The config of topics for which this config of brokers is the default (`ServerTopicConfigSynonyms`).
+    pub fn from_synonym(name: &str) -> Option<Self> {
+        Self::of_topics().find(|definition| !name.is_empty() && definition.synonym() == name)
+    }
 
-/// Returns the value as Kafka shows it.
-pub(crate) fn check_topic_config(name: &str, value: &str) -> Result<String, Thrown> {
-    let unknown = || Thrown::api("InvalidConfiguration", &format!("Unknown topic config name: {name}"));
-    of_topics()
-        .find(|definition| definition.name == name)
-        .ok_or_else(unknown)?
-        .check(name, value)
-}
-
-impl Definition {
-    pub(crate) fn all(table: &'static str) -> impl Iterator<Item = Self> {
+    /// The lines of a table.
+    pub fn all(table: &'static str) -> impl Iterator<Item = Self> {
         table.lines().map(|line| {
             let mut fields = line.split(' ').map(|field| match field {
                 "_" => "",
@@ -169,35 +164,32 @@ impl Definition {
         })
     }
 
-    pub(crate) fn name(&self) -> &'static str {
-        self.name
-    }
-
     /// The name of the broker's config; empty if there is none.
-    pub(super) fn synonym(&self) -> String {
+    pub fn synonym(&self) -> String {
         self.synonym.replace('+', self.name).replace('?', "")
     }
 
-    pub(super) fn has_broker_default(&self) -> bool {
+    /// Whether the broker's config has a default.
+    pub fn has_broker_default(&self) -> bool {
         !self.synonym.is_empty() && !self.synonym.ends_with('?')
     }
 
-    pub(super) fn bounds(&self) -> Option<(&'static str, &'static str)> {
+    /// The least and the highest value, if it has a range. An open end is empty.
+    pub fn bounds(&self) -> Option<(&'static str, &'static str)> {
         self.valid.split_once("..")
     }
 
     /// `ConfigDef.parseType`, and the validator. Returns the value as Kafka shows it.
-    pub(crate) fn check(&self, name: &str, value: &str) -> Result<String, Thrown> {
-        let wrong = |shown: &str, why: &str| {
-            Err(Thrown::config(&format!(
-                "Invalid value {shown} for configuration {name}: {why}"
-            )))
-        };
+    ///
+    /// # Errors
+    /// The message of Kafka's `ConfigException`, in which the config has this `name`.
+    pub fn check(&self, name: &str, value: &str) -> Result<String, String> {
+        let wrong = |shown: &str, why: &str| Err(format!("Invalid value {shown} for configuration {name}: {why}"));
         let (least, most) = self.bounds().unwrap_or_default();
         let number = match self.kind {
             "INT" => value.parse::<i32>().ok().map(i64::from),
             "LONG" => value.parse().ok(),
-            "DOUBLE" => ceiling(value),
+            "DOUBLE" => rounded_outward(value),
             "BOOLEAN" => {
                 let value = value.to_ascii_lowercase();
                 return if matches!(&*value, "true" | "false") {
@@ -239,7 +231,7 @@ impl Definition {
 }
 
 /// A decimal number, rounded away from zero.
-pub(super) fn ceiling(text: &str) -> Option<i64> {
+pub fn rounded_outward(text: &str) -> Option<i64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let size: i64 = format!("0{}", whole.strip_prefix('-').unwrap_or(whole)).parse().ok()?;
     let is_number =
@@ -249,7 +241,7 @@ pub(super) fn ceiling(text: &str) -> Option<i64> {
 }
 
 /// A decimal number as Java prints a `double`: `0.5`, `1048576.0`, and from ten million on `1.0E7`.
-pub(super) fn as_double(text: &str) -> String {
+pub fn as_double(text: &str) -> String {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let whole = whole.trim_start_matches('0');
     let (whole, fraction, power) = match whole.len() {
@@ -275,7 +267,7 @@ mod tests {
 
     #[test]
     fn every_default_is_valid() {
-        for definition in of_topics().chain(of_groups()) {
+        for definition in ConfigDefinition::of_topics().chain(ConfigDefinition::of_groups()) {
             assert_eq!(
                 definition.check("", definition.default).ok().as_deref(),
                 Some(definition.default)
@@ -285,7 +277,7 @@ mod tests {
 
     #[test]
     fn a_share_is_between_0_and_1() {
-        let is_valid = |value| check_topic_config("min.cleanable.dirty.ratio", value).is_ok();
+        let is_valid = |value| crate::wire::check_topic_config("min.cleanable.dirty.ratio", value).is_ok();
         assert_eq!(
             ["0", "0.01", "1.0", "1.01", "-0.1", ".", "half"].map(is_valid),
             [true, true, true, false, false, false, false]

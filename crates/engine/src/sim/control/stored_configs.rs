@@ -1,0 +1,63 @@
+//! Dynamic configs that the cluster stores, but that change nothing in the run.
+
+use crate::log::LogConfig;
+use crate::server::coordinator::is_internal_topic;
+use crate::sim::{Command, World};
+use crate::wire::{ConfigDefinition, ConfigEntry, ShareConfig};
+
+impl World {
+    /// Why an accepted config has no effect.
+    pub const NOT_SIMULATED: &str = "the simulation does not follow one of its configs";
+    /// Why `flush.ms` has no effect, here and in Kafka (`LogManager.flushDirtyLogs`).
+    pub const NO_FLUSHER: &str = "no broker checks flush.ms without log.flush.scheduler.interval.ms";
+
+    /// Reports an accepted request with a config that changes nothing.
+    pub(super) fn note_configs_without_effect(&mut self, entries: &[ConfigEntry], command: &Command) {
+        let sets_flush_ms =
+            |entry: &ConfigEntry| entry.value.is_some() && matches!(&*entry.name, "flush.ms" | "log.flush.interval.ms");
+        if Self::configs_not_simulated(entries).next().is_some() {
+            self.had_no_effect(command, Self::NOT_SIMULATED);
+        } else if self.setup.broker.log_flush_scheduler_interval.0.is_none() && entries.iter().any(sets_flush_ms) {
+            self.had_no_effect(command, Self::NO_FLUSHER);
+        }
+    }
+
+    /// The entries of one request that the simulation does not follow.
+    pub fn configs_not_simulated(entries: &[ConfigEntry]) -> impl Iterator<Item = &ConfigEntry> {
+        // Kafka's tools throttle both sides at once. The follower's throttle then stands for both.
+        let has_follower = |entry: &ConfigEntry| {
+            let throttle = entry.name.strip_prefix("leader.");
+            throttle.is_some()
+                && entries
+                    .iter()
+                    .any(|other| other.name.strip_prefix("follower.") == throttle)
+        };
+        entries
+            .iter()
+            .filter(move |entry| !is_simulated(entry) && !has_follower(entry))
+    }
+}
+
+fn is_simulated(entry: &ConfigEntry) -> bool {
+    let is_of_log = |name: &str| LogConfig::default().text(name).is_some();
+    let (entity_type, entity) = entry.resource.split_once('/').unwrap_or_default();
+    match (entity_type, &*entry.name) {
+        (
+            "topics",
+            "min.insync.replicas"
+            | "unclean.leader.election.enable"
+            | "errors.deadletterqueue.group.enable"
+            | "follower.replication.throttled.replicas",
+        )
+        | ("brokers", "follower.replication.throttled.rate") => true,
+        ("topics", name) => is_of_log(name) && !is_internal_topic(entity),
+        ("brokers", "min.insync.replicas") => entity.is_empty(),
+        ("brokers", name) => ConfigDefinition::from_synonym(name).is_some_and(|of_topic| is_of_log(of_topic.name)),
+        ("clients", _) => entry.client_quota().is_some(),
+        ("groups", name) => ConfigDefinition::of_groups().any(|definition| {
+            let value = entry.value.as_deref().unwrap_or(definition.default);
+            definition.name == name && ShareConfig::default().set(name, value)
+        }),
+        _ => false,
+    }
+}

@@ -1,0 +1,108 @@
+//! The checks of dynamic configs, for the controller and for the console's tools (`ControllerConfigurationValidator`).
+
+use super::{ConfigDefinition, ConfigEntry, rounded_outward};
+use crate::base::ErrorCode;
+
+/// Returns the value of a topic's config as Kafka shows it.
+///
+/// # Errors
+/// Kafka's message for an unknown name or an invalid value.
+pub fn check_topic_config(name: &str, value: &str) -> Result<String, String> {
+    ConfigDefinition::of_topics()
+        .find(|definition| definition.name == name)
+        .ok_or_else(|| format!("Unknown topic config name: {name}"))?
+        .check(name, value)
+}
+
+/// Checks the names and values of a topic's configs beyond their types (`LogConfig.validate`).
+///
+/// # Errors
+/// The message of Kafka's `InvalidConfigurationException`.
+pub fn check_topic_configs_together(configs: &[(&str, &str)]) -> Result<(), String> {
+    let is_replica = |one: &str| {
+        one.trim()
+            .split_once(':')
+            .is_some_and(|(a, b)| a.parse::<u32>().is_ok() && b.parse::<u32>().is_ok())
+    };
+    let wrong_list = configs.iter().find(|(name, list)| {
+        name.ends_with("throttled.replicas") && *list != "*" && !list.split_terminator(',').all(is_replica)
+    });
+    let value = |wanted: &str| Some(configs.iter().rfind(|(name, _)| *name == wanted)?.1);
+    let number = |name: &str| value(name)?.parse::<u64>().ok();
+    let lags = number("min.compaction.lag.ms").zip(number("max.compaction.lag.ms"));
+    Err(if let Some((name, list)) = wrong_list {
+        format!(
+            "Invalid value [{list}] for configuration {name}: {name} must be the literal '*' or a list of replicas in \
+             the following format: [partitionId]:[brokerId],[partitionId]:[brokerId],..."
+        )
+    } else if let Some((least, most)) = lags.filter(|(least, most)| least > most) {
+        format!("conflict topic config setting min.compaction.lag.ms ({least}) > max.compaction.lag.ms ({most})")
+    } else if value("remote.storage.enable") == Some("true") {
+        "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log storage."
+            .to_owned()
+    } else {
+        return Ok(());
+    })
+}
+
+/// Whether entities of a type, which is `clients`, `users` or `ips`, have a quota or a credential with this name.
+pub fn is_quota_of(entity_type: &str, name: &str) -> bool {
+    match name {
+        "connection_creation_rate" => entity_type == "ips",
+        "producer_byte_rate" | "consumer_byte_rate" | "request_percentage" | "controller_mutation_rate" => {
+            entity_type != "ips"
+        }
+        "SCRAM-SHA-256" | "SCRAM-SHA-512" => entity_type == "users",
+        _ => false,
+    }
+}
+
+/// Returns the entries of one resource with their values as Kafka shows them.
+///
+/// # Errors
+/// `INVALID_CONFIG` for a topic or a group. `INVALID_REQUEST` for a broker, a quota, or an unknown type of resource.
+pub(crate) fn check_configs(entries: &[ConfigEntry]) -> Result<Vec<ConfigEntry>, ErrorCode> {
+    let entries = entries.iter().map(checked).collect::<Result<Vec<_>, _>>()?;
+    let of_topic = entries.iter().filter(|entry| entry.resource.starts_with("topics/"));
+    let set: Vec<_> = of_topic
+        .filter_map(|entry| Some((&*entry.name, entry.value.as_deref()?)))
+        .collect();
+    check_topic_configs_together(&set).map_err(|_| ErrorCode::InvalidConfig)?;
+    Ok(entries)
+}
+
+fn checked(entry: &ConfigEntry) -> Result<ConfigEntry, ErrorCode> {
+    let (entity_type, _) = entry.resource.split_once('/').ok_or(ErrorCode::InvalidRequest)?;
+    let Some(value) = entry.value.as_deref() else {
+        return Ok(entry.clone());
+    };
+    let (name, as_it_is) = (&*entry.name, || value.to_owned());
+    let value = match entity_type {
+        "topics" => check_topic_config(name, value).map_err(|_| ErrorCode::InvalidConfig)?,
+        "groups" if name == "share.auto.offset.reset" && value.starts_with("by_duration:") => as_it_is(),
+        "groups" => ConfigDefinition::of_groups()
+            .find(|definition| definition.name == name)
+            .and_then(|definition| definition.check(name, value).ok())
+            .ok_or(ErrorCode::InvalidConfig)?,
+        // A broker stores a name that it does not know, because a plugin may read it.
+        "brokers" => match ConfigDefinition::of_brokers().find(|definition| definition.synonym() == name) {
+            Some(definition) => definition.check(name, value).map_err(|_| ErrorCode::InvalidRequest)?,
+            None => as_it_is(),
+        },
+        "clients" | "users" | "ips" if is_quota_of(entity_type, name) && is_valid_quota(entry, value) => as_it_is(),
+        _ => return Err(ErrorCode::InvalidRequest),
+    };
+    Ok(ConfigEntry {
+        value: Some(value.into()),
+        ..entry.clone()
+    })
+}
+
+/// A quota is above 0, and one of bytes is a whole number.
+fn is_valid_quota(entry: &ConfigEntry, value: &str) -> bool {
+    if entry.name.ends_with("_byte_rate") {
+        entry.bytes_per_s().is_some()
+    } else {
+        entry.name.starts_with("SCRAM") || rounded_outward(value).is_some_and(|number| number > 0)
+    }
+}
