@@ -6,6 +6,7 @@ use crate::brokers::consumer_box::number;
 use crate::brokers::label::{brief, grouped};
 use crate::process::ProcessStatus;
 use partitura_engine::base::NodeId;
+use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupView, PartitionView};
 use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::{Command, Focus, ProcessState};
@@ -37,6 +38,8 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, world: Focus) -> Opt
     };
     let leave = if id.is_some() {
         "close(): it commits. A static member keeps its partitions for a while."
+    } else if stays_after_close(world) {
+        "close(): it commits. Kafka Streams does not leave, so the group waits for session.timeout.ms."
     } else {
         "close(): it commits and leaves. The group rebalances at once."
     };
@@ -84,6 +87,13 @@ fn instance(consumer: &ConsumerView, view: &ClusterView) -> Option<String> {
     let members = &view.group.member_list;
     let member = members.iter().find(|member| member.consumer == number(consumer))?;
     member.instance_id.as_ref().map(ToString::to_string)
+}
+
+/// Whether the group's consumers are those of Kafka Streams, which by default send no LeaveGroup.
+fn stays_after_close(world: Focus) -> bool {
+    let group = world.group();
+    let stream = &group.application.stream;
+    stream.is_kafka_streams() && !stream.leaves_on_close && group.consumer.protocol == Protocol::Classic
 }
 
 /// Makes processing ten times slower, at least 200 ms per record, or restores the usual speed.
