@@ -78,7 +78,7 @@ fn each_broker_has_the_whole_quota() {
 
 #[test]
 fn a_quota_for_the_id_of_consumers_slows_only_them() {
-    let mut world = two_topics("readers/consumer.client.id=archive max.partition.fetch.bytes=3000");
+    let mut world = two_topics("readers/group.client.id=archive max.partition.fetch.bytes=3000");
     act(&mut world, 1, "alter-configs:clients/archive:consumer_byte_rate=10000");
     let [logs, _] = growth(&mut world, "processed", 10, 30);
     assert!((100..220).contains(&logs), "{logs}");
@@ -114,7 +114,7 @@ fn the_producers_of_a_topic_have_transactional_ids_of_their_own() {
 
 #[test]
 fn producers_with_one_transactional_id_fence_each_other_until_one_gets_another() {
-    let mut world = world_with("ledger", &format!("{LEDGER} transactional.id.suffix=none")).unwrap();
+    let mut world = world_with("ledger", &format!("{LEDGER} transaction.id.suffix=none")).unwrap();
     assert!(growth(&mut world, "calls_threw", 10, 20)[0] >= 5);
     act(&mut world, 20, "transactional-id:p2:second");
     assert_eq!(growth(&mut world, "calls_threw", 24, 34)[0], 0);

@@ -304,7 +304,7 @@ fn a_new_topic_or_group_gets_no_setting_that_is_not_inherited() {
         ("retry.producer", "acks:1"),
         ("retry.max.message.bytes", "500"),
         ("dead.letter.max.message.bytes", "500"),
-        ("transactional.id.suffix", "none"),
+        ("transaction.id.suffix", "none"),
     ] {
         Setting::named(name).unwrap().apply(value, &mut setup).unwrap();
     }

@@ -53,7 +53,7 @@ fn quota(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
     let groups = setup
         .groups
         .iter()
-        .map(|group| (group.name().to_owned(), "consumer.client.id"));
+        .map(|group| (group.name().to_owned(), "group.client.id"));
     for (name, setting) in topics.chain(groups).collect::<Vec<_>>() {
         if draw.percent(60) {
             set(setup, &name, setting, &CLIENT_ID);

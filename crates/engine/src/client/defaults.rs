@@ -65,7 +65,7 @@ const OF_PRODUCERS: [DefaultsRow; 13] = [
         &[(Kafkajs, "5"), (Platformatic, "3"), (Sarama, "3"), (KafkaGo, "9")],
     ),
     (
-        "retries.count.unreachable",
+        "retry.count.unreachable",
         "false",
         &[
             (Kafkajs, "true"),
@@ -277,6 +277,32 @@ impl ClientLibrary {
     /// The same for a consumer.
     pub(crate) fn consumer_defaults(name: &str) -> Vec<(&'static str, &'static str)> {
         Self::column(name, &OF_CONSUMERS)
+    }
+
+    /// The defaults that the library changes for a producer with idempotence or a transactional id.
+    ///
+    /// librdkafka, aiokafka and kafkajs number the batches of a transaction by themselves. platformatic and sarama
+    /// refuse a transaction without idempotence, and sarama also refuses idempotence without `acks=all`.
+    pub(crate) fn implied_defaults(self, is_idempotent: bool, has_id: bool) -> Vec<(&'static str, &'static str)> {
+        const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
+        const ENDLESS: (&str, &str) = ("retries", "2147483647");
+        let follows_id = has_id && matches!(self, ConfluentKafka | Aiokafka | Kafkajs);
+        if self == Self::None || !(is_idempotent || follows_id) {
+            return Vec::new();
+        }
+        let own: &[_] = match self {
+            Aiokafka => &[("acks", "all")],
+            // kafkajs sets no limit, but the simulated producer needs Java's.
+            Kafkajs if is_idempotent => &[(IN_FLIGHT, "5"), ENDLESS],
+            ConfluentKafka | Kafkajs => &[(IN_FLIGHT, "5")],
+            Platformatic => &[("acks", "all"), (IN_FLIGHT, "1"), ENDLESS],
+            _ => &[],
+        };
+        [
+            &[("enable.idempotence", "true"), ("retry.count.unreachable", "false")],
+            own,
+        ]
+        .concat()
     }
 
     fn column(name: &str, rows: &[DefaultsRow]) -> Vec<(&'static str, &'static str)> {

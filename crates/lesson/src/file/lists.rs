@@ -55,7 +55,7 @@ pub(crate) fn read<'a>(
         for value in table.dotted_fields().into_iter().filter(|value| value.name() != "name") {
             // Kafka has this name for both kinds of client.
             let is_of_consumer = scope == Scope::Group && value.name() == "client.id";
-            let value = if is_of_consumer { value.below("consumer") } else { value };
+            let value = if is_of_consumer { value.below("group") } else { value };
             match Setting::find(value.name()).and_then(|setting| misplaced(setting, scope)) {
                 Some(message) => _ = faults.add(value.name_error(message)),
                 None => own.push(value.of(&name)),

@@ -69,17 +69,34 @@ fn tell_syntax(source: &str, errors: &[toml::de::Error], faults: &mut Faults) ->
     let mut told = None;
     let mut lines: Vec<usize> = Vec::new();
     for error in errors.iter().take(Faults::MOST) {
-        let mistake = error_at(
-            source,
-            &error.span().unwrap_or(0..0),
-            error.message().replace('\n', ", "),
-        );
+        let span = error.span().unwrap_or(0..0);
+        let mut message = error.message().replace('\n', ", ");
+        if message.contains("dotted key") || message.contains("duplicate key") {
+            message.extend(hint_to_quote(source, span.start));
+        }
+        let mistake = error_at(source, &span, message);
         if !lines.contains(&mistake.line) {
             lines.push(mistake.line);
             told = Some(faults.stop(mistake, why));
         }
     }
     told
+}
+
+/// In TOML, `a = 1` and `a.b = 2` cannot both exist. Says what to write if the line at this byte has one of two such
+/// settings.
+fn hint_to_quote(source: &str, byte: usize) -> Option<String> {
+    fn key(line: &str) -> &str {
+        line.split('=').next().unwrap_or_default().trim()
+    }
+    let line = source.lines().nth(source.get(..byte)?.matches('\n').count())?;
+    let own = partitura_engine::setup::Setting::find(key(line))?.name;
+    let continues = |long: &str, short: &str| long.strip_prefix(short).is_some_and(|rest| rest.starts_with('.'));
+    let (long, short) = source
+        .lines()
+        .flat_map(|line| [(own, key(line)), (key(line), own)])
+        .find(|(long, short)| continues(long, short))?;
+    Some(format!(": beside {short}, the key must be in quotes, as \"{long}\""))
 }
 
 impl<'a> Table<'a> {
@@ -219,7 +236,7 @@ impl<'a> Value<'a> {
         self
     }
 
-    /// The value with a prefix in its name: `consumer.client.id`.
+    /// The value with a prefix in its name: `group.client.id`.
     pub(crate) fn below(mut self, prefix: &str) -> Self {
         self.name = format!("{prefix}.{}", self.name);
         self

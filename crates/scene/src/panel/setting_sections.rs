@@ -268,13 +268,13 @@ const CLIENTS: [Section; 3] = [
         &[
             "client.id",
             "producer_byte_rate",
-            "consumer.client.id",
+            "group.client.id",
             "consumer_byte_rate",
         ],
     ),
     section(
         "Transactional ids",
-        &["transactional.id", "transactional.id.suffix", "transaction.interval.ms"],
+        &["transactional.id", "transaction.id.suffix", "transaction.interval.ms"],
     ),
     section(
         "Zones",

@@ -123,7 +123,7 @@ config! {
         pub leaves_on_close: bool = true,
         /// The client.id of the consumers; below [[group]] you can write client.id. Consumers with the same id share
         /// one quota. Empty gives each its own, such as consumer-billing-1.
-        #[setting(407, "consumer.client.id", Consumers, OPTIONAL_NAME)]
+        #[setting(407, "group.client.id", Consumers, OPTIONAL_NAME)]
         pub client_id: Arc<str> = "".into(),
         /// Whether the consumer adds its number to `group.instance.id`.
         pub numbers_instance_id: bool = true,

@@ -69,7 +69,7 @@ config! {
         pub retries: u32 = 2_147_483_647,
         /// Whether a leader that cannot be reached uses up the retries, as in sarama and kafkajs. Records then fail
         /// during a failover. Java's producer waits without counting, and so does each idempotent one.
-        #[setting(688, "retries.count.unreachable", Producers, Switch)]
+        #[setting(688, "retry.count.unreachable", Producers, Switch)]
         pub counts_unreachable: bool = false,
         /// How long producers and consumers wait before they try again; doubled each time.
         // A random fifth more or less (KIP-580).
@@ -131,7 +131,7 @@ config! {
         pub transactional_id: Arc<str> = "".into(),
         /// What each producer of a topic adds to transactional.id. With number, the ids are shop-1, shop-2 and so on.
         /// With none, all have the same id, and fence each other.
-        #[setting(1507, "transactional.id.suffix", Transactions, Choice(&["none", "number"]), inherited(false))]
+        #[setting(1507, "transaction.id.suffix", Transactions, Choice(&["none", "number"]), inherited(false))]
         pub numbers_transactional_id: bool = true,
         /// How long a transaction may be open, from its first record. Then the coordinator aborts it. Until then,
         /// read_committed consumers wait for it.

@@ -1,4 +1,4 @@
-//! `retries.count.unreachable`: a producer that uses up its retries while it cannot reach a leader.
+//! `retry.count.unreachable`: a producer that uses up its retries while it cannot reach a leader.
 
 use super::Producer;
 use super::accumulator::Readiness;

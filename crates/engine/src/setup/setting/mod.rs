@@ -6,6 +6,7 @@
 mod catalogue;
 mod copy_forms;
 mod forms;
+mod implied;
 mod kind;
 mod lists;
 mod log_forms;

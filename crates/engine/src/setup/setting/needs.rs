@@ -1,6 +1,7 @@
 //! Settings that have an effect only together with another one.
 
 use super::{ScopedSetting, Setting};
+use crate::base::System;
 use crate::setup::{Scope, Setup};
 
 /// Settings that depend on a switch. No switch is live, so a setting without effect has none in the whole run.
@@ -33,13 +34,44 @@ const NEEDS: &[Need] = &[
         "failure.policy",
         &["stop", "skip", "spring-default", "in-place", "seek-back"],
     ),
-    need(&["queue."], "queue.workers", &["0"]),
     need(
-        &["state.restore", "restore.ms", "window."],
-        "stream.operation",
-        &["none"],
+        &["queue.visibility.timeout.ms", "queue.max.receives"],
+        "queue.workers",
+        &["0"],
     ),
-    need(&["join."], "stream.operation", &["none", "repartition", "count"]),
+    need(
+        &["state.restore", "restore.ms"],
+        "stream.operation",
+        &["none", "repartition", "map"],
+    ),
+    need(&["restore.ms"], "state.restore", &["none"]),
+    need(
+        &["window."],
+        "stream.operation",
+        &["none", "repartition", "join", "map"],
+    ),
+    need(&["window.grace.ms"], "window.size.ms", &["0"]),
+    need(&["join."], "stream.operation", &["none", "repartition", "count", "map"]),
+    need(&["kafka.streams"], "stream.operation", &["none"]),
+    need(&["late.ms"], "late.percent", &["0"]),
+    need(
+        &["restart.transactional.id"],
+        "processing.guarantee",
+        &["at_least_once", "outbox"],
+    ),
+    need(&["restart.transactional.id"], "output.topic", &[""]),
+    // Without a password, a broker cannot tell the users apart, so no ACL is for one of them.
+    need(&["credentials"], "security.protocol", &["PLAINTEXT"]),
+    need(
+        &["partitioner.availability.timeout.ms"],
+        "partitioner.adaptive.partitioning.enable",
+        &["false"],
+    ),
+    need(
+        &["leader.imbalance.check.interval.seconds"],
+        "auto.leader.rebalance.enable",
+        &["false"],
+    ),
     need(&["service."], "service.topic", &[""]),
     need(
         &["schema.", "service.schema", "consumer.schema"],
@@ -51,10 +83,52 @@ const NEEDS: &[Need] = &[
         "mirror.topic",
         &[""],
     ),
+    need(
+        &["sync.group.offsets.interval.seconds"],
+        "sync.group.offsets.enabled",
+        &["false"],
+    ),
     need(&["alert."], "alerts", &["off"]),
-    need(&["rabbitmq."], "rabbitmq.queue", &["off"]),
+    need(&["rabbitmq.", "migration.switch"], "rabbitmq.queue", &["off"]),
     need(&["sqs."], "sqs.queue", &["off"]),
     need(&["pulsar."], "pulsar.subscription", &["off"]),
+];
+
+/// A setting that depends on several others, none of which is live.
+struct Condition {
+    setting: &'static str,
+    /// The end of the sentence "It has no effect …".
+    reason: &'static str,
+    has_effect: fn(&Setup) -> bool,
+}
+
+const CONDITIONS: [Condition; 3] = [
+    Condition {
+        setting: "retry.count.unreachable",
+        reason: "with idempotence: set enable.idempotence to false",
+        has_effect: |setup| {
+            setup.topics.iter().any(|topic| !topic.producer.is_idempotent())
+                || setup
+                    .groups
+                    .iter()
+                    .any(|group| !group.application.copies.producer.0.is_empty())
+        },
+    },
+    Condition {
+        setting: "queue.topic",
+        reason: "without queue.workers, rabbitmq.queue, sqs.queue or pulsar.subscription",
+        has_effect: |setup| {
+            let is_on = |name| Setting::find(name).is_some_and(|switch| switch.read(setup) != switch.default());
+            ["queue.workers", "rabbitmq.queue", "sqs.queue", "pulsar.subscription"]
+                .into_iter()
+                .any(is_on)
+        },
+    },
+    Condition {
+        setting: "offset.flush.interval.ms",
+        reason: "without service.writes=outbox or mirror.topic",
+        has_effect: |setup| setup.systems.has(System::Connect) || setup.systems.has(System::Link),
+    },
 ];
 
 impl Need {
@@ -73,9 +147,16 @@ impl ScopedSetting {
     pub fn check_effect(&self, setup: &Setup) -> Result<(), String> {
         let mut needs = NEEDS.iter().filter(|need| need.covers(self.setting.name));
         let unmet = needs.find_map(|need| Some((need.switch, self.value_that_is_off(need, setup)?)));
-        match unmet.filter(|_| self.read(setup) != self.setting.default()) {
-            Some((switch, value)) if value.is_empty() => Err(format!("{self} has no effect without {switch}")),
-            Some((switch, value)) => Err(format!("{self} has no effect with {switch}={value}")),
+        let reason = match unmet {
+            Some((switch, value)) if value.is_empty() => Some(format!("without {switch}")),
+            Some((switch, value)) => Some(format!("with {switch}={value}")),
+            None => CONDITIONS
+                .iter()
+                .find(|condition| condition.setting == self.setting.name && !(condition.has_effect)(setup))
+                .map(|condition| condition.reason.to_owned()),
+        };
+        match reason.filter(|_| self.read(setup) != self.setting.default()) {
+            Some(reason) => Err(format!("{self} has no effect {reason}")),
             None => Ok(()),
         }
     }
@@ -101,7 +182,10 @@ impl ScopedSetting {
 #[must_use]
 pub fn settings_without_effect(setup: &Setup) -> Vec<(ScopedSetting, String)> {
     let mut found = Vec::new();
-    for setting in Setting::all().filter(|setting| NEEDS.iter().any(|need| need.covers(setting.name))) {
+    let depends = |name: &str| {
+        NEEDS.iter().any(|need| need.covers(name)) || CONDITIONS.iter().any(|condition| condition.setting == name)
+    };
+    for setting in Setting::all().filter(|setting| depends(setting.name)) {
         let names = setup.names(setting.scope()).into_iter().enumerate();
         let own = names.filter(|(index, _)| setting.scope() != Scope::Run && setting.is_own(setup, *index));
         for of in [None].into_iter().chain(own.map(|(_, name)| Some(name.to_owned()))) {

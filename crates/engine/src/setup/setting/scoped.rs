@@ -199,6 +199,7 @@ pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Res
         let (setting, value) = &settings[place];
         setting.choose(value, setup).map_err(|message| (place, message))?;
     }
+    super::implied::apply_implied(settings, setup).map_err(|message| (0, message))?;
     for place in places {
         let chosen = &settings[place].0;
         for index in chosen.reached(setup) {

@@ -18,6 +18,8 @@ pub fn notes(setup: &Setup) -> Vec<String> {
     notes.extend(offsets_without_brokers(setup));
     notes.extend(no_transaction_begins(setup));
     notes.extend(rare_heartbeats(setup));
+    notes.extend(nothing_is_flushed(setup));
+    notes.extend(registry_without_service(setup));
     notes.extend(delays_beside_preset(setup));
     notes.extend(super::zones::rack_without_selector(setup));
     notes.extend(super::other_brokers::ignored_priority(setup));
@@ -133,6 +135,28 @@ fn delays_beside_preset(setup: &Setup) -> Option<String> {
     applications
         .any(|one| one.policy == FailurePolicy::SpringDefault && one.delays != RetryDelays::default())
         .then(|| "failure.policy=spring-default does not use retry.delays.ms: seek-back does".to_owned())
+}
+
+/// The setting is not refused, because an action can set `flush.messages` at any time.
+fn nothing_is_flushed(setup: &Setup) -> Option<String> {
+    let sets_it = |(_, command): &(_, Command)| match command {
+        Command::Admin { value, .. } => ["flush.messages", "log.flush.interval.messages"]
+            .iter()
+            .any(|name| value.get(name).is_some()),
+        _ => false,
+    };
+    let flushes = setup.broker.log_flush_messages.0.is_some()
+        || setup.topics.iter().any(|topic| topic.log.flush_messages.0.is_some())
+        || setup.commands.iter().any(sets_it);
+    let setting = Setting::find("disk.flush.ms")?;
+    (!flushes && setting.read(setup) != setting.default())
+        .then(|| "disk.flush.ms has no effect until flush.messages or log.flush.interval.messages is set".to_owned())
+}
+
+/// The setting is not refused, because the registry runs all the same, and has its topic.
+fn registry_without_service(setup: &Setup) -> Option<String> {
+    (setup.systems.has_registry && setup.systems.service_topic.is_empty())
+        .then(|| "schema.registry has no effect on records without service.topic: no schema is registered".to_owned())
 }
 
 /// Kafka only logs an error for this and starts (`KafkaConfig`).

@@ -22,8 +22,8 @@ pub(super) fn producers(setup: &Setup, topic: usize) -> Result<(), SetupProblem>
         return problem(["credentials", "transactional.id"], message.to_owned());
     }
     if producer.transactional_id.is_empty() && !producer.numbers_transactional_id {
-        let message = "transactional.id.suffix has no effect without a transactional.id";
-        return problem(["transactional.id.suffix", "transactional.id"], message.to_owned());
+        let message = "transaction.id.suffix has no effect without a transactional.id";
+        return problem(["transaction.id.suffix", "transactional.id"], message.to_owned());
     }
     if producer.transactional_id.is_empty() || producer.is_idempotent() {
         return Ok(());

@@ -251,7 +251,8 @@ commands! {
             trace "crash {node}" page "crashed {node}" fault "crash {node}"
         | { node, fault: ProcessFault::Stop } [node]
             file "stop:{node}" "stop:b3"
-                "shuts the process down in order (SIGTERM); a consumer commits and leaves its group"
+                "shuts the process down in order (SIGTERM); a consumer commits and leaves its group, unless it is a \
+                static member or Kafka Streams keeps its place (`leave.group.on.close`)"
             button "Stop cleanly" "SIGTERM. It hands over leadership first."
             trace "stop {node}" page "stopped {node}" fault "stop {node}"
         | { node, fault: ProcessFault::Pause } [node]
@@ -818,7 +819,8 @@ commands! {
             file "alter-configs:{resource}:{value}"
                 "alter-configs:topics/orders:retention.ms=60000,segment.ms"
                 "sets dynamic configs, and deletes those without a value; also for `brokers/1`, `brokers/` (all), \
-                `groups/workers` and `clients/`"
+                `groups/workers` and `clients/`. A wrong value is refused, and a config that is only stored is \
+                listed as without effect"
         | { call: AdminCall::AlterConfigs, resource, .. } [resource]
             trace "alter configs of {resource}"
             page "changed the configs of {resource}"

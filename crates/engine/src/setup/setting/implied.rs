@@ -1,0 +1,38 @@
+//! The defaults of a client library that depend on other settings, as `acks` of aiokafka depends on idempotence.
+
+use super::{ScopedSetting, Setting};
+use crate::client::defaults::ClientLibrary;
+use crate::setup::Setup;
+
+/// The settings from which others follow.
+const CAUSES: [&str; 3] = ["producer.client", "enable.idempotence", "transactional.id"];
+
+/// Sets what follows from the `chosen` settings, which are applied already. A value stays if it is chosen, too, or if
+/// it is not the library's default.
+pub(super) fn apply_implied(chosen: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), String> {
+    let is_chosen = |name: &str, topic: usize| {
+        let mut named = chosen.iter().filter(|(scoped, _)| scoped.setting.name == name);
+        named.any(|(scoped, _)| scoped.reached(setup).contains(&topic))
+    };
+    let mut changes = Vec::new();
+    for topic in (0..setup.topics.len()).filter(|topic| CAUSES.iter().any(|name| is_chosen(name, *topic))) {
+        let producer = &setup.topics[topic].producer;
+        let (library, has_id) = (producer.library, !producer.transactional_id.is_empty());
+        let usual = ClientLibrary::producer_defaults(library.name());
+        for (name, value) in library.implied_defaults(producer.enable_idempotence, has_id) {
+            let setting = Setting::named(name)?;
+            let now = setting.read_of(Some(topic), setup);
+            if now != value && usual.contains(&(name, now.as_str())) && !is_chosen(name, topic) {
+                changes.push((setting, value, topic));
+            }
+        }
+    }
+    for &(setting, value, topic) in &changes {
+        // A topic gets no value of its own while all topics can share one.
+        let sharing = setting.reached(None, setup);
+        let is_shared =
+            sharing.contains(&topic) && sharing.iter().all(|other| changes.contains(&(setting, value, *other)));
+        setting.apply_to((!is_shared).then_some(topic), value, setup)?;
+    }
+    Ok(())
+}
