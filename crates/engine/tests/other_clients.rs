@@ -98,18 +98,18 @@ fn consuming(client: &str, settings: &[(&str, &str)], actions: &[(u64, &str)], u
     play(1, &[&usual, settings].concat(), actions, until_ms)
 }
 
-#[test]
-fn five_libraries_skip_new_records_after_an_unclean_election() {
-    // Broker 2 misses four seconds. While the consumer is cut off, it leads, and gets more records than it had missed.
+/// The libraries that skip records. Broker 2 misses four seconds. While the consumer is away, that broker leads, and
+/// gets more records than it had missed.
+fn skipping_after_an_unclean_election(leave: (u64, &str), come_back: &str) -> Vec<&'static str> {
     let actions = [
         (4_000, "fall-behind:0:b2"),
         (4_100, "fall-behind:0:b3"),
-        (8_000, "cut:c1:b"),
+        leave,
         (8_000, "crash:b1"),
         (11_000, "elect:unclean"),
         (11_000, "rate:50"),
         (14_000, "rate:0"),
-        (15_000, "heal"),
+        (15_000, come_back),
     ];
     let settings = [
         ("min.insync.replicas", "1"),
@@ -120,8 +120,20 @@ fn five_libraries_skip_new_records_after_an_unclean_election() {
     ];
     let processed = |client| figure(&consuming(client, &settings, &actions, 25_000), "processed");
     let all = processed("java");
-    let skipping: Vec<&str> = libraries().filter(|client| processed(client) + 30 < all).collect();
+    libraries().filter(|client| processed(client) + 30 < all).collect()
+}
+
+#[test]
+fn five_libraries_skip_new_records_after_an_unclean_election() {
+    let skipping = skipping_after_an_unclean_election((8_000, "cut:c1:b"), "heal");
     assert_eq!(skipping, ["aiokafka", "kafkajs", "platformatic", "sarama", "kafka-go"]);
+}
+
+#[test]
+fn seven_libraries_skip_new_records_if_they_are_stopped_during_the_election() {
+    let skipping = skipping_after_an_unclean_election((7_500, "stop:c1"), "start:c1");
+    let noticing: Vec<&str> = libraries().filter(|client| !skipping.contains(client)).collect();
+    assert_eq!(noticing, ["java", "franz-go"]);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 //! coordinator.
 
 use super::transactions::Part;
-use partitura_engine::base::{GroupId, Offset, PartitionId};
+use partitura_engine::base::{GroupId, Offset, OffsetAndMetadata, PartitionId};
 use partitura_engine::log::{CoordinatorRecord, LogEntry};
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct GroupOffsets {
     /// By group and partition: the offset of the record in its log, and the committed offset unless it is deleted.
-    latest: BTreeMap<(GroupId, PartitionId), (Offset, Option<Offset>)>,
+    latest: BTreeMap<(GroupId, PartitionId), (Offset, Option<OffsetAndMetadata>)>,
     /// The offsets that were committed in the last step.
     pub(crate) committed: Vec<(GroupId, PartitionId, Offset)>,
 }
@@ -32,20 +32,25 @@ impl GroupOffsets {
             if latest.0 <= entry.base_offset {
                 *latest = (entry.base_offset, offset);
                 self.committed
-                    .extend(offset.map(|offset| (group.clone(), partition, offset)));
+                    .extend(offset.map(|committed| (group.clone(), partition, committed.offset)));
             }
         }
     }
 
+    /// The offset that a group has now.
+    pub(crate) fn of(&self, group: &GroupId, partition: PartitionId) -> Option<OffsetAndMetadata> {
+        self.latest.get(&(group.clone(), partition))?.1
+    }
+
     /// Each group and partition that ever had an offset, with its offset now.
-    pub(crate) fn all(&self) -> impl Iterator<Item = (&GroupId, PartitionId, Option<Offset>)> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = (&GroupId, PartitionId, Option<OffsetAndMetadata>)> {
         let all = self.latest.iter();
         all.map(|((group, partition), (_, offset))| (group, *partition, *offset))
     }
 }
 
 /// The offsets that a batch sets or deletes.
-pub(crate) fn offsets_in(entry: &LogEntry) -> impl Iterator<Item = (&GroupId, PartitionId, Option<Offset>)> {
+pub(crate) fn offsets_in(entry: &LogEntry) -> impl Iterator<Item = (&GroupId, PartitionId, Option<OffsetAndMetadata>)> {
     let records = entry.batch.coordinator_records().iter();
     records.filter_map(|record| match record {
         CoordinatorRecord::Offset {

@@ -8,11 +8,11 @@ use partitura_engine::trace::{Event, Fact};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// **A group's committed offset never goes back**, unless its application reads from an earlier offset (`seek()`,
-/// `auto.offset.reset`, a truncated log), or an administrator resets it. A removed member cannot move the offset of a
-/// partition that others now read, because the coordinator only accepts the current generation
-/// (`ClassicGroup.validateOffsetCommit`, `ConsumerGroup.validateOffsetCommit`). Holds under all settings, while the
-/// group's coordinators have lost no committed record: a coordinator without its latest records continues from older
-/// offsets.
+/// `auto.offset.reset`, a truncated log, also one that it finds by the epoch of a committed offset), or an
+/// administrator resets it. A removed member cannot move the offset of a partition that others now read, because the
+/// coordinator only accepts the current generation (`ClassicGroup.validateOffsetCommit`,
+/// `ConsumerGroup.validateOffsetCommit`). Holds under all settings, while the group's coordinators have lost no
+/// committed record: a coordinator without its latest records continues from older offsets.
 ///
 /// An application that commits before processing has already committed the end of a poll when a record blocks it. It
 /// seeks back to that record, and the next poll may return fewer records. The same happens after a `TimeoutException`

@@ -1,13 +1,15 @@
 //! Consumers notice truncated logs.
 
-use crate::{Broken, Invariant, Moment};
+use crate::{Broken, Invariant, Moment, PartitionHistory};
 use partitura_engine::base::{KeyId, LeaderEpoch, NodeId, Offset, PartitionId};
+use partitura_engine::client::consumer::{Consumer, TruncationDetection};
 use partitura_engine::trace::{Event, Fact};
 use std::collections::BTreeMap;
 
 /// **A consumer does not silently continue after lost records**: if an unclean election has replaced records that it
 /// has processed, it is notified before it gets the following ones (KIP-320, `OffsetsForLeaderEpoch`,
-/// `SubscriptionState.maybeValidatePosition`). Holds under all settings.
+/// `SubscriptionState.maybeValidatePosition`). The same holds for a member that starts from a committed offset with a
+/// leader epoch. `truncation.detection` says which of the two a consumer promises.
 ///
 /// Does not apply after a `seek()` back to a record that was fetched but not processed. `KafkaConsumer.seek` with only
 /// an offset has no epoch, so nothing is compared ("this will ensure we skip validation"). Such a seek is recognized
@@ -26,6 +28,8 @@ struct ReaderProgress {
     epoch: Option<LeaderEpoch>,
     /// The last processed record.
     last: Option<Processed>,
+    /// The committed offset that it has started from, with its epoch, until it processes a record.
+    resumed: Option<(Offset, LeaderEpoch)>,
     /// Where the consumer continued after it noticed a truncation. Earlier records were in the application's hands
     /// then, and are processed all the same.
     continued_at: Offset,
@@ -46,6 +50,17 @@ impl Invariant for Rule {
     fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
         for event in moment.events() {
             match event.fact {
+                Fact::PositionSet {
+                    partition,
+                    offset,
+                    committed: true,
+                } => {
+                    let reading = ReaderProgress {
+                        resumed: committed_epoch(event.node, partition, offset, moment).map(|epoch| (offset, epoch)),
+                        ..ReaderProgress::default()
+                    };
+                    self.readings.insert((event.node, partition), reading);
+                }
                 Fact::PositionSet { partition, .. }
                 | Fact::PartitionRevoked { partition }
                 | Fact::PartitionLost { partition } => {
@@ -65,7 +80,7 @@ impl Invariant for Rule {
                 } => {
                     let reading = self.readings.entry((event.node, partition)).or_default();
                     if base_offset < reading.fetched {
-                        reading.last = None;
+                        (reading.last, reading.resumed) = (None, None);
                     }
                     reading.fetched = base_offset + u64::from(records);
                     reading.epoch = epoch_of(event.node, partition, moment);
@@ -89,7 +104,16 @@ impl Invariant for Rule {
                     };
                     let before = reading.last.replace(now);
                     if let Some(before) = before.filter(|before| before.offset + 1 == offset) {
-                        compare(event, partition, before, now, moment)?;
+                        compare(event, partition, now, moment, |history| {
+                            has(history, before) == Some(false)
+                        })?;
+                    }
+                    if let Some((_, epoch)) = reading.resumed.take().filter(|(at, _)| *at == offset && offset > 0) {
+                        compare(event, partition, now, moment, |history| {
+                            history
+                                .committed_at(offset - 1)
+                                .is_some_and(|entry| entry.leader_epoch > epoch)
+                        })?;
                     }
                 }
                 _ => {}
@@ -99,20 +123,32 @@ impl Invariant for Rule {
     }
 }
 
-fn compare(event: &Event, id: PartitionId, before: Processed, now: Processed, moment: &Moment) -> Result<(), Broken> {
+/// Whether the log has this record. `None` if it has no committed record at that offset.
+fn has(history: &PartitionHistory, record: Processed) -> Option<bool> {
+    let entry = history.committed_at(record.offset)?;
+    let (_, stored) = entry.record_at(record.offset)?;
+    let is_later = record.epoch.is_some_and(|epoch| entry.leader_epoch > epoch);
+    Some((stored.subject, stored.sequence) == (record.subject, record.sequence) && !is_later)
+}
+
+/// Fails if the log has the record `now`, and the one before it `is_replaced`.
+fn compare(
+    event: &Event,
+    id: PartitionId,
+    now: Processed,
+    moment: &Moment,
+    is_replaced: impl Fn(&PartitionHistory) -> bool,
+) -> Result<(), Broken> {
     let Some(history) = moment.history.partition(id) else {
         return Ok(());
-    };
-    let has = |record: Processed| {
-        let entry = history.committed_at(record.offset)?;
-        let (_, stored) = entry.record_at(record.offset)?;
-        let is_later = record.epoch.is_some_and(|epoch| entry.leader_epoch > epoch);
-        Some((stored.subject, stored.sequence) == (record.subject, record.sequence) && !is_later)
     };
     moment.count();
     // Records fetched before the election, or from the previous leader, may be lost too. Then the
     // consumer cannot know yet.
-    if has(now) == Some(true) && has(before) == Some(false) {
+    if has(history, now) == Some(true)
+        && is_replaced(history)
+        && detection(event.node, moment) != Some(TruncationDetection::Never)
+    {
         let partition = moment.name_of(id);
         let message = format!(
             "{} reads on at {partition}@{}, and what it has read before that is not there any more",
@@ -123,12 +159,33 @@ fn compare(event: &Event, id: PartitionId, before: Processed, now: Processed, mo
     Ok(())
 }
 
-/// Leader epoch of the last fetched record.
-fn epoch_of(node: NodeId, partition: PartitionId, moment: &Moment) -> Option<LeaderEpoch> {
+fn consumer_of<'a>(node: NodeId, moment: &'a Moment) -> Option<&'a Consumer> {
     let NodeId::Consumer(number) = node else { return None };
     let group = moment.world.group_of(node)?;
     let (_, consumer) = moment.world.consumers_of(group).find(|(of, _)| *of == number)?;
-    let owned = consumer.owned().find(|owned| owned.partition == partition)?;
+    Some(consumer)
+}
+
+fn detection(node: NodeId, moment: &Moment) -> Option<TruncationDetection> {
+    Some(consumer_of(node, moment)?.config().truncation_detection)
+}
+
+/// The epoch that `__consumer_offsets` has for the offset that a consumer starts from, if the consumer must use it.
+fn committed_epoch(node: NodeId, partition: PartitionId, offset: Offset, moment: &Moment) -> Option<LeaderEpoch> {
+    let group = moment.world.group_of(node)?;
+    let committed = moment.history.offsets().of(group, partition)?;
+    let is_promised = detection(node, moment) == Some(TruncationDetection::Always)
+        && moment.history.commit_waiver(group, moment.world).is_none();
+    committed
+        .leader_epoch
+        .filter(|_| is_promised && committed.offset == offset)
+}
+
+/// Leader epoch of the last fetched record.
+fn epoch_of(node: NodeId, partition: PartitionId, moment: &Moment) -> Option<LeaderEpoch> {
+    let owned = consumer_of(node, moment)?
+        .owned()
+        .find(|owned| owned.partition == partition)?;
     owned.last_epoch
 }
 
@@ -138,6 +195,7 @@ mod tests {
     use crate::tests::Patient;
     use partitura_engine::base::NodeSet;
     use partitura_engine::node::Bug;
+    use partitura_engine::setup::{ScopedSetting, apply_all};
     use partitura_engine::sim::Command;
     use partitura_engine::trace::ProcessFault;
 
@@ -168,6 +226,33 @@ mod tests {
                     (5_000_000, process(NodeId::Broker(1), ProcessFault::Start)),
                     (5_500_000, Command::Rate(500)),
                     (7_500_000, Command::Heal),
+                ];
+            })
+        };
+        assert_eq!(sick(None), None);
+        assert_eq!(sick(Some(Bug::NoFetchFencing)), Some("consumers-notice-truncation"));
+    }
+
+    #[test]
+    fn a_restarted_consumer_that_ignores_the_committed_epoch_reads_on() {
+        // While the consumer is stopped, the only replica of its partition loses its disk. The commits survive.
+        let process = |node, fault| Command::Process { node, fault };
+        let sick = |bug| {
+            Patient::sick(|setup| {
+                setup.bug = bug;
+                setup.groups[0].consumers = 1;
+                setup.topics[0].replication_factor = 1;
+                let assignment = ScopedSetting::named("replica.assignment").expect("it is a setting");
+                apply_all(&[(assignment, "1".to_owned())], setup).expect("it is valid");
+                setup.controller.broker_session_timeout_us = 1_000_000;
+                setup.broker.heartbeat_interval_us = 250_000;
+                setup.commands = vec![
+                    (2_000_000, Command::Rate(0)),
+                    (2_500_000, process(NodeId::Consumer(1), ProcessFault::Stop)),
+                    (3_000_000, process(NodeId::Broker(1), ProcessFault::LoseDisk)),
+                    (5_000_000, process(NodeId::Broker(1), ProcessFault::Start)),
+                    (5_500_000, Command::Rate(200)),
+                    (7_500_000, process(NodeId::Consumer(1), ProcessFault::Start)),
                 ];
             })
         };

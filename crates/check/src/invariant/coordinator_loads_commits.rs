@@ -5,7 +5,7 @@ use crate::history::snapshot::Change;
 use crate::{Broken, Moment};
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, partition_of};
 
-/// **A new coordinator has the committed offsets of its groups** (`CoordinatorLoaderImpl`,
+/// **A new coordinator has the committed offsets of its groups**, with their leader epochs (`CoordinatorLoaderImpl`,
 /// `OffsetMetadataManager.replay`). It reads its whole log, so it may also have an offset that is not committed yet.
 /// Holds as long as its partition of `__consumer_offsets` has lost no committed record.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
@@ -34,7 +34,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
             let loaded = broker
                 .coordinator()
                 .group(group)
-                .and_then(|own| own.committed(partition));
+                .and_then(|own| own.offset_and_metadata(partition));
             if loaded != committed && !later.contains(&(group, partition, loaded)) {
                 return Err(Broken::new(format!(
                     "{} has loaded the offset {loaded:?} of {group} for {}, and {committed:?} is committed",

@@ -16,6 +16,8 @@ use std::collections::BTreeMap;
 ///
 /// Holds for every group whose application commits after processing. With `enable.auto.commit`, a closing consumer
 /// also commits unprocessed records.
+///
+/// It counts offsets, not records. `consumers-notice-truncation` covers the records that take the offsets of lost ones.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     commits: Commits,

@@ -37,10 +37,10 @@ pub(crate) fn known(number: u64) -> Option<Difference> {
             None,
             "groups of Kafka Streams have no type and no assignor of their own here",
         ),
-        216 | 219 | 225 => (
+        216 | 219 => (
             false,
             Some(leader_epochs),
-            "a committed offset has the epoch of its record, also after a reset",
+            "the test sets these offsets as an administrator, so they have no leader epoch",
         ),
         385 => (false, None, "the simulated brokers have no loggers"),
         590 | 591 => (

@@ -1,7 +1,7 @@
 //! Types that describe the members of a group, for its protocols and its records.
 
 use super::named::named;
-use crate::base::{PartitionId, TopicId};
+use crate::base::{LeaderEpoch, Offset, PartitionId, TopicId};
 use std::sync::Arc;
 
 /// A member id. The coordinator generates it (KIP-394); before that it is empty.
@@ -9,6 +9,24 @@ pub type MemberId = Arc<str>;
 
 /// A static member's `group.instance.id`, which stays the same over restarts (KIP-345).
 pub type InstanceId = Arc<str>;
+
+/// A consumer's place in a partition, as it is committed (Kafka's `OffsetAndMetadata`, without its free text).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct OffsetAndMetadata {
+    /// The next offset to read.
+    pub offset: Offset,
+    /// The leader epoch of the record before it, if the consumer knows it. With it, the next reader notices a truncated
+    /// log (KIP-320).
+    pub leader_epoch: Option<LeaderEpoch>,
+}
+
+impl From<Offset> for OffsetAndMetadata {
+    /// An offset without an epoch.
+    fn from(offset: Offset) -> Self {
+        let leader_epoch = None;
+        Self { offset, leader_epoch }
+    }
+}
 
 /// A member's metadata for the leader (`ConsumerProtocolSubscription`, version 3). `owned` and `generation` also
 /// replace the user data of Kafka's sticky assignor.

@@ -276,7 +276,7 @@ impl AdminClient {
             offsets: self
                 .offsets
                 .iter()
-                .map(|(id, offset)| (*id, most.min(*offset)))
+                .map(|(id, offset)| (*id, most.min(*offset).into()))
                 .collect(),
         })
     }

@@ -180,6 +180,8 @@ const OF_CONSUMERS: [DefaultsRow; 10] = [
         "truncation.detection",
         "true",
         &[
+            (ConfluentKafka, "while-running"),
+            (KafkaPython, "while-running"),
             (Aiokafka, "false"),
             (Kafkajs, "false"),
             (Platformatic, "false"),

@@ -5,8 +5,8 @@
 
 use super::TransactionMetadata;
 use crate::base::{
-    GroupId, InstanceId, MemberId, MemberState, Micros, NodeId, Offset, PartitionId, ServerAssignor, Subscription,
-    TopicId,
+    GroupId, InstanceId, MemberId, MemberState, Micros, NodeId, OffsetAndMetadata, PartitionId, ServerAssignor,
+    Subscription, TopicId,
 };
 use std::sync::Arc;
 
@@ -19,8 +19,8 @@ pub enum CoordinatorRecord {
         group: GroupId,
         /// The partition that the group reads.
         partition: PartitionId,
-        /// The next offset to read.
-        offset: Offset,
+        /// The next offset to read, with its leader epoch.
+        offset: OffsetAndMetadata,
         /// The time of the commit.
         at_us: Micros,
     },

@@ -119,9 +119,9 @@ impl Sent {
                 self.more = others(fetch.partitions.len());
             }
             RequestBody::OffsetCommit(commit) => {
-                if let Some((partition, offset)) = commit.offsets.first() {
+                if let Some((partition, committed)) = commit.offsets.first() {
                     self.partition = Some(*partition);
-                    self.offset = *offset;
+                    self.offset = committed.offset;
                 }
                 self.more = others(commit.offsets.len());
             }

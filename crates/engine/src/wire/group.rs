@@ -1,6 +1,8 @@
 //! The classic group protocol: JoinGroup, SyncGroup, Heartbeat, LeaveGroup, OffsetCommit and OffsetFetch.
 
-use crate::base::{BrokerId, ErrorCode, GroupId, InstanceId, MemberId, Micros, Offset, PartitionId, Subscription};
+use crate::base::{
+    BrokerId, ErrorCode, GroupId, InstanceId, MemberId, Micros, OffsetAndMetadata, PartitionId, Subscription,
+};
 use std::sync::Arc;
 
 /// The response to FindCoordinator.
@@ -140,7 +142,7 @@ pub struct OffsetCommitRequest {
     /// The sender's generation. `None` stands for Kafka's -1, sent from outside the group.
     pub generation: Option<u32>,
     /// The next offset to read, by partition.
-    pub offsets: Vec<(PartitionId, Offset)>,
+    pub offsets: Vec<(PartitionId, OffsetAndMetadata)>,
 }
 
 /// The response to an [`OffsetCommitRequest`].
@@ -156,7 +158,7 @@ pub struct OffsetFetchResponse {
     /// The error, if there are no offsets.
     pub error: ErrorCode,
     /// The next offset to read, for each partition with a committed one.
-    pub offsets: Vec<(PartitionId, Offset)>,
+    pub offsets: Vec<(PartitionId, OffsetAndMetadata)>,
     /// The partitions with offsets in an open transaction. The client must ask again (`UNSTABLE_OFFSET_COMMIT`).
     pub unstable: Vec<PartitionId>,
 }

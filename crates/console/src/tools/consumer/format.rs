@@ -156,9 +156,9 @@ fn offset_json(call: &Call, record: &CoordinatorRecord) -> Option<String> {
         _ => return None,
     };
     let (topic, index) = (call.name_of(*partition)?.topic, partition.index);
-    let value = commit.map_or("null".to_owned(), |(offset, at)| {
-        let id = uuid(&topic);
-        format!(r#"{{"version":4,"data":{{"offset":{offset},"leaderEpoch":-1,"metadata":"","commitTimestamp":{at},"topicId":"{id}"}}}}"#)
+    let value = commit.map_or("null".to_owned(), |(committed, at)| {
+        let (id, offset, epoch) = (uuid(&topic), committed.offset, committed.leader_epoch.map_or(-1, i64::from));
+        format!(r#"{{"version":4,"data":{{"offset":{offset},"leaderEpoch":{epoch},"metadata":"","commitTimestamp":{at},"topicId":"{id}"}}}}"#)
     });
     Some(format!(
         r#"{{"key":{{"type":1,"data":{{"group":"{group}","topic":"{topic}","partition":{index}}}}},"value":{value}}}"#

@@ -88,15 +88,10 @@ fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<Strin
                 &or_dash(lag),
             ]);
             if is_verbose {
-                // A commit has the epoch of the last record that was read. The simulated one has none, so the log is asked.
-                let last = offset.and_then(|offset| {
-                    call.leader(&partition)
-                        .ok()?
-                        .log()
-                        .entries_from(offset.checked_sub(1)?)
-                        .next()
-                });
-                cells.insert(3, or_dash(last.map(|entry| entry.leader_epoch)));
+                let epoch = group
+                    .offset_and_metadata(id)
+                    .and_then(|committed| committed.leader_epoch);
+                cells.insert(3, or_dash(epoch));
             }
             rows.push([cells, owner.clone()].concat());
         }

@@ -94,10 +94,10 @@ impl ConsumerApp {
                 self.consumer.carry_out_seeks(ctx);
             }
             ConsumerCall::Poll | ConsumerCall::Position => self.consumer.enter_poll(),
-            ConsumerCall::Commit(offsets) => {
+            ConsumerCall::Commit(Some(offsets)) => self.consumer.commit_without_epochs(offsets),
+            ConsumerCall::Commit(None) => {
                 let placed = self.consumer.owned().filter(|owned| owned.is_placed);
-                let offsets =
-                    offsets.unwrap_or_else(move || placed.map(|owned| (owned.partition, owned.position)).collect());
+                let offsets = placed.map(|owned| (owned.partition, owned.position)).collect();
                 self.consumer.commit_sync(offsets);
             }
             ConsumerCall::Committed => self.consumer.request_committed(ctx),
@@ -109,7 +109,7 @@ impl ConsumerApp {
     pub(super) fn hand_out(&mut self, ctx: &mut AppCtx) -> bool {
         let Some(hand) = &mut self.by_hand else { return false };
         for run in self.state.work.drain(..) {
-            self.consumer.store_offset(run.slot, self.consumer.position(run.slot));
+            self.consumer.store_position(run.slot);
             hand.results
                 .records
                 .extend((run.from as usize..run.to as usize).map(|place| PolledRecord {

@@ -7,7 +7,7 @@ use super::ConsumerApp;
 use super::poll::Phase;
 use super::processing::InHand;
 use crate::apps::application::{Destination, Role};
-use crate::base::{Micros, Offset, PartitionId};
+use crate::base::{LeaderEpoch, Micros, Offset, PartitionId};
 use crate::log::RetryHeaders;
 use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};
@@ -22,6 +22,8 @@ pub struct HeldDeadLetter {
     pub partition: PartitionId,
     /// Its offset in that partition.
     pub offset: Offset,
+    /// The leader epoch of its batch.
+    pub leader_epoch: LeaderEpoch,
     /// The record.
     pub record: crate::log::Record,
     /// Headers with the history of its retries.
@@ -62,7 +64,8 @@ impl ConsumerApp {
                 return self.pause_here(&hand, ctx.now() + FULL_US, PauseWhy::Full, ctx);
             }
             self.take_one();
-            self.consumer.store_offset(hand.slot, hand.offset + 1);
+            self.consumer
+                .store_offset(hand.slot, hand.offset + 1, hand.leader_epoch);
             let Some(headers) = hand.headers else { continue };
             if self.state.letters.place(hand.partition, hand.offset).is_some() {
                 continue;
@@ -76,6 +79,7 @@ impl ConsumerApp {
             self.state.letters.letters.push(HeldDeadLetter {
                 partition: hand.partition,
                 offset: hand.offset,
+                leader_epoch: hand.leader_epoch,
                 record: hand.record,
                 headers,
                 is_leaving: false,
@@ -103,6 +107,7 @@ impl ConsumerApp {
                 slot,
                 partition: letter.partition,
                 offset: letter.offset,
+                leader_epoch: letter.leader_epoch,
                 record: letter.record,
                 sent_us: letter.headers.sent_us,
                 headers: Some(letter.headers),

@@ -122,7 +122,8 @@ impl ConsumerApp {
     /// Finishes the record in hand, which was skipped or sent on.
     pub(super) fn pass(&mut self, hand: &InHand) {
         self.take_one();
-        self.consumer.store_offset(hand.slot, hand.offset + 1);
+        self.consumer
+            .store_offset(hand.slot, hand.offset + 1, hand.leader_epoch);
         self.after_record();
     }
 

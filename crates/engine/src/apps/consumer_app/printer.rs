@@ -79,7 +79,7 @@ impl ConsumerApp {
     #[cold]
     pub(super) fn print(&mut self, ctx: &mut AppCtx) {
         while let Some(run) = self.state.work.pop_front() {
-            self.consumer.store_offset(run.slot, self.consumer.position(run.slot));
+            self.consumer.store_position(run.slot);
             if self.printer.last.len() == Printer::MOST_KEPT {
                 self.printer.last.pop_front();
             }
@@ -107,6 +107,8 @@ impl ConsumerApp {
             }
         }
         if self.left_to_print() == 0 {
+            // The console consumer seeks back to the records that it has not printed (`resetUnconsumedOffsets`).
+            self.consumer.forget_epochs_of_buffered();
             self.close();
         }
         // The next `poll()` follows at once.

@@ -4,7 +4,7 @@ use super::ConsumerApp;
 use super::poll::Phase;
 use super::seek_back::BackOff;
 use crate::apps::application::{AttemptOutcome, CommitStrategy, Operation, Role};
-use crate::base::{Micros, Offset, PartitionId};
+use crate::base::{LeaderEpoch, Micros, Offset, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::log::{Record, RetryHeaders};
 use crate::node::{AppCtx, AppTimer, Bug};
@@ -16,6 +16,7 @@ pub(super) struct InHand {
     pub(super) slot: usize,
     pub(super) partition: PartitionId,
     pub(super) offset: Offset,
+    pub(super) leader_epoch: LeaderEpoch,
     pub(super) record: Record,
     /// When `send()` was called for the record in its current topic.
     pub(super) sent_us: Micros,
@@ -130,6 +131,7 @@ impl ConsumerApp {
             slot: run.slot,
             partition: run.partition,
             offset: run.entry.offset_at(run.from as usize),
+            leader_epoch: run.entry.leader_epoch,
             record,
             sent_us: batch.sent_us(run.from as usize),
             headers: batch.headers().get(run.from as usize).copied(),
@@ -209,7 +211,7 @@ impl ConsumerApp {
             }
             offset += 1;
         }
-        self.consumer.store_offset(run.slot, offset);
+        self.consumer.store_offset(run.slot, offset, run.entry.leader_epoch);
         let subscription = self.consumer.topic_index(partition.topic);
         let forgets = ctx.has_bug(Bug::DedupForgets);
         ctx.downstream.apply(subscription, records, forgets);

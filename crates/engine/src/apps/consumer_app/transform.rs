@@ -9,7 +9,7 @@ use super::poll::Phase;
 use crate::apps::application::{
     CallName, Destination, Exception, Guarantee, Handover, Partitioning, ProducerCall, RelayedRecord, Thrown,
 };
-use crate::base::{ErrorCode, NodeId, Offset, PartitionId};
+use crate::base::{ErrorCode, NodeId, OffsetAndMetadata, PartitionId};
 use crate::log::{Record, Timestamp};
 use crate::node::{AppCtx, AppTimer};
 use crate::trace::{Fact, FatalError};
@@ -30,7 +30,7 @@ pub(super) struct Transform {
     /// The rows of the outbox that are being published.
     publishing: Vec<(PartitionId, Record)>,
     /// The offsets in the current transaction.
-    offsets: Vec<(PartitionId, Offset)>,
+    offsets: Vec<(PartitionId, OffsetAndMetadata)>,
     /// The call after which the process is killed.
     pub(super) dies_after: Option<CallName>,
 }
@@ -179,7 +179,8 @@ impl ConsumerApp {
         match self.guarantee() {
             Some(Guarantee::ExactlyOnce) if has_failed || generation.is_none() => self.call_next(ProducerCall::Abort),
             Some(Guarantee::ExactlyOnce) => {
-                self.state.transform.offsets = self.take_processed();
+                let processed = self.take_processed();
+                self.state.transform.offsets = self.consumer.with_epochs(processed);
                 self.call_next(ProducerCall::SendOffsets(Box::new(OffsetCommitRequest {
                     offsets: self.state.transform.offsets.clone(),
                     ..self.consumer.group_metadata()

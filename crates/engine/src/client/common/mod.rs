@@ -8,12 +8,14 @@ mod coordinator;
 mod metadata;
 mod network;
 mod reader;
+mod truncation;
 
 pub(crate) use backoff::Backoff;
 pub(crate) use coordinator::CoordinatorLookup;
 pub(crate) use metadata::{Metadata, Refresh};
 pub(crate) use network::{InFlightRequest, NetworkClient};
 pub(crate) use reader::Reader;
+pub(crate) use truncation::{divergent_offset, is_former_leader};
 
 use crate::base::Micros;
 

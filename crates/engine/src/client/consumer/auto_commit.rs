@@ -8,7 +8,7 @@
 use super::Consumer;
 use super::membership::MemberState;
 use super::owned::PositionState;
-use crate::base::{ErrorCode, Micros, Offset, PartitionId};
+use crate::base::{ErrorCode, Micros, Offset, OffsetAndMetadata, PartitionId};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{Api, OffsetCommitRequest, RequestBody};
@@ -18,7 +18,7 @@ use crate::wire::{Api, OffsetCommitRequest, RequestBody};
 pub(super) struct AutoCommit {
     next_at: Option<Micros>,
     alarm: Alarm,
-    under_way: Option<Vec<(PartitionId, Offset)>>,
+    under_way: Option<Vec<(PartitionId, OffsetAndMetadata)>>,
     last: LastCommit,
 }
 
@@ -108,7 +108,7 @@ impl Consumer {
     }
 
     fn send_auto_commit(&mut self, ctx: &mut Ctx) -> bool {
-        let offsets = self.uncommitted_positions();
+        let offsets = self.with_epochs(self.uncommitted_positions());
         let may_ask = self.ready_coordinator(ctx.now()).is_some() && !self.requests.is_waiting(Api::OffsetCommit);
         if offsets.is_empty() || !may_ask {
             return false;

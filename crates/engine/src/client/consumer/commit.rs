@@ -1,7 +1,7 @@
 //! `commitSync()`: sends offsets to the coordinator, and waits for the response.
 
 use super::{Call, Consumer, ConsumerEvent};
-use crate::base::{ErrorCode, Micros, Offset, PartitionId};
+use crate::base::{ErrorCode, Micros, Offset, OffsetAndMetadata, PartitionId};
 use crate::client::common::InFlightRequest;
 use crate::node::Ctx;
 use crate::wire::{Api, OffsetCommitRequest, RequestBody};
@@ -9,7 +9,7 @@ use crate::wire::{Api, OffsetCommitRequest, RequestBody};
 /// The current or the last `commitSync()`.
 #[derive(Debug, Clone, Default)]
 pub(super) struct SyncCommit {
-    pub(super) offsets: Vec<(PartitionId, Offset)>,
+    pub(super) offsets: Vec<(PartitionId, OffsetAndMetadata)>,
     pub(super) deadline: Option<Micros>,
     /// Whether it was sent, and its response is still to come.
     is_sent: bool,
@@ -42,7 +42,28 @@ impl Consumer {
         }
     }
 
-    /// The application calls `commitSync(offsets)`.
+    /// Adds to each offset the leader epoch of the record before it, as `ConsumerRecords.nextOffsets` does.
+    pub(crate) fn with_epochs(&self, offsets: Vec<(PartitionId, Offset)>) -> Vec<(PartitionId, OffsetAndMetadata)> {
+        let with_epoch = |(partition, offset)| {
+            let slot = self.fetcher.slot(partition);
+            let leader_epoch = slot.and_then(|slot| self.fetcher.owned[slot].epoch_before(offset));
+            (
+                partition,
+                self.config
+                    .truncation_detection
+                    .committed(OffsetAndMetadata { offset, leader_epoch }),
+            )
+        };
+        offsets.into_iter().map(with_epoch).collect()
+    }
+
+    /// The application calls `commitSync(offsets)` with bare numbers, which have no leader epoch.
+    pub(crate) fn commit_without_epochs(&mut self, offsets: Vec<(PartitionId, Offset)>) {
+        self.commit_sync(Vec::new());
+        self.commit.offsets = offsets.into_iter().map(|(id, offset)| (id, offset.into())).collect();
+    }
+
+    /// The application calls `commitSync(offsets)` for records that it has got.
     pub(crate) fn commit_sync(&mut self, offsets: Vec<(PartitionId, Offset)>) {
         self.commit = SyncCommit::default();
         self.commit_again(offsets);
@@ -51,7 +72,7 @@ impl Consumer {
     /// Like [`Consumer::commit_sync`], but a response to the last commit also counts for this one.
     pub(crate) fn commit_again(&mut self, offsets: Vec<(PartitionId, Offset)>) {
         self.call = Some(Call::CommitSync);
-        self.commit.offsets = offsets;
+        self.commit.offsets = self.with_epochs(offsets);
     }
 
     /// Sends the commit, if possible. Returns `None` while the application has to wait; the coordinator's answer comes
@@ -99,8 +120,8 @@ impl Consumer {
     }
 
     /// Notes offsets that were committed without `commitSync()`: automatically, or in a transaction.
-    pub(crate) fn note_committed(&mut self, offsets: &[(PartitionId, Offset)]) {
-        for &(partition, offset) in offsets {
+    pub(crate) fn note_committed(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)]) {
+        for &(partition, OffsetAndMetadata { offset, .. }) in offsets {
             if let Some(slot) = self.fetcher.slot(partition) {
                 self.fetcher.owned[slot].committed = Some(offset);
             }
@@ -127,7 +148,7 @@ impl Consumer {
             return;
         }
         let result = if error == ErrorCode::None {
-            for &(partition, offset) in &self.commit.offsets {
+            for &(partition, OffsetAndMetadata { offset, .. }) in &self.commit.offsets {
                 if let Some(slot) = self.fetcher.slot(partition) {
                     self.fetcher.owned[slot].committed = Some(offset);
                     self.fetcher.owned[slot].owes_commit = false;

@@ -2,11 +2,32 @@
 
 use super::Protocol;
 use crate::assignor::Strategy;
-use crate::base::{GroupId, InstanceId, Micros, ServerAssignor, config};
+use crate::base::{GroupId, InstanceId, Micros, OffsetAndMetadata, ServerAssignor, config};
 use crate::client::common::{Backoff, ClientConfig, ClientKind};
 use crate::client::defaults::ClientLibrary;
 use crate::wire::{IsolationLevel, OffsetSpec};
 use std::sync::Arc;
+
+/// `truncation.detection`: when a consumer notices that the log was cut (KIP-320).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum TruncationDetection {
+    /// It uses no leader epochs.
+    Never,
+    /// Also when it starts from a committed offset, as Java's consumer does.
+    Always,
+    /// Only below records that it has fetched itself. It neither commits a leader epoch nor uses a committed one.
+    WhileRunning,
+}
+
+impl TruncationDetection {
+    /// What such a consumer keeps of an offset that it commits, or that it gets from the coordinator.
+    pub(super) fn committed(self, offset: OffsetAndMetadata) -> OffsetAndMetadata {
+        match self {
+            Self::Always => offset,
+            Self::Never | Self::WhileRunning => offset.offset.into(),
+        }
+    }
+}
 
 config! {
     /// A consumer's settings.
@@ -30,9 +51,10 @@ config! {
         )]
         pub library: ClientLibrary = ClientLibrary::None,
         /// Whether a consumer notices that an unclean election has cut the log (KIP-320), and goes back. Without it,
-        /// the consumer skips the new records below its old position, and shows no lag.
-        #[setting(828, "truncation.detection", Consumers, Switch)]
-        pub detects_truncation: bool = true,
+        /// the consumer skips the new records below its old position, and shows no lag. With while-running its commits
+        /// have no leader epoch, so it does not notice a cut that happens while it is stopped.
+        #[setting(828, "truncation.detection", Consumers, Choice(&["false", "true", "while-running"]))]
+        pub truncation_detection: TruncationDetection = TruncationDetection::Always,
         /// How members share the partitions. classic: all join again, and one of them assigns the partitions. consumer
         /// (KIP-848): the coordinator assigns them, and only partitions that move stop. Such a partition has no owner
         /// for up to two heartbeats. streams (KIP-1071) is the same for Kafka Streams.

@@ -1,13 +1,13 @@
 //! Fetching: one request at a time to each broker, for the partitions whose buffer is empty (`AbstractFetch`,
 //! `FetchBuffer`, `FetchCollector`).
 
-use super::config::ConsumerConfig;
+use super::config::{ConsumerConfig, TruncationDetection};
 use super::gaps::Aborted;
 use super::owned::{Owned, PositionState};
 use super::poll::RecordRange;
 use super::{Consumer, ConsumerEvent};
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId};
-use crate::client::common::{InFlightRequest, NetworkClient};
+use crate::client::common::{InFlightRequest, NetworkClient, divergent_offset, is_former_leader};
 use crate::log::{LogEntry, Timestamp};
 use crate::node::{Alarm, Bug, ClientTimer, Ctx};
 use crate::trace::Fact;
@@ -142,6 +142,7 @@ impl Fetcher {
             while left > 0
                 && let Some(entry) = fetch.entries.get(fetch.next)
             {
+                owned.position_epoch = Some(entry.leader_epoch);
                 // A batch may begin before the position: brokers send whole batches.
                 let from = entry.place_of(owned.position);
                 let records = if fetch.aborted.has(entry, ctx) {
@@ -209,7 +210,7 @@ impl Fetcher {
     ) -> Vec<(BrokerId, Vec<FetchPartition>)> {
         let (now, max_bytes) = (ctx.now(), config.max_partition_fetch_bytes);
         // Before KIP-320, consumers did not send the epoch of the last fetched record.
-        let says_epoch = config.detects_truncation && !ctx.has_bug(Bug::NoFetchFencing);
+        let says_epoch = config.truncation_detection != TruncationDetection::Never && !ctx.has_bug(Bug::NoFetchFencing);
         let idle = |owned: &&Owned| {
             owned.place == PositionState::Known
                 && owned.fetched == owned.position
@@ -292,6 +293,14 @@ impl Consumer {
                 ErrorCode::OffsetOutOfRange if fetched.served_by == ServedBy::Follower => {
                     self.fetcher.owned[slot].clear_preferred(ctx);
                 }
+                // A committed epoch can be newer than the metadata that the fetch was sent with.
+                ErrorCode::OffsetOutOfRange
+                    if is_former_leader(owned.leader_epoch, owned.last_epoch)
+                        || owned.last_epoch.is_some() && owned.leader != Some(asked.to) =>
+                {
+                    self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
+                    self.metadata.request_update();
+                }
                 ErrorCode::None if fetched.diverging.is_some() => self.rewind(slot, &fetched, ctx),
                 ErrorCode::None => self.buffer(slot, fetched, ctx),
                 ErrorCode::OffsetOutOfRange => {
@@ -319,18 +328,20 @@ impl Consumer {
     }
 
     /// Moves the position back to where the leader's log diverges from the fetched records (KIP-320,
-    /// `OffsetFetcher.maybeValidatePositions`). Kafka's client does so if `auto.offset.reset` is set. Records that were
-    /// handed to the application stay processed.
+    /// `OffsetFetcher.maybeValidatePositions`). Records that were handed to the application stay processed. With
+    /// `auto.offset.reset=none` the position is invalid instead, and `poll()` throws (`LogTruncationException`).
     fn rewind(&mut self, slot: usize, fetched: &FetchedPartition, ctx: &mut Ctx) {
         let owned = &mut self.fetcher.owned[slot];
-        let Some(end) = fetched.diverging else { return };
-        let to = end.end_offset.min(owned.position);
-        owned.seek(to);
-        owned.last_epoch = Some(end.epoch);
+        let Some(to) = divergent_offset(fetched) else { return };
+        if self.config.auto_offset_reset.is_none() {
+            owned.place = PositionState::Reset;
+            return;
+        }
+        owned.seek_with_epoch(to);
         owned.high_watermark = fetched.high_watermark;
         ctx.record(Fact::LogTruncationDetected {
             partition: owned.id,
-            to,
+            to: to.offset,
         });
     }
 

@@ -36,7 +36,7 @@ impl Owned {
     pub(super) fn catch_up(&mut self) -> bool {
         let has_moved = self.skipped_from.take_if(|from| *from == self.processed).is_some();
         if has_moved {
-            self.processed = self.position;
+            (self.processed, self.processed_epoch) = (self.position, self.position_epoch);
         }
         has_moved
     }

@@ -31,8 +31,8 @@ mod tasks;
 mod tests;
 
 pub(crate) use commit::CommitResult;
-pub use config::ConsumerConfig;
 pub(crate) use config::consumer_settings;
+pub use config::{ConsumerConfig, TruncationDetection};
 pub(crate) use event::ConsumerEvent;
 pub use modern::Protocol;
 pub use owned::OwnedPartition;

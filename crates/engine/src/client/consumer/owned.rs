@@ -1,7 +1,7 @@
 //! A partition that the consumer owns (`SubscriptionState.TopicPartitionState`).
 
 use super::read_replica::PreferredReplica;
-use crate::base::{BrokerId, LeaderEpoch, Micros, Offset, PartitionId};
+use crate::base::{BrokerId, LeaderEpoch, Micros, Offset, OffsetAndMetadata, PartitionId};
 use crate::wire::OffsetSpec;
 
 /// Whether the start position of a partition is known.
@@ -33,12 +33,16 @@ pub(super) struct Owned {
     pub(super) reset: Option<OffsetSpec>,
     /// The next offset to hand to the application.
     pub(super) position: Offset,
-    /// The epoch of the record before the next one to fetch, if it was fetched.
+    /// The leader epoch of the record before `position`, if it is known.
+    pub(super) position_epoch: Option<LeaderEpoch>,
+    /// The leader epoch of the record before `fetched`, if it is known.
     pub(super) last_epoch: Option<LeaderEpoch>,
     /// The next offset to fetch. Beyond the position while records are buffered.
     pub(super) fetched: Offset,
     /// The next offset that the application will process.
     pub(super) processed: Offset,
+    /// The leader epoch of the record before `processed`, if it is known.
+    pub(super) processed_epoch: Option<LeaderEpoch>,
     /// The offset after the last record that was handed out, if the position has moved on from there.
     pub(super) skipped_from: Option<Offset>,
     pub(super) committed: Option<Offset>,
@@ -70,9 +74,11 @@ impl Owned {
             was_placed: false,
             reset: None,
             position: 0,
+            position_epoch: None,
             last_epoch: None,
             fetched: 0,
             processed: 0,
+            processed_epoch: None,
             skipped_from: None,
             last_stable: 0,
             knows_end: false,
@@ -86,15 +92,28 @@ impl Owned {
         }
     }
 
-    /// Continues to read at `offset`.
+    /// Continues to read at `offset`, without a leader epoch.
     pub(super) fn seek(&mut self, offset: Offset) {
+        self.seek_with_epoch(offset.into());
+    }
+
+    /// Continues to read at an offset. If it has a leader epoch, the next fetch compares that with the leader's log.
+    pub(super) fn seek_with_epoch(&mut self, OffsetAndMetadata { offset, leader_epoch }: OffsetAndMetadata) {
         (self.place, self.was_placed) = (PositionState::Known, true);
         self.reset = None;
-        self.position = offset;
-        self.last_epoch = None;
-        self.fetched = offset;
-        self.processed = offset;
+        (self.position, self.position_epoch) = (offset, leader_epoch);
+        (self.fetched, self.last_epoch) = (offset, leader_epoch);
+        (self.processed, self.processed_epoch) = (offset, leader_epoch);
         self.skipped_from = None;
+    }
+
+    /// The leader epoch of the record before `offset`, if the application or the position is there.
+    pub(super) fn epoch_before(&self, offset: Offset) -> Option<LeaderEpoch> {
+        let known = [
+            (self.processed, self.processed_epoch),
+            (self.position, self.position_epoch),
+        ];
+        known.into_iter().find(|(at, _)| *at == offset)?.1
     }
 }
 
@@ -113,7 +132,7 @@ pub struct OwnedPartition {
     pub read_replica: Option<BrokerId>,
     /// The high watermark in the last response.
     pub high_watermark: Offset,
-    /// The leader epoch of the last fetched record; `None` if none was fetched since the start position was set.
+    /// The leader epoch of the last fetched record, or else that of the start position, if it has one.
     pub last_epoch: Option<LeaderEpoch>,
     /// Records fetched and not yet processed.
     pub buffered: u64,

@@ -59,17 +59,14 @@ impl Consumer {
             .iter_mut()
             .filter(|owned| owned.place == PositionState::Unknown && owned.since <= asked.round)
         {
-            owned.committed = answer
-                .offsets
-                .iter()
-                .find(|(id, _)| *id == owned.id)
-                .map(|(_, offset)| *offset);
-            match owned.committed {
-                Some(offset) => {
-                    owned.seek(offset);
+            let found = answer.offsets.iter().find(|(id, _)| *id == owned.id);
+            owned.committed = found.map(|(_, committed)| committed.offset);
+            match found {
+                Some(&(_, committed)) => {
+                    owned.seek_with_epoch(self.config.truncation_detection.committed(committed));
                     ctx.record(Fact::PositionSet {
                         partition: owned.id,
-                        offset,
+                        offset: committed.offset,
                         committed: true,
                     });
                 }

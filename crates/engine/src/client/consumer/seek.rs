@@ -64,6 +64,19 @@ impl Consumer {
         }
     }
 
+    /// Has the effect of a `seek()` to the position on the next commit, in each partition with buffered records: the
+    /// offset loses its leader epoch.
+    pub(crate) fn forget_epochs_of_buffered(&mut self) {
+        for owned in self
+            .fetcher
+            .owned
+            .iter_mut()
+            .filter(|owned| owned.fetched > owned.position)
+        {
+            (owned.position_epoch, owned.processed_epoch) = (None, None);
+        }
+    }
+
     /// Forgets all positions. The next `poll()` asks for the committed offsets.
     pub(crate) fn seek_to_committed(&mut self) {
         for slot in 0..self.fetcher.owned.len() {

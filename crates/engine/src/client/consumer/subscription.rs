@@ -5,7 +5,7 @@
 
 use super::Consumer;
 use super::owned::PositionState;
-use crate::base::{Offset, PartitionId, TopicId};
+use crate::base::{LeaderEpoch, Offset, PartitionId, TopicId};
 use crate::wire::IsolationLevel;
 use std::sync::Arc;
 
@@ -54,10 +54,17 @@ impl Consumer {
         self.fetcher.owned[slot].processed
     }
 
-    /// Notes that the application has processed all records before `offset`.
+    /// Notes that the application has processed all records before `offset`, the last of which has this epoch.
     #[inline]
-    pub(crate) fn store_offset(&mut self, slot: usize, offset: Offset) {
-        self.fetcher.owned[slot].processed = offset;
+    pub(crate) fn store_offset(&mut self, slot: usize, offset: Offset, leader_epoch: LeaderEpoch) {
+        let owned = &mut self.fetcher.owned[slot];
+        (owned.processed, owned.processed_epoch) = (offset, Some(leader_epoch));
+    }
+
+    /// Notes that the application has processed all records that it has got.
+    pub(crate) fn store_position(&mut self, slot: usize) {
+        let owned = &mut self.fetcher.owned[slot];
+        (owned.processed, owned.processed_epoch) = (owned.position, owned.position_epoch);
     }
 
     /// Moves the stored offsets over the skipped offsets behind the last processed record. With `commits`, their commit

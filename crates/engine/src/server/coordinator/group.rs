@@ -4,7 +4,9 @@ use super::consumer_protocol::{ConsumerGroup, ConsumerGroupMember};
 use super::rebalance::JoinPhase;
 use super::runtime::Turn;
 use super::session::Session;
-use crate::base::{EventId, GroupId, InstanceId, MemberId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
+use crate::base::{
+    EventId, GroupId, InstanceId, MemberId, Micros, NodeId, Offset, OffsetAndMetadata, PartitionId, ShortMap, TopicId,
+};
 use crate::node::ReplyTo;
 use crate::trace::{Fact, GroupStateName};
 use crate::wire::{GroupProtocol, JoinedMember};
@@ -40,7 +42,7 @@ pub struct Group {
     /// Counts members and pending ids.
     pub(super) last_member: u32,
     /// The next offset to read, by partition.
-    pub(super) offsets: ShortMap<PartitionId, Offset>,
+    pub(super) offsets: ShortMap<PartitionId, OffsetAndMetadata>,
     /// Offsets of transactions that have not ended, in the order of the log.
     pub(super) pending_offsets: Vec<super::pending_offsets::PendingOffset>,
     /// The time of each commit.
@@ -198,12 +200,19 @@ impl Group {
 
     /// The committed offset: the next one to read.
     pub fn committed(&self, partition: PartitionId) -> Option<Offset> {
+        Some(self.offset_and_metadata(partition)?.offset)
+    }
+
+    /// The committed offset with its leader epoch.
+    pub fn offset_and_metadata(&self, partition: PartitionId) -> Option<OffsetAndMetadata> {
         self.offsets.get(&partition).copied()
     }
 
     /// All committed offsets, by partition.
     pub fn offsets(&self) -> impl ExactSizeIterator<Item = (PartitionId, Offset)> {
-        self.offsets.iter().map(|(partition, offset)| (*partition, *offset))
+        self.offsets
+            .iter()
+            .map(|(partition, committed)| (*partition, committed.offset))
     }
 
     /// Changes the state. The change becomes the cause of later events in this turn.

@@ -6,7 +6,7 @@ use super::load::replay;
 use super::records::{Stored, tombstone_bytes};
 use super::responses::{error_response, join_error, offsets_answer};
 use super::runtime::{OFFSETS_TOPIC, Shard, Turn, Write};
-use crate::base::{ErrorCode, GroupId, Offset, PartitionId};
+use crate::base::{ErrorCode, GroupId, Offset, OffsetAndMetadata, PartitionId};
 use crate::log::{CoordinatorRecord, LogEntry, Marker};
 use crate::node::{Bug, CoordinatorTimer, ReplyTo};
 use crate::trace::{Fact, GroupStateName};
@@ -221,7 +221,8 @@ impl GroupShard {
         let pending = pending.filter(|(partition, _)| group.committed(*partition).is_none());
         let (id, bytes) = (|| group.id.clone(), tombstone_bytes(&group.id));
         let mut records = Vec::new();
-        for (partition, _) in group.offsets().chain(pending.copied()) {
+        let stored = group.offsets().map(|(partition, _)| partition);
+        for partition in stored.chain(pending.map(|(partition, _)| *partition)) {
             records.push((CoordinatorRecord::OffsetTombstone { group: id(), partition }, bytes));
         }
         records.push((CoordinatorRecord::GroupTombstone { group: id() }, bytes));
@@ -250,7 +251,7 @@ impl GroupShard {
     pub(crate) fn doctor_offset(&mut self, id: &GroupId, partition: PartitionId, offset: Offset) -> bool {
         let group = self.all.iter_mut().find(|group| group.id() == id);
         group.is_some_and(|group| {
-            group.offsets.insert(partition, offset);
+            group.offsets.insert(partition, offset.into());
             true
         })
     }
@@ -278,7 +279,7 @@ fn numbered(groups: &mut [Group], number: u32) -> Option<&mut Group> {
     groups.iter_mut().find(|group| group.number == number)
 }
 
-fn offsets_of(write: &Write) -> &[(PartitionId, Offset)] {
+fn offsets_of(write: &Write) -> &[(PartitionId, OffsetAndMetadata)] {
     match &write.then {
         Stored::Offsets(offsets) => offsets,
         _ => &[],

@@ -6,7 +6,7 @@ use super::pending_offsets::PendingOffset;
 use super::responses::{join_error, sync_error};
 use super::runtime::Turn;
 use super::session::Session;
-use crate::base::{ErrorCode, GroupId, Micros, Offset, PartitionId, ProducerId, Subscription};
+use crate::base::{ErrorCode, GroupId, Micros, OffsetAndMetadata, PartitionId, ProducerId, Subscription};
 use crate::log::{CoordinatorRecord, GroupMetadata, LogEntry, Marker};
 use crate::trace::GroupStateName;
 use crate::wire::GroupProtocol;
@@ -17,7 +17,7 @@ use std::sync::Arc;
 #[derive(Debug, Default)]
 pub(super) struct Found<'a> {
     metadata: Option<&'a GroupMetadata>,
-    offsets: BTreeMap<PartitionId, (Offset, Micros)>,
+    offsets: BTreeMap<PartitionId, (OffsetAndMetadata, Micros)>,
     pending_offsets: Vec<(PendingOffset, Micros)>,
     consumer_protocol: Option<Box<ConsumerGroup>>,
 }
@@ -31,7 +31,7 @@ impl Found<'_> {
     }
 
     /// Applies an offset. Pending ones before it can no longer count.
-    fn commit(&mut self, partition: PartitionId, offset: Offset, at_us: Micros) {
+    fn commit(&mut self, partition: PartitionId, offset: OffsetAndMetadata, at_us: Micros) {
         self.offsets.insert(partition, (offset, at_us));
         for (pending, _) in self
             .pending_offsets

@@ -4,7 +4,7 @@ use super::group::Group;
 use super::records::{Stored, tombstone_bytes};
 use super::responses::{commit_answer, offsets_answer};
 use super::runtime::Turn;
-use crate::base::{ErrorCode, Offset, PartitionId};
+use crate::base::{ErrorCode, OffsetAndMetadata, PartitionId};
 use crate::log::CoordinatorRecord;
 use crate::node::{Bug, ReplyTo};
 use crate::trace::{Fact, GroupStateName};
@@ -29,7 +29,7 @@ impl Group {
             return turn.reply(reply_to, commit_answer(ErrorCode::None));
         }
         let bytes = self.offset_record_bytes();
-        let record = |&(partition, offset): &(PartitionId, Offset)| {
+        let record = |&(partition, offset): &(PartitionId, OffsetAndMetadata)| {
             let group = self.id.clone();
             let record = CoordinatorRecord::Offset {
                 group,
@@ -96,7 +96,7 @@ impl Group {
     }
 
     /// Applies committed offsets. They replace those of transactions that came before them in the log.
-    pub(super) fn offsets_stored(&mut self, offsets: &[(PartitionId, Offset)], turn: &mut Turn) {
+    pub(super) fn offsets_stored(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], turn: &mut Turn) {
         for pending in &mut self.pending_offsets {
             pending
                 .offset
@@ -105,7 +105,7 @@ impl Group {
         self.apply_offsets(offsets, turn);
     }
 
-    pub(super) fn apply_offsets(&mut self, offsets: &[(PartitionId, Offset)], turn: &mut Turn) {
+    pub(super) fn apply_offsets(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], turn: &mut Turn) {
         let group = turn.ctx.dictionary().find_key(&self.id);
         for &(partition, offset) in offsets {
             self.offsets.insert(partition, offset);
@@ -113,7 +113,7 @@ impl Group {
             turn.ctx.record(Fact::OffsetCommitted {
                 group,
                 partition,
-                offset,
+                offset: offset.offset,
             });
         }
     }

@@ -4,7 +4,7 @@
 use super::group::Group;
 use super::records::{Stored, batch_of};
 use super::runtime::{Turn, Write};
-use crate::base::{ErrorCode, Offset, PartitionId, ProducerId};
+use crate::base::{ErrorCode, OffsetAndMetadata, PartitionId, ProducerId};
 use crate::log::{CoordinatorRecord, Marker};
 use crate::node::{Bug, ReplyTo};
 use crate::wire::{ResponseBody, TransactionalCommitRequest};
@@ -15,7 +15,7 @@ pub(super) struct PendingOffset {
     pub(super) producer_id: ProducerId,
     pub(super) partition: PartitionId,
     /// `None` if a later commit has replaced it.
-    pub(super) offset: Option<Offset>,
+    pub(super) offset: Option<OffsetAndMetadata>,
     /// Whether the transaction commits, once its marker is in the log.
     pub(super) decision: Option<bool>,
 }

@@ -5,7 +5,7 @@ use super::consumer_protocol::ConsumerGroup;
 use super::group::Group;
 use super::runtime::{Turn, Write};
 use super::static_member::Former;
-use crate::base::{KeyId, Offset, PartitionId, ValueId};
+use crate::base::{KeyId, OffsetAndMetadata, PartitionId, ValueId};
 use crate::log::{
     Batch, BatchBuilder, BatchFormat, BatchSequence, CoordinatorRecord, GroupMetadata, MemberMetadata, Record,
     TransactionMetadata,
@@ -140,7 +140,7 @@ pub(super) enum Stored {
     /// Nothing, because the group is empty.
     Nothing,
     /// Apply the offsets.
-    Offsets(Vec<(PartitionId, Offset)>),
+    Offsets(Vec<(PartitionId, OffsetAndMetadata)>),
     /// Nothing was written: the response has waited for earlier writes. An OffsetFetch now gets their offsets.
     Read,
     /// After a failure the consumer group returns to `before`, unless another change followed.

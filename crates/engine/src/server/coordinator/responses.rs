@@ -33,7 +33,11 @@ pub(super) fn commit_answer(error: ErrorCode) -> ResponseBody {
 pub(super) fn offsets_answer(group: Option<&Group>) -> ResponseBody {
     ResponseBody::OffsetFetch(OffsetFetchResponse {
         error: ErrorCode::None,
-        offsets: group.into_iter().flat_map(Group::offsets).collect(),
+        offsets: group
+            .into_iter()
+            .flat_map(|group| group.offsets.iter())
+            .map(|(id, offset)| (*id, *offset))
+            .collect(),
         unstable: group.map(Group::unstable_partitions).unwrap_or_default(),
     })
 }

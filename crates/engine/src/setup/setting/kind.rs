@@ -7,7 +7,7 @@ use crate::apps::systems::{
 };
 use crate::apps::workload::{Dealing, KeyDistribution, SourceKind};
 use crate::base::{Micros, ServerAssignor};
-use crate::client::consumer::Protocol;
+use crate::client::consumer::{Protocol, TruncationDetection};
 use crate::client::defaults::ClientLibrary;
 use crate::log::{Codec, Content};
 use crate::server::share::AcknowledgementMode;
@@ -268,6 +268,7 @@ macro_rules! choices {
 choices! {
     Acks: Acks::None, Acks::Leader, Acks::All;
     Protocol: Protocol::Classic, Protocol::Consumer, Protocol::Streams;
+    TruncationDetection: TruncationDetection::Never, TruncationDetection::Always, TruncationDetection::WhileRunning;
     // The broker's default assignor is uniform already, so no value is needed for it.
     Option<ServerAssignor>: None, Some(ServerAssignor::Range);
     OffsetSpec: OffsetSpec::Earliest, OffsetSpec::Latest;

@@ -104,7 +104,7 @@ impl Program {
                             .offsets
                             .iter()
                             .find(|(of, _)| of == wanted)
-                            .map(|(_, offset)| *offset)
+                            .map(|(_, committed)| committed.offset)
                     };
                     return Ok(partitions.iter().map(offset).collect());
                 }

@@ -125,8 +125,9 @@ impl<'a> Player<'a> {
             generation: None,
             offsets: Vec::new(),
         };
+        let offsets = self.offsets(&args["offsets"])?.into_iter();
         Ok(OffsetCommitRequest {
-            offsets: self.offsets(&args["offsets"])?,
+            offsets: offsets.map(|(id, offset)| (id, offset.into())).collect(),
             ..self.memberships.get(text(&args["meta"])).cloned().unwrap_or(only_group)
         })
     }

@@ -5,7 +5,7 @@
 use super::call::{Period, RepeatedCall, SOURCE_GROUP, TARGET_GROUP, seconds};
 use super::source_task::SourceTask;
 use crate::apps::systems::RegionsConfig;
-use crate::base::{BrokerId, ErrorCode, GroupId, Offset, PartitionId, ShortMap};
+use crate::base::{BrokerId, ErrorCode, GroupId, Offset, OffsetAndMetadata, PartitionId, ShortMap};
 use crate::node::Ctx;
 use crate::trace::Fact;
 use crate::wire::{OffsetCommitRequest, RequestBody, ResponseBody};
@@ -96,9 +96,11 @@ impl CheckpointTask {
 
     /// A checkpoint goes back only if the group has gone back in the source (`checkpointIsMoreRecent`). So it stays
     /// too late if the copy is deleted and made again.
-    fn translate(&mut self, offsets: &[(PartitionId, Offset)], task: &SourceTask) {
+    fn translate(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], task: &SourceTask) {
         let source = task.topics().map(|(source, _)| source);
-        for (partition, committed) in offsets.iter().filter(|(id, _)| Some(id.topic) == source) {
+        for (partition, OffsetAndMetadata { offset: committed, .. }) in
+            offsets.iter().filter(|(id, _)| Some(id.topic) == source)
+        {
             let last = self.checkpoints.get(&partition.index);
             if let Some(translated) = task.translate(partition.index, *committed)
                 && last.is_none_or(|last| *committed < last.0 || translated > last.1)
@@ -143,14 +145,20 @@ impl CheckpointTask {
         }
     }
 
-    /// The checkpoints that are ahead of the group's offsets in the target.
-    fn ahead_of(&self, committed: &[(PartitionId, Offset)], task: &SourceTask) -> Vec<(PartitionId, Offset)> {
+    /// The checkpoints that are ahead of the group's offsets in the target. They have no leader epoch, because the
+    /// epochs of the source say nothing about the copy.
+    fn ahead_of(
+        &self,
+        committed: &[(PartitionId, OffsetAndMetadata)],
+        task: &SourceTask,
+    ) -> Vec<(PartitionId, OffsetAndMetadata)> {
         let Some((_, copy)) = task.topics() else {
             return Vec::new();
         };
         let all = self.checkpoints.iter();
         all.map(|(index, (_, translated))| (copy.partition_at(*index), *translated))
-            .filter(|(id, new)| !committed.iter().any(|(of, old)| of == id && old >= new))
+            .filter(|(id, new)| !committed.iter().any(|(of, old)| of == id && old.offset >= *new))
+            .map(|(id, new)| (id, new.into()))
             .collect()
     }
 }

@@ -2,6 +2,7 @@
 
 use super::little_world::{LittleWorld, MILLI, SECOND};
 use crate::client::consumer::ConsumerState;
+use crate::client::consumer::TruncationDetection;
 use crate::trace::Fact;
 use crate::wire::Api;
 
@@ -100,8 +101,10 @@ fn an_offset_that_is_not_in_the_log_is_reset() {
     world.pass(SECOND);
     world.forget_log(0);
     world.write(0, 1);
-    // A committed offset has no leader epoch, as with `new OffsetAndMetadata(offset)`.
-    world.start(&[2], |_| {});
+    // Without a leader epoch in the commit, only the offset is compared.
+    world.start(&[2], |config| {
+        config.truncation_detection = TruncationDetection::WhileRunning
+    });
     world.pass(4 * SECOND);
     assert_eq!(world.processed(0), [0, 1, 2, 3, 4, 0]);
 }

@@ -361,7 +361,7 @@ pub(super) fn commit_request(member: &str, generation: Option<u32>, index: u16, 
         member: member.into(),
         instance: None,
         generation,
-        offsets: vec![(TOPIC.partition_at(index), offset)],
+        offsets: vec![(TOPIC.partition_at(index), offset.into())],
     }
 }
 

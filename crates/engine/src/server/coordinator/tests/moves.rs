@@ -10,7 +10,7 @@ use crate::wire::{RequestBody, ResponseBody};
 fn offset_of(answer: &ResponseBody) -> Result<Option<u64>, ErrorCode> {
     match answer {
         ResponseBody::OffsetFetch(fetched) if fetched.error == ErrorCode::None => {
-            Ok(fetched.offsets.first().map(|(_, offset)| *offset))
+            Ok(fetched.offsets.first().map(|(_, committed)| committed.offset))
         }
         other => Err(other.error()),
     }
