@@ -30,5 +30,6 @@ mod retries;
 mod runs;
 mod share_groups;
 mod traces;
+mod truncated_restore;
 mod under_pressure;
 mod work_queue;

@@ -113,6 +113,12 @@ impl ConsumerApp {
         };
         let stream = &self.config.application.stream;
         let read = restoring.reader.receive(from, message, ctx.now());
+        // The restore consumer has `auto.offset.reset=none`, so it throws at a truncation. The state has records that
+        // are gone, and is built again from nothing (`TaskCorruptedException`).
+        for (index, _) in restoring.reader.take_truncated() {
+            restoring.reader.cursors.retain(|cursor| cursor.index != index);
+            self.state.stores.retain(|store| store.partition.index != index);
+        }
         restoring.records += read.len() as u64;
         let busy = &mut restoring.reader.not_before_us;
         *busy = ctx.now().max(*busy) + read.len() as u64 * stream.restore_us;

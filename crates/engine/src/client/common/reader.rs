@@ -1,8 +1,12 @@
 //! A small consumer without a group. It reads partitions of one topic with `read_committed`, as the restore consumer of
 //! Kafka Streams does, and as Connect and a schema registry read their topics (`KafkaBasedLog`). MirrorMaker chooses
 //! its isolation level.
+//!
+//! If the log is cut under it, it goes back to where the logs diverge (KIP-320), as a `KafkaConsumer` with
+//! `auto.offset.reset=earliest` does. An owner that must not continue there asks [`Reader::take_truncated`].
 
-use crate::base::{BrokerId, ErrorCode, Micros, Offset, PartitionId, TopicId};
+use super::{divergent_offset, is_former_leader};
+use crate::base::{BrokerId, ErrorCode, LeaderEpoch, Micros, Offset, PartitionId, TopicId};
 use crate::log::{Record, Timestamp};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::wire::{
@@ -47,6 +51,10 @@ pub(crate) struct Cursor {
     pub(crate) position: Offset,
     /// Where to stop. Without one, the first response sets it to the end of the log.
     pub(crate) end: Option<Offset>,
+    /// The leader epoch of the record before the position, if it was read.
+    last_epoch: Option<LeaderEpoch>,
+    /// Whether the position has gone back since the owner last asked.
+    is_truncated: bool,
 }
 
 impl Cursor {
@@ -101,10 +109,24 @@ impl Reader {
         }
     }
 
-    /// Reads a partition from an offset on.
+    /// Reads a partition from an offset on. Like `seek()`, it has no leader epoch for that offset.
     pub(crate) fn read(&mut self, index: u16, position: Offset, end: Option<Offset>) {
         self.cursors.retain(|cursor| cursor.index != index);
-        self.cursors.push(Cursor { index, position, end });
+        self.cursors.push(Cursor {
+            index,
+            position,
+            end,
+            last_epoch: None,
+            is_truncated: false,
+        });
+    }
+
+    /// The partitions in which it has noticed a truncation since the last call, each with its new position.
+    pub(crate) fn take_truncated(&mut self) -> Vec<(u16, Offset)> {
+        let cursors = self.cursors.iter_mut();
+        cursors
+            .filter_map(|cursor| std::mem::take(&mut cursor.is_truncated).then_some((cursor.index, cursor.position)))
+            .collect()
     }
 
     pub(crate) fn image(&self) -> Option<&MetadataImage> {
@@ -164,7 +186,7 @@ impl Reader {
                 partition,
                 fetch_offset: cursor.position,
                 current_leader_epoch: state.leader_epoch,
-                last_fetched_epoch: None,
+                last_fetched_epoch: cursor.last_epoch,
                 max_bytes: self.max_bytes,
                 log_start: 0,
                 is_idle: false,
@@ -229,8 +251,9 @@ impl Reader {
             ResponseBody::Metadata(image) => {
                 let before = self.topic_id();
                 (self.image, self.is_stale) = (Some(image), false);
-                if self.follows && self.topic_id() != before {
-                    self.cursors.iter_mut().for_each(|cursor| cursor.end = None);
+                // The epochs of a topic that was made again say nothing about the old positions.
+                if self.topic_id() != before {
+                    self.cursors.iter_mut().for_each(|cursor| cursor.last_epoch = None);
                 }
                 // The topic or a leader may be missing. Then the next request follows at once.
                 self.not_before_us = self.not_before_us.max(now + BACKOFF_US / 10);
@@ -253,22 +276,26 @@ impl Reader {
         };
         match fetched.error {
             ErrorCode::None => {}
-            // The position is not from this log, so no leader epoch tells where they part:
-            // `auto.offset.reset=earliest`.
-            ErrorCode::OffsetOutOfRange
-                if self.follows && cursor.end.is_none() && cursor.position > fetched.log_end =>
-            {
-                cursor.position = fetched.log_start;
-                return;
-            }
-            // Retention has deleted the start, or an unclean election the end.
-            ErrorCode::OffsetOutOfRange
-                if cursor.position != cursor.position.clamp(fetched.log_start, fetched.log_end) =>
-            {
-                cursor.position = cursor.position.clamp(fetched.log_start, fetched.log_end);
+            ErrorCode::OffsetOutOfRange => {
+                let state = self
+                    .image
+                    .as_ref()
+                    .and_then(|image| image.partitions.get(&fetched.partition));
+                let is_former = state.is_none_or(|state| is_former_leader(state.leader_epoch, cursor.last_epoch));
+                if is_former || (fetched.log_start..=fetched.log_end).contains(&cursor.position) {
+                    return self.back_off(now);
+                }
+                // Retention has deleted the position, or it is beyond the end and no epoch tells where the logs
+                // diverge: `auto.offset.reset=earliest`.
+                cursor.is_truncated |= cursor.position > fetched.log_end;
+                (cursor.position, cursor.last_epoch) = (fetched.log_start, None);
                 return;
             }
             _ => return self.back_off(now),
+        }
+        if let Some(to) = divergent_offset(fetched) {
+            (cursor.position, cursor.last_epoch, cursor.is_truncated) = (to.offset, to.leader_epoch, true);
+            return;
         }
         // The high watermark of a new leader can be behind records that were acknowledged. Kafka's clients wait for it
         // in ListOffsets (KIP-207). And a log that has lost its end never reaches the old one.
@@ -277,6 +304,9 @@ impl Reader {
         let wanted = cursor.position..if self.follows { Offset::MAX } else { end };
         for entry in &fetched.entries {
             cursor.position = cursor.position.max(entry.end_offset().min(wanted.end));
+            if entry.base_offset < wanted.end {
+                cursor.last_epoch = Some(entry.leader_epoch);
+            }
             if !fetched.aborted.iter().any(|aborted| aborted.contains(entry)) {
                 let all = entry.records().enumerate();
                 let new = all.filter(|(_, (offset, _))| wanted.contains(offset));
@@ -323,5 +353,22 @@ mod tests {
         assert!(!reader.is_done());
         reader.take(&without_records(0, 0), &mut Vec::new(), 0);
         assert!(reader.is_done());
+    }
+
+    #[test]
+    fn it_goes_back_to_where_the_logs_diverge_and_reports_that_once() {
+        let mut reader = Reader::to_the_end_of("changelog", [BrokerId(1)].into());
+        reader.read(0, 20, None);
+        let cut = FetchedPartition {
+            fetch_offset: 20,
+            diverging: Some(crate::log::EpochEnd {
+                epoch: 0,
+                end_offset: 10,
+            }),
+            ..without_records(30, 30)
+        };
+        reader.take(&cut, &mut Vec::new(), 0);
+        assert_eq!(reader.take_truncated(), [(0, 10)]);
+        assert_eq!(reader.take_truncated(), []);
     }
 }

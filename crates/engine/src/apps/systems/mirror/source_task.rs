@@ -62,7 +62,8 @@ impl SourceTask {
         }
     }
 
-    /// Starts with new clients at the stored positions. It cannot tell whether the source is still the same topic.
+    /// Starts with new clients at the stored positions. It cannot tell whether the source is still the same topic, or
+    /// was cut: a stored position has no leader epoch.
     pub(super) fn start(&mut self, ctx: &mut Ctx) {
         (self.reader, self.writer) = (reader(&self.client, &self.config), Writer::new(&self.client, None));
         for (index, partition) in (0..).zip(&mut self.partitions) {
@@ -95,6 +96,12 @@ impl SourceTask {
     /// The copy is no part of a transaction.
     pub(super) fn copy(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
         let read = self.reader.receive(from, message, ctx.now());
+        for (index, to) in self.reader.take_truncated() {
+            if let Some(topic) = self.reader.topic_id() {
+                let partition = topic.partition_at(index);
+                ctx.record(Fact::LogTruncationDetected { partition, to });
+            }
+        }
         if !read.is_empty() {
             let (records, region) = (read.len() as u32, self.config.region());
             ctx.record_as_cause(Fact::Mirrored { records, region });
