@@ -72,6 +72,9 @@ fn storms_that_once_failed_pass() {
         // A paused leader returned its last records after another leader had appended the same records, sent again, at
         // the same offsets: a false alarm.
         include_str!("storms/the-same-record-at-the-same-offset.toml"),
+        // A late record was young enough for its topic, and too old when it reached the copy, which has the same limit.
+        // MirrorMaker's task failed, as the real one does: a false alarm.
+        include_str!("storms/too-old-for-the-copy.toml"),
         // Records of partition 3 were in partition 0 of a retry topic with three partitions, and were read
         // again there: a false alarm.
         include_str!("storms/a-retry-topic-with-fewer-partitions.toml"),

@@ -46,10 +46,11 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
     let copy = world.mirror_copy().map_or("", |copy| &copy.topic().name);
     let waiver = loss(&[&source.topic().name, copy, CONNECT_OFFSETS_TOPIC], checker)
         .or_else(|| history.group_loss(source.group().name(), world));
-    if !checker.applies("mirror-copies-all", waiver) {
-        return None;
-    }
     [Region::East, Region::West].into_iter().find_map(|region| {
+        let waiver = waiver.or_else(|| refuses_old_records(world.region(region.other())?).then_some(Waiver::Settings));
+        if !checker.applies("mirror-copies-all", waiver) {
+            return None;
+        }
         let missing = (
             world.mirrored_from(region)?.not_copied,
             world
@@ -66,6 +67,18 @@ fn unmirrored(world: &World, checker: &Checker) -> Option<String> {
             )
         })
     })
+}
+
+/// Whether MirrorMaker's task has failed in a region whose copy limits the age of records. The copy gets
+/// `message.timestamp.before.max.ms` from its source, because `DefaultConfigPropertyFilter` excludes only the broker's
+/// setting of that name. A record keeps its timestamp, so it can be too old when it arrives, and at each later attempt.
+fn refuses_old_records(target: &World) -> bool {
+    let copy = target
+        .mirror_copy()
+        .and_then(|copy| target.authoritative_image().topic(&copy.topic().name));
+    let log = copy.and_then(|(_, topic)| topic.log.as_deref());
+    log.is_some_and(|log| log.timestamp_before_max.0.is_some())
+        && target.process_of(NodeId::System(System::Mirror)) != Some(ProcessState::Running)
 }
 
 /// A replay, or a changelog with exactly-once, counts each record once. At least once promises nothing: a consumer that
