@@ -89,7 +89,7 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
         return None;
     }
     let counted: u64 = focus.counts(None).sum();
-    // Kafka Streams drops a record without a key (`KStreamAggregate`).
+    // Kafka Streams drops a record without a key (the story `count-without-key`).
     let is_dropped = |(_, record): &(_, &Record)| application.stream.is_kafka_streams() && record.key.is_none();
     let to_count = |log: &Log| {
         log.end()
