@@ -218,6 +218,10 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/an-epoch-whose-start-was-compacted.toml"),
         // The retry of a stored batch had become too old. The batches after it were stored twice, as in Kafka.
         include_str!("storms/a-retry-that-became-too-old.toml"),
+        // A lost disk took a record that later ones of its key must follow, into a retry topic that refuses them.
+        include_str!("storms/a-key-waits-for-a-lost-record.toml"),
+        // `send()` of a copy timed out, and later copies overtook it: a false alarm.
+        include_str!("storms/a-copy-that-was-overtaken.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

@@ -59,7 +59,16 @@ impl GroupInvariant for Rule {
             }
             match (event.fact, event.node) {
                 (Fact::RecordsFailed { .. }, NodeId::Relay(_)) => self.is_over = true,
-                (Fact::LogTruncationDetected { partition, .. }, _) => self.disturb(partition, moment),
+                // A copy whose `send()` has timed out is sent again, after those that were handed over meanwhile.
+                (
+                    Fact::CopyFailed {
+                        partition,
+                        is_resent: true,
+                        ..
+                    }
+                    | Fact::LogTruncationDetected { partition, .. },
+                    _,
+                ) => self.disturb(partition, moment),
                 (Fact::PositionSet { partition, .. }, node) => {
                     let group = moment.world.group_of(node).cloned();
                     if group.is_some_and(|group| !self.read.insert((group, partition))) {

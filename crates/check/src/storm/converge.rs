@@ -5,6 +5,7 @@ use super::settled::unsettled;
 use crate::checker::reads_committed;
 use crate::invariant::commits::overtaken;
 use crate::{Checker, PartitionHistory, Waiver};
+use partitura_engine::apps::application::CopyConfig;
 use partitura_engine::apps::systems::SCHEMAS_TOPIC;
 use partitura_engine::apps::workload::ProducerClock;
 use partitura_engine::base::{EventId, Micros, NodeId, Offset, PartitionId};
@@ -91,7 +92,18 @@ fn undeleted(topic: Focus, checker: &Checker) -> Option<String> {
 fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
     // A schema is lost with the records of the registry's topic.
     let waits_for_schema = focus.own_apps().any(|(_, app)| app.waits_for_schema());
+    // The application's store of keys still has a record that is lost. Later ones must follow it, and may not fit.
+    let application = &focus.group().application;
+    let follows_in_vain = application.keep_order
+        && application.copies != CopyConfig::default()
+        && focus.own_apps().any(|(_, app)| app.failed_copies().next().is_some());
     hanging_transaction(focus, checker)
+        .or_else(|| {
+            checker
+                .history()
+                .topic_loss(&focus.topic().name)
+                .filter(|_| follows_in_vain)
+        })
         .or_else(|| checker.history().topic_loss(SCHEMAS_TOPIC).filter(|_| waits_for_schema))
 }
 
