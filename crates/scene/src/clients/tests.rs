@@ -10,7 +10,7 @@ use partitura_run::Side;
 use partitura_run::playback::Playback;
 
 /// The room for the picture in windows of 1440 × 900, 1280 × 720 and 390 × 844.
-const SIZES: [(f64, f64); 3] = [(1050.0, 580.0), (890.0, 410.0), (390.0, 300.0)];
+const SIZES: [(f64, f64); 3] = [(1050.0, 580.0), (890.0, 410.0), (390.0, 245.0)];
 
 fn scene(playback: &Playback, picture: Option<ClientsPicture>, size: (f64, f64)) -> ClientsScene {
     let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());

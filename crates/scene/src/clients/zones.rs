@@ -12,9 +12,11 @@ use partitura_run::format::{grouped, lasted};
 use std::collections::BTreeSet;
 
 const MARGIN: f64 = 8.0;
-const LEAST_HEIGHT: f64 = 330.0;
-/// The height of the bar with its words.
-const FOOT: f64 = 62.0;
+const LEAST_HEIGHT: f64 = 245.0;
+/// A lower picture has a thin bar, and leaves out the groups of its consumers.
+const FULL_HEIGHT: f64 = 330.0;
+/// The height of the words above the bar, with the space around both.
+const BAR_WORDS: f64 = 30.0;
 /// The most nodes of one kind in a zone, and the most partitions in a broker. The bar counts the others, too.
 const MOST_NODES: usize = 3;
 const MOST_PARTITIONS: usize = 4;
@@ -40,7 +42,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
             MARGIN + step * f64::from(column),
             MARGIN,
             step - MARGIN,
-            height - FOOT - MARGIN,
+            height - bar_height(sheet) - BAR_WORDS - MARGIN,
         );
         sheet.scene.bands.push(Ink::Cell.fill().rect(rect, 12.0));
         sheet.text(
@@ -65,6 +67,19 @@ pub(super) fn draw(sheet: &mut Sheet) {
     draw_bar(sheet, crossing);
 }
 
+fn is_low(sheet: &Sheet) -> bool {
+    sheet.scene.size.1 < FULL_HEIGHT
+}
+
+fn bar_height(sheet: &Sheet) -> f64 {
+    if is_low(sheet) { 14.0 } else { 24.0 }
+}
+
+/// The lines of text in the box of a consumer.
+fn consumer_lines(sheet: &Sheet) -> f64 {
+    if is_low(sheet) { 2.0 } else { 3.0 }
+}
+
 /// The nodes of the shown topic in a zone.
 fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
     let (world, line) = (sheet.world, sheet.font + 4.0);
@@ -72,17 +87,22 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
     let consumers = (1..=u8::MAX).take(world.consumer_count()).map(NodeId::Consumer);
     let consumers = consumers.filter(|node| world.shows(*node) && world.is_there(*node));
     let brokers = world.brokers().map(|broker| broker.id().into());
-    let consumer_high = 3.0 * line + 18.0;
+    let consumer_high = consumer_lines(sheet) * line + 18.0;
+    let padding = if is_low(sheet) { 4.0 } else { 12.0 };
     let rows: [(Vec<NodeId>, f64, f64); 3] = [
-        (producers.collect(), rect.y + 36.0 + line / 2.0, line + 12.0),
+        (
+            producers.collect(),
+            rect.y + 24.0 + padding + line / 2.0,
+            line + padding,
+        ),
         (
             brokers.collect(),
-            rect.y + 0.45 * rect.h,
-            (0.2 * rect.h).max(2.0 * line + 30.0),
+            rect.y + 0.47 * rect.h,
+            (0.2 * rect.h).max(2.0 * line + 18.0 + padding),
         ),
         (
             consumers.collect(),
-            rect.bottom() - 8.0 - consumer_high / 2.0,
+            rect.bottom() - 0.7 * padding - consumer_high / 2.0,
             consumer_high,
         ),
     ];
@@ -225,20 +245,23 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     const BEHIND: u64 = 30;
     let (node, line, x) = (NodeId::Consumer(number), sheet.font + 4.0, rect.centre().x);
     let unread = sheet.unread(number);
+    let high = if is_low(sheet) { 14.0 } else { 50.0 };
     sheet.pile(
-        Rect::new(rect.x, rect.y - 54.0, rect.w, 50.0),
+        Rect::new(rect.x, rect.y - high - 4.0, rect.w, high),
         unread,
         Ink::Key(Colour::from_rank(1)),
     );
     sheet.card(node, rect, if unread >= BEHIND { Ink::Bad } else { Ink::Edge });
     sheet.title(Point::new(x, rect.y + 0.75 * line), rect.w, sheet.name(node));
-    sheet.text(
-        Ink::Soft,
-        Point::new(x, rect.y + 1.7 * line),
-        rect.w,
-        sheet.purpose(node),
-    );
-    let last = Point::new(x, rect.y + 2.65 * line);
+    if !is_low(sheet) {
+        sheet.text(
+            Ink::Soft,
+            Point::new(x, rect.y + 1.7 * line),
+            rect.w,
+            sheet.purpose(node),
+        );
+    }
+    let last = Point::new(x, rect.y + (consumer_lines(sheet) - 0.35) * line);
     if unread >= BEHIND {
         sheet.text(Ink::Bad, last, rect.w, format!("{} unread", grouped(unread)));
     } else if let Some(delay_us) = sheet.activity.last_latency_us(number, sheet.now) {
@@ -281,9 +304,10 @@ fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
     // Each record crosses at most once to its leader, to each other copy, and to each group.
     let crossings = u64::from(world.topic().replication_factor) + world.groups().count() as u64;
     let most = (highest_load(world) * crossings).max(total).max(1);
-    let track = Rect::new(MARGIN, height - 32.0, width - 2.0 * MARGIN, 24.0);
+    let high = bar_height(sheet);
+    let track = Rect::new(MARGIN, height - high - 4.0, width - 2.0 * MARGIN, high);
     let heading = format!("Between zones: {}", per_second(total));
-    sheet.title(Point::new(width / 2.0, track.y - 14.0), width, heading);
+    sheet.title(Point::new(width / 2.0, track.y - 12.0), width, heading);
     sheet.scene.shapes.push(Ink::Cell.fill().rect(track, 4.0));
     let mut x = track.x;
     for (kind, rate) in KINDS.into_iter().zip(crossing).filter(|(_, rate)| *rate > 0) {
