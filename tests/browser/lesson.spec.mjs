@@ -95,6 +95,15 @@ test("the subject of the text has a label on the stage", async ({ page }) => {
   await atEachSize(page, () => expect(label).toBeInViewport({ ratio: 1 }));
 });
 
+test("a step says what its lesson rests on", async ({ page }) => {
+  await visit(page, "./#v1;scenario=clean-restart");
+  const basis = id(page, "rests-on");
+  await expect(basis.locator("summary")).toHaveText("Played · Measured on Kafka 4.4.0 · Assumed");
+  await basis.locator("summary").press("Enter");
+  await expect(basis.getByText("The old leader is busy")).toBeVisible();
+  await expectAccessible(page);
+});
+
 test("the stage of a lesson shows only the details that its step draws", async ({ page }) => {
   await visit(page, `${LEADER_DIES};step=1`);
   const figures = {
