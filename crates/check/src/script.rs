@@ -70,7 +70,7 @@ impl Script {
     pub(super) fn new(setup: &Setup) -> Self {
         let unclean = setup.controller.unclean_leader_election;
         let mut topics = BTreeMap::new();
-        for topic in setup.topics.iter() {
+        for topic in &setup.topics {
             let script = TopicScript::new(topic.log.clone(), topic.unclean_leader_election.unwrap_or(unclean));
             topics.insert(topic.name.clone(), script);
         }

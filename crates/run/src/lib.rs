@@ -5,7 +5,7 @@
 //! - A [`Run`] plays a plan. Its [`account`] keeps what the trace forgets, and [`trouble`] says what is wrong now.
 //! - A [`playback`] holds one run or two, with speed, lesson step and undo. It carries out each [`intent`] of the user.
 //! - [`why`] finds the causes of an event, [`export`] writes a run as a file, and [`mod@format`] writes numbers and
-//! times.
+//!   times.
 //! - A [`handout`] gives a run to a class, and a [`job`] is a run without a picture, for the page's worker.
 //!
 //! **Invariant:** nothing here knows a browser or reads the wall clock. The same plan gives the same run.

@@ -259,7 +259,14 @@ impl History {
                     }
                 }
             }
-            (Fact::LeaderElected { partition, how, .. }, _) if how == Election::Unclean => {
+            (
+                Fact::LeaderElected {
+                    partition,
+                    how: Election::Unclean,
+                    ..
+                },
+                _,
+            ) => {
                 if let Some(history) = self.partitions.get_mut(&partition)
                     && (history.script.enables_unclean || history.script.asks_unclean)
                 {
@@ -422,7 +429,8 @@ impl History {
         if let Some(before) = change.before.filter(|before| before.end != now.end) {
             partition.note_copied(replica, before.high_watermark, world.now());
         }
-        // Until the broker has registered again, its leader counts on records that it had before, also uncommitted ones.
+        // Until the broker has registered again, its leader counts on records that it had before, also uncommitted
+        // ones.
         if partition.is_complete(replica) && broker.registered_epoch().is_some() {
             self.emptied.remove(&(change.broker, id));
         }

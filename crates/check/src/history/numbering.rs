@@ -5,6 +5,7 @@ use partitura_engine::base::{
     BrokerId, ErrorCode, LeaderEpoch, NodeId, Offset, PartitionId, ProducerEpoch, ProducerId,
 };
 use partitura_engine::log::{BATCHES_KEPT, LogEntry};
+use partitura_engine::server::broker::Broker;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
 use std::collections::{BTreeMap, BTreeSet};
@@ -79,7 +80,7 @@ impl Numbering {
         let broker = BrokerId(event.node.number());
         match event.fact {
             Fact::BrokerStarted => {
-                let replicas = world.broker_of(broker).into_iter().flat_map(|own| own.replicas());
+                let replicas = world.broker_of(broker).into_iter().flat_map(Broker::replicas);
                 let ends = replicas.map(|(partition, replica)| ((broker, partition), replica.log.end()));
                 self.loaded_at.extend(ends);
             }

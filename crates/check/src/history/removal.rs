@@ -3,7 +3,7 @@
 
 use super::transactions::Part;
 use partitura_engine::base::{GroupId, KeyId, MemberId, Micros, Offset, PartitionId};
-use partitura_engine::log::{ConsumerGroupRecord, CoordinatorRecord, LogConfig, LogEntry, Timestamp};
+use partitura_engine::log::{ConsumerGroupRecord, CoordinatorRecord, LogConfig, LogEntry, Record, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What the committed records of a partition say about their own removal.
@@ -61,7 +61,7 @@ impl Removal {
     /// Notes a batch that was committed `now`. `ended` is the part of a transaction that it ends, if it is a marker.
     pub(super) fn note(&mut self, entry: &LogEntry, ended: Option<&Part>, now: Micros) {
         let batch = &entry.batch;
-        if batch.is_control() || batch.records().iter().any(|record| record.is_tombstone()) {
+        if batch.is_control() || batch.records().iter().any(Record::is_tombstone) {
             self.committed_us.insert(entry.base_offset, now);
         }
         if batch.transaction().is_none() {

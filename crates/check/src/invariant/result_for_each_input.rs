@@ -4,6 +4,7 @@ use super::exactly_once::{RecordId, is_input, results_in, waiver};
 use crate::{Broken, GroupInvariant, Moment, Waiver};
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::{Offset, PartitionId};
+use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Fact;
 use partitura_engine::wire::OffsetSpec;
@@ -56,7 +57,7 @@ impl Rule {
         };
         let batches = history.committed_between(from, offset);
         let inputs = batches.filter(|entry| is_input(entry, history, focus));
-        let records = inputs.flat_map(|entry| entry.records());
+        let records = inputs.flat_map(LogEntry::records);
         let new = records.filter(|(at, _)| (from..offset).contains(at));
         self.owed
             .extend(new.map(|(at, record)| (partition, at, (record.subject, record.sequence))));

@@ -3,6 +3,7 @@
 use super::exactly_once::{RecordId, is_input, results_in, waiver};
 use crate::{Broken, GroupInvariant, Moment, Waiver};
 use partitura_engine::base::{Offset, PartitionId};
+use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Fact;
 use std::collections::{BTreeMap, BTreeSet};
@@ -49,7 +50,7 @@ impl Rule {
         for (id, history) in moment.history.topic(&focus.topic().name) {
             let from = self.read.insert(id, history.committed_end()).unwrap_or(0);
             let batches = history.committed_between(from, Offset::MAX);
-            for (offset, record) in batches.flat_map(|entry| entry.records()) {
+            for (offset, record) in batches.flat_map(LogEntry::records) {
                 let copies = self.inputs.entry((record.subject, record.sequence)).or_default();
                 copies.push((id, offset));
             }

@@ -8,9 +8,9 @@ use partitura_engine::log::TransactionState::{CompleteAbort, CompleteCommit};
 /// coordinator has decided, and a transaction is complete only when every partition with its records has a marker. That
 /// each transaction becomes complete is a part of a storm's recovery.
 ///
-/// Holds as long as neither the partition nor the coordinator's log has lost a committed record, and the topic exists. With
-/// `transaction.version` 1 many transactions have one epoch, and a repeated marker can end the next one (KIP-890). So a
-/// marker need only be one that the coordinator has decided on in its epoch.
+/// Holds as long as neither the partition nor the coordinator's log has lost a committed record, and the topic exists.
+/// With `transaction.version` 1 many transactions have one epoch, and a repeated marker can end the next one (KIP-890).
+/// So a marker need only be one that the coordinator has decided on in its epoch.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     let transactions = moment.history.transactions();
     let waiver = |part: &Part| moment.history.marker_waiver(part);

@@ -1,5 +1,5 @@
-//! Tombstones, deleted records, deleted topics and full disks in a storm. Drawn from a random stream of its own, so that
-//! the rest of the storm does not change.
+//! Tombstones, deleted records, deleted topics and full disks in a storm. Drawn from a random stream of its own, so
+//! that the rest of the storm does not change.
 
 use super::draw::Draw;
 use super::topics::set;

@@ -95,7 +95,7 @@ pub(super) struct BlockedByCopy {
 impl BlockedByCopy {
     fn all_in(group: Focus) -> Vec<Self> {
         let copies = group.failed_copies().into_iter().map(|(_, copy)| Self {
-            partition: group.names().partition(copy.partition).to_string(),
+            partition: group.names().partition(copy.partition),
             offset: copy.offset,
             to: group.topic_for(match copy.to {
                 Destination::Tier(tier) => Role::Retry(tier),

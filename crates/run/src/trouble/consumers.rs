@@ -81,7 +81,7 @@ fn failed_copies(observed: &Observed) -> Vec<Trouble> {
         let index = is_of_topic.then_some(copy.partition.index);
         let place = match index {
             Some(index) => format!("P{index}"),
-            None => observed.world.names().partition(copy.partition).to_string(),
+            None => observed.world.names().partition(copy.partition),
         };
         let records = unprocessed(observed, index.as_slice());
         let mut sentence = format!("{what} {why}, and blocks {place}");

@@ -8,6 +8,7 @@ use crate::flow::shape::{PathData, around, between, on_curve, words_at};
 use crate::palette::Colour;
 use crate::shown::ShownRun;
 use partitura_engine::base::{BrokerId, Micros, NodeId};
+use partitura_engine::client::consumer::Consumer;
 use partitura_engine::observe::Unit;
 use partitura_engine::sim::{Command, Focus};
 use partitura_lesson::Speed;
@@ -216,7 +217,7 @@ impl<'r> Sheet<'r> {
 
     /// The committed records that a consumer has not processed, in its partitions.
     pub(super) fn unread(&self, consumer: u8) -> u64 {
-        let owned = self.world.consumer(consumer).into_iter().flat_map(|own| own.owned());
+        let owned = self.world.consumer(consumer).into_iter().flat_map(Consumer::owned);
         let unread = owned.filter(|owned| owned.is_placed).filter_map(|owned| {
             let leader = self.world.authoritative_image().leader(owned.partition)?;
             let replica = self.world.broker_of(leader)?.replica(owned.partition)?;

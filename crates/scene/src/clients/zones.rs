@@ -8,6 +8,7 @@ use crate::flow::Ink;
 use crate::flow::shape::{PathData, around};
 use crate::palette::Colour;
 use partitura_engine::base::{BrokerId, Micros, NodeId};
+use partitura_engine::client::consumer::Consumer;
 use partitura_run::format::{grouped, lasted};
 use std::collections::BTreeSet;
 
@@ -176,7 +177,7 @@ fn course(start: Rect, end: Rect) -> Course {
 
 /// The brokers that a consumer fetches from.
 fn read_replicas(sheet: &Sheet, consumer: u8) -> BTreeSet<NodeId> {
-    let owned = sheet.world.consumer(consumer).into_iter().flat_map(|own| own.owned());
+    let owned = sheet.world.consumer(consumer).into_iter().flat_map(Consumer::owned);
     owned.filter_map(|owned| Some(owned.read_replica?.into())).collect()
 }
 

@@ -6,6 +6,7 @@ use partitura_engine::base::{BrokerId, Limits};
 use partitura_engine::observe::{BrokerView, ClusterView};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::{ProcessFault, RackFault};
+use partitura_engine::wire::PartitionState;
 
 /// Cuts the power of the machine. In a cluster with racks, also that of its rack, or brings it back.
 pub(super) fn power_entries(broker: &BrokerView, view: &ClusterView) -> Vec<Entry> {
@@ -39,7 +40,7 @@ pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, world:
         entry(label, note, MenuAction::Act(command(brokers)))
             .unless(are_too_few, "Too few brokers are left for the copies. Add one first.")
             .unless(
-                partitions().any(|state| state.is_reassigning()),
+                partitions().any(PartitionState::is_reassigning),
                 "Copies are being moved already.",
             )
     };

@@ -181,8 +181,8 @@ impl Metadata {
         names.iter().any(|name| self.topic(name).is_some())
     }
 
-    /// The ids of those of these topics that exist, ascending, and the number of all their partitions. `None` if there is
-    /// none. A missing topic does not hold the others back (`AbstractPartitionAssignor.assign` skips it).
+    /// The ids of those of these topics that exist, ascending, and the number of all their partitions. `None` if there
+    /// is none. A missing topic does not hold the others back (`AbstractPartitionAssignor.assign` skips it).
     pub(crate) fn subscribed(&self, names: &[Arc<str>]) -> Option<(Arc<[TopicId]>, u16)> {
         let (mut topics, mut all) = (Vec::new(), 0);
         for (topic, partitions) in names.iter().filter_map(|name| self.topic(name)) {

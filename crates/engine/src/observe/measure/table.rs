@@ -8,7 +8,7 @@ use super::{Better, Compared, Measure, MeasureScope, Readings, Unit};
 use crate::apps::systems::{OtherBroker, OtherBrokerFigures as Figures, Service};
 use crate::base::{NodeId, System};
 use crate::observe::Drains;
-use crate::sim::{Metric, Rolled};
+use crate::sim::{Metric, Rolled, World};
 use crate::trace::{GroupHistory, Region, SlowestAck};
 
 macro_rules! measures {
@@ -201,7 +201,7 @@ measures! { |s|
     redriven (Run) "dead letters that were sent back" = s.reads().retries.redriven;
     fatal_errors (Run) "how often an error has ended a process, such as a full disk or a failed task, in both regions"
         = Region::ALL.into_iter().filter_map(|region| s.world.region(region))
-            .flat_map(|world| world.fatal_errors()).map(|errors| errors.times).sum::<u64>();
+            .flat_map(World::fatal_errors).map(|errors| errors.times).sum::<u64>();
     failed_copies (Run) "sends to a retry topic or the dead-letter topic that failed" = s.reads().retries.failed_copies;
     blocked_by_copy (Run) "records that block their partition, because their copy cannot be written"
         = s.world.failed_copies().len() as u64;

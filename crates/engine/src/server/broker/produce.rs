@@ -4,7 +4,7 @@ use super::purgatory::{Completion, ParkedProduce};
 use super::verification::Guards;
 use super::{Appended, Broker, Replica};
 use crate::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
-use crate::log::Batch;
+use crate::log::{Batch, ProducerState};
 use crate::node::{Bug, Ctx, ReplyTo};
 use crate::server::coordinator::CoordinatorEvent;
 use crate::trace::Fact;
@@ -291,7 +291,7 @@ impl Replica {
         };
         if ctx.has_bug(Bug::RollForgetsBatches) && self.log.segments().len() > 1 {
             let known = self.log.producers().get(sequence.producer_id);
-            if known.and_then(|known| known.last()) != Some(kept) {
+            if known.and_then(ProducerState::last) != Some(kept) {
                 return Err(ErrorCode::OutOfOrderSequenceNumber);
             }
         }

@@ -52,10 +52,10 @@ impl Audit {
             if index >= self.partitions.len() {
                 self.partitions.resize_with(index + 1, Shelf::default);
             }
-            if let Some((speaker, log)) = world.speaker(id, state) {
-                if self.partitions[index].read(speaker, log) {
-                    self.repeats = Repeats::default();
-                }
+            if let Some((speaker, log)) = world.speaker(id, state)
+                && self.partitions[index].read(speaker, log)
+            {
+                self.repeats = Repeats::default();
             }
         }
         if Repeats::are_possible(world) {

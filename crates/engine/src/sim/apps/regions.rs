@@ -5,6 +5,7 @@ use crate::apps::systems::MirrorStart;
 use crate::apps::workload::Rate;
 use crate::base::{BrokerId, EventId, Micros, NodeId, RecordSet, System};
 use crate::log::{LogEntry, Record};
+use crate::server::broker::Replica;
 use crate::setup::Setup;
 use crate::sim::network::link::Parcel;
 use crate::sim::queue::Due;
@@ -219,7 +220,7 @@ impl World {
         let (mut not_copied, mut aborted_copied) = (0, 0);
         // Each replica deletes by its own clock, so the leader can still have what a follower has deleted.
         let (deleted, mut still_there) = (&source.writes().identities.deleted, RecordSet::default());
-        for log in source.longest_logs().map(|replica| replica.log()) {
+        for log in source.longest_logs().map(Replica::log) {
             for entry in log.entries_from(log.start()) {
                 let records = &entry.batch.records()[entry.place_of(log.start())..];
                 // MirrorMaker copies in order, so the ends of a batch tell about the records between them.

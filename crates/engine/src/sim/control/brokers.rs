@@ -8,7 +8,7 @@ use crate::sim::queue::Due;
 use crate::sim::start::new_broker;
 use crate::sim::{Command, ProcessState, World};
 use crate::trace::ProcessFault;
-use crate::wire::AdminRequest;
+use crate::wire::{AdminRequest, PartitionState};
 use std::sync::Arc;
 
 impl World {
@@ -97,7 +97,7 @@ impl World {
     /// (`ReassignPartitionsCommand`). The present places do not count, so more copies move than would have to.
     pub(super) fn reassign_topics(&mut self, only: Option<&str>, to: &[BrokerId], command: &Command, cause: EventId) {
         match self.generate_reassignment(only, to) {
-            Ok(_) if self.image().partitions.values().any(|state| state.is_reassigning()) => {
+            Ok(_) if self.image().partitions.values().any(PartitionState::is_reassigning) => {
                 self.had_no_effect(command, "another reassignment has not ended");
             }
             Ok(moves) => moves

@@ -312,7 +312,7 @@ impl World {
             | (Command::Rack { rack: text, .. }, CommandFact::Rack { rack: id, .. })
             | (Command::Send { key: Some(text), .. }, CommandFact::Send { key: id, .. }) => *id = self.key(text),
             (Command::TransactionalId { id: text, .. }, CommandFact::TransactionalId { id, .. }) => {
-                *id = self.key(text)
+                *id = self.key(text);
             }
             (Command::ClientRack(text), CommandFact::ClientRack(id)) if !text.is_empty() => *id = self.key(text),
             (Command::Admin { resource, .. }, CommandFact::Admin { resource: id, .. }) => *id = self.key(&resource.0),

@@ -120,7 +120,7 @@ impl<'a> Player<'a> {
             ("look", _) => self.look(&format!("{}/", text(&step["name"]))),
             ("sample", _) => self.sum_up_samples(moment(&step["from_second"]).unwrap_or(0)),
             ("add-partitions", _) => {
-                self.act(region, &format!("create-partitions:{topic}:partitions={}", step["to"]))?
+                self.act(region, &format!("create-partitions:{topic}:partitions={}", step["to"]))?;
             }
             ("delete", _) => self.act(region, &format!("delete-topic:{topic}"))?,
             ("remake", _) => self.remake(region, topic)?,

@@ -4,7 +4,8 @@ use super::player::{COPY, GROUP, Player, SOURCE};
 use crate::program::fields;
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry, Record};
-use partitura_engine::sim::World;
+use partitura_engine::server::broker::Replica;
+use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Region::{self, East, West};
 use serde_json::{Value, json};
 
@@ -17,8 +18,8 @@ impl Player<'_> {
     pub(super) fn logs(&self, region: Region, topic: &str) -> Vec<&Log> {
         let mut topics = self.region(region).topics();
         let focus = topics.find(|focus| focus.topic().name == topic);
-        let replicas = focus.into_iter().flat_map(|focus| focus.longest_logs());
-        replicas.map(|replica| replica.log()).collect()
+        let replicas = focus.into_iter().flat_map(Focus::longest_logs);
+        replicas.map(Replica::log).collect()
     }
 
     fn records_by_partition(&self, region: Region, topic: &str, skips_aborted: bool) -> Vec<u64> {

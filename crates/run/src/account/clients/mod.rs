@@ -47,22 +47,22 @@ impl ClientActivity {
     #[inline]
     pub(super) fn absorb(&mut self, event: &Event, world: &World) {
         match (event.node, event.fact) {
-            (from, Fact::Sent(sent)) => {
-                if sent.records > 0 && sent.partition.is_some_and(|partition| world.is_listed(partition.topic)) {
-                    self.transfers
-                        .entry((from, sent.to))
-                        .or_default()
-                        .add(event.at, sent.bytes);
-                }
+            (from, Fact::Sent(sent))
+                if sent.records > 0 && sent.partition.is_some_and(|partition| world.is_listed(partition.topic)) =>
+            {
+                self.transfers
+                    .entry((from, sent.to))
+                    .or_default()
+                    .add(event.at, sent.bytes);
             }
             (NodeId::Consumer(number), Fact::RecordProcessed { latency_us, .. }) => {
                 *grown(&mut self.latencies_us, number.into()) = Some((event.at, latency_us));
             }
-            (NodeId::Producer(number), Fact::ProducerIdAssigned { .. }) => {
-                if world.producer(number).is_some_and(|own| own.transaction().is_some()) {
-                    let history = grown(&mut self.transactions, number.into());
-                    history.get_or_insert_default().absorb(event);
-                }
+            (NodeId::Producer(number), Fact::ProducerIdAssigned { .. })
+                if world.producer(number).is_some_and(|own| own.transaction().is_some()) =>
+            {
+                let history = grown(&mut self.transactions, number.into());
+                history.get_or_insert_default().absorb(event);
             }
             (NodeId::Producer(number), _) => {
                 if let Some(Some(history)) = self.transactions.get_mut(usize::from(number)) {

@@ -103,7 +103,7 @@ fn an_offset_that_is_not_in_the_log_is_reset() {
     world.write(0, 1);
     // Without a leader epoch in the commit, only the offset is compared.
     world.start(&[2], |config| {
-        config.truncation_detection = TruncationDetection::WhileRunning
+        config.truncation_detection = TruncationDetection::WhileRunning;
     });
     world.pass(4 * SECOND);
     assert_eq!(world.processed(0), [0, 1, 2, 3, 4, 0]);
