@@ -1,6 +1,6 @@
 //! The errors that have ended processes. A process that a person has killed or stopped is not among them.
 
-use crate::base::{Micros, NodeId, Offset, PartitionId};
+use crate::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
 
 /// Why a process has ended by itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -15,6 +15,8 @@ pub enum FatalError {
     ResultRefused(&'static str),
     /// The group has no valid offset for the partition, and `auto.offset.reset` is `none`.
     NoOffset(PartitionId),
+    /// The group's coordinator has refused the consumer for good, so `poll()` throws.
+    Refused(ErrorCode),
     /// The topics of a stream application have different numbers of partitions.
     NotCopartitioned,
 }

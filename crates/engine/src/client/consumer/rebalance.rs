@@ -12,7 +12,7 @@ use super::tasks;
 use crate::assignor::{MemberSubscription, Strategy};
 use crate::base::{ErrorCode, PartitionId, Subscription, TopicId};
 use crate::node::{Bug, Ctx};
-use crate::trace::Fact;
+use crate::trace::{Fact, FatalError};
 use crate::wire::{
     Api, GroupProtocol, JoinGroupRequest, JoinGroupResponse, JoinedMember, LeaveGroupRequest, MemberAssignment,
     RequestBody, SyncGroupRequest, SyncGroupResponse,
@@ -270,7 +270,10 @@ impl Consumer {
             }
             error if error.is_retriable() => self.back_off_coordinator(ctx),
             // `poll()` throws, and the application ends.
-            _ => self.end(ctx),
+            _ => {
+                ctx.fatal_error(FatalError::Refused(error));
+                self.end(ctx);
+            }
         }
     }
 

@@ -7,7 +7,7 @@ use crate::client::consumer::Consumer;
 use crate::client::consumer::membership::MemberState;
 use crate::client::consumer::state::Life;
 use crate::node::{ClientTimer, Ctx};
-use crate::trace::Fact;
+use crate::trace::{Fact, FatalError};
 use crate::wire::{
     Api, ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, RequestBody,
     STATIC_LEAVE_EPOCH,
@@ -184,7 +184,10 @@ impl Consumer {
                 self.back_off_coordinator(ctx);
             }
             // `poll()` throws, and the application ends.
-            _ => self.end(ctx),
+            _ => {
+                ctx.fatal_error(FatalError::Refused(error));
+                self.end(ctx);
+            }
         }
     }
 
