@@ -9,6 +9,7 @@ mod committed_reads_only;
 mod committed_within_high_watermark;
 mod compaction_keeps_latest;
 mod consumers_notice_truncation;
+mod consumers_stay;
 mod coordinator_loads_commits;
 mod effects_once;
 mod exactly_once;
@@ -24,6 +25,7 @@ mod leader_completeness;
 mod log_matching;
 mod merge_keeps_order;
 mod metadata_logs_match;
+mod new_minimum_clears_elr;
 mod no_duplicates;
 mod nothing_passed_over;
 mod one_end_for_each_record;
@@ -32,6 +34,7 @@ mod one_owner_per_generation;
 mod partials_add_up;
 mod producer_order;
 mod queue_keeps_messages;
+mod quorum_epoch_monotonic;
 mod result_for_each_input;
 mod results_once;
 mod retention_keeps_records;
@@ -62,6 +65,8 @@ pub(super) fn all(world: &World) -> Vec<(&'static str, Box<dyn Invariant>)> {
     #[rustfmt::skip]
     let all: Vec<(&str, Box<dyn Invariant>)> = vec![
         ("metadata-logs-match", Box::new(metadata_logs_match::Rule::default())),
+        ("quorum-epoch-monotonic", Box::new(quorum_epoch_monotonic::Rule::default())),
+        ("new-minimum-clears-elr", Box::new(new_minimum_clears_elr::Rule::default())),
         ("fenced-in-no-isr", Box::new(fenced_in_no_isr::check)),
         ("unclean-only-if-allowed", Box::new(unclean_only_if_allowed::check)),
         ("one-leader-per-epoch", Box::new(one_leader_per_epoch::Rule::default())),
@@ -82,6 +87,7 @@ pub(super) fn all(world: &World) -> Vec<(&'static str, Box<dyn Invariant>)> {
         ("keyed-where-hashed", Box::new(keyed_where_hashed::Rule::default())),
         ("throttled-unread", Box::new(throttled_unread::check)),
         ("partials-add-up", EachGroup::<partials_add_up::Rule>::new(world, |_| true)),
+        ("consumers-stay", Box::new(consumers_stay::check)),
         ("assignment-is-legal", Box::new(assignment_is_legal::check)),
         ("committed-within-high-watermark", Box::new(committed_within_high_watermark::Rule::default())),
         ("one-owner-per-generation", Box::new(one_owner_per_generation::Rule::default())),

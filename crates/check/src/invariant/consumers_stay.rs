@@ -1,0 +1,59 @@
+//! A consumer ends only for a reason that its settings give.
+
+use crate::{Broken, Moment, Waiver};
+use partitura_engine::base::{ErrorCode, NodeId};
+use partitura_engine::client::consumer::Consumer;
+use partitura_engine::trace::{Fact, FatalError};
+
+/// **No consumer is turned away for good.** The other checks ask nothing of a group without consumers, so an end
+/// without a reason would switch them off. Holds unless a second process may have the consumer's `group.instance.id`
+/// (KIP-345), `auto.offset.reset` is `none`, or its group was deleted or lost.
+pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+    let is_about_an_end = |fact| matches!(fact, Fact::CoordinatorRefused { .. } | Fact::ConsumerClosed);
+    if !moment.events().any(|event| is_about_an_end(event.fact)) {
+        return Ok(());
+    }
+    moment.count();
+    for errors in moment.world.fatal_errors() {
+        let NodeId::Consumer(number) = errors.node else {
+            continue;
+        };
+        let Some(config) = moment.world.consumer(number).map(Consumer::config) else {
+            continue;
+        };
+        let by_settings = |is_allowed: bool| is_allowed.then_some(Waiver::Settings);
+        let waiver = match errors.error {
+            FatalError::Refused(ErrorCode::FencedInstanceId | ErrorCode::UnreleasedInstanceId) => {
+                by_settings(!config.instance_id.is_empty())
+            }
+            FatalError::Refused(ErrorCode::GroupIdNotFound | ErrorCode::IllegalGeneration) => {
+                (moment.history.group_loss(&config.group, moment.world)).or(moment
+                    .history
+                    .script()
+                    .has_moved(&config.group)
+                    .then_some(Waiver::Moved))
+            }
+            FatalError::Refused(_) => None,
+            FatalError::NoOffset(_) => by_settings(config.auto_offset_reset.is_none()),
+            _ => continue,
+        };
+        if moment.applies(waiver) {
+            return Err(Broken::new(format!("{} has ended: {:?}", errors.node, errors.error)));
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+
+    #[test]
+    fn a_consumer_that_finds_its_group_full_is_noticed() {
+        assert_eq!(
+            Patient::sick(|setup| setup.broker.groups.max_size = 1),
+            Some("consumers-stay")
+        );
+        assert_eq!(Patient::sick(|_| {}), None);
+    }
+}

@@ -1,0 +1,42 @@
+//! A change of `min.insync.replicas` ends the eligibility of replicas.
+
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::base::{NodeId, QuorumEpoch, TopicId};
+use partitura_engine::server::controller::Controller;
+use partitura_engine::trace::Fact;
+use std::collections::BTreeMap;
+
+/// **When a topic gets another `min.insync.replicas`, its partitions have no eligible leader replicas** (KIP-966). They
+/// left the ISR under the old minimum, so they may lack what is committed under the new one. Holds under all settings.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    /// The minimum of each topic, as the active controller of each epoch has it.
+    minimums: BTreeMap<(QuorumEpoch, TopicId), Option<u8>>,
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        let has_acted =
+            |own: &&Controller| own.is_active() && moment.touched.contains(NodeId::Controller(own.number()));
+        for controller in moment.world.controllers().filter(has_acted) {
+            let image = controller.image();
+            for (id, topic) in image.topics.iter() {
+                let now = topic.min_insync_replicas;
+                let before = self.minimums.insert((controller.epoch(), *id), now);
+                // A controller that was paused handles many inputs in one step, and may fence a broker after the change.
+                let is_resumed = || moment.events().any(|event| event.fact == Fact::ProcessResumed);
+                if before.is_none_or(|before| before == now) || is_resumed() {
+                    continue;
+                }
+                moment.count();
+                if let Some((partition, state)) = image.partitions_of(*id).find(|(_, state)| !state.elr.is_empty()) {
+                    let (name, broker) = (moment.name_of(partition), state.elr[0]);
+                    return Err(Broken::new(format!(
+                        "{broker} stays eligible for {name} under a new minimum"
+                    )));
+                }
+            }
+        }
+        Ok(())
+    }
+}

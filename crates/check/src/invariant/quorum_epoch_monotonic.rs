@@ -1,0 +1,57 @@
+//! The epochs of the controllers' quorum.
+
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::base::{NodeId, QuorumEpoch};
+use partitura_engine::server::controller::Controller;
+use partitura_engine::wire::QuorumRole;
+use std::collections::BTreeMap;
+
+/// **A controller's epoch never goes back, and each epoch has at most one leader** (KIP-595). Holds under all settings,
+/// because a controller keeps its epoch and its vote on its disk.
+#[derive(Debug, Default)]
+pub(super) struct Rule {
+    /// The last epoch of each controller.
+    epochs: BTreeMap<u8, QuorumEpoch>,
+    leaders: BTreeMap<QuorumEpoch, u8>,
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        let touched = |own: &&Controller| moment.touched.contains(NodeId::Controller(own.number()));
+        for controller in moment.world.controllers().filter(touched) {
+            moment.count();
+            let leads = controller.role() == QuorumRole::Leader;
+            self.note(controller.number(), controller.epoch(), leads)?;
+        }
+        Ok(())
+    }
+}
+
+impl Rule {
+    fn note(&mut self, number: u8, epoch: QuorumEpoch, leads: bool) -> Result<(), Broken> {
+        if let Some(before) = self.epochs.insert(number, epoch).filter(|before| *before > epoch) {
+            return Err(Broken::new(format!(
+                "ctrl{number} goes back from epoch {before} to {epoch}"
+            )));
+        }
+        match leads.then(|| *self.leaders.entry(epoch).or_insert(number)) {
+            Some(other) if other != number => Err(Broken::new(format!(
+                "ctrl{other} and ctrl{number} lead the quorum in epoch {epoch}"
+            ))),
+            _ => Ok(()),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_earlier_epoch_and_a_second_leader_are_noticed() {
+        let mut rule = Rule::default();
+        assert!(rule.note(1, 2, true).is_ok() && rule.note(2, 2, false).is_ok() && rule.note(1, 2, true).is_ok());
+        assert!(rule.note(2, 2, true).is_err());
+        assert!(rule.note(1, 1, false).is_err());
+    }
+}
