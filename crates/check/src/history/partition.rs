@@ -311,12 +311,13 @@ impl PartitionHistory {
             self.committed_at(theirs.base_offset).is_some_and(|ours| {
                 ours.leader_epoch > theirs.leader_epoch
                     && ends.is_some_and(|end| end.end_offset >= theirs.end_offset())
-                    && ours.records().all(|(offset, _)| self.may_have_removed(offset, now))
+                    // After a loss the history does not follow what the cleaner may remove.
+                    && (self.loss().is_some() || ours.records().all(|(offset, _)| self.may_have_removed(offset, now)))
             })
         };
         let to = follower.high_watermark.max(from);
         if follower.log.entries_between(from, to).any(is_kept) {
-            self.promise.break_off(Waiver::CompactedEpoch);
+            self.lose(Waiver::CompactedEpoch);
         }
     }
 
