@@ -75,6 +75,7 @@ fn a_new_record_at_an_offset_that_the_group_has_finished_is_never_read() {
         ("min.insync.replicas", "1"),
         ("unclean.leader.election.enable", "true"),
         ("replica.lag.time.max.ms", "1000"),
+        ("truncation.detection", "while-running"),
     ];
     let actions = [
         (3_000, "fall-behind:0:b1"),
