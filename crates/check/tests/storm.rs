@@ -222,6 +222,14 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/a-key-waits-for-a-lost-record.toml"),
         // `send()` of a copy timed out, and later copies overtook it: a false alarm.
         include_str!("storms/a-copy-that-was-overtaken.toml"),
+        // The leader had deleted the offsets at which the logs diverge, so the consumer noticed nothing, as in Kafka.
+        include_str!("storms/a-truncation-before-the-log-start.toml"),
+        // A broker with a limited capacity was still copying the commits: a false alarm.
+        include_str!("storms/a-slow-copy-of-many-commits.toml"),
+        // A consumer noticed a truncation while it waited to seek back: a false alarm.
+        include_str!("storms/sought-back-after-a-truncation.toml"),
+        // A truncation ended where the cleaner had been, and a restore never reached the end of its changelog.
+        include_str!("storms/a-changelog-that-ends-in-a-gap.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

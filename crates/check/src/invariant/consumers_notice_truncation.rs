@@ -1,6 +1,6 @@
 //! Consumers notice truncated logs.
 
-use crate::{Broken, Invariant, Moment, PartitionHistory};
+use crate::{Broken, Invariant, Moment, PartitionHistory, Waiver};
 use partitura_engine::base::{KeyId, LeaderEpoch, NodeId, Offset, PartitionId};
 use partitura_engine::client::consumer::{Consumer, TruncationDetection};
 use partitura_engine::trace::{Event, Fact};
@@ -142,7 +142,10 @@ fn compare(
     let Some(history) = moment.history.partition(id) else {
         return Ok(());
     };
-    moment.count();
+    // A leader forgets the epochs before its log start offset, so it cannot tell where they have ended.
+    if !moment.applies((now.offset <= history.deleted_before()).then_some(Waiver::Removed)) {
+        return Ok(());
+    }
     // Records fetched before the election, or from the previous leader, may be lost too. Then the
     // consumer cannot know yet.
     if has(history, now) == Some(true)

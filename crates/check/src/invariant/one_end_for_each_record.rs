@@ -79,6 +79,12 @@ impl Rule {
                     self.in_hand.insert((node, partition), before);
                 }
             }
+            // A truncation may have moved the position while the record was in hand.
+            Fact::SoughtBack { partition, offset } => {
+                self.next
+                    .entry((node, partition))
+                    .and_modify(|next| *next = offset.min(*next));
+            }
             Fact::OffsetsSkipped { partition, from, to } => _ = self.gaps.insert((node, partition, from), to),
             Fact::Polled { .. } => self.in_hand.retain(|(of, _), _| *of != node),
             Fact::PartitionRevoked { partition } | Fact::PartitionLost { partition } => {

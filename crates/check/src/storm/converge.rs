@@ -3,6 +3,7 @@
 use super::retried::{unretried, unshared, unworked};
 use super::settled::unsettled;
 use crate::checker::reads_committed;
+use crate::history::partition::stored_at;
 use crate::invariant::commits::overtaken;
 use crate::{Checker, PartitionHistory, Waiver};
 use partitura_engine::apps::application::CopyConfig;
@@ -98,6 +99,7 @@ fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
         && application.copies != CopyConfig::default()
         && focus.own_apps().any(|(_, app)| app.failed_copies().next().is_some());
     hanging_transaction(focus, checker)
+        .or_else(|| gap_at_the_end(focus, checker))
         .or_else(|| {
             checker
                 .history()
@@ -105,6 +107,22 @@ fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
                 .filter(|_| follows_in_vain)
         })
         .or_else(|| checker.history().topic_loss(SCHEMAS_TOPIC).filter(|_| waits_for_schema))
+}
+
+/// Why the group's input or changelog may end in offsets without a batch, which no fetch passes before a new record
+/// comes. A truncation leaves them if it ends where the cleaner has removed records
+/// (`findings/truncated-log-ends-without-a-batch.sh`).
+fn gap_at_the_end(focus: Focus, checker: &Checker) -> Option<Waiver> {
+    let topics = [&focus.topic().name, &focus.group().application.output_topic];
+    let mut replicas = focus.world().brokers().flat_map(Broker::replicas);
+    replicas.find_map(|(id, replica)| {
+        let (log, history) = (&replica.log, checker.history().partition(id)?);
+        let has_gap = log.end() > log.start() && stored_at(replica, log.end() - 1).is_none();
+        let is_read = replica.is_leader() && topics.iter().any(|topic| *topic == history.topic());
+        history
+            .loss()
+            .filter(|_| is_read && has_gap && history.script().log.cleanup.compact)
+    })
 }
 
 /// Why a group may wait for a transaction that no coordinator ends, because its state or its marker was lost. The
@@ -148,8 +166,8 @@ fn unended(world: &World, checker: &Checker) -> Option<String> {
     ))
 }
 
-/// A number that changes as long as any work is done: records processed, copied to replicas (without Kafka's own
-/// topics), and given up by producers.
+/// A number that changes as long as any work is done: records processed, copied to replicas, and given up by
+/// producers. Kafka's own topics count only while a replica catches up, because automatic commits never end.
 pub(super) fn work_done(world: &World) -> u64 {
     let image = world.authoritative_image();
     let is_internal = |id: &PartitionId| {
@@ -158,11 +176,12 @@ pub(super) fn work_done(world: &World) -> u64 {
             .get(&id.topic)
             .is_some_and(|topic| is_internal_topic(&topic.name))
     };
-    let partitions = image.partitions.iter().filter(|(id, _)| !is_internal(id));
-    let ends = partitions.flat_map(|(id, state)| {
+    let ends = image.partitions.iter().flat_map(|(id, state)| {
+        let is_internal = is_internal(id);
         let replicas = state
             .replicas
             .iter()
+            .filter(move |broker| !is_internal || !state.isr.contains(broker))
             .filter_map(|broker| world.broker_of(*broker)?.replica(*id));
         replicas.map(|replica| replica.log.end())
     });
