@@ -208,19 +208,25 @@ impl Log {
         base_offset
     }
 
-    /// Appends fetched batches with the leader's offsets, all to one segment. A compacted leader leaves gaps. Stops at
-    /// a batch that begins before the log end, which a correct leader never sends. Returns the number of offsets.
+    /// Whether a fetch that begins with this batch can be appended. The leader's log start offset can be inside a
+    /// batch, and only an empty log goes back to its beginning (`Partition.appendRecordsToFollowerOrFutureReplica`).
+    pub fn can_follow(&self, first: &LogEntry) -> bool {
+        first.base_offset >= self.end || self.start == self.end && self.bytes() == 0
+    }
+
+    /// Appends fetched batches with the leader's offsets, all to one segment, if it [can](Self::can_follow). A
+    /// compacted leader leaves gaps. Returns the number of offsets.
     pub fn append_as_follower(&mut self, entries: Vec<LogEntry>) -> u32 {
-        let Some(first) = entries.first().map(|entry| entry.base_offset) else {
+        let Some(first) = entries
+            .first()
+            .filter(|entry| self.can_follow(entry))
+            .map(|entry| entry.base_offset)
+        else {
             return 0;
         };
-        // The leader's log start offset can be inside a batch (`Partition.appendRecordsToFollowerOrFutureReplica`).
-        if first < self.end && self.start == self.end && self.bytes() == 0 {
+        if first < self.end {
             (self.segments, self.start, self.end) = (vec![Segment::at(first)], first, first);
             self.page_cache.flush(first);
-        }
-        if first < self.end {
-            return 0;
         }
         let (mut bytes, mut timestamp) = (0u32, Timestamp::MIN);
         for entry in &entries {

@@ -30,9 +30,9 @@ pub(super) struct Fetcher {
 struct Following {
     /// Not before this, after an error.
     delayed_until: Micros,
-    /// The leader is in a later epoch. No fetch until metadata brings that epoch
-    /// (`AbstractFetcherThread.onPartitionFenced`).
-    fenced: bool,
+    /// The leader is in a later epoch (`AbstractFetcherThread.onPartitionFenced`), or its records cannot be appended.
+    /// No fetch until metadata brings a new epoch.
+    has_failed: bool,
     /// Whether the leader has answered in this epoch.
     answered: bool,
     /// The event that made this broker follow the leader.
@@ -89,7 +89,7 @@ impl Broker {
         let fetcher = self.fetchers.or_default(leader);
         let following = Following {
             delayed_until: 0,
-            fenced: false,
+            has_failed: false,
             answered: false,
             because: ctx.cause(),
         };
@@ -116,7 +116,7 @@ impl Broker {
         let mut partitions = Vec::with_capacity(fetcher.asked.len());
         fetcher.asked.clear();
         let mut next_due: Option<Micros> = None;
-        for (&partition, following) in fetcher.partitions.iter().filter(|(_, following)| !following.fenced) {
+        for (&partition, following) in fetcher.partitions.iter().filter(|(_, following)| !following.has_failed) {
             let rate = self.throttle.rate(partition, self.id, &self.image);
             let held = rate.and_then(|rate| self.throttle.holds_until(rate, now));
             let due = held.unwrap_or(0).max(following.delayed_until);
@@ -291,11 +291,15 @@ impl Broker {
                             let bytes = fetched.entries.iter().map(|entry| u64::from(entry.batch.size_bytes()));
                             self.throttle.count(bytes.sum(), rate, ctx.now());
                         }
+                        let log = self.replicas.get(fetched.partition).map(|replica| &replica.log);
+                        following.has_failed |= log
+                            .zip(fetched.entries.first())
+                            .is_some_and(|(log, first)| !log.can_follow(first));
                         self.append_as_follower(fetched, ctx);
                     }
                 }
             }
-            ErrorCode::FencedLeaderEpoch => following.fenced = true,
+            ErrorCode::FencedLeaderEpoch => following.has_failed = true,
             // After an unclean election the follower can be ahead, with no epoch to compare
             // (`AbstractFetcherThread.fetchOffsetAndTruncate`).
             ErrorCode::OffsetOutOfRange if fetched.log_end < fetched.fetch_offset => {
