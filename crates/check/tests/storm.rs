@@ -230,6 +230,10 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/sought-back-after-a-truncation.toml"),
         // A truncation ended where the cleaner had been, and a restore never reached the end of its changelog.
         include_str!("storms/a-changelog-that-ends-in-a-gap.toml"),
+        // An unclean leader had other records only where its predecessor had deleted its own: a false alarm.
+        include_str!("storms/only-deleted-records-were-replaced.toml"),
+        // A follower was cut inside its leader's first batch, and fetched that batch without a pause. In Kafka it stops.
+        include_str!("storms/a-follower-that-ends-inside-a-batch.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

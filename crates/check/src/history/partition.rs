@@ -257,11 +257,11 @@ impl PartitionHistory {
     pub(super) fn forget_lost(&mut self, leader: &Replica) {
         let Some(why) = self.promise.waiver() else { return };
         let agreed = self.agreed_with(leader);
+        // The leader may also have other records where its predecessor had deleted its own.
+        let is_replaced =
+            |ours: &LogEntry| stored_at(leader, ours.base_offset).is_some_and(|theirs| !is_same(theirs, ours));
+        let agreed = self.committed[..agreed].iter().position(is_replaced).unwrap_or(agreed);
         if agreed < self.committed.len() {
-            // The leader may also have other records where its predecessor had deleted its own.
-            let is_replaced =
-                |ours: &LogEntry| stored_at(leader, ours.base_offset).is_some_and(|theirs| !is_same(theirs, ours));
-            let agreed = self.committed[..agreed].iter().position(is_replaced).unwrap_or(agreed);
             self.committed.truncate(agreed);
             self.read = self.read.min(agreed);
             self.deleted_before = self.deleted_before.min(self.committed_end());

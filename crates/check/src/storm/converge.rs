@@ -39,6 +39,7 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
     let replicated = image
         .partitions
         .iter()
+        .filter(|(id, _)| checker.applies("replicas-catch-up", ends_inside_a_batch(**id, world, checker)))
         .find_map(|(id, state)| unreplicated(*id, state, world));
     let unfinished = |topic: Focus| {
         if is_deleted(topic, checker) {
@@ -191,6 +192,18 @@ pub(super) fn work_done(world: &World) -> u64 {
         .map(|focus| focus.reads().processed);
     let failed = world.topics().map(|topic| topic.writes().failed);
     ends.chain(processed).chain(failed).sum()
+}
+
+/// Why a follower may never copy again. After a loss it is cut at its leader's log start offset, which `delete-records`
+/// can put inside a batch. Kafka refuses that batch (`Partition.appendRecordsToFollowerOrFutureReplica`).
+fn ends_inside_a_batch(id: PartitionId, world: &World, checker: &Checker) -> Option<Waiver> {
+    let history = checker.history().partition(id)?;
+    let loss = history.loss().filter(|_| !history.script().deletions.is_empty())?;
+    let replicas = || world.brokers().filter_map(|broker| broker.replica(id));
+    let leader = replicas().find(|replica| replica.is_leader())?;
+    let start = leader.log.start();
+    let is_inside = stored_at(leader, start).is_some_and(|entry| entry.base_offset < start);
+    (is_inside && replicas().any(|replica| replica.log.end() == start)).then_some(loss)
 }
 
 fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Option<String> {
