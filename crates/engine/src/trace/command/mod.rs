@@ -11,7 +11,7 @@
 //!   - `limit`: a value, its range, and the message of a command beyond it: `{}` is the range, and then the value;
 //!   - `button`: its label and its hint in a menu;
 //!   - `trace`, `page`, and `mark` or `fault`: its line in a trace, its sentence on the page, and its label on the
-//! timeline.
+//!     timeline.
 //!
 //! Live settings are commands, too. How files write them is up to the setting.
 
