@@ -1,7 +1,8 @@
-//! Reading from followers, quotas for one client id, and two producers with one transactional id in a storm. Drawn from
-//! a random stream of its own, so that the rest of the storm does not change.
+//! Reading from followers, quotas for one client id, two producers with one transactional id, and leaders that resign
+//! late in a storm. Drawn from a random stream of its own, so that the rest of the storm does not change.
 
 use super::draw::Draw;
+use super::systems::set_for_run;
 use super::topics::set;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Setup, parse_action};
@@ -10,7 +11,7 @@ use partitura_engine::sim::Command;
 /// The `client.id` that gets a quota.
 const CLIENT_ID: &str = "shared";
 
-/// Adds each of the three to some storms, with their faults before `calm_us`.
+/// Adds each of these to some storms, with their faults before `calm_us`.
 pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
     let mut draw = Draw::named(setup.seed, "storm clients");
     let mut actions = Vec::new();
@@ -23,6 +24,9 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     if draw.percent(30) {
         actions.push(one_transactional_id(setup));
     }
+    if draw.percent(15) {
+        busy_brokers_and_other_libraries(setup, &mut draw);
+    }
     for in_order in actions {
         let mut at = 3_000_000;
         for action in in_order {
@@ -31,6 +35,14 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
         }
     }
     faults.sort_by_key(|(at, _)| *at);
+}
+
+/// Leaders resign late, which loses records with `acks=1`. Clients have the habits of other libraries than Java's,
+/// but keep the short timeouts of a storm.
+fn busy_brokers_and_other_libraries(setup: &mut Setup, draw: &mut Draw) {
+    set_for_run(setup, "broker.resign.delay.ms", &draw.between(20, 300));
+    set_for_run(setup, "metadata.after.timeout", &draw.percent(50));
+    set_for_run(setup, "truncation.detection", &draw.one_of(&["true", "while-running"]));
 }
 
 /// The consumers read from followers. Those of one group name another rack later.
