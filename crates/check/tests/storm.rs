@@ -234,6 +234,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/only-deleted-records-were-replaced.toml"),
         // A follower was cut inside its leader's first batch, and fetched that batch without a pause. In Kafka it stops.
         include_str!("storms/a-follower-that-ends-inside-a-batch.toml"),
+        // A leader sent two assignments in one generation, and the next coordinator loaded the other one, as in Kafka.
+        include_str!("storms/two-assignments-in-one-generation.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));
