@@ -236,6 +236,10 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/a-follower-that-ends-inside-a-batch.toml"),
         // A leader sent two assignments in one generation, and the next coordinator loaded the other one, as in Kafka.
         include_str!("storms/two-assignments-in-one-generation.toml"),
+        // The retry of a stored batch was too old before that batch was committed.
+        include_str!("storms/too-old-before-it-was-committed.toml"),
+        // A follower that was cut inside a batch stayed behind when retention had deleted that batch, as in Kafka.
+        include_str!("storms/a-failed-follower-stays-behind.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

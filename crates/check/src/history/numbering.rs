@@ -51,6 +51,9 @@ struct Known {
     unchecked: bool,
     /// Whether a forgotten batch was refused in this epoch.
     refused: bool,
+    /// Whether a stored batch was refused as too old. Those after it can be sent again in any later epoch, because each
+    /// further refusal begins one.
+    was_too_old: bool,
 }
 
 /// How a committed batch relates to the producer's earlier ones.
@@ -118,7 +121,7 @@ impl Numbering {
                 if history.is_some_and(|history| history.committed().iter().any(is_it))
                     || replicas.any(|replica| replica.log.entries_from(0).any(is_it))
                 {
-                    self.producers.entry((partition, event.node)).or_default().refused = true;
+                    self.producers.entry((partition, event.node)).or_default().was_too_old = true;
                 }
             }
             _ => {}
@@ -176,7 +179,7 @@ impl Numbering {
         if known.numbers == numbers {
             known.unchecked |= is_unknown;
         } else {
-            may_repeat = known.unchecked || known.refused;
+            may_repeat = known.unchecked || known.refused || known.was_too_old;
             known.unchecked =
                 sequence.base != 0 && (is_unknown || known.numbers.is_none_or(|(id, _)| id != sequence.producer_id));
             (known.numbers, known.refused) = (numbers, false);

@@ -195,15 +195,19 @@ pub(super) fn work_done(world: &World) -> u64 {
 }
 
 /// Why a follower may never copy again. After a loss it is cut at its leader's log start offset, which `delete-records`
-/// can put inside a batch. Kafka refuses that batch (`Partition.appendRecordsToFollowerOrFutureReplica`).
+/// can put inside a batch. Kafka refuses that batch, and waits for a new leader epoch
+/// (`Partition.appendRecordsToFollowerOrFutureReplica`).
 fn ends_inside_a_batch(id: PartitionId, world: &World, checker: &Checker) -> Option<Waiver> {
     let history = checker.history().partition(id)?;
-    let loss = history.loss().filter(|_| !history.script().deletions.is_empty())?;
-    let replicas = || world.brokers().filter_map(|broker| broker.replica(id));
-    let leader = replicas().find(|replica| replica.is_leader())?;
-    let start = leader.log.start();
-    let is_inside = stored_at(leader, start).is_some_and(|entry| entry.base_offset < start);
-    (is_inside && replicas().any(|replica| replica.log.end() == start)).then_some(loss)
+    let is_inside = |end: Offset| {
+        let mut deletions = history.script().deletions.iter();
+        deletions.any(|(_, index, offset)| (*index, *offset) == (id.index, end))
+            && history.committed_at(end).is_some_and(|entry| entry.base_offset < end)
+    };
+    let mut replicas = world.brokers().filter_map(|broker| broker.replica(id));
+    history
+        .loss()
+        .filter(|_| replicas.any(|replica| is_inside(replica.log.end())))
 }
 
 fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Option<String> {
