@@ -240,6 +240,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/too-old-before-it-was-committed.toml"),
         // A follower that was cut inside a batch stayed behind when retention had deleted that batch, as in Kafka.
         include_str!("storms/a-failed-follower-stays-behind.toml"),
+        // A former leader deleted by size, with a record that its successor does not have: a false alarm.
+        include_str!("storms/a-former-leader-with-more-bytes.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

@@ -290,8 +290,16 @@ impl PartitionHistory {
         let mut allowed = self.deleted_before.max(self.asked_before.min(start));
         let size = |entry: &LogEntry| u64::from(entry.batch.size_bytes());
         let uncommitted = replica.log.entries_from(self.committed_end());
-        let committed = self.committed_between(allowed, Offset::MAX);
-        let mut bytes_after: u64 = committed.chain(uncommitted).map(size).sum();
+        let committed: u64 = self
+            .committed_between(allowed, Offset::MAX)
+            .chain(uncommitted)
+            .map(size)
+            .sum();
+        // A former leader can have larger records than its successor has committed at their offsets.
+        let own = self
+            .committed_between(allowed, start)
+            .chain(replica.log.entries_from(start));
+        let mut bytes_after = committed.max(own.map(size).sum());
         for entry in self.committed_between(allowed, start) {
             bytes_after -= size(entry);
             if !self.removal.may_delete(entry, bytes_after, &self.script.log, now) {
