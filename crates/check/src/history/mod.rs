@@ -364,7 +364,8 @@ impl History {
                 let now = Snapshot::from_replica(replica);
                 let key = (broker.id(), partition);
                 let before = self.replicas.get(&key).copied();
-                if before != Some(now) {
+                // A leader that was paused can make a proposal and drop it in one step, which leaves no difference.
+                if before != Some(now) || self.has_resumed && now.leads {
                     self.replicas.insert(key, now);
                     self.changes.push(Change {
                         broker: broker.id(),
