@@ -232,6 +232,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/a-changelog-that-ends-in-a-gap.toml"),
         // An unclean leader had other records only where its predecessor had deleted its own: a false alarm.
         include_str!("storms/only-deleted-records-were-replaced.toml"),
+        // An unclean leader had other records at committed offsets, and its cleaner had removed them: a false alarm.
+        include_str!("storms/other-records-that-were-compacted-away.toml"),
         // A follower was cut inside its leader's first batch, and fetched that batch without a pause. In Kafka it stops.
         include_str!("storms/a-follower-that-ends-inside-a-batch.toml"),
         // A leader sent two assignments in one generation, and the next coordinator loaded the other one, as in Kafka.

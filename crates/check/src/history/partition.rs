@@ -257,9 +257,14 @@ impl PartitionHistory {
     pub(super) fn forget_lost(&mut self, leader: &Replica) {
         let Some(why) = self.promise.waiver() else { return };
         let agreed = self.agreed_with(leader);
-        // The leader may also have other records where its predecessor had deleted its own.
-        let is_replaced =
-            |ours: &LogEntry| stored_at(leader, ours.base_offset).is_some_and(|theirs| !is_same(theirs, ours));
+        // The leader may also have other records where its predecessor had deleted its own. If its cleaner has removed
+        // them, its epochs still tell: ours ended before that offset in its log.
+        let is_replaced = |ours: &LogEntry| match stored_at(leader, ours.base_offset) {
+            Some(theirs) => !is_same(theirs, ours),
+            None => {
+                (leader.log.end_offset_for(ours.leader_epoch)).is_some_and(|end| end.end_offset <= ours.base_offset)
+            }
+        };
         let agreed = self.committed[..agreed].iter().position(is_replaced).unwrap_or(agreed);
         if agreed < self.committed.len() {
             self.committed.truncate(agreed);
