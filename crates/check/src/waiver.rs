@@ -46,6 +46,8 @@ waivers! {
     MissedMarker = "missed marker",
     /// Compaction has removed the first records of a leader epoch, so a follower was not told to truncate its log.
     CompactedEpoch = "compacted epoch",
+    /// `delete-records` has put the log start offset inside a batch, and a follower has truncated its log to there.
+    CutInsideBatch = "cut inside a batch",
     /// A leader could not know the sequence numbers of a producer's earlier batches.
     ForgottenBatch = "forgotten batch",
     /// With `transaction.version` 1, a repeated request or marker may end up in the next transaction (KIP-890).

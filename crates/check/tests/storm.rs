@@ -236,6 +236,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/other-records-that-were-compacted-away.toml"),
         // A follower was cut inside its leader's first batch, and fetched that batch without a pause. In Kafka it stops.
         include_str!("storms/a-follower-that-ends-inside-a-batch.toml"),
+        // The same without a loss: the follower was a deposed leader with records that were never committed.
+        include_str!("storms/a-deposed-leader-that-ends-inside-a-batch.toml"),
         // A leader sent two assignments in one generation, and the next coordinator loaded the other one, as in Kafka.
         include_str!("storms/two-assignments-in-one-generation.toml"),
         // The retry of a stored batch was too old before that batch was committed.

@@ -194,8 +194,8 @@ pub(super) fn work_done(world: &World) -> u64 {
     ends.chain(processed).chain(failed).sum()
 }
 
-/// Why a follower may never copy again. After a loss it is cut at its leader's log start offset, which `delete-records`
-/// can put inside a batch. Kafka refuses that batch, and waits for a new leader epoch
+/// Why a follower may never copy again. One with other records is cut at its leader's log start offset, which
+/// `delete-records` can put inside a batch. Kafka refuses that batch, and waits for a new leader epoch
 /// (`Partition.appendRecordsToFollowerOrFutureReplica`).
 fn ends_inside_a_batch(id: PartitionId, world: &World, checker: &Checker) -> Option<Waiver> {
     let history = checker.history().partition(id)?;
@@ -205,9 +205,9 @@ fn ends_inside_a_batch(id: PartitionId, world: &World, checker: &Checker) -> Opt
             && history.committed_at(end).is_some_and(|entry| entry.base_offset < end)
     };
     let mut replicas = world.brokers().filter_map(|broker| broker.replica(id));
-    history
-        .loss()
-        .filter(|_| replicas.any(|replica| is_inside(replica.log.end())))
+    replicas
+        .any(|replica| is_inside(replica.log.end()))
+        .then_some(Waiver::CutInsideBatch)
 }
 
 fn unreplicated(id: PartitionId, state: &PartitionState, world: &World) -> Option<String> {
