@@ -8,6 +8,7 @@ use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
 use partitura_scene::log::scene::OpenedCopy;
 use partitura_scene::menu::Submenu;
+use partitura_scene::menu::parts::SystemPart;
 
 #[derive(Default)]
 pub struct PageLayout {
@@ -88,6 +89,8 @@ partitura_run::table! {
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum MenuOf {
     Thing(Target),
+    /// A part of a drawing, and the view that shows more of it.
+    Part(SystemPart, Option<ViewId>),
     /// A menu that an entry of another one opens.
     Submenu(Submenu),
     Lessons,

@@ -3,6 +3,7 @@
 pub mod brokers;
 mod clients;
 mod disks;
+mod drawing;
 pub mod flow;
 mod groups;
 mod keys;
@@ -39,8 +40,11 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
         ViewId::Queue => html! { <queue::QueueView {side} /> },
         ViewId::Disks => html! { <disks::DisksView {side} /> },
         ViewId::Clients => html! { <clients::ClientsView {side} /> },
+        // No record travels from one of these pictures to the next.
+        #[allow(unreachable_patterns)]
+        _ => html! { <drawing::DrawingView key={view.name()} {side} /> },
     };
-    html! { <div class="stage-frame"><TroubleDescription {side} />{ picture }</div> }
+    html! { <div class="stage-frame"><TroubleDescription {side} /><>{ picture }</></div> }
 }
 
 /// The first sentences of the description in words, in every view.

@@ -6,15 +6,15 @@ use crate::{Scenario, Target};
 use partitura_engine::setup::{decimal, did_you_mean};
 
 /// The views that a lesson can open, by their names in files and links.
-pub const VIEWS: [&str; 9] = [
+pub const VIEWS: &[&str] = &[
     "system", "flow", "brokers", "log", "groups", "retries", "queue", "disks", "clients",
 ];
 
 /// Reads the name of a view.
 pub(crate) fn read(value: &Value) -> FieldResult<&'static str> {
     let name = value.line()?;
-    VIEWS.into_iter().find(|view| *view == name).ok_or_else(|| {
-        let (wrong, hint) = (decimal::shorten(name), did_you_mean(name, VIEWS));
+    VIEWS.iter().copied().find(|view| *view == name).ok_or_else(|| {
+        let (wrong, hint) = (decimal::shorten(name), did_you_mean(name, VIEWS.iter().copied()));
         value.error(format!(
             "there is no view \"{wrong}\"{hint} (one of: {})",
             VIEWS.join(", ")

@@ -51,7 +51,7 @@ pub struct PagePlace {
 }
 
 impl ViewId {
-    /// The views of the header, from far to near. *Disks* is a detail of *Brokers*, and the others of *Flow*.
+    /// The views of the header, from far to near. Each other view is a detail of one of them.
     pub const MAIN: [Self; 4] = [Self::System, Self::Flow, Self::Brokers, Self::Log];
 
     /// The view that the header marks while this one is open.
@@ -59,8 +59,9 @@ impl ViewId {
     pub fn main_view(self) -> Self {
         match self {
             Self::Disks => Self::Brokers,
+            Self::Keys | Self::Groups | Self::Retries | Self::Queue | Self::Clients => Self::Flow,
             _ if Self::MAIN.contains(&self) => self,
-            _ => Self::Flow,
+            _ => Self::System,
         }
     }
 

@@ -9,6 +9,7 @@ pub mod compare;
 pub mod destination;
 pub mod details;
 pub mod disks;
+pub mod drawing;
 pub mod flow;
 pub mod groups;
 pub mod keys;

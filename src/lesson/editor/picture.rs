@@ -49,7 +49,7 @@ impl Fields<'_> {
     pub(super) fn picture_form(&self, step: usize) -> Html {
         let (view, details) = (self.draft.step_view(step), self.draft.step_details(step));
         let title = |name: &str| ViewId::named(name).map_or("", ViewId::title);
-        let options = Vec::from(VIEWS.map(|name| (name.to_owned(), title(name).to_owned())));
+        let options = Vec::from_iter(VIEWS.iter().map(|&name| (name.to_owned(), title(name).to_owned())));
         let on_choose = self.editor.callback(move |editor, name: String| {
             editor.update(|state| _ = state.edit(|draft| draft.set_step_view(step, &name)));
             if let Ok(view) = ViewId::named(&name) {

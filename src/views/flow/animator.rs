@@ -5,35 +5,40 @@
 use super::pen::Pen;
 use crate::browser::{now_ms, prefers_stillness};
 use gloo::render::{AnimationFrame, request_animation_frame};
-use partitura_scene::flow::{Dot, FlowModel, FlowScene, Motion, Sprites, Tile};
+use partitura_scene::flow::{Animated, Dot, Motion, Sprites, Tile};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::Callback;
 
-type FindDots = dyn Fn(&FlowScene, &mut Vec<Dot>);
+type FindDots<S> = dyn Fn(&S, &mut Vec<Dot>);
 
 /// Finds the dots of a scene at the present moment of its run.
-#[derive(Clone)]
-pub struct DotSource(Rc<FindDots>);
+pub struct DotSource<S>(Rc<FindDots<S>>);
 
-impl DotSource {
-    pub fn new(find: impl Fn(&FlowScene, &mut Vec<Dot>) + 'static) -> Self {
+impl<S> Clone for DotSource<S> {
+    fn clone(&self) -> Self {
+        Self(self.0.clone())
+    }
+}
+
+impl<S> DotSource<S> {
+    pub fn new(find: impl Fn(&S, &mut Vec<Dot>) + 'static) -> Self {
         Self(Rc::new(find))
     }
 }
 
-impl PartialEq for DotSource {
+impl<S> PartialEq for DotSource<S> {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-#[derive(Default)]
-pub(super) struct Animator {
+/// The movements of one picture.
+pub struct Animator<S> {
     motion: Motion,
     sprites: Sprites,
-    scene: Option<(Rc<FlowScene>, DotSource)>,
+    scene: Option<(Rc<S>, DotSource<S>)>,
     /// With the theme and the zoom that it was made for.
     pen: Option<(Pen, [Option<String>; 2])>,
     dots: Vec<Dot>,
@@ -48,25 +53,42 @@ pub(super) struct Animator {
     next_frame: Option<AnimationFrame>,
 }
 
-impl Animator {
-    /// Lays out a moment.  `jumps` changes when the run jumps.
-    pub(super) fn lay_out(
+// A derived one would demand a default of the scene.
+impl<S> Default for Animator<S> {
+    fn default() -> Self {
+        Self {
+            motion: Motion::default(),
+            sprites: Sprites::default(),
+            scene: None,
+            pen: None,
+            dots: Vec::new(),
+            jumps: (0, 0),
+            is_playing: false,
+            is_still: false,
+            has_travellers: false,
+            is_blank: false,
+            last_frame_ms: None,
+            next_frame: None,
+        }
+    }
+}
+
+impl<S: Animated + 'static> Animator<S> {
+    /// Lays out a moment with `make`. `jumps` changes when the run jumps.
+    pub fn lay_out(
         &mut self,
-        model: &Rc<FlowModel>,
-        source: &DotSource,
+        make: impl FnOnce(&mut Motion) -> S,
+        source: &DotSource<S>,
         is_playing: bool,
         jumps: (u64, u64),
-    ) -> Rc<FlowScene> {
+    ) -> Rc<S> {
         (self.is_playing, self.is_still) = (is_playing, prefers_stillness());
-        let scene = Rc::new(FlowScene::new(
-            model,
-            self.motion.at(now_ms(), self.is_still, is_playing),
-        ));
+        let scene = Rc::new(make(self.motion.at(now_ms(), self.is_still, is_playing)));
         if std::mem::replace(&mut self.jumps, jumps) != jumps || self.is_still {
             self.sprites.clear();
         }
         if !self.is_still {
-            self.sprites.follow(&scene, is_playing);
+            scene.lead(&mut self.sprites, is_playing);
         }
         self.has_travellers = !self.is_still && (is_playing || self.sprites.is_moving());
         self.scene = Some((scene.clone(), source.clone()));
@@ -111,7 +133,7 @@ impl Animator {
         if std::mem::replace(&mut self.is_blank, is_blank) && is_blank {
             return;
         }
-        pen.clear(scene.columns.size);
+        pen.clear(scene.size());
         pen.dots(&mut self.dots);
         let shapes = tiles.iter().flat_map(Tile::shapes);
         let names = tiles.iter().flat_map(Tile::name_shapes);
@@ -119,7 +141,7 @@ impl Animator {
     }
 }
 
-fn ask_for_frame(shared: &Rc<RefCell<Animator>>, redraw: Callback<()>) -> AnimationFrame {
+fn ask_for_frame<S: Animated + 'static>(shared: &Rc<RefCell<Animator<S>>>, redraw: Callback<()>) -> AnimationFrame {
     /// A hidden tab gets no frames. Its records do not leap when it is shown again.
     const LONGEST_FRAME_MS: f64 = 100.0;
     let weak = Rc::downgrade(shared);

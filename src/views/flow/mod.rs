@@ -4,10 +4,14 @@ mod animator;
 mod hash;
 mod pen;
 mod picture;
+mod things;
 mod tools;
+mod travellers;
 
-pub use animator::DotSource;
-pub use picture::FlowPicture;
+pub use animator::{Animator, DotSource};
+pub use picture::{FlowPicture, use_description};
+pub use things::{Choice, Things};
+pub use travellers::Travellers;
 
 use super::ViewProps;
 use super::retries::RecordHistory;
@@ -19,8 +23,7 @@ use partitura_lesson::Detail;
 use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
 use partitura_scene::destination::Destination;
-use partitura_scene::flow::{FlowModel, FlowRequest, FlowTarget, dots};
-use picture::Choice;
+use partitura_scene::flow::{FlowModel, FlowRequest, FlowScene, FlowTarget, dots};
 use std::rc::Rc;
 use tools::FlowTools;
 use yew::prelude::*;
@@ -111,7 +114,7 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
 
 /// The dots of that side's run.
 #[hook]
-pub fn use_dots(side: Side) -> DotSource {
+pub fn use_dots(side: Side) -> DotSource<FlowScene> {
     let context = use_run(Pace::Still);
     let source = use_memo(side, |&side| {
         let context = context.clone();
@@ -144,5 +147,6 @@ fn choose(context: &RunContext, Choice { target, at, is_menu }: Choice) {
             context.dispatch::<FlowChoices>().reduce_mut(toggle);
         }
         FlowTarget::Elsewhere(destination) => context.open_view(destination),
+        FlowTarget::Broker(_) | FlowTarget::Part(..) | FlowTarget::Nothing => {}
     }
 }

@@ -10,7 +10,7 @@ const USUAL_VIEW: &str = "brokers";
 impl Draft {
     fn named_view(&self, path: &FieldPath) -> Option<&'static str> {
         let name = self.text(path);
-        VIEWS.into_iter().find(|view| *view == name)
+        VIEWS.iter().copied().find(|view| *view == name)
     }
 
     /// The view of all steps that name none.

@@ -2,8 +2,9 @@
 //!
 //! A rate is the width of a band, and a quota the opening of a gate. Clients with one id go through one gate.
 
-use super::sheet::{Course, Sheet, highest_load, per_second};
+use super::sheet::{Sheet, highest_load, per_second};
 use crate::brokers::geometry::{Point, Rect};
+use crate::drawing::course::Course;
 use crate::flow::Ink;
 use crate::flow::shape::{around, words_at};
 use partitura_engine::base::NodeId;

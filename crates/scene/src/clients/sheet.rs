@@ -3,8 +3,9 @@
 use super::ClientsScene;
 use crate::brokers::geometry::{Point, Rect};
 use crate::brokers::{Tagged, Target};
+use crate::drawing::course::Course;
 use crate::flow::Ink;
-use crate::flow::shape::{PathData, around, between, on_curve, words_at};
+use crate::flow::shape::{PathData, around, words_at};
 use crate::palette::Colour;
 use crate::shown::ShownRun;
 use partitura_engine::base::{BrokerId, Micros, NodeId};
@@ -30,49 +31,6 @@ pub(super) struct Sheet<'r> {
     pub(super) font: f64,
     /// [`TRAVEL_US`] in virtual time.
     travel_us: Micros,
-}
-
-/// The line in the middle of a band.
-#[derive(Debug, Clone, Copy)]
-pub(super) enum Course {
-    /// A curve that leaves and arrives level.
-    Level(Point, Point),
-    /// A curve that leaves and arrives upright.
-    Upright(Point, Point),
-    /// An arc that rises by this much at its middle.
-    Arc(Point, Point, f64),
-}
-
-impl Course {
-    fn at(self, share: f64) -> Point {
-        let turned = |point: Point| Point::new(point.y, point.x);
-        match self {
-            Self::Level(from, to) => on_curve(from, to, share),
-            Self::Upright(from, to) => turned(on_curve(turned(from), turned(to), share)),
-            Self::Arc(from, to, rise) => {
-                let point = between(from, to, share);
-                Point::new(point.x, point.y - 4.0 * rise * share * (1.0 - share))
-            }
-        }
-    }
-
-    pub(super) fn path(self) -> PathData {
-        let mut path = PathData::default();
-        match self {
-            Self::Level(from, to) => path.add_curve(from, to),
-            Self::Upright(from, to) => {
-                let middle = between(from, to, 0.5).y;
-                path.add('M', &[from.x, from.y])
-                    .add('C', &[from.x, middle, to.x, middle, to.x, to.y]);
-            }
-            Self::Arc(from, to, rise) => {
-                let middle = between(from, to, 0.5);
-                path.add('M', &[from.x, from.y])
-                    .add('Q', &[middle.x, middle.y - 2.0 * rise, to.x, to.y]);
-            }
-        }
-        path
-    }
 }
 
 impl<'r> Sheet<'r> {

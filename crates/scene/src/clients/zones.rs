@@ -2,8 +2,9 @@
 //!
 //! A rate is the width of a band. A band that leaves its zone adds to the bar below the columns.
 
-use super::sheet::{Course, Sheet, highest_load, per_second};
+use super::sheet::{Sheet, highest_load, per_second};
 use crate::brokers::geometry::{Point, Rect};
+use crate::drawing::course::Course;
 use crate::flow::Ink;
 use crate::flow::shape::{PathData, around};
 use crate::palette::Colour;

@@ -102,7 +102,7 @@ fn lane_name(lane: &FlowLane) -> String {
 fn record_name(record: &FlowRecord, model: &FlowModel) -> String {
     match (&record.title, record.id) {
         (Some(title), _) => title.words.clone(),
-        (None, TileId::Record(id)) => model.story.name(id).words(),
+        (None, TileId::Record(id) | TileId::Copy(id, _)) => model.story.name(id).words(),
         (None, TileId::Typed(..)) => "your key".to_owned(),
     }
 }
@@ -150,7 +150,7 @@ pub(super) fn side_lane_words(lane: &SideLane) -> String {
 pub(super) fn station_words(record: &FlowRecord) -> String {
     let partition = record.partition;
     match (record.station, record.look) {
-        (Station::Source | Station::Producer, _) => format!("on its way to P{partition}"),
+        (Station::Source | Station::Producer | Station::Stop(_), _) => format!("on its way to P{partition}"),
         (Station::Lane, RecordLook::Failed) => format!("has failed, and blocks P{partition}"),
         (Station::Lane, _) => format!("waits in P{partition}"),
         (_, RecordLook::Skipped) => "skipped after a failure".to_owned(),

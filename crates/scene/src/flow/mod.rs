@@ -6,6 +6,7 @@
 //!
 //! **Invariant:** each tile and each dot is a record of the run. The only exception is the key that a person types.
 
+mod animated;
 mod columns;
 mod describe;
 mod dots;
@@ -17,12 +18,15 @@ mod motion;
 mod record;
 pub(crate) mod shape;
 mod sprites;
+mod tag_places;
 #[cfg(test)]
 pub(crate) mod tests;
 mod thing;
 mod tile;
+mod tile_options;
 mod way;
 
+pub use animated::Animated;
 pub use columns::{ColumnHead, Columns};
 pub use describe::describe;
 pub use dots::{Dot, dots};
@@ -35,3 +39,10 @@ pub use shape::{Ink, Outline, Paint, Shape};
 pub use sprites::Sprites;
 pub use thing::{FlowTarget, FlowThing, next_thing};
 pub use tile::Tile;
+
+pub(crate) use layout::{PileScale, rate_words, striped};
+pub(crate) use model::virtual_per_wall;
+pub(crate) use motion::Mover;
+pub(crate) use record::RecordLook;
+pub(crate) use tag_places::TagPlaces;
+pub(crate) use tile::draw_tiles;

@@ -6,13 +6,15 @@ use std::collections::BTreeMap;
 
 /// A part of the picture that keeps its identity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Mover {
+pub(crate) enum Mover {
     Source(Option<KeyId>),
     Band(BandId),
     /// `None` for the lane of all other partitions.
     Lane(Option<u16>),
     Consumer(Option<NodeId>),
     Link(u16, NodeId),
+    /// A part of a drawing, which numbers its parts itself.
+    Part(u32),
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -59,23 +61,26 @@ impl Motion {
 
     /// Nothing moves into a picture that had no lanes, another size, or a distant moment. `speed` is virtual time for
     /// each unit of wall time.
-    pub(super) fn begin(&mut self, size: (f64, f64), now: Micros, speed: f64) {
+    pub(crate) fn begin(&mut self, size: (f64, f64), now: Micros, speed: f64) {
         let virtual_ms = now as f64 / 1_000.0;
         let has_jumped =
             (std::mem::replace(&mut self.virtual_ms, virtual_ms) - virtual_ms).abs() > 1_500.0 * speed.max(1.0);
-        let had_lanes = self.eased.keys().any(|(mover, _)| matches!(mover, Mover::Lane(_)));
+        let had_lanes = self
+            .eased
+            .keys()
+            .any(|(mover, _)| matches!(mover, Mover::Lane(_) | Mover::Part(_)));
         self.is_instant = self.is_still || self.size != size || !had_lanes || has_jumped;
         self.size = size;
     }
 
     /// Forgets the parts that are gone.
-    pub(super) fn end(&mut self) {
+    pub(crate) fn end(&mut self) {
         self.eased.retain(|_, eased| std::mem::take(&mut eased.is_used));
         self.settled.retain(|_, (_, is_used)| std::mem::take(is_used));
     }
 
     /// The last value, unless the new one differs by more than 7 %, and by more than `least`.
-    pub(super) fn settle(&mut self, mover: Mover, value: f64, least: f64) -> f64 {
+    pub(crate) fn settle(&mut self, mover: Mover, value: f64, least: f64) -> f64 {
         let (kept, is_used) = self.settled.entry(mover).or_insert((value, true));
         if self.is_exact || value == 0.0 || *kept == 0.0 || (*kept - value).abs() > least.max(0.07 * value) {
             *kept = value;
@@ -85,7 +90,7 @@ impl Motion {
     }
 
     /// Where that number is on its way to `to`.
-    pub(super) fn ease(&mut self, mover: Mover, name: &'static str, to: f64) -> f64 {
+    pub(crate) fn ease(&mut self, mover: Mover, name: &'static str, to: f64) -> f64 {
         self.ease_from(mover, name, to, to)
     }
 

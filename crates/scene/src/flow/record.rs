@@ -6,7 +6,7 @@ use partitura_run::account::traffic::{RecordId, RouteKey};
 
 /// A band from a source to a lane.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct BandId {
+pub(crate) struct BandId {
     /// `None` for all keys without a row of their own.
     pub(super) source: Option<KeyId>,
     pub(super) key: RouteKey,
@@ -16,15 +16,17 @@ pub(super) struct BandId {
 
 /// What a tile stands for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum TileId {
+pub(crate) enum TileId {
     Record(RecordId),
+    /// One of the tiles that a drawing has for a record.
+    Copy(RecordId, u16),
     /// A key that a person has typed: its hash, and its partition.
     Typed(i32, u16),
 }
 
 /// A station on the way of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Station {
+pub(crate) enum Station {
     /// At its key, where it is made.
     Source,
     /// Sent, but not stored yet.
@@ -36,11 +38,13 @@ pub(super) enum Station {
     Retry(u8),
     RetryDone(u8),
     Dead,
+    /// In a drawing, after that many points of its route.
+    Stop(usize),
 }
 
 /// The state of a record, as its tile shows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum RecordLook {
+pub(crate) enum RecordLook {
     Plain,
     /// It is read, or was read, for the second time.
     Again,
@@ -88,7 +92,7 @@ pub(super) struct FlowRecord {
 impl FlowRecord {
     pub(super) fn subject(&self) -> Option<KeyId> {
         match self.id {
-            TileId::Record((subject, _)) => Some(subject),
+            TileId::Record((subject, _)) | TileId::Copy((subject, _), _) => Some(subject),
             TileId::Typed(..) => None,
         }
     }

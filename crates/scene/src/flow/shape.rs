@@ -172,6 +172,16 @@ pub enum Shape {
     },
 }
 
+impl Shape {
+    /// The place of a text; `None` for all other shapes.
+    pub(crate) fn text_bounds(&self) -> Option<Rect> {
+        match self {
+            Self::Text(label, _) if !label.text.is_empty() => Some(label.bounds()),
+            _ => None,
+        }
+    }
+}
+
 /// A text on the baseline `y`.
 pub(crate) fn words(x: f64, y: f64, size: f64, text: impl Into<String>) -> Label {
     Label::new(x, y, size, LabelTone::Ink, text)

@@ -1,7 +1,6 @@
 //! The records that the eye follows. Each one goes to the place that the run has given it, along its way, and no faster
 //! than can be seen. So it may be a little behind the run, and is never ahead of it.
 
-use super::layout::FlowScene;
 use super::record::{Station, TileId};
 use super::shape::between;
 use super::tile::Tile;
@@ -37,15 +36,26 @@ pub struct Sprites {
 }
 
 impl Sprites {
-    /// Takes the places of a new scene. While the run is paused, a new record is at its place at once.
-    pub fn follow(&mut self, scene: &FlowScene, is_playing: bool) {
-        if std::mem::replace(&mut self.size, scene.columns.size) != self.size {
+    /// Whether they know the last scene, which had that size.
+    pub(crate) fn has_followed(&self, size: (f64, f64)) -> bool {
+        self.size == size
+    }
+
+    /// Takes the places of a new scene. `way_of` has the points that a tile passes from a station to its place.
+    pub(crate) fn follow_tiles(
+        &mut self,
+        size: (f64, f64),
+        tiles: &[Tile],
+        is_playing: bool,
+        way_of: impl Fn(Station, &Tile) -> Vec<Point>,
+    ) {
+        if std::mem::replace(&mut self.size, size) != self.size {
             self.all.clear();
         }
         let usual_speed = self.size.0 / CROSSING_MS;
         let mut before = std::mem::take(&mut self.all);
         // The records of one batch set off one after the other, the oldest first.
-        let mut tiles: Vec<&Tile> = scene.travellers().collect();
+        let mut tiles: Vec<&Tile> = tiles.iter().filter(|tile| tile.record.travels).collect();
         tiles.sort_by(|a, b| b.record.came.1.total_cmp(&a.record.came.1));
         let mut set_off: BTreeMap<u16, f64> = BTreeMap::new();
         for tile in tiles {
@@ -59,7 +69,7 @@ impl Sprites {
                             sprite.wait_ms = std::mem::replace(wait_ms, *wait_ms + BATCH_GAP_MS);
                         }
                         // It may not have reached its last place, which is no part of its way any more.
-                        let next = scene.way(from, tile);
+                        let next = way_of(from, tile);
                         let passed = sprite.way.back().copied().unwrap_or(sprite.at).x;
                         let is_ahead = |point: &Point| from != Station::Producer || point.x > passed;
                         sprite.way.extend(next.into_iter().filter(is_ahead));
@@ -73,7 +83,7 @@ impl Sprites {
                 None => {
                     let travels = is_playing || matches!(record.id, TileId::Typed(..));
                     let mut way: VecDeque<Point> = if travels {
-                        scene.way(record.came.0, tile).into()
+                        way_of(record.came.0, tile).into()
                     } else {
                         VecDeque::new()
                     };
@@ -95,7 +105,7 @@ impl Sprites {
         }
         let leaving = before
             .into_iter()
-            .filter(|(id, sprite)| matches!(id, TileId::Record(_)) && !sprite.way.is_empty());
+            .filter(|(id, sprite)| !matches!(id, TileId::Typed(..)) && !sprite.way.is_empty());
         self.all.extend(leaving.map(|(id, sprite)| {
             (
                 id,
@@ -129,7 +139,7 @@ impl Sprites {
 
     /// Forgets where they were, for a run that has jumped.
     pub fn clear(&mut self) {
-        self.all.clear();
+        *self = Self::default();
     }
 
     /// Those in flight, each where it is now. The named ones are last, so that they are in front.

@@ -14,7 +14,9 @@ use partitura_run::{Run, Side};
 use std::rc::Rc;
 
 /// The room for the picture in a window of 1440 × 900.
-const WIDE: (f64, f64) = (1050.0, 600.0);
+pub(crate) const WIDE: (f64, f64) = (1050.0, 600.0);
+/// The room for the picture in windows of 1440 × 900, 1280 × 720 and 390 × 844, and on a slide.
+pub(crate) const SIZES: [(f64, f64); 4] = [WIDE, (890.0, 430.0), (390.0, 320.0), (700.0, 270.0)];
 
 /// The run of a link, outside of its lesson.
 pub(crate) fn open(link: &str, at_us: Micros) -> Playback {
@@ -39,7 +41,7 @@ pub(crate) fn open_step(id: &str, step: usize, at_us: Micros) -> Playback {
     playback
 }
 
-fn go_to(playback: &mut Playback, at_us: Micros) {
+pub(crate) fn go_to(playback: &mut Playback, at_us: Micros) {
     arrive(playback);
     playback.execute(Intent::GoTo(at_us));
     arrive(playback);

@@ -3,7 +3,10 @@
 use crate::brokers::focus::FocusStep;
 use crate::brokers::geometry::Rect;
 use crate::destination::Destination;
+use crate::menu::parts::SystemPart;
+use partitura_engine::base::BrokerId;
 use partitura_run::RecordName;
+use partitura_run::view_id::ViewId;
 
 /// What a click does.
 #[derive(Debug, Clone, PartialEq)]
@@ -18,6 +21,12 @@ pub enum FlowTarget {
     Record(RecordName),
     /// Leads to another view.
     Elsewhere(Destination),
+    /// Opens the menu of the broker.
+    Broker(BrokerId),
+    /// Opens the menu of a part around Kafka. Its first entry leads to the view, if there is one.
+    Part(SystemPart, Option<ViewId>),
+    /// The thing only has a tooltip.
+    Nothing,
 }
 
 /// A thing that can be clicked, or chosen with the keyboard.

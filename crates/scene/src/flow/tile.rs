@@ -14,6 +14,8 @@ pub struct Tile {
     pub(super) callout: Option<(Rect, String)>,
     /// It has no place of its own, and vanishes into the bar of a pile.
     pub(super) merges: bool,
+    /// In a drawing, the points that it has passed.
+    pub(super) route: Vec<Point>,
 }
 
 /// The opacity of a record that is not of the story.
@@ -42,6 +44,7 @@ impl Tile {
             rect,
             callout: None,
             merges: false,
+            route: Vec::new(),
         }
     }
 
@@ -179,9 +182,11 @@ impl Tile {
             (Rect { x, y, ..frame }, text.clone())
         });
         Self {
+            record: self.record.clone(),
             rect: moved(&self.rect),
             callout,
-            ..self.clone()
+            merges: self.merges,
+            route: Vec::new(),
         }
     }
 }
@@ -200,7 +205,7 @@ pub(super) fn ordinal(rank: usize) -> String {
 
 /// Draws tiles without their names. However many plain ones there are, they are one path for each colour, and one text
 /// for each row.
-pub(super) fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shape> {
+pub(crate) fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shape> {
     let mut paths: BTreeMap<_, PathData> = BTreeMap::new();
     let mut rows: Vec<Shape> = Vec::new();
     for (tile, look) in tiles.clone().filter_map(|tile| Some((tile, tile.plain_look()?))) {

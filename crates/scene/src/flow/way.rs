@@ -39,7 +39,7 @@ impl FlowScene {
                     .bands
                     .iter()
                     .find(|band| band.id.is_none() && self.lanes[band.lane].partition == Some(record.partition)),
-                TileId::Record(_) => self.band_of(record.subject(), record.key, record.partition),
+                _ => self.band_of(record.subject(), record.key, record.partition),
             };
             let points = band
                 .into_iter()

@@ -17,7 +17,7 @@ pub struct Pointed {
     pub labels: Vec<(Tagged, String)>,
     /// Labels in the view of the logs: partition, offset, and the text while it is shown.
     pub offsets: Vec<(u16, u64, Option<String>)>,
-    /// The parts in the view of the system, each with its label while that is shown.
+    /// The parts of a drawing that it points at now, each with its label.
     pub parts: Vec<(String, Option<String>)>,
     /// The panel *Read*.
     pub page: bool,
@@ -119,10 +119,10 @@ pub fn pointed(
         if let lesson::Target::Offset(of, offset) = target {
             found.offsets.push((row(of), *offset, label.clone()));
         }
-        match target {
-            lesson::Target::Part(name) => found.parts.push((name.clone(), label.clone())),
-            lesson::Target::Broker(number) => found.parts.push((format!("broker {number}"), label.clone())),
-            _ => {}
+        if let lesson::Target::Part(name) = target
+            && during.contains(&view.now_us)
+        {
+            found.parts.push((name.clone(), label.clone()));
         }
         found.labels.extend(tagged.zip(label));
     }

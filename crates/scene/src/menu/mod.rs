@@ -4,6 +4,7 @@
 mod brokers;
 mod groups;
 pub mod more;
+pub mod parts;
 
 use crate::brokers::Target;
 use crate::destination::Destination;
@@ -104,8 +105,7 @@ pub(super) fn act(command: Command) -> Entry {
 impl Entry {
     /// Adds a sentence to the hint.
     pub(super) fn also(mut self, sentence: &str) -> Self {
-        self.note.push(' ');
-        self.note.push_str(sentence);
+        self.note = format!("{} {sentence}", self.note).trim_end().to_owned();
         self
     }
 

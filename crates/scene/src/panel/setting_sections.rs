@@ -335,7 +335,7 @@ pub fn others(view_id: ViewId) -> impl Iterator<Item = (&'static str, Vec<&'stat
 
 fn own(view_id: ViewId) -> &'static [Section] {
     match view_id {
-        ViewId::System => &SYSTEM,
+        _ if view_id.main_view() == ViewId::System => &SYSTEM,
         ViewId::Log => &LOG,
         ViewId::Groups => &GROUPS,
         ViewId::Retries => &RETRIES,

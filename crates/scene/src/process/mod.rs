@@ -6,6 +6,7 @@ use crate::brokers::label::LabelTone;
 use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView};
+use partitura_engine::sim::World;
 use partitura_engine::sim::{Command, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_run::trouble::is_cut_off;
@@ -87,6 +88,11 @@ impl From<WorkerState> for ProcessStatus {
 }
 
 impl ProcessStatus {
+    /// The state of a node's process. One that has never started counts as stopped.
+    pub fn of(node: NodeId, world: &World) -> Self {
+        world.process_of(node).map_or(Self::Stopped, Self::from)
+    }
+
     /// The process comes first, then the network, then the registration. `view` has the cuts of the network.
     pub fn from_broker(broker: &BrokerView, view: &ClusterView) -> Self {
         match Self::from(broker.process) {

@@ -14,3 +14,7 @@ mod service;
 mod topics;
 
 pub use scene::SystemScene;
+
+pub(crate) fn draw(sheet: &mut crate::drawing::sheet::Sheet) {
+    sheet.nothing_to_show("The map");
+}

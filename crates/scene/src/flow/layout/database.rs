@@ -4,6 +4,7 @@ use super::FlowScene;
 use super::pile::striped;
 use super::tail::left_edge;
 use crate::brokers::geometry::{Point, Rect};
+use crate::drawing::symbols::cylinder_paths;
 use crate::flow::model::FlowDatabase;
 use crate::flow::shape::{Ink, PathData, words_at};
 use partitura_run::format::grouped;
@@ -17,26 +18,18 @@ impl FlowScene {
         );
         let body = Rect::new(left, y - height / 2.0, columns.tail.1 - left, height);
         let (x, bow) = (body.centre().x, 0.1 * body.w);
-        let cylinder = |top: f64| {
-            let mut path = PathData::default();
-            path.add('M', &[body.x, top]).add('V', &[body.bottom()]);
-            path.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.right(), body.bottom()])
-                .add('V', &[top]);
-            path.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.x, top]);
-            path
-        };
-        let mut whole = cylinder(body.y);
-        whole.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.right(), body.y]);
+        let [side, whole] = cylinder_paths(body, bow, body.y);
         let mut lines = PathData::default();
         for card in &self.cards {
             lines.add_curve(Point::new(card.rect.right(), card.rect.centre().y), Point::new(left, y));
         }
         let level = (effects.applied as f64 / (*sent).max(1) as f64).min(1.0);
+        let [filled, _] = cylinder_paths(body, bow, body.bottom() - level * body.h);
         let text = |y: f64, size: f64, text: String| words_at(x, y, size, text).middle().fit(body.w + 8.0);
         let mut shapes = vec![
             Ink::Edge.stroke(1.5).path(lines),
-            Ink::Panel.fill().path(cylinder(body.y)),
-            Ink::Ok.fill().faded(0.2).path(cylinder(body.bottom() - level * body.h)),
+            Ink::Panel.fill().path(side),
+            Ink::Ok.fill().faded(0.2).path(filled),
             Ink::Soft.stroke(1.5).path(whole),
             Ink::Text.text(
                 text(

@@ -19,7 +19,7 @@ pub(super) use bands::PlacedBand;
 pub(super) use cards::PlacedCard;
 pub(super) use lanes::PlacedLane;
 pub(super) use links::PlacedLink;
-pub(super) use pile::striped;
+pub(crate) use pile::{PileScale, striped};
 pub(super) use side_lanes::PlacedSideLane;
 
 use super::columns::{ColumnHead, Columns};
@@ -29,6 +29,7 @@ use super::record::{RecordLook, Station, TileId};
 use super::shape::Shape;
 use super::thing::{FlowTarget, FlowThing};
 use super::tile::{Tile, draw_tiles};
+use super::{Animated, Sprites};
 use crate::brokers::geometry::Rect;
 use partitura_run::format::rate;
 use std::rc::Rc;
@@ -120,20 +121,6 @@ impl FlowScene {
         self.tiles.iter().filter(|tile| tile.record.travels)
     }
 
-    /// The chosen travellers at their places: first the records and their own names, then the labels of a lesson.
-    pub fn draw_travellers(&self, is_chosen: impl Fn(&Tile) -> bool) -> [Rc<[Shape]>; 2] {
-        let tiles: Vec<&Tile> = self
-            .travellers()
-            .filter(|tile| !tile.merges && is_chosen(tile))
-            .collect();
-        let names = |is_label: bool| {
-            let named = tiles.iter().filter(move |tile| tile.has_label() == is_label);
-            named.flat_map(|tile| tile.name_shapes())
-        };
-        let records = draw_tiles(tiles.iter().copied());
-        [records.into_iter().chain(names(false)).collect(), names(true).collect()]
-    }
-
     fn add_layer(&mut self, id: impl Into<String>, shapes: Vec<Shape>) {
         let (id, shapes) = (id.into(), shapes.into());
         self.layers.push(Layer { id, shapes });
@@ -186,8 +173,24 @@ impl FlowScene {
     }
 }
 
+impl Animated for FlowScene {
+    fn size(&self) -> (f64, f64) {
+        self.columns.size
+    }
+
+    fn tiles(&self) -> &[Tile] {
+        &self.tiles
+    }
+
+    fn lead(&self, sprites: &mut Sprites, is_playing: bool) {
+        sprites.follow_tiles(self.columns.size, &self.tiles, is_playing, |from, tile| {
+            self.way(from, tile)
+        });
+    }
+}
+
 /// `600/s`. It has two figures that count, because it is a measurement.
-pub(super) fn rate_words(per_s: f64) -> String {
+pub(crate) fn rate_words(per_s: f64) -> String {
     if 0.05 < per_s && per_s < 0.95 {
         return format!("{per_s:.1}/s");
     }

@@ -9,16 +9,16 @@ use std::collections::BTreeMap;
 /// The length of a pile for each number of records. All lanes have the same scale, and it never changes while the run
 /// plays, so a pile that grows is seen to grow.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(in crate::flow) struct PileScale {
+pub(crate) struct PileScale {
     /// The number of records that have tiles.
-    pub(in crate::flow) tiles: u64,
+    pub(crate) tiles: u64,
     pitch: f64,
     /// The length that the bar comes near to, and the number of records that fills half of it.
     bar: (f64, f64),
 }
 
 impl PileScale {
-    pub(super) fn new(room: f64, tile_width: f64, half_lag: f64) -> Self {
+    pub(crate) fn new(room: f64, tile_width: f64, half_lag: f64) -> Self {
         let pitch = tile_width + 3.0;
         let tiles = ((0.3 * room / pitch) as u64).clamp(1, FlowLane::TILES);
         let bar = ((room - tiles as f64 * pitch).max(1.0), half_lag);
@@ -26,13 +26,13 @@ impl PileScale {
     }
 
     /// It grows with each record, and never reaches the end of the lane.
-    pub(in crate::flow) fn length(&self, records: u64) -> f64 {
+    pub(crate) fn length(&self, records: u64) -> f64 {
         let pressed = records.saturating_sub(self.tiles) as f64;
         records.min(self.tiles) as f64 * self.pitch + self.bar.0 * pressed / (pressed + self.bar.1)
     }
 
     /// The distance from the front to the centre of the record that has that many in front of it.
-    pub(super) fn centre(&self, in_front: u64) -> f64 {
+    pub(crate) fn centre(&self, in_front: u64) -> f64 {
         self.length(in_front) + self.pitch / 2.0
     }
 
@@ -82,7 +82,7 @@ impl PileScale {
 }
 
 /// A bar of records that have no colours of their own.
-pub(in crate::flow) fn striped(rect: Rect, ink: Ink) -> Vec<Shape> {
+pub(crate) fn striped(rect: Rect, ink: Ink) -> Vec<Shape> {
     let mut path = PathData::default();
     for stripe in 0..(rect.w / 5.0).ceil() as usize {
         let near = 5.0 * stripe as f64;

@@ -5,11 +5,10 @@ use crate::brokers::Target;
 use crate::brokers::geometry::Rect;
 use crate::flow::columns::Columns;
 use crate::flow::record::{RecordLook, Station};
-use crate::flow::shape::{Ink, Shape, words_at};
-use crate::flow::tile::{NAME_SIZE, Tile};
+use crate::flow::shape::{Ink, Shape};
+use crate::flow::tag_places::{TAG_HEIGHT, TagPlaces};
+use crate::flow::tile::Tile;
 use partitura_engine::base::NodeId;
-
-const HEIGHT: f64 = 19.0;
 
 impl FlowScene {
     /// The places of all texts of the layers and of the labels.
@@ -19,11 +18,7 @@ impl FlowScene {
             .iter()
             .flat_map(|layer| layer.shapes.iter())
             .chain(&self.labels);
-        let text = |shape: &Shape| match shape {
-            Shape::Text(label, _) if !label.text.is_empty() => Some(label.bounds()),
-            _ => None,
-        };
-        shapes.filter_map(text).collect()
+        shapes.filter_map(Shape::text_bounds).collect()
     }
 
     pub(super) fn draw_tags(&mut self) {
@@ -41,7 +36,8 @@ impl FlowScene {
                 .filter(|tile| has_name(tile))
                 .map(|tile| tile.rect.inset(-3.0)),
         );
-        let (size, most) = (self.columns.size, (0.45 * self.columns.size.0).min(250.0));
+        let (size, top) = (self.columns.size, Columns::HEAD - 4.0);
+        let mut places = TagPlaces::new(Rect::new(0.0, top, size.0, size.1 - top), taken);
         // The list of the records that were read has their names.
         let list = if model.tail.is_some() {
             self.columns.tail.0
@@ -57,10 +53,7 @@ impl FlowScene {
                 (None, Some((_, left))) if is_blocking => left.clone(),
                 (None, _) => continue,
             };
-            let label = words_at(0.0, 0.0, NAME_SIZE, text).strong().fit(most);
-            let near = tile.rect.inset(if timer.is_some() { -10.0 } else { -5.0 });
-            let frame = find_place(near, label.width() + 8.0, true, size, &mut taken);
-            tile.callout = Some((frame, label.text));
+            places.call_out(tile, text);
         }
         for (target, label) in &model.pointed {
             let Some(rect) = self.target_rect(*target) else {
@@ -77,27 +70,16 @@ impl FlowScene {
                     .extend((!is_troubled).then(|| Ink::Focus.stroke(2.0).rect(rect.inset(-3.0), 12.0)));
                 continue;
             };
-            let label = words_at(0.0, 0.0, NAME_SIZE, text).strong().fit(most);
-            let (width, is_thin_lane) = (label.width() + 10.0, rect.x == self.columns.lane.0 && rect.h < 40.0);
+            let (width, is_thin_lane) = (places.label_width(text), rect.x == self.columns.lane.0 && rect.h < 40.0);
             // Above a thin lane is the next one.
             let inside = Rect::new(
                 rect.x + if self.columns.is_narrow { 30.0 } else { 56.0 },
-                rect.centre().y + HEIGHT / 2.0,
+                rect.centre().y + TAG_HEIGHT / 2.0,
                 width,
                 0.0,
             );
-            let frame = find_place(
-                if is_thin_lane { inside } else { rect.inset(5.0) },
-                width,
-                false,
-                size,
-                &mut taken,
-            );
-            let at = frame.centre();
-            self.labels.extend([
-                Ink::Focus.fill().rect(frame, 9.0),
-                Ink::Paper.text(words_at(at.x, at.y, NAME_SIZE, label.text).strong().middle()),
-            ]);
+            self.labels
+                .extend(places.label(if is_thin_lane { inside } else { rect.inset(5.0) }, text));
         }
     }
 
@@ -117,39 +99,4 @@ impl FlowScene {
             _ => None,
         }
     }
-}
-
-/// The free place for a frame that is nearest to the upper edge of a thing, or else to its lower edge.
-fn find_place(near: Rect, width: f64, has_stem: bool, size: (f64, f64), taken: &mut Vec<Rect>) -> Rect {
-    let place = |rows: i32, sideways: i32, is_below: bool| {
-        let away = 7.0 * f64::from(rows);
-        let y = if is_below {
-            near.bottom() + away
-        } else {
-            near.y - HEIGHT - away
-        };
-        let x = near.centre().x - width / 2.0 + f64::from(sideways) * (width / 4.0).max(12.0);
-        // A name without a line must not lose its thing.
-        let cost = away * if has_stem { 1.0 } else { 2.0 }
-            + 9.0 * f64::from(sideways.abs())
-            + if is_below { 5.0 } else { 0.0 };
-        (cost, Rect::new(x.min(size.0 - width - 2.0).max(2.0), y, width, HEIGHT))
-    };
-    let all = (0..16).flat_map(|rows| {
-        (-4..=4).flat_map(move |sideways| [false, true].map(|is_below| place(rows, sideways, is_below)))
-    });
-    let mut places: Vec<(f64, Rect)> = all
-        .filter(|(_, frame)| frame.y >= Columns::HEAD - 4.0 && frame.bottom() <= size.1)
-        .collect();
-    let beside = Rect::new(near.x - width - 2.0, near.centre().y - HEIGHT / 2.0, width, HEIGHT);
-    places.extend((has_stem && beside.x >= 0.0).then_some((20.0, beside)));
-    places.sort_by(|a, b| a.0.total_cmp(&b.0));
-    let free = places
-        .iter()
-        .find(|(_, frame)| !taken.iter().any(|other| other.overlaps(&frame.inset(-1.0))));
-    let frame = free
-        .or(places.first())
-        .map_or(place(0, 0, false).1, |(_, frame)| *frame);
-    taken.push(frame);
-    frame
 }

@@ -237,7 +237,7 @@ fn pointed(pointed: &Pointed) -> Vec<(Target, Option<String>)> {
 }
 
 /// Virtual time for each unit of wall time. The full speed counts as a hundred times the real one.
-fn virtual_per_wall(speed: Speed) -> f64 {
+pub(crate) fn virtual_per_wall(speed: Speed) -> f64 {
     match speed {
         Speed::Permille(permille) => f64::from(permille.max(1)) / 1_000.0,
         Speed::Max => 100.0,

@@ -5,9 +5,6 @@ use crate::brokers::geometry::Rect;
 use crate::flow::record::TileId;
 use partitura_lesson::{BUILT_IN, Scenario};
 
-/// The room for the picture in windows of 1440 × 900, 1280 × 720 and 390 × 844, and on a slide.
-const SIZES: [(f64, f64); 4] = [WIDE, (890.0, 430.0), (390.0, 320.0), (700.0, 270.0)];
-
 fn faults(scene: &FlowScene) -> Vec<String> {
     let mut faults = Vec::new();
     let sheet = Rect::new(0.0, 0.0, scene.columns.size.0, scene.columns.size.1);

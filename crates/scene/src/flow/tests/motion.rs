@@ -10,7 +10,7 @@ fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: 
         go_to(playback, playback.run().now() + frame_us);
         wall_ms += 100.0;
         let scene = FlowScene::new(&model_with(playback, WIDE, None), motion.at(wall_ms, false, true));
-        sprites.follow(&scene, true);
+        scene.lead(&mut sprites, true);
         for _ in 0..5 {
             sprites.advance(20.0);
             let at_rest = scene.travellers().filter(|tile| !sprites.is_in_flight(tile)).cloned();

@@ -1,0 +1,33 @@
+//! The table of the pictures.
+
+use super::sheet::Sheet;
+use crate::system;
+use partitura_engine::sim::World;
+use partitura_run::view_id::ViewId;
+
+/// A picture of the view *System*.
+pub struct Picture {
+    /// Its view, which has its name.
+    pub view: ViewId,
+    /// What it shows, as a tooltip and for screen readers.
+    pub about: &'static str,
+    /// Whether a run has the parts that it shows.
+    pub applies: fn(&World) -> bool,
+    pub(super) draw: fn(&mut Sheet),
+}
+
+/// All pictures, the map first.
+pub const PICTURES: &[Picture] = &[Picture {
+    view: ViewId::System,
+    about: "The map of all parts, from the producers to the last reader",
+    applies: |_| true,
+    draw: system::draw,
+}];
+
+impl Picture {
+    /// The picture of a view; the map for a view without one.
+    pub fn of(view: ViewId) -> &'static Self {
+        let own = PICTURES.iter().find(|picture| picture.view == view);
+        own.unwrap_or(&PICTURES[0])
+    }
+}

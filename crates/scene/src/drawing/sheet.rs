@@ -1,0 +1,175 @@
+//! A drawing while it is made: what it is drawn from, and how a picture adds to it.
+
+use super::{Drawing, DrawingRequest};
+use crate::brokers::geometry::{Point, Rect};
+use crate::flow::Shape;
+use crate::flow::shape::words_at;
+use crate::flow::{FlowTarget, FlowThing, Ink, Layer, Motion, Mover, Tile, virtual_per_wall};
+use crate::shown::ShownRun;
+use crate::trouble_marks::TroubleMark;
+use partitura_engine::base::{KeyId, Micros};
+use partitura_engine::sim::Focus;
+use partitura_run::account::traffic::RecordId;
+use partitura_run::playback::Playback;
+use partitura_run::{RecordName, Run};
+
+/// A drawing while it is made. All places are in CSS pixels.
+pub(crate) struct Sheet<'r> {
+    pub(crate) playback: &'r Playback,
+    pub(crate) run: &'r Run,
+    /// The topic and the group that are shown.
+    pub(crate) world: Focus<'r>,
+    pub(crate) shown: &'r ShownRun,
+    pub(crate) now: Micros,
+    /// Virtual time for each unit of wall time.
+    pub(crate) speed: f64,
+    /// The room for the picture.
+    pub(crate) size: (f64, f64),
+    /// The font size of details. Names are a little larger.
+    pub(crate) font: f64,
+    /// The records of the story, each with its name if that is shown now.
+    pub(crate) named: Vec<(RecordId, Option<String>)>,
+    /// The keys that stand out. If there are none, all keys are equal.
+    story_keys: Vec<KeyId>,
+    pub(super) drawing: Drawing,
+    motion: &'r mut Motion,
+}
+
+impl<'r> Sheet<'r> {
+    pub(super) fn new(request: DrawingRequest<'r>, motion: &'r mut Motion) -> Self {
+        let DrawingRequest {
+            playback, shown, size, ..
+        } = request;
+        let run = playback.runs().or_left(request.side);
+        let (speed, texts) = (virtual_per_wall(playback.speed_now()), run.focus().world().dictionary());
+        motion.begin(size, run.now(), speed);
+        let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
+        let followed = request.record.map(|name| (name, Some(name.words())));
+        let pointed = shown.pointed.records.iter().map(|(name, label)| (name, label.clone()));
+        let mut named: Vec<(RecordId, Option<String>)> = Vec::new();
+        for (id, label) in pointed
+            .chain(followed)
+            .filter_map(|(name, label)| Some((id(name)?, label)))
+        {
+            // A step can give a record one label after the other.
+            match named.iter_mut().find(|(other, _)| *other == id) {
+                Some((_, known)) => *known = known.take().or(label),
+                None => named.push((id, label)),
+            }
+        }
+        let step = playback.step().filter(|_| playback.is_lesson());
+        let of_step = step.into_iter().flat_map(|step| &step.highlight);
+        let of_step = of_step.filter_map(|pointer| texts.find_key(pointer.target.key()?));
+        Self {
+            playback,
+            run,
+            world: run.focus(),
+            shown,
+            now: run.now(),
+            speed,
+            size,
+            font: (size.0 / 62.0).min(size.1 / 32.0).clamp(11.0, 15.0),
+            story_keys: of_step.chain(named.iter().map(|(id, _)| id.0)).collect(),
+            named,
+            drawing: Drawing {
+                size,
+                mark: TroubleMark::from_worst(&shown.marked_troubles()),
+                ..Drawing::default()
+            },
+            motion,
+        }
+    }
+
+    pub(super) fn finish(mut self) -> Drawing {
+        self.draw_marks();
+        self.motion.end();
+        self.drawing
+    }
+
+    /// Whether the room is that of a phone.
+    pub(crate) fn is_narrow(&self) -> bool {
+        self.size.0 < 560.0
+    }
+
+    /// Makes the picture at least this high. The page scrolls if its room is lower.
+    pub(crate) fn grow_to(&mut self, height: f64) {
+        self.drawing.size.1 = self.drawing.size.1.max(height.ceil());
+    }
+
+    /// Whether the key is not of the story, and steps back.
+    pub(crate) fn is_quiet(&self, subject: KeyId) -> bool {
+        !self.story_keys.is_empty() && !self.story_keys.contains(&subject)
+    }
+
+    /// Adds shapes in front of all earlier ones. The id is the same from one moment to the next, and no other layer
+    /// has it. A layer that has not changed is not drawn again.
+    pub(crate) fn layer(&mut self, id: impl Into<String>, shapes: Vec<Shape>) {
+        let (id, shapes) = (id.into(), shapes.into());
+        self.drawing.layers.push(Layer { id, shapes });
+    }
+
+    /// Lets a step mark that place, by the name that a lesson writes: `part db`, `partition 2`, `consumer 1`.
+    pub(crate) fn target(&mut self, name: impl Into<String>, rect: Rect) {
+        self.drawing.targets.push((name.into(), rect));
+    }
+
+    /// A part that a step can mark as `part NAME`, and that has `part-NAME` as its id. `words` are a sentence for its
+    /// tooltip and for the description. `click` says what a click does.
+    pub(crate) fn part(&mut self, name: &str, rect: Rect, words: String, click: FlowTarget) {
+        self.target(format!("part {name}"), rect);
+        self.say(words.clone());
+        self.thing(format!("part-{name}"), rect, words, click);
+    }
+
+    /// Something that can be clicked, or only has a tooltip. No other thing has its id.
+    pub(crate) fn thing(&mut self, id: String, rect: Rect, words: String, target: FlowTarget) -> &mut FlowThing {
+        let place = self.drawing.things.len();
+        self.drawing.things.push(FlowThing {
+            id,
+            target,
+            rect,
+            words,
+            value: None,
+        });
+        &mut self.drawing.things[place]
+    }
+
+    /// Adds a sentence to the picture in words.
+    pub(crate) fn say(&mut self, sentence: impl Into<String>) {
+        self.drawing.sentences.push(sentence.into());
+    }
+
+    /// The tile of a record, with the letter and the colour of its key. A record of the story has a frame and a name.
+    /// `copy` tells apart several tiles of one record, such as its row and its event.
+    pub(crate) fn tile(&self, record: RecordId, copy: u16, rect: Rect) -> Tile {
+        let tile = Tile::from_record(record, copy, self.shown.palette.mark(record.0), rect);
+        match self.named.iter().find(|(id, _)| *id == record) {
+            Some((_, label)) => tile.named(label.clone().unwrap_or_default()),
+            None => tile.quiet_if(self.is_quiet(record.0)),
+        }
+    }
+
+    /// Adds a tile that keeps its identity: it travels along its route, and glides when its place changes. Tiles that
+    /// never move are cheaper in a layer (`draw_tiles`), but have no name there.
+    pub(crate) fn record(&mut self, tile: Tile) {
+        self.drawing.tiles.push(tile);
+    }
+
+    /// Where a number of a part is on its way to `to`. So a change of the layout is a short movement.
+    pub(crate) fn ease(&mut self, part: u32, name: &'static str, to: f64) -> f64 {
+        self.motion.ease(Mover::Part(part), name, to)
+    }
+
+    /// The last value of a measured number, unless the new one differs by more than 7 % and by more than `least`.
+    pub(crate) fn settle(&mut self, part: u32, value: f64, least: f64) -> f64 {
+        self.motion.settle(Mover::Part(part), value, least)
+    }
+
+    /// A sentence in place of the picture.
+    pub(crate) fn nothing_to_show(&mut self, sentence: &str) {
+        let centre = Point::new(self.size.0 / 2.0, self.size.1 / 2.0);
+        let label = words_at(centre.x, centre.y, self.font, sentence).middle();
+        self.layer("nothing", vec![Ink::Soft.text(label.fit(self.size.0 - 8.0))]);
+        self.say(sentence);
+    }
+}

@@ -1,0 +1,89 @@
+//! The shapes that say what a part is, and how it is doing. They are the same in all pictures.
+
+use crate::brokers::geometry::{Point, Rect};
+use crate::flow::shape::PathData;
+use crate::flow::{Ink, Shape};
+use partitura_run::trouble::Severity;
+
+/// The box of a part. One that is down is dashed, and has a cross on its corner.
+pub(crate) fn card(rect: Rect, is_down: bool, trouble: Option<Severity>) -> Vec<Shape> {
+    let paint = match (is_down, trouble) {
+        (true, _) => Ink::Paper.fill().edged(Ink::Bad, 1.5).dashed(),
+        (false, Some(severity)) => Ink::Panel.fill().edged(severity.into(), 2.0),
+        (false, None) => Ink::Panel.fill().edged(Ink::Edge, 1.0),
+    };
+    let mut shapes = vec![paint.rect(rect, 11.0)];
+    if is_down {
+        shapes.extend(cross_sign(Point::new(rect.right() - 4.0, rect.y + 4.0), 9.0, Ink::Bad));
+    }
+    shapes
+}
+
+/// The ground of a partition. Its trouble tints it.
+pub(crate) fn lane(rect: Rect, trouble: Option<Severity>) -> Vec<Shape> {
+    let corner = (0.25 * rect.h).min(9.0);
+    let tint = |severity: Severity| {
+        let ink = Ink::from(severity);
+        [
+            ink.fill().faded(0.14).rect(rect, corner),
+            ink.stroke(1.5).rect(rect, corner),
+        ]
+    };
+    let ground = Ink::Cell.fill().rect(rect, corner);
+    [ground].into_iter().chain(trouble.into_iter().flat_map(tint)).collect()
+}
+
+/// A disc with a cross: it has failed, or is refused.
+pub(crate) fn cross_sign(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
+    let cross = PathData::cross(centre, 0.38 * radius);
+    [disc(centre, radius, ink), Ink::Paper.stroke(0.22 * radius).path(cross)]
+}
+
+/// A disc with a tick: it has succeeded.
+pub(crate) fn tick_sign(centre: Point, radius: f64) -> [Shape; 2] {
+    let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
+    let tick = PathData::lines(&[at(-0.45, 0.05), at(-0.12, 0.38), at(0.45, -0.32)]);
+    [
+        disc(centre, radius, Ink::Ok),
+        Ink::Paper.stroke(0.22 * radius).path(tick),
+    ]
+}
+
+fn disc(centre: Point, radius: f64, ink: Ink) -> Shape {
+    ink.fill().edged(Ink::Paper, 1.0).circle(centre, radius)
+}
+
+/// A ring of which that share is left, for a timeout.
+pub(crate) fn ring(centre: Point, radius: f64, left: f64, ink: Ink) -> [Shape; 2] {
+    let width = (0.3 * radius).max(2.0);
+    let rest = ink.stroke(width).path(PathData::arc(centre, radius, left));
+    [Ink::Line.stroke(width).circle(centre, radius), rest]
+}
+
+/// The side of a cylinder from `top` down, and the whole cylinder with its lid. It bulges by `bow` above and below.
+pub(crate) fn cylinder_paths(body: Rect, bow: f64, top: f64) -> [PathData; 2] {
+    let mut side = PathData::default();
+    side.add('M', &[body.x, top]).add('V', &[body.bottom()]);
+    side.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.right(), body.bottom()])
+        .add('V', &[top]);
+    side.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.x, top]);
+    let mut whole = side.clone();
+    whole.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.right(), top]);
+    [side, whole]
+}
+
+/// A database that fills the rectangle, and the free room on its side.
+pub(crate) fn cylinder(rect: Rect, is_down: bool) -> (Vec<Shape>, Rect) {
+    let bow = (0.08 * rect.w).min(0.1 * rect.h).min(14.0);
+    let body = Rect::new(rect.x, rect.y + bow, rect.w, rect.h - 2.0 * bow);
+    let [side, whole] = cylinder_paths(body, bow, body.y);
+    let edge = if is_down { Ink::Bad } else { Ink::Soft };
+    let mut shapes = vec![
+        Ink::Panel.fill().path(side),
+        edge.stroke(1.5).dashed_if(is_down).path(whole),
+    ];
+    if is_down {
+        shapes.extend(cross_sign(Point::new(rect.right() - 4.0, body.y), 9.0, Ink::Bad));
+    }
+    (shapes, Rect::new(body.x, body.y + bow, body.w, body.h - bow))
+}

@@ -1,0 +1,115 @@
+//! Each step that shows a drawing, at each size: no two texts overlap, and all that the step marks is in view.
+
+use super::*;
+use crate::flow::Ink;
+use crate::flow::tests::{SIZES, go_to, open_step};
+use partitura_lesson::{BUILT_IN, Scenario};
+use std::collections::BTreeSet;
+
+/// The picture of that view, for a room of that size.
+pub(crate) fn drawing(playback: &Playback, view: ViewId, size: (f64, f64)) -> Drawing {
+    let shown = ShownRun::from_playback(playback, Side::Left, playback.is_lesson(), &ShownRun::default());
+    let request = DrawingRequest {
+        view,
+        playback,
+        side: Side::Left,
+        shown: &shown,
+        size,
+        record: None,
+    };
+    Drawing::new(request, &mut Motion::default())
+}
+
+impl Drawing {
+    /// The place of a target, such as `part db`.
+    pub(crate) fn place_of(&self, target: &str) -> Option<Rect> {
+        self.targets
+            .iter()
+            .find(|(name, _)| name == target)
+            .map(|(_, rect)| *rect)
+    }
+
+    /// The thing with that id.
+    pub(crate) fn thing(&self, id: &str) -> &FlowThing {
+        let found = self.things.iter().find(|thing| thing.id == id);
+        found.unwrap_or_else(|| {
+            panic!(
+                "no {id} in {:?}",
+                self.things.iter().map(|one| &one.id).collect::<Vec<_>>()
+            )
+        })
+    }
+
+    /// Texts that overlap or are cut off, and ids that occur twice.
+    pub(crate) fn faults(&self) -> Vec<String> {
+        let (mut faults, sheet) = (Vec::new(), Rect::new(0.0, 0.0, self.size.0, self.size.1));
+        let shapes = self
+            .layers
+            .iter()
+            .flat_map(|layer| layer.shapes.iter())
+            .chain(&self.labels);
+        let text = |shape: Shape| match shape {
+            Shape::Text(label, ink) if ink != Ink::OnKey && !label.text.is_empty() => {
+                Some((label.bounds(), label.text))
+            }
+            _ => None,
+        };
+        let names = self.tiles.iter().flat_map(Tile::name_shapes);
+        let texts: Vec<(Rect, String)> = shapes.cloned().chain(names).filter_map(text).collect();
+        for (place, (rect, text)) in texts.iter().enumerate() {
+            faults.extend((!sheet.contains(rect)).then(|| format!("\"{text}\" is cut off")));
+            let covered = texts[..place].iter().filter(|(other, _)| other.overlaps(rect));
+            faults.extend(covered.map(|(_, other)| format!("\"{text}\" covers \"{other}\"")));
+        }
+        let layers = self.layers.iter().map(|layer| format!("layer {}", layer.id));
+        let things = self.things.iter().map(|thing| format!("thing {}", thing.id));
+        let tiles = self.tiles.iter().map(|tile| format!("tile {:?}", tile.id()));
+        let mut seen = BTreeSet::new();
+        let twice = layers.chain(things).chain(tiles).filter(|id| !seen.insert(id.clone()));
+        faults.extend(twice.map(|id| format!("{id} is there twice")));
+        let places = self.things.iter().map(|thing| (&*thing.id, thing.rect));
+        let places = places.chain(self.tiles.iter().map(|tile| ("a tile", tile.rect())));
+        faults.extend(
+            places
+                .filter(|(_, rect)| !sheet.contains(rect))
+                .map(|(id, _)| format!("{id} is cut off")),
+        );
+        faults
+    }
+}
+
+/// Checks all steps of all lessons that show that view.
+pub(crate) fn assert_steps_are_legible(view: ViewId) {
+    const MOMENTS: u64 = 5;
+    let (mut all, mut steps) = (Vec::new(), 0);
+    for lesson in BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id)) {
+        let own = (1..)
+            .zip(&lesson.steps)
+            .filter(|(_, step)| step.view == Some(view.name()));
+        for (number, step) in own {
+            let mut playback = open_step(&lesson.id, number, step.at_us + 1);
+            let mut missing: [Option<Vec<String>>; SIZES.len()] = Default::default();
+            steps += 1;
+            for moment in 0..MOMENTS {
+                let at_us = step.at_us + 1 + (step.until_us() - step.at_us).saturating_sub(2) * moment / (MOMENTS - 1);
+                go_to(&mut playback, at_us);
+                for (size, missing) in SIZES.into_iter().zip(&mut missing) {
+                    let drawing = drawing(&playback, view, size);
+                    let mut faults = drawing.faults();
+                    faults.extend((drawing.size != size).then(|| "it is larger than its room".to_owned()));
+                    let place = format!("{} step {number} at {at_us}, {size:?}", lesson.id);
+                    all.extend(faults.into_iter().map(|fault| format!("{place}: {fault}")));
+                    // A record can be marked before it is sent.
+                    let never = missing.get_or_insert_with(|| drawing.missing.clone());
+                    never.retain(|name| drawing.missing.contains(name));
+                }
+            }
+            for (size, never) in SIZES.into_iter().zip(missing) {
+                let never = never.into_iter().flatten();
+                all.extend(never.map(|name| format!("{} step {number}, {size:?}: {name} is not drawn", lesson.id)));
+            }
+        }
+    }
+    assert!(steps > 0, "no step shows {view:?}");
+    assert!(all.is_empty(), "{}", all.join("\n"));
+}

@@ -1,0 +1,107 @@
+//! The menus of the parts around Kafka: a system, a region, the brokers as a whole, and a migration.
+
+use super::{Entry, Menu, MenuAction, act, entry, process_entries};
+use crate::drawing::Picture;
+use crate::process::ProcessStatus;
+use partitura_engine::apps::application::MigrationStep;
+use partitura_engine::trace::Region;
+use partitura_engine::base::{NodeId, System};
+use partitura_engine::sim::{Command, World};
+use partitura_engine::trace::ProcessFault;
+use partitura_run::format::capitalised;
+use partitura_run::view_id::ViewId;
+
+/// A part of a drawing that has a menu, and is no broker or client.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SystemPart {
+    /// A system around Kafka.
+    System(System),
+    /// A region with all that it has.
+    Region(Region),
+    /// All brokers.
+    Brokers,
+    /// The move from a queue to Kafka.
+    Migration,
+}
+
+/// The menu of a part. `inside` is a picture that shows more of it.
+#[must_use]
+pub fn menu(part: SystemPart, inside: Option<ViewId>, world: &World) -> Menu {
+    let (title, entries) = match part {
+        SystemPart::System(system) => (capitalised(system.title()), system_entries(system, world)),
+        SystemPart::Region(region) => (format!("Region {}", region.name()), region_entries(region, world)),
+        SystemPart::Brokers => {
+            let rolls = [false, true].map(|is_upgrade| act(Command::Roll { is_upgrade }));
+            ("All brokers".to_owned(), rolls.into())
+        }
+        SystemPart::Migration => ("The move to Kafka".to_owned(), migration_entries(world)),
+    };
+    let about = |view: ViewId| match Picture::of(view) {
+        picture if picture.view == view => format!("{}.", picture.about),
+        _ => format!("Opens the view {}.", view.title()),
+    };
+    let look = inside.map(|view| entry("Look inside", about(view), MenuAction::OpenView(view.into())));
+    Menu {
+        title,
+        entries: look.into_iter().chain(entries).collect(),
+    }
+}
+
+fn system_entries(system: System, world: &World) -> Vec<Entry> {
+    let node = NodeId::System(system);
+    let mut entries = match system {
+        System::Pulsar => {
+            let crash = MenuAction::Act(Command::Process {
+                node,
+                fault: ProcessFault::Crash,
+            });
+            vec![entry("Crash its broker", "Another broker takes the topic over.", crash)]
+        }
+        _ if system.is_process() && world.process_of(node).is_some() => {
+            process_entries(node, ProcessStatus::of(node, world), "")
+        }
+        _ => Vec::new(),
+    };
+    if system == System::Service && world.database().is_some() {
+        entries.push(act(Command::CrashBetween));
+    }
+    entries
+}
+
+fn region_entries(region: Region, world: &World) -> Vec<Entry> {
+    let Some(own) = world.region(region) else {
+        return Vec::new();
+    };
+    let is_up = (1..=own.setup().brokers).any(|number| own.is_there(NodeId::Broker(number)));
+    vec![
+        act(Command::Region { region, is_up: !is_up }),
+        act(Command::Failover(region)),
+    ]
+}
+
+fn migration_entries(world: &World) -> Vec<Entry> {
+    let now = world.migration().map(|(migration, _)| migration.step());
+    let steps = [
+        (
+            "Only the queue",
+            "Producers write only to the queue.",
+            MigrationStep::Queue,
+        ),
+        (
+            "Write to both",
+            "Kafka's consumers read, without effects.",
+            MigrationStep::Shadow,
+        ),
+        (
+            "Switch to Kafka",
+            "Kafka's consumers have the effects.",
+            MigrationStep::Switched,
+        ),
+        ("Only Kafka", "Producers write only to Kafka.", MigrationStep::Kafka),
+    ];
+    let one = |(label, note, step): (&str, &str, MigrationStep)| Entry {
+        current: Some(step) == now,
+        ..entry(label, note, MenuAction::Act(Command::Migration(step)))
+    };
+    steps.map(one).into()
+}

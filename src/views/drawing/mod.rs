@@ -1,0 +1,130 @@
+//! The view *System*: the map of all parts, and its scenes.
+
+use super::ViewProps;
+use super::flow::{Animator, Choice, DotSource, Things, Travellers, use_description};
+use crate::components::button::button;
+use crate::components::size::use_size;
+use crate::components::trouble_badge::trouble_badge;
+use crate::context::{MenuOf, Pace, RunContext, use_run};
+use crate::dialogs::sizing;
+use partitura_run::view_id::ViewId;
+use partitura_run::{RecordName, Side};
+use partitura_scene::brokers::Target;
+use partitura_scene::drawing::{Drawing, DrawingRequest, PICTURES, Picture};
+use partitura_scene::flow::{FlowTarget, FlowThing};
+use std::rc::Rc;
+use yew::prelude::*;
+use yewdux::{Store, use_store_value};
+
+/// The record that a person follows, and the number of its run. It holds for all pictures, and for both of two runs.
+#[derive(Default, Clone, PartialEq, Store)]
+struct FollowedRecord(Option<(RecordName, u64)>);
+
+#[component]
+pub fn DrawingView(&ViewProps { side }: &ViewProps) -> Html {
+    let context = use_run(Pace::Picture(side));
+    let followed = use_store_value::<FollowedRecord>();
+    let (room, animator) = (use_node_ref(), use_mut_ref(Animator::<Drawing>::default));
+    let (size, update) = (use_size(room.clone()), use_force_update());
+    let on_choice = use_memo(side, |side| context.callback_of(*side, choose));
+    let dots = use_memo(side, |&side| {
+        let context = context.clone();
+        DotSource::new(move |drawing: &Drawing, found| drawing.dots(context.read().run(side).now(), found))
+    });
+
+    let (page, shown) = (context.read(), context.shown(side));
+    let (playback, picture) = (&page.playback, Picture::of(page.layout.view));
+    let is_playing = playback.is_playing() && !playback.is_seeking();
+    let record = followed.0.as_ref().filter(|(_, run)| *run == playback.run_number());
+    let drawing = size.map(|size| {
+        let request = DrawingRequest {
+            view: picture.view,
+            playback,
+            side,
+            shown: &shown,
+            size,
+            record: record.map(|(name, _)| name).filter(|_| !playback.is_asking()),
+        };
+        let jumps = (playback.run_number(), playback.jumps());
+        (animator.borrow_mut()).lay_out(|motion| Drawing::new(request, motion), &dots, is_playing, jumps)
+    });
+    let words = use_description(is_playing, || Some(drawing.as_ref()?.sentences.join(" ")));
+    let summary = if side == Side::Left {
+        "stage-summary"
+    } else {
+        "stage-summary-right"
+    };
+    let has_tools = page.layout.is_lab && !page.layout.is_presenting && !playback.is_comparing();
+    let sheet = drawing.as_ref().map(|drawing| {
+        let redraw = Callback::from(move |()| update.force_update());
+        html! {
+            <div class="flow-sheet" style={format!("height:{}px", drawing.size.1)}>
+                <p id={summary} class="visually-hidden" data-testid="stage-summary">{ words }</p>
+                <Travellers<Drawing>
+                    scene={drawing.clone()}
+                    layers={drawing.layers.clone()}
+                    labels={drawing.labels.clone()}
+                    {animator}
+                    {redraw}
+                />
+                <Things
+                    things={Rc::<[FlowThing]>::from(&*drawing.things)}
+                    size={drawing.size}
+                    on_choice={(*on_choice).clone()}
+                    label={picture.about}
+                    {summary}
+                />
+            </div>
+        }
+    });
+    html! {
+        <div class="flow-view drawing-view" data-testid={picture.view.name()}>
+            if has_tools {
+                <header data-screen-only="">
+                    { tools(&context, picture.view, side) }
+                    { trouble_badge(drawing.as_ref().and_then(|drawing| drawing.mark.as_ref())) }
+                </header>
+            }
+            <div class="flow-room" ref={room} data-picture="">{ sheet }</div>
+        </div>
+    }
+}
+
+/// The other pictures of this run, and the calculator.
+fn tools(context: &RunContext, open: ViewId, side: Side) -> Html {
+    let page = context.read();
+    let world = page.run(side).focus().world();
+    let scenes = PICTURES
+        .iter()
+        .skip(1)
+        .filter(|picture| picture.view == open || (picture.applies)(world));
+    let way = |&Picture { view, about, .. }: &Picture| {
+        button("quiet", format!("open-{}", view.name()))
+            .title(about)
+            .pressed(view == open)
+            .on(context.callback(move |context, _| context.open_view(view)))
+            .text(view.title())
+    };
+    let sizing = button("quiet", "sizing").on(context.callback(|context, _| sizing::open(context)));
+    html! { <>{ for scenes.map(way) }{ sizing.text("How big?") }</> }
+}
+
+fn choose(context: &RunContext, Choice { target, at, is_menu }: Choice) {
+    let menu = |of| context.change(|page| page.layout.menu = Some((of, at)));
+    let is_presenting = context.read().layout.is_presenting;
+    match target {
+        FlowTarget::Record(name) => {
+            let record = Some((name, context.read().playback.run_number()));
+            let toggle = |old: &mut FollowedRecord| old.0 = record.filter(|new| old.0.as_ref() != Some(new));
+            context.dispatch::<FollowedRecord>().reduce_mut(toggle);
+        }
+        // On a slide, a click only points.
+        _ if is_presenting && !is_menu => {}
+        FlowTarget::Part(part, inside) => menu(MenuOf::Part(part, inside)),
+        FlowTarget::Consumer(number) => menu(MenuOf::Thing(Target::Consumer(number))),
+        FlowTarget::Broker(id) => menu(MenuOf::Thing(Target::Broker(id))),
+        FlowTarget::Elsewhere(destination) => context.open_view(destination),
+        FlowTarget::Lane(index) => menu(MenuOf::Thing(Target::Partition(index))),
+        FlowTarget::Key(_) | FlowTarget::Nothing => {}
+    }
+}

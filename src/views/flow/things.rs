@@ -1,0 +1,198 @@
+//! What can be clicked in a picture, or chosen with the keyboard, and its tooltip.
+
+use crate::components::svg::px;
+use partitura_scene::brokers::focus::FocusStep;
+use partitura_scene::flow::{FlowTarget, FlowThing, next_thing};
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event, SvgElement};
+use yew::prelude::*;
+
+/// A click on a thing, or Enter.
+pub struct Choice {
+    pub target: FlowTarget,
+    /// Where a menu would open, in the window.
+    pub at: (f64, f64),
+    /// Whether it was the other button of the mouse, or the menu key.
+    pub is_menu: bool,
+}
+
+#[derive(Properties)]
+pub struct ThingsProps {
+    pub things: Rc<[FlowThing]>,
+    /// That of the picture.
+    pub size: (f64, f64),
+    pub on_choice: Callback<Choice>,
+    /// What the picture shows.
+    pub label: &'static str,
+    /// The id of its description.
+    pub summary: &'static str,
+}
+
+impl PartialEq for ThingsProps {
+    fn eq(&self, other: &Self) -> bool {
+        (self.size, &self.things) == (other.size, &other.things)
+    }
+}
+
+/// What can be clicked, as clear areas above the picture. One of them is a stop of the Tab key, and the arrow keys move
+/// between them.
+#[component]
+pub fn Things(props: &ThingsProps) -> Html {
+    let (focused, hovered, host) = (
+        use_state_eq(String::new),
+        use_state_eq(|| None::<String>),
+        use_node_ref(),
+    );
+    let (things, (width, height)) = (&props.things, props.size);
+    let first = things
+        .iter()
+        .find(|thing| matches!(thing.target, FlowTarget::Lane(_)))
+        .or(things.first());
+    let stop = things
+        .iter()
+        .find(|thing| thing.id == *focused)
+        .or(first)
+        .map(|thing| &thing.id);
+    let choose = {
+        let (things, on_choice, focused) = (props.things.clone(), props.on_choice.clone(), focused.clone());
+        move |event: &Event, at: Option<(f64, f64)>, is_menu: bool| {
+            let Some((element, id)) = thing_of(event) else { return };
+            let Some(thing) = things.iter().find(|thing| thing.id == id) else {
+                return;
+            };
+            event.prevent_default();
+            focused.set(id);
+            // A key of the keyboard has no place.
+            let beside = element.get_bounding_client_rect();
+            let at = at
+                .filter(|at| *at != (0.0, 0.0))
+                .unwrap_or((beside.left() + 12.0, beside.bottom()));
+            on_choice.emit(Choice {
+                target: thing.target.clone(),
+                at,
+                is_menu,
+            });
+        }
+    };
+    let on_mouse = |is_menu: bool| {
+        let choose = choose.clone();
+        move |event: MouseEvent| {
+            choose(
+                &event,
+                Some((event.client_x().into(), event.client_y().into())),
+                is_menu,
+            );
+        }
+    };
+    let onkeydown = {
+        let (things, host, choose, focused) = (props.things.clone(), host.clone(), choose.clone(), focused.clone());
+        move |event: KeyboardEvent| {
+            let Some((_, id)) = thing_of(&event) else { return };
+            if event.ctrl_key() || event.alt_key() || event.meta_key() {
+                return;
+            }
+            if matches!(event.key().as_str(), "Enter" | " ") {
+                choose(&event, None, event.shift_key());
+            } else if let Some(step) = FocusStep::from_key(&event.key()) {
+                if let Some(next) = next_thing(&things, &id, step) {
+                    focused.set(next.id.clone());
+                    move_focus(&host, things.iter().position(|thing| thing == next));
+                }
+            } else {
+                return;
+            }
+            // Elsewhere on the page, these keys have another meaning.
+            event.prevent_default();
+            event.stop_propagation();
+        }
+    };
+    let hover = |id_of: fn(&Event) -> Option<String>| {
+        let hovered = hovered.clone();
+        Callback::from(move |event: Event| hovered.set(id_of(&event)))
+    };
+    let (enter, leave) = (hover(|event| Some(thing_of(event)?.1)), hover(|_| None));
+    let by_keyboard = hover(|event| {
+        thing_of(event)
+            .filter(|(element, _)| element.matches(":focus-visible") == Ok(true))
+            .map(|(_, id)| id)
+    });
+    let area =
+        |thing: &FlowThing| html! { <Area key={&*thing.id} thing={thing.clone()} is_stop={Some(&thing.id) == stop} /> };
+    html! {
+        <>
+            <svg
+                ref={host}
+                class="flow-things"
+                viewBox={format!("0 0 {width} {height}")}
+                role="group"
+                aria-label={format!("The picture: {}", props.label)}
+                aria-describedby={props.summary}
+                data-screen-only=""
+                onclick={on_mouse(false)}
+                oncontextmenu={on_mouse(true)}
+                onmousemove={enter.reform(MouseEvent::into)}
+                onmouseleave={leave.reform(MouseEvent::into)}
+                onfocusin={by_keyboard.reform(FocusEvent::into)}
+                onfocusout={leave.reform(FocusEvent::into)}
+                {onkeydown}
+            >
+                { for things.iter().map(area) }
+            </svg>
+            if let Some(thing) = things.iter().find(|thing| Some(&thing.id) == hovered.as_ref()) {
+                { tip(thing, (width, height)) }
+            }
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct AreaProps {
+    thing: FlowThing,
+    is_stop: bool,
+}
+
+#[component]
+fn Area(AreaProps { thing, is_stop }: &AreaProps) -> Html {
+    let [x, y, width, height] = [thing.rect.x, thing.rect.y, thing.rect.w, thing.rect.h].map(px);
+    html! {
+        <rect
+            {x} {y} {width} {height}
+            rx="9"
+            role={if thing.target == FlowTarget::Nothing { "img" } else { "button" }}
+            tabindex={if *is_stop { "0" } else { "-1" }}
+            aria-label={thing.words.clone()}
+            data-testid={thing.id.clone()}
+            data-value={thing.value.map(|value| value.to_string())}
+        />
+    }
+}
+
+fn thing_of(event: &Event) -> Option<(Element, String)> {
+    let element: Element = event.target()?.dyn_into().ok()?;
+    let id = element.get_attribute("data-testid")?;
+    Some((element, id))
+}
+
+fn move_focus(host: &NodeRef, place: Option<usize>) {
+    let areas = host
+        .cast::<Element>()
+        .and_then(|host| host.query_selector_all("rect").ok());
+    let area = areas.zip(place).and_then(|(areas, place)| areas.item(place as u32));
+    if let Some(area) = area.and_then(|area| area.dyn_into::<SvgElement>().ok()) {
+        let _ = area.focus();
+    }
+}
+
+/// The tooltip is below its thing, or above it near the lower edge. Screen readers get the same words as a label.
+fn tip(thing: &FlowThing, (width, height): (f64, f64)) -> Html {
+    const SIZE: (f64, f64) = (248.0, 80.0);
+    let margin = SIZE.0 / 2.0 + 8.0;
+    let left = thing.rect.centre().x.clamp(margin, (width - margin).max(margin));
+    let end = thing.rect.bottom().min(thing.rect.y + 120.0);
+    let above = end + SIZE.1 > height;
+    let top = if above { thing.rect.y - 8.0 } else { end + 8.0 };
+    let style = format!("left:{left:.0}px;top:{top:.0}px;width:{}px", SIZE.0);
+    let class = classes!("stage-tip", above.then_some("above"));
+    html! { <div {class} {style} aria-hidden="true" data-screen-only="">{ &thing.words }</div> }
+}
