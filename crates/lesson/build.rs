@@ -1,4 +1,5 @@
-//! Turns `scenarios/index.toml` into the constants of `src/built_in.rs`.
+//! Turns `scenarios/index.toml` and `scenarios/moved.toml` into the constants of `src/built_in.rs`, `src/subject.rs`
+//! and `src/moved.rs`.
 //!
 //! Only native builds include the files of the lessons. A changed lesson therefore compiles nothing for the page.
 
@@ -9,30 +10,36 @@ use std::{env, fs};
 use toml::de::{DeTable, DeValue};
 
 type Outcome<T> = Result<T, Box<dyn Error>>;
-
-const INDEX: &str = "../../scenarios/index.toml";
+/// Makes Rust code from a TOML file.
+type Generator = fn(&DeValue) -> Outcome<String>;
 
 fn main() {
-    println!("cargo::rerun-if-changed={INDEX}");
-    if let Err(error) = generate() {
-        eprintln!("scenarios/index.toml: {error}");
-        std::process::exit(1);
+    let outputs: [(&str, Generator, &str); 3] = [
+        ("scenarios/index.toml", built_in, "index.rs"),
+        ("scenarios/index.toml", subjects, "subjects.rs"),
+        ("scenarios/moved.toml", moved, "moved.rs"),
+    ];
+    for (source, generator, target) in outputs {
+        println!("cargo::rerun-if-changed=../../{source}");
+        if let Err(error) = generate(source, generator, target) {
+            eprintln!("{source}: {error}");
+            std::process::exit(1);
+        }
     }
 }
 
-fn generate() -> Outcome<()> {
-    let file = fs::read_to_string(INDEX)?;
-    let index = DeValue::Table(DeTable::parse(&file)?.into_inner());
+fn generate(source: &str, generator: Generator, target: &str) -> Outcome<()> {
+    let file = fs::read_to_string(Path::new("../..").join(source))?;
+    let code = generator(&DeValue::Table(DeTable::parse(&file)?.into_inner()))?;
+    Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join(target), code)?)
+}
 
+fn built_in(index: &DeValue) -> Outcome<String> {
     let mut entries = Vec::new();
-    let mut subjects = Vec::new();
-    for subject in list(&index, "subject")? {
-        let (name, lessons) = (text(subject, "name")?, list(subject, "lessons")?);
-        let first = lessons.first().ok_or(format!("the subject {name} has no lessons"))?;
-        subjects.push((name, text(first, "id")?));
-        entries.extend(lessons);
+    for subject in list(index, "subject")? {
+        entries.extend(list(subject, "lesson")?);
     }
-    let empty = field(&index, "empty")?;
+    let empty = field(index, "empty")?;
     entries.push(empty);
 
     let is_browser = env::var("CARGO_CFG_TARGET_ARCH")? == "wasm32";
@@ -51,38 +58,82 @@ fn generate() -> Outcome<()> {
             write!(files, "({id:?}, include_str!({path})),")?;
         }
     }
-    // A new line may lack its question until the test of the index has copied it.
-    let questions: Vec<&str> = entries
-        .iter()
-        .map(|entry| text(entry, "question").unwrap_or(""))
-        .collect();
-
-    let mut interview = Vec::new();
-    for id in list(&index, "before_an_interview")? {
-        let id = id.as_str().ok_or("before_an_interview must be a list of ids")?;
-        if !ids.contains(&id) {
-            return Err(format!("before_an_interview names {id}, which no subject lists").into());
-        }
-        interview.push(id);
+    let questions: Vec<&str> = entries.iter().map(|entry| question(entry)).collect();
+    let interview = texts(field(index, "before_an_interview")?, "before_an_interview")?;
+    if let Some(id) = interview.iter().find(|id| !ids.contains(id)) {
+        return Err(format!("before_an_interview names {id}, which no subject lists").into());
     }
 
-    let code = format!(
+    Ok(format!(
         "/// Ids and files of the built-in scenarios, in reading order. In a browser the files are empty.
         pub const BUILT_IN: [(&str, &str); {count}] = [{files}];
         /// The question of each scenario, or its title if it has none.
         const QUESTIONS: [&str; {count}] = {questions:?};
-        /// The subjects of the lessons: name and first lesson of each.
-        pub const SUBJECTS: [(&str, &str); {subject_count}] = {subjects:?};
         /// Id of a cluster without events or load, for experiments. It is not a lesson.
         pub const EMPTY: &str = {empty:?};
-        /// Lessons with the most common interview questions, for half an hour of preparation.
+        /// The lessons of the path before an interview, in its order.
         pub const BEFORE_AN_INTERVIEW: [&str; {interview_count}] = {interview:?};",
         count = ids.len(),
-        subject_count = subjects.len(),
         interview_count = interview.len(),
         empty = text(empty, "id")?,
-    );
-    Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join("index.rs"), code)?)
+    ))
+}
+
+fn subjects(index: &DeValue) -> Outcome<String> {
+    let mut code = "/// All subjects, the basics first.\npub static SUBJECTS: &[Subject] = &[".to_owned();
+    for subject in list(index, "subject")? {
+        let (id, title) = (text(subject, "id")?, text(subject, "title")?);
+        let files = texts(field(subject, "questions")?, "questions")?;
+        write!(
+            code,
+            "Subject {{ id: {id:?}, title: {title:?}, question_files: &{files:?}, lessons: &["
+        )?;
+        for lesson in list(subject, "lesson")? {
+            let id = text(lesson, "id")?;
+            code += &listed_lesson(id, lesson).map_err(|error| format!("{id}: {error}"))?;
+        }
+        code += "] },";
+    }
+    Ok(code + "];")
+}
+
+fn listed_lesson(id: &str, lesson: &DeValue) -> Outcome<String> {
+    let (question, term, words) = (question(lesson), text(lesson, "term")?, text(lesson, "words")?);
+    let level = match text(lesson, "level")? {
+        "junior" => "Level::Junior",
+        "senior" => "Level::Senior",
+        "staff" => "Level::Staff",
+        _ => return Err("level must be junior, senior or staff".into()),
+    };
+    Ok(format!(
+        "ListedLesson {{ id: {id:?}, question: {question:?}, term: {term:?}, level: {level}, words: {words:?} }},"
+    ))
+}
+
+/// A new lesson may lack its question until the test of the index has copied it.
+fn question<'v>(entry: &'v DeValue) -> &'v str {
+    text(entry, "question").unwrap_or("")
+}
+
+fn moved(file: &DeValue) -> Outcome<String> {
+    let mut code = "/// All lessons that are gone.\npub static MOVED: &[MovedLesson] = &[".to_owned();
+    for (id, steps) in file.as_table().into_iter().flatten() {
+        let id: &str = id.get_ref();
+        let steps = texts(steps.get_ref(), id)?.into_iter().map(|step| {
+            let (lesson, number) = step.split_once(':')?;
+            Some((lesson, number.parse::<usize>().ok()?))
+        });
+        let steps = steps.collect::<Option<Vec<_>>>().filter(|steps| !steps.is_empty());
+        let steps = steps.ok_or(format!(r#"{id} must be a list such as ["lesson:2"]"#))?;
+        write!(code, "MovedLesson {{ id: {id:?}, steps: &{steps:?} }},")?;
+    }
+    Ok(code + "];")
+}
+
+fn texts<'v>(value: &'v DeValue, name: &str) -> Outcome<Vec<&'v str>> {
+    let items = value.as_array();
+    let texts = items.and_then(|items| items.iter().map(|item| item.get_ref().as_str()).collect::<Option<_>>());
+    Ok(texts.ok_or(format!("{name} must be a list of texts"))?)
 }
 
 fn field<'v, 'i>(table: &'v DeValue<'i>, name: &str) -> Outcome<&'v DeValue<'i>> {

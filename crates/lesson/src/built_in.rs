@@ -6,7 +6,7 @@
 use crate::{Answers, Scenario, Text};
 use std::sync::OnceLock;
 
-// `BUILT_IN`, `QUESTIONS`, `SUBJECTS`, `EMPTY` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
+// `BUILT_IN`, `QUESTIONS`, `EMPTY` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
 include!(concat!(env!("OUT_DIR"), "/index.rs"));
 
 /// Scenarios that were already parsed. Parsing is slow compared with everything else that a page does with a file, and

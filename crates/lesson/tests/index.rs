@@ -2,7 +2,7 @@
 
 use partitura_lesson::{BUILT_IN, Scenario, question_of};
 use std::fs;
-use toml_edit::{DocumentMut, InlineTable};
+use toml_edit::{DocumentMut, TableLike, value};
 
 const INDEX: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/index.toml");
 
@@ -11,9 +11,9 @@ fn question_in_file(id: &str) -> String {
     scenario.question.unwrap_or(scenario.title)
 }
 
-fn copy_question(entry: &mut InlineTable) {
-    let question = question_in_file(entry["id"].as_str().unwrap());
-    entry.insert("question", question.into());
+fn copy_question(entry: &mut dyn TableLike) {
+    let question = question_in_file(entry.get("id").unwrap().as_str().unwrap());
+    entry.insert("question", value(question));
     entry.fmt();
 }
 
@@ -23,8 +23,8 @@ fn questions_equal_those_of_the_files() {
         let mut index: DocumentMut = fs::read_to_string(INDEX).unwrap().parse().unwrap();
         copy_question(index["empty"].as_inline_table_mut().unwrap());
         for subject in index["subject"].as_array_of_tables_mut().unwrap().iter_mut() {
-            for lesson in subject["lessons"].as_array_mut().unwrap().iter_mut() {
-                copy_question(lesson.as_inline_table_mut().unwrap());
+            for lesson in subject["lesson"].as_array_of_tables_mut().unwrap().iter_mut() {
+                copy_question(lesson);
             }
         }
         return fs::write(INDEX, index.to_string()).unwrap();

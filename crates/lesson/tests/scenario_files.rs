@@ -17,7 +17,7 @@ fn every_file_in_the_folder_is_built_in_and_keeps_its_promises() {
     let mut ids: Vec<String> = names
         .filter_map(|name| Some(name.strip_suffix(".toml")?.to_owned()))
         .collect();
-    ids.retain(|id| !id.starts_with("glossary") && id != "index");
+    ids.retain(|id| !id.starts_with("glossary") && id != "index" && id != "moved");
     ids.sort();
     let mut built_in = BUILT_IN.map(|(id, _)| id.to_owned());
     built_in.sort();

@@ -17,7 +17,11 @@ fn questions() -> String {
     let mut html = String::new();
     for (id, _) in BUILT_IN.iter().filter(|(id, _)| *id != EMPTY) {
         let scenario = Scenario::built_in(id).unwrap();
-        if let Some((subject, _)) = SUBJECTS.iter().find(|(_, first)| first == id) {
+        if let Some(subject) = SUBJECTS
+            .iter()
+            .find(|one| one.lessons[0].id == *id)
+            .map(|one| one.title)
+        {
             let end = if html.is_empty() {
                 ""
             } else {
@@ -35,7 +39,8 @@ fn questions() -> String {
         let minutes = scenario.minutes();
         let _ = writeln!(
             html,
-            "              <li><a href=\"#v1;scenario={id}\" data-lesson=\"{id}\">{question}<small>{minutes} min</small></a></li>"
+            "              <li><a href=\"#v1;scenario={id}\" data-lesson=\"{id}\">{question}<small>{minutes} \
+             min</small></a></li>"
         );
     }
     html + "            </ul>\n          </section>\n"

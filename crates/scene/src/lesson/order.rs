@@ -33,27 +33,22 @@ pub fn place_before_interview(id: &str) -> Option<(usize, usize)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_lesson::Scenario;
 
     #[test]
     fn lessons_before_an_interview_follow_each_other() {
         let next = |id, before_interview| next_after(id, before_interview).map(|next| next.id);
         assert_eq!(next("world-cup", false), Some("where-does-my-key-go"));
         assert_eq!(next("broker-dies", true), Some("what-acks-buys"));
-        assert_eq!(next(BEFORE_AN_INTERVIEW[8], true), None);
+        assert_eq!(next(BEFORE_AN_INTERVIEW[BEFORE_AN_INTERVIEW.len() - 1], true), None);
         assert_eq!(next("one-of-my-own", false), None);
-        assert_eq!(place_before_interview("broker-dies"), Some((1, 9)));
+        assert_eq!(
+            place_before_interview("world-cup"),
+            Some((1, BEFORE_AN_INTERVIEW.len()))
+        );
     }
 
     #[test]
     fn the_last_lesson_does_not_lead_to_the_empty_cluster() {
         assert_eq!(next_after(BUILT_IN[BUILT_IN.len() - 2].0, false), None);
-    }
-
-    #[test]
-    fn the_lessons_before_an_interview_take_half_an_hour() {
-        let minutes = BEFORE_AN_INTERVIEW.map(|id| Scenario::built_in(id).unwrap().minutes());
-        let whole: u64 = minutes.iter().sum();
-        assert!((27..=33).contains(&whole), "{minutes:?}");
     }
 }

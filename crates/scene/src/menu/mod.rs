@@ -382,8 +382,8 @@ pub fn lessons(open: Option<&str>) -> Menu {
             current: open == Some(id),
             heading: SUBJECTS
                 .iter()
-                .find(|(_, first)| *first == id)
-                .map(|(heading, _)| *heading),
+                .find(|subject| subject.lessons[0].id == id)
+                .map(|subject| subject.title),
             ..entry(question, "", MenuAction::Open(id))
         })
         .collect();
