@@ -1,6 +1,6 @@
 //! The content of a scenario's file.
 
-use crate::{Basis, Glossary, Step, Text, Variant};
+use crate::{Basis, Glossary, Step, Symptoms, Text, Variant};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::Setup;
 
@@ -25,6 +25,8 @@ pub struct Scenario {
     pub until_us: Micros,
     /// The view of all steps that name none, one of [`VIEWS`](crate::VIEWS).
     pub view: Option<&'static str>,
+    /// What is no fault in the whole lesson.
+    pub intended: Symptoms,
     /// Steps in order of time.
     pub steps: Vec<Step>,
     /// Variants of the run with other settings.

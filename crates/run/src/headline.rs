@@ -7,7 +7,7 @@ use partitura_engine::base::{Micros, NodeId, TopicId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName, Style};
 use partitura_engine::wire::QuorumRole;
-use partitura_lesson::ShownEvent;
+use partitura_lesson::{ShownEvent, Symptom, Symptoms};
 
 /// The colour of a headline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -47,6 +47,8 @@ pub struct Headline {
     rank: u8,
     /// Whether it only repeats a command, and says nothing about its effect.
     is_action: bool,
+    /// The name under which a lesson can intend its event.
+    symptom: Option<Symptom>,
 }
 
 /// The rank of what the open step is about.
@@ -80,7 +82,18 @@ impl Headline {
             text,
             rank,
             is_action: is_action && is_shown.is_none_or(|shown| shown.caption.is_none()),
+            symptom: Symptom::of_fact(&event.fact),
         })
+    }
+
+    /// The same line, but no bad news if the lesson intends its event.
+    #[must_use]
+    pub fn with_intended(&self, intended: Symptoms) -> Self {
+        let is_harmless = self.tone == HeadlineTone::Bad && intended.has(self.symptom);
+        Self {
+            tone: if is_harmless { HeadlineTone::Plain } else { self.tone },
+            ..self.clone()
+        }
     }
 
     /// Whether it is what the open step wants to be seen: its own caption, or the effect that it shows.

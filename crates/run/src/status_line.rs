@@ -42,6 +42,8 @@ impl StatusLine {
         let is_within = |news: &Headline, us: Micros| run.now() <= news.at_us + us;
         let is_news = |news: &&Headline| news.at_us >= begun_us || news.is_lasting() && is_within(news, LASTING_US);
         let news = run.account().headline().filter(is_news);
+        let news = news.map(|news| news.with_intended(playback.intended_at(news.at_us)));
+        let news = news.as_ref();
         let Some(trouble) = troubles.worst() else {
             return news.map(Self::from_news);
         };

@@ -4,12 +4,13 @@ use crate::brokers::captions::captions;
 use crate::brokers::consumers::show_group;
 use crate::brokers::{Captions, Tagged, Target};
 use crate::details::ShownDetails;
+use crate::flow::Ink;
 use crate::lesson::points::{Pointed, after_a_change, before_the_answer, pointed};
 use crate::palette::Palette;
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
-use partitura_lesson::Detail;
+use partitura_lesson::{Detail, Symptom, Symptoms};
 use partitura_run::playback::Playback;
 use partitura_run::trouble::Troubles;
 use partitura_run::{Run, Side};
@@ -33,6 +34,8 @@ pub struct ShownRun {
     pub pointed: Rc<Pointed>,
     /// The details that the open step draws.
     pub details: ShownDetails,
+    /// What the lesson calls no fault now. No view draws it in red.
+    pub intended: Symptoms,
     /// Whether a question is open.
     is_asking: bool,
     /// The troubles of the other topics and groups that a view has asked for.
@@ -53,7 +56,8 @@ impl ShownRun {
         let run = playback.runs().or_left(side);
         let world = run.focus();
         let mut view = world.view();
-        let troubles = Troubles::from_view(run, world, &view);
+        let intended = playback.intended();
+        let troubles = Troubles::from_view(run, world, &view).with_intended(intended);
         let selection = playback.run().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
         let step = playback.step().filter(|_| may_point && !playback.is_off_the_story());
@@ -101,7 +105,13 @@ impl ShownRun {
             pointed: kept_or_new(&before.pointed, pointed),
             view: Rc::new(view),
             details,
+            intended,
         }
+    }
+
+    /// The colour of a symptom in a picture: red, or a quiet one if the lesson intends it.
+    pub fn ink_of(&self, symptom: Symptom) -> Ink {
+        Ink::of_symptom(symptom, self.intended)
     }
 
     /// The troubles that a view names in words: none while a question is open, because they could be its answer.
@@ -119,7 +129,8 @@ impl ShownRun {
         if self.is_asking || key == (shown.topic, shown.group) {
             return self.marked_troubles();
         }
-        let compute = || (run.now(), Rc::new(Troubles::from_view(run, other, &other.view())));
+        let troubles = || Troubles::from_view(run, other, &other.view()).with_intended(self.intended);
+        let compute = || (run.now(), Rc::new(troubles()));
         self.other_troubles
             .borrow_mut()
             .entry(key)

@@ -8,6 +8,7 @@ use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, PageState, RunContext, use_run};
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::trace::LedgerColumn;
+use partitura_lesson::Symptoms;
 use partitura_run::format::{counted, grouped, moment};
 use partitura_run::intent::Intent;
 use partitura_scene::panel::result as scene;
@@ -44,6 +45,7 @@ pub(super) fn ResultPanel() -> Html {
     view(&Shown {
         now_us: run.now(),
         figures: scene::figures(run.focus()),
+        intended: page.playback.intended(),
         has_regions: run.focus().mirrored().is_some(),
         trials: scene::trials(kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan), run).into(),
         kept,
@@ -89,6 +91,7 @@ struct Shown {
     /// The figures of this run.
     figures: ResultFigures,
     /// Whether the run has two regions.
+    intended: Symptoms,
     has_regions: bool,
     /// The ledger of the previous run, and the trial that is running now.
     kept: Option<(Rc<KeptResult>, Trial)>,
@@ -178,7 +181,7 @@ fn row(props: &Shown, place: usize, line: &'static ResultLine, now: u64) -> Tabl
         }
         None => TableCell::count(now).class("plain").test_id(id),
     };
-    let count = count.class((line.is_bad && now > 0).then_some("bad"));
+    let count = count.class(line.is_fault(now, props.intended).then_some("bad"));
     let name = TableCell::heading(html! { <>{ line.name }<small>{ line.about }</small></> });
     let Some(before) = props.kept.as_ref().map(|(kept, _)| kept.figures[place]) else {
         return TableRow::new([name, count]);

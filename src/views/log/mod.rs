@@ -31,6 +31,7 @@ pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
         page.layout.copy,
     )
     .with_details(shown.details)
+    .with_intended(shown.intended)
     .with_troubles(run.focus(), &|other| shown.marked_troubles_of(run, other));
     if page.playback.is_asking() {
         scene = scene.without_answers();
@@ -48,6 +49,7 @@ fn picture(scene: &LogScene, on: &Callback<Intent>, on_open: &Callback<Option<Op
     let class = classes!(
         "bands",
         has_applications.then_some("l-flow"),
+        scene.intends_aborts.then_some("l-intends-aborts"),
         (!scene.has_segments).then_some("l-plain")
     );
     html! {

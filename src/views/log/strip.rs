@@ -8,7 +8,7 @@ use crate::components::trouble_badge::trouble_badge;
 use partitura_run::format::grouped;
 use partitura_scene::log::files::HEADS;
 use partitura_scene::log::lifetimes::{Beyond, Lifetime};
-use partitura_scene::log::readers::Reader;
+use partitura_scene::log::readers::{Reader, ReaderCount};
 use partitura_scene::log::scene::{CopyPlace, LogCopy, OpenedCopy, Topic};
 use partitura_scene::log::strip::{COLUMNS, ColumnContent, StripColumn};
 use std::ops::Range;
@@ -247,6 +247,7 @@ fn column(column: &StripColumn, place: usize, copy: &LogCopy) -> Html {
 fn reader(reader: &Reader, place: usize, copy: &LogCopy) -> Html {
     let row = SEGMENTS_ROW + 1 + 2 * place;
     let class = if reader.reach == 0 { "l-reach none" } else { "l-reach" };
+    let count = |count: &ReaderCount| html! { <em class={count.fault.map(|_| "bad")}>{ &count.words }</em> };
     let got = |column: &usize| html! { <span class="l-got" style={at(row, &(*column..column + 1))}></span> };
     html! {
         <>
@@ -260,7 +261,7 @@ fn reader(reader: &Reader, place: usize, copy: &LogCopy) -> Html {
                 <b>{ &reader.group }</b>
                 if !reader.level.is_empty() { <code>{ reader.level }</code> }
                 <span>{ &reader.figures }{ if reader.owner.is_none() { " · no consumer" } else { "" } }</span>
-                <em>{ &reader.trouble }</em>{ tags(copy, CopyPlace::Reader(place)) }
+                { for reader.counts.iter().map(count) }{ tags(copy, CopyPlace::Reader(place)) }
             </p>
         </>
     }

@@ -2,7 +2,7 @@
 
 use super::{Storm, Theme};
 use partitura_engine::sim::Command;
-use partitura_lesson::{Glossary, Scenario, Span, Text};
+use partitura_lesson::{Glossary, Scenario, Span, Symptoms, Text};
 
 impl Storm {
     /// The storm as a scenario. The description names the broken invariant.
@@ -20,6 +20,7 @@ impl Storm {
             setup: self.setup(),
             until_us: self.until_us,
             view: None,
+            intended: Symptoms::default(),
             steps: Vec::new(),
             variants: Vec::new(),
             glossary: Glossary::built_in(),

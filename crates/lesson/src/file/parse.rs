@@ -8,16 +8,16 @@ use super::{lists, script, settings, step};
 use crate::glossary::Glossary;
 use crate::target::Known;
 use crate::text::Text;
-use crate::{Scenario, basis, variant, view};
+use crate::{Scenario, Symptoms, basis, variant, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Scope, Setup, SetupProblem, groups_made};
 
 /// The supported version of the file format.
 const FORMAT: u64 = 1;
 /// Top-level fields of the file.
-pub(crate) const FIELDS: [&str; 17] = [
-    "format", "id", "title", "question", "summary", "rests_on", "remember", "seed", "until", "view", "settings",
-    "topic", "group", "script", "step", "variant", "terms",
+pub(crate) const FIELDS: [&str; 18] = [
+    "format", "id", "title", "question", "summary", "rests_on", "remember", "seed", "until", "view", "intended",
+    "settings", "topic", "group", "script", "step", "variant", "terms",
 ];
 /// Fields of `[script]`.
 pub(crate) const SCRIPT: [&str; 3] = ["events", "actions", "bursts"];
@@ -71,7 +71,9 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
     let glossary = read_glossary(&root, faults);
     let until_us = root.read("until", faults, read_until);
     let view = root.read_if_there("view", faults, view::read);
+    let intended = root.read_if_there("intended", faults, Symptoms::read);
     let context = Context {
+        intended: intended.ok().flatten().unwrap_or_default(),
         view: view.ok().flatten(),
         known: Known::new(&setup, &doubts),
         glossary: &glossary,
@@ -98,6 +100,7 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
         rests_on: rests_on?,
         until_us: until_us?,
         view: view?,
+        intended: intended?.unwrap_or_default(),
         steps: steps?,
         variants: variants?,
         glossary,
@@ -125,6 +128,8 @@ pub(crate) struct Context<'a> {
     pub(crate) glossary: &'a Glossary,
     /// The view of the lesson.
     pub(crate) view: Option<&'static str>,
+    /// What the whole lesson intends.
+    pub(crate) intended: Symptoms,
     /// End of the run.
     pub(crate) until_us: Micros,
 }

@@ -9,12 +9,12 @@ use crate::checkpoint::Checkpoint;
 use crate::figure::Figure;
 use crate::shown_event::ShownEvent;
 use crate::target::{Known, Target};
-use crate::{Control, Details, Pointer, Step, clip, view};
+use crate::{Control, Details, Pointer, Step, Symptoms, clip, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
 use std::ops::Range;
 
-const FIELDS: [&str; 19] = [
+const FIELDS: [&str; 20] = [
     "at",
     "topic",
     "group",
@@ -25,6 +25,7 @@ const FIELDS: [&str; 19] = [
     "say",
     "view",
     "draw",
+    "intended",
     "speed",
     "run",
     "skip",
@@ -117,6 +118,7 @@ fn read_step(
     });
     let checkpoints = read_checkpoints(table, number, &known, faults);
     let own_view = table.read_if_there("view", faults, view::read);
+    let intended = table.read_if_there("intended", faults, Symptoms::read);
     let mut highlight = highlight?;
     let older_view = highlight.iter().find_map(|pointer| pointer.target.view());
     highlight.retain(|pointer| pointer.target.view().is_none());
@@ -125,6 +127,7 @@ fn read_step(
         selection: known.selection,
         view: own_view?.or(older_view).or(context.view),
         details,
+        intended: intended?.unwrap_or_default().union(context.intended),
         ask: ask.transpose()?,
         title: title?,
         paragraphs: paragraphs?,

@@ -9,7 +9,7 @@ use crate::view_id::ViewId;
 use crate::{On, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
-use partitura_lesson::{Details, Speed, Step};
+use partitura_lesson::{Details, Speed, Step, Symptoms};
 use std::ops::Range;
 
 /// Waiting that is skipped: `8 seconds later`.
@@ -62,6 +62,20 @@ impl Playback {
     /// Gives a run without steps the picture of a step that is still being written. `None` ends that.
     pub fn set_drafted_details(&mut self, details: Option<Details>) {
         self.drafted_details = details;
+    }
+
+    /// What is no fault now: what the open step intends, and after a change of the run only what the whole lesson does.
+    pub fn intended(&self) -> Symptoms {
+        let step = self.step().filter(|_| !self.is_off_the_story());
+        step.map_or(self.run().scenario().intended, |step| step.intended)
+    }
+
+    /// The same for an event of the past. It stays harmless when a later step is open.
+    pub fn intended_at(&self, at_us: Micros) -> Symptoms {
+        match self.is_off_the_story() {
+            true => self.intended(),
+            false => self.run().scenario().intended_at(at_us),
+        }
     }
 
     /// The view of the open step, or else that of the lesson.

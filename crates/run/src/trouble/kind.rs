@@ -1,5 +1,7 @@
 //! The kinds of trouble, and how bad they are.
 
+use partitura_lesson::Symptom;
+
 /// How bad a trouble is. A fault comes first in the order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Severity {
@@ -145,6 +147,16 @@ impl TroubleKind {
     /// Where on a record's way it is.
     pub fn area(self) -> TroubleArea {
         self.entry().0
+    }
+
+    /// The name under which a lesson can intend it; `None` if it is a fault in every lesson.
+    pub fn symptom(self) -> Option<Symptom> {
+        match self {
+            Self::LagGrows | Self::NoOwner => Some(Symptom::Lag),
+            Self::SendBlocked | Self::RecordsWait => Some(Symptom::Backpressure),
+            Self::SendsFail => Some(Symptom::Refused),
+            _ => None,
+        }
     }
 
     /// Two or three words, for a mark on the thing that it is about: `no leader`.

@@ -24,6 +24,7 @@ use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::{Focus, ProcessState};
 use partitura_engine::trace::Style;
+use partitura_lesson::Symptoms;
 
 /// One thing that is wrong now.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -111,9 +112,22 @@ impl Troubles {
         cluster::find(&observed, waiting.iter().sum(), &mut list);
         consumers::find(&observed, &mut list);
         systems::find(&observed, &mut list);
+        Self { list, waiting }.sorted()
+    }
+
+    /// The same, but what a lesson intends is only a warning.
+    #[must_use]
+    pub fn with_intended(mut self, intended: Symptoms) -> Self {
+        for trouble in self.list.iter_mut().filter(|one| intended.has(one.kind.symptom())) {
+            trouble.severity = Severity::Warning;
+        }
+        self.sorted()
+    }
+
+    fn sorted(mut self) -> Self {
         // Sizes change all the time. An order by size would make equal troubles swap places.
-        list.sort_by_key(|trouble| (trouble.severity, trouble.kind));
-        Self { list, waiting }
+        self.list.sort_by_key(|trouble| (trouble.severity, trouble.kind));
+        self
     }
 
     /// All of them, the worst first.

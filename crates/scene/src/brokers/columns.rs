@@ -152,7 +152,7 @@ impl BrokerHead {
         }
         self.badges = place_badges(&offices(broker, view), left, right, y + 58.0);
         let silent = silence.map(|us| (format!("no heartbeat {}", seconds(us)), seconds(us)));
-        let silent_tone = if broker.unfenced {
+        let silent_tone = if broker.unfenced || broker.process == ProcessState::Stopped {
             LabelTone::Warn
         } else {
             LabelTone::Bad

@@ -9,6 +9,7 @@ use crate::flow::Ink;
 use crate::flow::shape::{PathData, around};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::{Producer, ProducerTransactionState};
+use partitura_lesson::Symptom;
 use partitura_run::account::clients::{IdTaken, TransactionOutcome};
 
 const MARGIN: f64 = 12.0;
@@ -100,6 +101,7 @@ fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
 /// A transaction: full with a tick if it has committed, crossed out if it has not, and dashed while it is open.
 fn draw_block(sheet: &mut Sheet, block: Rect, outcome: Option<TransactionOutcome>) {
     let (Point { x, y }, size) = (block.centre(), (0.28 * block.w.min(block.h)).min(9.0));
+    let failed = sheet.shown.ink_of(Symptom::Aborted);
     let shapes = &mut sheet.scene.shapes;
     match outcome {
         None => shapes.push(Ink::Soft.stroke(1.5).dashed().rect(block, 4.0)),
@@ -114,7 +116,7 @@ fn draw_block(sheet: &mut Sheet, block: Rect, outcome: Option<TransactionOutcome
         }
         Some(outcome) => {
             let ink = if outcome == TransactionOutcome::Failed {
-                Ink::Bad
+                failed
             } else {
                 Ink::Soft
             };

@@ -10,6 +10,7 @@ use crate::flow::shape::{PathData, around};
 use crate::palette::Colour;
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
+use partitura_lesson::Symptom;
 use partitura_run::format::{grouped, lasted};
 use std::collections::BTreeSet;
 
@@ -253,7 +254,8 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
         unread,
         Ink::Key(Colour::from_rank(1)),
     );
-    sheet.card(node, rect, if unread >= BEHIND { Ink::Bad } else { Ink::Edge });
+    let behind = sheet.shown.ink_of(Symptom::Lag);
+    sheet.card(node, rect, if unread >= BEHIND { behind } else { Ink::Edge });
     sheet.title(Point::new(x, rect.y + 0.75 * line), rect.w, sheet.name(node));
     if !is_low(sheet) {
         sheet.text(
@@ -265,7 +267,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     }
     let last = Point::new(x, rect.y + (consumer_lines(sheet) - 0.35) * line);
     if unread >= BEHIND {
-        sheet.text(Ink::Bad, last, rect.w, format!("{} unread", grouped(unread)));
+        sheet.text(behind, last, rect.w, format!("{} unread", grouped(unread)));
     } else if let Some(delay_us) = sheet.activity.last_latency_us(number, sheet.now) {
         let share = (delay_us as f64 / LONGEST_DELAY_US as f64).min(1.0);
         let track = Rect::new(rect.x + 8.0, rect.bottom() - 13.0, rect.w - 16.0, 7.0);

@@ -3,6 +3,7 @@
 use crate::brokers::geometry::{Point, Rect};
 use crate::brokers::label::{Label, LabelTone};
 use crate::palette::Colour;
+use partitura_lesson::{Symptom, Symptoms};
 use partitura_run::trouble::Severity;
 use std::f64::consts::TAU;
 use std::fmt::Write;
@@ -41,6 +42,11 @@ pub enum Ink {
 }
 
 impl Ink {
+    /// Red, or a quiet colour if the symptom is intended.
+    pub(crate) fn of_symptom(symptom: Symptom, intended: Symptoms) -> Self {
+        if intended.has(symptom) { Self::Soft } else { Self::Bad }
+    }
+
     /// Its custom property: `--paper`.
     pub fn token(self) -> &'static str {
         match self {

@@ -2,11 +2,13 @@
 
 use super::brackets::Outcome;
 use super::strip::{ColumnContent, LogStrip};
+use partitura_engine::apps::application::Guarantee;
 use partitura_engine::base::PartitionId;
 use partitura_engine::log::Log;
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::IsolationLevel;
+use partitura_lesson::Symptom;
 use partitura_run::format::grouped;
 
 /// A group below a strip.
@@ -24,8 +26,17 @@ pub struct Reader {
     pub got: Vec<usize>,
     /// Its committed offset and its lag, in words.
     pub figures: String,
-    /// Records that it has missed or processed twice, in words; empty for none.
-    pub trouble: String,
+    /// Records that it has missed or processed twice; only counts above 0.
+    pub counts: Vec<ReaderCount>,
+}
+
+/// Records that a group has not processed exactly once.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ReaderCount {
+    /// Such as `58 never read`.
+    pub words: String,
+    /// What makes it red; `None` if it is harmless.
+    pub fault: Option<Symptom>,
 }
 
 impl Reader {
@@ -62,14 +73,6 @@ impl Reader {
         let committed = own.committed.map_or("no commit".to_owned(), |offset| {
             format!("committed offset {}", grouped(offset))
         });
-        let effects = focus.effects();
-        let troubles = [
-            (effects.lost, "never read"),
-            (effects.repeated, "processed twice"),
-            (effects.ignored, "ignored as repeats"),
-        ];
-        // These are figures of the whole topic.
-        let troubles = troubles.iter().filter(|(count, _)| *count > 0 && id.index == 0);
         Some(Self {
             group: group.id.clone(),
             level: match focus.transactions().next() {
@@ -81,10 +84,27 @@ impl Reader {
             reach: strip.border(position),
             got: (0..strip.columns.len()).filter(has_got).collect(),
             figures: format!("{committed} · lag {}", grouped(own.lag)),
-            trouble: troubles
-                .map(|(count, what)| format!("{} {what}", grouped(*count)))
-                .collect::<Vec<_>>()
-                .join(", "),
+            // These are figures of the whole topic.
+            counts: if id.index == 0 { counts(focus) } else { Vec::new() },
         })
     }
+}
+
+fn counts(focus: Focus) -> Vec<ReaderCount> {
+    let effects = focus.effects();
+    let repeats = match focus.group().application.guarantee {
+        // The results of the first time were aborted.
+        Guarantee::ExactlyOnce => (effects.repeated, "processed again after an abort", None),
+        _ => (effects.repeated, "processed twice", Some(Symptom::Repeated)),
+    };
+    let all = [
+        (effects.lost, "never read", Some(Symptom::Skipped)),
+        repeats,
+        (effects.ignored, "ignored as repeats", None),
+    ];
+    let count = |(count, what, fault): (u64, &str, _)| ReaderCount {
+        words: format!("{} {what}", grouped(count)),
+        fault,
+    };
+    all.into_iter().filter(|(count, ..)| *count > 0).map(count).collect()
 }

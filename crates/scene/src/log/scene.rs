@@ -19,7 +19,7 @@ use partitura_engine::log::{Codec, Log, LogConfig};
 use partitura_engine::observe::PartitionView;
 use partitura_engine::observe::{ClusterView, Unit};
 use partitura_engine::sim::Focus;
-use partitura_lesson::Detail;
+use partitura_lesson::{Detail, Symptom, Symptoms};
 use partitura_run::format::{counted, grouped, with_unit};
 use partitura_run::trouble::Troubles;
 use std::rc::Rc;
@@ -41,6 +41,8 @@ pub struct LogScene {
     pub transactions: Vec<Writer>,
     /// Whether the segments are drawn as frames.
     pub has_segments: bool,
+    /// Whether an aborted transaction is no fault here.
+    pub intends_aborts: bool,
     /// The label of the open step for a writer, or for all producers.
     pub tags: Vec<(Option<NodeId>, String)>,
 }
@@ -162,8 +164,23 @@ impl LogScene {
             topics: topics.iter().zip(&views).map(topic).collect(),
             transactions: writers::transactions(shown, &views),
             has_segments: true,
+            intends_aborts: false,
             tags: writers.collect(),
         }
+    }
+
+    /// The same scene without red for what the lesson intends.
+    #[must_use]
+    pub fn with_intended(mut self, intended: Symptoms) -> Self {
+        self.intends_aborts = intended.has(Symptom::Aborted);
+        let copies = self.topics.iter_mut().flat_map(|topic| &mut topic.copies);
+        for count in copies
+            .flat_map(|copy| &mut copy.readers)
+            .flat_map(|reader| &mut reader.counts)
+        {
+            count.fault = count.fault.filter(|symptom| !intended.has(*symptom));
+        }
+        self
     }
 
     /// Marks the topics. `troubles_of` returns the troubles of a topic and a group of the run.
@@ -228,6 +245,7 @@ impl LogScene {
             topic.policy.clear();
             for copy in &mut topic.copies {
                 (copy.figures, copy.size, copy.next, copy.last_batch, copy.widths) = Default::default();
+                copy.readers.iter_mut().for_each(|reader| reader.counts.clear());
                 copy.states
                     .iter_mut()
                     .filter(|(class, _)| *class == "closed")

@@ -8,6 +8,7 @@ use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::LedgerColumn;
 use partitura_lesson::{Span, Text};
+use partitura_lesson::{Symptom, Symptoms};
 use partitura_run::Run;
 use partitura_run::plan::{Action, Plan};
 use std::rc::Rc;
@@ -66,6 +67,12 @@ lines! {
 }
 
 impl ResultLine {
+    /// Whether that count is drawn in red.
+    #[must_use]
+    pub fn is_fault(&self, count: u64, intended: Symptoms) -> bool {
+        self.is_bad && count > 0 && !intended.has(Symptom::of_measure(self.id))
+    }
+
     /// Whether the line is shown although its count is 0.
     #[must_use]
     pub fn is_always_shown(&self, has_regions: bool) -> bool {

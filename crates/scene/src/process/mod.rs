@@ -239,7 +239,7 @@ impl ProcessStatus {
     pub(crate) fn tone(self) -> LabelTone {
         match self {
             Self::Running | Self::Working | Self::Idle | Self::Closed | Self::Removed => LabelTone::Soft,
-            Self::Fenced | Self::Stopped | Self::Crashed | Self::DiskLost | Self::PoweredOff => LabelTone::Bad,
+            Self::Fenced | Self::Crashed | Self::DiskLost | Self::PoweredOff => LabelTone::Bad,
             _ => LabelTone::Warn,
         }
     }
@@ -265,6 +265,7 @@ impl ProcessStatus {
         match self {
             Self::Idle | Self::Removed => None,
             Self::Running | Self::Working => Some("good"),
+            Self::Closed | Self::Stopped => Some("warn"),
             _ if self.runs() => Some("warn"),
             _ => Some("bad"),
         }

@@ -5,6 +5,7 @@ use crate::panel::events::said;
 use crate::retries;
 use partitura_engine::base::Micros;
 use partitura_engine::trace::MarkKind;
+use partitura_lesson::Symptom;
 use partitura_run::history::Mark;
 use partitura_run::playback::{BranchLane, Playback, UndoDirection};
 use partitura_run::{RecordName, Side};
@@ -57,6 +58,13 @@ impl TimelineScene {
             event: None,
         });
         let mut marks: Vec<Mark> = history.marks().iter().cloned().chain(to_come).collect();
+        for mark in &mut marks {
+            let symptom = mark.event.and_then(|event| Symptom::of_fact(&event.fact));
+            if matches!(mark.kind, MarkKind::Trouble | MarkKind::Fault) && playback.intended_at(mark.at_us).has(symptom)
+            {
+                mark.kind = MarkKind::Scenario;
+            }
+        }
         if let Some(name) = followed {
             marks.extend(retries::followed::marks(run, name));
             marks.sort_by_key(|mark| mark.at_us);

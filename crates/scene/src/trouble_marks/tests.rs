@@ -1,5 +1,6 @@
 //! Plays every kind of fault, and demands that no view looks healthy. Each view answers from what its scene draws.
 
+mod intended;
 mod looks;
 
 use crate::shown::ShownRun;

@@ -7,6 +7,7 @@ use crate::brokers::geometry::{Point, Rect};
 use crate::drawing::symbols::cylinder_paths;
 use crate::flow::model::FlowDatabase;
 use crate::flow::shape::{Ink, PathData, words_at};
+use partitura_lesson::Symptom;
 use partitura_run::format::grouped;
 
 impl FlowScene {
@@ -45,12 +46,13 @@ impl FlowScene {
         if effects.repeated > 0 {
             // They lie on top of what belongs there.
             let (width, top) = (length(effects.repeated), body.y - bow - 16.0);
-            shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), Ink::Bad));
+            let ink = Ink::of_symptom(Symptom::Repeated, self.model.intended);
+            shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), ink));
             let count = grouped(effects.repeated);
             let label = words_at(x, top - 11.0, 12.0, format!("{count} stored twice"))
                 .strong()
                 .middle();
-            shapes.push(Ink::Bad.text(label.or(text(top - 11.0, 11.0, format!("{count} twice")), body.w + 8.0)));
+            shapes.push(ink.text(label.or(text(top - 11.0, 11.0, format!("{count} twice")), body.w + 8.0)));
         }
         if effects.ignored > 0 {
             let (width, top) = (length(effects.ignored), body.bottom() + bow + 18.0);

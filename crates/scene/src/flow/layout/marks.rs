@@ -5,6 +5,7 @@ use super::{FlowScene, PlacedLane};
 use crate::brokers::geometry::Rect;
 use crate::flow::model::FlowLane;
 use crate::flow::shape::{Ink, PathData, Shape, words_at};
+use partitura_lesson::Symptom;
 use partitura_run::format::grouped;
 
 impl FlowScene {
@@ -23,6 +24,7 @@ impl FlowScene {
             _ => position - placed.scale.length(records.min(lane.waiting)),
         };
         let is_stake = !lane.is_read && records > 0;
+        let skipped = Ink::of_symptom(Symptom::Skipped, self.model.intended);
         let stretch = Rect::new(
             position.min(committed),
             y - placed.tile.1 / 2.0,
@@ -34,7 +36,7 @@ impl FlowScene {
             (true, false) => vec![Ink::Warn.fill().faded(0.3).rect(stretch, 0.0)],
             _ if records == 0 => Vec::new(),
             (false, _) => vec![
-                if is_stake { Ink::Bad } else { Ink::Warn }
+                if is_stake { skipped } else { Ink::Warn }
                     .stroke(2.0)
                     .rect(stretch.inset(-3.0), 4.0),
             ],
@@ -65,7 +67,7 @@ impl FlowScene {
             let length = 0.5 * (rect.right() - position) * lane.skipped as f64 / (lane.skipped as f64 + 20.0);
             shapes.extend(striped(
                 Rect::new(rect.right() - 6.0 - length, stretch.y, length, stretch.h),
-                Ink::Bad,
+                skipped,
             ));
         }
         let pitch = (self.columns.rows.1 - self.columns.rows.0) / self.lanes.len() as f64;
@@ -82,7 +84,7 @@ impl FlowScene {
             shapes.push(Ink::Soft.text(small(position + 9.0, top - 4.0, "position".to_owned()).start()));
         }
         let (ink, text) = match uncommitted {
-            _ if lane.skipped > 0 => (Ink::Bad, format!("{} never processed", grouped(lane.skipped))),
+            _ if lane.skipped > 0 => (skipped, format!("{} never processed", grouped(lane.skipped))),
             0 if is_first => (Ink::Ok, "committed".to_owned()),
             0 => return shapes,
             1.. => (
@@ -90,7 +92,7 @@ impl FlowScene {
                 format!("{count} not committed"),
             ),
             _ => (
-                if is_stake { Ink::Bad } else { Ink::Soft },
+                if is_stake { skipped } else { Ink::Soft },
                 format!("{count} committed early"),
             ),
         };

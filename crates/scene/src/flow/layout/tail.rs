@@ -6,6 +6,7 @@ use crate::flow::model::{FlowModel, FlowSum, Tail};
 use crate::flow::record::{FlowRecord, RecordLook, Station};
 use crate::flow::shape::{Ink, PathData, words_at};
 use crate::flow::tile::Tile;
+use partitura_lesson::Symptom;
 use partitura_run::format::grouped;
 
 /// The distance between two counts of one consumer.
@@ -91,7 +92,10 @@ impl FlowScene {
             None => (Ink::Soft, String::new()),
             Some(sent) if sent == sum.total => (Ink::Ok, "✓ exact".to_owned()),
             Some(sent) if sent > sum.total => (Ink::Soft, format!("of {}", grouped(sent))),
-            Some(sent) => (Ink::Bad, format!("+{}", grouped(sum.total - sent))),
+            Some(sent) => (
+                Ink::of_symptom(Symptom::Repeated, self.model.intended),
+                format!("+{}", grouped(sum.total - sent)),
+            ),
         };
         shapes.insert(0, ink.fill().faded(0.62).path(bands));
         shapes.extend([

@@ -22,7 +22,7 @@ use crate::shown::ShownRun;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, ShareGroupView};
 use partitura_engine::sim::{Command, Focus};
-use partitura_lesson::{Detail, Speed};
+use partitura_lesson::{Detail, Speed, Symptoms};
 use partitura_run::account::traffic::Traffic;
 use partitura_run::playback::Playback;
 use partitura_run::trouble::{Trouble, Troubles};
@@ -79,6 +79,7 @@ pub struct FlowModel {
     /// What the open step points at, each with its label.
     pub(super) pointed: Vec<(Target, Option<String>)>,
     pub(super) troubles: Rc<Troubles>,
+    pub(super) intended: Symptoms,
     /// How the keys of the story find their partitions; empty if the keys are not drawn.
     pub hash: Vec<HashChain>,
     /// The share groups that could be shown.
@@ -187,6 +188,7 @@ impl FlowModel {
                 Vec::new()
             },
             troubles: troubles.clone(),
+            intended: shown.intended,
             hash,
             share_groups: share_groups.iter().map(|group| group.id.clone()).collect(),
             story,

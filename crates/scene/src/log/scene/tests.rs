@@ -149,15 +149,27 @@ fn the_two_isolation_levels_get_different_records() {
     let got: Vec<_> = copy
         .readers
         .iter()
-        .map(|one| (one.level, &one.got[..], &*one.trouble))
+        .map(|one| {
+            (
+                one.level,
+                &one.got[..],
+                one.counts.iter().map(|count| (&*count.words, count.fault)).collect(),
+            )
+        })
         .collect();
     assert_eq!(
         got,
         [
-            ("read_committed", &[0, 4][..], ""),
-            ("read_uncommitted", &[0, 2, 4][..], "1 processed twice")
+            ("read_committed", &[0, 4][..], vec![]),
+            (
+                "read_uncommitted",
+                &[0, 2, 4][..],
+                vec![("1 processed twice", Some(partitura_lesson::Symptom::Repeated))]
+            )
         ]
     );
+    let again = &scene.topics[0].copies[0].readers[0].counts[0];
+    assert_eq!((&*again.words, again.fault), ("1 processed again after an abort", None));
     assert_eq!(
         scene.topics[0].applications[0].sentence,
         "It reads orders and writes invoices, in transactions."

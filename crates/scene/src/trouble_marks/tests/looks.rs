@@ -68,6 +68,7 @@ impl Moment<'_> {
     pub(super) fn log(&self) -> LogScene {
         let (run, shown) = (self.run, &self.shown);
         LogScene::from_world(run.focus(), &shown.palette, &shown.pointed, &shown.troubles, None)
+            .with_intended(shown.intended)
             .with_troubles(run.focus(), &|other| shown.marked_troubles_of(run, other))
     }
 
