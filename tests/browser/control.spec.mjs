@@ -94,7 +94,7 @@ test("a typed key is in the link, and Enter sends a record with it", async ({ pa
   await id(page, "control-key").press("Enter");
   await expect(id(page, "control-live")).toContainText("You sent a record");
   await id(page, "play").click();
-  await expect(page).toHaveURL(/=send:pasta%201:/);
+  await expect(page).toHaveURL(/=carts\/send:pasta%201:/);
 });
 
 test("a slide has the control, and the outcome as its caption", async ({ page }) => {

@@ -18,7 +18,8 @@ test("a cell opens into its log, with the files of that copy", async ({ page }) 
 });
 
 test("a person aborts a transaction, and only read_uncommitted gets its records", async ({ page }) => {
-  await open(page, "./#v1;scenario=retention-in-transaction;retention.ms=60000;room=log;at=7.000");
+  const groups = "more.groups=dashboard:1;dashboard/isolation.level=read_uncommitted";
+  await open(page, `./#v1;scenario=bank-transfer;partitions=1;${groups};room=log;at=7.000`);
   const writer = id(page, "writer-bank-1");
   await expect(writer).toContainText(/Ongoing.*Open in transfers-0/);
   await expect(page.locator(".l-bracket")).toHaveText("open");
@@ -26,9 +27,9 @@ test("a person aborts a transaction, and only read_uncommitted gets its records"
   await expect(page).toHaveURL(/=abort:p1/);
   await playFast(page);
   await playUntil(page, (expect) => expect(writer).toContainText("CompleteAbort"));
-  await expect(tiles(page, "log-transfers-0-B3")).toHaveText(["A: -10", "B: +5", "C: +5", "✕"]);
+  await expect(tiles(page, "log-transfers-0-B3")).toHaveText(["A: -10", "D: +10", "✕"]);
   await expect(page.locator(".l-bracket")).toHaveText("aborted");
-  await expect(page.locator(".l-got")).toHaveCount(3);
+  await expect(page.locator(".l-got")).toHaveCount(2);
 });
 
 test("a person kills the application between two of its calls", async ({ page }) => {
@@ -42,8 +43,8 @@ test("a person kills the application between two of its calls", async ({ page })
 });
 
 test("the view is accessible in both themes, on a laptop and on a phone", async ({ page }) => {
-  await open(page, "./#v1;scenario=died-in-transaction;room=log;at=12.000");
-  await id(page, "files-invoices-0-B3").click();
+  await open(page, "./#v1;scenario=open-transaction;room=log;at=16.000");
+  await id(page, "files-fares-0-B3").click();
   await expectAccessibleEverywhere(page);
 });
 

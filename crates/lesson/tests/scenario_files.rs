@@ -41,10 +41,9 @@ fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
     let mut wrong = Vec::new();
     for (id, _) in BUILT_IN.iter().filter(|(id, _)| *id != EMPTY) {
         let scenario = Scenario::built_in(id).unwrap();
-        let asks = scenario.steps.iter().any(|step| step.ask.is_some());
-        if scenario.question.is_none() || !asks || scenario.remember.len() != 3 {
+        if scenario.question.is_none() || scenario.remember.len() != 3 {
             wrong.push(format!(
-                "{id}: a lesson answers a question, asks one, and ends with three sentences"
+                "{id}: a lesson answers a question, and ends with three sentences"
             ));
         }
         if scenario.rests_on.is_empty() {
@@ -79,6 +78,24 @@ fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
             if step.view.is_none() && step.highlight.iter().all(|pointer| pointer.label.is_none()) {
                 wrong.push(format!("{id}, \"{}\": nothing in the picture has a label", step.title));
             }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// A story has a scene, a failure and a fix. A reader can only guess after the scene.
+#[test]
+fn every_lesson_has_three_steps_and_asks_after_the_first() {
+    let mut wrong = Vec::new();
+    for (id, _) in BUILT_IN.iter().filter(|(id, _)| *id != EMPTY) {
+        let steps = Scenario::built_in(id).unwrap().steps;
+        if steps.len() < 3 {
+            wrong.push(format!("{id}: a lesson has at least three steps, not {}", steps.len()));
+        }
+        match steps.iter().position(|step| step.ask.is_some()) {
+            None => wrong.push(format!("{id}: no step asks for a guess")),
+            Some(0) => wrong.push(format!("{id}: the first step shows the scene, and has no question")),
+            Some(_) => {}
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

@@ -17,6 +17,27 @@ fn killed(guarantee: &str, call: &str) -> Played {
     run
 }
 
+/// A producer with the id `bank-1` sends three records from 5 s on. The actions begin and end its transactions.
+fn bank(settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Played {
+    let own = [
+        ("process.roles", "controller"),
+        ("partitions", "1"),
+        ("producers", "1"),
+        ("group.id", "accounts"),
+        ("isolation.level", "read_committed"),
+        ("transactional.id", "bank"),
+        ("transaction.interval.ms", "0"),
+    ];
+    let sends = [
+        (5_000, "send-to:0:anna:-10"),
+        (5_500, "send-to:0:ben:+5"),
+        (6_000, "send-to:0:carla:+5"),
+    ];
+    let mut actions = [actions, &sends].concat();
+    actions.sort_by_key(|(ms, _)| *ms);
+    Played::new("empty-cluster", &[&own, settings].concat(), &actions)
+}
+
 #[test]
 fn with_exactly_once_no_kill_loses_or_repeats_a_result() {
     for (call, aborted) in [
@@ -67,10 +88,10 @@ fn a_call_of_a_producer_without_transactions_has_no_effect() {
 #[test]
 fn a_send_that_has_waited_for_a_call_still_times_out() {
     let settings = [("transaction.interval.ms", "100"), ("max.block.ms", "2000")];
-    let run = Played::new("lag-of-one", &settings, &[(1, "send-to:4:anna:too early")]).until(20);
+    let run = bank(&settings, &[(1, "send-to:4:anna:too early")]).until(20);
     assert_eq!(
         ["failed", "backlog", "processed"].map(|measure| run.read("accounts", measure)),
-        [1, 0, 5]
+        [1, 0, 3]
     );
 }
 
@@ -78,14 +99,14 @@ fn a_send_that_has_waited_for_a_call_still_times_out() {
 fn a_commit_survives_the_crash_of_its_coordinator_at_any_moment() {
     let script = [(4_500, "begin:p1"), (8_000, "commit:p1")];
     let settings = [("network.latency.ms", "5")];
-    let coordinator = Played::new("lag-of-one", &settings, &script)
+    let coordinator = bank(&settings, &script)
         .until(7)
         .0
         .transaction_coordinator("bank-1")
         .unwrap();
     for ms in (8_000..8_070).step_by(3) {
         let crash = format!("crash:b{}", coordinator.0);
-        let run = Played::new("lag-of-one", &settings, &[script[0], script[1], (ms, &crash)]).until(45);
+        let run = bank(&settings, &[script[0], script[1], (ms, &crash)]).until(45);
         assert_eq!(
             ["effects", "unstable"].map(|measure| run.read("accounts", measure)),
             [3, 0],
@@ -147,7 +168,7 @@ fn a_note_says_why_no_transaction_begins() {
             "is above transaction.max.timeout.ms",
         ),
     ] {
-        for (lesson, group) in [("lag-of-one", "accounts"), ("topic-to-topic", "billing")] {
+        for (lesson, group) in [("bank-transfer", "accounts"), ("topic-to-topic", "billing")] {
             let run = Played::new(lesson, &[setting], &[]).until(65);
             assert!(notes(run.0.setup()).concat().contains(expected), "{lesson}: {expected}");
             assert_eq!(

@@ -260,7 +260,7 @@ fn reader(reader: &Reader, place: usize, copy: &LogCopy) -> Html {
             >
                 <b>{ &reader.group }</b>
                 if !reader.level.is_empty() { <code>{ reader.level }</code> }
-                <span>{ &reader.figures }{ if reader.owner.is_none() { " · no consumer" } else { "" } }</span>
+                <span>{ reader.status() }</span>
                 { for reader.counts.iter().map(count) }{ tags(copy, CopyPlace::Reader(place)) }
             </p>
         </>

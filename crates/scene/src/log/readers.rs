@@ -40,6 +40,15 @@ pub struct ReaderCount {
 }
 
 impl Reader {
+    /// The words behind its name: its figures, and whether it lacks a consumer.
+    pub fn status(&self) -> String {
+        match (self.owner, self.figures.as_str()) {
+            (Some(_), figures) => figures.to_owned(),
+            (None, "") => "no consumer".to_owned(),
+            (None, figures) => format!("{figures} · no consumer"),
+        }
+    }
+
     /// `None` for a group that has no consumers and has never committed.
     pub fn from_group(
         focus: Focus,

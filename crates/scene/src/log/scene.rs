@@ -193,8 +193,8 @@ impl LogScene {
         self
     }
 
-    /// Leaves out segments, offsets and bytes, unless they are among the details. With bytes, the records of busy logs
-    /// get their widths, to one scale.
+    /// Leaves out segments, offsets, lag and bytes, unless they are among the details. With bytes, the records of busy
+    /// logs get their widths, to one scale.
     #[must_use]
     pub fn with_details(mut self, details: ShownDetails) -> Self {
         self.has_segments = details.has(Detail::Segments);
@@ -210,6 +210,9 @@ impl LogScene {
         for copy in self.topics.iter_mut().flat_map(|topic| &mut topic.copies) {
             if !details.has(Detail::Offsets) {
                 copy.figures.clear();
+            }
+            if !details.has(Detail::Lag) && !details.has(Detail::Commits) {
+                copy.readers.iter_mut().for_each(|reader| reader.figures.clear());
             }
             // Outside of lessons, the bars appear only with a timestamp that retention does not expect.
             let is_unusual = copy
@@ -245,7 +248,9 @@ impl LogScene {
             topic.policy.clear();
             for copy in &mut topic.copies {
                 (copy.figures, copy.size, copy.next, copy.last_batch, copy.widths) = Default::default();
-                copy.readers.iter_mut().for_each(|reader| reader.counts.clear());
+                for reader in &mut copy.readers {
+                    (reader.figures, reader.counts) = Default::default();
+                }
                 copy.states
                     .iter_mut()
                     .filter(|(class, _)| *class == "closed")

@@ -120,7 +120,7 @@ fn compaction_leaves_gaps_and_a_tombstone() {
 
 #[test]
 fn an_opened_follower_is_shown_with_its_files() {
-    let scene = at(&mut run("tombstone-came-back", &[]), 17_000, Some(3));
+    let scene = at(&mut run("user-profiles", &[]), 33_000, Some(3));
     let [down, leader] = &scene.topics[0].copies[..] else {
         panic!("two copies")
     };
@@ -130,14 +130,14 @@ fn an_opened_follower_is_shown_with_its_files() {
     );
     assert_eq!(
         (drawn(down), down.files.len(), leader.files.len()),
-        ("[active: ABC]".to_owned(), 1, 0)
+        ("[clean: ___CAB][active: C]".to_owned(), 2, 0)
     );
     assert_eq!(down.files[0][0], "00000000000000000000.log");
 }
 
 #[test]
 fn the_two_isolation_levels_get_different_records() {
-    let scene = at(&mut run("topic-to-topic", &[]), 20_000, None);
+    let scene = at(&mut run("topic-to-topic", &[]), 22_000, None);
     let copy = &scene.topics[1].copies[0];
     assert_eq!(drawn(copy), "[active: 1✓2✕2✓]");
     let brackets: Vec<_> = copy
@@ -178,28 +178,28 @@ fn the_two_isolation_levels_get_different_records() {
 
 #[test]
 fn an_open_transaction_lies_over_the_later_ones() {
-    let scene = at(&mut run("died-in-transaction", &[]), 12_000, None);
+    let scene = at(&mut run("open-transaction", &[]), 16_000, None);
     let copy = &scene.topics[1].copies[0];
     let brackets: Vec<_> = copy
         .brackets
         .iter()
         .map(|one| (one.columns.clone(), one.level))
         .collect();
-    assert_eq!(brackets, [(0..7, 0), (1..3, 1), (3..5, 1), (5..7, 1)]);
-    assert_eq!(copy.lines, [(0, "last stable offset")]);
-    let open = scene.transactions.iter().find(|one| one.name == "billing-c1").unwrap();
+    assert_eq!(brackets, [(0..2, 0), (2..7, 0), (3..5, 1), (5..7, 1)]);
+    assert_eq!(copy.lines, [(2, "last stable offset")]);
+    let open = scene.transactions.iter().find(|one| one.node.is_none()).unwrap();
     assert_eq!(
         open.sentence,
-        "Open in invoices-0. It times out in 54\u{a0}s. Its producer is gone."
+        "Open in fares-0, the group's offsets. It times out in 55\u{a0}s. Its producer is gone."
     );
 }
 
 #[test]
 fn a_partition_without_its_marker_says_so() {
-    let scene = at(&mut run("half-committed", &[]), 13_000, None);
+    let scene = at(&mut run("bank-transfer", &[]), 21_000, None);
     let copies = scene.topics[0].copies.iter();
     let states: Vec<_> = copies
-        .map(|copy| (copy.brackets[0].outcome.words(), copy.is_in_transaction))
+        .map(|copy| (copy.brackets[1].outcome.words(), copy.is_in_transaction))
         .collect();
     assert_eq!(states, [("committed", false), ("waits for its marker", true)]);
 }
@@ -268,6 +268,17 @@ fn segments_and_bytes_are_left_out_unless_the_step_draws_them() {
     assert!(!plain.has_segments && copy.size.is_empty() && copy.last_batch.is_empty() && copy.widths.is_empty());
     let free = scene.with_details(ShownDetails::Free);
     assert!(free.has_segments && free.topics[0].copies[0].size.ends_with("kB"));
+}
+
+#[test]
+fn the_lag_of_a_group_is_left_out_unless_the_step_draws_it_and_does_not_ask() {
+    let scene = at(&mut run("topic-to-topic", &[]), 30_000, None);
+    let figures = |scene: LogScene| scene.topics[1].copies[0].readers[0].status();
+    let drawing = |details| scene.clone().with_details(ShownDetails::Chosen(details));
+    let lag = partitura_lesson::Details::NONE.with(Detail::Lag);
+    assert_eq!(figures(drawing(lag)), "committed offset 7 · lag 1");
+    assert_eq!(figures(drawing(lag).without_answers()), "");
+    assert_eq!(figures(drawing(partitura_lesson::Details::NONE)), "");
 }
 
 #[test]
