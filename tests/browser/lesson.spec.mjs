@@ -159,9 +159,9 @@ test("the picture of a question has no counter that gives the answer away", asyn
 });
 
 test("a link opens the view of its step or its moment, unless it names another", async ({ page }) => {
-  const opens = { "step=1": "system", "at=12": "system", "at=12;room=brokers": "brokers" };
+  const opens = { "step=1": "regions", "at=13": "regions", "at=13;room=brokers": "brokers" };
   for (const [part, view] of Object.entries(opens)) {
-    await visit(page, `./#v1;scenario=region-failover;${part}`);
+    await visit(page, `./#v1;scenario=region-fails;${part}`);
     await expect(page.locator(".page")).toHaveAttribute("data-view", view);
   }
 });

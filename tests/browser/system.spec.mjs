@@ -28,7 +28,7 @@ test("an alert leads to its cause", async ({ page }) => {
 });
 
 test("a person loses a region, and fails over to the other one", async ({ page }) => {
-  await open(page, "./#v1;scenario=region-failover;room=system;at=12.000");
+  await open(page, "./#v1;scenario=region-fails;room=system;at=12.000");
   await page.getByRole("button", { name: "Lose the region: east" }).click();
   await page.getByRole("button", { name: "Fail over to here: west" }).click();
   await playFast(page);

@@ -187,13 +187,13 @@ const INCIDENT: [&str; 20] = [
 
 #[test]
 fn a_failover_reports_the_records_of_both_regions() {
-    let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/region-failover.toml");
-    let json: Value = serde_json::from_str(stdout(&partitura(&["run", lesson, "--json"]))).unwrap();
+    let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/region-fails.toml");
+    let json: Value = serde_json::from_str(stdout(&partitura(&["run", lesson, "--until", "25", "--json"]))).unwrap();
     let [both, only] = ["processed_in_both", "not_mirrored"].map(|name| json["regions"][name].as_u64().unwrap());
     assert!(both > 100 && (1..15).contains(&only), "{both}, {only}");
     assert_eq!(json["processed_again"], both);
     assert_eq!(json["groups"][0]["processed"], json["acknowledged"]);
-    let output = partitura(&["run", lesson]);
+    let output = partitura(&["run", lesson, "--until", "25"]);
     let text = stdout(&output);
     let words = text.split_whitespace().collect::<Vec<_>>().join(" ");
     let lines = format!("! processed in both regions {both} records ! only in east {only} records");

@@ -54,7 +54,7 @@ fn the_records_of_a_deleted_topic_are_not_lost() {
 
 #[test]
 fn the_part_of_west_is_about_the_topic_in_west() {
-    let text = report("scenarios/region-failover", &[]);
+    let text = report("scenarios/region-fails", &[]);
     let (_, west) = text.split_once("== topic west.orders ==").unwrap();
     assert!(
         !west.contains("records produced 0") && !west.contains("consumed 0"),

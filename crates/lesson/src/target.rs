@@ -214,7 +214,7 @@ impl<'a> Known<'a> {
         let systems = System::ALL.into_iter().filter(|system| setup.systems.has(*system));
         let mut names: Vec<&str> = systems
             .map(System::name)
-            .chain(["effects", "east", "west", "mirror"])
+            .chain(["effects", "east", "west", "mirror", "tail", "repeats", "waits"])
             .collect();
         names.extend(setup.names(Scope::Topic).into_iter().chain(all_groups(setup)));
         // The parts of west have its name in front, and its copy of a topic has that of east.

@@ -6,7 +6,7 @@ const NEVER_READ: &str = "lost_by_group";
 
 /// One partition and one consumer, with 40 records a second from 2 s on. The second region plays no part.
 fn orders(settings: &[(&str, &str)], actions: &[(u64, &str)], until_s: u64) -> Played {
-    Played::new("region-failover", settings, actions).until(until_s)
+    Played::mirrored(settings, actions).until(until_s)
 }
 
 #[test]
@@ -17,7 +17,11 @@ fn a_translated_offset_skips_no_record() {
         (7_000, "region:east:up"),
         (30_000, "failover:east"),
     ];
-    let run = Played::new("way-back", &[("refresh.groups.interval.seconds", "5")], &actions).until(35);
+    let settings = [
+        ("mirror.direction", "both-ways"),
+        ("refresh.groups.interval.seconds", "5"),
+    ];
+    let run = Played::mirrored(&settings, &actions).until(35);
     let copy = run.0.mirror_copy().unwrap();
     let (in_all, in_east) = (copy.effects(), copy.sink());
     assert!(

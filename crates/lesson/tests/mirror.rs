@@ -8,7 +8,7 @@ const EMIT: &str = "emit.checkpoints.interval.seconds";
 const SYNC: &str = "sync.group.offsets.interval.seconds";
 
 fn failover(settings: &[(&str, &str)], actions: &[(u64, &str)], until_s: u64) -> Played {
-    Played::new("region-failover", settings, actions).until(until_s)
+    Played::mirrored(settings, actions).until(until_s)
 }
 
 #[test]

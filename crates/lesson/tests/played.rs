@@ -15,6 +15,12 @@ impl Played {
         Self(World::new(&setup))
     }
 
+    /// Two regions, with a mirror from east to west and a consumer that takes no time.
+    pub(crate) fn mirrored(settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Self {
+        let plain = [("mirror.direction", "one-way"), ("billing/processing.ms", "0")];
+        Self::new("region-fails", &[&plain, settings].concat(), actions)
+    }
+
     /// The setup of such a run, which may be invalid.
     pub(crate) fn setup(id: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
         let mut setup = Scenario::built_in(id).unwrap().setup;

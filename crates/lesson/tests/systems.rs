@@ -68,7 +68,7 @@ fn snapshots_rebuild_a_state_in_a_tenth_of_the_time() {
 fn a_failover_repeats_fewer_records_the_better_its_offsets_are() {
     let actions = [(14_300, "region:east:down"), (21_000, "failover:west")];
     let repeated = |settings: &[(&str, &str)]| {
-        Played::new("region-failover", settings, &actions)
+        Played::mirrored(settings, &actions)
             .until(35)
             .read("billing", "processed_in_both")
     };
@@ -128,9 +128,9 @@ fn settings_that_do_not_fit_together_are_refused_with_a_reason() {
             "as many partitions as the input",
         ),
         ("table-join", "enrich/join.table", "people", "one of them in join.table"),
-        ("region-failover", "west.orders/rate", "5", "only MirrorMaker may write"),
+        ("region-fails", "west.orders/rate", "5", "only MirrorMaker may write"),
         (
-            "way-back",
+            "region-fails",
             "connect.workers",
             "several",
             "no effect without service.writes=outbox",
@@ -147,17 +147,21 @@ fn settings_that_do_not_fit_together_are_refused_with_a_reason() {
             "read_committed",
             "without mirror.topic",
         ),
-        (
-            "region-failover",
-            "west.consumer.isolation.level",
-            "read_committed",
-            "both-ways",
-        ),
         ("queue-to-kafka", "rabbitmq.queue", "off", "needs the old queue"),
     ] {
         let problem = validate(&Played::setup(lesson, &[(setting, value)], &[])).unwrap_err();
         assert!(problem.message.contains(reason), "{setting}: {}", problem.message);
     }
+}
+
+#[test]
+fn a_setting_of_the_mirror_to_east_needs_that_mirror() {
+    let settings = [
+        ("mirror.direction", "one-way"),
+        ("west.consumer.isolation.level", "read_committed"),
+    ];
+    let problem = validate(&Played::setup("region-fails", &settings, &[])).unwrap_err();
+    assert!(problem.message.contains("both-ways"), "{}", problem.message);
 }
 
 #[test]
@@ -167,18 +171,13 @@ fn a_failover_continues_with_the_present_rate() {
         (10_000, "region:east:down"),
         (20_000, "failover:west"),
     ];
-    let run = Played::new("region-failover", &[], &actions).until(30);
+    let run = Played::mirrored(&[], &actions).until(30);
     assert!((70..130).contains(&run.read("billing", "written_in_west")));
 }
 
 #[test]
 fn markers_of_transactions_are_not_missing_in_the_other_region() {
-    let run = Played::new(
-        "region-failover",
-        &[("orders/transactional.id", "shop")],
-        &[(10_000, "rate:0")],
-    )
-    .until(20);
+    let run = Played::mirrored(&[("orders/transactional.id", "shop")], &[(10_000, "rate:0")]).until(20);
     assert_eq!(figures(&run, "billing", ["not_mirrored", "processed_nowhere"]), [0, 0]);
 }
 

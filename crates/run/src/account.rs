@@ -4,6 +4,7 @@ pub mod clients;
 pub mod milestones;
 pub mod reading;
 pub mod reason;
+pub mod round_trips;
 mod spells;
 pub mod tally;
 pub mod traffic;
@@ -24,6 +25,7 @@ use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_lesson::Step;
 use reading::ProcessedRecords;
 use reason::Reasons;
+use round_trips::RoundTrips;
 use spells::Spells;
 use std::collections::BTreeMap;
 use tally::Tally;
@@ -53,6 +55,8 @@ pub struct Account {
     pub traffic: Traffic,
     /// What the clients of all topics have sent and read, for the view *Clients*.
     pub clients: ClientActivity,
+    /// The distances between the brokers, and the waits of the last writes, for the picture *Regions*.
+    pub round_trips: RoundTrips,
     /// Why each rebalance began, for the view *Groups*.
     pub reasons: Reasons,
     /// The moments that *Previous* jumps back to.
@@ -128,6 +132,7 @@ impl Account {
                 self.retries.absorb(event, topic);
             }
             self.milestones.absorb(event, topic);
+            self.round_trips.absorb(event, world, topic);
             self.reasons.absorb(event, world.trace());
             if let Some(landmark) = Landmark::from_fact(&event.fact, topic, group) {
                 self.landmarks.note(landmark, event.at);

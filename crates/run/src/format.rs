@@ -45,6 +45,7 @@ pub fn in_words(value: u64, unit: Unit) -> String {
     match unit {
         Unit::Broker => format!("broker {value}"),
         Unit::Consumer => format!("consumer {value}"),
+        Unit::Ms if (1..1_000).contains(&value) => format!("{value} ms"),
         Unit::Ms => format!("{}.{} s", (value + 50) / 1000, (value + 50) / 100 % 10),
         Unit::Permille => format!("{} %", (value + 5) / 10),
         _ => grouped(value),
@@ -194,6 +195,7 @@ mod tests {
     #[test]
     fn a_figure_is_said_as_people_say_it() {
         assert_eq!(in_words(1050, Unit::Count), "1\u{202f}050");
+        assert_eq!(in_words(162, Unit::Ms), "162 ms");
         assert_eq!(in_words(8649, Unit::Ms), "8.6 s");
         assert_eq!(in_words(9950, Unit::Ms), "10.0 s");
         assert_eq!(in_words(345, Unit::Permille), "35 %");

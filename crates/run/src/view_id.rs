@@ -11,6 +11,8 @@ table! {
     pub enum ViewId: [&'static str; 2] {
         /// All topics and groups, and the systems around Kafka.
         System = ["system", "System"],
+        /// Two clusters with MirrorMaker between them, or one cluster in several sites.
+        Regions = ["regions", "Regions"],
         /// The way of records from their keys through the partitions to the consumers.
         Flow = ["flow", "Flow"],
         /// The cluster: partitions, brokers and clients.

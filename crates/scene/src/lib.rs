@@ -20,6 +20,7 @@ pub mod palette;
 pub mod panel;
 pub mod process;
 pub mod queue;
+mod regions;
 pub mod retries;
 pub mod shown;
 pub mod slides;

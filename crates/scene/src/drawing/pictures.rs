@@ -1,7 +1,7 @@
 //! The table of the pictures.
 
 use super::sheet::Sheet;
-use crate::system;
+use crate::{regions, system};
 use partitura_engine::sim::World;
 use partitura_run::view_id::ViewId;
 
@@ -17,12 +17,20 @@ pub struct Picture {
 }
 
 /// All pictures, the map first.
-pub const PICTURES: &[Picture] = &[Picture {
-    view: ViewId::System,
-    about: "The map of all parts, from the producers to the last reader",
-    applies: |_| true,
-    draw: system::draw,
-}];
+pub const PICTURES: &[Picture] = &[
+    Picture {
+        view: ViewId::System,
+        about: "The map of all parts, from the producers to the last reader",
+        applies: |_| true,
+        draw: system::draw,
+    },
+    Picture {
+        view: ViewId::Regions,
+        about: "The logs of each region, and the records that travel between them",
+        applies: regions::applies,
+        draw: regions::draw,
+    },
+];
 
 impl Picture {
     /// The picture of a view; the map for a view without one.

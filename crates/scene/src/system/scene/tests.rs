@@ -82,7 +82,7 @@ fn an_alert_has_the_event_that_fired_it() {
 
 #[test]
 fn two_regions_have_a_band_each() {
-    let scene = at(&mut run("region-failover"), 10_000_000);
+    let scene = at(&mut run("region-fails"), 10_000_000);
     let bands: Vec<&str> = scene.bands.iter().map(|band| band.id).collect();
     assert_eq!(bands, ["east", "west"]);
 }

@@ -1,0 +1,89 @@
+//! How far apart the brokers are, and how long writes have waited for them, for the picture *Regions*.
+
+use super::traffic::RecordId;
+use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, TopicId};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::{CommandFact, Event, Fact};
+use std::collections::{BTreeMap, VecDeque};
+
+/// The first record of an acknowledged batch.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct AcknowledgedWrite {
+    /// Its subject and its number.
+    pub id: RecordId,
+    /// The time from `send()` to the acknowledgement.
+    pub waited_us: Micros,
+}
+
+/// It stays empty in a run without racks.
+#[derive(Debug, Clone, Default)]
+pub struct RoundTrips {
+    /// The two ends of each `impair`, and its delay. The latest is last.
+    delays: Vec<([NodeSet; 2], Micros)>,
+    /// By partition, the oldest first.
+    writes: BTreeMap<u16, VecDeque<AcknowledgedWrite>>,
+    copied_us: BTreeMap<(u16, BrokerId), Micros>,
+}
+
+impl RoundTrips {
+    /// The writes that are kept of each partition.
+    pub const KEPT: usize = 4;
+
+    /// The delay that `impair` has added between two brokers, one way.
+    pub fn added_delay_us(&self, one: BrokerId, other: BrokerId) -> Micros {
+        let joins =
+            |[from, to]: &[NodeSet; 2], a: BrokerId, b: BrokerId| from.contains(a.into()) && to.contains(b.into());
+        let mut latest_first = self.delays.iter().rev();
+        let found = latest_first.find(|(ends, _)| joins(ends, one, other) || joins(ends, other, one));
+        found.map_or(0, |(_, delay_us)| *delay_us)
+    }
+
+    /// The last acknowledged writes to a partition, the oldest first.
+    pub fn writes(&self, partition: u16) -> impl Iterator<Item = &AcknowledgedWrite> {
+        self.writes.get(&partition).into_iter().flatten()
+    }
+
+    /// When that follower last appended records of the partition.
+    pub fn copied_us(&self, partition: u16, follower: BrokerId) -> Option<Micros> {
+        self.copied_us.get(&(partition, follower)).copied()
+    }
+
+    #[inline]
+    pub(super) fn absorb(&mut self, event: &Event, world: Focus, topic: Option<TopicId>) {
+        if world.setup().racks.is_empty() {
+            return;
+        }
+        match event.fact {
+            Fact::Commanded(CommandFact::Impair { from, to, delay_us, .. }) => {
+                self.delays.retain(|(ends, _)| *ends != [from, to]);
+                self.delays.push(([from, to], delay_us));
+            }
+            Fact::Commanded(CommandFact::Heal) => self.delays.clear(),
+            Fact::Appended {
+                partition,
+                as_leader: false,
+                ..
+            } if Some(partition.topic) == topic => {
+                if let NodeId::Broker(number) = event.node {
+                    self.copied_us.insert((partition.index, BrokerId(number)), event.at);
+                }
+            }
+            Fact::BatchAcknowledged {
+                partition, base_offset, ..
+            } if Some(partition.topic) == topic => {
+                let Some(record) = world.record_at(partition.index, base_offset) else {
+                    return;
+                };
+                let writes = self.writes.entry(partition.index).or_default();
+                if writes.len() == Self::KEPT {
+                    writes.pop_front();
+                }
+                writes.push_back(AcknowledgedWrite {
+                    id: (record.subject, record.sequence),
+                    waited_us: event.at.saturating_sub(record.sent_us),
+                });
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! MirrorMaker, and the channel from a log to its copy.
+
+use super::Column;
+use super::layout::{Layout, inner_edge};
+use super::model::{LogPair, RegionLog};
+use crate::brokers::geometry::{Point, Rect};
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::card;
+use crate::flow::shape::{PathData, around, between, words_at};
+use crate::flow::{FlowTarget, Ink, Shape};
+use crate::menu::parts::SystemPart;
+use partitura_engine::base::{Micros, System};
+use partitura_engine::log::Log;
+use partitura_engine::server::broker::Replica;
+use partitura_engine::trace::Region;
+use partitura_run::account::traffic::RecordId;
+use partitura_run::format::lasted;
+
+const NAME: &str = "MirrorMaker";
+/// The width of a channel for dots.
+const LEAST_WIDTH: f64 = 26.0;
+/// An edge has dots for at most this many batches.
+const MOST_BATCHES: usize = 2_000;
+
+/// The first record of each of the last batches, with the time of its `send()`. The newest comes first.
+pub(super) fn last_batches(log: &Log) -> impl Iterator<Item = (Micros, RecordId)> {
+    log.entries_backwards().take(MOST_BATCHES).filter_map(|entry| {
+        let record = entry.batch.records().first()?;
+        Some((entry.batch.base_timestamp_us, (record.subject, record.sequence)))
+    })
+}
+
+/// Whether records can pass. After a region has started again, it has no leaders for a while.
+fn is_open(pair: &LogPair) -> bool {
+    let is_led = |log: &RegionLog| !log.is_down && log.topic.leader_of(pair.partition).is_some_and(Replica::is_leader);
+    pair.mirror_runs == Some(true) && is_led(&pair.source) && is_led(&pair.copy)
+}
+
+/// Returns the place of MirrorMaker on the channel; `None` if nothing copies this log.
+pub(super) fn draw_channel(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Option<Rect> {
+    let (pair, origin, (left, right)) = (&column.pair, column.origin(), column.edges());
+    pair.mirror_runs?;
+    let tiles = column.scale.stretch(column.source_lane, &column.scale.tiles());
+    let width = tiles.w.max(LEAST_WIDTH);
+    let x = (tiles.right() - width / 2.0).max(left + width / 2.0);
+    let from = inner_edge(column.source_lane, origin, x);
+    let to = inner_edge(column.copy_lane, origin.other(), x);
+    if is_open(pair) && column.scale.tiles().is_empty() {
+        sheet.stream(&[Course::Upright(from, to)], width, last_batches(pair.copy.log));
+    }
+    sheet.layer(
+        format!("channel-{}", origin.name()),
+        channel(from, to, width, is_open(pair)),
+    );
+    let card_width = words_at(0.0, 0.0, layout.font, NAME).width() + 12.0;
+    let x = x.min(right - card_width / 2.0).max(left + card_width / 2.0);
+    Some(around(Point::new(x, layout.middle_y()), card_width, 1.9 * layout.font))
+}
+
+pub(super) fn draw_mirror(sheet: &mut Sheet, column: &Column, rect: Rect) {
+    let (pair, centre) = (&column.pair, rect.centre());
+    let runs = pair.mirror_runs == Some(true);
+    let mut shapes = card(rect, !runs, None);
+    let ink = if is_open(pair) { Ink::Text } else { Ink::Soft };
+    shapes.push(ink.text(words_at(centre.x, centre.y, sheet.font, NAME).middle()));
+    sheet.layer(format!("mirror-{}", column.origin().name()), shapes);
+    describe(sheet, column, rect, is_open(pair));
+}
+
+/// A band with arrows while records can pass, and else only its dashed sides.
+fn channel(from: Point, to: Point, width: f64, is_open: bool) -> Vec<Shape> {
+    let rect = around(between(from, to, 0.5), width, from.distance(to));
+    let mut lines = PathData::default();
+    if !is_open {
+        for x in [rect.x, rect.right()] {
+            lines.add_lines(&[(x, rect.y), (x, rect.bottom())]);
+        }
+        return vec![Ink::Edge.stroke(1.2).dashed().path(lines)];
+    }
+    for share in [0.28, 0.8] {
+        lines.add_arrow(from, between(from, to, share), (0.1 * rect.h).min(0.4 * width));
+    }
+    vec![
+        Ink::Edge.fill().faded(0.22).rect(rect, 0.0),
+        Ink::Soft.stroke(2.5).path(lines),
+    ]
+}
+
+fn describe(sheet: &mut Sheet, column: &Column, rect: Rect, is_open: bool) {
+    let (world, origin) = (sheet.run.world(), column.origin());
+    let (from, to) = (origin.name(), origin.other().name());
+    let latency = lasted(world.setup().systems.regions.latency_us);
+    let words = if is_open {
+        format!("MirrorMaker copies from {from} to {to}, {latency} away.")
+    } else {
+        format!("MirrorMaker cannot copy from {from} to {to}.")
+    };
+    // Actions reach the MirrorMaker in east, or else the only one.
+    let takes_actions = origin == Region::West || world.mirror().is_none();
+    let click = if takes_actions {
+        FlowTarget::Part(SystemPart::System(System::Mirror), None)
+    } else {
+        FlowTarget::Nothing
+    };
+    let name = if origin == Region::East {
+        "mirror"
+    } else {
+        "mirror to east"
+    };
+    sheet.part(name, rect, words, click);
+}

@@ -1,0 +1,82 @@
+//! Finds records and stretches in a log, without reading all of it.
+
+use partitura_engine::base::Offset;
+use partitura_engine::log::{Log, Record};
+use std::ops::Range;
+
+/// The offsets at which a log is probed for stretches.
+const PROBES: u64 = 64;
+/// The search for a record ends after this many batches that are late enough to have it.
+const MOST_BATCHES: usize = 2_048;
+
+/// The records from that offset on.
+pub(super) fn records_from(log: &Log, from: Offset) -> impl Iterator<Item = (Offset, &Record)> {
+    let all = log.entries_from(from).flat_map(|entry| entry.records());
+    all.skip_while(move |(offset, _)| *offset < from)
+}
+
+/// The offset in the source of the record that the copy has at `offset`. A record keeps its timestamp in the copy.
+fn offset_in_source(source: &Log, copy: &Log, offset: Offset) -> Option<Offset> {
+    let entry = copy.entries_from(offset).next()?;
+    let (place, wanted) = entry.record_at(offset)?;
+    let timestamp = entry.batch.create_time_at(place);
+    let entries = source.entries_from(source.start());
+    let late_enough = entries.filter(|entry| entry.batch.max_timestamp() >= timestamp);
+    let mut records = late_enough.take(MOST_BATCHES).flat_map(|entry| entry.records());
+    let found = records.find(|(_, record)| (record.subject, record.sequence) == (wanted.subject, wanted.sequence));
+    found.map(|(offset, _)| offset)
+}
+
+/// The place in the source that an offset of the copy stands for: before the same record, or after the last one. It is
+/// the start of the source if that does not have the record any more.
+pub(super) fn place_in_source(source: &Log, copy: &Log, offset: Offset) -> Offset {
+    let after_previous = || Some(offset_in_source(source, copy, offset.checked_sub(1)?)? + 1);
+    let place = offset_in_source(source, copy, offset).or_else(after_previous);
+    place
+        .unwrap_or(0)
+        .clamp(source.start(), source.end().max(source.start()))
+}
+
+/// The stretches of offsets that `has` accepts, ascending. A very short one is found only if it includes `near`, or the
+/// offset before that.
+pub(super) fn stretches(all: &Range<Offset>, near: Offset, has: impl Fn(Offset) -> bool) -> Vec<Range<Offset>> {
+    let even = (0..PROBES).map(|probe| all.start + all.end.saturating_sub(all.start) * probe / PROBES);
+    let edges = [near.saturating_sub(1), near, all.end.saturating_sub(1)];
+    let mut probes: Vec<Offset> = even.chain(edges).filter(|offset| all.contains(offset)).collect();
+    probes.sort_unstable();
+    let mut found = Vec::new();
+    let mut open = probes.first().copied().filter(|first| has(*first));
+    for pair in probes.windows(2) {
+        let (mut same, mut other) = (pair[0], pair[1]);
+        if has(other) == open.is_some() {
+            continue;
+        }
+        while other - same > 1 {
+            let middle = same.midpoint(other);
+            *if has(middle) == open.is_some() {
+                &mut same
+            } else {
+                &mut other
+            } = middle;
+        }
+        match open.take() {
+            Some(start) => found.push(start..other),
+            None => open = Some(other),
+        }
+    }
+    found.extend(open.map(|start| start..all.end));
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn stretches_have_their_exact_ends() {
+        let wanted = [10..4_321, 7_000..7_002, 9_990..10_000];
+        let has = |offset| wanted.iter().any(|stretch| stretch.contains(&offset));
+        assert_eq!(stretches(&(10..10_000), 7_002, has), wanted);
+        assert_eq!(stretches(&(5..5), 5, |_| true), []);
+    }
+}

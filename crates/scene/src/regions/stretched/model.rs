@@ -1,0 +1,156 @@
+//! The copies of one partition, each in its site, and the waits of the last writes.
+
+use crate::drawing::sheet::Sheet;
+use partitura_engine::base::{BrokerId, Micros, Offset};
+use partitura_engine::log::Log;
+use partitura_engine::observe::{Flight, FlightKind};
+use partitura_run::account::round_trips::RoundTrips;
+use partitura_run::account::traffic::{RecordId, Sample};
+
+/// The picture is a triangle.
+pub(super) const MOST_SITES: usize = 3;
+
+/// One partition of a cluster with several racks.
+pub(super) struct Stretched<'w> {
+    pub(super) partition: u16,
+    /// In the order of the assignment.
+    pub(super) sites: Vec<Site<'w>>,
+    /// The place of the leader among the sites.
+    pub(super) leader: Option<usize>,
+    /// The records without an acknowledgement, the oldest first. Only the last ones are known.
+    pub(super) unanswered: Vec<Sample>,
+    pub(super) round_trips: &'w RoundTrips,
+    /// The latency of a link that is not impaired.
+    near_us: Micros,
+}
+
+/// A rack, with the broker that has a copy of the partition.
+pub(super) struct Site<'w> {
+    pub(super) rack: &'w str,
+    pub(super) broker: BrokerId,
+    pub(super) log: &'w Log,
+    pub(super) is_down: bool,
+    pub(super) is_in_sync: bool,
+    /// The share of its session that is left, while it is down and not fenced yet.
+    pub(super) session_left: Option<f64>,
+    /// The records that are on their way from the leader, and the share of the way that is behind them.
+    pub(super) incoming: Option<(u32, f64)>,
+}
+
+/// How long a write has waited for its acknowledgement.
+pub(super) struct Wait {
+    pub(super) id: RecordId,
+    pub(super) us: Micros,
+    pub(super) is_over: bool,
+}
+
+impl<'w> Stretched<'w> {
+    /// The first partition of the shown topic. `None` until it exists.
+    pub(super) fn from_sheet(sheet: &Sheet<'w>) -> Option<Self> {
+        let (world, account) = (sheet.world, sheet.run.account());
+        let row = sheet.shown.view.partitions.first()?;
+        let id = world.topic_id()?.partition_at(row.index);
+        let mut brokers = row.replicas.clone();
+        if let Some(place) = brokers.iter().position(|broker| Some(*broker) == row.leader) {
+            brokers.swap(place, place.min(MOST_SITES - 1));
+        }
+        let mut flights = Vec::new();
+        world.flights(&mut flights);
+        flights.retain(|flight| flight.kind == FlightKind::Replicate && flight.partition == id);
+        let site = |broker: &BrokerId| {
+            let is_down = !world.is_there((*broker).into());
+            let flight = flights.iter().find(|flight| flight.to == (*broker).into());
+            Some(Site {
+                rack: world.world().zone_of((*broker).into())?,
+                broker: *broker,
+                log: world.world().replica_at(*broker, id)?.log(),
+                is_down,
+                is_in_sync: row.isr.contains(broker),
+                session_left: session_left(sheet, *broker).filter(|_| is_down),
+                incoming: flight.filter(|_| !is_down).map(|flight| progress(flight, sheet.now)),
+            })
+        };
+        let sites: Vec<Site> = brokers.iter().take(MOST_SITES).filter_map(site).collect();
+        let sent = account
+            .traffic
+            .sent
+            .newest(0)
+            .filter(|sample| sample.partition == row.index);
+        let mut unanswered: Vec<Sample> = sent
+            .take(account.traffic.unanswered(row.index) as usize)
+            .copied()
+            .collect();
+        unanswered.reverse();
+        (!sites.is_empty()).then(|| Self {
+            partition: row.index,
+            leader: sites.iter().position(|site| Some(site.broker) == row.leader),
+            sites,
+            unanswered,
+            round_trips: &account.round_trips,
+            near_us: world.setup().network.broker.latency_us,
+        })
+    }
+
+    /// How long a message takes between two sites.
+    pub(super) fn latency_us(&self, one: usize, other: usize) -> Micros {
+        match self
+            .round_trips
+            .added_delay_us(self.sites[one].broker, self.sites[other].broker)
+        {
+            // The usual latency is below a millisecond. It would only make the distance hard to read.
+            added_us if added_us > self.near_us && self.near_us < 1_000 => added_us,
+            added_us => added_us + self.near_us,
+        }
+    }
+
+    /// All pairs of sites, by their places.
+    pub(super) fn pairs(&self) -> impl Iterator<Item = (usize, usize)> + use<> {
+        (0..self.sites.len()).flat_map(|other| (0..other).map(move |one| (one, other)))
+    }
+
+    /// The latency of the longest link.
+    pub(super) fn farthest_us(&self) -> Micros {
+        let all = self.pairs().map(|(one, other)| self.latency_us(one, other));
+        all.max().unwrap_or(0)
+    }
+
+    /// The end of the longest log.
+    pub(super) fn end(&self) -> Offset {
+        self.sites.iter().map(|site| site.log.end()).max().unwrap_or(0)
+    }
+
+    /// The last acknowledged writes, and then the oldest one that still waits.
+    pub(super) fn waits(&self, now: Micros) -> Vec<Wait> {
+        let over = self.round_trips.writes(self.partition).map(|write| Wait {
+            id: write.id,
+            us: write.waited_us,
+            is_over: true,
+        });
+        let open = self.unanswered.first().map(|sample| Wait {
+            id: sample.id,
+            us: now.saturating_sub(sample.at_us),
+            is_over: false,
+        });
+        over.chain(open).collect()
+    }
+}
+
+fn progress(flight: &Flight, now: Micros) -> (u32, f64) {
+    let whole_us = flight.arrives_us.saturating_sub(flight.sent_us).max(1);
+    (
+        flight.records,
+        now.saturating_sub(flight.sent_us) as f64 / whole_us as f64,
+    )
+}
+
+fn session_left(sheet: &Sheet, broker: BrokerId) -> Option<f64> {
+    let world = sheet.run.world();
+    let active = world.active_controller()?;
+    let heard_us = world
+        .controllers()
+        .find(|one| one.number() == active)?
+        .heard_us(broker)?;
+    let left =
+        1.0 - sheet.now.saturating_sub(heard_us) as f64 / world.setup().controller.broker_session_timeout_us as f64;
+    (left > 0.0).then_some(left)
+}
