@@ -3,6 +3,7 @@
 use super::layout::Layout;
 use super::model::Stretched;
 use crate::brokers::geometry::Point;
+use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
 use crate::drawing::symbols::tick_sign;
 use crate::flow::shape::{PathData, between, words_at};
@@ -39,7 +40,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         let label = words_at(at.x, at.y, 1.1 * sheet.font, &latency).middle();
         captions.add(Ink::Soft, (0.0, sheet.size.0), [label]);
         let [one, other] = [one, other].map(|place| model.sites[place].rack);
-        sheet.say(format!("The sites {one} and {other} are {latency} apart."));
+        sheet.say(format!("The racks {one} and {other} are {latency} apart."));
     }
     for follower in 0..model.sites.len() {
         shapes.extend(round_trip(sheet, layout, model, follower).unwrap_or_default());
@@ -64,16 +65,11 @@ fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize
         let by = by / length;
         Point::new(point.x + by * (to.y - from.y), point.y - by * (to.x - from.x))
     };
-    let out = |share| {
-        arrow(
-            aside(from, 2.0 * width),
-            aside(between(from, to, share), 2.0 * width),
-            width,
-            Ink::Soft,
-        )
-    };
+    let [out_from, out_to] = [from, to].map(|end| aside(end, 2.0 * width));
     if let Some((_, share)) = own.incoming {
-        return Some(vec![out(share)]);
+        // The record is the head of this arrow.
+        let course = Course::Arc(out_from, between(out_from, out_to, share), 0.0);
+        return Some(vec![Ink::Soft.stroke(width).path(course.path())]);
     }
     let copied_us = model.round_trips.copied_us(model.partition, own.broker);
     let since_us = sheet
@@ -81,7 +77,10 @@ fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize
         .saturating_sub(copied_us.filter(|_| own.log.end() >= led.log.end())?);
     let share = (since_us as f64 / model.latency_us(leader, follower).max(1) as f64).min(1.0);
     let (start, tip) = (aside(to, -2.0 * width), aside(between(to, from, share), -2.0 * width));
-    let mut shapes = vec![out(1.0), arrow(start, tip, width, Ink::Ok)];
+    let mut shapes = vec![
+        arrow(out_from, out_to, width, Ink::Soft),
+        arrow(start, tip, width, Ink::Ok),
+    ];
     let radius = 0.85 * sheet.font;
     if length > 5.0 * radius {
         let behind = (share - 2.4 * radius / length).max(0.0);

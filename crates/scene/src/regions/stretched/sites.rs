@@ -49,7 +49,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
             (_, _, true) => "follows, and is in sync".to_owned(),
             _ => "is not in sync".to_owned(),
         };
-        let words = format!("Broker {id} in site {} {state}.", site.rack);
+        let words = format!("Broker {id} in rack {} {state}.", site.rack);
         sheet.target(format!("broker {}", site.broker.0), rect);
         sheet.say(words.clone());
         sheet.thing(format!("site-{id}"), rect, words, FlowTarget::Broker(site.broker));
@@ -71,7 +71,7 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
     };
     let (x, crown_x) = (centre.x + 0.9 * size, rect.right() - 0.6 * size - 14.0);
     let label = |text: String| words_at(x, y, font, text).strong();
-    let title = label(format!("{name}, site {}", site.rack)).or(label(name.to_owned()), crown_x - 0.6 * size - x);
+    let title = label(format!("{name}, rack {}", site.rack)).or(label(name.to_owned()), crown_x - 0.6 * size - x);
     shapes.push(Ink::Text.text(title));
     if leads {
         let ink = if site.is_down { Ink::Faint } else { Ink::Warn };
