@@ -211,11 +211,12 @@ impl<'a> Known<'a> {
 
     fn check_part(&self, name: &str) -> Result<(), String> {
         let setup = self.setup;
-        let systems = System::ALL.into_iter().filter(|system| setup.systems.has(*system));
+        let systems = System::ALL.into_iter().filter(|system| setup.has_system(*system));
         let mut names: Vec<&str> = systems
             .map(System::name)
             .chain(["effects", "east", "west", "mirror", "tail", "repeats", "waits"])
             .collect();
+        names.extend(setup.has_system(System::Connect).then_some("outbox"));
         names.extend(setup.names(Scope::Topic).into_iter().chain(all_groups(setup)));
         // The parts of west have its name in front, and its copy of a topic has that of east.
         let prefixes = ["west ", "producers of ", "consumers of ", "east."];

@@ -60,3 +60,29 @@ impl System {
         }
     }
 }
+
+named! {
+    /// Where the service writes for each request.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    pub enum ServiceWrites {
+        /// To its database, and then to Kafka.
+        DatabaseFirst = "database-first",
+        /// To Kafka, and then to its database.
+        KafkaFirst = "kafka-first",
+        /// Only to its database: the row, and the event in an outbox table, in one transaction.
+        Outbox = "outbox",
+        /// Only to Kafka. It has no database.
+        KafkaOnly = "kafka-only",
+    }
+}
+
+impl ServiceWrites {
+    /// The systems that the service needs for it.
+    pub fn systems(self) -> &'static [System] {
+        match self {
+            Self::DatabaseFirst | Self::KafkaFirst => &[System::Database],
+            Self::Outbox => &[System::Database, System::Connect],
+            Self::KafkaOnly => &[],
+        }
+    }
+}

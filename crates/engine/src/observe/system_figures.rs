@@ -7,9 +7,6 @@ use crate::log::LogEntry;
 use crate::server::broker::Replica;
 use crate::sim::{Focus, World};
 
-/// The time in which the event of a new row counts as on its way.
-const ON_ITS_WAY_US: Micros = 5_000_000;
-
 /// What the service's database and its topic have.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct DatabaseAgreement {
@@ -25,6 +22,11 @@ pub struct DatabaseAgreement {
     pub only_in_kafka: u64,
     /// Events that are in the topic again.
     pub repeated: u64,
+}
+
+impl DatabaseAgreement {
+    /// The time in which the event of a new row counts as on its way.
+    pub const ON_ITS_WAY_US: Micros = 5_000_000;
 }
 
 impl World {
@@ -45,7 +47,7 @@ impl World {
         let both = rows.common(&events);
         let writers = [System::Service, System::Connect].map(NodeId::System);
         let grace_us = if writers.into_iter().all(|node| self.is_there(node)) {
-            ON_ITS_WAY_US
+            DatabaseAgreement::ON_ITS_WAY_US
         } else {
             0
         };
@@ -99,6 +101,12 @@ impl<'w> Focus<'w> {
                 .leader_replica(partition)
                 .or_else(|| replicas.max_by_key(|replica| replica.log().end()))
         })
+    }
+
+    /// Whether retention or compaction has deleted that record.
+    #[must_use]
+    pub fn has_expired(self, subject: KeyId, sequence: u32) -> bool {
+        self.writes().identities.expired.contains(subject, sequence)
     }
 
     /// The sums of the group's stream application.

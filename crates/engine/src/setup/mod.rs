@@ -166,6 +166,14 @@ impl Setup {
         (0..self.groups.len()).filter(move |group| self.topics_of(*group).contains(&topic))
     }
 
+    /// Whether the run has that system at its start, or gets it by an action that changes `service.writes`.
+    #[must_use]
+    pub fn has_system(&self, system: crate::base::System) -> bool {
+        let needs_it =
+            |command: &Command| matches!(command, Command::ServiceWrites(writes) if writes.systems().contains(&system));
+        self.systems.has(system) || self.commands.iter().any(|(_, command)| needs_it(command))
+    }
+
     /// The numbers of a topic's producers. Producers are numbered from 1, topic after topic.
     #[must_use]
     pub fn producers_of(&self, topic: usize) -> Range<u8> {

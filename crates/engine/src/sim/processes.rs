@@ -176,6 +176,15 @@ impl Processes {
         self.brokers += 1;
     }
 
+    /// Adds the process of a system that the run did not have at its start.
+    pub(super) fn add_system(&mut self, system: System, now: Micros) {
+        let mut process = Process::new(vec![NodeId::System(system)]);
+        process.since_us = now;
+        let clients = usize::from(self.consumers) + usize::from(self.share_consumers);
+        self.all.insert(self.all.len() - clients, process);
+        self.systems.push(system);
+    }
+
     /// Must be called before the first change of a process.
     pub(super) fn disturb(&mut self) {
         self.calm = false;

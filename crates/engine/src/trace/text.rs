@@ -4,7 +4,9 @@ use super::readable::{Names, readable_time};
 use super::reason::Reason;
 use super::{CommandFact, FenceProducerWhy, Region, Sent, ShareFact, WorkFact};
 use crate::apps::application::{CallName, Destination, MigrationStep};
-use crate::base::{BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, PartitionId, TopicId};
+use crate::base::{
+    BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, PartitionId, ServiceWrites, TopicId,
+};
 use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis, TransactionState};
 use crate::wire::{Acks, Api, QuorumRole, QuotaType, Schema};
 
@@ -123,6 +125,7 @@ fields! {
     FenceProducerWhy: |why| FieldValue::Text(why.name());
     Region: |region| FieldValue::Text(region.name());
     Schema: |schema| FieldValue::Text(schema.name());
+    ServiceWrites: |writes| FieldValue::Text(writes.name());
     MigrationStep: |step| FieldValue::Text(step.name());
     CallName: |call| FieldValue::Text(call.name());
     Breach: |breach| FieldValue::Text(breach.name());

@@ -51,7 +51,7 @@ pub use quorum::{
     FetchMetadataRequest, FetchMetadataResponse, MetadataEntry, QuorumEpochRequest, QuorumEpochResponse, VoteRequest,
     VoteResponse,
 };
-pub use schema::{Compatibility, Schema};
+pub use schema::{Compatibility, Schema, SchemaField};
 pub use share::{
     AcknowledgeType, AcknowledgementBatch, AcquiredRecords, ShareFetchRequest, ShareFetchResponse,
     ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse, ShareMember, SharePartitionRequest,

@@ -36,20 +36,61 @@ named! {
     }
 }
 
-impl Schema {
-    /// The fields without a default, each with its type.
-    fn required(self) -> &'static [(&'static str, &'static str)] {
-        match self {
-            Self::First | Self::OptionalField => &[("id", "string"), ("amount", "long")],
-            Self::RequiredField => &[("id", "string"), ("amount", "long"), ("currency", "string")],
-            Self::WithoutField => &[("id", "string")],
-            Self::OtherType => &[("id", "string"), ("amount", "string")],
+/// A field of a schema.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct SchemaField {
+    /// Its name: `amount`.
+    pub name: &'static str,
+    /// Its type in Avro: `long`.
+    pub type_name: &'static str,
+    /// Whether a reader has a value for records without this field.
+    pub has_default: bool,
+}
+
+impl SchemaField {
+    const fn required(name: &'static str, type_name: &'static str) -> Self {
+        Self {
+            name,
+            type_name,
+            has_default: false,
         }
+    }
+
+    /// Whether a reader gets a value for this field from a record of the writer, or else from its default.
+    pub fn is_resolved_by(self, writer: Schema) -> bool {
+        let written = writer.field(self.name);
+        written.map_or(self.has_default, |written| written.type_name == self.type_name)
+    }
+}
+
+impl Schema {
+    /// Its fields, in their order.
+    pub fn fields(self) -> &'static [SchemaField] {
+        const ID: SchemaField = SchemaField::required("id", "string");
+        const AMOUNT: SchemaField = SchemaField::required("amount", "long");
+        const AMOUNT_AS_TEXT: SchemaField = SchemaField::required("amount", "string");
+        const CURRENCY: SchemaField = SchemaField::required("currency", "string");
+        const NOTE: SchemaField = SchemaField {
+            has_default: true,
+            ..SchemaField::required("note", "string")
+        };
+        match self {
+            Self::First => &[ID, AMOUNT],
+            Self::OptionalField => &[ID, AMOUNT, NOTE],
+            Self::RequiredField => &[ID, AMOUNT, CURRENCY],
+            Self::WithoutField => &[ID],
+            Self::OtherType => &[ID, AMOUNT_AS_TEXT],
+        }
+    }
+
+    /// Its field with that name.
+    pub fn field(self, name: &str) -> Option<SchemaField> {
+        self.fields().iter().copied().find(|field| field.name == name)
     }
 
     /// Whether a reader with this schema can read a record of the writer. It ignores the fields that it does not know.
     pub fn reads(self, writer: Self) -> bool {
-        self.required().iter().all(|field| writer.required().contains(field))
+        self.fields().iter().all(|field| field.is_resolved_by(writer))
     }
 
     /// The value of a record that names a schema. It stands for the id in the first five bytes of a real value.
@@ -64,14 +105,16 @@ impl Schema {
 }
 
 impl Compatibility {
+    /// What the level demands of a new schema: pairs of a reader and of a writer whose records it must read.
+    pub fn demands(self, latest: Schema, new: Schema) -> impl Iterator<Item = (Schema, Schema)> {
+        let backward = matches!(self, Self::Backward | Self::Full).then_some((new, latest));
+        let forward = matches!(self, Self::Forward | Self::Full).then_some((latest, new));
+        backward.into_iter().chain(forward)
+    }
+
     /// Whether the new schema may follow the latest one.
     pub fn allows(self, latest: Schema, new: Schema) -> bool {
-        match self {
-            Self::Backward => new.reads(latest),
-            Self::Forward => latest.reads(new),
-            Self::Full => new.reads(latest) && latest.reads(new),
-            Self::None => true,
-        }
+        self.demands(latest, new).all(|(reader, writer)| reader.reads(writer))
     }
 }
 

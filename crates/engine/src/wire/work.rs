@@ -51,6 +51,8 @@ pub enum WorkMessage {
     },
     /// Service: commit a transaction with this row.
     Insert(WorkItem),
+    /// Service: commit a transaction with this row, and with its event in the outbox table.
+    InsertWithEvent(WorkItem),
     /// Database: the transaction is committed.
     Inserted(WorkItem),
     /// Connect: send the entries of the log.
@@ -87,6 +89,7 @@ impl WorkMessage {
             WorkMessage::Put(item)
             | WorkMessage::Delivered { item, .. }
             | WorkMessage::Insert(item)
+            | WorkMessage::InsertWithEvent(item)
             | WorkMessage::LogEntry { item, .. } => 40 + item.value_bytes,
             _ => 20,
         }

@@ -106,10 +106,11 @@ config! {
         /// Its state, and what it does with it.
         pub stream: super::StreamConfig = super::StreamConfig::default(),
         /// With schema.registry: the schema that the application was built with. It fails at a record that lacks one of
-        /// its fields.
+        /// its fields. A change during a run deploys a new version of the application.
         #[setting(
             1835, "consumer.schema", Systems,
-            Choice(&["first", "optional-field", "required-field", "without-field", "other-type"])
+            Choice(&["first", "optional-field", "required-field", "without-field", "other-type"]),
+            live(schema => Command::DeployConsumers(schema))
         )]
         pub schema: crate::wire::Schema = crate::wire::Schema::First,
         /// Whether the application closes its consumer when poll() throws. If not, the consumer still sends heartbeats,

@@ -7,6 +7,7 @@ use crate::log::{FailureWhy, Record};
 use crate::node::AppCtx;
 use crate::trace::Fact;
 use crate::wire::{Schema, WorkMessage};
+use std::sync::Arc;
 
 /// How long the application waits for the registry before it asks again.
 const ASKS_AGAIN_US: Micros = 1_000_000;
@@ -40,6 +41,18 @@ impl ConsumerApp {
         if std::mem::take(&mut self.state.waits_for_schema) {
             self.try_in(0, ctx);
         }
+    }
+
+    /// Deploys a version that reads with this schema. Its deserializer knows no id yet.
+    pub(crate) fn deploy(&mut self, schema: Schema) {
+        Arc::make_mut(&mut self.config).application.schema = schema;
+        self.state.schemas.clear();
+    }
+
+    /// The deserializer's cache: each id with its schema.
+    #[must_use]
+    pub fn cached_schemas(&self) -> &[(u8, Schema)] {
+        &self.state.schemas
     }
 
     /// Whether the application waits for the schema registry.

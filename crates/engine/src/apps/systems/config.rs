@@ -1,23 +1,8 @@
 //! Settings of the systems around Kafka.
 
 use super::OtherBrokersConfig;
-use crate::base::{Micros, config, named};
+use crate::base::{Micros, ServiceWrites, System, config, named};
 use crate::wire::{Compatibility, IsolationLevel, Schema};
-
-named! {
-    /// Where the service writes for each request.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-    pub enum ServiceWrites {
-        /// To its database, and then to Kafka.
-        DatabaseFirst = "database-first",
-        /// To Kafka, and then to its database.
-        KafkaFirst = "kafka-first",
-        /// Only to its database: the row, and the event in an outbox table, in one transaction.
-        Outbox = "outbox",
-        /// Only to Kafka. It has no database.
-        KafkaOnly = "kafka-only",
-    }
-}
 
 named! {
     /// When the operator stops the next broker.
@@ -55,8 +40,14 @@ config! {
         pub service_rate: u32 = 2,
         /// Where the service writes. With two writes, a crash between them leaves the database and Kafka different.
         /// With outbox it writes only to its database, and Kafka Connect copies each event from the database's log.
-        #[setting(1810, "service.writes", Systems, Choice(&["database-first", "kafka-first", "outbox", "kafka-only"]))]
+        /// A change during a run holds for later requests, and starts the systems that they need.
+        #[setting(
+            1810, "service.writes", Systems, Choice(&["database-first", "kafka-first", "outbox", "kafka-only"]),
+            live(writes => Command::ServiceWrites(writes))
+        )]
         pub service_writes: ServiceWrites = ServiceWrites::DatabaseFirst,
+        /// In the setup of a world: the earlier values of `service.writes`. Their systems keep running.
+        pub earlier_writes: Vec<ServiceWrites> = Vec::new(),
         /// How often Kafka Connect and MirrorMaker store their position. After a crash they copy the records since
         /// then again.
         #[setting(1815, "offset.flush.interval.ms", Systems, millis(100, HOUR_MS))]
@@ -200,13 +191,14 @@ impl RegionsConfig {
 
 impl SystemsConfig {
     /// Whether the run has this system.
-    pub fn has(&self, system: crate::base::System) -> bool {
-        use crate::base::System;
+    pub fn has(&self, system: System) -> bool {
         let (has_service, regions) = (!self.service_topic.is_empty(), &self.regions);
         match system {
             System::Service => has_service,
-            System::Database => has_service && self.service_writes != ServiceWrites::KafkaOnly,
-            System::Connect => has_service && self.service_writes == ServiceWrites::Outbox,
+            System::Database | System::Connect => {
+                let mut all = self.earlier_writes.iter().chain([&self.service_writes]);
+                has_service && all.any(|writes| writes.systems().contains(&system))
+            }
             System::Registry => self.has_registry,
             System::Mirror => {
                 !regions.topic.is_empty() && (regions.is_west || regions.direction == MirrorDirection::BothWays)

@@ -8,8 +8,11 @@ use crate::wire::{Message, WorkItem, WorkMessage};
 /// The database. A committed transaction is in its log, so a crash loses nothing.
 #[derive(Debug, Clone, Default)]
 pub struct Database {
-    /// One entry for each transaction. Its place is its log sequence number (LSN).
-    log: Vec<WorkItem>,
+    /// One for each transaction.
+    rows: Vec<WorkItem>,
+    /// The log of the outbox table: the rows whose transactions have an event there. The place of an entry is its log
+    /// sequence number (LSN).
+    log: Vec<usize>,
     /// The position of the replication slot. The database must keep its log from here on.
     confirmed: u32,
 }
@@ -29,8 +32,11 @@ impl Database {
             return;
         };
         match message {
-            WorkMessage::Insert(item) if self.log.len() < Self::MOST_ROWS => {
-                self.log.push(item);
+            WorkMessage::Insert(item) | WorkMessage::InsertWithEvent(item) if self.rows.len() < Self::MOST_ROWS => {
+                if matches!(message, WorkMessage::InsertWithEvent(_)) {
+                    self.log.push(self.rows.len());
+                }
+                self.rows.push(item);
                 let (subject, sequence) = (item.subject, item.sequence);
                 ctx.record_as_cause(Fact::RowCommitted { subject, sequence });
                 ctx.work(from, WorkMessage::Inserted(item));
@@ -38,8 +44,9 @@ impl Database {
             WorkMessage::ReadLog { next, confirmed } => {
                 self.confirmed = self.confirmed.max(confirmed);
                 let entries = (0..).zip(&self.log).skip(next as usize);
-                for (lsn, item) in entries.take(Self::READ_AT_ONCE) {
-                    ctx.work(from, WorkMessage::LogEntry { lsn, item: *item });
+                for (lsn, row) in entries.take(Self::READ_AT_ONCE) {
+                    let item = self.rows[*row];
+                    ctx.work(from, WorkMessage::LogEntry { lsn, item });
                 }
             }
             _ => {}
@@ -48,7 +55,12 @@ impl Database {
 
     /// The rows, the oldest first.
     pub fn rows(&self) -> &[WorkItem] {
-        &self.log
+        &self.rows
+    }
+
+    /// The events in the outbox table, in the order of their log sequence numbers.
+    pub fn outbox(&self) -> impl DoubleEndedIterator<Item = &WorkItem> + ExactSizeIterator {
+        self.log.iter().map(|row| &self.rows[*row])
     }
 
     /// The entries of the log that the database keeps, because Connect has not confirmed them.

@@ -14,7 +14,8 @@ mod registry;
 mod service;
 mod writer;
 
-pub use config::{MirrorDirection, RegionsConfig, RestartOrder, ServiceWrites, SystemsConfig};
+pub use crate::base::ServiceWrites;
+pub use config::{MirrorDirection, RegionsConfig, RestartOrder, SystemsConfig};
 pub(crate) use config::{regions_settings, systems_settings};
 pub use connect::Connect;
 pub use console_producer::ConsoleProducer;

@@ -16,7 +16,9 @@ const REGISTRY_TIMEOUT_US: Micros = 1_000_000;
 #[derive(Debug, Clone)]
 pub struct Service {
     client: SystemClient,
-    writes: ServiceWrites,
+    first_writes: ServiceWrites,
+    /// The changes of `service.writes`, each with its time. Bounded by the actions of a run.
+    later_writes: Vec<(Micros, ServiceWrites)>,
     keys: Vec<KeyId>,
     value_bytes: u32,
     /// The values that name a schema, by its id from 1. Empty without a registry.
@@ -64,7 +66,8 @@ impl Service {
         Self {
             memory: Memory::new(&client),
             client,
-            writes: config.service_writes,
+            first_writes: config.service_writes,
+            later_writes: Vec::new(),
             keys,
             value_bytes,
             schema_values,
@@ -89,6 +92,17 @@ impl Service {
         (self.schema, self.memory.schema_id) = (schema, None);
     }
 
+    /// Changes where it writes for the requests after that moment.
+    pub(crate) fn set_writes(&mut self, writes: ServiceWrites, now: Micros) {
+        self.later_writes.push((now, writes));
+    }
+
+    /// Where it writes for a request of that moment. A request ends in the way in which it has begun.
+    pub fn writes_at(&self, taken_us: Micros) -> ServiceWrites {
+        let last = self.later_writes.iter().rfind(|(at_us, _)| *at_us < taken_us);
+        last.map_or(self.first_writes, |(_, writes)| *writes)
+    }
+
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Timer(Timer::App(AppTimer::Request)) if self.memory.next_request.rang(ctx.now()) => {
@@ -103,7 +117,9 @@ impl Service {
                 ..
             } => self.on_answer(message, ctx),
             input => match self.memory.writer.on(input, ctx) {
-                Some((item, Ok(_))) if self.writes == ServiceWrites::KafkaFirst && !self.dies(item, ctx) => {
+                Some((item, Ok(_)))
+                    if self.writes_at(item.sent_us) == ServiceWrites::KafkaFirst && !self.dies(item, ctx) =>
+                {
                     ctx.work(NodeId::System(System::Database), WorkMessage::Insert(item));
                 }
                 Some((_, Err(_))) => self.failed += 1,
@@ -130,19 +146,19 @@ impl Service {
             sent_us: ctx.now(),
             value_bytes: self.value_bytes,
         };
-        match self.writes {
-            ServiceWrites::DatabaseFirst | ServiceWrites::Outbox => {
-                ctx.work(NodeId::System(System::Database), WorkMessage::Insert(item));
-            }
+        let database = NodeId::System(System::Database);
+        match self.writes_at(item.sent_us) {
+            ServiceWrites::DatabaseFirst => ctx.work(database, WorkMessage::Insert(item)),
+            ServiceWrites::Outbox => ctx.work(database, WorkMessage::InsertWithEvent(item)),
             ServiceWrites::KafkaFirst | ServiceWrites::KafkaOnly => self.publish(item, ctx),
         }
     }
 
     fn on_answer(&mut self, message: WorkMessage, ctx: &mut Ctx) {
         match message {
-            WorkMessage::Inserted(item) if self.writes != ServiceWrites::KafkaFirst => {
+            WorkMessage::Inserted(item) if self.writes_at(item.sent_us) != ServiceWrites::KafkaFirst => {
                 let has_died = self.dies(item, ctx);
-                if !has_died && self.writes == ServiceWrites::DatabaseFirst {
+                if !has_died && self.writes_at(item.sent_us) == ServiceWrites::DatabaseFirst {
                     self.publish(item, ctx);
                 }
             }

@@ -127,7 +127,7 @@ const CONDITIONS: [Condition; 3] = [
     Condition {
         setting: "offset.flush.interval.ms",
         reason: "without service.writes=outbox or mirror.topic",
-        has_effect: |setup| setup.systems.has(System::Connect) || setup.systems.has(System::Link),
+        has_effect: |setup| setup.has_system(System::Connect) || setup.systems.has(System::Link),
     },
 ];
 

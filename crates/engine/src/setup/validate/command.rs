@@ -140,7 +140,7 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
         node: NodeId::System(system),
         ..
     } = command
-        && !setup.systems.has(*system)
+        && !setup.has_system(*system)
         && !(*system == System::Mirror && setup.systems.has(System::Link))
     {
         let message = format!(

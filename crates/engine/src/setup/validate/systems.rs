@@ -8,7 +8,7 @@ use crate::setup::{Setting, Setup};
 /// Refuses the settings of Connect's workers and of MirrorMaker in a run in which they can have no effect.
 fn without_effect(setup: &Setup) -> Result<(), SetupProblem> {
     let own = &setup.systems;
-    let connect = (own.has(System::Connect), "service.writes=outbox");
+    let connect = (setup.has_system(System::Connect), "service.writes=outbox");
     let workers = (own.has_other_workers, "connect.workers=several");
     let mirror = (own.has(System::Link), "mirror.topic");
     let way_back = (own.has(System::Mirror), "mirror.topic and mirror.direction=both-ways");

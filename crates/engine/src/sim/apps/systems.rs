@@ -2,8 +2,8 @@
 
 use crate::apps::application::{Migration, MigrationSide, MigrationStep};
 use crate::apps::systems::{
-    CONNECT_OFFSETS_TOPIC, Connect, Database, Mirror, OtherBroker, Registry, SCHEMAS_TOPIC, Service, SystemClient,
-    SystemNode,
+    CONNECT_OFFSETS_TOPIC, Connect, Database, Mirror, OtherBroker, Registry, SCHEMAS_TOPIC, Service, ServiceWrites,
+    SystemClient, SystemNode,
 };
 use crate::base::{EventId, KeyId, NodeId, Random, System};
 use crate::client::producer::ProducerConfig;
@@ -35,10 +35,7 @@ impl World {
     pub(crate) fn start_systems(&mut self) {
         let setup = self.setup.clone();
         for system in System::ALL.into_iter().filter(|system| setup.systems.has(*system)) {
-            let (id, node) = (NodeId::System(system), self.new_system(system));
-            self.nodes
-                .systems
-                .push((system, node, Random::named(setup.seed, system.name())));
+            let id = self.add_system(system);
             let topic = setup
                 .find_topic(&setup.systems.service_topic)
                 .filter(|_| system == System::Service);
@@ -53,6 +50,13 @@ impl World {
         }
         self.start_west();
         self.direct_producers(0);
+    }
+
+    /// Creates the node of a system, which is not started yet.
+    fn add_system(&mut self, system: System) -> NodeId {
+        let (node, random) = (self.new_system(system), Random::named(self.setup.seed, system.name()));
+        self.nodes.systems.push((system, node, random));
+        NodeId::System(system)
     }
 
     fn new_system(&mut self, system: System) -> SystemNode {
@@ -197,6 +201,45 @@ impl World {
             _ => return self.order(node, NodeCommand::CrashBetween, cause),
         }
         self.order(node, NodeCommand::Wake, cause);
+    }
+
+    /// Changes where the service writes, and starts the systems that it needs for the first time.
+    pub(crate) fn set_service_writes(&mut self, writes: ServiceWrites, command: &Command, cause: EventId) {
+        if writes == ServiceWrites::Outbox && self.setup.systems.has_registry {
+            return self.had_no_effect(command, "Kafka Connect has no schemas here: turn schema.registry off");
+        }
+        let Some((_, SystemNode::Service(service), _)) = self.nodes.systems.first_mut() else {
+            return self.had_no_effect(command, "there is no service: set service.topic");
+        };
+        service.set_writes(writes, self.now);
+        let config = &mut Arc::make_mut(&mut self.setup).systems;
+        let before = std::mem::replace(&mut config.service_writes, writes);
+        config.earlier_writes.push(before);
+        for &system in writes.systems() {
+            if self.system(system).is_none() {
+                self.processes.add_system(system, self.now);
+                let node = self.add_system(system);
+                self.queue.push(self.now, Due::Start { node, cause });
+            }
+        }
+        let missing = self
+            .topics_of_systems()
+            .filter(|topic| !self.topic_names.contains(&topic.name));
+        for topic in missing.collect::<Vec<_>>() {
+            for controller in (1..=self.setup.controllers).map(NodeId::Controller) {
+                self.order(controller, NodeCommand::CreateTopic(topic.clone()), cause);
+            }
+        }
+    }
+
+    /// Gives a group's application another schema, also for later starts.
+    pub(crate) fn deploy_consumers(&mut self, group: usize, schema: Schema) {
+        Arc::make_mut(&mut self.setup).groups[group].application.schema = schema;
+        for number in (1..=u8::MAX).take(self.nodes.consumers.len()) {
+            if self.application_of(NodeId::Consumer(number)) == Some(group) {
+                self.nodes.consumers[usize::from(number) - 1].0.deploy(schema);
+            }
+        }
     }
 
     /// Notes the end of the worker that has Connect's task, and schedules the task's next start.

@@ -157,6 +157,8 @@ impl World {
             Command::ServiceRate(_) | Command::Deploy(_) | Command::CrashBetween => {
                 return self.order_service(action, cause);
             }
+            Command::ServiceWrites(writes) => return self.set_service_writes(*writes, command, cause),
+            Command::DeployConsumers(schema) => return self.deploy_consumers(group, *schema),
             Command::Region { .. } | Command::Failover(_) => return self.order_regions(action, cause),
             Command::Roll { is_upgrade } => return self.begin_rolling(*is_upgrade, command, cause),
             Command::Migration(step) => return self.migrate(*step, command, cause),

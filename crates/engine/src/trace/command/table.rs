@@ -6,7 +6,7 @@ use super::{
 };
 use crate::apps::application::{CallName, MigrationStep, Poison};
 use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit};
-use crate::base::{BrokerId, BrokerList, KeyId, Limits, Micros, NodeId, NodeSet, Offset, Scope};
+use crate::base::{BrokerId, BrokerList, KeyId, Limits, Micros, NodeId, NodeSet, Offset, Scope, ServiceWrites};
 use crate::log::{CleanupPolicy, MaxMillis};
 use crate::trace::text::{Field, FieldValue};
 use crate::wire::{OffsetSpec, QuotaType, ResetTo, Schema, SeekTo};
@@ -721,6 +721,17 @@ commands! {
     41 Deploy(schema: Schema)
         | (schema) [schema]
             trace "deploy schema {schema}" page "deployed the service with the schema {schema}" mark "deploy {schema}";
+
+    /// Deploys a version of a group's application that reads with this schema.
+    38 DeployConsumers(schema: Schema) for Group
+        | (schema) [schema]
+            trace "deploy consumers with schema {schema}"
+            page "deployed the consumers with the schema {schema}"
+            mark "consumers read {schema}";
+
+    /// Sets where the service writes.
+    39 ServiceWrites(writes: ServiceWrites)
+        | (writes) [writes] trace "service writes {writes}" page "set service.writes to {writes}" mark "{writes}";
 
     /// Kills the service after the first write of its next request.
     42 CrashBetween
