@@ -4,6 +4,7 @@ pub mod clients;
 pub mod milestones;
 pub mod reading;
 pub mod reason;
+pub mod requests;
 pub mod round_trips;
 mod spells;
 pub mod tally;
@@ -25,6 +26,7 @@ use partitura_engine::trace::{Event, Fact, MarkKind};
 use partitura_lesson::Step;
 use reading::ProcessedRecords;
 use reason::Reasons;
+use requests::Requests;
 use round_trips::RoundTrips;
 use spells::Spells;
 use std::collections::BTreeMap;
@@ -57,6 +59,8 @@ pub struct Account {
     pub clients: ClientActivity,
     /// The distances between the brokers, and the waits of the last writes, for the picture *Regions*.
     pub round_trips: RoundTrips,
+    /// The last requests to the service, for the views *Outbox* and *Schemas*.
+    pub requests: Requests,
     /// Why each rebalance began, for the view *Groups*.
     pub reasons: Reasons,
     /// The moments that *Previous* jumps back to.
@@ -104,6 +108,7 @@ impl Account {
                 fenced: std::mem::take(&mut self.fenced),
                 watch: std::mem::take(&mut self.watch),
                 clients: std::mem::take(&mut self.clients),
+                requests: std::mem::take(&mut self.requests),
                 history: self.history.only_marks(),
                 ..Self::default()
             };
@@ -122,6 +127,7 @@ impl Account {
         for event in world.trace().since(self.absorbed) {
             self.watch.absorb(event, world.world());
             self.clients.absorb(event, world.world());
+            self.requests.absorb(event, world.world());
             if !world.concerns(event) {
                 continue;
             }
