@@ -3,7 +3,7 @@
 import { arrive, expect, expectAccessibleEverywhere, id, open, playFast, playUntil, test, visit } from "./support.mjs";
 
 test("a person kills the service between its writes, and a row has no event", async ({ page }) => {
-  await open(page, "./#v1;scenario=dual-write;room=system;at=14.000");
+  await open(page, "./#v1;scenario=dual-write;room=system;at=11.000");
   await expect(id(page, "part-db")).toContainText("1 without an event");
   await page.getByRole("button", { name: "Kill between writes: service" }).click();
   await expect(page).toHaveURL(/=crash-between/);

@@ -7,7 +7,8 @@ use partitura_engine::setup::{decimal, did_you_mean};
 
 /// The views that a lesson can open, by their names in files and links.
 pub const VIEWS: &[&str] = &[
-    "system", "flow", "brokers", "log", "groups", "retries", "queue", "disks", "clients", "regions",
+    "system", "flow", "brokers", "log", "groups", "retries", "queue", "disks", "clients", "regions", "outbox",
+    "schemas",
 ];
 
 /// Reads the name of a view.

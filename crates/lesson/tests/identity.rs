@@ -102,8 +102,13 @@ fn events_that_connect_sends_again_are_stored_twice_and_missed_once() {
         (9_000, "start:connect"),
         (12_500, "service.rate:0"),
     ];
-    let late = [("auto.offset.reset", "latest"), ("start.consumers.ms", "14000")];
-    let run = Played::new("outbox", &late, &actions).until(16);
+    let late = [
+        ("service.writes", "outbox"),
+        ("auto.offset.reset", "latest"),
+        ("start.consumers.ms", "14000"),
+        ("offset.flush.interval.ms", "10000"),
+    ];
+    let run = Played::new("dual-write", &late, &actions).until(16);
     let [rows, repeated, twice, never] =
         ["rows", "events_repeated", "duplicated", NEVER_READ].map(|name| run.read("shipping", name));
     assert!(repeated > 0);

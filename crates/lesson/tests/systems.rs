@@ -27,8 +27,39 @@ fn only_an_outbox_agrees_after_each_kill_between_two_writes() {
 }
 
 #[test]
+fn a_request_ends_in_the_way_in_which_it_has_begun() {
+    // Each change comes at the moment of a request, or between its two writes.
+    let actions = [
+        (6_000, "service.writes:kafka-first"),
+        (7_070, "service.writes:outbox"),
+        (9_070, "service.writes:database-first"),
+        (10_070, "service.writes:outbox"),
+        (12_500, "service.rate:0"),
+    ];
+    let run = Played::new("dual-write", &[], &actions).until(15);
+    let measures = ["rows", "only_in_database", "only_in_kafka", "events_repeated"];
+    assert_eq!(figures(&run, "shipping", measures), [8, 0, 0, 0]);
+    assert_eq!(run.0.database().unwrap().outbox().len(), 4);
+}
+
+#[test]
+fn a_change_of_the_writes_starts_the_systems_that_it_needs_and_leaves_them_running() {
+    let actions = [
+        (5_500, "service.writes:outbox"),
+        (6_500, "crash:connect"),
+        (7_500, "service.writes:kafka-only"),
+        (8_500, "start:connect"),
+        (9_500, "service.rate:0"),
+    ];
+    let run = Played::new("dual-write", &[("service.writes", "kafka-only")], &actions).until(12);
+    let measures = ["requests", "rows", "only_in_database", "effects"];
+    assert_eq!(figures(&run, "shipping", measures), [5, 2, 0, 5]);
+}
+
+#[test]
 fn connect_repeats_nothing_after_a_clean_stop_and_its_task_waits_for_the_delay() {
     let settings = [
+        ("service.writes", "outbox"),
         ("connect.workers", "several"),
         ("scheduled.rebalance.max.delay.ms", "10000"),
     ];
@@ -37,7 +68,7 @@ fn connect_repeats_nothing_after_a_clean_stop_and_its_task_waits_for_the_delay()
         (10_000, "start:connect"),
         (20_500, "service.rate:0"),
     ];
-    let waiting = Played::new("outbox", &settings, &actions).until(21);
+    let waiting = Played::new("dual-write", &settings, &actions).until(21);
     assert_eq!(waiting.read("shipping", "only_in_database"), 12);
     let moved = waiting.until(23);
     assert_eq!(
@@ -136,13 +167,13 @@ fn settings_that_do_not_fit_together_are_refused_with_a_reason() {
             "no effect without service.writes=outbox",
         ),
         (
-            "outbox",
+            "dual-write",
             "scheduled.rebalance.max.delay.ms",
             "0",
             "without connect.workers=several",
         ),
         (
-            "outbox",
+            "dual-write",
             "east.consumer.isolation.level",
             "read_committed",
             "without mirror.topic",

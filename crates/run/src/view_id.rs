@@ -11,6 +11,10 @@ table! {
     pub enum ViewId: [&'static str; 2] {
         /// All topics and groups, and the systems around Kafka.
         System = ["system", "System"],
+        /// The rows of the service's database, each beside its event.
+        Outbox = ["outbox", "Outbox"],
+        /// The fields of records, and whether they fit the registry and the reader.
+        Schemas = ["schemas", "Schemas"],
         /// Two clusters with MirrorMaker between them, or one cluster in several sites.
         Regions = ["regions", "Regions"],
         /// The way of records from their keys through the partitions to the consumers.

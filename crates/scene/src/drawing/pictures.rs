@@ -1,7 +1,7 @@
 //! The table of the pictures.
 
 use super::sheet::Sheet;
-use crate::{regions, system};
+use crate::{outbox, regions, schemas, system};
 use partitura_engine::sim::World;
 use partitura_run::view_id::ViewId;
 
@@ -23,6 +23,18 @@ pub const PICTURES: &[Picture] = &[
         about: "The map of all parts, from the producers to the last reader",
         applies: |_| true,
         draw: system::draw,
+    },
+    Picture {
+        view: ViewId::Outbox,
+        about: "Each row of the service's database beside its event",
+        applies: |world| world.database().is_some(),
+        draw: outbox::draw,
+    },
+    Picture {
+        view: ViewId::Schemas,
+        about: "The fields of the records, and whether they fit the registry and the reader",
+        applies: |world| world.service().is_some() && world.registry().is_some(),
+        draw: schemas::draw,
     },
     Picture {
         view: ViewId::Regions,

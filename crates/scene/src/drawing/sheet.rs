@@ -96,6 +96,11 @@ impl<'r> Sheet<'r> {
         self.drawing.size.1 = self.drawing.size.1.max(height.ceil());
     }
 
+    /// Whether records at that rate, in virtual time, come too fast for the eye to follow each one on its way.
+    pub(crate) fn is_too_fast(&self, per_s: u32) -> bool {
+        f64::from(per_s) * self.speed > 4.0
+    }
+
     /// Whether the key is not of the story, and steps back.
     pub(crate) fn is_quiet(&self, subject: KeyId) -> bool {
         !self.story_keys.is_empty() && !self.story_keys.contains(&subject)

@@ -15,6 +15,7 @@ mod layout;
 mod legend;
 mod model;
 mod motion;
+pub(crate) mod peg;
 mod record;
 pub(crate) mod shape;
 mod sprites;

@@ -1,5 +1,6 @@
 //! A record at its place, and the shapes that draw it.
 
+use super::peg::{Peg, pegged};
 use super::record::{FlowRecord, RecordLook, Station};
 use super::shape::{Ink, PathData, Shape, around, words_at};
 use crate::brokers::geometry::{Point, Rect};
@@ -16,6 +17,8 @@ pub struct Tile {
     pub(super) merges: bool,
     /// In a drawing, the points that it has passed.
     pub(super) route: Vec<Point>,
+    /// In a drawing, its fields. They stand out on the right of its place.
+    pub(super) pegs: Vec<Peg>,
 }
 
 /// The opacity of a record that is not of the story.
@@ -44,6 +47,7 @@ impl Tile {
             rect,
             callout: None,
             merges: false,
+            pegs: Vec::new(),
             route: Vec::new(),
         }
     }
@@ -57,6 +61,8 @@ impl Tile {
     fn plain_look(&self) -> Option<(Ink, bool)> {
         let record = &self.record;
         match record.look {
+            // A word needs the spacing of its font.
+            _ if !self.pegs.is_empty() || record.mark.letters.chars().count() > 2 => None,
             // Records in a producer lie on top of each other.
             _ if record.title.is_some() || record.timer.is_some() || record.station == Station::Producer => None,
             RecordLook::Plain => Some((Ink::Key(record.mark.colour), record.is_quiet)),
@@ -112,7 +118,10 @@ impl Tile {
             RecordLook::Plain => (key.fill().faded(self.opacity()), Ink::OnKey),
             _ => (key.fill(), Ink::OnKey),
         };
-        shapes.push(paint.rect(rect, corner));
+        shapes.push(match self.pegs.as_slice() {
+            [] => paint.rect(rect, corner),
+            pegs => paint.path(pegged(rect, pegs)),
+        });
         if let Some((text, size)) = self.letters() {
             shapes.push(letters.text(words_at(centre.x, centre.y, size, text).strong().middle()));
         }
@@ -186,6 +195,7 @@ impl Tile {
             rect: moved(&self.rect),
             callout,
             merges: self.merges,
+            pegs: self.pegs.clone(),
             route: Vec::new(),
         }
     }

@@ -1,5 +1,6 @@
 //! How a drawing makes a tile, and says how it looks and where it came from.
 
+use super::peg::Peg;
 use super::record::{FlowRecord, RecordLook, RecordTitle, Station, TileId};
 use super::tile::Tile;
 use crate::brokers::geometry::{Point, Rect};
@@ -60,6 +61,12 @@ impl Tile {
         if self.rect.w - 1.0 >= 6.6 * text.chars().count() as f64 {
             text.clone_into(&mut self.record.mark.letters);
         }
+        self
+    }
+
+    /// With its fields as pegs on its right side.
+    pub(crate) fn with_pegs(mut self, pegs: Vec<Peg>) -> Self {
+        self.pegs = pegs;
         self
     }
 

@@ -57,14 +57,14 @@ fn every_part_that_a_step_points_at_has_a_card() {
 #[test]
 fn cards_show_what_the_lessons_speak_of() {
     for (lesson, seconds, part, words) in [
-        ("dual-write", 14, "db", "1 without an event"),
+        ("dual-write", 11, "db", "1 without an event"),
         ("event-sourcing", 58, "replays", "rebuilds its state"),
         ("clicks-per-minute", 150, "per-minute", "too late, not counted"),
         ("stream-restart", 35, "counter", "3 counts only in its cache"),
         ("stream-restart", 75, "counter", "counted twice"),
         ("table-join", 14, "enrich", "without their row"),
         ("video-pointer", 9, "producers of videos", "RecordTooLargeException"),
-        ("registry-down", 20, "billing", "waits for the registry"),
+        ("schema-registry", 38, "billing", "waits for the registry"),
         ("security", 16, "producers of c", "ClusterAuthorizationException"),
     ] {
         let said = said(lesson, seconds, part);

@@ -1,0 +1,196 @@
+//! What the picture shows at one moment.
+
+use crate::drawing::sheet::Sheet;
+use partitura_engine::apps::consumer_app::ConsumerApp;
+use partitura_engine::base::{Micros, NodeId, System};
+use partitura_engine::log::Record;
+use partitura_engine::sim::Focus;
+use partitura_engine::wire::Schema;
+use partitura_run::account::requests::Requests;
+use partitura_run::account::traffic::RecordId;
+
+/// The waiting records that have a tile.
+const MOST_WAITING: usize = 24;
+/// The records that have a tile in the bin.
+const MOST_UNSENT: usize = 6;
+/// The wall time in which a record gets to the reader. The one before it stays there for that long.
+const ARRIVES_US: f64 = 900_000.0;
+
+/// A record with the schema that it was written with.
+pub(super) type Written = (RecordId, Schema);
+
+/// Why a client has stopped.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Halt {
+    /// It has no answer from the registry.
+    Waits,
+    /// Its schema does not fit.
+    Misfit,
+}
+
+/// The service.
+pub(super) struct Writer {
+    pub(super) schema: Schema,
+    /// The id in its cache.
+    pub(super) id: Option<u8>,
+    pub(super) halt: Option<Halt>,
+    /// The newest record that waits for an id.
+    pub(super) held: Option<RecordId>,
+    /// The last records that it could not send, the oldest first. In a lesson only those of the open step.
+    pub(super) unsent: Vec<RecordId>,
+}
+
+/// The shown group, as one of its consumers.
+pub(super) struct Reader<'r> {
+    pub(super) schema: Schema,
+    /// Its number; `None` if no consumer runs.
+    pub(super) consumer: Option<u8>,
+    pub(super) cache: &'r [(u8, Schema)],
+    pub(super) halt: Option<Halt>,
+    /// The first records that it has not processed, the oldest first.
+    pub(super) waiting: Vec<Written>,
+    /// How many there are in all.
+    pub(super) backlog: u64,
+    /// The records that it has processed last, and that are still seen in it. The oldest first.
+    pub(super) read: Vec<Written>,
+}
+
+pub(super) struct Model<'r> {
+    pub(super) topic: Focus<'r>,
+    pub(super) requests: &'r Requests,
+    /// The place of each, from 1, is its id.
+    pub(super) versions: &'r [Schema],
+    pub(super) writer: Writer,
+    pub(super) reader: Reader<'r>,
+}
+
+impl<'r> Model<'r> {
+    /// # Errors
+    /// A sentence on why there is nothing to show.
+    pub(super) fn new(sheet: &Sheet<'r>) -> Result<Self, String> {
+        let (topic, world, requests) = (sheet.world, sheet.run.world(), &sheet.run.account().requests);
+        let parts = world.service().zip(world.registry()).zip(Requests::topic(world));
+        let ((service, registry), own) = parts.ok_or("This run has no service with a schema registry.")?;
+        if own.topic != topic.topic {
+            return Err(format!("Only the topic {} has schemas.", own.topic().name));
+        }
+        // A registry that is down has forgotten its schemas. They are still in its topic.
+        let versions = Some(registry.schemas()).filter(|own| own.len() >= requests.versions.len());
+        let versions = versions.unwrap_or(&requests.versions);
+        Ok(Self {
+            topic,
+            requests,
+            versions,
+            writer: Writer::new(sheet, service.schema()),
+            reader: Reader::new(sheet, versions),
+        })
+    }
+
+    pub(super) fn is_down(&self, system: System) -> bool {
+        !self.topic.is_there(NodeId::System(system))
+    }
+
+    /// The reader and the writer that the registry has tried for the service's schema: those that did not fit, or else
+    /// the first. `None` if it has had nothing to compare, or has not been asked yet.
+    pub(super) fn trial(&self) -> Option<(Schema, Schema)> {
+        let new = self.writer.schema;
+        let before = match self.versions.iter().position(|version| *version == new) {
+            Some(place) => &self.versions[..place],
+            None if self.requests.is_refused => self.versions,
+            None => return None,
+        };
+        let demands = self.topic.setup().systems.compatibility.demands(*before.last()?, new);
+        demands.min_by_key(|(reader, writer)| reader.reads(*writer))
+    }
+}
+
+impl Writer {
+    fn new(sheet: &Sheet, (schema, id): (Schema, Option<u8>)) -> Self {
+        let requests = &sheet.run.account().requests;
+        let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
+        let since: Micros = step.map_or(0, |step| step.at_us);
+        let unsent = requests
+            .last()
+            .rev()
+            .filter(|request| request.is_unsent && request.taken_us >= since);
+        let mut unsent: Vec<RecordId> = unsent.take(MOST_UNSENT).map(|request| request.id).collect();
+        unsent.reverse();
+        let lacks_id = id.is_none() && sheet.world.is_there(NodeId::System(System::Service));
+        let is_stored = |id: RecordId| Requests::last_events(sheet.world).any(|own| (own.subject, own.sequence) == id);
+        let newest = requests
+            .last()
+            .next_back()
+            .filter(|request| lacks_id && !is_stored(request.id));
+        Self {
+            schema,
+            id,
+            halt: match newest {
+                _ if lacks_id && requests.is_refused => Some(Halt::Misfit),
+                Some(_) => Some(Halt::Waits),
+                None => None,
+            },
+            held: newest.filter(|request| !request.is_unsent).map(|request| request.id),
+            unsent,
+        }
+    }
+}
+
+impl<'r> Reader<'r> {
+    fn new(sheet: &Sheet<'r>, versions: &[Schema]) -> Self {
+        let (topic, traffic) = (sheet.world, &sheet.run.account().traffic);
+        let written = |record: &Record| {
+            let id = Schema::id_in(topic.dictionary().value_text(record.value?))?;
+            let schema = versions.get(usize::from(id).checked_sub(1)?)?;
+            Some(((record.subject, record.sequence), *schema))
+        };
+        let (mut waiting, mut backlog) = (Vec::new(), 0);
+        for (index, replica) in (0..).zip(topic.longest_logs()) {
+            let log = replica.log();
+            let from = traffic.work.position(index).unwrap_or(0).max(log.start());
+            backlog += log.end().saturating_sub(from);
+            let all = log.entries_from(from).flat_map(|entry| {
+                let later = entry.records().enumerate().filter(|(_, (offset, _))| *offset >= from);
+                later.map(|(place, (_, record))| (entry.batch.sent_us(place), record))
+            });
+            waiting.extend(all.take(MOST_WAITING));
+        }
+        waiting.sort_by_key(|(sent_us, _)| *sent_us);
+        let waiting = waiting.into_iter().filter_map(|(_, record)| written(record));
+        let waiting: Vec<Written> = waiting.take(MOST_WAITING).collect();
+
+        let running = topic
+            .own_apps()
+            .filter(|(number, _)| topic.is_there(NodeId::Consumer(*number)));
+        let app = running.min_by_key(|(_, app)| (!app.waits_for_schema(), app.cached_schemas().is_empty()));
+        let schema = topic.group().application.schema;
+        let halt = app.and_then(|(_, app)| halt(app, schema, waiting.first()));
+
+        let mut last = traffic.processed.newest(0).filter(|_| halt.is_none() && app.is_some());
+        let newest = last.next();
+        let is_arriving = newest.is_some_and(|own| ((sheet.now - own.at_us) as f64) < ARRIVES_US * sheet.speed);
+        let seen = last.next().filter(|_| is_arriving).into_iter().chain(newest);
+        let find = |id: RecordId| Requests::last_events(topic).find(|own| (own.subject, own.sequence) == id);
+        let mut read: Vec<Written> = seen.filter_map(|sample| written(find(sample.id)?)).collect();
+        // A record that is read again has one tile.
+        read.dedup();
+        read.retain(|own| !waiting.contains(own));
+        Self {
+            schema,
+            consumer: app.map(|(number, _)| number),
+            cache: app.map_or(&[], |(_, app)| app.cached_schemas()),
+            halt,
+            waiting,
+            backlog,
+            read,
+        }
+    }
+}
+
+fn halt(app: &ConsumerApp, reader: Schema, first: Option<&Written>) -> Option<Halt> {
+    let (_, writer) = first?;
+    let knows_it = app.cached_schemas().iter().any(|(_, known)| known == writer);
+    if knows_it && !reader.reads(*writer) {
+        return Some(Halt::Misfit);
+    }
+    (!knows_it && app.waits_for_schema()).then_some(Halt::Waits)
+}
