@@ -71,6 +71,7 @@ fn position(model: &Model, layout: &Layout, lsn: u32) -> f64 {
 }
 
 /// An arrow from the log to the topic for each event that Connect has read. That of the last one is live for a moment.
+/// In a sample of a fast stream, all are live.
 fn passages(sheet: &Sheet, model: &Model, layout: &Layout) -> Vec<Shape> {
     let is_live = model.requests.captured_us.is_some_and(|at_us| model.is_recent(at_us));
     let mut shapes = Vec::new();
@@ -82,7 +83,11 @@ fn passages(sheet: &Sheet, model: &Model, layout: &Layout) -> Vec<Shape> {
     {
         let ends = [layout.middle.x, layout.middle.right() - 2.0].map(|x| Point::new(x, layout.y(place)));
         let is_last = model.next.is_some() && line.lsn.map(|lsn| lsn + 1) == model.next;
-        let width = if is_live && is_last { 0.45 * sheet.font } else { 0.0 };
+        let width = if is_live && (is_last || model.is_too_fast) {
+            0.45 * sheet.font
+        } else {
+            0.0
+        };
         shapes.extend(sheet.edge(&[Course::Arc(ends[0], ends[1], 0.0)], width));
     }
     shapes

@@ -26,7 +26,7 @@ pub(super) struct Model<'r> {
     /// The oldest first.
     pub(super) lines: Vec<Line<'r>>,
     /// Whether requests come so fast that the lines are a sample, and their tiles do not travel.
-    is_too_fast: bool,
+    pub(super) is_too_fast: bool,
     /// The groups that read the topic, or have read it.
     pub(super) groups: Vec<Focus<'r>>,
     /// The position that Kafka Connect has stored: the first entry of the log that it reads after a start.
