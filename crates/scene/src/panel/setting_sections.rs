@@ -134,6 +134,7 @@ const SYSTEM: [Section; 5] = [
             "pulsar.subscription",
             "delivery.delay.ms",
             "migration.step",
+            "migration.switch",
         ],
     ),
     section(

@@ -31,7 +31,7 @@ pub use handled::{Handled, NeverRead};
 pub use handover::Partitioning;
 pub use handover::{Destination, Handover, RelayedRecord};
 pub use keys_in_retry::{KeysInRetry, RecordId};
-pub use migration::{Migration, MigrationSide, MigrationStep};
+pub use migration::{MigratedMessage, Migration, MigrationOutcome, MigrationSide, MigrationStep};
 pub use outbox::OutboxTable;
 pub use role::Role;
 pub use sink::{Sink, SinkFigures};

@@ -24,9 +24,9 @@ pub(crate) use mirror::MirrorStart;
 pub use mirror::{Mirror, OffsetSyncStore};
 pub(crate) use other_brokers::other_brokers_settings;
 pub use other_brokers::{
-    BrokerNotice, ConsumerBusy, Delivery, DeliveryLimit, DeliveryRules, DeliveryTag, KeepAlive, OtherBroker,
-    OtherBrokerFigures, OtherBrokersConfig, OtherConsumer, Publication, PulsarOutage, PulsarSubscription, PulsarTopic,
-    RabbitMqQueue, RabbitMqQueueType, SqsQueueType, Subscriber,
+    BrokerNotice, ConsumerBusy, Delivery, DeliveryLimit, DeliveryRules, DeliveryTag, KeepAlive, MessageInWork,
+    OtherBroker, OtherBrokerFigures, OtherBrokersConfig, OtherConsumer, Publication, PulsarOutage, PulsarSubscription,
+    PulsarTopic, RabbitMqQueue, RabbitMqQueueType, SqsQueueType, Subscriber,
 };
 pub(crate) use perf_test::PerfLoad;
 pub use perf_test::{PerfReport, PerfStats, PerfTest};

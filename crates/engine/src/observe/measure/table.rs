@@ -388,6 +388,8 @@ measures! { |s|
     pulsar_dropped (Run) "messages whose send has failed" = s.other(System::Pulsar).map(|figures| figures.dropped);
     migration_pending (Run) "messages of a migration that have had no effect so far"
         = s.world.migration().map(|(_, pending)| pending);
+    migration_lost (Run) "of these, those that each side has processed, and left to the other one"
+        = s.world.migration().map(|(migration, _)| migration.lost());
     migration_repeated (Run) "effects that both sides of a migration have had"
         = s.world.migration().map(|(migration, _)| migration.effects().repeated);
     migration_differences (Run) "messages for both sides that only one has processed so far"

@@ -76,6 +76,18 @@ fn every_form_is_read_as_it_is_written() {
 }
 
 #[test]
+fn both_ways_to_switch_a_migration_are_actions() {
+    for (text, by_send_time) in [
+        ("migration.switch:at-once", false),
+        ("migration.switch:by-send-time", true),
+    ] {
+        let command = parse_action(text).unwrap();
+        assert_eq!(command, Command::MigrationSwitch { by_send_time });
+        assert_eq!(write_action(&command).unwrap(), text);
+    }
+}
+
+#[test]
 fn texts_only_use_values_of_their_command() {
     let (dictionary, topics) = (&Dictionary::default(), &[]);
     let names = Names {

@@ -24,7 +24,6 @@ pub(super) fn queue_arguments(setup: &Setup) -> Result<(), SetupProblem> {
 /// RabbitMQ takes such messages without an error, so this is only a note.
 pub(super) fn ignored_priority(setup: &Setup) -> Option<String> {
     let config = &setup.systems.others;
-    let has_priorities = config.queue_type == RabbitMqQueueType::Quorum || config.max_priority > 0;
-    (config.has_rabbitmq && !config.priority_key.is_empty() && !has_priorities)
+    (config.has_rabbitmq && !config.priority_key.is_empty() && !config.has_priorities())
         .then(|| "A classic queue ignores priorities without rabbitmq.max.priority, here and in RabbitMQ".to_owned())
 }

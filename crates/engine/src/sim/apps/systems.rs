@@ -322,6 +322,15 @@ impl World {
         self.direct_producers(cause);
     }
 
+    /// Chooses how the next steps of the move divide the messages.
+    pub(crate) fn switch_migration_by(&mut self, by_send_time: bool, command: &Command) {
+        let group = self.beside_other_brokers().group;
+        match &mut self.downstreams[group].migration {
+            Some(migration) => migration.switch_by(by_send_time),
+            None => self.had_no_effect(command, "a migration needs migration.step=queue from the start"),
+        }
+    }
+
     /// Tells the producers beside the other brokers where they write to.
     fn direct_producers(&mut self, cause: EventId) {
         let Focus { topic, group, .. } = self.beside_other_brokers();

@@ -162,6 +162,7 @@ impl World {
             Command::Region { .. } | Command::Failover(_) => return self.order_regions(action, cause),
             Command::Roll { is_upgrade } => return self.begin_rolling(*is_upgrade, command, cause),
             Command::Migration(step) => return self.migrate(*step, command, cause),
+            Command::MigrationSwitch { by_send_time } => return self.switch_migration_by(*by_send_time, command),
             Command::Heal if self.network.is_sound() => return self.had_no_effect(command, "the network has no fault"),
             Command::Heal => return self.heal(),
             Command::HoldScript => return self.hold_script(),

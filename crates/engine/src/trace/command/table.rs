@@ -780,6 +780,13 @@ commands! {
     46 Migration(step: MigrationStep)
         | (step) [step] trace "migration step {step}" page "took the step {step} of the migration" mark "{step}";
 
+    /// Chooses how the next steps of that move divide the messages between the two sides.
+    58 MigrationSwitch { by_send_time: bool }
+        | { by_send_time: true } []
+            trace "migration switches by send time" page "chose to switch by send time" mark "by send time"
+        | { by_send_time: false } []
+            trace "migration switches at once" page "chose to switch at once" mark "at once";
+
     // The console.
 
     /// A call of one of Kafka's tools.

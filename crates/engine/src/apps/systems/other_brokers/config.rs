@@ -121,8 +121,19 @@ config! {
         )]
         pub migration: MigrationStep = MigrationStep::Off,
         /// What decides which side has the effect of a message. at-once: the step when it is processed, so messages
-        /// between the two readers are lost or repeated. by-send-time: the step when it was sent.
-        #[setting(2085, "migration.switch", OtherBrokers, Choice(&["at-once", "by-send-time"]))]
+        /// between the two readers are lost or repeated. by-send-time: the step when it was sent. A change holds for
+        /// the steps after it.
+        #[setting(
+            2085, "migration.switch", OtherBrokers, Choice(&["at-once", "by-send-time"]),
+            live(by_send_time => Command::MigrationSwitch { by_send_time })
+        )]
         pub switches_by_send_time: bool = true,
+    }
+}
+
+impl OtherBrokersConfig {
+    /// Whether the queue of RabbitMQ prefers urgent messages.
+    pub fn has_priorities(&self) -> bool {
+        self.queue_type == RabbitMqQueueType::Quorum || self.max_priority > 0
     }
 }

@@ -32,7 +32,19 @@ enum Connection {
 #[derive(Debug, Clone, Copy)]
 struct Task {
     delivery: Delivery<(WorkItem, EventId)>,
+    since_us: Micros,
     until_us: Micros,
+}
+
+/// What a consumer works on.
+#[derive(Debug, Clone, Copy)]
+pub struct MessageInWork {
+    /// The message, with the broker's count of its earlier deliveries.
+    pub delivery: Delivery<WorkItem>,
+    /// When the work began.
+    pub since_us: Micros,
+    /// When it ends, unless the consumer is stuck.
+    pub until_us: Micros,
 }
 
 /// One consumer.
@@ -69,6 +81,30 @@ impl OtherConsumer {
     /// Whether its process is frozen, or its application hangs.
     pub fn is_stuck(&self) -> bool {
         self.frozen_us.is_some() || self.is_stalled
+    }
+
+    /// Its time for the next message.
+    pub fn processing_us(&self) -> Micros {
+        self.processing_us
+    }
+
+    /// Whether its last attempt has failed.
+    pub fn has_failed(&self) -> bool {
+        self.has_failed
+    }
+
+    /// `None` while it is idle.
+    pub fn work(&self) -> Option<MessageInWork> {
+        self.task.map(|task| MessageInWork {
+            delivery: Delivery {
+                body: task.delivery.body.0,
+                tag: task.delivery.tag,
+                is_redelivered: task.delivery.is_redelivered,
+                count: task.delivery.count,
+            },
+            since_us: task.since_us,
+            until_us: task.until_us,
+        })
     }
 
     pub(super) fn has_task(&self) -> bool {
@@ -156,7 +192,11 @@ impl OtherBroker {
                     LEAST_WORK_US
                 };
                 let until_us = now + consumer.processing_us.max(least_us);
-                consumer.task = Some(Task { delivery, until_us });
+                consumer.task = Some(Task {
+                    delivery,
+                    since_us: now,
+                    until_us,
+                });
                 ctx.timer(until_us, AppTimer::Processed(place as _));
                 self.turn = place + 1;
             }

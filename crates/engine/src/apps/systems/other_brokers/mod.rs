@@ -17,7 +17,7 @@ mod sqs;
 
 pub(crate) use config::other_brokers_settings;
 pub use config::{DeliveryLimit, OtherBrokersConfig, PulsarSubscription, RabbitMqQueueType, SqsQueueType};
-pub use consumer::OtherConsumer;
+pub use consumer::{MessageInWork, OtherConsumer};
 pub use figures::OtherBrokerFigures;
 pub use pulsar::{PulsarOutage, PulsarTopic};
 pub use rabbitmq::RabbitMqQueue;
@@ -209,10 +209,28 @@ impl OtherBroker {
         self.product.rules().buffered(place) as u64 + u64::from(has_task)
     }
 
+    /// The messages that the consumer in that place has got in advance, the next one first.
+    pub fn prefetched(&self, place: usize) -> impl Iterator<Item = &WorkItem> {
+        self.product.rules().buffer(place).map(|(item, _)| item)
+    }
+
+    /// Delivered messages that come back by themselves, each with its tag and that time.
+    pub fn hidden(&self) -> impl Iterator<Item = (DeliveryTag, &WorkItem, Micros)> {
+        self.product
+            .rules()
+            .hidden()
+            .map(|(tag, (item, _), until_us)| (tag, item, until_us))
+    }
+
     /// The outage of Pulsar, while there is one.
     pub fn outage(&self) -> Option<PulsarOutage> {
+        self.pulsar()?.outage()
+    }
+
+    /// The topic, if this is Pulsar. Each message has the event that has sent it.
+    pub fn pulsar(&self) -> Option<&PulsarTopic<(WorkItem, EventId)>> {
         match &self.product {
-            Product::Pulsar(topic) => topic.outage(),
+            Product::Pulsar(topic) => Some(topic),
             Product::RabbitMq(_) | Product::Sqs(_) => None,
         }
     }

@@ -130,6 +130,13 @@ pub trait DeliveryRules<T> {
     /// Messages in the buffer of a consumer, which its application has not taken yet.
     fn buffered(&self, consumer: usize) -> usize;
 
+    /// Those messages, the next one first.
+    fn buffer(&self, consumer: usize) -> Box<dyn Iterator<Item = &T> + '_>;
+
+    /// Delivered messages that come back by themselves, each with its tag and that time: the hidden ones of SQS, and
+    /// those of Pulsar after a negative acknowledgement.
+    fn hidden(&self) -> Box<dyn Iterator<Item = (DeliveryTag, &T, Micros)> + '_>;
+
     /// The messages that no consumer has, about in the order of their delivery.
     fn queued(&self) -> Box<dyn Iterator<Item = &T> + '_>;
 }

@@ -198,6 +198,14 @@ impl<T: Copy> DeliveryRules<T> for SqsQueue<T> {
         0
     }
 
+    fn buffer(&self, _: usize) -> Box<dyn Iterator<Item = &T> + '_> {
+        Box::new(std::iter::empty())
+    }
+
+    fn hidden(&self) -> Box<dyn Iterator<Item = (DeliveryTag, &T, Micros)> + '_> {
+        Box::new(self.hidden.iter().map(|(tag, one)| (*tag, &one.body, one.visible_us)))
+    }
+
     fn queued(&self) -> Box<dyn Iterator<Item = &T> + '_> {
         Box::new(self.ready.iter().chain(&self.delayed).map(|message| &message.body))
     }

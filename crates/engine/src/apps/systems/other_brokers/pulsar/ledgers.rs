@@ -4,6 +4,7 @@ use super::super::MOST_MESSAGES;
 use super::hash_ring::StickyHash;
 use crate::base::Micros;
 use std::collections::{BTreeMap, VecDeque};
+use std::ops::Range;
 
 /// A ledger is closed when it has this many messages and is ten minutes old, or when it is four hours old.
 const FULL: u64 = 50_000;
@@ -72,9 +73,24 @@ impl<T> Ledgers<T> {
         self.trim();
     }
 
+    pub(super) fn first_unacked(&self) -> MessageId {
+        self.unacked.keys().next().copied().unwrap_or(self.end)
+    }
+
+    pub(super) fn ids(&self) -> Range<MessageId> {
+        let first_acked = self.acked.keys().next().copied().unwrap_or(self.end);
+        first_acked.min(self.first_unacked())..self.end
+    }
+
+    /// A stored message, and whether it is acknowledged.
+    pub(super) fn get(&self, id: MessageId) -> Option<(&T, bool)> {
+        let unacked = self.unacked.get(&id).map(|entry| (&entry.body, false));
+        unacked.or_else(|| Some((&self.acked.get(&id)?.body, true)))
+    }
+
     /// Deletes the closed ledgers before the oldest unacknowledged message.
     fn trim(&mut self) {
-        let oldest = self.unacked.keys().next().copied().unwrap_or(self.end);
+        let oldest = self.first_unacked();
         while let Some(end) = self.closed.pop_front_if(|end| *end <= oldest) {
             self.acked = self.acked.split_off(&end);
         }

@@ -15,6 +15,7 @@ use client::{PulsarConsumer, SEND_TIMEOUT_US, reconnect_us};
 use hash_ring::{HashRing, StickyHash, sticky_hash};
 use ledgers::{LedgerEntry, Ledgers, MessageId};
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 /// After this time another broker takes the topic of a dead one (`metadataStoreSessionTimeoutMillis`).
 const SESSION_US: Micros = 30_000_000;
@@ -121,6 +122,26 @@ impl<T: Copy> PulsarTopic<T> {
     /// The outage, while there is one.
     pub fn outage(&self) -> Option<PulsarOutage> {
         self.outage
+    }
+
+    /// The ids of the messages in BookKeeper.
+    pub fn stored(&self) -> Range<u64> {
+        self.ledgers.ids()
+    }
+
+    /// The id of the oldest message without an acknowledgement, or else of the next one.
+    pub fn first_unacked(&self) -> u64 {
+        self.ledgers.first_unacked()
+    }
+
+    /// A message in BookKeeper, and whether it is acknowledged.
+    pub fn message(&self, id: u64) -> Option<(&T, bool)> {
+        self.ledgers.get(id)
+    }
+
+    /// The messages that wait in the producer during an outage, the oldest first.
+    pub fn unsent(&self) -> impl ExactSizeIterator<Item = &T> {
+        self.unsent.iter().map(|(_, entry)| &entry.body)
     }
 
     /// The clients connect again by themselves, with empty receiver queues.
@@ -290,6 +311,17 @@ impl<T: Copy> DeliveryRules<T> for PulsarTopic<T> {
     fn buffered(&self, consumer: usize) -> usize {
         let place = self.place_of(consumer);
         place.map_or(0, |place| self.consumers[place].receiver_queue.len())
+    }
+
+    fn buffer(&self, consumer: usize) -> Box<dyn Iterator<Item = &T> + '_> {
+        let places = self.place_of(consumer).into_iter();
+        let deliveries = places.flat_map(|place| &self.consumers[place].receiver_queue);
+        Box::new(deliveries.map(|delivery| &delivery.body))
+    }
+
+    fn hidden(&self) -> Box<dyn Iterator<Item = (DeliveryTag, &T, Micros)> + '_> {
+        let nacks = self.consumers.iter().flat_map(|consumer| &consumer.nacks);
+        Box::new(nacks.filter_map(|(due_us, id)| Some((*id, &self.ledgers.unacked.get(id)?.body, *due_us))))
     }
 
     fn queued(&self) -> Box<dyn Iterator<Item = &T> + '_> {

@@ -239,6 +239,19 @@ impl<T: Copy> DeliveryRules<T> for RabbitMqQueue<T> {
         self.channels.get(&consumer).map_or(0, |channel| channel.buffer.len())
     }
 
+    fn buffer(&self, consumer: usize) -> Box<dyn Iterator<Item = &T> + '_> {
+        let deliveries = self
+            .channels
+            .get(&consumer)
+            .into_iter()
+            .flat_map(|channel| &channel.buffer);
+        Box::new(deliveries.map(|delivery| &delivery.body))
+    }
+
+    fn hidden(&self) -> Box<dyn Iterator<Item = (DeliveryTag, &T, Micros)> + '_> {
+        Box::new(std::iter::empty())
+    }
+
     fn queued(&self) -> Box<dyn Iterator<Item = &T> + '_> {
         self.ready.bodies()
     }
