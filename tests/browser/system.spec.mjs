@@ -51,6 +51,6 @@ test("a term leads to the moment that shows it, also with the keyboard", async (
 });
 
 test("the view is accessible in both themes, on a laptop and on a phone", async ({ page }) => {
-  await open(page, "./#v1;scenario=which-broker;alerts=on;room=system;at=15.000");
+  await open(page, "./#v1;scenario=sqs-and-pulsar;rabbitmq.queue=on;alerts=on;room=system;at=15.000");
   await expectAccessibleEverywhere(page);
 });

@@ -7,8 +7,19 @@ use partitura_engine::setup::{decimal, did_you_mean};
 
 /// The views that a lesson can open, by their names in files and links.
 pub const VIEWS: &[&str] = &[
-    "system", "flow", "brokers", "log", "groups", "retries", "queue", "disks", "clients", "regions", "outbox",
+    "system",
+    "flow",
+    "brokers",
+    "log",
+    "groups",
+    "retries",
+    "queue",
+    "disks",
+    "clients",
+    "regions",
+    "outbox",
     "schemas",
+    "other-brokers",
 ];
 
 /// Reads the name of a view.

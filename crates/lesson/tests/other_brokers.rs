@@ -2,14 +2,60 @@
 
 use crate::played::Played;
 use partitura_engine::base::{KeyId, NodeId, System};
-use partitura_engine::setup::{notes, validate};
+use partitura_engine::setup::{Setup, notes, validate};
 use partitura_engine::trace::Fact;
+use partitura_lesson::Scenario;
 use std::collections::BTreeMap;
 
-/// The lesson `pulsar` with this subscription, and without its script.
+const JOBS: &str = "
+    format = 1
+    id = 'jobs'
+    title = 'Jobs'
+    summary = 'Jobs in one partition.'
+    seed = 1
+    until = 200
+    [settings]
+    brokers = 3
+    replication.factor = 3
+    min.insync.replicas = 2
+    group.initial.rebalance.delay.ms = 100
+    topic = 'jobs'
+    group.id = 'workers'
+    producers = 1
+    partitions = 1
+    max.poll.records = 1
+";
+
+fn setup(own: &[(&str, &str)], settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
+    Played::changed(Scenario::parse(JOBS).unwrap().setup, &[own, settings].concat(), actions)
+}
+
+/// A quorum queue with one consumer, and no load.
+fn rabbitmq(settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
+    let own = [
+        ("consumers", "1"),
+        ("start.producers.ms", "2000"),
+        ("own.keys", "job.a,job.b,job.c"),
+        ("processing.ms", "200"),
+        ("rabbitmq.queue", "on"),
+        ("rabbitmq.type", "quorum"),
+        ("rabbitmq.prefetch", "1"),
+        ("rabbitmq.priority.key", "urgent"),
+    ];
+    setup(&own, settings, actions)
+}
+
+/// This subscription with two consumers, and three jobs a second.
 fn pulsar(subscription: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Played {
-    let own = [("pulsar.subscription", subscription), ("poison", "none")];
-    Played::new("pulsar", &[&own, settings].concat(), actions)
+    let own = [
+        ("consumers", "2"),
+        ("start.producers.ms", "3000"),
+        ("own.keys", "anna,cleo,hugo"),
+        ("processing.ms", "100"),
+        ("rate", "3"),
+        ("pulsar.subscription", subscription),
+    ];
+    Played::start(&setup(&own, settings, actions))
 }
 
 /// Each processing of a message: its time in milliseconds, its key, and its consumer.
@@ -43,7 +89,7 @@ fn a_binding_matches_whole_words() {
         ("*", false),
         ("job.*.*", false),
     ] {
-        let run = Played::new("rabbitmq", &[("rabbitmq.binding.key", binding)], &[(3_000, "rate:5")]).until(5);
+        let run = Played::start(&rabbitmq(&[("rabbitmq.binding.key", binding)], &[(3_000, "rate:5")])).until(5);
         let dropped = run.read("workers", "rabbitmq_dropped");
         assert_eq!(dropped == 0, is_routed, "{binding}");
         assert_eq!(run.read("workers", "rabbitmq_processed") > 0, is_routed, "{binding}");
@@ -54,7 +100,7 @@ fn a_binding_matches_whole_words() {
 fn a_prefetch_of_0_has_a_limit_only_in_a_quorum_queue() {
     let held = |queue_type| {
         let settings = [("rabbitmq.type", queue_type), ("rabbitmq.prefetch", "0")];
-        let run = Played::new("rabbitmq", &settings, &[(3_000, "rate:2500")]).until(4);
+        let run = Played::start(&rabbitmq(&settings, &[(3_000, "rate:2500")])).until(4);
         run.0.other_broker(System::RabbitMq).unwrap().in_flight()
     };
     assert_eq!(held("quorum"), 2_000);
@@ -71,10 +117,10 @@ fn each_type_of_queue_refuses_the_arguments_of_the_other() {
         ),
         (&[("rabbitmq.max.priority", "9")], "always has two priorities"),
     ] {
-        let problem = validate(&Played::setup("rabbitmq", settings, &[])).unwrap_err();
+        let problem = validate(&rabbitmq(settings, &[])).unwrap_err();
         assert!(problem.message.contains(reason), "{}", problem.message);
     }
-    assert!(notes(&Played::setup("rabbitmq", &[classic], &[]))[0].contains("ignores priorities"));
+    assert!(notes(&rabbitmq(&[classic], &[]))[0].contains("ignores priorities"));
 }
 
 #[test]

@@ -10,9 +10,12 @@ pub(crate) struct Played(pub(crate) World);
 impl Played {
     /// The actions replace those of the script. Times are in milliseconds.
     pub(crate) fn new(id: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Self {
-        let setup = Self::setup(id, settings, actions);
-        validate(&setup).unwrap();
-        Self(World::new(&setup))
+        Self::start(&Self::setup(id, settings, actions))
+    }
+
+    pub(crate) fn start(setup: &Setup) -> Self {
+        validate(setup).unwrap();
+        Self(World::new(setup))
     }
 
     /// Two regions, with a mirror from east to west and a consumer that takes no time.
@@ -23,7 +26,11 @@ impl Played {
 
     /// The setup of such a run, which may be invalid.
     pub(crate) fn setup(id: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
-        let mut setup = Scenario::built_in(id).unwrap().setup;
+        Self::changed(Scenario::built_in(id).unwrap().setup, settings, actions)
+    }
+
+    /// The same for any setup.
+    pub(crate) fn changed(mut setup: Setup, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
         for (name, value) in settings {
             ScopedSetting::named(name).unwrap().apply(value, &mut setup).unwrap();
         }

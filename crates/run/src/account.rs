@@ -2,6 +2,7 @@
 
 pub mod clients;
 pub mod milestones;
+pub mod other_brokers;
 pub mod reading;
 pub mod reason;
 pub mod requests;
@@ -20,6 +21,7 @@ use crate::trouble::TroubleWatch;
 use crate::why::Words;
 use clients::ClientActivity;
 use milestones::{Milestones, mark_of};
+use other_brokers::OtherBrokerHistories;
 use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, Micros, NodeId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, MarkKind};
@@ -61,6 +63,8 @@ pub struct Account {
     pub round_trips: RoundTrips,
     /// The last requests to the service, for the views *Outbox* and *Schemas*.
     pub requests: Requests,
+    /// What came of the last messages of RabbitMQ, SQS and Pulsar, for the view *Other brokers*.
+    pub other_brokers: OtherBrokerHistories,
     /// Why each rebalance began, for the view *Groups*.
     pub reasons: Reasons,
     /// The moments that *Previous* jumps back to.
@@ -109,6 +113,7 @@ impl Account {
                 watch: std::mem::take(&mut self.watch),
                 clients: std::mem::take(&mut self.clients),
                 requests: std::mem::take(&mut self.requests),
+                other_brokers: std::mem::take(&mut self.other_brokers),
                 history: self.history.only_marks(),
                 ..Self::default()
             };
@@ -128,6 +133,7 @@ impl Account {
             self.watch.absorb(event, world.world());
             self.clients.absorb(event, world.world());
             self.requests.absorb(event, world.world());
+            self.other_brokers.absorb(event);
             if !world.concerns(event) {
                 continue;
             }

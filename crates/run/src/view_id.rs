@@ -36,6 +36,8 @@ table! {
         Disks = ["disks", "Disks"],
         /// What follows from who a client is: its quota, its transactional id, and its zone.
         Clients = ["clients", "Clients"],
+        /// The same jobs in Kafka and in RabbitMQ, SQS or Pulsar.
+        OtherBrokers = ["other-brokers", "Other brokers"],
     }
 }
 

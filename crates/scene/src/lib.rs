@@ -16,6 +16,7 @@ pub mod keys;
 pub mod lesson;
 pub mod log;
 pub mod menu;
+mod other_brokers;
 mod outbox;
 pub mod palette;
 pub mod panel;

@@ -1,7 +1,7 @@
 //! The table of the pictures.
 
 use super::sheet::Sheet;
-use crate::{outbox, regions, schemas, system};
+use crate::{other_brokers, outbox, regions, schemas, system};
 use partitura_engine::sim::World;
 use partitura_run::view_id::ViewId;
 
@@ -41,6 +41,12 @@ pub const PICTURES: &[Picture] = &[
         about: "The logs of each region, and the records that travel between them",
         applies: regions::applies,
         draw: regions::draw,
+    },
+    Picture {
+        view: ViewId::OtherBrokers,
+        about: "The same jobs in Kafka's log and in another broker",
+        applies: other_brokers::applies,
+        draw: other_brokers::draw,
     },
 ];
 
