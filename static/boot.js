@@ -14,7 +14,9 @@ const release = document.querySelector("meta[name=release]")?.content;
 function locate(path) {
   const [, folder, name] = /^([^/]+)\/(.*)/.exec(path);
   const hashed = document.querySelector(`meta[name="${folder}"]`)?.content ?? `./${folder}/`;
-  if (!release && name.endsWith(".toml")) reloadOnChange(hashed + name);
+  // The search reads all lessons. Only the one in the address is worth watching.
+  const isOpenLesson = name.endsWith(".toml") && location.hash.includes(`=${name.slice(0, -5)}`);
+  if (!release && isOpenLesson) reloadOnChange(hashed + name);
   return inSite(hashed + name);
 }
 
@@ -82,8 +84,14 @@ function kept(name) {
 
 function markProgress() {
   const done = kept("partitura.done").split(" ");
-  for (const link of document.querySelectorAll("[data-lesson]"))
-    link.toggleAttribute("data-done", done.includes(link.dataset.lesson));
+  for (const link of document.querySelectorAll("[data-lesson]")) {
+    // `data-was` lists the lessons that were merged into this one. A single one is only a part of it.
+    const parts = link.dataset.was?.split(" ") ?? [];
+    const seen = parts.filter((part) => done.includes(part)).length;
+    const isDone = done.includes(link.dataset.lesson) || (seen > 1 && seen === parts.length);
+    link.toggleAttribute("data-done", isDone);
+    link.toggleAttribute("data-begun", !isDone && seen > 0);
+  }
   const [href, ...question] = kept("partitura.open").split(" ");
   const resume = document.getElementById("continue");
   if (!resume) return;

@@ -64,6 +64,8 @@ fn entries(context: &RunContext, of: MenuOf) -> Option<Menu> {
             // The person's files come first, because the menu is long.
             let open_file = page.origin.as_ref().and_then(|origin| origin.file.as_deref());
             menu.entries.splice(0..0, file_entries(open_file));
+            let note = "In lessons, practice, glossary and handbook. Key: /";
+            menu.entries.insert(0, entry("Search…", note, MenuAction::Search));
             Some(menu)
         }
     }
@@ -98,6 +100,7 @@ fn choose(context: &RunContext, action: MenuAction) {
             }
         }
         MenuAction::Open(id) => context.open_lesson(id),
+        MenuAction::Search => crate::search::open(context),
         MenuAction::File => files::ask(),
         MenuAction::Visit(fragment) => _ = gloo::utils::window().location().set_hash(fragment),
         MenuAction::Reopen(name) => context.reopen_file(&name),

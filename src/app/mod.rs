@@ -15,16 +15,19 @@ mod shortcuts;
 use crate::browser::announce;
 use crate::components::theme::{SystemWatch, Theme};
 use crate::console::Console;
-use crate::context::{Pace, RunProvider, address, use_run};
+use crate::context::{Pace, RunProvider, SitePage, address, use_run};
 use crate::dialogs::embed::EmbedDialog;
 use crate::dialogs::export::ExportDialog;
 use crate::dialogs::legend::Legend;
 use crate::dialogs::share::ShareDialog;
 use crate::dialogs::sizing::SizingDialog;
 use crate::dialogs::your_cluster::ClusterDialog;
+use crate::handbook::Handbook;
+use crate::interview::{GuessRecorder, InterviewPath};
 use crate::lesson::editor::use_editor;
 use crate::lesson::progress::use_progress;
 use crate::practice::Practice;
+use crate::search::SearchDialog;
 use crate::slides::SlideWindow;
 use crate::start::StartPage;
 use address_bar::AddressBar;
@@ -87,13 +90,18 @@ fn App() -> Html {
             <Practice />
             if !layout.is_at_start {
                 <Page /><Paper /><Menus />
-            } else if layout.practice().is_none() {
+            } else if let Some(SitePage::Handbook(address)) = layout.site_page() {
+                <Handbook address={address.clone()} />
+            } else if let Some(SitePage::Path(page)) = layout.site_page() {
+                <InterviewPath page={*page} />
+            } else if layout.shows_start_page() {
                 <StartPage />
             }
             <FileField />
             <Banner />
             <Toast />
             <Legend />
+            <SearchDialog />
             <ShareDialog />
             <SizingDialog />
             <ClusterDialog />
@@ -101,6 +109,7 @@ fn App() -> Html {
             <EmbedDialog />
             <Console />
             <AddressBar />
+            if layout.before_interview { <GuessRecorder /> }
             if layout.is_presenting { <SlideWindow /> }
         </>
     }

@@ -30,6 +30,7 @@ enum Key {
     /// The answer with that number, from 1.
     Choice(usize),
     Help,
+    Search,
     Present,
     /// Moves the keyboard focus into the picture.
     Picture,
@@ -87,13 +88,13 @@ fn handle(context: &RunContext, event: &KeyboardEvent, origin: &FocusOrigin, is_
     if event.key() == "Tab" || is_in_menu {
         origin.is_picture_clicked.set(false);
     }
-    // The practice has keys of its own, and Space and the arrows scroll there.
-    if context.read().layout.practice().is_some() {
-        return;
-    }
     let Some(key) = key_of(event, origin.is_clicked.get()) else {
         return;
     };
+    // Space and the arrows scroll a page without a run, and the practice has keys of its own.
+    if context.read().layout.is_at_start && !matches!(key, Key::Search | Key::Help) {
+        return;
+    }
     let is_after_click =
         origin.is_picture_clicked.get() && is_within(event, "[data-picture]") && !is_within(event, "[role=slider]");
     if is_first {
@@ -142,6 +143,7 @@ fn press(context: &RunContext, key: Key) {
         Key::Present => return slides::toggle(context),
         Key::Picture => return focus_picture(),
         Key::View(is_nearer) => return context.open_view(view.neighbour(is_nearer)),
+        Key::Search => return crate::search::open(context),
         Key::Help => return legend::open(context),
     });
 }
@@ -190,6 +192,7 @@ fn key_of(event: &KeyboardEvent, is_clicked: bool) -> Option<Key> {
         "ArrowUp" => Key::Faster,
         "ArrowDown" => Key::Slower,
         "?" => Key::Help,
+        "/" => Key::Search,
         "p" | "P" => Key::Present,
         "g" | "G" => Key::Picture,
         "v" | "V" => Key::View(!event.shift_key()),

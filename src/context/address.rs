@@ -1,13 +1,14 @@
 //! The address bar: its fragment holds the run.
 
-use super::Problems;
+use super::{Problems, SitePage};
 use crate::browser::file_text;
 use crate::browser::prefers_stillness;
 use partitura_engine::sim::Selection;
-use partitura_lesson::practice::PracticeAddress;
+use partitura_lesson::practice::{PathPage, PracticeAddress};
 use partitura_lesson::{BUILT_IN, EMPTY, Scenario, Speed};
+use partitura_library::handbook::HandbookAddress;
 use partitura_run::intent::Intent;
-use partitura_run::link::{Link, LinkProblem};
+use partitura_run::link::{Link, LinkProblem, MovedLink};
 use partitura_run::playback::Playback;
 use partitura_run::view_id::PagePlace;
 use partitura_run::{Plan, Run};
@@ -23,14 +24,35 @@ pub(super) struct Opened {
     pub(super) place: PagePlace,
 }
 
-/// Whether the address names no run, so that the start page or the practice is shown.
+/// Whether the address names no run, so that the start page or a [`SitePage`] is shown.
 pub(super) fn is_start() -> bool {
-    fragment().len() <= 1 || practice().is_some()
+    fragment().len() <= 1 || is_calculator() || site_page().is_some()
 }
 
-/// What the address asks of the practice or the cheat sheet.
-pub(super) fn practice() -> Option<PracticeAddress> {
-    PracticeAddress::parse(&fragment())
+pub(super) fn site_page() -> Option<SitePage> {
+    let fragment = fragment();
+    let practice = PracticeAddress::parse(&fragment).map(SitePage::Practice);
+    let handbook = HandbookAddress::parse(&fragment).map(SitePage::Handbook);
+    practice.or(handbook).or(PathPage::parse(&fragment).map(SitePage::Path))
+}
+
+/// Whether the address asks for the calculator in front of the start page.
+pub fn is_calculator() -> bool {
+    fragment() == "#calculator"
+}
+
+/// Takes the calculator out of the address, so that its link can open it again.
+pub fn leave_calculator() {
+    if is_calculator() {
+        let _ = gloo::utils::history().replace_state_with_url(&JsValue::NULL, "", Some("#"));
+    }
+}
+
+/// Opens the page with that fragment. It replaces the open address, so that Back skips that one.
+pub fn redirect(fragment: &str) {
+    let location = gloo::utils::window().location();
+    let here = location.href().unwrap_or_default();
+    let _ = location.replace(&format!("{}{fragment}", here.split('#').next().unwrap_or_default()));
 }
 
 /// Whether the address is that of the console, which the start page links to.
@@ -96,7 +118,10 @@ pub(super) fn open(is_first: bool) -> Opened {
     match playback_of(&link, link.lesson()) {
         Ok(playback) => Opened {
             playback: Some(playback),
-            problems: (!problems.is_empty()).then(|| told(&problems, "The rest is open.")),
+            problems: match problems.is_empty() {
+                true => merged(&fragment),
+                false => Some(told(&problems, "The rest is open.")),
+            },
             place: PagePlace {
                 view_id: link.view_id,
                 key: link.view_key,
@@ -128,6 +153,15 @@ fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> 
         Some(right) => playback.with_right(right),
         None => Ok(playback),
     }
+}
+
+/// What a link to a lesson that is gone has lost.
+fn merged(fragment: &str) -> Option<Problems> {
+    Some(Problems {
+        title: MovedLink::TITLE.to_owned(),
+        outcome: MovedLink::parse(fragment)?.notice()?,
+        lines: Vec::new(),
+    })
 }
 
 fn told(problems: &[LinkProblem], outcome: &str) -> Problems {

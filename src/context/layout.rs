@@ -2,7 +2,8 @@
 
 use partitura_engine::base::KeyId;
 use partitura_keys::KeyEncoding;
-use partitura_lesson::practice::PracticeAddress;
+use partitura_lesson::practice::{PathPage, PracticeAddress};
+use partitura_library::handbook::HandbookAddress;
 use partitura_run::view_id::ViewId;
 use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
@@ -14,8 +15,8 @@ use partitura_scene::menu::parts::SystemPart;
 pub struct PageLayout {
     /// Whether the start page is shown, and no run.
     pub is_at_start: bool,
-    /// The page of the practice or the cheat sheet that takes the place of the start page.
-    pub(super) practice: Option<PracticeAddress>,
+    /// The page that takes the place of the start page.
+    pub(super) site_page: Option<SitePage>,
     /// Whether everything can be changed, and not only a lesson is shown.
     pub is_lab: bool,
     /// Whether runs are shown as slides.
@@ -56,10 +57,31 @@ pub struct PageLayout {
 }
 
 impl PageLayout {
+    /// What is shown instead of the start page.
+    pub fn site_page(&self) -> Option<&SitePage> {
+        self.site_page.as_ref().filter(|_| self.is_at_start)
+    }
+
+    /// Whether neither a run nor another page is shown.
+    pub fn shows_start_page(&self) -> bool {
+        self.is_at_start && self.site_page.is_none()
+    }
+
     /// What is shown of the practice or the cheat sheet.
     pub fn practice(&self) -> Option<&PracticeAddress> {
-        self.practice.as_ref().filter(|_| self.is_at_start)
+        match self.site_page()? {
+            SitePage::Practice(address) => Some(address),
+            SitePage::Handbook(_) | SitePage::Path(_) => None,
+        }
     }
+}
+
+/// A page without a run, other than the start page.
+pub enum SitePage {
+    Practice(PracticeAddress),
+    Handbook(HandbookAddress),
+    /// Of the path before an interview.
+    Path(PathPage),
 }
 
 partitura_run::table! {

@@ -7,6 +7,7 @@
 pub mod address;
 pub mod files;
 mod layout;
+pub mod library;
 mod navigation;
 mod notices;
 mod pace;
@@ -14,7 +15,7 @@ mod proof;
 pub mod shelf;
 mod state;
 
-pub use layout::{MenuOf, PageLayout, Pane, PanelTab};
+pub use layout::{MenuOf, PageLayout, Pane, PanelTab, SitePage};
 pub use notices::{Notices, Problems};
 pub use pace::Pace;
 pub use state::PageState;

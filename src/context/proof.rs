@@ -65,9 +65,8 @@ fn has_storage() -> bool {
 impl RunContext {
     /// Opens the run of a question. Its link replaces the address that has asked for it, so that Back skips that one.
     pub fn show_proof(&self, proof: OpenedProof) {
-        let here = window().location().href().unwrap_or_default();
-        let there = format!("{}{}", here.split('#').next().unwrap_or_default(), proof.link);
+        let link = proof.link.clone();
         self.change(|page| page.proof.last = Some(proof));
-        let _ = window().location().replace(&there);
+        address::redirect(&link);
     }
 }

@@ -48,6 +48,12 @@ pub struct ChangeCounts {
 impl PageState {
     /// Carries out an intent, and lets the page follow.
     pub fn execute(&mut self, intent: Intent) {
+        // The path before an interview ends with the wrong guesses, so it leaves no guess without its answer.
+        let owes_answer = self.layout.before_interview && self.playback.awaits_verdict();
+        let intent = match intent {
+            Intent::NextStep if owes_answer && !self.playback.is_off_the_story() => Intent::FinishClip,
+            other => other,
+        };
         self.is_touched = true;
         self.is_dragged = matches!(
             intent,

@@ -33,11 +33,22 @@ pub fn use_progress() {
     });
 }
 
+/// The ids of the lessons that are done.
+fn done() -> String {
+    storage()
+        .and_then(|storage| storage.get_item(DONE).ok()?)
+        .unwrap_or_default()
+}
+
+/// Whether the person has reached the last step of that lesson in this browser.
+pub fn is_done(id: &str) -> bool {
+    done().split(' ').any(|known| known == id)
+}
+
 fn finish(id: &str) {
     let Some(storage) = storage() else { return };
-    let done = storage.get_item(DONE).ok().flatten().unwrap_or_default();
-    if !done.split(' ').any(|known| known == id) {
-        let _ = storage.set_item(DONE, format!("{done} {id}").trim());
+    if !is_done(id) {
+        let _ = storage.set_item(DONE, format!("{} {id}", done()).trim());
     }
     let _ = storage.remove_item(OPEN);
 }

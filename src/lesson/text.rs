@@ -6,6 +6,7 @@ use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::term::Term;
 use crate::context::{Pace, RunContext, use_run};
+use partitura_lesson::practice::PathPage;
 use partitura_lesson::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
 use partitura_run::guess::{Given, Verdict};
 use partitura_run::intent::Intent;
@@ -69,7 +70,10 @@ fn view(shown: &Shown) -> Html {
         <>
             <div class="lesson-head">
                 <p class="eyebrow" data-testid="step-number">
-                    if let Some((place, of)) = place { { format!("Question {place} of {of} · ") } }
+                    if let Some((place, of)) = place {
+                        <a href={PathPage::Plan.address()} class="path-place">{ format!("Lesson {place} of {of}") }</a>
+                        { " · " }
+                    }
                     if is_summary { { "Summary" } } else { { format!("Step {} of {count}", number + 1) } }
                 </p>
                 <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
@@ -184,6 +188,8 @@ fn way_on(shown: &Shown, is_last: bool) -> Html {
         button("strong", "next-lesson")
             .on(shown.on_open.reform(move |_| id))
             .text("Next question")
+    } else if is_last && shown.before_interview {
+        html! { <a class="strong" href={PathPage::Result.address()} data-testid="path-result">{ "Your guesses" }</a> }
     } else if is_last {
         html! { <a class="strong" href="#" data-testid="all-questions">{ "All questions" }</a> }
     } else {

@@ -1,10 +1,11 @@
 //! One question: think against the timer, reveal the model answer, and say whether you knew it. For
 //! *true or false?*, choose one of the two, and the page says whether you knew it.
 
-use super::parts::{go_to, prose, use_first_focus};
+use super::parts::{go_to, prose};
 use super::progress::{ProgressHandle, ProgressMsg};
 use super::shortcut::ShortcutButton;
 use super::timer::{Countdown, minutes_and_seconds};
+use crate::site::use_first_focus;
 use partitura_lesson::practice::{
     InterviewQuestion, OpenCard, PracticeAddress, PracticePage, PracticeSection, Proof, QuestionSubject,
 };

@@ -1,8 +1,9 @@
 //! The first page of the practice: the choices for a round, and all questions.
 
 use super::list::question_list;
-use super::parts::{ChoiceList, go_to, subject_options, use_first_focus};
+use super::parts::{ChoiceList, go_to, subject_options};
 use super::progress::{ProgressHandle, ProgressMsg};
+use crate::site::use_first_focus;
 use partitura_lesson::practice::{Level, PracticeMemory, PracticePage, QuestionStatus, QuestionSubject, RoundOptions};
 use partitura_run::format::counted;
 use std::collections::BTreeSet;

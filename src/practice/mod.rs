@@ -3,27 +3,25 @@
 
 mod card;
 mod cheat_sheet;
-mod frame;
 mod home;
 mod list;
 mod parts;
 mod progress;
 mod proof_bar;
-mod questions;
 mod result;
 mod shortcut;
 mod timer;
 
-use crate::context::{Pace, use_run};
+use crate::context::library::{self, Loaded, use_loaded};
+use crate::context::{Pace, address, use_run};
+use crate::site::{FilesMissing, SiteFrame, SiteSection, waiting};
 use card::QuestionCard;
 use cheat_sheet::CheatSheetPage;
-use frame::PracticeFrame;
 use home::PracticeHome;
 use partitura_lesson::practice::{OpenedProof, PracticeAddress, PracticePage, QuestionBank};
 use partitura_run::format::shortened;
-use progress::{ProgressHandle, use_progress};
+use progress::{ProgressHandle, ProgressMsg, use_progress};
 use proof_bar::ProofBar;
-use questions::{LoadedQuestions, use_questions};
 use result::RoundResult;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -35,8 +33,11 @@ pub fn Practice() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
     let (address, proof) = (page.layout.practice(), page.proof.open());
-    match (use_questions(address.is_some() || proof.is_some()), address) {
-        (LoadedQuestions::Ready(bank), _) => html! {
+    match (
+        use_loaded(address.is_some() || proof.is_some(), library::questions),
+        address,
+    ) {
+        (Loaded::Ready(bank), _) => html! {
             <>
                 <PracticePages bank={bank.clone()} address={address.cloned()} />
                 if let Some(OpenedProof { proof, .. }) = proof && let Some(question) = bank.find(&proof.id) {
@@ -45,34 +46,16 @@ pub fn Practice() -> Html {
             </>
         },
         (_, None) => Html::default(),
-        (LoadedQuestions::Waiting, Some(address)) => html! {
-            <PracticeFrame section={address.page().section()}>{ waiting("Loading the questions …") }</PracticeFrame>
-        },
-        (LoadedQuestions::Failed(problem, retry), Some(address)) => html! {
-            <PracticeFrame section={address.page().section()}><QuestionsMissing {problem} {retry} /></PracticeFrame>
-        },
+        (Loaded::Waiting, Some(address)) => framed(address, waiting("Loading the questions …")),
+        (Loaded::Failed(problem, retry), Some(address)) => framed(
+            address,
+            html! { <FilesMissing what="The questions" {problem} {retry} /> },
+        ),
     }
 }
 
-fn waiting(text: &'static str) -> Html {
-    html! { <main><p class="practice-lead" role="status">{ text }</p></main> }
-}
-
-#[derive(PartialEq, Properties)]
-struct QuestionsMissingProps {
-    problem: AttrValue,
-    retry: Callback<()>,
-}
-
-#[component]
-fn QuestionsMissing(props: &QuestionsMissingProps) -> Html {
-    let button = parts::use_first_focus(());
-    html! {
-        <main>
-            <p class="practice-problem" role="alert">{ "The questions could not be opened. " }{ &props.problem }</p>
-            <button class="strong" ref={button} onclick={props.retry.reform(|_| ())}>{ "Try again" }</button>
-        </main>
-    }
+fn framed(address: &PracticeAddress, page: Html) -> Html {
+    html! { <SiteFrame section={SiteSection::from(address.page().section())}>{ page }</SiteFrame> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -96,12 +79,21 @@ fn PracticePages(PracticePagesProps { bank, address }: &PracticePagesProps) -> H
             context.show_proof(proof.clone());
         }
     });
-    html! {
-        if let Some(address) = address {
-            <PracticeFrame section={address.page().section()}>
-                { if wanted_run.is_some() { waiting("Opening the run …") } else { page(address, progress) } }
-            </PracticeFrame>
+    let (starts_round, rounds) = (
+        *address == Some(PracticeAddress::Page(PracticePage::PathRound)),
+        progress.dispatcher(),
+    );
+    use_effect_with(starts_round, move |starts_round| {
+        if *starts_round {
+            rounds.dispatch(ProgressMsg::StartPathRound);
+            address::redirect(&PracticePage::Round.to_string());
         }
+    });
+    match address {
+        Some(address) if wanted_run.is_some() => framed(address, waiting("Opening the run …")),
+        Some(address) if starts_round => framed(address, waiting("Choosing the questions …")),
+        Some(address) => framed(address, page(address, progress)),
+        None => Html::default(),
     }
 }
 

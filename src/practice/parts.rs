@@ -3,7 +3,7 @@
 use gloo::utils::window;
 use partitura_lesson::Span;
 use partitura_lesson::practice::{self, PracticePage, QuestionBank};
-use web_sys::{HtmlElement, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// A text in which Kafka's names stand between backticks.
@@ -18,21 +18,6 @@ pub fn prose(text: &str) -> Html {
 /// Opens a page by its address, so that the browser can go back.
 pub fn go_to(page: &PracticePage) {
     let _ = window().location().set_hash(&page.to_string());
-}
-
-/// The element that a reader begins at. Whenever `content` changes, the page scrolls to its top, and that element
-/// gets the focus, so that a screen reader says it.
-#[hook]
-pub fn use_first_focus<T: PartialEq + 'static>(content: T) -> NodeRef {
-    let first = use_node_ref();
-    let element = first.clone();
-    use_effect_with(content, move |_| {
-        window().scroll_to_with_x_and_y(0.0, 0.0);
-        if let Some(element) = element.cast::<HtmlElement>() {
-            let _ = element.focus();
-        }
-    });
-    first
 }
 
 #[derive(PartialEq, Properties)]

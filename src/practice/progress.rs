@@ -4,6 +4,7 @@ use crate::browser::storage;
 use gloo::events::EventListener;
 use gloo::utils::window;
 use partitura_engine::base::Random;
+use partitura_lesson::BEFORE_AN_INTERVIEW;
 use partitura_lesson::practice::{PracticeMemory, QuestionBank, RoundOptions};
 use std::rc::Rc;
 use web_sys::js_sys::Math;
@@ -30,6 +31,8 @@ pub type ProgressHandle = UseReducerHandle<PracticeProgress>;
 pub enum ProgressMsg {
     Choose(RoundOptions),
     StartRound,
+    /// On the lessons of the path before an interview.
+    StartPathRound,
     RepeatMissed,
     Write {
         id: String,
@@ -71,6 +74,7 @@ impl Reducible for PracticeProgress {
         match msg {
             ProgressMsg::Choose(options) => memory.options = options,
             ProgressMsg::StartRound => memory.start_round(bank, &mut random()),
+            ProgressMsg::StartPathRound => memory.start_round_on(&BEFORE_AN_INTERVIEW, bank, &mut random()),
             ProgressMsg::RepeatMissed => memory.repeat_missed(&mut random()),
             ProgressMsg::Write { id, notes } => memory.card_mut(&id).notes = notes,
             ProgressMsg::Think { id, ms } => {

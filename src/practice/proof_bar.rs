@@ -1,7 +1,8 @@
 //! The bar above the run of a question. It says what to look for, and leads back.
 
-use super::parts::{prose, use_first_focus};
+use super::parts::prose;
 use crate::compare::ChosenFigures;
+use crate::site::use_first_focus;
 use partitura_lesson::practice::{InterviewQuestion, PracticePage, PracticeSection};
 use yew::prelude::*;
 use yewdux::prelude::*;

@@ -2,8 +2,8 @@
 
 use super::home::{repeat_button, start_round};
 use super::list::question_list;
-use super::parts::use_first_focus;
 use super::progress::{ProgressHandle, ProgressMsg};
+use crate::site::use_first_focus;
 use partitura_lesson::practice::{PracticePage, Round};
 use partitura_run::format::counted;
 use yew::prelude::*;

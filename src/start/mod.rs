@@ -4,8 +4,10 @@ mod live;
 
 use crate::components::button::button;
 use crate::components::icon::Icon;
-use crate::context::{Pace, files, shelf, use_run};
+use crate::context::{Pace, address, files, shelf, use_run};
+use crate::dialogs::sizing;
 use crate::lesson::editor;
+use crate::search::StartSearch;
 use gloo::events::EventListener;
 use gloo::utils::document;
 use live::Live;
@@ -18,8 +20,21 @@ pub fn StartPage() -> Html {
         let listener = button.map(|button| EventListener::new(&button, "click", |_| files::ask()));
         move || drop(listener)
     });
+    let context = use_run(Pace::Still);
+    let visit = context.read().counts.subjects;
+    use_effect_with(visit, move |_| {
+        if address::is_calculator() {
+            sizing::open_without_run(&context);
+        }
+    });
     let inside = |id, part| document().get_element_by_id(id).map(|place| create_portal(part, place));
-    html! { <>{ inside("live", html! { <Live /> }) }{ inside("own-lessons", html! { <OwnLessons /> }) }</> }
+    html! {
+        <>
+            { inside("search", html! { <StartSearch /> }) }
+            { inside("live", html! { <Live /> }) }
+            { inside("own-lessons", html! { <OwnLessons /> }) }
+        </>
+    }
 }
 
 /// The way to the editor, and the files that were opened.

@@ -37,6 +37,16 @@ const test = base.extend({
 
 const project = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const LESSON = "#v1;scenario=one-owner";
+
+/** Begins and ends on the start page. */
+async function expectSearchAndHandbook(tab) {
+  await id(tab, "search").fill("tiered storage");
+  await expect(id(tab, "search-status")).toHaveText(/^\d+ results?\.$/, { timeout: 60_000 });
+  await tab.getByRole("list", { name: "Handbook" }).getByRole("link").first().click();
+  await expect(tab.getByRole("heading", { name: "Tiered storage" })).toBeInViewport();
+  await tab.getByRole("link", { name: "Partitura" }).click();
+}
+
 const expectLesson = (tab) =>
   expect(tab.locator(".lesson-top")).toContainText("Do more consumers make a group faster?");
 const expectKept = (tab) => expect(tab.getByText("Works offline")).toBeVisible();
@@ -109,6 +119,8 @@ test("after one visit on bad Wi-Fi, everything works with a silent host and with
   await expectKept(tab);
 
   await host.stop();
+  await visit(tab, host.remote);
+  await expectSearchAndHandbook(tab);
   await visit(tab, `${host.remote}index.html?from=mail${LESSON}`);
   await expectLesson(tab);
   await expectAllFiles(tab);
@@ -179,6 +191,7 @@ test("the single file opens from a disk without any request, and saves itself ag
   complaints.listen(tab.context(), "null");
   tab.on("request", (request) => asked.push(request.url()));
   await visit(tab, address);
+  await expectSearchAndHandbook(tab);
   await tab.getByRole("link", { name: /Do more consumers/ }).click();
   await expectLesson(tab);
   await expectAllFiles(tab);

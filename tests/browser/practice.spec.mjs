@@ -14,9 +14,10 @@ import {
   visit,
 } from "./support.mjs";
 
-const read = (name) =>
-  JSON.parse(readFileSync(new URL(`../../scenarios/questions/${name}.json`, import.meta.url), "utf8"));
-const questions = read("index").flatMap((subject) => read(subject).questions);
+const text = (path) => readFileSync(new URL(`../../scenarios/${path}`, import.meta.url), "utf8");
+const read = (name) => JSON.parse(text(`questions/${name}.json`)).questions;
+const files = [...text("index.toml").matchAll(/^questions = (.*)/gm)].flatMap(([, names]) => JSON.parse(names));
+const questions = [...files, "true-or-false"].flatMap(read);
 
 const link = (page, name) => page.getByRole("link", { name });
 const button = (page, name) => page.getByRole("button", { name });
@@ -169,7 +170,7 @@ test.describe("on a phone", () => {
 
     await page.getByLabel("Subject").selectOption("When brokers fail");
     await page.emulateMedia({ media: "print" });
-    await expect(lines).toHaveCount(read("failures").questions.length);
+    await expect(lines).toHaveCount(["replication", "failures"].flatMap(read).length);
     await expect(line).toHaveCSS("color", "rgb(0, 0, 0)");
     await expect(line.getByText("split-brain")).toBeVisible();
     await expect(button(page, "Print")).toBeHidden();

@@ -31,10 +31,12 @@ for (const [width, height] of sizes) {
         "See how Kafka works, and what happens when it breaks.",
       );
       await expect(page.getByRole("heading", { level: 1 })).toBeInViewport();
-      await expect(page.locator("#live")).toBeInViewport({ ratio: 0.5 });
-      const subjects = page.locator(".subjects section");
-      expect(await subjects.count()).toBe(14);
-      await expect(question(page, "What happens when a leader dies?")).toContainText(/\d min/);
+      const diagrams = page.getByRole("region", { name: "Five diagrams" }).locator("a svg");
+      await expect(diagrams).toHaveCount(5);
+      for (const diagram of await diagrams.all()) await expect(diagram).toBeInViewport({ ratio: 0.9 });
+      await expect(page.locator(".subjects h3").first()).toHaveText("The basics");
+      const failover = question(page, "What happens when a leader dies?");
+      await expect(failover).toContainText(/Leader failover · junior · \d min/);
       await expectNothingSticksOut(page);
       const below = await page.evaluate(
         () => document.documentElement.scrollHeight - document.getElementById("start").offsetHeight,
@@ -107,13 +109,25 @@ test("an open lesson can be continued, and a finished one has a mark", async ({ 
   await expect(page.locator("#continue")).toBeHidden();
 });
 
-test("the path for an interview connects the most frequent questions", async ({ page }) => {
+test("lessons and practice have the same subjects", async ({ page }) => {
   await visit(page);
-  await question(page, "30 minutes before an interview").click();
-  await expect(id(page, "step-number")).toContainText("Question 1 of 9");
-  await visit(page, "./#v1;scenario=broker-dies;path=interview;step=4");
-  for (const name of ["next", "next-lesson"]) await id(page, name).click();
-  await expect(page).toHaveURL(/scenario=what-acks-buys;path=interview/);
+  const ofLessons = await page.locator(".subjects section:has([data-lesson]) h3").allTextContents();
+  await question(page, "Practise for an interview").click();
+  const ofPractice = page.getByLabel("Subject").locator("option");
+  await expect(ofPractice).toHaveText(["All subjects", ...ofLessons, "True or false?"]);
+});
+
+test("the calculator opens from the start page, more than once", async ({ page }) => {
+  await visit(page);
+  for (let time = 0; time < 2; time++) {
+    await question(page, "Size a cluster").click();
+    await expect(page.getByRole("dialog", { name: "How big a cluster?" })).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(page).not.toHaveURL(/calculator/);
+  }
+  await visit(page, "./#calculator");
+  await question(page, "Play it").click();
+  await expect(page.locator(".page")).toBeVisible();
 });
 
 test("an empty cluster has no records yet, and all its settings can be changed", async ({ page }) => {

@@ -2,6 +2,7 @@
 
 use crate::end::Failure;
 use partitura_lesson::{Scenario, ScenarioErrors};
+use partitura_run::link::{Link, MovedLink};
 use std::fs::File;
 use std::io::Read as _;
 use std::path::Path;
@@ -60,16 +61,19 @@ pub(crate) fn fragment_of(text: &str) -> Option<&str> {
     (text.contains("://") || matches!(fragment.split(';').next(), Some("v1" | "v1z"))).then_some(fragment)
 }
 
-/// Reads a link. A damaged one is refused with all its problems.
-pub(crate) fn read_link(fragment: &str) -> Result<partitura_run::link::Link, Failure> {
+/// Reads a link. A damaged one is refused with all its problems. An old one says what it has lost.
+pub(crate) fn read_link(fragment: &str) -> Result<Link, Failure> {
     if fragment.split_once(';').is_none_or(|(_, parts)| parts.is_empty()) {
         let message = "the link names no run: put it in 'quotes', or the shell ends it at its first ;";
         return Err(Failure::BadInput(message.to_owned()));
     }
-    let (link, problems) = partitura_run::link::Link::parse(fragment);
+    let (link, problems) = Link::parse(fragment);
     if !problems.is_empty() {
         let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
         return Err(Failure::BadInput(format!("the link is damaged:\n{}", lines.join("\n"))));
+    }
+    if let Some(notice) = MovedLink::parse(fragment).and_then(|moved| moved.notice()) {
+        eprintln!("{} {notice}", MovedLink::TITLE);
     }
     Ok(link)
 }

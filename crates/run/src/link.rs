@@ -6,6 +6,7 @@
 //! **Invariant:** what comes out of [`Link::parse`] can be played.
 
 mod agree;
+mod moved;
 mod origin;
 mod packing;
 mod problem;
@@ -13,6 +14,7 @@ mod read;
 mod versus;
 mod write;
 
+pub use moved::MovedLink;
 pub use origin::{Origin, Task};
 pub use problem::{LinkProblem, LinkTooLong};
 pub use versus::Versus;
@@ -163,7 +165,8 @@ impl Link {
         read::scenario_of(fragment)
     }
 
-    /// Reads a fragment, with or without its `#`. What cannot be read is left out, and told.
+    /// Reads a fragment, with or without its `#`. What cannot be read is left out, and told. A link to a lesson
+    /// that is gone opens its successor: [`MovedLink`] says what that leaves out.
     ///
     /// # Panics
     /// In a browser, if its [scenario](Link::scenario_of) is not there.

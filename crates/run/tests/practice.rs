@@ -12,12 +12,8 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 fn bank() -> QuestionBank {
-    let read =
-        |path: &str| std::fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).expect(path);
-    let ids = QuestionBank::parse_index(&read(QuestionBank::INDEX)).unwrap();
-    let subject = |id: &String| QuestionSubject::parse(id, &read(&QuestionSubject::path(id))).unwrap();
-    let subjects = ids.iter().map(subject).collect();
-    QuestionBank { subjects }
+    let read = |path| std::fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    QuestionBank::parse(&QuestionBank::paths().map(read).collect::<Vec<_>>()).unwrap()
 }
 
 /// The value of the measure that a checkpoint is about.

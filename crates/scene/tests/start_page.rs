@@ -1,8 +1,9 @@
 //! Checks that the start page in `index.html`, visible before the app loads, matches the
 //! scenarios. `UPDATE=1` rewrites it.
 
-use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, SUBJECTS, Scenario};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, MovedLesson, SUBJECTS, Scenario};
 use partitura_run::Side;
+use partitura_run::link::{Link, MovedLink};
 use partitura_scene::brokers::geometry::Rect;
 use partitura_scene::brokers::label::Align;
 use partitura_scene::flow::{FlowScene, Ink, Motion, Outline, Paint, Shape};
@@ -12,38 +13,57 @@ use std::fmt::Write as _;
 use std::fs;
 use std::rc::Rc;
 
-/// The list of questions by subject, with the length of each lesson.
+const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../index.html");
+
+fn minutes(id: &str) -> u64 {
+    Scenario::built_in(id).unwrap().minutes()
+}
+
+/// The list of questions by subject.
 fn questions() -> String {
     let mut html = String::new();
-    for (id, _) in BUILT_IN.iter().filter(|(id, _)| *id != EMPTY) {
-        let scenario = Scenario::built_in(id).unwrap();
-        if let Some(subject) = SUBJECTS
-            .iter()
-            .find(|one| one.lessons[0].id == *id)
-            .map(|one| one.title)
-        {
-            let end = if html.is_empty() {
-                ""
-            } else {
-                "            </ul>\n          </section>\n"
-            };
-            let _ = writeln!(
-                html,
-                "{end}          <section>\n            <h3>{subject}</h3>\n            <ul>"
-            );
-        }
-        let question = scenario
-            .question
-            .as_ref()
-            .unwrap_or_else(|| panic!("{id} answers no question"));
-        let minutes = scenario.minutes();
-        let _ = writeln!(
+    for subject in SUBJECTS {
+        let (title, lessons) = (subject.title, subject.lessons.iter().map(question).collect::<String>());
+        let _ = write!(
             html,
-            "              <li><a href=\"#v1;scenario={id}\" data-lesson=\"{id}\">{question}<small>{minutes} \
-             min</small></a></li>"
+            "          <section>\n            <h3>{title}</h3>\n            <ul>\n{lessons}"
         );
+        html += "            </ul>\n          </section>\n";
     }
-    html + "            </ul>\n          </section>\n"
+    html
+}
+
+/// With its term, its level and its length. `static/boot.js` reads the two attributes for the mark *done*.
+fn question(
+    &ListedLesson {
+        id,
+        question,
+        term,
+        level,
+        ..
+    }: &ListedLesson,
+) -> String {
+    assert!(
+        Scenario::built_in(id).unwrap().question.is_some(),
+        "{id} answers no question"
+    );
+    let merged: Vec<&str> = MovedLesson::merged_into(id).map(|moved| moved.id).collect();
+    let mut link = format!(r##"<a href="#v1;scenario={id}" data-lesson="{id}""##);
+    if !merged.is_empty() {
+        let _ = write!(link, r#" data-was="{}""#, merged.join(" "));
+    }
+    let about = format!("<b>{}</b> · {} · {} min", escaped(term), level.name(), minutes(id));
+    format!(
+        "              <li>{link}>{} <small>{about}</small></a></li>\n",
+        escaped(question)
+    )
+}
+
+/// The way to the path before an interview, with its length.
+fn path() -> String {
+    let whole: u64 = BEFORE_AN_INTERVIEW.map(minutes).iter().sum();
+    let length = format!("{} lessons, {whole} minutes", BEFORE_AN_INTERVIEW.len());
+    format!("            <a href=\"#interview\">Before an interview <small>{length}</small></a>\n")
 }
 
 /// The picture of `src/start/live.rs` at one moment, as `src/components/shapes.rs` would draw it.
@@ -125,7 +145,8 @@ fn figure(outline: &Outline, paint: &Paint) -> String {
     if paint.opacity < 1.0 {
         let _ = write!(svg, r#" opacity="{:.2}""#, paint.opacity);
     }
-    svg + "/>"
+    // The start page must stay small.
+    svg.replace(".0\"", "\"").replace(".0 ", " ") + "/>"
 }
 
 /// Replaces the text between the marker `name` and the next end marker with `part`.
@@ -138,19 +159,27 @@ fn with_part(text: &str, name: &str, part: &str) -> String {
 
 #[test]
 fn the_start_page_has_every_question_and_the_picture() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../index.html");
-    let on_file = fs::read_to_string(path).unwrap();
-    let written = with_part(&with_part(&on_file, "questions", &questions()), "live", &live());
+    let on_file = fs::read_to_string(PAGE).unwrap();
+    let parts = [("path", path()), ("live", live()), ("questions", questions())];
+    let written = parts
+        .iter()
+        .fold(on_file.clone(), |page, (name, part)| with_part(&page, name, part));
     if std::env::var_os("UPDATE").is_some_and(|update| update == "1") {
-        fs::write(path, &written).unwrap();
+        fs::write(PAGE, &written).unwrap();
     }
     assert!(
         on_file == written,
         "index.html is not up to date: UPDATE=1 cargo test --test start_page"
     );
-    let interview = format!(
-        "30 minutes before an interview: {} questions<",
-        BEFORE_AN_INTERVIEW.len()
-    );
-    assert!(on_file.contains(&interview), "index.html does not say: {interview}");
+}
+
+#[test]
+fn each_diagram_and_each_door_leads_to_a_step_that_exists() {
+    let page = fs::read_to_string(PAGE).unwrap();
+    let (by_hand, _) = page.split_once("<!-- questions:").unwrap();
+    let links: Vec<&str> = by_hand.split('"').filter(|text| text.starts_with("#v1;")).collect();
+    assert!(links.len() > 5);
+    for link in links {
+        assert_eq!((Link::parse(link).1, MovedLink::parse(link)), (vec![], None), "{link}");
+    }
 }

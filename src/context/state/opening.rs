@@ -32,7 +32,7 @@ impl PageState {
             origin: opened.place.origin.clone(),
             layout: PageLayout {
                 is_at_start,
-                practice: address::practice(),
+                site_page: address::site_page(),
                 is_embedded,
                 is_presenting: is_embedded || presents.as_deref() == Some("on"),
                 is_panel_folded: is_narrower(TWO_PANELS_PX),
@@ -71,7 +71,7 @@ impl PageState {
     pub(in crate::context) fn open_start(&mut self) {
         self.replace(address::live(), None);
         (self.layout.is_at_start, self.layout.before_interview) = (true, false);
-        self.layout.practice = address::practice();
+        self.layout.site_page = address::site_page();
         self.is_touched = false;
     }
 

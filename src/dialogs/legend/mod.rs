@@ -210,6 +210,7 @@ const KEYS: &[(&[&str], &str)] = &[
         &["Shift", "Enter"],
         "In the picture: always open the menu, like a right click",
     ),
+    (&["/"], "Search"),
     (&["?"], "This list"),
 ];
 

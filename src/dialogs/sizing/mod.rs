@@ -4,7 +4,7 @@ mod form;
 mod results;
 
 use crate::components::dialog::Dialog;
-use crate::context::{Pace, RunContext, use_run};
+use crate::context::{Pace, RunContext, address, use_run};
 use form::{SizingForm, TypedInputs};
 use partitura_advisor::sizing::{ClusterSize, PlayableRun, SizingInputs};
 use results::SizingResults;
@@ -27,7 +27,16 @@ struct OpenCalculator(Option<RunInputs>);
 /// Opens the calculator, filled in from the run.
 pub fn open(context: &RunContext) {
     let (inputs, remarks) = SizingInputs::from_run(context.read().playback.run());
-    let (remarks, subject) = (remarks.join(" ").into(), context.read().counts.subjects);
+    open_with(context, inputs, remarks.join(" ").into());
+}
+
+/// Opens the calculator with its usual numbers.
+pub fn open_without_run(context: &RunContext) {
+    open_with(context, SizingInputs::default(), AttrValue::default());
+}
+
+fn open_with(context: &RunContext, inputs: SizingInputs, remarks: AttrValue) {
+    let subject = context.read().counts.subjects;
     let (dispatch, start) = (
         context.dispatch(),
         RunInputs {
@@ -47,7 +56,10 @@ pub fn SizingDialog() -> Html {
     let Some(start) = state.0.clone().filter(|start| start.subject == subject) else {
         return Html::default();
     };
-    let on_close = dispatch.reduce_mut_callback(|state| state.0 = None);
+    let on_close = dispatch.reduce_mut_callback(|state| {
+        state.0 = None;
+        address::leave_calculator();
+    });
     html! { <Calculator {start} {on_close} /> }
 }
 

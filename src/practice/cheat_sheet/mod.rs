@@ -1,6 +1,7 @@
 //! The cheat sheet: one line for each question of the practice, by subject.
 
-use super::parts::{ChoiceList, prose, subject_options, use_first_focus};
+use super::parts::{ChoiceList, prose, subject_options};
+use crate::site::use_first_focus;
 use gloo::events::EventListener;
 use gloo::utils::{history, window};
 use partitura_lesson::practice::{CheatSheet, InterviewQuestion, PracticePage, QuestionBank};

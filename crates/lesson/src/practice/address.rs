@@ -21,6 +21,8 @@ pub enum PracticePage {
     Home,
     /// The current question of the round, or its result.
     Round,
+    /// Starts a round on the lessons of the path before an interview, and leads to [`PracticePage::Round`].
+    PathRound,
     /// The question with that id.
     Question(String),
     /// The cheat sheet, at the line of the question with that id.
@@ -32,7 +34,7 @@ impl PracticePage {
     #[must_use]
     pub fn section(&self) -> PracticeSection {
         match self {
-            Self::Home | Self::Round | Self::Question(_) => PracticeSection::Practice,
+            Self::Home | Self::Round | Self::PathRound | Self::Question(_) => PracticeSection::Practice,
             Self::CheatSheet(_) => PracticeSection::CheatSheet,
         }
     }
@@ -43,6 +45,7 @@ impl fmt::Display for PracticePage {
         match self {
             Self::Home => write!(f, "#practice"),
             Self::Round => write!(f, "#practice;round"),
+            Self::PathRound => write!(f, "#practice;path=interview"),
             Self::Question(id) => write!(f, "#practice;question={id}"),
             Self::CheatSheet(None) => write!(f, "#cheat-sheet"),
             Self::CheatSheet(Some(id)) => write!(f, "#cheat-sheet;line={id}"),
@@ -83,6 +86,7 @@ impl PracticeAddress {
             (PracticeSection::CheatSheet, _) => PracticePage::CheatSheet(part("line")),
             (PracticeSection::Practice, Some(id)) => PracticePage::Question(id),
             (PracticeSection::Practice, None) if in_round => PracticePage::Round,
+            (PracticeSection::Practice, None) if part("path").is_some() => PracticePage::PathRound,
             (PracticeSection::Practice, None) => PracticePage::Home,
         }))
     }
@@ -132,6 +136,7 @@ mod tests {
         for (fragment, page, id) in [
             ("#practice", "#practice", None),
             ("#practice;round", "#practice;round", None),
+            ("#practice;path=interview", "#practice;path=interview", None),
             ("#practice;question=acks", "#practice;question=acks", Some("acks")),
             ("#practice;show=acks", "#practice;question=acks", Some("acks")),
             ("#practice;round;show=acks", "#practice;round", Some("acks")),

@@ -1,15 +1,22 @@
 //! All interview questions, by subject.
 
 use super::InterviewQuestion;
+use crate::SUBJECTS;
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
 
-/// The questions of one file.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+/// The file with the statements that are true or false. They are about all subjects, and have a round of their own.
+const STATEMENTS: &str = "true-or-false";
+
+#[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
+struct QuestionFile {
+    questions: Vec<InterviewQuestion>,
+}
+
+/// The questions of one of the [`SUBJECTS`], or the statements.
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct QuestionSubject {
-    /// The name of its file, without `.json`.
-    #[serde(skip)]
+    /// Its name in stored choices.
     pub id: String,
     /// Its heading.
     pub title: String,
@@ -18,19 +25,20 @@ pub struct QuestionSubject {
 }
 
 impl QuestionSubject {
-    /// The path of the subject's file, in the project and on the site.
-    #[must_use]
-    pub fn path(id: &str) -> String {
-        format!("scenarios/questions/{id}.json")
-    }
-
-    /// Reads the file of the subject with that id.
+    /// Reads the file with that name, without `.json`, as a part of the subject that lists it.
     ///
     /// # Errors
     /// The first mistake, with the file's path, line and column.
-    pub fn parse(id: &str, file: &str) -> Result<Self, String> {
-        let id = id.to_owned();
-        parse_json(&Self::path(&id), file).map(|subject| Self { id, ..subject })
+    pub fn parse(name: &str, file: &str) -> Result<Self, String> {
+        let read = serde_json::from_str(file).map_err(|error| format!("{} is damaged: {error}.", path(name)));
+        let QuestionFile { questions } = read?;
+        let (id, title) = match SUBJECTS.iter().find(|subject| subject.question_files.contains(&name)) {
+            Some(subject) => (subject.id, subject.title),
+            None if name == STATEMENTS => (name, "True or false?"),
+            None => return Err(format!("No subject lists {}.", path(name))),
+        };
+        let (id, title) = (id.to_owned(), title.to_owned());
+        Ok(Self { id, title, questions })
     }
 
     /// Whether its questions are statements that are true or false.
@@ -60,15 +68,25 @@ pub struct QuestionBank {
 }
 
 impl QuestionBank {
-    /// The path of the file that lists the ids of the subjects.
-    pub const INDEX: &str = "scenarios/questions/index.json";
+    /// The paths of all files with questions, in the project and on the site.
+    pub fn paths() -> impl Iterator<Item = String> {
+        file_names().map(path)
+    }
 
-    /// Reads the ids of the subjects from the file [`QuestionBank::INDEX`].
+    /// Reads the texts of those files, in the order of [`QuestionBank::paths`].
     ///
     /// # Errors
     /// The first mistake, with the file's path, line and column.
-    pub fn parse_index(file: &str) -> Result<Vec<String>, String> {
-        parse_json(Self::INDEX, file)
+    pub fn parse(files: &[String]) -> Result<Self, String> {
+        let mut subjects: Vec<QuestionSubject> = Vec::new();
+        for (name, file) in file_names().zip(files) {
+            let part = QuestionSubject::parse(name, file)?;
+            match subjects.last_mut().filter(|subject| subject.id == part.id) {
+                Some(subject) => subject.questions.extend(part.questions),
+                None => subjects.push(part),
+            }
+        }
+        Ok(Self { subjects })
     }
 
     /// The questions of all subjects.
@@ -95,8 +113,13 @@ impl QuestionBank {
     }
 }
 
-fn parse_json<T: DeserializeOwned>(path: &str, file: &str) -> Result<T, String> {
-    serde_json::from_str(file).map_err(|error| format!("{path} is damaged: {error}."))
+fn file_names() -> impl Iterator<Item = &'static str> {
+    let of_subjects = SUBJECTS.iter().flat_map(|subject| subject.question_files);
+    of_subjects.copied().chain([STATEMENTS])
+}
+
+fn path(name: &str) -> String {
+    format!("scenarios/questions/{name}.json")
 }
 
 #[cfg(test)]
@@ -110,11 +133,27 @@ mod tests {
         assert!(problem.starts_with("scenarios/questions/keys.json is damaged: unknown field `titel`"));
         assert!(problem.contains("line 2"), "{problem}");
         // A host may answer with a page of its own.
-        assert!(
-            QuestionBank::parse_index("<!doctype html>")
-                .unwrap_err()
-                .contains("index.json")
+        let problem = QuestionBank::parse(&["<!doctype html>".to_owned()]).unwrap_err();
+        assert!(problem.contains("basics.json"), "{problem}");
+    }
+
+    #[test]
+    fn the_practice_has_the_subjects_of_the_lessons_and_all_files() {
+        let project = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let read = |path: String| std::fs::read_to_string(project.join(path)).unwrap();
+        let files: Vec<String> = QuestionBank::paths().map(read).collect();
+        assert_eq!(
+            files.len(),
+            project.join("scenarios/questions").read_dir().unwrap().count()
         );
+        let titles: Vec<String> = QuestionBank::parse(&files)
+            .unwrap()
+            .subjects
+            .into_iter()
+            .map(|one| one.title)
+            .collect();
+        let of_lessons = SUBJECTS.iter().map(|subject| subject.title);
+        assert_eq!(titles, of_lessons.chain(["True or false?"]).collect::<Vec<_>>());
     }
 
     #[test]

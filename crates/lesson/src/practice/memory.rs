@@ -135,6 +135,20 @@ impl PracticeMemory {
         self.start_round_of(ids, random);
     }
 
+    /// Starts a round with one question on each of those lessons, whatever the options are. It takes a missed question
+    /// first, then a new one, and of these one of the lowest level.
+    pub fn start_round_on(&mut self, lessons: &[&str], bank: &QuestionBank, random: &mut Random) {
+        let on_lesson = |lesson: &&str| {
+            let open = bank
+                .questions()
+                .filter(|one| one.is_true.is_none() && one.lesson() == Some(*lesson));
+            let chosen = open.min_by_key(|one| (self.status(&one.id), one.level, random.bits()))?;
+            Some(chosen.id.clone())
+        };
+        let ids = lessons.iter().filter_map(on_lesson).collect();
+        self.start_round_of(ids, random);
+    }
+
     /// Starts a round of all missed questions, whatever the options are.
     pub fn repeat_missed(&mut self, random: &mut Random) {
         self.start_round_of(self.missed().map(str::to_owned).collect(), random);

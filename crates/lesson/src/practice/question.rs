@@ -37,6 +37,12 @@ impl InterviewQuestion {
         compares.then(|| self.expect.iter().map(|one| one.observe.clone()).collect())
     }
 
+    /// The id of the lesson whose run proves it.
+    #[must_use]
+    pub fn lesson(&self) -> Option<&str> {
+        self.link.split(';').find_map(|part| part.strip_prefix("scenario="))
+    }
+
     /// Whether the run is about a share group.
     #[must_use]
     pub fn is_about_share_groups(&self) -> bool {

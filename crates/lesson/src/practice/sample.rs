@@ -13,8 +13,11 @@ pub(super) fn bank() -> QuestionBank {
                 "expect": [{ "observe": "lost", "equals": 1 }],
             })
         });
-        let file = json!({ "title": id, "questions": questions.collect::<Vec<_>>() });
-        QuestionSubject::parse(id, &file.to_string()).unwrap()
+        QuestionSubject {
+            id: id.to_owned(),
+            title: id.to_owned(),
+            questions: serde_json::from_value(questions.collect()).unwrap(),
+        }
     };
     QuestionBank {
         subjects: vec![subject("a"), subject("b")],

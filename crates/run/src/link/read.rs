@@ -5,7 +5,7 @@ mod own;
 
 pub(super) use own::read_unpacked;
 
-use super::{Link, LinkProblem, Versus, agree, packing, versus};
+use super::{Link, LinkProblem, MovedLink, Versus, agree, packing, versus};
 use crate::plan::with_script;
 use crate::view_id::ViewId;
 use crate::{Action, Plan, RecordName};
@@ -91,6 +91,8 @@ struct Right {
 }
 
 pub(super) fn read(fragment: &str) -> (Link, Vec<LinkProblem>) {
+    let moved = MovedLink::parse(fragment);
+    let fragment = moved.as_ref().map_or(fragment, |moved| &moved.fragment);
     let scenario = Scenario::built_in(scenario_of(fragment));
     let scenario = scenario.expect("invariant scenario-is-valid: the scenario of a link is there");
     let mut reader = Reader::new(&scenario);
@@ -104,18 +106,26 @@ pub(super) fn read(fragment: &str) -> (Link, Vec<LinkProblem>) {
 
 /// The id of the scenario in a link: the last known one that the link names, or the first built-in scenario.
 pub(super) fn scenario_of(fragment: &str) -> &'static str {
+    if let Some(moved) = MovedLink::parse(fragment) {
+        return moved.lesson;
+    }
+    let unpacked = plain_parts(fragment);
+    let named = unpacked
+        .split(';')
+        .filter_map(|part| decoded(part.strip_prefix("scenario=")?).ok());
+    let mut known = named.filter_map(|name| BUILT_IN.iter().map(|(id, _)| *id).find(|id| *id == name));
+    known.next_back().unwrap_or(BUILT_IN[0].0)
+}
+
+/// The parts of a link as text. A packed link that is damaged has none.
+pub(super) fn plain_parts(fragment: &str) -> String {
     let fragment = fragment.trim();
     let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
     let unpacked = match fragment.split_once(';') {
         Some((version, packed)) if number_of(version).is_some() && version.ends_with('z') => packing::unpack(packed),
         _ => Ok(fragment.to_owned()),
     };
-    let unpacked = unpacked.unwrap_or_default();
-    let named = unpacked
-        .split(';')
-        .filter_map(|part| decoded(part.strip_prefix("scenario=")?).ok());
-    let mut known = named.filter_map(|name| BUILT_IN.iter().map(|(id, _)| *id).find(|id| *id == name));
-    known.next_back().unwrap_or(BUILT_IN[0].0)
+    unpacked.unwrap_or_default()
 }
 
 /// The number of a version such as `v1`, or `v1z` of a packed link.
@@ -439,7 +449,7 @@ fn seed(value: &str) -> Result<u64, String> {
     Ok(seed?)
 }
 
-fn decoded(text: &str) -> Result<String, String> {
+pub(super) fn decoded(text: &str) -> Result<String, String> {
     let text = percent_decode_str(text)
         .decode_utf8()
         .map_err(|_| "it has a wrong % code")?;

@@ -13,7 +13,7 @@ use partitura_engine::base::{BrokerId, NodeId, NodeSet};
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
-use partitura_lesson::{BUILT_IN, SUBJECTS, question_of};
+use partitura_lesson::{BUILT_IN, ListedLesson, SUBJECTS, question_of};
 use partitura_run::format::shortened;
 use partitura_run::trouble::is_cut_off;
 use partitura_run::view_id::ViewId;
@@ -65,6 +65,8 @@ pub enum MenuAction {
     Visit(&'static str),
     /// Opens the scenario with that id.
     Open(&'static str),
+    /// Opens the search.
+    Search,
     /// Asks for a scenario file.
     File,
     /// Opens a file that was opened before, by its name.
@@ -384,7 +386,11 @@ pub fn lessons(open: Option<&str>) -> Menu {
                 .iter()
                 .find(|subject| subject.lessons[0].id == id)
                 .map(|subject| subject.title),
-            ..entry(question, "", MenuAction::Open(id))
+            ..entry(
+                question,
+                ListedLesson::find(id).map_or("", |lesson| lesson.term),
+                MenuAction::Open(id),
+            )
         })
         .collect();
     entries.push(Entry {
@@ -392,6 +398,7 @@ pub fn lessons(open: Option<&str>) -> Menu {
         ..entry("Practise for an interview", "", MenuAction::Visit("#practice"))
     });
     entries.push(entry("Cheat sheet", "", MenuAction::Visit("#cheat-sheet")));
+    entries.push(entry("Handbook", "", MenuAction::Visit("#handbook")));
     entries.push(entry(
         "Write a lesson",
         "Start one, or continue your draft.",

@@ -172,3 +172,14 @@ fn the_first_guess_stays_across_a_reload() {
     assert_eq!((card.guess, card.revealed), (Some(false), true));
     assert_eq!(memory.card("a2").guess, None);
 }
+
+#[test]
+fn a_round_on_lessons_has_one_question_on_each_and_a_missed_one_first() {
+    let (mut memory, mut random) = (PracticeMemory::default(), Random::named(1, "practice"));
+    memory.answer("a1", true);
+    memory.answer("b3", false);
+    memory.start_round_on(&["about-a", "about-b", "no-questions"], &sample::bank(), &mut random);
+    let mut asked = memory.round().unwrap().waiting.clone();
+    asked.sort();
+    assert_eq!(asked, ["a4", "b3"]);
+}

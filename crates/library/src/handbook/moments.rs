@@ -1,0 +1,81 @@
+//! The steps that show what the handbook says, from `docs/handbook/moments.toml`.
+
+use partitura_lesson::MOVED;
+use toml::de::DeTable;
+
+/// A step of a built-in lesson, listed below a heading of the handbook.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Moment {
+    /// The id of the chapter.
+    pub chapter: String,
+    /// The anchor of the heading. Empty for the text below the title.
+    pub heading: String,
+    /// The id of the lesson.
+    pub lesson: String,
+    /// From 1.
+    pub step: usize,
+}
+
+/// All moments. None is listed twice below one heading.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Moments(pub Vec<Moment>);
+
+impl Moments {
+    /// The path of their file on the site.
+    pub const PATH: &str = "handbook/moments.toml";
+
+    /// Reads lines such as `"failures#a-clean-stop" = ["three-ways:1"]`. The step of a merged lesson becomes the step
+    /// that took its place, as in a link.
+    ///
+    /// # Errors
+    /// The first mistake, with the file's path.
+    pub fn parse(file: &str) -> Result<Self, String> {
+        let damaged = |problem: &str| format!("{} is damaged: {problem}.", Self::PATH);
+        let table = DeTable::parse(file).map_err(|error| damaged(error.message()))?;
+        let mut moments = Vec::new();
+        for (place, steps) in table.get_ref() {
+            let place: &str = place.get_ref();
+            let wrong = || damaged(&format!(r#"{place} must be a list such as ["lesson:2"]"#));
+            for step in steps.get_ref().as_array().ok_or_else(wrong)? {
+                let moment = step
+                    .get_ref()
+                    .as_str()
+                    .and_then(|step| moment(place, step))
+                    .ok_or_else(wrong)?;
+                if !moments.contains(&moment) {
+                    moments.push(moment);
+                }
+            }
+        }
+        Ok(Self(moments))
+    }
+}
+
+fn moment(place: &str, step: &str) -> Option<Moment> {
+    let (chapter, heading) = place.split_once('#').unwrap_or((place, ""));
+    let (lesson, step) = step.split_once(':')?;
+    let step = step.parse().ok()?;
+    let moved = MOVED.iter().find(|moved| moved.id == lesson);
+    let (lesson, step) = moved.map_or(Some((lesson, step)), |moved| moved.successor(step))?;
+    Some(Moment {
+        chapter: chapter.to_owned(),
+        heading: heading.to_owned(),
+        lesson: lesson.to_owned(),
+        step,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_mistake_names_the_file_and_the_heading() {
+        let problem = Moments::parse(r#""log#end" = ["retention"]"#).unwrap_err();
+        assert!(
+            problem.starts_with("handbook/moments.toml is damaged: log#end must be"),
+            "{problem}"
+        );
+        assert!(Moments::parse("<!doctype html>").is_err());
+    }
+}

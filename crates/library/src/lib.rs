@@ -1,0 +1,16 @@
+//! What there is to read, and how it is found: the [`handbook`], and the [`search`] over lessons, practice questions,
+//! glossary and handbook.
+//!
+//! **Invariant:** nothing here reads a file. The caller brings the texts.
+
+pub mod handbook;
+pub mod search;
+
+/// The address of a built-in lesson, with its `#`. `step` counts from 1.
+#[must_use]
+pub fn lesson_address(id: &str, step: Option<usize>) -> String {
+    match step {
+        Some(step) => format!("#v1;scenario={id};step={step}"),
+        None => format!("#v1;scenario={id}"),
+    }
+}

@@ -1,0 +1,79 @@
+//! Which documents have a word, and how much it says about each.
+
+use super::document::{Document, SearchTexts};
+use super::words::{name_key, stem, words};
+use std::collections::BTreeMap;
+
+// The points for a word, by its best place in a document.
+const IN_NAME: u32 = 80;
+const IN_ALIAS: u32 = 50;
+pub(super) const IN_TITLE: u32 = 40;
+/// A word that is often in the text comes near to this. It is added to the others.
+const IN_TEXT: u32 = 30;
+// The further points if the query is a whole name, or a whole alias.
+const IS_NAME: u32 = 200;
+const IS_ALIAS: u32 = 150;
+
+/// Points by the number of a document.
+pub(super) type Points = BTreeMap<usize, u32>;
+
+/// All that can be found.
+#[derive(Default)]
+pub struct SearchIndex {
+    pub(super) documents: Vec<Document>,
+    /// Each word of each document, with its stem.
+    pub(super) stems: BTreeMap<String, String>,
+    pub(super) by_stem: BTreeMap<String, Points>,
+    /// By [`name_key`].
+    pub(super) by_name: BTreeMap<String, Points>,
+}
+
+impl SearchIndex {
+    /// Reads all texts once.
+    #[must_use]
+    pub fn new(texts: &SearchTexts) -> Self {
+        let mut index = Self::default();
+        for document in texts.documents() {
+            index.add_words(&document);
+            index.add_names(&document.aliases, IS_ALIAS);
+            index.add_names(&document.names, IS_NAME);
+            index.documents.push(document);
+        }
+        index
+    }
+
+    fn add_words(&mut self, document: &Document) {
+        let mut places: BTreeMap<String, (u32, u32)> = BTreeMap::new();
+        let fields = [
+            (&document.names, IN_NAME),
+            (&document.aliases, IN_ALIAS),
+            (&document.title, IN_TITLE),
+            (&document.text, 0),
+        ];
+        for (field, points) in fields {
+            for word in words(field) {
+                let stem = self.stems.entry(word).or_insert_with_key(|word| stem(word));
+                let (best, in_text) = places.entry(stem.clone()).or_default();
+                *best = points.max(*best);
+                *in_text += u32::from(points == 0);
+            }
+        }
+        for (stem, (best, in_text)) in places {
+            let points = best + IN_TEXT * in_text / (in_text + 4);
+            self.by_stem
+                .entry(stem)
+                .or_default()
+                .insert(self.documents.len(), points);
+        }
+    }
+
+    fn add_names(&mut self, names: &str, points: u32) {
+        for name in names.split(',').filter(|name| !name.is_empty()) {
+            let key = name_key(&words(name).collect::<Vec<_>>());
+            self.by_name
+                .entry(key)
+                .or_default()
+                .insert(self.documents.len(), points);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+//! All integration tests of the library in one program, so that the linker runs only once.
+
+mod files;
+mod handbook;
+mod search;

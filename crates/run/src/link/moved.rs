@@ -1,0 +1,131 @@
+//! Links to lessons that are now part of another one.
+
+use super::read::{decoded, plain_parts};
+use partitura_lesson::{MOVED, MovedLesson, question_of};
+
+/// An old link, led to the step that took the place of its own.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MovedLink {
+    /// The link to that step, without its `#`.
+    pub(super) fragment: String,
+    /// The id of its lesson.
+    pub(super) lesson: &'static str,
+    /// Whether the old link had settings, actions or a moment. They mean nothing in another run.
+    has_left_out: bool,
+}
+
+impl MovedLink {
+    /// What has happened to the lesson.
+    pub const TITLE: &str = "This lesson was merged with another one.";
+
+    /// Reads a fragment, with or without its `#`. `None` unless it names a lesson that is gone.
+    #[must_use]
+    pub fn parse(fragment: &str) -> Option<Self> {
+        Self::among(MOVED, fragment)
+    }
+
+    /// What the person must know, after [`MovedLink::TITLE`]. `None` if the link has lost nothing.
+    #[must_use]
+    pub fn notice(&self) -> Option<String> {
+        let question = question_of(self.lesson).filter(|_| self.has_left_out)?;
+        Some(format!(
+            "The link opens “{question}” instead. Its settings, actions and moment are left out."
+        ))
+    }
+
+    fn among(moved: &[MovedLesson], fragment: &str) -> Option<Self> {
+        let plain = plain_parts(fragment);
+        let parts: Vec<(&str, &str)> = plain.split(';').filter_map(|part| part.split_once('=')).collect();
+        let last = |wanted: &str| Some(parts.iter().rfind(|(name, _)| *name == wanted)?.1);
+        let id = decoded(last("scenario")?).ok().filter(|_| last("file").is_none())?;
+        let old = moved.iter().find(|old| old.id == id)?;
+        let successor = old.successor(last("step").map_or(Ok(1), str::parse).unwrap_or(0));
+        let (lesson, step) = successor.or_else(|| old.successor(1))?;
+
+        let mut fragment = format!("v1;scenario={lesson}");
+        let mut has_left_out = successor.is_none();
+        for (name, value) in &parts {
+            match *name {
+                "title" | "task" | "path" => fragment += &format!(";{name}={value}"),
+                // The new step has a view of its own.
+                "scenario" | "step" | "room" => {}
+                _ => has_left_out |= !name.starts_with("room."),
+            }
+        }
+        Some(Self {
+            fragment: format!("{fragment};step={step}"),
+            lesson,
+            has_left_out,
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{Link, packing};
+    use super::*;
+
+    /// The new fragment, and whether there is a notice.
+    fn forwarded(fragment: &str) -> Option<(String, bool)> {
+        let moved = MovedLesson {
+            id: "old",
+            steps: &[("world-cup", 2), ("broker-dies", 3)],
+        };
+        let link = MovedLink::among(&[moved], fragment)?;
+        assert_eq!(Link::parse(&link.fragment).1, []);
+        Some((link.fragment.replace("v1;scenario=", ""), link.notice().is_some()))
+    }
+
+    #[test]
+    fn a_step_leads_to_its_successor_and_only_a_loss_has_a_notice() {
+        for (old, new, has_notice) in [
+            ("#v1;scenario=old", "world-cup;step=2", false),
+            (
+                "v1;step=2;scenario=old;room=system;room.topic=a",
+                "broker-dies;step=3",
+                false,
+            ),
+            (
+                "v1;scenario=old;path=interview",
+                "world-cup;path=interview;step=2",
+                false,
+            ),
+            ("v1;scenario=old;step=3", "world-cup;step=2", true),
+            ("v1;scenario=old;step=x", "world-cup;step=2", true),
+            ("v1;scenario=old;step=2;at=4.000", "broker-dies;step=3", true),
+            ("v1;scenario=old;@1=crash:b9", "world-cup;step=2", true),
+            (
+                "v1;scenario=old;acks=1;title=A;task=B",
+                "world-cup;title=A;task=B;step=2",
+                true,
+            ),
+            (
+                &packing::pack("scenario=old;step=2;vs.acks=1"),
+                "broker-dies;step=3",
+                true,
+            ),
+        ] {
+            assert_eq!(forwarded(old), Some((new.to_owned(), has_notice)), "{old}");
+        }
+        for other in [
+            "",
+            "v1;scenario=world-cup",
+            "v1;scenario=older",
+            "v1;scenario=old;file=x",
+        ] {
+            assert_eq!(forwarded(other), None, "{other}");
+        }
+    }
+
+    #[test]
+    fn each_old_link_opens_its_step() {
+        for old in MOVED {
+            for (number, (lesson, step)) in (1..).zip(old.steps) {
+                let fragment = format!("#v1;scenario={};acks=0;step={number}", old.id);
+                let (link, problems) = Link::parse(&fragment);
+                assert_eq!((Link::scenario_of(&fragment), &*link.scenario), (*lesson, *lesson));
+                assert_eq!((link.step, link.settings, problems), (Some(step - 1), vec![], vec![]));
+            }
+        }
+    }
+}

@@ -1,0 +1,92 @@
+//! Fetches what there is to read beside the run: other lessons, the practice questions, and the handbook. Each error
+//! is a sentence for the visitor.
+
+use crate::browser::file_text;
+use futures::future::try_join_all;
+use partitura_lesson::Scenario;
+use partitura_lesson::practice::QuestionBank;
+use partitura_library::handbook::{Chapter, Moments};
+use std::rc::Rc;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+const MISSING: &str = "A part of the page did not arrive. Check the connection, then try again.";
+
+async fn fetch(path: String) -> Result<String, String> {
+    file_text(&path).await.ok_or_else(|| MISSING.to_owned())
+}
+
+/// The built-in lessons with those ids, in their order.
+pub async fn lessons<'i>(ids: impl IntoIterator<Item = &'i str>) -> Result<Vec<Scenario>, String> {
+    let lesson = |id: &'i str| async move {
+        let file = fetch(format!("scenarios/{id}.toml")).await?;
+        Scenario::parse(&file).map_err(|_| MISSING.to_owned())
+    };
+    try_join_all(ids.into_iter().map(lesson)).await
+}
+
+pub async fn questions() -> Result<QuestionBank, String> {
+    QuestionBank::parse(&try_join_all(QuestionBank::paths().map(fetch)).await?)
+}
+
+/// The chapter with that id, or the contents for an empty one.
+pub async fn chapter(id: &str) -> Result<Chapter, String> {
+    let file = fetch(Chapter::path(id).ok_or(MISSING)?).await?;
+    Chapter::parse(id, &file).ok_or_else(|| MISSING.to_owned())
+}
+
+/// All chapters, in reading order.
+pub async fn chapters() -> Result<Vec<Chapter>, String> {
+    let ids = chapter("").await?.linked_chapters();
+    try_join_all(ids.iter().map(|id| chapter(id))).await
+}
+
+pub async fn moments() -> Result<Moments, String> {
+    Moments::parse(&fetch(Moments::PATH.to_owned()).await?)
+}
+
+/// How far something is that has to be fetched.
+pub enum Loaded<T> {
+    Waiting,
+    Ready(Rc<T>),
+    /// With a sentence for the visitor, and a way to try again.
+    Failed(AttrValue, Callback<()>),
+}
+
+/// Calls `load` once `is_needed`, and keeps the result. After a failure, the next need tries again.
+#[hook]
+pub fn use_loaded<T, F, L>(is_needed: bool, load: L) -> Loaded<T>
+where
+    T: 'static,
+    F: Future<Output = Result<T, String>> + 'static,
+    L: Fn() -> F + 'static,
+{
+    let outcome = use_state(|| None::<Result<Rc<T>, String>>);
+    let is_loading = use_mut_ref(|| false);
+    let start = {
+        let outcome = outcome.setter();
+        Callback::from(move |()| {
+            if is_loading.replace(true) {
+                return;
+            }
+            let (outcome, is_loading, loading) = (outcome.clone(), is_loading.clone(), load());
+            outcome.set(None);
+            spawn_local(async move {
+                let loaded = loading.await.map(Rc::new);
+                is_loading.replace(false);
+                outcome.set(Some(loaded));
+            });
+        })
+    };
+    let (is_ready, first_start) = (matches!(*outcome, Some(Ok(_))), start.clone());
+    use_effect_with(is_needed && !is_ready, move |is_missing| {
+        if *is_missing {
+            first_start.emit(());
+        }
+    });
+    match &*outcome {
+        None => Loaded::Waiting,
+        Some(Ok(value)) => Loaded::Ready(value.clone()),
+        Some(Err(problem)) => Loaded::Failed(problem.clone().into(), start),
+    }
+}

@@ -1,0 +1,109 @@
+//! A chapter with the list of its headings, and the moments below each heading.
+
+use super::files::ChapterFiles;
+use crate::browser::focus;
+use crate::components::icon::{Icon, sign};
+use gloo::utils::{document, window};
+use partitura_lesson::question_of;
+use partitura_library::handbook::{Chapter, HandbookAddress, Moment, Section};
+use partitura_library::lesson_address;
+use partitura_run::format::shortened;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ArticleProps {
+    pub files: Rc<ChapterFiles>,
+    pub address: HandbookAddress,
+}
+
+#[component]
+pub(super) fn Article(ArticleProps { files, address }: &ArticleProps) -> Html {
+    let chapter = &files.chapter;
+    let heading = chapter
+        .sections
+        .iter()
+        .find(|section| section.anchor == address.heading);
+    use_effect_with(heading.map(|section| section.anchor.clone()), |anchor| {
+        show_heading(anchor.as_deref().unwrap_or(""));
+    });
+    let problem = if chapter.id != address.chapter {
+        Some(format!(
+            "There is no chapter “{}”. Choose one below.",
+            shortened(&address.chapter, 60)
+        ))
+    } else {
+        let missing = heading.is_none().then(|| shortened(&address.heading, 60));
+        missing.map(|heading| format!("This chapter has no heading “{heading}”."))
+    };
+    html! {
+        <main class={classes!("handbook", chapter.id.is_empty().then_some("handbook-contents"))}>
+            if !chapter.id.is_empty() { { headings(chapter) } }
+            <article>
+                if let Some(problem) = problem { <p class="practice-problem" role="alert">{ problem }</p> }
+                { for chapter.sections.iter().map(|one| section(one, files)) }
+                if let Some(next) = &files.next {
+                    <a class="quiet handbook-next" href={HandbookAddress::new(&next.id, "").to_string()}>
+                        { "Next chapter: " }{ next.title() }
+                    </a>
+                }
+            </article>
+        </main>
+    }
+}
+
+fn element_id(anchor: &str) -> String {
+    format!("heading-{anchor}")
+}
+
+fn show_heading(anchor: &str) {
+    focus(&element_id(anchor));
+    match document().get_element_by_id(&element_id(anchor)) {
+        Some(heading) if !anchor.is_empty() => heading.scroll_into_view(),
+        _ => window().scroll_to_with_x_and_y(0.0, 0.0),
+    }
+}
+
+fn headings(chapter: &Chapter) -> Html {
+    let link = |section: &Section| {
+        let (address, anchor) = (
+            HandbookAddress::new(&chapter.id, &section.anchor),
+            section.anchor.clone(),
+        );
+        // The address may be the same, after the person has scrolled away.
+        html! { <a href={address.to_string()} onclick={move |_| show_heading(&anchor)}>{ &section.title }</a> }
+    };
+    html! {
+        <nav aria-label="This chapter">
+            <a href={HandbookAddress::default().to_string()}>{ "← All chapters" }</a>
+            { for chapter.sections.iter().filter(|section| section.level == 2).map(link) }
+        </nav>
+    }
+}
+
+fn section(section: &Section, files: &ChapterFiles) -> Html {
+    let address = HandbookAddress::new(&files.chapter.id, &section.anchor);
+    let moments = files.moments.iter().filter(|moment| moment.heading == section.anchor);
+    let moments: Vec<Html> = moments.filter_map(|one| moment(one, files)).collect();
+    html! {
+        <section>
+            <@{format!("h{}", section.level)} id={element_id(&section.anchor)} tabindex="-1">
+                <a href={address.to_string()}>{ &section.title }</a>
+            </@>
+            if !moments.is_empty() { <ul class="handbook-moments" aria-label="See it happen">{ for moments }</ul> }
+            <div class="handbook-text">{ Html::from_html_unchecked(section.html.clone().into()) }</div>
+        </section>
+    }
+}
+
+fn moment(Moment { lesson, step, .. }: &Moment, files: &ChapterFiles) -> Option<Html> {
+    let file = files.lessons.iter().find(|file| file.id == *lesson)?;
+    let (title, question) = (&file.steps.get(step.checked_sub(1)?)?.title, question_of(lesson)?);
+    Some(html! {
+        <li>
+            <a href={lesson_address(lesson, Some(*step))}>
+                { sign(Icon::Play) }<b>{ title }</b>{ " " }<span>{ format!("Step {step} of “{question}”") }</span>
+            </a>
+        </li>
+    })
+}

@@ -1,0 +1,35 @@
+//! Fetches what one page of the handbook shows.
+
+use crate::context::library;
+use futures::future::{try_join, try_join_all};
+use partitura_lesson::Scenario;
+use partitura_library::handbook::{Chapter, Moment};
+use std::collections::BTreeSet;
+
+#[derive(PartialEq)]
+pub(super) struct ChapterFiles {
+    /// The contents, if the chapter that was asked for does not exist.
+    pub(super) chapter: Chapter,
+    /// The chapter that follows it.
+    pub(super) next: Option<Chapter>,
+    pub(super) moments: Vec<Moment>,
+    /// The lessons of the moments.
+    pub(super) lessons: Vec<Scenario>,
+}
+
+pub(super) async fn load(id: String) -> Result<ChapterFiles, String> {
+    let (contents, moments) = try_join(library::chapter(""), library::moments()).await?;
+    let ids = contents.linked_chapters();
+    let wanted = ids.iter().skip_while(|known| **known != id).take(2);
+    let moments: Vec<Moment> = moments.0.into_iter().filter(|moment| moment.chapter == id).collect();
+    let lessons: BTreeSet<&str> = moments.iter().map(|moment| moment.lesson.as_str()).collect();
+    let chapters = try_join_all(wanted.map(|id| library::chapter(id)));
+    let (chapters, lessons) = try_join(chapters, library::lessons(lessons)).await?;
+    let mut chapters = chapters.into_iter();
+    Ok(ChapterFiles {
+        chapter: chapters.next().unwrap_or(contents),
+        next: chapters.next(),
+        moments,
+        lessons,
+    })
+}

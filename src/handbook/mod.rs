@@ -1,0 +1,35 @@
+//! The handbook in the page. `partitura_library::handbook` turns its Markdown into HTML.
+
+mod article;
+mod files;
+
+use crate::context::library::{Loaded, use_loaded};
+use crate::site::{FilesMissing, SiteFrame, SiteSection, waiting};
+use article::Article;
+use partitura_library::handbook::HandbookAddress;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct HandbookProps {
+    pub address: HandbookAddress,
+}
+
+#[component]
+pub fn Handbook(HandbookProps { address }: &HandbookProps) -> Html {
+    html! {
+        <SiteFrame section={SiteSection::Handbook}>
+            <ChapterPage key={address.chapter.as_str()} address={address.clone()} />
+        </SiteFrame>
+    }
+}
+
+/// Fetches its chapter once, so another chapter needs another key.
+#[component]
+fn ChapterPage(HandbookProps { address }: &HandbookProps) -> Html {
+    let id = address.chapter.clone();
+    match use_loaded(true, move || files::load(id.clone())) {
+        Loaded::Waiting => waiting("Loading the handbook …"),
+        Loaded::Failed(problem, retry) => html! { <FilesMissing what="The handbook" {problem} {retry} /> },
+        Loaded::Ready(files) => html! { <Article {files} address={address.clone()} /> },
+    }
+}

@@ -1,0 +1,49 @@
+//! The lessons of the path, each with its minutes.
+
+use super::on_the_path;
+use crate::context::library::{self, Loaded, use_loaded};
+use crate::lesson::progress::is_done;
+use crate::site::{FilesMissing, use_first_focus, waiting};
+use partitura_lesson::practice::PathPage;
+use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, Scenario};
+use yew::prelude::*;
+
+#[component]
+pub(super) fn PathPlan() -> Html {
+    let loaded = use_loaded(true, || library::lessons(BEFORE_AN_INTERVIEW));
+    let heading = use_first_focus(matches!(loaded, Loaded::Ready(_)));
+    let lessons = match loaded {
+        Loaded::Waiting => return waiting("Loading the lessons …"),
+        Loaded::Failed(problem, retry) => return html! { <FilesMissing what="The lessons" {problem} {retry} /> },
+        Loaded::Ready(lessons) => lessons,
+    };
+    let minutes: u64 = lessons.iter().map(Scenario::minutes).sum();
+    let (id, start) = match BEFORE_AN_INTERVIEW.iter().position(|id| !is_done(id)) {
+        None | Some(0) => (BEFORE_AN_INTERVIEW[0], "Start with lesson 1".to_owned()),
+        Some(open) => (BEFORE_AN_INTERVIEW[open], format!("Continue with lesson {}", open + 1)),
+    };
+    html! {
+        <main class="path">
+            <h1 ref={heading} tabindex="-1">{ "Before an interview" }</h1>
+            <p class="practice-lead">
+                <b data-testid="path-length">{ format!("{} lessons, {minutes} minutes", lessons.len()) }</b>
+                { ". The basics come first. At the end you see your wrong guesses, and can practise." }
+            </p>
+            <a class="strong" href={on_the_path(id, None)}>{ start }</a>
+            <ol class="path-lessons">{ for lessons.iter().filter_map(row) }</ol>
+            <a class="quiet" href={PathPage::Result.address()}>{ "Your guesses, and a round of practice" }</a>
+        </main>
+    }
+}
+
+fn row(lesson: &Scenario) -> Option<Html> {
+    let ListedLesson { id, question, term, .. } = *ListedLesson::find(&lesson.id)?;
+    Some(html! {
+        <li>
+            <a href={on_the_path(id, None)} data-done={is_done(id).then_some("")}>
+                <b>{ question }</b>{ " " }<span>{ term }</span>{ " " }
+                <small>{ is_done(id).then_some("✓ done · ") }{ format!("{} min", lesson.minutes()) }</small>
+            </a>
+        </li>
+    })
+}

@@ -1,0 +1,53 @@
+//! The end of the path: the wrong guesses, and the way to a round of practice.
+
+use super::guesses::KeptGuesses;
+use super::on_the_path;
+use crate::site::use_first_focus;
+use partitura_lesson::practice::{PathGuess, PathPage, PracticePage};
+use partitura_lesson::question_of;
+use yew::prelude::*;
+use yewdux::use_store_value;
+
+#[component]
+pub(super) fn PathResult() -> Html {
+    let (heading, kept) = (use_first_focus(()), use_store_value::<KeptGuesses>());
+    let (count, wrong) = (kept.0.count(), kept.0.wrong().count());
+    let title = match count {
+        0 => "You have made no guess yet".to_owned(),
+        _ => format!("You guessed {} of {count} right", count - wrong),
+    };
+    let lead = match (count, wrong) {
+        (0, _) => "Each lesson of the path asks what will happen. Wrong guesses are listed here, with their answers.",
+        (_, 0) => "Now say it in your own words. The round has interview questions on the lessons of the path.",
+        _ => "Look at these again. Then practise with interview questions on the lessons of the path.",
+    };
+    html! {
+        <main class="path">
+            <h1 ref={heading} tabindex="-1">{ title }</h1>
+            <p class="practice-lead">{ lead }</p>
+            if wrong > 0 { <ol class="path-guesses" aria-label="Wrong guesses">{ for kept.0.wrong().map(card) }</ol> }
+            <div class="practice-buttons practice-grade">
+                <a class="strong" href={PracticePage::PathRound.to_string()}>{ "Start a round of practice" }</a>
+                <a class="quiet" href={PathPage::Plan.address()}>{ "The lessons of the path" }</a>
+            </div>
+        </main>
+    }
+}
+
+fn card(guess: &PathGuess) -> Html {
+    let way_back = format!(
+        "See it again: step {} of “{}”",
+        guess.step,
+        question_of(&guess.lesson).unwrap_or("")
+    );
+    html! {
+        <li class="practice-box">
+            <h2>{ &guess.question }</h2>
+            <dl>
+                <dt>{ "You said" }</dt><dd>{ &guess.given }</dd>
+                <dt>{ "The answer" }</dt><dd><b>{ &guess.answer }{ ". " }</b>{ &guess.why }</dd>
+            </dl>
+            <a href={on_the_path(&guess.lesson, Some(guess.step))}>{ way_back }</a>
+        </li>
+    }
+}

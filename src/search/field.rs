@@ -1,0 +1,116 @@
+//! The field with its results. The arrows move the focus through them, and Enter in the field opens the first.
+
+use super::index::{self, Coverage, KeptIndex};
+use super::results;
+use crate::browser::focus;
+use gloo::utils::document;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, HtmlInputElement};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+use yewdux::use_store;
+
+pub(super) const FIELD_ID: &str = "search-field";
+
+#[derive(PartialEq, Properties)]
+pub(super) struct SearchFieldProps {
+    /// What the field has at first.
+    #[prop_or_default]
+    pub query: String,
+    pub takes_focus: bool,
+    /// Called when a result is chosen.
+    #[prop_or_default]
+    pub on_leave: Callback<()>,
+}
+
+#[component]
+pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
+    let (kept, dispatch) = use_store::<KeptIndex>();
+    let (query, place) = (use_state(|| props.query.clone()), use_node_ref());
+    let load = Callback::from(move |()| index::load(&dispatch));
+    use_effect_with(props.takes_focus, |takes_focus| {
+        if *takes_focus {
+            // After a dialog around it has opened.
+            spawn_local(async { focus(FIELD_ID) });
+        }
+    });
+    let (has_query, first_load) = (!query.trim().is_empty(), load.clone());
+    use_effect_with(has_query, move |has_query| {
+        if *has_query {
+            first_load.emit(());
+        }
+    });
+    let found = use_memo(((*query).clone(), kept.clone()), |(query, kept)| kept.index.find(query));
+    let setter = query.setter();
+    let set_query = Callback::from(move |text: String| setter.set(text));
+    let oninput = set_query.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    let suggest = set_query.reform(|word: &'static str| {
+        focus(FIELD_ID);
+        word.to_owned()
+    });
+    let onkeydown = {
+        let place = place.clone();
+        move |event: KeyboardEvent| place.cast().iter().for_each(|place| press(place, &event, &set_query))
+    };
+    html! {
+        <div class="search" role="search" ref={place} {onkeydown}>
+            <input
+                id={FIELD_ID}
+                type="search"
+                aria-label="Search"
+                placeholder="Search: hot key, DLQ, ISR, outbox …"
+                autocomplete="off"
+                autocapitalize="none"
+                spellcheck="false"
+                enterkeyhint="go"
+                data-testid="search"
+                value={(*query).clone()}
+                {oninput}
+            />
+            <div class="search-status" role="status" data-testid="search-status">
+                if has_query { { results::status(&found, &query, kept.coverage) } }
+            </div>
+            if has_query {
+                <div class="search-results" data-testid="search-results">
+                    if kept.coverage == Coverage::Partial {
+                        <button type="button" class="quiet" onclick={load.reform(drop)}>{ "Try again" }</button>
+                    }
+                    if !found.hits.is_empty() {
+                        { results::groups(&found, &props.on_leave) }
+                    } else if matches!(kept.coverage, Coverage::Partial | Coverage::Complete) {
+                        { results::nothing(&suggest, &props.on_leave) }
+                    }
+                </div>
+            }
+        </div>
+    }
+}
+
+fn press(place: &Element, event: &KeyboardEvent, set_query: &Callback<String>) {
+    let Ok(list) = place.query_selector_all("input, .search-hit") else {
+        return;
+    };
+    let stops: Vec<HtmlElement> = (0..list.length())
+        .filter_map(|at| list.get(at)?.dyn_into().ok())
+        .collect();
+    let focused = document().active_element();
+    let Some(at) = stops.iter().position(|stop| focused.as_ref() == Some(stop.as_ref())) else {
+        return;
+    };
+    match event.key().as_str() {
+        _ if event.is_composing() => return,
+        "ArrowDown" => _ = stops[(at + 1) % stops.len()].focus(),
+        "ArrowUp" => _ = stops[at.saturating_sub(1)].focus(),
+        "Enter" if at == 0 && stops.len() > 1 => stops[1].click(),
+        // A dialog closes at once, and not only after its field is empty.
+        "Escape" => match place.closest("dialog") {
+            Ok(Some(dialog)) => dialog.unchecked_into::<web_sys::HtmlDialogElement>().close(),
+            _ => {
+                focus(FIELD_ID);
+                set_query.emit(String::new());
+            }
+        },
+        _ => return,
+    }
+    event.prevent_default();
+}

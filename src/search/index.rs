@@ -1,0 +1,59 @@
+//! Fetches the texts for the search when it is first used, and keeps their index for the visit.
+
+use crate::context::library;
+use futures::future::join3;
+use partitura_lesson::ListedLesson;
+use partitura_library::search::{SearchIndex, SearchTexts};
+use std::rc::Rc;
+use yew::platform::spawn_local;
+use yewdux::{Dispatch, Store};
+
+/// How much the index has.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Coverage {
+    /// The search has not been used.
+    #[default]
+    Nothing,
+    /// The list of lessons and the glossary. The rest is on its way.
+    Loading,
+    /// Some texts did not arrive.
+    Partial,
+    Complete,
+}
+
+#[derive(Default, Clone, Store)]
+pub(super) struct KeptIndex {
+    pub(super) index: Rc<SearchIndex>,
+    pub(super) coverage: Coverage,
+}
+
+impl PartialEq for KeptIndex {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.index, &other.index) && self.coverage == other.coverage
+    }
+}
+
+/// Fetches the texts, unless they are there or on their way.
+pub(super) fn load(dispatch: &Dispatch<KeptIndex>) {
+    let index = match dispatch.get().coverage {
+        Coverage::Nothing => Rc::new(SearchIndex::new(&SearchTexts::default())),
+        Coverage::Partial => dispatch.get().index.clone(),
+        Coverage::Loading | Coverage::Complete => return,
+    };
+    let (dispatch, coverage) = (dispatch.clone(), Coverage::Loading);
+    dispatch.set(KeptIndex { index, coverage });
+    spawn_local(async move {
+        let lessons = library::lessons(ListedLesson::all().map(|lesson| lesson.id));
+        let (lessons, questions, chapters) = join3(lessons, library::questions(), library::chapters()).await;
+        let has_all = lessons.is_ok() && questions.is_ok() && chapters.is_ok();
+        let texts = SearchTexts {
+            lessons: lessons.unwrap_or_default(),
+            questions: questions.ok(),
+            chapters: chapters.unwrap_or_default(),
+        };
+        dispatch.set(KeptIndex {
+            index: Rc::new(SearchIndex::new(&texts)),
+            coverage: if has_all { Coverage::Complete } else { Coverage::Partial },
+        });
+    });
+}

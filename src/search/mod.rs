@@ -1,0 +1,62 @@
+//! The search: a field on the start page, and a dialog everywhere else. `partitura_library::search` finds the results.
+
+mod field;
+mod index;
+mod results;
+
+use crate::browser::focus;
+use crate::components::dialog::Dialog;
+use crate::context::{Pace, RunContext, use_run};
+use field::{FIELD_ID, SearchField};
+use gloo::utils::document;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlInputElement};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+use yewdux::{Store, use_store};
+
+/// The subject that the dialog was opened for. Another run or page closes it.
+#[derive(Default, Clone, PartialEq, Store)]
+struct OpenSearch(Option<u64>);
+
+/// Moves the keyboard focus to a field for the search.
+pub fn open(context: &RunContext) {
+    if context.read().layout.shows_start_page() {
+        return focus(FIELD_ID);
+    }
+    let (dispatch, subject) = (context.dispatch(), context.read().counts.subjects);
+    // After a menu has closed and returned the focus, because the dialog returns it to the same place.
+    spawn_local(async move { dispatch.set(OpenSearch(Some(subject))) });
+}
+
+#[component]
+pub fn SearchDialog() -> Html {
+    let (open, dispatch) = use_store::<OpenSearch>();
+    let is_open = open.0 == Some(use_run(Pace::Still).read().counts.subjects);
+    let on_close = dispatch.reduce_mut_callback(|open| open.0 = None);
+    html! {
+        if is_open {
+            <Dialog title="Search" class="search-dialog" on_close={on_close.clone()}>
+                <SearchField takes_focus=true on_leave={on_close} />
+            </Dialog>
+        }
+    }
+}
+
+/// The field of the start page. It takes the place of the one in `index.html`, with what was typed there.
+#[component]
+pub fn StartSearch() -> Html {
+    let early = use_memo((), |()| {
+        let field = document().query_selector("#search > input").ok().flatten();
+        field.map(Element::unchecked_into::<HtmlInputElement>).map(|field| {
+            let early = (
+                field.value(),
+                document().active_element().as_ref() == Some(field.as_ref()),
+            );
+            field.remove();
+            early
+        })
+    });
+    let (query, takes_focus) = (*early).clone().unwrap_or_default();
+    html! { <SearchField {query} {takes_focus} /> }
+}

@@ -1,0 +1,50 @@
+//! What the pages without a run have in common: the practice, the cheat sheet, the handbook and the path before an
+//! interview. Their styles are in `static/css/practice.css`.
+
+mod frame;
+
+pub use frame::{SiteFrame, SiteSection};
+
+use gloo::utils::window;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// The element that a reader begins at. Whenever `content` changes, the page scrolls to its top, and that element
+/// gets the focus, so that a screen reader says it.
+#[hook]
+pub fn use_first_focus<T: PartialEq + 'static>(content: T) -> NodeRef {
+    let first = use_node_ref();
+    let element = first.clone();
+    use_effect_with(content, move |_| {
+        window().scroll_to_with_x_and_y(0.0, 0.0);
+        if let Some(element) = element.cast::<HtmlElement>() {
+            let _ = element.focus();
+        }
+    });
+    first
+}
+
+/// A page whose files are on their way.
+pub fn waiting(text: &'static str) -> Html {
+    html! { <main><p class="practice-lead" role="status">{ text }</p></main> }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct FilesMissingProps {
+    /// Such as `The questions`.
+    pub what: &'static str,
+    pub problem: AttrValue,
+    pub retry: Callback<()>,
+}
+
+/// A page whose files did not arrive.
+#[component]
+pub fn FilesMissing(props: &FilesMissingProps) -> Html {
+    let button = use_first_focus(());
+    html! {
+        <main>
+            <p class="practice-problem" role="alert">{ props.what }{ " could not be opened. " }{ &props.problem }</p>
+            <button class="strong" ref={button} onclick={props.retry.reform(|_| ())}>{ "Try again" }</button>
+        </main>
+    }
+}

@@ -1,0 +1,45 @@
+// The handbook in the page. `crates/library/tests/handbook.rs` checks each link and each moment.
+
+import { arrive, expect, expectAccessible, expectAccessibleEverywhere, id, test, visit } from "./support.mjs";
+
+const link = (page, name) => page.getByRole("link", { name });
+const heading = (page, name) => page.getByRole("heading", { name });
+
+test("a chapter has tables, links to other chapters, and an address for each heading", async ({ page }) => {
+  await visit(page);
+  await link(page, "Read the handbook").click();
+  await expect(heading(page, "The handbook")).toBeFocused();
+  await expectAccessible(page);
+  await link(page, "Other clients").click();
+  await expect(page.getByRole("table").first()).toBeVisible();
+  await expectAccessibleEverywhere(page);
+
+  await page.locator('a[href="#handbook;chapter=failures;heading=a-clean-stop"]').click();
+  await expect(heading(page, "A clean stop")).toBeInViewport();
+  await page.reload();
+  await expect(heading(page, "A clean stop")).toBeFocused();
+  await expect(heading(page, "A clean stop")).toBeInViewport();
+  await link(page, "Next chapter").click();
+  await expect(heading(page, "Keys and partitions")).toBeInViewport();
+});
+
+test("a moment opens its step, and Back returns to the chapter", async ({ page }) => {
+  await visit(page, "./#handbook;chapter=failures;heading=how-a-failure-is-noticed");
+  await link(page, "Step 2 of “What happens when a leader dies?”").click();
+  await expect(id(page, "step-number")).toContainText("Step 2");
+  await arrive(page);
+  await page.goBack();
+  await expect(heading(page, "How a failure is noticed")).toBeInViewport();
+});
+
+test("a wrong address and a missing file are explained", async ({ page, complaints }) => {
+  complaints.allow(/Failed to load/);
+  await visit(page, "./#handbook;chapter=../nothing");
+  await expect(page.getByRole("alert")).toContainText("There is no chapter “../nothing”");
+  await page.route(/log\.md$/, (route) => route.abort());
+  await link(page, "What a log keeps").click();
+  await expect(page.getByRole("alert")).toContainText("did not arrive");
+  await page.unroute(/log\.md$/);
+  await page.getByRole("button", { name: "Try again" }).click();
+  await expect(heading(page, "What a log keeps")).toBeVisible();
+});

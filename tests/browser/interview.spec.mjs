@@ -1,0 +1,62 @@
+// The path before an interview.
+
+import { arrive, expect, expectAccessibleEverywhere, id, playUntil, test, visit } from "./support.mjs";
+
+const link = (page, name) => page.getByRole("link", { name });
+const lessons = (page) => page.locator(".path-lessons a");
+
+test("it shows its lessons beforehand, and their minutes add up to its length", async ({ page }) => {
+  await visit(page);
+  const length = await link(page, "Before an interview").locator("small").textContent();
+  await link(page, "Before an interview").click();
+  await expect(id(page, "path-length")).toHaveText(length);
+  const minutes = (await lessons(page).locator("small").allTextContents()).map((text) => Number.parseInt(text, 10));
+  expect(`${minutes.length} lessons, ${minutes.reduce((a, b) => a + b)} minutes`).toBe(length);
+  await expectAccessibleEverywhere(page);
+
+  await link(page, "Start with lesson 1").click();
+  await expect(id(page, "step-number")).toContainText(`Lesson 1 of ${minutes.length}`);
+  await expect(page).toHaveURL(/scenario=world-cup/);
+});
+
+/** Goes through the open lesson without a guess, until that button is there. */
+async function finishLesson(page, last) {
+  await expect(id(page, "step-number")).toBeVisible();
+  while (!(await id(page, last).isVisible())) {
+    await id(page, "show-me").or(id(page, "next")).click();
+    await arrive(page);
+  }
+}
+
+test("each lesson leads to the next one, and the last one to the wrong guesses and a round", async ({ page }) => {
+  await visit(page, "./#v1;scenario=broker-dies;step=2;path=interview");
+  const question = await id(page, "question").textContent();
+  await id(page, "answer-1").click();
+  // Next does not skip the answer.
+  await id(page, "next").click();
+  await playUntil(page, (expect) => expect(id(page, "verdict")).toHaveClass(/wrong/));
+  await finishLesson(page, "next-lesson");
+  await id(page, "next-lesson").click();
+  await expect(page).toHaveURL(/scenario=what-acks-buys;path=interview/);
+
+  await visit(page, "./#interview");
+  await page.reload();
+  await expect(lessons(page).filter({ hasText: "done" })).toHaveText([/What happens when a leader dies/]);
+  const count = await lessons(page).count();
+  await lessons(page).last().click();
+  await finishLesson(page, "path-result");
+  await id(page, "path-result").click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("You guessed 0 of 1 right");
+  const guess = page.getByRole("list", { name: "Wrong guesses" }).getByRole("listitem");
+  await expect(guess.getByRole("heading")).toHaveText(question);
+  await expect(guess.locator("dd b")).toContainText(/nine|9/i);
+  await expectAccessibleEverywhere(page);
+
+  await link(page, "See it again").click();
+  await expect(id(page, "question")).toHaveText(question);
+  await page.goBack();
+  await link(page, "Start a round of practice").click();
+  await expect(page.locator(".practice-about")).toContainText(`1 of ${count}`);
+  await page.goBack();
+  await expect(guess).toBeVisible();
+});
