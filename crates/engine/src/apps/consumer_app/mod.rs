@@ -33,7 +33,7 @@ pub use config::ConsumerAppConfig;
 pub use dead_letters::HeldDeadLetter;
 pub use failed_copy::FailedCopy;
 pub use printer::{PrintedRecords, Printer, Printing};
-pub use store::Store;
+pub use store::{Store, Windows};
 
 use crate::apps::application::{Exception, Handover, ProducerCall, Role};
 use crate::base::{BrokerId, NodeId};

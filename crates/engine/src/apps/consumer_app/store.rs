@@ -12,13 +12,15 @@ const MOST_WINDOWS: i64 = 64;
 /// Windows of one size that follow each other, from 1970 on (`TimeWindows`). With a size of 0 there is one without an
 /// end.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Windows {
+pub struct Windows {
     size_us: i64,
     grace_us: i64,
 }
 
 impl Windows {
-    pub(super) fn new(config: &StreamConfig) -> Self {
+    /// The windows of that application.
+    #[must_use]
+    pub fn new(config: &StreamConfig) -> Self {
         Self {
             size_us: config.window_us.cast_signed(),
             grace_us: config.grace_us.cast_signed(),
@@ -26,16 +28,24 @@ impl Windows {
     }
 
     /// The start of the window that a time is in.
-    pub(super) fn start_of(self, time: Timestamp) -> Timestamp {
+    #[must_use]
+    pub fn start_of(self, time: Timestamp) -> Timestamp {
         let since_1970 = time - timestamp_from_millis(0);
         since_1970
             .checked_rem_euclid(self.size_us)
             .map_or(0, |rest| time - rest)
     }
 
+    /// The stream time that closes the window that begins at `start`: its end plus the grace period.
+    #[must_use]
+    pub fn closes_at(self, start: Timestamp) -> Timestamp {
+        start + self.size_us + self.grace_us
+    }
+
     /// Whether the window that begins at `start` takes no more records at this stream time (`KStreamWindowAggregate`).
-    pub(super) fn is_closed(self, start: Timestamp, stream_time: Timestamp) -> bool {
-        self.size_us > 0 && start + self.size_us + self.grace_us <= stream_time
+    #[must_use]
+    pub fn is_closed(self, start: Timestamp, stream_time: Timestamp) -> bool {
+        self.size_us > 0 && self.closes_at(start) <= stream_time
     }
 
     /// Whether a store of Kafka Streams has forgotten a window. By default it keeps them for their size and their grace
