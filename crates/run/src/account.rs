@@ -8,6 +8,7 @@ pub mod reason;
 pub mod requests;
 pub mod round_trips;
 mod spells;
+pub mod streams;
 pub mod tally;
 pub mod traffic;
 
@@ -32,6 +33,7 @@ use requests::Requests;
 use round_trips::RoundTrips;
 use spells::Spells;
 use std::collections::BTreeMap;
+use streams::StreamActivity;
 use tally::Tally;
 use traffic::Traffic;
 
@@ -65,6 +67,8 @@ pub struct Account {
     pub requests: Requests,
     /// What came of the last messages of RabbitMQ, SQS and Pulsar, for the view *Other brokers*.
     pub other_brokers: OtherBrokerHistories,
+    /// What the stream applications did with their last records, for the views *Windows* and *Join*.
+    pub streams: StreamActivity,
     /// Why each rebalance began, for the view *Groups*.
     pub reasons: Reasons,
     /// The moments that *Previous* jumps back to.
@@ -114,6 +118,7 @@ impl Account {
                 clients: std::mem::take(&mut self.clients),
                 requests: std::mem::take(&mut self.requests),
                 other_brokers: std::mem::take(&mut self.other_brokers),
+                streams: std::mem::take(&mut self.streams),
                 history: self.history.only_marks(),
                 ..Self::default()
             };
@@ -134,6 +139,7 @@ impl Account {
             self.clients.absorb(event, world.world());
             self.requests.absorb(event, world.world());
             self.other_brokers.absorb(event);
+            self.streams.absorb(event, world.world());
             if !world.concerns(event) {
                 continue;
             }

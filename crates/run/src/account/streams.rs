@@ -1,0 +1,136 @@
+//! What the stream applications did with their last records, for the views *Windows* and *Join*.
+
+use super::traffic::RecordId;
+use partitura_engine::apps::application::Operation;
+use partitura_engine::base::{Micros, NodeId, Offset, PartitionId, grown};
+use partitura_engine::sim::World;
+use partitura_engine::trace::{Event, Fact};
+use std::collections::VecDeque;
+
+/// What an application did with a record.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum StreamOutcome {
+    /// It has counted the record, written it again, or stored it as a row.
+    Taken,
+    /// It has dropped the record, because its window was closed.
+    Late,
+    /// It has dropped the record, because it has no key or no value.
+    Incomplete,
+    /// A join has found its row.
+    Joined,
+    /// A join has not found its row.
+    Unjoined,
+}
+
+/// A record that a stream application has processed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct StreamRecord {
+    /// Its subject and its number.
+    pub id: RecordId,
+    /// The partition that it was read from.
+    pub partition: PartitionId,
+    /// Its offset there.
+    pub offset: Offset,
+    /// When it was sent to that partition.
+    pub sent_us: Micros,
+    /// When it was processed.
+    pub at_us: Micros,
+    /// What came of it.
+    pub outcome: StreamOutcome,
+}
+
+/// The last records of one application, the oldest first.
+#[derive(Debug, Clone, Default)]
+struct LastRecords {
+    processed: VecDeque<StreamRecord>,
+    /// They are rare, and stay in view for longer than the others.
+    late: VecDeque<StreamRecord>,
+}
+
+/// The recent past of all stream applications. Groups are given by their index in the setup.
+#[derive(Debug, Clone, Default)]
+pub struct StreamActivity {
+    groups: Vec<LastRecords>,
+}
+
+impl StreamActivity {
+    /// The most processed records that are kept of a group.
+    pub const MOST_PROCESSED: usize = 256;
+    /// The most late records that are kept of a group.
+    pub const MOST_LATE: usize = 32;
+
+    /// The last records that the group has processed, of all its topics, the oldest first.
+    pub fn processed(&self, group: usize) -> impl DoubleEndedIterator<Item = &StreamRecord> {
+        self.groups.get(group).into_iter().flat_map(|last| &last.processed)
+    }
+
+    /// The last records that the group has dropped because their window was closed, the oldest first.
+    pub fn late(&self, group: usize) -> impl DoubleEndedIterator<Item = &StreamRecord> {
+        self.groups.get(group).into_iter().flat_map(|last| &last.late)
+    }
+
+    #[inline]
+    pub(super) fn absorb(&mut self, event: &Event, world: &World) {
+        let (id, outcome) = match event.fact {
+            Fact::RecordProcessed {
+                partition,
+                offset,
+                subject,
+                sequence,
+                latency_us,
+            } => {
+                if let Some(last) = self.of(event.node, world) {
+                    let record = StreamRecord {
+                        id: (subject, sequence),
+                        partition,
+                        offset,
+                        sent_us: event.at.saturating_sub(latency_us),
+                        at_us: event.at,
+                        outcome: StreamOutcome::Taken,
+                    };
+                    push_bounded(&mut last.processed, record, Self::MOST_PROCESSED);
+                }
+                return;
+            }
+            Fact::LateRecordDropped { subject, sequence } => ((subject, sequence), StreamOutcome::Late),
+            Fact::IncompleteRecordDropped { subject, sequence } => ((subject, sequence), StreamOutcome::Incomplete),
+            Fact::LookedUp {
+                subject,
+                sequence,
+                is_found,
+            } if is_found => ((subject, sequence), StreamOutcome::Joined),
+            Fact::LookedUp { subject, sequence, .. } => ((subject, sequence), StreamOutcome::Unjoined),
+            _ => return,
+        };
+        if let Some(last) = self.of(event.node, world) {
+            last.settle(id, outcome);
+        }
+    }
+
+    /// `None` for a node that runs no stream application.
+    fn of(&mut self, node: NodeId, world: &World) -> Option<&mut LastRecords> {
+        let group = world.application_of(node)?;
+        let operation = world.setup().groups.get(group)?.application.stream.operation;
+        (operation != Operation::None).then(|| grown(&mut self.groups, group))
+    }
+}
+
+impl LastRecords {
+    /// The outcomes of a batch follow its records. So the newest record with that id is meant.
+    fn settle(&mut self, id: RecordId, outcome: StreamOutcome) {
+        let Some(record) = self.processed.iter_mut().rfind(|record| record.id == id) else {
+            return;
+        };
+        record.outcome = outcome;
+        if outcome == StreamOutcome::Late {
+            push_bounded(&mut self.late, *record, StreamActivity::MOST_LATE);
+        }
+    }
+}
+
+fn push_bounded(records: &mut VecDeque<StreamRecord>, record: StreamRecord, most: usize) {
+    if records.len() == most {
+        records.pop_front();
+    }
+    records.push_back(record);
+}
