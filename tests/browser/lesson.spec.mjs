@@ -152,10 +152,11 @@ test("the wait for the answer can be skipped, and reduced motion has none", asyn
 });
 
 test("the picture of a question has no counter that gives the answer away", async ({ page }) => {
-  await visit(page, "./#v1;scenario=clicks-per-minute");
-  await expect(id(page, "part-per-minute")).not.toContainText("too late");
+  await visit(page, "./#v1;scenario=clicks-per-minute;step=2");
+  await expect(id(page, "store-0")).toHaveAttribute("data-value", "0");
+  await expect(id(page, "window-0-0-dropped-0")).toHaveCount(0);
   await id(page, "show-me").click();
-  await expect(id(page, "part-per-minute")).toContainText("too late");
+  await playUntil(page, (expect) => expect(id(page, "window-0-0-dropped-0")).toHaveCount(1));
 });
 
 test("a link opens the view of its step or its moment, unless it names another", async ({ page }) => {

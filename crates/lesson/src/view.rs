@@ -16,6 +16,8 @@ pub const VIEWS: &[&str] = &[
     "queue",
     "disks",
     "clients",
+    "windows",
+    "join",
     "regions",
     "outbox",
     "schemas",

@@ -75,7 +75,7 @@ fn a_full_cache_is_written_before_the_commit() {
 
 #[test]
 fn a_member_gets_both_sides_of_its_tasks() {
-    let world = Played::new("table-join", &[], &[]).until(10).0;
+    let world = Played::new("table-join", &[("enrich/consumers", "2")], &[]).until(10).0;
     let mut tasks: Vec<Vec<u16>> = Vec::new();
     for (_, app) in world.first().own_apps() {
         tasks.push(app.consumer().owned().map(|owned| owned.partition.index).collect());
@@ -89,7 +89,7 @@ fn a_task_that_waits_finds_a_row_that_is_older_and_comes_later() {
     let joined = |idle_ms: &str| {
         let mut setup = Played::setup(
             "table-join",
-            &[("customers/partitions", "3"), ("max.task.idle.ms", idle_ms)],
+            &[("customers/partitions", "3"), ("enrich/max.task.idle.ms", idle_ms)],
             &[],
         );
         let mut order = setup.topics[1].workload.listed[0].clone();
@@ -133,7 +133,7 @@ fn settings_of_kafka_streams_are_refused_without_it() {
         ("broker-dies", "commit.interval.ms", "100", "needs Kafka Streams"),
         ("broker-dies", "group.protocol", "streams", "needs Kafka Streams"),
         (
-            "repartition",
+            "table-join",
             "direct/statestore.cache.max.bytes",
             "0",
             "needs Kafka Streams",

@@ -7,7 +7,7 @@ use partitura_lesson::Scenario;
 fn with_clock(clock: &str, seconds: u64) -> Played {
     Played::new(
         "clicks-per-minute",
-        &[("producer.clock", clock), ("late.percent", "0")],
+        &[("producer.clock", clock), ("clicks/rate", "5")],
         &[],
     )
     .until(seconds)
@@ -43,9 +43,10 @@ fn records_in_seconds_are_from_1970_and_no_search_for_today_finds_them() {
 fn one_fast_clock_makes_the_records_of_the_other_producer_late() {
     let late = |kind| {
         let settings = [
-            ("producers", "2"),
+            ("clicks/producers", "2"),
+            ("clicks/keys", "uniform"),
             ("producer.clock", "right,ahead:600000"),
-            ("late.percent", "0"),
+            ("clicks/rate", "5"),
             ("message.timestamp.type", kind),
         ];
         Played::new("clicks-per-minute", &settings, &[])

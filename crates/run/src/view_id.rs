@@ -17,6 +17,10 @@ table! {
         Schemas = ["schemas", "Schemas"],
         /// Two clusters with MirrorMaker between them, or one cluster in several sites.
         Regions = ["regions", "Regions"],
+        /// A bucket for each window of a count, on a time axis.
+        Windows = ["windows", "Windows"],
+        /// Which consumer has the rows or the counts of a key, and which one gets its records.
+        Join = ["join", "Join"],
         /// The way of records from their keys through the partitions to the consumers.
         Flow = ["flow", "Flow"],
         /// The cluster: partitions, brokers and clients.

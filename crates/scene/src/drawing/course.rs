@@ -61,3 +61,20 @@ impl Course {
         }
     }
 }
+
+/// The point at that share of the length of a line through these points, from 0 to 1.
+pub(crate) fn point_along(points: &[Point], share: f64) -> Point {
+    let pieces = || {
+        points
+            .windows(2)
+            .map(|ends| (ends[0], ends[1], ends[0].distance(ends[1])))
+    };
+    let mut rest = share * pieces().map(|(.., length)| length).sum::<f64>();
+    for (from, to, length) in pieces() {
+        if rest < length {
+            return between(from, to, rest / length);
+        }
+        rest -= length;
+    }
+    points.last().copied().unwrap_or(Point::new(0.0, 0.0))
+}

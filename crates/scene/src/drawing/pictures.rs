@@ -1,7 +1,7 @@
 //! The table of the pictures.
 
 use super::sheet::Sheet;
-use crate::{other_brokers, outbox, regions, schemas, system};
+use crate::{join, other_brokers, outbox, regions, schemas, system, windows};
 use partitura_engine::sim::World;
 use partitura_run::view_id::ViewId;
 
@@ -47,6 +47,18 @@ pub const PICTURES: &[Picture] = &[
         about: "The same jobs in Kafka's log and in another broker",
         applies: other_brokers::applies,
         draw: other_brokers::draw,
+    },
+    Picture {
+        view: ViewId::Windows,
+        about: "A bucket for each window of a count, and the records that come too late",
+        applies: windows::applies,
+        draw: windows::draw,
+    },
+    Picture {
+        view: ViewId::Join,
+        about: "Which consumer has the row or the count of a key, and which one gets its records",
+        applies: join::applies,
+        draw: join::draw,
     },
 ];
 

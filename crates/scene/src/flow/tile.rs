@@ -65,6 +65,8 @@ impl Tile {
             _ if !self.pegs.is_empty() || record.mark.letters.chars().count() > 2 => None,
             // Records in a producer lie on top of each other.
             _ if record.title.is_some() || record.timer.is_some() || record.station == Station::Producer => None,
+            // A row of tiles gives each letter the same width, which is too coarse for words.
+            _ if record.mark.letters.chars().count() > 2 => None,
             RecordLook::Plain => Some((Ink::Key(record.mark.colour), record.is_quiet)),
             RecordLook::Failed if self.rect.h < 13.0 => Some((Ink::Warn, false)),
             RecordLook::Dead if self.rect.h < 13.0 => Some((Ink::Bad, false)),

@@ -62,7 +62,7 @@ fn cards_show_what_the_lessons_speak_of() {
         ("clicks-per-minute", 150, "per-minute", "too late, not counted"),
         ("stream-restart", 35, "counter", "3 counts only in its cache"),
         ("stream-restart", 75, "counter", "counted twice"),
-        ("table-join", 14, "enrich", "without their row"),
+        ("table-join", 20, "enrich", "without their row"),
         ("video-pointer", 9, "producers of videos", "RecordTooLargeException"),
         ("schema-registry", 38, "billing", "waits for the registry"),
         ("security", 16, "producers of c", "ClusterAuthorizationException"),

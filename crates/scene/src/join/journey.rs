@@ -1,0 +1,192 @@
+//! Where the last records have been, and when the picture shows each of them there.
+
+use super::topology::{TopicRole, Topology};
+use crate::drawing::sheet::Sheet;
+use partitura_engine::base::{Micros, ValueId};
+use partitura_engine::sim::Focus;
+use partitura_run::account::streams::StreamOutcome;
+use partitura_run::account::traffic::RecordId;
+use std::collections::BTreeMap;
+
+/// The wall time from one stop to the next, in microseconds.
+const LEG_US: f64 = 850_000.0;
+/// The share of that time in which a record moves. So its sprite is at a stop before the result is drawn.
+const MOVING: f64 = 0.78;
+/// With more records in a second of wall time, they are at their places at once.
+const MOST_PER_S: f64 = 12.0;
+/// The last offsets of each partition that are read from its log.
+const TAIL: u64 = 16;
+/// The partitions of a topic whose logs are read. No picture has room for more.
+pub(super) const MOST_PARTITIONS: u16 = 8;
+
+/// A place on the way of a record.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Stop {
+    /// The producers of that topic.
+    Source(TopicRole),
+    /// The partition with that number.
+    Lane(TopicRole, u16),
+    Repartition,
+    /// The task of that partition number.
+    Task(u16),
+}
+
+/// One record, of the stream or of the table.
+#[derive(Debug, Clone)]
+pub(super) struct Journey {
+    pub(super) id: RecordId,
+    pub(super) is_row: bool,
+    pub(super) value: Option<ValueId>,
+    /// What its task did with it; `None` before that.
+    pub(super) outcome: Option<StreamOutcome>,
+    /// The stops that it has reached in the run, each with the moment at which the picture has it there.
+    stops: Vec<(Stop, Micros)>,
+}
+
+/// The last records of all topics of the scene.
+pub(super) struct Journeys {
+    pub(super) all: Vec<Journey>,
+    now: Micros,
+    /// The virtual time from one stop to the next.
+    leg_us: Micros,
+    /// For how long an edge stays live after a record.
+    afterglow_us: Micros,
+}
+
+/// What is known of a record: when the run had it at the origin, the repartition, the last topic, and the task.
+#[derive(Default)]
+struct Sightings {
+    stages: [Option<(Stop, Micros)>; 4],
+    value: Option<ValueId>,
+    outcome: Option<StreamOutcome>,
+}
+
+/// By whether the record is a row, and its id.
+type Seen = BTreeMap<(bool, RecordId), Sightings>;
+
+impl Journeys {
+    pub(super) fn new(sheet: &Sheet, topology: &Topology) -> Self {
+        let mut seen = Seen::new();
+        for (role, topic) in topology.topics() {
+            read_logs(&mut seen, role, topic);
+            let processed = sheet.run.account().streams.processed(topic.group);
+            for record in processed.filter(|record| Some(record.partition.topic) == topic.topic_id()) {
+                let own = seen.entry((role == TopicRole::Table, record.id)).or_default();
+                let index = record.partition.index;
+                own.stages[stage(role)] = Some((Stop::Lane(role, index), record.sent_us));
+                if role == TopicRole::Origin {
+                    own.stages[1] = Some((Stop::Repartition, record.at_us));
+                } else {
+                    own.stages[3] = Some((Stop::Task(index), record.at_us));
+                    own.outcome = Some(record.outcome);
+                }
+            }
+        }
+        let rate: u64 = topology.topics().map(|(_, topic)| u64::from(topic.rate())).sum();
+        let usual_us = (LEG_US * sheet.speed) as Micros;
+        let leg_us = if rate as f64 * sheet.speed > MOST_PER_S {
+            0
+        } else {
+            usual_us
+        };
+        let journey = |((is_row, id), own): ((bool, RecordId), Sightings)| Journey {
+            id,
+            is_row,
+            value: own.value,
+            outcome: own.outcome,
+            stops: own.shown(leg_us, topology.repartition.is_some()),
+        };
+        Self {
+            all: seen.into_iter().map(journey).collect(),
+            now: sheet.now,
+            leg_us,
+            afterglow_us: usual_us,
+        }
+    }
+
+    /// When the picture had the record at that stop; `None` if it has not got there.
+    pub(super) fn arrival(&self, journey: &Journey, stop: Stop) -> Option<Micros> {
+        let found = journey.stops.iter().find(|(own, _)| *own == stop);
+        found.map(|(_, at_us)| *at_us).filter(|at_us| *at_us <= self.now)
+    }
+
+    /// The legs that the record has begun, each with its progress from 0 to 1.
+    pub(super) fn legs(&self, journey: &Journey) -> Vec<(Stop, Stop, f64)> {
+        let begun = journey
+            .stops
+            .windows(2)
+            .filter(|ends| ends[1].1 <= self.now + self.leg_us);
+        let leg = |ends: &[(Stop, Micros)]| {
+            let left = ends[1].1.saturating_sub(self.now) as f64 / self.leg_us.max(1) as f64;
+            (ends[0].0, ends[1].0, ((1.0 - left) / MOVING).min(1.0))
+        };
+        begun.map(leg).collect()
+    }
+
+    /// Whether records take time from one stop to the next.
+    pub(super) fn has_legs(&self) -> bool {
+        self.leg_us > 0
+    }
+
+    /// Whether the picture has the record at the last stop that it has reached in the run.
+    pub(super) fn is_at_rest(&self, journey: &Journey) -> bool {
+        journey.stops.last().is_none_or(|(_, at_us)| *at_us <= self.now)
+    }
+
+    /// How many records are between two stops, or have just been there.
+    pub(super) fn traffic(&self) -> BTreeMap<(Stop, Stop), u32> {
+        let mut traffic = BTreeMap::new();
+        let recent = self.now.saturating_sub(self.afterglow_us)..=self.now + self.leg_us;
+        let legs = self.all.iter().flat_map(|journey| journey.stops.windows(2));
+        for ends in legs.filter(|ends| recent.contains(&ends[1].1)) {
+            *traffic.entry((ends[0].0, ends[1].0)).or_default() += 1;
+        }
+        traffic
+    }
+
+    /// The records that the task has processed, in the order of their arrival, and whether the picture has them there.
+    pub(super) fn of_task(&self, task: u16) -> Vec<(&Journey, bool)> {
+        let mut own: Vec<(Micros, &Journey)> = Vec::new();
+        for journey in &self.all {
+            let end = journey.stops.last().filter(|(stop, _)| *stop == Stop::Task(task));
+            own.extend(end.map(|(_, at_us)| (*at_us, journey)));
+        }
+        own.sort_by_key(|(at_us, _)| *at_us);
+        let with_state = |(at_us, journey)| (journey, at_us <= self.now);
+        own.into_iter().map(with_state).collect()
+    }
+}
+
+impl Sightings {
+    /// Each leg begins when the run has the record at its end, but not before the last leg is over.
+    fn shown(&self, leg_us: Micros, has_repartition: bool) -> Vec<(Stop, Micros)> {
+        let mut stops: Vec<(Stop, Micros)> = Vec::new();
+        for (stop, at_us) in self.stages.into_iter().flatten() {
+            if let (None, Stop::Lane(role, _)) = (stops.last(), stop)
+                && !(has_repartition && role == TopicRole::Input)
+            {
+                stops.push((Stop::Source(role), at_us));
+            }
+            let begins_us = stops.last().map_or(at_us, |(_, last_us)| at_us.max(*last_us));
+            stops.push((stop, begins_us + leg_us));
+        }
+        stops
+    }
+}
+
+fn stage(role: TopicRole) -> usize {
+    if role == TopicRole::Origin { 0 } else { 2 }
+}
+
+fn read_logs(seen: &mut Seen, role: TopicRole, topic: Focus) {
+    for index in 0..topic.partition_count().min(MOST_PARTITIONS) {
+        let Some(leader) = topic.leader_of(index) else { continue };
+        let end = leader.log().end();
+        for record in (end.saturating_sub(TAIL)..end).filter_map(|offset| topic.record_at(index, offset)) {
+            let id = (record.subject, record.sequence);
+            let own = seen.entry((role == TopicRole::Table, id)).or_default();
+            own.stages[stage(role)] = Some((Stop::Lane(role, index), record.sent_us));
+            own.value = own.value.or(record.value.filter(|value| *value != ValueId::NULL));
+        }
+    }
+}

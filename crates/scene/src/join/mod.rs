@@ -1,0 +1,54 @@
+//! The scene *Join*: which consumer has the state of a key, and which one gets its records.
+//!
+//! The records of the stream come from the left, perhaps through a repartition. The rows of the table come from the
+//! right. In the middle, each partition number has a task. There a record snaps onto its row, or has a hole in its
+//! place. Without a table the tasks count, and a count in several tasks is a bar in several parts.
+//!
+//! **Invariant:** a record is shown later than the run has it, so that the eye can follow, and never earlier.
+
+mod counts;
+mod journey;
+mod layout;
+mod lines;
+mod rows;
+mod tasks;
+#[cfg(test)]
+mod tests;
+mod topics;
+mod topology;
+mod travellers;
+
+use crate::drawing::sheet::Sheet;
+use journey::Journeys;
+use layout::Layout;
+use partitura_engine::sim::World;
+use topology::Topology;
+
+/// All that the parts of the scene are drawn from.
+struct Scene<'w> {
+    topology: Topology<'w>,
+    layout: Layout,
+    journeys: Journeys,
+}
+
+/// Whether the run joins, or counts without windows.
+pub(crate) fn applies(world: &World) -> bool {
+    world.setup().groups.iter().any(topology::has_state_by_key)
+}
+
+pub(crate) fn draw(sheet: &mut Sheet) {
+    let Some(topology) = Topology::find(sheet.world) else {
+        return sheet.nothing_to_show("No application of this run joins or counts.");
+    };
+    let scene = Scene {
+        layout: Layout::new(sheet, &topology),
+        journeys: Journeys::new(sheet, &topology),
+        topology,
+    };
+    let tasks = tasks::all(sheet, &scene);
+    topics::draw_edges(sheet, &scene);
+    sheet.layer("trails", travellers::trails(sheet, &scene));
+    topics::draw(sheet, &scene);
+    tasks::draw(sheet, &scene, &tasks);
+    travellers::draw(sheet, &scene, &tasks);
+}

@@ -1,0 +1,199 @@
+//! What the stores of a count have in their last windows.
+
+use partitura_engine::apps::application::Operation;
+use partitura_engine::apps::consumer_app::{Store, Windows};
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::log::Timestamp;
+use partitura_engine::setup::GroupSetup;
+use partitura_engine::sim::Focus;
+use partitura_run::account::streams::{StreamActivity, StreamOutcome, StreamRecord};
+use partitura_run::account::traffic::RecordId;
+use std::collections::BTreeSet;
+
+/// The number of windows on the axis.
+pub(super) const WINDOWS: i64 = 3;
+
+/// A record that has come to a window.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Arrival {
+    pub(super) id: RecordId,
+    pub(super) timestamp: Timestamp,
+    /// When the application has processed it.
+    pub(super) at_us: Micros,
+}
+
+/// One window of one store, for all keys together.
+#[derive(Debug, Clone)]
+pub(super) struct Window {
+    pub(super) start: Timestamp,
+    pub(super) end: Timestamp,
+    /// The end of its grace period.
+    pub(super) closes_at: Timestamp,
+    pub(super) is_closed: bool,
+    pub(super) count: u64,
+    /// The last records of the count, the oldest first. There are at most `count`.
+    pub(super) counted: Vec<Arrival>,
+    /// The last records that came when it was closed, the oldest first.
+    pub(super) dropped: Vec<Arrival>,
+}
+
+impl Window {
+    /// Its place among all windows. The one in which the run begins has 0 or −1.
+    pub(super) fn number(&self) -> i64 {
+        self.start.div_euclid(self.end - self.start)
+    }
+}
+
+/// One store of one application.
+#[derive(Debug, Clone)]
+pub(super) struct Row {
+    pub(super) group: String,
+    /// `None` if the application has only one store.
+    pub(super) partition: Option<u16>,
+    pub(super) grace_us: Micros,
+    /// `None` before the first record.
+    pub(super) stream_time: Option<Timestamp>,
+    /// Records that the whole application has dropped as late.
+    pub(super) late: u64,
+    /// The records that the rate brings to this store in one window.
+    pub(super) expected: u64,
+    pub(super) windows: Vec<Window>,
+}
+
+/// The stores that count one topic in windows of one size.
+#[derive(Debug, Clone)]
+pub(super) struct WindowsModel {
+    /// The start of the first window on the axis.
+    pub(super) from: Timestamp,
+    pub(super) size_us: i64,
+    /// There is at least one.
+    pub(super) rows: Vec<Row>,
+    /// Stores that have no row.
+    pub(super) left_out: usize,
+}
+
+pub(super) fn has_windows(group: &GroupSetup) -> bool {
+    let stream = &group.application.stream;
+    stream.operation == Operation::Count && stream.window_us > 0
+}
+
+impl WindowsModel {
+    /// Of the shown group, or else of the first one with windows. `None` if the run has none.
+    pub(super) fn new(shown: Focus, activity: &StreamActivity, most_rows: usize) -> Option<Self> {
+        let all = shown.world().topics().flat_map(Focus::groups);
+        let main = [shown].into_iter().chain(all).find(|app| has_windows(app.group()))?;
+        let config = &main.group().application.stream;
+        let is_alike =
+            |app: &Focus| has_windows(app.group()) && app.group().application.stream.window_us == config.window_us;
+        let mut stores: Vec<(Focus, Option<&Store>)> = main.groups().filter(is_alike).flat_map(stores_of).collect();
+        if stores.is_empty() {
+            stores.push((main, None));
+        }
+        let left_out = stores.len().saturating_sub(most_rows);
+        let index = |store: Option<&Store>| store.map(|store| store.partition.index);
+        stores.sort_by_key(|(app, store)| (app.group != main.group, index(*store)));
+        stores.truncate(most_rows);
+        stores.sort_by_key(|(app, store)| (app.group, index(*store)));
+
+        let (size_us, now) = (config.window_us.cast_signed(), main.now().cast_signed());
+        let newest = stores.iter().filter_map(|(_, store)| stream_time((*store)?)).max();
+        // The axis follows the clock, unless the records are far from it.
+        let anchor = match newest {
+            Some(newest) if newest.abs_diff(now) > 2 * config.window_us => newest,
+            newest => newest.map_or(now, |newest| newest.max(now)),
+        };
+        let windows = Windows::new(config);
+        let from = (windows.start_of(anchor) - (WINDOWS - 1) * size_us).max(windows.start_of(anchor.min(0)));
+        let rows = stores.iter().map(|(app, store)| Row::new(*app, *store, from, activity));
+        Some(Self {
+            from,
+            size_us,
+            rows: rows.collect(),
+            left_out,
+        })
+    }
+
+    /// The count that fills a bucket. It doubles, so that the scale seldom changes.
+    pub(super) fn capacity(&self) -> u64 {
+        let counts = self.rows.iter().flat_map(|row| &row.windows).map(|window| window.count);
+        let expected = self.rows.iter().map(|row| row.expected);
+        counts.chain(expected).fold(16, u64::max).next_power_of_two()
+    }
+}
+
+fn stores_of(app: Focus<'_>) -> impl Iterator<Item = (Focus<'_>, Option<&Store>)> {
+    let running = app
+        .own_apps()
+        .filter(move |(number, _)| app.is_there(NodeId::Consumer(*number)));
+    running
+        .flat_map(|(_, consumer)| consumer.stores())
+        .map(move |store| (app, Some(store)))
+}
+
+fn stream_time(store: &Store) -> Option<Timestamp> {
+    (store.stream_time > Timestamp::MIN).then_some(store.stream_time)
+}
+
+impl Row {
+    fn new(app: Focus, store: Option<&Store>, from: Timestamp, activity: &StreamActivity) -> Self {
+        let config = &app.group().application.stream;
+        let (windows, size_us) = (Windows::new(config), config.window_us.cast_signed());
+        let (partition, partitions) = (store.map(|store| store.partition.index), app.partition_count().max(1));
+        let own = |record: &StreamRecord| (Some(record.partition.index) == partition).then(|| arrival(app, record))?;
+        let processed = activity.processed(app.group);
+        let taken = processed.filter(|record| record.outcome == StreamOutcome::Taken);
+        let counted: Vec<Arrival> = taken.filter_map(own).collect();
+        let dropped: Vec<Arrival> = activity.late(app.group).filter_map(own).collect();
+        let window = |start: Timestamp| {
+            let counts = store.into_iter().flat_map(|store| &store.counts);
+            let counts = counts.filter(|((of, _), _)| *of == start);
+            let count = counts.map(|(_, count)| u64::from(*count)).sum();
+            let within = |all: &[Arrival], most| {
+                last_of_each(all.iter().filter(|one| windows.start_of(one.timestamp) == start), most)
+            };
+            Window {
+                start,
+                end: start + size_us,
+                closes_at: windows.closes_at(start),
+                is_closed: store.is_some_and(|store| windows.is_closed(start, store.stream_time)),
+                count,
+                counted: within(&counted, usize::try_from(count).unwrap_or(usize::MAX)),
+                dropped: within(&dropped, usize::MAX),
+            }
+        };
+        Self {
+            group: app.group().name().to_owned(),
+            partition: partition.filter(|_| partitions > 1),
+            grace_us: config.grace_us,
+            stream_time: store.and_then(stream_time),
+            late: app.stream().late,
+            expected: u64::from(app.rate()) * config.window_us / 1_000_000 / u64::from(partitions),
+            windows: (0..WINDOWS).map(|place| window(from + place * size_us)).collect(),
+        }
+    }
+}
+
+/// The last `most` records. One that was processed again is there once.
+fn last_of_each<'a>(all: impl DoubleEndedIterator<Item = &'a Arrival>, most: usize) -> Vec<Arrival> {
+    let mut seen = BTreeSet::new();
+    let mut last: Vec<Arrival> = all
+        .rev()
+        .filter(|one| seen.insert(one.id))
+        .take(most)
+        .copied()
+        .collect();
+    last.reverse();
+    last
+}
+
+/// The record with its timestamp; `None` if the leader's log does not have it now.
+fn arrival(topic: Focus, record: &StreamRecord) -> Option<Arrival> {
+    let log = topic.leader_of(record.partition.index)?.log();
+    let entry = log.entries_from(record.offset).next()?;
+    let (place, stored) = entry.record_at(record.offset)?;
+    ((stored.subject, stored.sequence) == record.id).then(|| Arrival {
+        id: record.id,
+        timestamp: entry.batch.timestamp_at(place),
+        at_us: record.at_us,
+    })
+}
